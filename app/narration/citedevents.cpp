@@ -172,9 +172,9 @@ QString citationOf(const Event &event, const Experiment &experiment)
     } else if (const QString rows = committedRowsText(event); !rows.isEmpty() && citedStep(event, experiment) == Step::Commit) {
         text = QStringLiteral("COMMIT: ") + rows;
     }
-    const QString actor = event.relay
-                              ? CitationText::tr("Relay pass %1").arg(event.tryNo)
-                              : attemptName(event.tryNo, experiment.clients > 1 ? event.client : -1, experiment.design.isQueue());
+    const QString actor = event.relay ? CitationText::tr("Relay pass %1").arg(event.tryNo)
+                                      : attemptName(event.tryNo, experiment.namesClients() ? event.client : -1,
+                                                    experiment.design.isQueue());
     if (experiment.messages && !event.relay) { // The copies of a duplicated request have the same attempt number.
         const QString named = experiment.design.isQueue() ? CitationText::tr("%1 on consumer %2")
                                                           : CitationText::tr("%1 on worker %2");
@@ -195,8 +195,16 @@ QList<CitedEvent> citeEvents(const Moment &moment, const QList<Event> &events, i
     indices = indices.mid(0, maxCitedEvents);
     std::ranges::sort(indices);
     QList<CitedEvent> cited;
-    for (const int index : std::as_const(indices))
-        cited.append({index, citationOf(events[index], moment.experiment())});
+    const QList<RequestTrace::RecordLoss> &losses = moment.assessment().trace(request).recordLosses;
+    for (const int index : std::as_const(indices)) {
+        // Under traffic, such a deletion is noticed with the next step or crash of any request.
+        const bool isOutsideDeletion = (events[index].kind == EventKind::StepDone || events[index].kind == EventKind::FileRead) &&
+                                       std::ranges::any_of(losses, [index](const auto &loss) {
+                                           return loss.at == index && loss.kind == CauseKind::RecordDeleted;
+                                       });
+        cited.append({index, isOutsideDeletion ? CitationText::tr("Another program deleted the record.")
+                                               : citationOf(events[index], moment.experiment())});
+    }
     return cited;
 }
 

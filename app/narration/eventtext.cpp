@@ -175,7 +175,7 @@ QString describe(const Event &e, const Experiment &experiment)
         if (!e.reply->detail.isEmpty())
             reply += QStringLiteral(" (%1)").arg(e.reply->detail);
         if (e.lost)
-            return EventText::tr("%1 is lost on its way to client %2.").arg(reply, client);
+            return EventText::tr("The reply “%1” is lost on its way to client %2.").arg(reply, client);
         return e.late ? EventText::tr("%1 reaches client %2 after it has stopped waiting.").arg(reply, client)
                       : EventText::tr("%1 reaches client %2.").arg(reply, client);
     }

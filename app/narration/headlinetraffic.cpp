@@ -40,6 +40,14 @@ QString gaveUpText(const Moment &now, const TrafficScore &score)
                : QString();
 }
 
+/// Kills cannot show the risk of a low synchronous level.
+QString unsyncedText(const Moment &now)
+{
+    return now.experiment().file.synchronous < Synchronous::Full && !now.hasLostPower()
+               ? HeadlineText::tr("No power cut has been tested.")
+               : QString();
+}
+
 /// What the kills have tested.
 QString killCoverageText(const Moment &now)
 {
@@ -51,26 +59,26 @@ QString killCoverageText(const Moment &now)
     if (!run.fault.place.isAnywhere())
         return HeadlineText::tr("Only one kill point is tested: %1. Others may fail.").arg(killLabel(run));
     const int all = run.design.killPointCount() + run.design.relayKillPointCount();
-    return hasMissedKillPoint(now) ? HeadlineText::tr("Only %1 of %2 kill points have been hit. The others may fail.")
-                                         .arg(now.totals().killPointsHit.size())
-                                         .arg(all)
-                                   : HeadlineText::tr("All %1 kill points have been hit.").arg(all);
+    return now.totals().killPointsHit.size() < all
+               ? HeadlineText::tr("Only %1 of %2 kill points have been hit. The others may fail.")
+                     .arg(now.totals().killPointsHit.size())
+                     .arg(all)
+               : HeadlineText::tr("All %1 kill points have been hit.").arg(all);
 }
 
 Headline headlineOfFinishedTraffic(const Moment &end, const TrafficScore &score)
 {
     Headline headline = headlineOfVerdict(end);
     const Qualifier qualifier = judgementOf(end).qualifier;
-    const bool isPartlyTested = qualifier == Qualifier::FaultMissed && end.experiment().fault.place.isAnywhere() &&
-                                hasMissedKillPoint(end) && (score.kills > 0 || end.cut());
-    if (qualifier == Qualifier::GaveUp || isPartlyTested) {
+    if (qualifier == Qualifier::GaveUp || qualifier == Qualifier::PartlyTested) {
         headline.text = HeadlineText::tr("Requests: %L1. None duplicated or lost.").arg(score.requests);
         headline.detail = end.cut() ? cutSummary(end) : QString();
     }
-    const bool needsCoverage = !score.harm() && (isPartlyTested || (!end.cut() && qualifier != Qualifier::FaultMissed));
+    const bool needsCoverage = !score.harm() && qualifier != Qualifier::FaultMissed;
     headline.detail = joinedSentences(
         {sentenceWithCount(HeadlineText::tr("Also duplicated: %L1."), score.lost > 0 ? score.duplicate : 0), headline.detail,
-         gaveUpText(end, score), needsCoverage ? killCoverageText(end) : QString(), trafficLimitText(end)});
+         gaveUpText(end, score), needsCoverage ? killCoverageText(end) : QString(), score.harm() ? QString() : unsyncedText(end),
+         trafficLimitText(end)});
     return headline;
 }
 
@@ -86,14 +94,15 @@ Headline headlineOfRunningTraffic(const Moment &now, const TrafficScore &score)
     }
     if (atRisk > 0) {
         return {Headline::Kind::Traffic, HeadlineText::tr("No duplicate or loss yet, but %L1 at risk.").arg(atRisk),
-                HeadlineText::tr("The work and its record disagree, so a retry may repeat the work or skip it."), Verdict::Half};
+                HeadlineText::tr("The work and its record disagree, so a retry may repeat the work or skip it."),
+                Judgement(Verdict::Half, Qualifier::AtRisk)};
     }
     const QString text = score.kills == 0 ? HeadlineText::tr("No kill so far, and nothing duplicated or lost.")
                          : score.kills == 1
                              ? HeadlineText::tr("1 kill so far, and nothing duplicated or lost.")
                              : HeadlineText::tr("%L1 kills so far, and nothing duplicated or lost.").arg(score.kills);
     const QString detail = joinedSentences(
-        {killCoverageText(now), gaveUpText(now, score),
+        {killCoverageText(now), unsyncedText(now), gaveUpText(now, score),
          sentenceWithCount(HeadlineText::tr("Waiting for a retry: %L1."), score.count(RequestState::AwaitingRetry))});
     return {Headline::Kind::Traffic, text, detail.isEmpty() ? HeadlineText::tr("The traffic is still running.") : detail,
             Judgement(Verdict::Once, Qualifier::Pending)};

@@ -26,6 +26,12 @@ QString rowCountsText(const Counts &rows)
     return u"(%1, %2)"_s.arg(rows.jobs).arg(rows.records);
 }
 
+bool isOnceWithCaveat(const Moment &now)
+{
+    const Qualifier qualifier = judgementOf(now).qualifier;
+    return qualifier == Qualifier::GaveUp || qualifier == Qualifier::PartlyTested;
+}
+
 /// In a corrupt database, no count can be trusted.
 bool isAnsweredByCorruption(const CrashQuestion &question, const Moment &now)
 {
@@ -62,7 +68,7 @@ QString resultText(const CrashQuestion &question, const Moment &now)
         return reply ? replyWord(reply->kind) : PredictionText::tr("no reply");
     }
     case Topic::Outcome:
-        if (judgementOf(now).qualifier == Qualifier::GaveUp)
+        if (isOnceWithCaveat(now))
             return verdictWord(judgementOf(now));
         return verdictWord(tookEffectOnce(now.verdict()) ? Verdict::Once : now.verdict());
     case Topic::Count: break;
@@ -75,7 +81,7 @@ int correctChoice(const CrashQuestion &question, const Moment &now)
     if (question.topic == Topic::Count && !(question.mayCorrupt && isAnsweredByCorruption(question, now)))
         return int(std::min<qint64>(answerTo(question, now), 2));
     const QStringList choices = choicesOf(question);
-    if (question.topic == Topic::Outcome && judgementOf(now).qualifier == Qualifier::GaveUp)
+    if (question.topic == Topic::Outcome && isOnceWithCaveat(now))
         return int(choices.indexOf(verdictWord(Verdict::Once)));
     const qsizetype listed = choices.indexOf(resultText(question, now));
     return int(listed >= 0 ? listed : choices.indexOf(PredictionText::tr("other")));

@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <numeric>
 
 namespace retrylab {
 
@@ -63,7 +64,7 @@ QString exceptionsText(const TrafficScore &score)
     using enum RequestState;
     QStringList parts;
     for (const RequestState state : {Lost, Duplicated, HalfDone, GaveUp, NotDone, Unsent}) {
-        if (score.count(state) > 0)
+        if (score.count(state) > 0 && (state != Unsent || score.hasEnded))
             parts << RequestStateText::tr("%L2 %1", "5 duplicated").arg(stateName(state)).arg(score.count(state));
     }
     return parts.join(u", ");
@@ -73,8 +74,7 @@ QList<std::pair<QString, qint64>> namedCounts(const TrafficScore &score)
 {
     using enum RequestState;
     QList<std::pair<QString, qint64>> counts{
-        {RequestStateText::tr("requests"),
-         score.requests + score.count(InProgress) + score.count(AwaitingRetry) + score.count(AtRisk)},
+        {RequestStateText::tr("requests"), std::accumulate(score.byState.begin(), score.byState.end(), 0)},
         {RequestStateText::tr("kills"), score.kills},
         {RequestStateText::tr("retries"), score.retries}};
     if (score.count(Corrupt) == 0)
@@ -98,7 +98,8 @@ QList<RequestCell> legendCells(const QList<TrafficSummary> &runs)
     for (int number = 0; number < requestStateCount; ++number) {
         const auto state = RequestState(number);
         const auto needsIt = [&](const TrafficSummary &run) {
-            return run.score.count(state) > 0 || (!run.score.hasEnded && usual.contains(state));
+            return run.score.count(state) > 0 ||
+                   (!run.score.hasEnded && (usual.contains(state) || (state == Unsent && run.experiment.design.hasOutbox())));
         };
         if (std::ranges::any_of(runs, needsIt))
             cells.append({state, 2});

@@ -104,6 +104,8 @@ SentenceId titleOfEnd(const Moment &moment, const RequestAssessment &request, co
     }
     if (moment.experiment().sharedRequest && moment.clients().size() > 1)
         return SentenceId::IsOnceInThisOrder; // One of many.
+    if (moment.experiment().isTraffic() && !isWholeRun) // Its neighbour may have been duplicated.
+        return SentenceId::IsOnce;
     return showsSafeRetry(moment, request, isWholeRun) ? SentenceId::IsSafe : SentenceId::IsOnce;
 }
 
@@ -233,14 +235,16 @@ Why explainTraffic(const Moment &moment, int chosenRequest)
         else if (run.requestCount() > 0)
             why.paragraphs << headlineOfTraffic(moment).whole();
         if (!moment.hasEnded())
-            why.paragraphs << HeadlineText::tr("A client that gets no reply cannot know how far its request got, so it retries. The retry is safe only if the server can tell what has already been done.");
+            why.paragraphs << HeadlineText::tr("A client that gets no reply cannot know how far its request got, so it retries. The server must then recognise the work that it has already finished.");
         return why;
     }
-    if (!isChosen && judgementOf(moment).qualifier == Qualifier::GaveUp) {
+    if (const Qualifier qualifier = judgementOf(moment).qualifier; !isChosen && (qualifier == Qualifier::GaveUp || qualifier == Qualifier::PartlyTested)) {
         const Headline headline = headlineOfTraffic(moment);
         why.verdict = headline.verdict;
         why.title = headline.text;
-        why.paragraphs << headline.detail << HeadlineText::tr("Those requests had no effect, and no client was told otherwise. They can be sent again.");
+        why.paragraphs << headline.detail
+                       << (qualifier == Qualifier::GaveUp ? HeadlineText::tr("The abandoned requests had no effect, and no client was told otherwise. They can be sent again.")
+                                                          : HeadlineText::tr("Let the traffic run for longer to test the remaining kill points."));
         return why;
     }
     const RequestAssessment request = isChosen ? run.at(chosenRequest) : run.worst();

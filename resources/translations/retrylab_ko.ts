@@ -320,6 +320,10 @@
         <source>%1 on worker %2</source>
         <translation>%1(worker %2)</translation>
     </message>
+    <message>
+        <source>Another program deleted the record.</source>
+        <translation>다른 프로그램이 완료 기록을 삭제했습니다.</translation>
+    </message>
 </context>
 <context>
     <name>Code</name>
@@ -3098,10 +3102,6 @@ email</source>
         <translation>실험 파일을 읽지 못했습니다.</translation>
     </message>
     <message>
-        <source>%1 is lost on its way to client %2.</source>
-        <translation>%1: 클라이언트 %2에 전송 중 유실됨.</translation>
-    </message>
-    <message>
         <source>Worker %1 was killed at the kill point (%2).</source>
         <translation>worker %1: 종료 지점에서 강제 종료됨(%2).</translation>
     </message>
@@ -3368,6 +3368,10 @@ email</source>
     <message>
         <source>Worker %1 was killed at a random kill point (%2).</source>
         <translation>worker %1: 무작위로 고른 종료 지점에서 강제 종료되었습니다(%2).</translation>
+    </message>
+    <message>
+        <source>The reply “%1” is lost on its way to client %2.</source>
+        <translation>‘%1’ 응답이 클라이언트 %2에 가는 도중 유실됩니다.</translation>
     </message>
 </context>
 <context>
@@ -4869,12 +4873,20 @@ email</source>
         <translation>트래픽이 아직 진행 중입니다.</translation>
     </message>
     <message>
-        <source>A client that gets no reply cannot know how far its request got, so it retries. The retry is safe only if the server can tell what has already been done.</source>
-        <translation>응답을 받지 못한 클라이언트는 요청이 어디까지 처리되었는지 알 수 없어 재시도합니다. 서버가 이미 처리한 일을 알아볼 수 있어야만 재시도가 안전합니다.</translation>
+        <source>No power cut has been tested.</source>
+        <translation>전원 차단은 시험하지 않았습니다.</translation>
     </message>
     <message>
-        <source>Those requests had no effect, and no client was told otherwise. They can be sent again.</source>
-        <translation>이 요청들은 아무 효과도 남기지 않았고 성공 응답도 받지 않았습니다. 다시 보내도 됩니다.</translation>
+        <source>A client that gets no reply cannot know how far its request got, so it retries. The server must then recognise the work that it has already finished.</source>
+        <translation>응답을 받지 못한 클라이언트는 요청이 어디까지 처리되었는지 알 수 없어 재시도합니다. 이때 서버는 이미 끝낸 일을 알아볼 수 있어야 합니다.</translation>
+    </message>
+    <message>
+        <source>The abandoned requests had no effect, and no client was told otherwise. They can be sent again.</source>
+        <translation>포기한 요청은 아무 효과도 남기지 않았고 성공 응답도 받지 않았습니다. 다시 보내도 됩니다.</translation>
+    </message>
+    <message>
+        <source>Let the traffic run for longer to test the remaining kill points.</source>
+        <translation>나머지 종료 지점까지 시험하려면 트래픽을 더 오래 실행하세요.</translation>
     </message>
 </context>
 <context>
@@ -9493,6 +9505,10 @@ in progress</source>
         <source>Click to send SIGKILL to this process</source>
         <translation>클릭하면 이 프로세스에 SIGKILL을 보냅니다</translation>
     </message>
+    <message>
+        <source>The earlier run keeps only its results. To see its steps, run its settings again.</source>
+        <translation>이전 실행은 결과만 남아 있습니다. 처리 단계를 보려면 그 설정으로 다시 실행하세요.</translation>
+    </message>
 </context>
 <context>
     <name>TraceAlignment</name>
@@ -9567,6 +9583,18 @@ in progress</source>
         <source>fsyncs: %L1</source>
         <translation>fsync %L1번</translation>
     </message>
+    <message>
+        <source>%1, with a deduplicating receiver</source>
+        <translation>%1, 받는 쪽에서 중복 제거</translation>
+    </message>
+    <message>
+        <source>simulated power cut (worst outcome)</source>
+        <translation>전원 차단(시뮬레이션, 최악의 결과)</translation>
+    </message>
+    <message>
+        <source>several differences</source>
+        <translation>여러 설정이 다름</translation>
+    </message>
 </context>
 <context>
     <name>Verdict</name>
@@ -9625,6 +9653,14 @@ in progress</source>
     <message>
         <source>once, but some gave up</source>
         <translation>한 번, 일부는 포기</translation>
+    </message>
+    <message>
+        <source>at risk</source>
+        <translation>위험</translation>
+    </message>
+    <message>
+        <source>once, partly tested</source>
+        <translation>한 번, 일부만 시험</translation>
     </message>
 </context>
 <context>
@@ -12484,6 +12520,10 @@ MIT 라이선스로 배포합니다.</translation>
         <source>Searching the interleavings of two workers…</source>
         <translation>worker 두 개의 실행 순서를 탐색하는 중…</translation>
     </message>
+    <message>
+        <source>Paused.</source>
+        <translation>일시 정지 중입니다.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::LabView</name>
@@ -15125,16 +15165,16 @@ the retry</source>
         <translation>= 키</translation>
     </message>
     <message>
-        <source>◌ not committed, ✕ rolled back or lost, + new, ×2 duplicate, ! no record, ∅ no such job, … in progress, …! abandoned</source>
-        <translation>◌ 커밋 전, ✕ 롤백 또는 유실, + 새 행, ×2 중복, ! 완료 기록 없음, ∅ 없는 작업, … 처리 중, …! 처리 중단</translation>
-    </message>
-    <message>
         <source>killed, no record</source>
         <translation>강제 종료, 기록 없음</translation>
     </message>
     <message>
         <source>Its worker died before storing the record, so a retry can repeat this job</source>
         <translation>완료 기록을 저장하기 전에 worker가 종료되어, 재시도가 이 작업을 반복할 수 있습니다</translation>
+    </message>
+    <message>
+        <source>◌ not committed, ✕ rolled back or lost, + new, ×2 duplicate, ! incomplete, ∅ no such job, … in progress, …! abandoned</source>
+        <translation>◌ 커밋 전, ✕ 롤백 또는 유실, + 새 행, ×2 중복, ! 미완료, ∅ 없는 작업, … 처리 중, …! 처리 중단</translation>
     </message>
 </context>
 <context>

@@ -228,7 +228,7 @@ function trafficGrids(texts) {
     const grid = ([[title, faults, result, totals], cells]) => el('div', {},
         el('h2', {}, texts[title]), el('p', {}, texts[faults]), el('p', {}, el('b', {}, texts[result]), ` · ${texts[totals]}`),
         el('div', {className: 'cells', role: 'img', 'aria-label': texts[result]}, ...[...cells].map(cell)));
-    return el('section', {className: 'traffic'}, el('div', {className: 'grids'}, ...grids.map(grid)),
+    return el('section', {}, el('div', {className: 'grids'}, ...grids.map(grid)),
               el('p', {className: 'legend'}, ...[...legend].map(code => el('span', {}, cell(code), ` ${texts[looks[code][2]]}`))));
 }
 
@@ -306,7 +306,7 @@ function foot(words) {
 
 const part = className => el('div', {className});
 const parts = {head: part('head'), rails: part('rails'), happened: el('section', {className: 'happened'}), beside: part('beside'),
-               foot: el('footer', {})};
+               traffic: part('traffic'), foot: el('footer', {})};
 const drawn = {}; // The cached diagram, with its run and language.
 
 function draw() {
@@ -326,14 +326,15 @@ function draw() {
     controls.show(texts, words);
     show(parts.foot, ...foot(words));
     if (run.isText) {
-        [parts.rails, parts.beside].forEach(one => show(one));
+        [parts.traffic, parts.rails, parts.beside].forEach(one => show(one));
         parts.happened.hidden = true;
         return hear(`${texts[told().title]}. ${caption}`);
     }
     const {headline: sentence, whyTitle, why} = told().moments[shown.at];
     parts.happened.hidden = !hasTimeline;
     show(parts.rails, rail(texts, words, false), told().relay.length > 0 ? rail(texts, words, true) : null,
-         sum(texts, words), trafficGrids(texts));
+         sum(texts, words));
+    show(parts.traffic, trafficGrids(texts));
     if (drawn.run !== run || drawn.language !== shown.language) {
         Object.assign(drawn, {run, language: shown.language}, diagram(shown.run, told(), texts, words, at => { pause(); go(at); }));
         show(parts.happened, el('h2', {}, words.happened), drawn.drawing);
@@ -378,7 +379,7 @@ prefersDark.addEventListener('change', () => { shown.isDark = prefersDark.matche
 // Remove the text version or, in a copy saved by a browser, the elements that this script created last time.
 document.querySelectorAll('body > main, #live').forEach(element => element.remove());
 const buttons = el('nav', {className: 'controls'}, controls.back, controls.play, controls.next, controls.slider, controls.now);
-document.body.prepend(el('main', {}, parts.head, buttons, parts.rails,
+document.body.prepend(el('main', {}, parts.head, buttons, parts.traffic, parts.rails,
                          el('div', {className: 'columns'}, parts.happened, parts.beside), parts.foot),
                       el('div', {id: 'live', className: 'heard', 'aria-live': 'polite'}));
 if (areOnRail()) { // Start with the most instructive kill point.

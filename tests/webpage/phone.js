@@ -12,7 +12,7 @@ async function checkLecture(file, screen, evidence) {
     const page = await Page.open(file, screen);
     try {
         const count = await page.run('runs.length');
-        let storageRuns = 0;
+        let storageRuns = 0, grids = 0;
         for (const language of ['en', 'ko']) {
             for (let run = 0; run < count; ++run) {
                 const where = `${screen.width} px, ${language}, step ${run + 1}`;
@@ -30,10 +30,12 @@ async function checkLecture(file, screen, evidence) {
                 assert.notStrictEqual(await page.run(`document.querySelector('.words').textContent`), caption, where);
                 const isTraffic = await page.run(`document.querySelectorAll('.table tr').length > 25`);
                 assert(await page.run(isInView(isTraffic ? '.words, .headline' : evidence)), where);
+                grids += await page.run(`[...document.querySelectorAll('.cells')].filter(grid => grid.offsetHeight > 0).length`);
                 storageRuns += await page.run(`document.querySelectorAll('.layer').length === 3`);
             }
         }
         assert.strictEqual(storageRuns, 2 * 5);
+        assert.strictEqual(grids, 2 * 3); // The fault, and then the fault beside its fix.
         assert.deepStrictEqual(page.complaints, []);
     } finally {
         await page.close();

@@ -149,7 +149,8 @@ QStringList differingSettings(const Experiment &own, const Experiment &other)
 {
     const auto settingsOf = [](Experiment e) {
         e.fault = {};
-        e.cutAfterRequests = 0;
+        e.cutAfterRequests = e.trafficRequests = 0;
+        e.receiverRecognises = false;
         return settingsWithControls(e).mid(1) + otherSettings(e) +
                QList<NamedSetting>{{SettingsText::tr("Timeout"), durationText(e.policy.timeoutMs)},
                                    {SettingsText::tr("Backoff"), durationText(e.policy.backoffMs)},

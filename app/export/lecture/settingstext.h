@@ -9,7 +9,7 @@ namespace retrylab {
 QStringList decidingSettings(const Experiment &experiment);
 /// The same without the design, the clients, the failure and the two pragmas, for which the page has its own controls.
 QStringList settingsWithoutControls(const Experiment &experiment);
-/// The settings of `own` that `other` does not share, apart from the design and the fault.
+/// The settings of `own` that `other` does not share, apart from the design, its receiver, the fault and the length of the run.
 QStringList differingSettings(const Experiment &own, const Experiment &other);
 /// One entry for each difference, such as "journal: WAL → DELETE".
 QStringList changedSettings(const Experiment &before, const Experiment &after);

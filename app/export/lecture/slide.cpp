@@ -120,6 +120,7 @@ SlideOptions slideOptions(const SavedRun &run)
     if (!scenario && !run.isText()) {
         const Experiment &experiment = run.recording.experiment;
         options.question = experiment.clients > 0 ? usualQuestion(experiment) : Question::None;
+        options.showsTables = !run.recording.baseline; // A pair needs the whole width.
         options.showsStorage = experiment.fault.cutsPower() && !experiment.isTraffic();
     }
     return options;

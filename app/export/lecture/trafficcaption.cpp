@@ -17,6 +17,14 @@ struct TrafficCaptionText
     Q_DECLARE_TR_FUNCTIONS(TrafficCaption)
 };
 
+QString systemTitle(const Experiment &experiment)
+{
+    const QString title = inOneLine(experiment.design.title());
+    return experiment.receiverRecognises && experiment.design.hasOutbox()
+               ? TrafficCaptionText::tr("%1, with a deduplicating receiver").arg(title)
+               : title;
+}
+
 QStringList trafficFaults(const TrafficSummary &run)
 {
     const Experiment &experiment = run.experiment;
@@ -24,7 +32,8 @@ QStringList trafficFaults(const TrafficSummary &run)
     if (experiment.fault.place && !experiment.fault.cutsPower())
         faults << TrafficCaptionText::tr("kill %1, %2").arg(targetText(experiment.target()), killLabel(experiment));
     if (run.score.hasLostPower)
-        faults << TrafficCaptionText::tr("simulated power cut");
+        faults << (experiment.cutOutcome == 0 ? TrafficCaptionText::tr("simulated power cut (worst outcome)")
+                                              : TrafficCaptionText::tr("simulated power cut"));
     if (run.score.deletedRecords > 0)
         faults << TrafficCaptionText::tr("records deleted: %L1").arg(run.score.deletedRecords);
     return faults;
@@ -53,12 +62,17 @@ QList<TrafficCaption> trafficCaptions(const QList<TrafficSummary> &runs)
     for (qsizetype i = 0; i < runs.size(); ++i) {
         const TrafficSummary &own = runs[i], &other = runs[runs.size() - 1 - i];
         QStringList differing, shared;
-        (own.experiment.design == other.experiment.design ? shared : differing) << inOneLine(own.experiment.design.title());
+        const bool isSameSystem = own.experiment.design == other.experiment.design &&
+                                  systemTitle(own.experiment) == systemTitle(other.experiment);
+        (isSameSystem ? shared : differing) << systemTitle(own.experiment);
         differing += differingSettings(own.experiment, other.experiment);
         for (const QString &fault : trafficFaults(own))
             (trafficFaults(other).contains(fault) ? shared : differing) << fault;
         QStringList settings = differing + shared;
-        QString title = settings.takeFirst();
+        QString title = isSameSystem && differing.size() > 2 ? TrafficCaptionText::tr("several differences")
+                                                             : settings.takeFirst();
+        if (isSameSystem && differing.size() == 2)
+            title += QStringLiteral(" · ") + settings.takeFirst();
         if (runs.size() > 1)
             title = (i == 0 ? TrafficCaptionText::tr("Before · %1") : TrafficCaptionText::tr("After · %1")).arg(title);
 

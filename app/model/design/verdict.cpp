@@ -110,7 +110,9 @@ QString qualifierId(const Judgement &judgement)
     switch (judgement.qualifier) {
     case Qualifier::Repaired: return QStringLiteral("repaired");
     case Qualifier::Uncertain: return QStringLiteral("uncertain");
+    case Qualifier::AtRisk:
     case Qualifier::Pending: return QStringLiteral("pending");
+    case Qualifier::PartlyTested:
     case Qualifier::FaultMissed: return QStringLiteral("fault-missed");
     case Qualifier::Unanswered: // Other fields have the reply and the fault.
     case Qualifier::GaveUp:
@@ -130,6 +132,8 @@ QString verdictWord(const Judgement &judgement)
     case Qualifier::Unanswered: return VerdictText::tr("once, no result");
     case Qualifier::NoFault: return VerdictText::tr("once, no fault");
     case Qualifier::GaveUp: return VerdictText::tr("once, but some gave up");
+    case Qualifier::PartlyTested: return VerdictText::tr("once, partly tested");
+    case Qualifier::AtRisk: return VerdictText::tr("at risk");
     case Qualifier::None: break;
     }
     return VerdictText::tr(verdictRow(judgement.verdict).word);
@@ -140,9 +144,11 @@ QString verdictSign(const Judgement &judgement)
     switch (judgement.qualifier) {
     case Qualifier::Repaired: return QStringLiteral("↩");
     case Qualifier::Pending: return QStringLiteral("…");
-    case Qualifier::GaveUp:
+    case Qualifier::AtRisk: return QStringLiteral("!");
+    case Qualifier::PartlyTested:
     case Qualifier::FaultMissed:
     case Qualifier::NoFault: return QStringLiteral("–");
+    case Qualifier::GaveUp:
     case Qualifier::Unanswered:
     case Qualifier::Uncertain: return QStringLiteral("?");
     case Qualifier::None: break;
@@ -161,7 +167,7 @@ QString verdictLabel(const Judgement &judgement)
 VerdictTone verdictTone(const Judgement &judgement)
 {
     if (judgement.qualifier != Qualifier::None)
-        return judgement.qualifier == Qualifier::Repaired ? VerdictTone::Warning : VerdictTone::Neutral;
+        return judgement.qualifier == Qualifier::Repaired || judgement.qualifier == Qualifier::AtRisk ? VerdictTone::Warning : VerdictTone::Neutral;
     return verdictRow(judgement.verdict).tone;
 }
 

@@ -34,7 +34,9 @@ enum class Qualifier {
     FaultMissed, ///< The chosen fault did not happen.
     Unanswered,  ///< A client gave up without a result.
     NoFault,     ///< There was no fault, retry or race.
+    PartlyTested, ///< Kills anywhere have hit only some of the kill points.
     GaveUp,      ///< In traffic: some clients gave up with nothing done, and every other request was done once.
+    AtRisk,      ///< In running traffic: see RequestState::AtRisk.
 };
 
 /// A verdict as people are shown it.

@@ -138,7 +138,7 @@ void Assessment::reassess(int index)
 {
     addToTotals(index, -1);
     RequestAssessment &own = m_requests[index];
-    const bool wasAbandoned = own.evidence.abandoned;
+    const bool wasAbandoned = own.evidence.abandoned, wasLost = own.verdict() == Verdict::Lost;
     const RequestLedger::Tally &tally = m_ledger.tally(m_tracer.key(index));
     // Without a lease or a way to resume, only the attempt that reserved the key can complete its record.
     const auto holdsKey = [](const RequestTrace::Attempt &attempt) {
@@ -150,7 +150,8 @@ void Assessment::reassess(int index)
     const bool wasUnrecorded = own.hasUnrecordedJob;
     own.hasUnrecordedJob = own.verdict() == Verdict::Half && own.evidence.records == 0 &&
                            m_tracer.trace(index).hasCrashedAfter(Counted::Jobs);
-    m_haveRowMarksChanged |= own.evidence.abandoned != wasAbandoned || own.hasUnrecordedJob != wasUnrecorded;
+    m_haveRowMarksChanged |= own.evidence.abandoned != wasAbandoned || own.hasUnrecordedJob != wasUnrecorded ||
+                             (own.verdict() == Verdict::Lost) != wasLost;
     own.hasUnguardedEffect = (tally.recordDeleted && tally.records + tally.cacheEntries == 0) ||
                              !std::ranges::all_of(m_tracer.trace(index).effects, &RequestTrace::Effect::wasGuarded);
     own.hasMixedPayloads = own.reusedId && mixesPayloads(m_tracer.trace(index), decisive(own.evidence).what);

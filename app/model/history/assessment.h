@@ -90,7 +90,7 @@ public:
     bool isAbandoned(const QString &scope, const QString &rid) const;
     /// See RequestAssessment::hasUnrecordedJob.
     bool isUnrecorded(const Origin &job) const;
-    /// Whether the last event changed either of these for some request.
+    /// Whether the last event changed either of these for some request, or whether it is lost.
     bool haveRowMarksChanged() const { return m_haveRowMarksChanged; }
     int refunds() const { return m_refunds; }
     int addedCharges() const { return m_addedCharges; }

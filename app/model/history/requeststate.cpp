@@ -112,7 +112,8 @@ QList<RequestCell> requestCells(const Moment &moment)
     std::ranges::transform(assessment.requests(), cells.begin(), finishedCell);
     for (const int index : pendingRequests(moment)) {
         const bool isRisky = isAtRisk(assessment.requests()[index].evidence, assessment.trace(index), moment.experiment());
-        cells[index] = {isRisky ? RequestState::AtRisk : RequestState::InProgress};
+        const bool awaitsRelay = cells[index].state == RequestState::Unsent && assessment.requests()[index].evidence.acknowledged;
+        cells[index] = {isRisky ? RequestState::AtRisk : awaitsRelay ? RequestState::Unsent : RequestState::InProgress};
     }
     for (const Moment::Client &client : moment.clients()) {
         const int index = isTrying(client) ? assessment.indexOf(client.request) : -1;

@@ -16,7 +16,7 @@ enum class RequestState : quint8 {
     Survived, ///< Done once, although a process was killed while handling it.
     InProgress,
     AwaitingRetry,
-    Unsent,  ///< The run has ended with its email still in the outbox.
+    Unsent,  ///< Its email is still in the outbox. It is pending until the run ends.
     NotDone, ///< It was rejected, or another program deleted its rows.
     GaveUp,  ///< Its client used all its attempts, and nothing was done.
     AtRisk,  ///< It awaits a retry, and its effects and its record disagree.

@@ -38,6 +38,8 @@ Qualifier missingEvidence(const Moment &moment, bool hasEnded)
 {
     if (!hasEnded || hasDelayedMessage(moment) || (moment.hasOutbox() && !moment.unsent().isEmpty()))
         return Qualifier::Pending;
+    if (moment.experiment().fault.place.isAnywhere() && moment.totals().kills > 0 && hasMissedKillPoint(moment))
+        return Qualifier::PartlyTested;
     if (hasMissedFault(moment))
         return Qualifier::FaultMissed;
     if (hasUnansweredClient(moment))
@@ -53,9 +55,7 @@ bool hasMissedKillPoint(const Moment &moment)
     const FaultPlace &place = moment.experiment().fault.place;
     const Moment::Totals &totals = moment.totals();
     if (const Design &design = moment.experiment().design; place.isAnywhere()) {
-        return moment.experiment().fault.cutsPower()
-                   ? !moment.hasLostPower()
-                   : totals.killPointsHit.size() < design.killPointCount() + design.relayKillPointCount();
+        return !moment.hasLostPower() && totals.killPointsHit.size() < design.killPointCount() + design.relayKillPointCount();
     }
     if (moment.experiment().fault.cutsPower()) // The power is cut only once.
         return place && totals.killsAtKillPoint + totals.killsAtRelayKillPoint == 0;

@@ -11,7 +11,8 @@ class Moment;
 Judgement judgementOf(const Moment &moment);
 /// Applies the rule to the judgement of the run or of one of its requests.
 Judgement withSafetyRule(Judgement judgement, const Moment &moment, bool hasEnded);
-/// The experiment has a kill point, and no process has died there. With kills anywhere, every kill point counts.
+/// The experiment has a kill point, and no process has died there. With kills anywhere, every kill point counts, unless a power
+/// cut has ended the kills.
 bool hasMissedKillPoint(const Moment &moment);
 
 } // namespace retrylab

@@ -10,7 +10,7 @@ void TrafficScore::countCells(const QList<RequestCell> &cells)
     byState = {};
     for (const RequestCell &cell : cells)
         ++byState[std::size_t(cell.state)];
-    once = count(Once) + count(Survived) + count(Unsent);
+    once = count(Once) + count(Survived) + (hasEnded ? count(Unsent) : 0);
     duplicate = count(Duplicated);
     lost = count(Lost);
     other = count(NotDone) + count(GaveUp) + count(HalfDone) + count(Corrupt);

@@ -25,7 +25,7 @@ struct TrafficScore
     std::array<int, requestStateCount> byState{};
 
     int count(RequestState state) const { return byState[std::size_t(state)]; }
-    /// Sets `byState`, `requests` and the four outcomes.
+    /// Sets `byState`, `requests` and the four outcomes. It depends on `hasEnded`.
     void countCells(const QList<RequestCell> &cells);
     /// The worst of Half, Duplicate, Lost and Corrupt that a request has.
     std::optional<Verdict> harm() const;

@@ -140,7 +140,7 @@ private Q_SLOTS:
         QVERIFY(traffic != m_chapter.end());
         const Document key = lectureAnswerKey({*traffic});
         QCOMPARE(key.pages.size(), 1);
-        QVERIFY2(textOf(key).contains("retries:") && !textOf(key).contains("payload"), qPrintable(textOf(key)));
+        QVERIFY2(textOf(key).contains("3duplicated") && !textOf(key).contains("payload"), qPrintable(textOf(key)));
     }
 
     void theAnswersOfTheChapterVary()

@@ -95,6 +95,8 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
                                              : tr("Viewing an earlier point in the run.");
     else if (hasPendingSettings)
         headline.detail = tr("The changed settings apply to the next run, not to this one.");
+    else if (kind == Kind::Traffic && m_playback.isLive() && m_session.state() == LabSession::State::Paused)
+        headline.detail.prepend(tr("Paused.") + u' ');
     else if (awaitsUser && m_playback.isLive() && m_session.state() == LabSession::State::Paused)
         headline.detail = m_playback.isPresenting() ? tr("Press Page Down to continue.")
                                                     : tr("Paused. Click Step to advance one step, or Resume to continue.");

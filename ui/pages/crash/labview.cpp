@@ -396,7 +396,9 @@ void LabView::updateRails(const Moment &moment, int activeWorker)
     if (m_playback.isLive()) // The user may have typed another request for a retry.
         run.request = experiment().request;
     const auto [shown, worker] = m_playback.selectedRequest() >= 0 ? m_traffic.stepsOfSelectedRequest(moment)
-                                                                   : std::pair(moment, activeWorker);
+                                 : run.isTraffic() && moment.hasEnded()
+                                     ? std::pair(Moment(moment.experiment()), -1) // No attempt stands for all.
+                                     : std::pair(moment, activeWorker);
     m_panels.rails->setMoment(shown, worker, {m_cases.appliesTo(run), m_tracker.differFromShownRun()});
 }
 

@@ -1,5 +1,6 @@
 #include "pages/crash/trafficcontroller.h"
 
+#include "export/lecture/settingstext.h"
 #include "export/lecture/trafficcaption.h"
 #include "narration/scoretext.h"
 #include "pages/crash/state/experimentmodel.h"
@@ -18,6 +19,7 @@ namespace retrylab {
 
 namespace {
 constexpr qsizetype kMaxEarlierRuns = 5;
+constexpr qsizetype kMaxDifferences = 2; ///< With more, a pair would not show which of them mattered.
 }
 
 TrafficController::TrafficController(LabSession &session, const ExperimentModel &settings, const SettingsTracker &tracker,
@@ -123,7 +125,9 @@ void TrafficController::onNewRun()
     }
     // A rehearsal, or a run with the same settings, would give the result away.
     const QList<Baseline> known = m_playback.isPresenting() ? m_earlier.last(std::min(m_presented, m_earlier.size())) : m_earlier;
-    const auto baseline = std::find_if(known.crbegin(), known.crend(), hasOtherSettings);
+    const auto baseline = std::find_if(known.crbegin(), known.crend(), [&](const Baseline &run) {
+        return run->score.hasEnded && hasOtherSettings(run) && differingSettings(run->experiment, next).size() <= kMaxDifferences;
+    });
     m_playback.setLiveBaseline(baseline == known.crend() ? Baseline() : *baseline);
 }
 

@@ -47,7 +47,7 @@ QString KillFlag::text(bool isSelected) const
 
 QRectF KillFlag::rect(const RailLayout &layout) const
 {
-    if (gap || !isAnywhere)
+    if (gap || !isAnywhere || isOfRelay)
         return gap ? rectAt(layout, *gap, true) : QRectF();
     const bool isRunFlagAtRight = runRect(layout).center().x() > layout.width / 2.0;
     return flagRect(layout, isRunFlagAtRight ? 0 : layout.width, text(true), true);
@@ -93,7 +93,7 @@ void KillFlag::paint(QPainter &painter, const RailLayout &layout, const QPalette
         paintFlag(layout.killX(*run->gap, run->isInside), pill, RailView::tr("this run"), Look::Solid);
     if (hovered && (hovered != gap || isInside))
         paintFlag(layout.killX(*hovered, false), rectAt(layout, *hovered, false), text(false), Look::Preview);
-    if (gap || isAnywhere)
+    if (!rect(layout).isNull())
         paintFlag(gap ? std::optional(layout.killX(*gap, isInside)) : std::nullopt, rect(layout), text(true),
                   isPending() ? Look::Pending : Look::Solid);
 }

@@ -33,6 +33,7 @@ struct KillFlag
     bool isInside = false; ///< Within the step that follows `gap`.
     bool cutsPower = false;
     bool isAnywhere = false; ///< Every kill point is selected, and `gap` is empty.
+    bool isOfRelay = false;  ///< The worker's flag for kills anywhere then serves both.
     FaultTarget target;
     std::optional<int> hovered;
     Grip grip = Grip::Free;

@@ -90,7 +90,7 @@ void RailView::setDesign(const Design &design)
 
 void RailView::setRelayOf(const Design &design)
 {
-    m_isRelay = true;
+    m_isRelay = m_flag.isOfRelay = true;
     Design steps; // Its steps are all that a rail asks of a design.
     steps.id = design.id;
     steps.steps = design.relay;

@@ -56,7 +56,7 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, c
     const bool isBadRow = index.data(RowsModel::BadRole).toBool(), isSelected = option.state.testFlag(QStyle::State_Selected);
     const QColor ink = isSelected         ? option.palette.color(QPalette::HighlightedText)
                        : isBadRow         ? colors.bad
-                       : row.unrecorded   ? colors.warn
+                       : row.isUndecided  ? colors.warn
                        : row.ghostOf >= 0 ? colors.ghost
                        : row.fresh        ? colors.good
                                           : colors.text;
@@ -70,8 +70,8 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, c
         QColor hatch = colors.ghost;
         hatch.setAlphaF(0.28F);
         painter->fillRect(option.rect.adjusted(0, 1, 0, -2), QBrush(hatch, Qt::BDiagPattern));
-    } else if (isBadRow || row.unrecorded || row.fresh) {
-        painter->fillRect(option.rect, isBadRow ? colors.badFill : row.unrecorded ? colors.warnFill : colors.goodFill);
+    } else if (isBadRow || row.isUndecided || row.fresh) {
+        painter->fillRect(option.rect, isBadRow ? colors.badFill : row.isUndecided ? colors.warnFill : colors.goodFill);
     }
     if (isUncommitted || option.state.testFlag(QStyle::State_HasFocus)) {
         QStyleOptionViewItem own = option;

@@ -268,7 +268,8 @@ QVariant RowsModel::data(const QModelIndex &index, int role) const
     case GoneRole: return row.gone != Row::Gone::No;
     case FreshRole: return row.fresh;
     case BadRole:
-        return row.gone == Row::Gone::Lost || (row.ghostOf < 0 && (row.orphan || row.stuck || row.damaged || row.copies > 1));
+        return row.gone == Row::Gone::Lost ||
+               (row.ghostOf < 0 && !row.isUndecided && (row.orphan || row.stuck || row.damaged || row.copies > 1));
     default: return {};
     }
 }
@@ -276,7 +277,7 @@ QVariant RowsModel::data(const QModelIndex &index, int role) const
 QList<ShownTable::Column> RowsModel::columnsInLanguage() const
 {
     return QList<ShownTable::Column>{{{},
-                                      tr("◌ not committed, ✕ rolled back or lost, + new, ×2 duplicate, ! no record, ∅ no such "
+                                      tr("◌ not committed, ✕ rolled back or lost, + new, ×2 duplicate, ! incomplete, ∅ no such "
                                          "job, … in progress, …! abandoned")}} +
            m_table->columns();
 }

@@ -26,7 +26,7 @@ QString workerText(const ShownTable::Row &row)
         return row.gone == ShownTable::Row::Gone::Lost ? RowsModel::tr("lost") : RowsModel::tr("rolled back");
     if (row.damaged)
         return RowsModel::tr("damaged");
-    if (row.unrecorded)
+    if (row.isUndecided && std::holds_alternative<JobRow>(row.facts))
         return RowsModel::tr("killed, no record");
     if (row.origin.worker < 0)
         return row.seenAt > 1 ? RowsModel::tr("another program") : RowsModel::tr("earlier");
@@ -98,7 +98,7 @@ class JobsTable : public ShownTable
         for (qsizetype i = from; i < moment.jobs().size(); ++i) {
             const Moment::Job &job = moment.jobs()[i];
             rows.append(rowOf(job, job.row.id, moment.assessment().copiesOf(Counted::Jobs, job.origin), cameLast(job, moment)));
-            rows.last().unrecorded = moment.experiment().isTraffic() && moment.assessment().isUnrecorded(job.origin);
+            rows.last().isUndecided = moment.experiment().isTraffic() && moment.assessment().isUnrecorded(job.origin);
         }
         addGhosts(rows, moment, &WorkerStatus::ghostJobs);
         return rows;
@@ -111,9 +111,9 @@ class JobsTable : public ShownTable
 
     Note noteOn(const Row &row) const override
     {
-        return row.unrecorded ? Note{QStringLiteral("!"),
-                                     RowsModel::tr("Its worker died before storing the record, so a retry can repeat this job")}
-                              : Note();
+        return row.isUndecided ? Note{QStringLiteral("!"),
+                                      RowsModel::tr("Its worker died before storing the record, so a retry can repeat this job")}
+                               : Note();
     }
     QString copiesText(int copies) const override { return RowsModel::tr("The same request was processed %1 times").arg(copies); }
 };
@@ -142,6 +142,8 @@ class RequestsTable : public ShownTable
             rows.append(rowOf(record, r.rowid, moment.assessment().recordsOf(r.scope, r.rid), cameLast(record, moment)));
             rows.last().orphan = r.result && knowsAllJobs && !moment.hasJob(*r.result);
             rows.last().stuck = !r.result && moment.assessment().isAbandoned(r.scope, r.rid);
+            rows.last().isUndecided = (rows.last().orphan || rows.last().stuck) && moment.experiment().isTraffic() &&
+                                      moment.assessment().of({r.scope, r.rid, {}}).verdict() == Verdict::Half;
         }
         addGhosts(rows, moment, &WorkerStatus::ghostRecords);
         return rows;
@@ -165,6 +167,8 @@ class RequestsTable : public ShownTable
                     RowsModel::tr("result is NULL: the key is reserved, but no worker is handling the request")};
         if (!result)
             return {QStringLiteral("…"), RowsModel::tr("result is NULL: the key is reserved, but the request has not completed")};
+        if (row.isUndecided)
+            return {QStringLiteral("!"), noSuchJob(*result).words};
         return row.orphan ? noSuchJob(*result) : Note();
     }
     QString copiesText(int copies) const override { return RowsModel::tr("%1 records with the same key").arg(copies); }

@@ -28,10 +28,10 @@ public:
         int seenAt = 0;
         int copies = 1; ///< The number of rows for the same request.
         bool fresh = false;
-        bool orphan = false;     ///< A record whose job does not exist.
-        bool stuck = false;      ///< A record that is in progress, although no worker is handling its request.
-        bool unrecorded = false; ///< In traffic: a job that a crash has left without its record.
-        bool damaged = false;    ///< SQLite read it from a corrupt file, and no worker had inserted it.
+        bool orphan = false;      ///< A record whose job does not exist.
+        bool stuck = false;       ///< A record that is in progress, although no worker is handling its request.
+        bool isUndecided = false; ///< In traffic: a job without its record, or the reverse, which has done no harm yet.
+        bool damaged = false;     ///< SQLite read it from a corrupt file, and no worker had inserted it.
         enum class Gone { No, RolledBack, Lost };
         Gone gone = Gone::No;     ///< The row is no longer there. ghostOf is then its worker.
         bool namesClient = false; ///< The run has several clients.

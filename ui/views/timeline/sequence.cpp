@@ -30,6 +30,12 @@ QList<int> shownMarks(const SequenceSource &source)
             shown.removeAt(shown.size() - kMaxOutsideChanges);
         shown << i;
     }
+    const auto isDeletion = [&](const Mark &mark) {
+        const EventKind kind = source.model->event(mark.event).kind;
+        return mark.isOutsideDeletion || kind == EventKind::RecordsDeleted || kind == EventKind::RecordsPurged;
+    };
+    while (source.row >= 0 && source.model->experiment().isTraffic() && !shown.isEmpty() && isDeletion(marks[shown.constLast()]))
+        shown.removeLast(); // It has had no effect on this request.
     return shown;
 }
 

@@ -17,7 +17,7 @@ namespace {
 constexpr std::array kGridPitches{2.6, 2.0, 1.6, 1.3, 1.05, 0.85};
 constexpr qreal kGridGap = 1, kResultScale = 1.35, kResultHeight = 1.6, kLegendPitch = 1.2;
 constexpr qreal kMinCellsHeight = 2.7, kMaxCellsHeight = 11, kWidthForTotals = 24;
-constexpr qsizetype kMaxGridCells = 500, kMaxCaptionLines = 3;
+constexpr qsizetype kMaxGridCells = 500, kMaxCaptionLines = 4;
 
 } // namespace
 
@@ -81,6 +81,12 @@ void TrafficGrids::addTo(Scene &scene, qreal top, qreal height) const
     for (qsizetype run = 0; run < m_runs.size(); ++run) {
         addCaption(scene, run, top);
         addCells(scene, run, cellsTop, grid);
+    }
+    if (m_runs.size() > 1) {
+        scene.shapes << SceneShape{
+            .kind = SceneShape::Kind::Area,
+            .rect = columnOf(0, cellsTop, grid.pitch * qreal(grid.lines)),
+            .toolTip = TimelineText::tr("The earlier run keeps only its results. To see its steps, run its settings again.")};
     }
     addLegend(scene, cellsTop + (m_runs.constLast().score.hasEnded ? grid.pitch * qreal(grid.lines) : room),
               grid.requestsPerCell);

@@ -194,6 +194,8 @@ private Q_SLOTS:
         QVERIFY(scoreOf(end).kills > 0 && scoreOf(end).once == 3);
         QCOMPARE(verdictTone(judgementOf(end)), VerdictTone::Neutral);
         QVERIFY(headlineOfTraffic(end).detail.contains("of 7 kill points"));
+        QCOMPARE(explainTraffic(end, -1).title, "Requests: 3. None duplicated or lost.");
+        QCOMPARE(resultText({.request = {}, .topic = CrashQuestion::Topic::Outcome}, end), "once, partly tested");
     }
 
     void givingUpChangesNoVerdict_data()
@@ -276,6 +278,8 @@ private Q_SLOTS:
         QVERIFY(!end.error());
         QCOMPARE(scoreText(run), "12,11,1,0,0");
         QCOMPARE(headlineOfTraffic(end).detail, "Cause: a deleted record.");
+        const QString why = explain(end, run.events).lines().join(u'\n');
+        QVERIFY2(why.contains(QRegularExpression("\\n[0-9]\\. .*deleted")), qPrintable(why));
         QVERIFY(trafficCaptions({summarizeTraffic(end)}).constFirst().settings.contains("records deleted"));
     }
 
@@ -303,7 +307,7 @@ private Q_SLOTS:
 
     void trafficFromAnEarlierReleaseOpensAndRepeats()
     {
-        const auto runs = loadRuns(RETRYLAB_SOURCE_DIR "/tests/data/traffic-version-3.retrylab");
+        const auto runs = loadRuns(RETRYLAB_SOURCE_DIR "/tests/data/traffic-kills-version-3.retrylab");
         QVERIFY(runs);
         const Recording &old = runs->constFirst().recording;
         QVERIFY(scoreOf(endOf(old)).duplicate > 0 && writeRuns(*runs).startsWith("retrylab-runs 3\n"));

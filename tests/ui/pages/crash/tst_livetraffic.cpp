@@ -305,7 +305,10 @@ private Q_SLOTS:
 
     void jitterIsComparedOnTheSameAxes()
     {
+        finishScenario("traffic-power-cut");
         finishScenario("traffic-no-jitter");
+        QTRY_VERIFY(sceneText().contains("2 gave up"));
+        QCOMPARE(scoreboard().size(), 1); // The two have too little in common.
         finishScenario("traffic-jitter");
         QTRY_VERIFY(sceneText().contains("Before · Jitter: 0%") && sceneText().contains("2 gave up"));
         const QStringList ends = timeline().scene().texts().filter(QRegularExpression("^[0-9].* m?s$"));

@@ -323,6 +323,14 @@ private Q_SLOTS:
         QVERIFY(showsLayers());
         takeNextStep("Run again with EXTRA");
         QCOMPARE(now().verdict(), Verdict::Once);
+        QCOMPARE(nextStep(), "Try live traffic");
+        click<QPushButton>("nextStep");
+        QTRY_COMPARE_WITH_TIMEOUT(nextStep(), "Try the fix", 120'000);
+        QVERIFY(now().experiment().isTraffic());
+        click<QPushButton>("nextStep");
+        QTRY_VERIFY_WITH_TIMEOUT(now().experiment().design.id == "one-commit" && now().totals().kills > 0, 120'000);
+        press("stopTraffic");
+        settle();
         QCOMPARE(nextStep(), "Start the lessons");
         click<QPushButton>("nextStep");
         QCOMPARE(find<QTabBar>("pages")->currentIndex(), int(MainWindow::Page::Lessons));

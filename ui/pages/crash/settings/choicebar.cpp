@@ -202,8 +202,9 @@ void ChoiceBar::showChoices()
     m_design->setToolTip(m_designTitle->toolTip() + u'\n' + m_experiment.design.title() + QStringLiteral(": ") +
                          m_experiment.design.summary());
     m_design->setAccessibleName(tr("Design") + QStringLiteral(": ") + m_experiment.design.title());
-    const bool hasNoCrash = m_presenting && !m_experiment.fault.place && !m_experiment.fault.cutsPower();
-    m_failure->setOther(tr("no crash"));
+    const bool cutsLater = m_experiment.isTraffic() && m_experiment.cutAfterRequests > 0;
+    const bool hasNoCrash = (m_presenting || cutsLater) && !m_experiment.fault.place && !m_experiment.fault.cutsPower();
+    m_failure->setOther(cutsLater ? tr("cut the power") : tr("no crash"));
     m_failure->setCurrentIndex(hasNoCrash ? -1 : m_experiment.fault.cutsPower() ? 1 : 0);
 }
 

@@ -208,7 +208,9 @@ bool PageDriver::clickTimeline(int choice)
 {
     auto *view = m_window->view().findChild<TimelineView *>();
     QList<SceneShape> shapes = view->scene().shapes;
-    shapes.removeIf([](const SceneShape &shape) { return shape.source.client < 0 && shape.kind != SceneShape::Kind::Link; });
+    shapes.removeIf([](const SceneShape &shape) {
+        return shape.source.client < 0 && shape.source.row < 0 && shape.kind != SceneShape::Kind::Link;
+    });
     if (!view->isVisible() || shapes.isEmpty())
         return false;
     const SceneShape &shape = shapes[shapes.size() - 1 - choice % shapes.size()];

@@ -97,7 +97,9 @@ const QList<Phrase> &labelPhrases()
     using enum Ending;
     static const QList<Phrase> phrases{
         {R"(repaired|^↩$)", {Kind::Verdict, Repaired}},
-        {R"(\bonce\b(?!.*repaired)|^✓$|^–$|not tested|pending)", {Kind::Verdict, Once}},
+        {R"(some gave up)", {Kind::Verdict, Nothing}},
+        {R"(^!$|at risk)", {}}, // See checkScore().
+        {R"(\bonce\b(?!.*(repaired|gave up))|^✓$|^–$|not tested|pending)", {Kind::Verdict, Once}},
         {R"(\bnothing\b|^○$)", {Kind::Verdict, Nothing}},
         {R"(\bhalf\b|^◐$)", {Kind::Verdict, Half}},
         {R"(\bduplicate\b|^×\d+\+?$)", {Kind::Verdict, Duplicate}},
