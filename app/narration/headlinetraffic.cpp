@@ -48,6 +48,15 @@ QString unsyncedText(const Moment &now)
                : QString();
 }
 
+/// An outbox alone would have duplicated these.
+QString deduplicatedText(const Moment &now)
+{
+    int ignored = 0;
+    for (int request = 0; request < now.assessment().requestCount(); ++request)
+        ignored += int(now.assessment().trace(request).ignoredAt >= 0);
+    return sentenceWithCount(HeadlineText::tr("Repeated emails that the receiver discarded: %L1."), ignored);
+}
+
 /// What the kills have tested.
 QString killCoverageText(const Moment &now)
 {
@@ -77,8 +86,8 @@ Headline headlineOfFinishedTraffic(const Moment &end, const TrafficScore &score)
     const bool needsCoverage = !score.harm() && qualifier != Qualifier::FaultMissed;
     headline.detail = joinedSentences(
         {sentenceWithCount(HeadlineText::tr("Also duplicated: %L1."), score.lost > 0 ? score.duplicate : 0), headline.detail,
-         gaveUpText(end, score), needsCoverage ? killCoverageText(end) : QString(), score.harm() ? QString() : unsyncedText(end),
-         trafficLimitText(end)});
+         gaveUpText(end, score), needsCoverage ? killCoverageText(end) : QString(),
+         score.harm() ? QString() : joinedSentences({deduplicatedText(end), unsyncedText(end)}), trafficLimitText(end)});
     return headline;
 }
 

@@ -255,6 +255,8 @@ Why explainTraffic(const Moment &moment, int chosenRequest)
     const QString name = inOneLine(request.request.rid) + QStringLiteral(": ");
     if (isChosen)
         why.title.prepend(name);
+    else if (const QString scope = headlineOfTraffic(moment).detail; tookEffectOnce(request.verdict()) && !moment.cut() && !scope.isEmpty())
+        why.paragraphs << scope;
     if (const QList<Claim> claims = whatCameOfIt(moment, request, !isChosen); !claims.isEmpty())
         why.paragraphs << (isChosen || tookEffectOnce(request.verdict()) ? QString() : name) + say(claims);
     if (moment.cut()) {

@@ -4888,6 +4888,10 @@ email</source>
         <source>Let the traffic run for longer to test the remaining kill points.</source>
         <translation>나머지 종료 지점까지 시험하려면 트래픽을 더 오래 실행하세요.</translation>
     </message>
+    <message>
+        <source>Repeated emails that the receiver discarded: %L1.</source>
+        <translation>받는 쪽이 중복 메일 %L1통을 걸러 냈습니다.</translation>
+    </message>
 </context>
 <context>
     <name>LabStatus</name>
@@ -9993,10 +9997,6 @@ in progress</source>
         <translation>HTTP에서는 상태 코드 %1에 해당합니다(IETF 초안 “The Idempotency-Key HTTP Header Field”).</translation>
     </message>
     <message>
-        <source>Another program changed the file during the run. Its rows are counted too, so the result reflects both.</source>
-        <translation>실행 중에 다른 프로그램이 파일을 변경했습니다. 그 프로그램의 행도 집계되므로 결과에는 양쪽의 변경이 모두 반영됩니다.</translation>
-    </message>
-    <message>
         <source>The client received a success reply, but another program has since deleted the request&apos;s rows.</source>
         <translation>클라이언트는 성공 응답을 받았지만, 그 뒤 다른 프로그램이 이 요청의 행을 삭제했습니다.</translation>
     </message>
@@ -10307,6 +10307,10 @@ in progress</source>
     <message>
         <source>The job exists, but a record is still in progress, so a retry after the lease expires may not recognise the job.</source>
         <translation>작업은 있지만 기록이 아직 처리 중이어서, 임대가 만료된 뒤의 재시도는 그 작업을 알아보지 못할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Another program changed the file during the run. Its changes are counted too, so the result reflects both.</source>
+        <translation>실행 중에 다른 프로그램이 파일을 변경했습니다. 결과에는 양쪽의 변경이 모두 반영됩니다.</translation>
     </message>
 </context>
 <context>
@@ -11522,8 +11526,8 @@ in progress</source>
         <translation>%1 (표시 중)</translation>
     </message>
     <message>
-        <source>(jobs left: %L1)</source>
-        <translation>(남은 작업: %L1)</translation>
+        <source>(jobs at restart: %L1)</source>
+        <translation>(재시작 시 작업 %L1개)</translation>
     </message>
 </context>
 <context>

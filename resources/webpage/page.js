@@ -62,7 +62,7 @@ function go(at = shown.at) {
 const hasMore = by => by > 0 ? shown.at < last() || !areOnRail() && shown.run + 1 < runs.length
     : shown.at > 0 || !areOnRail() && shown.run > 0;
 
-/// Moves to the next or previous moment that has a different headline or a question.
+/// Moves to the next or previous moment that has a different headline or a question. Traffic stops only at its key moments.
 function step(by) {
     if (!hasMore(by))
         return;
@@ -70,10 +70,11 @@ function step(by) {
         shown.run += by;
         return go(by > 0 ? 0 : last());
     }
-    const {moments, ask} = told();
+    const {moments, ask, stops: keyMoments} = told();
     if (by > 0 && isAsking())
         shown.said.set(shown.run, null); // Moving on skips the question.
-    const isStop = (_, at) => at === 0 || at === last() || moments[at].headline !== moments[at - 1].headline || ask && ask.at === at;
+    const isNews = at => keyMoments ? keyMoments.includes(at) : moments[at].headline !== moments[at - 1].headline;
+    const isStop = (_, at) => at === 0 || at === last() || isNews(at) || ask && ask.at === at;
     const stops = [...moments.keys()].filter(isStop);
     go(by > 0 ? stops.find(at => at > shown.at) : stops.reverse().find(at => at < shown.at));
 }

@@ -9,6 +9,7 @@
 #include "model/history/safety.h"
 #include "model/history/timeline.h"
 #include "narration/eventtext.h"
+#include "narration/keymoments.h"
 #include "narration/killpointresults.h"
 #include "narration/prediction.h"
 #include "narration/requeststatetext.h"
@@ -234,6 +235,10 @@ QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
     words[u"marks"] = marks;
     if (const FaultPlace &place = run.experiment.fault.place; run.experiment.isTraffic()) { // It has crashes at other places too.
         words[u"traffic"] = gridsJson(withBaseline(run.baseline, summarizeTraffic(end)), texts);
+        QJsonArray stops;
+        for (const qsizetype position : keyMomentsOf(run.experiment, run.events))
+            stops.append(position);
+        words[u"stops"] = stops;
         if (place.step() || place.relayStep())
             words[u"kill"] = place.step() ? QJsonObject{{QStringLiteral("gap"), *place.step()}}
                                           : QJsonObject{{QStringLiteral("relay"), *place.relayStep()}};

@@ -99,7 +99,8 @@ void TimelinePanel::showPosition(const Moment &moment)
     const Event *last = m_playback.lastEvent();
     // At the end, the headline states the result.
     const bool isOver = last && last->kind == EventKind::RunEnded && (moment.clients().isEmpty() || position == count);
-    const QString what = last && !isOver ? describe(*last, timeline.experiment()) : QString();
+    const bool isPresentedTraffic = m_playback.isPresenting() && timeline.experiment().isTraffic(); // Its picture says more.
+    const QString what = last && !isOver && !isPresentedTraffic ? describe(*last, timeline.experiment()) : QString();
     m_forward->setEnabled(position < count);
     const PageSubject subject = m_playback.subject();
     m_replay->setEnabled((subject == PageSubject::LiveRun || subject == PageSubject::Recording) && timeline.latest().hasEnded() &&

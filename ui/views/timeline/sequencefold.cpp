@@ -67,6 +67,11 @@ QList<Importance> importancesOf(const QList<FoldItem> &items)
     }
     for (const int i : firstOnLane.values() + lastOnLane.values())
         importances[i] = std::min(importances[i], Importance::Evidence);
+    for (int i = 0; i < firstHarm; ++i) { // Without its request, a late attempt would look like part of an earlier retry.
+        const ShapeSource &own = items[i].source, &harm = items[firstHarm].source;
+        if (items[i].kind == FoldItem::Kind::Message && own.tryNo > 2 && own.tryNo == harm.tryNo && own.client == harm.client)
+            importances[i] = std::min(importances[i], Importance::Harm);
+    }
     const QList<int> decisive = firstHarm >= 0                        ? QList{firstHarm}
                                 : lastCheck >= 0 || repeatedCall >= 0 ? QList{lastCheck, repeatedCall}
                                                                       : QList{lastWrite};

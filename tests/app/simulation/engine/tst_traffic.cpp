@@ -187,6 +187,17 @@ private Q_SLOTS:
         }
     }
 
+    void theReceiverGetsCreditForTheOutboxFix()
+    {
+        Experiment experiment = anywhere(u"outbox", 50);
+        LabTest alone, deduplicated;
+        const int duplicates = scoreOf(endOf(record(alone, experiment))).duplicate;
+        experiment.receiverRecognises = true;
+        const Moment end = endOf(record(deduplicated, experiment));
+        QCOMPARE(verdictTone(judgementOf(end)), VerdictTone::Good);
+        QVERIFY(explainTraffic(end, -1).paragraphs.value(0).contains(QString("receiver discarded: %1.").arg(duplicates)));
+    }
+
     void aRunThatMissedAKillPointIsNotSafe()
     {
         LabTest lab;

@@ -3,6 +3,7 @@
 #include "support/trafficcount.h"
 #include "ui/window/windowtest.h"
 #include "views/tables/rowsmodel.h"
+#include "views/timeline/sequencefold.h"
 #include "views/timeline/timelineview.h"
 
 #include <QComboBox>
@@ -301,6 +302,19 @@ private Q_SLOTS:
         for (QAction *panel : m_window->view().panelActions())
             panel->setChecked(false);
         QVERIFY(find<QComboBox>("journal")->isVisible());
+    }
+
+    void aFoldedTimelineNamesTheAttemptThatDidTheHarm()
+    {
+        using Item = Sequence::Item;
+        Sequence whole;
+        whole.lanes.resize(2);
+        for (int attempt = 1; attempt <= 5; ++attempt)
+            whole.items.append(
+                {Item::Kind::Message, Tone::Plain, 0, 1, QString::number(attempt), {.client = 0, .tryNo = attempt}});
+        whole.items.append({Item::Kind::Step, Tone::Bad, 1, -1, "INSERT", {.client = 0, .tryNo = 5}});
+        whole.items.last().role = Item::Role::Harm;
+        QCOMPARE(std::ranges::count(SequenceFolder(whole).folded(2).items, QString("5"), &Item::text), 1);
     }
 
     void jitterIsComparedOnTheSameAxes()

@@ -43,7 +43,8 @@ const QList<Phrase> &sentencePhrases()
         {R"((database|copy|file) is corrupt)", {Kind::Verdict, Corrupt}},
         {R"(The lab file is corrupt)", {Kind::LabFileCorrupt}},
 
-        {R"(^So far: |(nothing|None) duplicated or lost|^No duplicate or loss yet|^Also duplicated)", {}}, // See checkScore().
+        {R"(^So far: |(nothing|None) duplicated or lost|^No duplicate or loss yet|^Also duplicated|kill points have been hit)",
+         {}}, // See checkScore().
         {R"(^(?!So far)\D*(?<n>\d+) requests, each done once|No request has a duplicate|Each (request|message) took effect exactly once)",
          {Kind::Each, Once}},
         {R"((?<n>\d+) of (?<total>\d+) requests: [a-z ]*more than once)", {Kind::Share, Duplicate}},

@@ -122,7 +122,10 @@ void PageCheck::checkScore()
                  : ending == Ending::Lost      ? "lost"
                                                : "other"];
     }
+    QSet<std::pair<bool, int>> killPoints;
     for (const Event &event : m_truth.events()) {
+        if (event.kind == EventKind::Killed)
+            killPoints.insert({event.relay, event.step});
         actual["kills"] += event.kind == EventKind::Killed && !event.powerCut;
         actual["retries"] += event.kind == EventKind::RequestSent && event.tryNo > 1;
     }
@@ -142,6 +145,9 @@ void PageCheck::checkScore()
     for (const VisiblePage::Statement &statement : m_page.statements) {
         for (const auto &match : count.globalMatch(statement.text))
             expect(Rule::Score, match.captured(1).toInt() == score[match.captured(2)], statement.text, "the grid differs");
+        static const QRegularExpression coverage(R"((?:All|Only) (\d+) (of \d+ )?kill points have been hit)");
+        if (const auto match = coverage.match(statement.text); match.hasMatch())
+            expect(Rule::Score, match.captured(1).toInt() <= killPoints.size(), statement.text, "fewer were hit");
         if (statement.text.contains(noHarm))
             expect(Rule::Score, score["duplicated"] + score["lost"] == 0, statement.text, "the grid differs");
     }

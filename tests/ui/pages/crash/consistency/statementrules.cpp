@@ -42,9 +42,9 @@ QList<Assertion> assertionsOf(const VisiblePage::Statement &statement)
 void PageCheck::checkStatements()
 {
     using enum Assertion::Kind;
-    const bool isSummary = m_page.showsGrid || std::ranges::any_of(m_page.statements, [](const auto &statement) {
+    const bool isSummary = m_page.showsGrid || std::ranges::any_of(m_page.statements, [this](const auto &statement) {
                                return statement.panel == VisiblePage::Panel::Headline && statement.text.contains("kill point") &&
-                                      !statement.text.contains("Not tested");
+                                      !m_page.run.experiment.isTraffic() && !statement.text.contains("Not tested");
                            });
     QMap<int, std::pair<Ending, QString>> said; // By client.
     for (const VisiblePage::Statement &statement : m_page.statements) {
