@@ -586,7 +586,7 @@ private Q_SLOTS:
                                         "$R run traffic --requests 10000 --journal WAL --keep $D; code=$?; "
                                         "ls -l /proc/[0-9]*/fd 2>/dev/null | grep $D; exit $code");
         QCOMPARE(ended.code, 3);
-        QVERIFY2(ended.err.contains("full"), qPrintable(ended.err));
+        QVERIFY2(ended.err.contains("is full, so the last write failed"), qPrintable(ended.err));
         QCOMPARE(ended.out, ""); // No process has the file open.
     }
 };

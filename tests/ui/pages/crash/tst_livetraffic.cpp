@@ -317,6 +317,16 @@ private Q_SLOTS:
         QCOMPARE(std::ranges::count(SequenceFolder(whole).folded(2).items, QString("5"), &Item::text), 1);
     }
 
+    void theFixForAStuckKeyIsALease()
+    {
+        chooseDesign(u"in-progress-key");
+        chooseClients(u"continuous");
+        playUntil([](const Moment &moment) { return scoreOf(moment).lost > 0; });
+        QTRY_COMPARE(nextStep(), "Try the fix");
+        click<QPushButton>("nextStep");
+        QTRY_COMPARE_WITH_TIMEOUT(now().experiment().design.id, "in-progress-lease", 120'000);
+    }
+
     void jitterIsComparedOnTheSameAxes()
     {
         finishScenario("traffic-power-cut");
