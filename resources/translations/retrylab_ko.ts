@@ -7817,7 +7817,7 @@ email</source>
     </message>
     <message>
         <source>gave up</source>
-        <translation>포기함</translation>
+        <translation>포기</translation>
     </message>
     <message>
         <source>at risk</source>
@@ -9443,7 +9443,7 @@ in progress</source>
     </message>
     <message>
         <source>Workers</source>
-        <translation>worker 수</translation>
+        <translation>worker 프로세스</translation>
     </message>
     <message>
         <source>%1 (click to kill)</source>
