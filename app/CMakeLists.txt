@@ -40,7 +40,7 @@ target_include_directories(retrylab-app SYSTEM PRIVATE ${MD4C_INCLUDE_DIR} ${LIB
 if(WIN32) # These include <windows.h>, whose macros collide with names in other files.
     retrylab_separate_sources(cli/textlayout.cpp handlers/tracing/watchedprocess.cpp storage/labfile/scratchfolder.cpp
         support/platform/codepage.cpp support/platform/console.cpp support/platform/death.cpp
-        support/platform/fileoperations.cpp support/platform/pipes.cpp)
+        support/platform/fileoperations.cpp support/platform/pipes.cpp handlers/tracing/processtree.cpp)
 endif()
 
 # The process that is killed. Kept small: it starts in half the time of a program with widgets.

@@ -412,6 +412,14 @@ CommandSpec schedulesRow(const CommonOptions &common)
             .run = schedulesCommand};
 }
 
+Option strictDurabilityOption()
+{
+    return flagOption(
+        u"strict-durability"_s,
+        CommandLineText::tr(
+            "Simulate power cuts, and require the last commit to survive too. DELETE mode then needs synchronous=EXTRA."));
+}
+
 QList<CommandSpec> attackRows(const CommonOptions &common)
 {
     const Option program{
@@ -448,7 +456,8 @@ QList<CommandSpec> attackRows(const CommonOptions &common)
         {.name = u"attack --program"_s,
          .summary = CommandLineText::tr("test your own program with retries, crashes and races"),
          .example = u"\"python3 submit.py\""_s,
-         .options = OptionList{program, powerCut, seed, tracer, reportFormat, common.journal} + common.request,
+         .options = OptionList{program, powerCut, strictDurabilityOption(), seed, tracer, reportFormat, common.journal} +
+                    common.request,
          .run = attackProgramCommand},
     };
 }
@@ -603,6 +612,7 @@ CommandSpec gradeRow(const CommonOptions &common)
         {u"build"_s, Type::Text, u"CMD"_s,
          CommandLineText::tr("A command that compiles each submission first, such as “cc -o submit {} -lsqlite3”.")},
         {u"main"_s, Type::Text, u"NAME"_s, CommandLineText::tr("The name of the main file, if a student submitted several.")},
+        strictDurabilityOption(),
         flagOption(u"yes"_s, CommandLineText::tr("Do not ask for confirmation in a terminal.")),
         flagOption(u"bom"_s, CommandLineText::tr("Start CSV output with a UTF-8 byte-order mark, for Excel.")),
         integerOption(u"seed"_s, CommandLineText::tr("Seed for the random histories."), {0, kLargestInteger}, 1)};
@@ -611,7 +621,7 @@ CommandSpec gradeRow(const CommonOptions &common)
             .description = CommandLineText::tr(
                 "Tests each student’s program as attack --program does, with power cuts. Prints one row per student and writes a "
                 "feedback page for each. The programs run with your permissions, without a sandbox. The exit code is 0 whatever "
-                "the scores, and 1 if no program is found."),
+                "the scores, 1 if no program is found, and 3 if a problem on this computer prevented a grade."),
             .example = u"submissions.zip --format csv"_s,
             .options = own + OptionList{common.format, common.journal} + common.request,
             .run = gradeCommand};

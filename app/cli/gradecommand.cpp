@@ -1,5 +1,4 @@
 #include "classroom/grading/feedbackfolder.h"
-#include "classroom/grading/feedbackpage.h"
 #include "classroom/grading/gradesheet.h"
 #include "classroom/grading/gradetext.h"
 #include "classroom/grading/submissionreader.h"
@@ -9,12 +8,14 @@
 #include "support/files/typedpath.h"
 #include "support/files/writeerror.h"
 #include "support/i18n/contexts.h"
+#include "support/platform/termination.h"
 
 #include <QDir>
 #include <QTextStream>
 
 #include <algorithm>
 #include <cstdio>
+#include <mutex>
 #include <optional>
 
 #ifdef Q_OS_WIN
@@ -47,42 +48,92 @@ bool confirmGrading(const Invocation &call, qsizetype programs)
     return answer == u"y" || answer == u"yes";
 }
 
-struct GradedClass
-{
-    QList<Grade> grades;
-    std::optional<Error> writeError; ///< The first one.
-};
-
-/// Writes each page at once, so that an interrupted run keeps the finished ones.
-GradedClass gradeWithProgress(const QList<Submission> &submissions, GradingOptions options, const QString &pageFolder)
-{
-    constexpr qsizetype kShownName = 20; // The line must not wrap.
-    GradedClass graded;
-    FeedbackFolder pages(pageFolder);
-    ProgressLine progress;
-    for (const Submission &submission : submissions) {
-        const QString position = CommandLineText::tr("grading %1 of %2: %3")
-                                     .arg(QString::number(graded.grades.size() + 1), QString::number(submissions.size()),
-                                          inOneLine(submission.student, kShownName));
-        int checks = 0;
-        options.checked = [&](const CheckResult &) {
-            progress.write(position + QStringLiteral(" (%1/%2)").arg(++checks).arg(programChecks().size()));
-        };
-        progress.write(position);
-        graded.grades << gradeSubmission(submission, options);
-        const auto written = pages.write(submission.student, feedbackPage(graded.grades.constLast()));
-        if (!written && !graded.writeError)
-            graded.writeError = written.error();
-    }
-    return graded;
-}
-
 void printGrades(const QList<Grade> &grades, const Invocation &call, const Options &options)
 {
     if (call.has(u"bom"))
         QTextStream(stdout) << QChar(QChar::ByteOrderMark);
     options.print(options.format == Format::Csv ? forSpreadsheet(gradeSheet(grades)) : gradeSheet(grades));
 }
+
+/// Grades a class, and reports the finished rows even if a signal ends the process.
+class GradingRun
+{
+public:
+    GradingRun(const Invocation &call, const Options &options, const QList<Submission> &submissions, const QString &pageFolder)
+        : m_call(call), m_options(options), m_submissions(submissions), m_pageFolder(pageFolder), m_pages(pageFolder)
+    {
+        setInterruptReport([this] { report(); });
+    }
+    ~GradingRun() { setInterruptReport({}); }
+    Q_DISABLE_COPY_MOVE(GradingRun)
+
+    /// Returns the exit code.
+    int run(GradingOptions grading)
+    {
+        for (const Submission &submission : m_submissions) {
+            qsizetype checks = 0;
+            grading.checked = [&](const CheckResult &result) {
+                checks = result.check == ProgramCheck::NewRequest ? 1 : std::min(checks + 1, programChecks().size());
+                showProgress(submission, checks);
+            };
+            showProgress(submission, 0);
+            add(gradeSubmission(submission, grading));
+        }
+        return report();
+    }
+
+private:
+    void showProgress(const Submission &submission, qsizetype checks)
+    {
+        constexpr qsizetype kShownName = 20; // The line must not wrap.
+        const std::lock_guard lock(m_mutex);
+        if (m_isReported)
+            return;
+        m_progress.write(CommandLineText::tr("grading %1 of %2: %3")
+                             .arg(QString::number(m_grades.size() + 1), QString::number(m_submissions.size()),
+                                  inOneLine(submission.student, kShownName)) +
+                         QStringLiteral(" (%1/%2)").arg(checks).arg(programChecks().size()));
+    }
+
+    void add(const Grade &grade)
+    {
+        const std::lock_guard lock(m_mutex);
+        if (m_isReported) // The signal's clean-up may have broken this test.
+            return;
+        m_grades << grade;
+        if (const auto written = m_pages.write(grade); !written && !m_writeError)
+            m_writeError = written.error();
+    }
+
+    int report()
+    {
+        const std::lock_guard lock(m_mutex);
+        if (std::exchange(m_isReported, true))
+            return ExitCouldNotRun;
+        m_progress.write({});
+        printGrades(m_grades, m_call, m_options);
+        std::fflush(stdout);
+        complain(gradingTotalsText(m_grades, m_submissions.size()));
+        const auto zip = m_pages.writeMoodleZip(m_submissions.size());
+        if (m_writeError || !zip)
+            return runError(m_writeError ? *m_writeError : zip.error());
+        const auto errors = std::ranges::count(m_grades, Grade::Status::Error, &Grade::status);
+        if (errors < m_grades.size())
+            complain(savedFeedbackText(m_pageFolder, *zip));
+        return errors > 0 ? ExitCouldNotRun : ExitOk;
+    }
+
+    const Invocation &m_call;
+    const Options &m_options;
+    const QList<Submission> &m_submissions;
+    const QString m_pageFolder;
+    std::mutex m_mutex;
+    FeedbackFolder m_pages;
+    ProgressLine m_progress;
+    QList<Grade> m_grades;
+    std::optional<Error> m_writeError; ///< The first one.
+    bool m_isReported = false;
+};
 
 } // namespace
 
@@ -97,7 +148,8 @@ int gradeCommand(const Invocation &call, const Options &options)
                                  .mainName = call.value(u"main"),
                                  .request = options.base.request,
                                  .journal = options.base.file.journal,
-                                 .seed = quint32(call.integer(u"seed"))};
+                                 .seed = quint32(call.integer(u"seed")),
+                                 .requiresStrictDurability = call.has(u"strict-durability")};
     if (const auto checked = checkGradingOptions(grading); !checked)
         return usageError(checked.error().text());
     const QString path = pathFromText(call.value(u"path")), pageFolder = pathFromText(call.value(u"output"));
@@ -121,12 +173,8 @@ int gradeCommand(const Invocation &call, const Options &options)
     }
     if (const auto created = createFolder(pageFolder); !created)
         return runError(created.error());
-    const GradedClass graded = gradeWithProgress(found->submissions, grading, pageFolder);
-    printGrades(graded.grades, call, options);
-    if (graded.writeError)
-        return runError(*graded.writeError);
-    complain(CommandLineText::tr("feedback pages were saved in %1").arg(QDir::toNativeSeparators(pageFolder)));
-    return found->damage ? runError(*found->damage) : ExitOk;
+    const int code = GradingRun(call, options, found->submissions, pageFolder).run(grading);
+    return found->damage ? runError(*found->damage) : code;
 }
 
 } // namespace retrylab

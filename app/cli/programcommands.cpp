@@ -41,7 +41,8 @@ int attackProgramCommand(const Invocation &call, const Options &options)
                                 .request = options.base.request,
                                 .journal = options.base.file.journal,
                                 .folder = (*folder)->path(),
-                                .cutsPower = call.has(u"power-cut"),
+                                .cutsPower = call.has(u"power-cut") || call.has(u"strict-durability"),
+                                .requiresStrictDurability = call.has(u"strict-durability"),
                                 .seed = quint32(call.integer(u"seed")),
                                 .tracers = tracersNamed(call.value(u"tracer")),
                                 .checked = showProgress});

@@ -1878,10 +1878,6 @@
         <translation>학급의 프로그램을 채점하고 피드백 페이지 작성</translation>
     </message>
     <message>
-        <source>Tests each student’s program as attack --program does, with power cuts. Prints one row per student and writes a feedback page for each. The programs run with your permissions, without a sandbox. The exit code is 0 whatever the scores, and 1 if no program is found.</source>
-        <translation>각 학생의 프로그램을 attack --program과 같은 방법으로 전원 차단까지 검사합니다. 학생마다 한 행을 출력하고 피드백 페이지를 만듭니다. 프로그램은 샌드박스 없이 사용자의 권한으로 실행됩니다. 종료 코드는 점수와 관계없이 0이며, 프로그램을 하나도 찾지 못하면 1입니다.</translation>
-    </message>
-    <message>
         <source>warning: %1</source>
         <translation>경고: %1</translation>
     </message>
@@ -1904,10 +1900,6 @@
     <message>
         <source>cancelled; no program was run</source>
         <translation>취소했습니다. 프로그램을 실행하지 않았습니다</translation>
-    </message>
-    <message>
-        <source>feedback pages were saved in %1</source>
-        <translation>피드백 페이지를 %1에 저장했습니다</translation>
     </message>
     <message>
         <source>export a lecture as slides, notes, a worksheet, figures or a web page</source>
@@ -1940,6 +1932,14 @@
     <message>
         <source>there is not enough memory to finish the command</source>
         <translation>메모리가 부족하여 명령을 마칠 수 없습니다</translation>
+    </message>
+    <message>
+        <source>Simulate power cuts, and require the last commit to survive too. DELETE mode then needs synchronous=EXTRA.</source>
+        <translation>전원 차단을 시뮬레이션하고, 마지막 커밋까지 남아야 통과로 봅니다. DELETE 모드에서는 synchronous=EXTRA가 필요합니다.</translation>
+    </message>
+    <message>
+        <source>Tests each student’s program as attack --program does, with power cuts. Prints one row per student and writes a feedback page for each. The programs run with your permissions, without a sandbox. The exit code is 0 whatever the scores, 1 if no program is found, and 3 if a problem on this computer prevented a grade.</source>
+        <translation>각 학생의 프로그램을 attack --program과 같은 방법으로 전원 차단까지 검사합니다. 학생마다 한 행을 출력하고 피드백 페이지를 만듭니다. 프로그램은 샌드박스 없이 사용자의 권한으로 실행됩니다. 종료 코드는 점수와 관계없이 0이며, 프로그램이 없으면 1, 이 컴퓨터의 문제로 채점하지 못한 학생이 있으면 3입니다.</translation>
     </message>
 </context>
 <context>
@@ -3678,6 +3678,14 @@ email</source>
     <message>
         <source>fsync the directory</source>
         <translation>디렉터리 fsync</translation>
+    </message>
+    <message>
+        <source>write to %1</source>
+        <translation>%1에 쓰기</translation>
+    </message>
+    <message>
+        <source>truncate %1</source>
+        <translation>%1 자르기</translation>
     </message>
 </context>
 <context>
@@ -7473,6 +7481,222 @@ email</source>
         <source>A kill cannot leave this state; only writes that were not yet synced can. Check that every transaction runs with PRAGMA synchronous=FULL or EXTRA. SQLite reports no error for a misspelt level.</source>
         <translation>이 상태는 프로세스 종료로는 생기지 않고, 아직 동기화되지 않은 쓰기 때문에만 생깁니다. 모든 트랜잭션이 PRAGMA synchronous=FULL이나 EXTRA로 실행되는지 확인하세요. 수준 이름의 철자가 틀려도 SQLite는 오류를 내지 않습니다.</translation>
     </message>
+    <message>
+        <source>Status</source>
+        <translation>상태</translation>
+    </message>
+    <message>
+        <source>graded</source>
+        <translation>채점 완료</translation>
+    </message>
+    <message>
+        <source>review</source>
+        <translation>검토 필요</translation>
+    </message>
+    <message>
+        <source>error</source>
+        <translation>오류</translation>
+    </message>
+    <message>
+        <source>%1 is a notebook, which cannot be tested. Export it as a Python file.</source>
+        <translation>%1 파일은 노트북이어서 검사할 수 없습니다. Python 파일로 내보내세요.</translation>
+    </message>
+    <message>
+        <source>The student submitted text or a link instead of a file.</source>
+        <translation>파일 대신 텍스트나 링크를 제출했습니다.</translation>
+    </message>
+    <message>
+        <source>Not graded because of a problem on this computer: %1</source>
+        <translation>이 컴퓨터의 문제로 채점하지 못했습니다: %1</translation>
+    </message>
+    <message>
+        <source>%1 is empty.</source>
+        <translation>%1 파일이 비어 있습니다.</translation>
+    </message>
+    <message>
+        <source>Ignored: %1.</source>
+        <translation>제외한 파일: %1.</translation>
+    </message>
+    <message>
+        <source>An ignored program has a lower score. Check which one was meant.</source>
+        <translation>제외한 프로그램 중에 점수가 더 낮은 것이 있습니다. 어느 쪽이 답안인지 확인하세요.</translation>
+    </message>
+    <message>
+        <source>The latest upload could not be tested, so an earlier one was graded.</source>
+        <translation>마지막 제출물을 검사할 수 없어 이전 제출물을 채점했습니다.</translation>
+    </message>
+    <message>
+        <source>An ignored program could not be tested.</source>
+        <translation>제외한 프로그램 중에 검사하지 못한 것이 있습니다.</translation>
+    </message>
+    <message>
+        <source>Stages that could not be fully tested</source>
+        <translation>끝까지 검사하지 못한 단계</translation>
+    </message>
+    <message>
+        <source>Not graded</source>
+        <translation>채점하지 못함</translation>
+    </message>
+    <message>
+        <source>%1 (provisional: the teacher needs to review this submission)</source>
+        <translation>%1 (임시 점수: 교사의 검토가 필요합니다)</translation>
+    </message>
+    <message>
+        <source>Graded: %1 of %2</source>
+        <translation>%2명 중 %1명 채점 완료</translation>
+    </message>
+    <message>
+        <source>to review: %1</source>
+        <translation>검토 필요 %1명</translation>
+    </message>
+    <message>
+        <source>errors on this computer: %1</source>
+        <translation>이 컴퓨터의 오류 %1명</translation>
+    </message>
+    <message>
+        <source>remaining: %1</source>
+        <translation>남은 학생 %1명</translation>
+    </message>
+    <message>
+        <source>Feedback pages were saved in %1.</source>
+        <translation>피드백 페이지를 %1에 저장했습니다.</translation>
+    </message>
+    <message>
+        <source>For Moodle, upload %1.</source>
+        <translation>Moodle에는 %1 파일을 올리세요.</translation>
+    </message>
+    <message>
+        <source>The hand-in</source>
+        <translation>제출물</translation>
+    </message>
+    <message>
+        <source>The hand-in contains no code.</source>
+        <translation>제출물에 코드가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Commits are synced before the reply</source>
+        <translation>응답하기 전에 커밋을 fsync한다</translation>
+    </message>
+    <message>
+        <source>No transaction was open, so the %1 at line %2 committed by itself.</source>
+        <translation>열린 트랜잭션이 없어서 %2행의 %1 문이 자동 커밋되었습니다.</translation>
+    </message>
+    <message>
+        <source>Line %1 does not start one: with isolation_level=None, only BEGIN does.</source>
+        <translation>%1행은 트랜잭션을 시작하지 않습니다. isolation_level=None에서는 BEGIN을 직접 실행해야 합니다.</translation>
+    </message>
+    <message>
+        <source>A failed statement does not undo the earlier ones. After an error, execute ROLLBACK instead of COMMIT, and give no final reply.</source>
+        <translation>문장이 실패해도 앞서 실행한 문장은 취소되지 않습니다. 오류가 나면 COMMIT 대신 ROLLBACK을 실행하고, 최종 응답을 보내지 마세요.</translation>
+    </message>
+    <message>
+        <source>An SQL error at line %1</source>
+        <translation>%1행에서 SQL 오류가 나면</translation>
+    </message>
+    <message>
+        <source>Some changes had not reached the disk.</source>
+        <translation>일부 변경이 디스크에 기록되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Another connection is open, as on any busy server, so closing the database does not sync it.</source>
+        <translation>실제 서버처럼 다른 연결이 열려 있어서, 데이터베이스를 닫아도 fsync가 호출되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The deleted journal reappears and rolls back the last commit. Use PRAGMA synchronous=EXTRA, or WAL mode with FULL.</source>
+        <translation>삭제한 저널이 되살아나 마지막 커밋이 롤백됩니다. PRAGMA synchronous=EXTRA를 쓰거나 WAL 모드에서 FULL을 쓰세요.</translation>
+    </message>
+    <message>
+        <source>The process is killed during %1.</source>
+        <translation>%1 도중에 프로세스가 강제 종료됩니다.</translation>
+    </message>
+    <message>
+        <source>The process is killed before %1.</source>
+        <translation>%1 직전에 프로세스가 강제 종료됩니다.</translation>
+    </message>
+    <message>
+        <source>The statement fails with “database or disk is full”. An open transaction stays open.</source>
+        <translation>문장이 “database or disk is full” 오류로 실패합니다. 열려 있던 트랜잭션은 그대로 남습니다.</translation>
+    </message>
+    <message>
+        <source>A write fails during %1 because the disk is full.</source>
+        <translation>디스크가 가득 차서 %1 도중에 쓰기가 실패합니다.</translation>
+    </message>
+    <message>
+        <source>The query at line %1 found no row.</source>
+        <translation>%1행의 조회에서 행을 찾지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>The query at line %1 found %2.</source>
+        <translation>%1행의 조회 결과는 %2입니다.</translation>
+    </message>
+    <message>
+        <source>Line %1 raised an error that the program caught: “%2”.</source>
+        <translation>%1행에서 난 오류를 프로그램이 잡았습니다: “%2”.</translation>
+    </message>
+    <message>
+        <source>invalid reply %1</source>
+        <translation>형식에 맞지 않는 응답 %1</translation>
+    </message>
+    <message>
+        <source>The program used more than %1 GiB of memory.</source>
+        <translation>프로그램이 메모리를 %1 GiB 넘게 사용했습니다.</translation>
+    </message>
+    <message>
+        <source>SQL error</source>
+        <translation>SQL 오류</translation>
+    </message>
+    <message>
+        <source>caught %1</source>
+        <translation>잡은 예외: %1</translation>
+    </message>
+    <message>
+        <source>found no row</source>
+        <translation>조회 결과 없음</translation>
+    </message>
+    <message>
+        <source>found %1</source>
+        <translation>조회 결과 %1</translation>
+    </message>
+    <message>
+        <source>Advice: the program refuses very long keys. That is safe, but clients need to know the limit.</source>
+        <translation>참고: 프로그램이 매우 긴 키를 거부합니다. 안전하지만 클라이언트가 그 제한을 알아야 합니다.</translation>
+    </message>
+    <message>
+        <source>Advice: the program refuses an empty payload. That is safe, because it changes nothing.</source>
+        <translation>참고: 프로그램이 빈 요청 내용을 거부합니다. 아무것도 바꾸지 않으므로 안전합니다.</translation>
+    </message>
+    <message>
+        <source>Advice: the program takes the value “-n” for an option and refuses the request. That is safe, but such a value is data here.</source>
+        <translation>참고: 프로그램이 “-n”이라는 값을 옵션으로 보고 요청을 거부합니다. 안전하지만 여기서는 이런 값도 데이터입니다.</translation>
+    </message>
+    <message>
+        <source>Some histories are left out until “%1” passes.</source>
+        <translation>“%1” 검사를 통과할 때까지 일부 실행 이력은 제외합니다.</translation>
+    </message>
+    <message>
+        <source>Python cannot read the file, because it is saved in another encoding, such as UTF-16. Save it as UTF-8.</source>
+        <translation>파일이 UTF-16 같은 다른 인코딩으로 저장되어 Python이 읽을 수 없습니다. UTF-8로 저장하세요.</translation>
+    </message>
+    <message>
+        <source>The program stopped with an error: “%1”.</source>
+        <translation>프로그램이 오류로 중단되었습니다: “%1”.</translation>
+    </message>
+    <message>
+        <source>%1 (partly tested)</source>
+        <translation>%1 (일부만 검사)</translation>
+    </message>
+    <message>
+        <source>The file does not read its arguments, so its function submit() was called directly.</source>
+        <translation>파일이 명령줄 인수를 읽지 않아 submit() 함수를 직접 호출했습니다.</translation>
+    </message>
+    <message>
+        <source>It was at line %1: %2</source>
+        <translation>%1행을 실행하던 중이었습니다: %2</translation>
+    </message>
+    <message>
+        <source>%1 (caught by the program)</source>
+        <translation>%1 (프로그램이 잡은 예외)</translation>
+    </message>
 </context>
 <context>
     <name>Queue</name>
@@ -10880,16 +11104,8 @@ in progress</source>
         <translation>파일: %1</translation>
     </message>
     <message>
-        <source>Feedback pages were saved in %1.</source>
-        <translation>피드백 페이지를 %1에 저장했습니다.</translation>
-    </message>
-    <message>
         <source>Not graded yet.</source>
         <translation>아직 채점하지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>Graded: %1 of %2</source>
-        <translation>%2명 중 %1명 채점 완료</translation>
     </message>
     <message>
         <source>Grade programs…</source>
@@ -10950,6 +11166,10 @@ in progress</source>
     <message>
         <source>Details of the selected student</source>
         <translation>선택한 학생의 상세 결과</translation>
+    </message>
+    <message>
+        <source>Continue grading…</source>
+        <translation>이어서 채점…</translation>
     </message>
 </context>
 <context>

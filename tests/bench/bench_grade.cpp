@@ -45,7 +45,7 @@ int main(int argc, char *argv[]) // NOLINT(bugprone-exception-escape): each Resu
     int fullScores = 0;
     for (const Submission &submission : found->submissions) {
         const Grade grade = gradeSubmission(submission, {.request = {u"reader-1"_s, u"request-7"_s, u"report"_s}});
-        if (!pages.write(grade.student, feedbackPage(grade)))
+        if (!pages.write(grade))
             qFatal("cannot write a feedback page");
         fullScores += stagesPassed(grade.report) == programStages().size() ? 1 : 0;
     }

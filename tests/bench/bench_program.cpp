@@ -107,7 +107,7 @@ int main(int argc, char *argv[])
     bool isMet = measure("a correct program: all checks", runs, "resources/program-template/submit.py", {}, 6000);
     isMet &= compareTracers(runs);
     isMet &= measure("no deduplication: the first failure", runs, "resources/program-template/starter.py", ProgramCheck::Replay,
-                     1500);
+                     1000);
     isMet &= measure("no transaction: the first failure", runs, "tests/programs/wrong.py each-alone", ProgramCheck::Kill, 1500);
     isMet &= measure("a retry that waits forever", runs, "tests/programs/samples/wrong-lock-file-waits.py", ProgramCheck::Kill,
                      3000);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "handlers/checks/programattack.h"
+#include "handlers/checks/programstage.h"
 #include "handlers/report/failuretext.h"
 #include "handlers/report/programtext.h"
 
@@ -45,6 +46,15 @@ inline QString failureIds(const ProgramReport &report)
     for (const ProgramFailure &one : report.failures())
         all << programCheckId(one.check) + u' ' + programFaultId(one.violation.fault);
     return all.join(QStringLiteral(", "));
+}
+
+/// For example "PPF--".
+inline QString stageLetters(const ProgramReport &report)
+{
+    QString letters;
+    for (const ProgramStage stage : programStages())
+        letters += QLatin1Char("PF-"[int(stageStatus(report, stage))]);
+    return letters;
 }
 
 /// Everything that went wrong, for a failure message.

@@ -1,7 +1,9 @@
 #include "classroom/grading/feedbackfolder.h"
 
 #include "classroom/grading/feedbackpage.h"
+#include "classroom/grading/grader.h"
 #include "classroom/grading/safenames.h"
+#include "classroom/results/zippacking.h"
 #include "support/files/atomicwrite.h"
 #include "support/files/writeerror.h"
 
@@ -26,8 +28,9 @@ bool isFreeForFeedback(const QString &path)
 
 } // namespace
 
-Result<> FeedbackFolder::write(const QString &student, const QByteArray &page)
+Result<> FeedbackFolder::write(const Grade &grade)
 {
+    const QString &student = grade.student;
     if (const auto created = createFolder(m_path); !created)
         return created.error();
     const QDir folder(m_path);
@@ -36,7 +39,27 @@ Result<> FeedbackFolder::write(const QString &student, const QByteArray &page)
     for (int number = 2; m_usedNames.contains(name.toCaseFolded()) || !isFreeForFeedback(folder.filePath(name)); ++number)
         name = u"%1-%2.html"_s.arg(stem, QString::number(number));
     m_usedNames << name.toCaseFolded();
+    if (grade.status == Grade::Status::Error)
+        return Done{};
+    const QByteArray page = feedbackPage(grade);
+    ++m_written;
+    if (!grade.moodleFolder.isEmpty())
+        m_moodlePages.insert(grade.moodleFolder + u"/retry-lab-feedback.html"_s, page);
     return writeWhole(folder.filePath(name), page);
+}
+
+Result<QString> FeedbackFolder::writeMoodleZip(qsizetype students) const
+{
+    if (m_moodlePages.isEmpty())
+        return QString();
+    const QString partialName = u"moodle-feedback-partial.zip"_s,
+                  name = m_written == students ? u"moodle-feedback.zip"_s : partialName;
+    const auto packed = packZip(m_moodlePages);
+    if (const auto written = packed ? writeWhole(QDir(m_path).filePath(name), *packed) : packed.error(); !written)
+        return written.error();
+    if (name != partialName)
+        QDir(m_path).remove(partialName);
+    return name;
 }
 
 } // namespace retrylab

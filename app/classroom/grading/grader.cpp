@@ -1,7 +1,9 @@
 #include "classroom/grading/grader.h"
 
+#include "classroom/grading/gradestatus.h"
 #include "classroom/grading/mainfile.h"
 #include "classroom/grading/safenames.h"
+#include "handlers/checks/programstage.h"
 #include "handlers/tracing/pythonfinder.h"
 #include "storage/labfile/scratchfolder.h"
 #include "support/files/writeerror.h"
@@ -68,37 +70,59 @@ Result<> writeSubmittedFiles(QList<SubmittedFile> files, const QString &mainFile
     return Done{};
 }
 
-/// A grade with the main file, or with the reason why there is nothing to run.
-Grade gradeBeforeRunning(const Submission &submission, const GradingOptions &options)
+/// The main files to try, best first, or the reason why there is nothing to run.
+struct MainFileChoice
+{
+    QStringList candidates = {}; ///< One empty path if the command needs no main file.
+    Grade::Obstacle obstacle = Grade::Obstacle::None;
+    bool isGuessed = false;
+};
+
+MainFileChoice chooseMainFiles(const Submission &submission, const GradingOptions &options)
 {
     using Obstacle = Grade::Obstacle;
-    Grade grade{.student = submission.student, .mainFile = submission.mainFile, .unreadable = submission.unreadable};
-    if (!grade.mainFile.isEmpty())
-        return grade;
+    if (!submission.mainFile.isEmpty())
+        return {{submission.mainFile}};
     const QString command = options.command.trimmed(), commands = command + u' ' + options.build;
     const QStringList candidates = mainFileCandidates(submission.files, command.isEmpty() ? QString() : commands);
     if (!options.mainName.isEmpty()) {
-        grade.mainFile = findFileNamed(submission.files, options.mainName);
-        if (grade.mainFile.isEmpty() && candidates.size() > 1) {
-            grade.mainFile = options.mainName;
-            grade.obstacle = Obstacle::MainFileMissing;
-        }
-        if (!grade.mainFile.isEmpty())
-            return grade;
+        if (const QString named = findFileNamed(submission.files, options.mainName); !named.isEmpty())
+            return {{named}};
+        if (candidates.size() > 1)
+            return {{options.mainName}, Obstacle::MainFileMissing};
     }
-    if (!command.isEmpty() && !commands.contains(kMainFilePlaceholder)) {
-        grade.obstacle = submission.files.isEmpty() ? Obstacle::NoProgram : Obstacle::None;
-        return grade;
-    }
-    grade.mainFile = candidates.value(0);
-    grade.wasMainChosen = candidates.size() > 1 || (!candidates.isEmpty() && !options.mainName.isEmpty());
-    if (!candidates.isEmpty())
-        return grade;
-    if (hasSourceFile(submission))
-        grade.obstacle = Obstacle::OtherLanguage;
-    else
-        grade.obstacle = Obstacle::NoProgram;
-    return grade;
+    if (!command.isEmpty() && !commands.contains(kMainFilePlaceholder))
+        return {{QString()}, submission.files.isEmpty() ? Obstacle::NoProgram : Obstacle::None};
+    if (candidates.isEmpty())
+        return {{}, hasSourceFile(submission) ? Obstacle::OtherLanguage : Obstacle::NoProgram};
+    return {candidates, Obstacle::None, candidates.size() > 1 || !options.mainName.isEmpty()};
+}
+
+SubmittedFile submittedFileAt(const Submission &submission, const QString &path)
+{
+    const auto file = std::ranges::find(submission.files, path, &SubmittedFile::path);
+    return file == submission.files.end() ? SubmittedFile() : *file;
+}
+
+Grade untestedGrade(const Submission &submission, const QString &mainFile)
+{
+    const SubmittedFile file = submittedFileAt(submission, mainFile);
+    return {.student = submission.student,
+            .id = submission.id,
+            .moodleFolder = submission.moodleFolder,
+            .mainFile = mainFile,
+            .code = file.data,
+            .unreadable = submission.unreadable,
+            .claimedStages = file.claimedStages};
+}
+
+/// A build or a program that fails on a full disk or an exhausted quota looks like a student's mistake.
+Result<> checkFolderIsWritable(const QString &folder)
+{
+    constexpr qsizetype kProbeBytes = 1 << 20;
+    if (const QString cause = causeOfWriteFailure(folder + u"/probe"_s, kProbeBytes); !cause.isEmpty())
+        return Error{ErrorCode::CannotCreate, folder, cause};
+    return Done{};
 }
 
 Result<> buildAndTest(Grade &grade, const Submission &submission, const GradingOptions &options)
@@ -120,9 +144,11 @@ Result<> buildAndTest(Grade &grade, const Submission &submission, const GradingO
         if (!build)
             return build.error();
         grade.build = runBuild(*build, options.buildTimeoutMs, options.stop);
+        if (grade.build.status == BuildResult::Status::TimedOut)
+            grade.build = runBuild(*build, options.buildTimeoutMs, options.stop);
         if (grade.build.status != BuildResult::Status::Succeeded) {
             grade.obstacle = Grade::Obstacle::BuildFailed;
-            return Done{};
+            return checkFolderIsWritable(checks);
         }
     }
     const auto command = commandInFolder(options.command, sources, mainPath);
@@ -133,11 +159,61 @@ Result<> buildAndTest(Grade &grade, const Submission &submission, const GradingO
                                   .journal = options.journal,
                                   .folder = checks,
                                   .cutsPower = true,
+                                  .requiresStrictDurability = options.requiresStrictDurability,
                                   .seed = options.seed,
                                   .timeoutMs = options.timeoutMs,
                                   .stop = options.stop,
                                   .checked = options.checked});
-    return Done{};
+    return grade.report.error ? Done{} : checkFolderIsWritable(checks);
+}
+
+Grade gradeMainFile(const Submission &submission, const QString &mainFile, const GradingOptions &options)
+{
+    Grade grade = untestedGrade(submission, mainFile);
+    if (const auto tested = buildAndTest(grade, submission, options); !tested) {
+        grade.obstacle = Grade::Obstacle::SetupFailed;
+        grade.report.error = tested.error();
+    }
+    if (const auto error = grade.report.error) {
+        const bool isAboutSubmission = error->code == ErrorCode::BadArgument ||
+                                       (error->code == ErrorCode::CannotStart && error->subject.startsWith(grade.privateFolder));
+        if (!isAboutSubmission || !checkGradingOptions(options)) {
+            grade.status = Grade::Status::Error;
+            grade.report.checks = ProgramReport().checks; // Results from before the error may already be affected.
+        }
+    }
+    return grade;
+}
+
+/// -1 if the program could not be tested.
+int rankOf(const Grade &grade)
+{
+    return grade.report.resultOf(ProgramCheck::NewRequest).status == CheckResult::Status::NotRun ? -1
+                                                                                                 : stagesPassed(grade.report);
+}
+
+Grade gradeBestCandidate(const Submission &submission, const QStringList &candidates, const GradingOptions &options)
+{
+    constexpr qsizetype kMaxTested = 5;
+    Grade best = gradeMainFile(submission, candidates.constFirst(), options);
+    const int latestAttempt = submittedFileAt(submission, best.mainFile).attempt;
+    QList<int> ranks{rankOf(best)};
+    for (const QString &path : candidates.sliced(1)) {
+        const bool isEarlier = submittedFileAt(submission, path).attempt < latestAttempt;
+        const bool isSuperseded = rankOf(best) >= 0 && (isEarlier || filesUsedBy(best.mainFile, submission.files).contains(path));
+        if (best.status == Grade::Status::Error || options.stop.stop_requested())
+            break;
+        if (isSuperseded || isSupportFile(path))
+            continue;
+        Grade other = ranks.size() < kMaxTested ? gradeMainFile(submission, path, options) : Grade();
+        other.isFromEarlierAttempt = isEarlier;
+        ranks << rankOf(other);
+        if (rankOf(other) > rankOf(best) || other.status == Grade::Status::Error)
+            best = std::move(other);
+    }
+    best.hasOtherSolution = std::ranges::any_of(ranks, [&best](int rank) { return rank > 0 && rank != rankOf(best); });
+    best.hasUntestableProgram = rankOf(best) >= 0 && ranks.contains(-1);
+    return best;
 }
 
 } // namespace
@@ -159,22 +235,25 @@ Result<> checkGradingOptions(const GradingOptions &options)
 
 bool hasProgramToRun(const Submission &submission, const GradingOptions &options)
 {
-    return gradeBeforeRunning(submission, options).obstacle == Grade::Obstacle::None;
+    return chooseMainFiles(submission, options).obstacle == Grade::Obstacle::None;
 }
 
 Grade gradeSubmission(const Submission &submission, const GradingOptions &options)
 {
-    Grade grade = gradeBeforeRunning(submission, options);
+    const MainFileChoice choice = chooseMainFiles(submission, options);
+    const bool hasProgram = choice.obstacle == Grade::Obstacle::None;
+    Grade grade = hasProgram ? gradeBestCandidate(submission, choice.candidates, options)
+                             : untestedGrade(submission, choice.candidates.value(0));
+    if (!hasProgram)
+        grade.obstacle = choice.obstacle;
+    grade.wasMainChosen = choice.isGuessed;
+    const QStringList used = filesUsedBy(grade.mainFile, submission.files);
     for (const SubmittedFile &file : submission.files) {
-        if (file.path == grade.mainFile)
-            grade.claimedStages = file.claimedStages;
+        if (!hasProgram || isNotebook(file.path) || (choice.candidates.contains(file.path) && !used.contains(file.path)))
+            grade.ignoredFiles << file.path;
     }
-    if (grade.obstacle != Grade::Obstacle::None)
-        return grade;
-    if (const auto tested = buildAndTest(grade, submission, options); !tested) {
-        grade.obstacle = Grade::Obstacle::SetupFailed;
-        grade.report.error = tested.error();
-    }
+    if (grade.status != Grade::Status::Error)
+        grade.status = needsReview(grade) ? Grade::Status::Review : Grade::Status::Graded;
     return grade;
 }
 

@@ -21,6 +21,7 @@ struct GradingOptions
     Request request;
     Journal journal = Journal::Delete;
     quint32 seed = 1;
+    bool requiresStrictDurability = false;
     int timeoutMs = ProgramAttackOptions().timeoutMs;
     int buildTimeoutMs = 120'000;
     std::stop_token stop = {};
@@ -33,9 +34,24 @@ struct Grade
     /// Why the checker was not started.
     enum class Obstacle { None, NoProgram, OtherLanguage, MainFileMissing, BuildFailed, SetupFailed };
 
+    /// Whether the score can be published.
+    enum class Status {
+        Graded,
+        Review, ///< The score may not reflect the student's work.
+        Error,  ///< A problem on this computer prevented grading.
+    };
+
     QString student;
-    QString mainFile = {};      ///< For MainFileMissing, the name that was asked for.
-    bool wasMainChosen = false; ///< There were several candidates.
+    QString id = {}; ///< See Submission, as for `moodleFolder`.
+    QString moodleFolder = {};
+    Status status = Status::Review;
+    QString mainFile = {};             ///< For MainFileMissing, the name that was asked for.
+    bool wasMainChosen = false;        ///< There were several candidates.
+    QByteArray code = {};              ///< The contents of the main file.
+    QStringList ignoredFiles = {};     ///< Other programs and notebooks. Without a program, all files.
+    bool hasOtherSolution = false;     ///< One of them also passes a stage, but has a different score.
+    bool hasUntestableProgram = false; ///< One of them could not be tested.
+    bool isFromEarlierAttempt = false; ///< The latest upload could not be tested.
     QList<Submission::UnreadableFile> unreadable = {};
     QStringList claimedStages = {}; ///< See SubmittedFile.
     Obstacle obstacle = Obstacle::None;
@@ -51,6 +67,7 @@ Result<> checkGradingOptions(const GradingOptions &options);
 bool hasProgramToRun(const Submission &submission, const GradingOptions &options);
 
 /// Writes the files to a private temporary folder, builds them, runs every check including power cuts, and deletes the folder.
+/// Of several candidates for the main file, the best counts.
 /// This RUNS THE STUDENT'S CODE, so show gradingWarning() first. After a stop request, the result is incomplete.
 /// Blocks and uses every core; callable from any thread.
 Grade gradeSubmission(const Submission &submission, const GradingOptions &options);

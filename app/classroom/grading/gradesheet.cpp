@@ -1,5 +1,6 @@
 #include "classroom/grading/gradesheet.h"
 
+#include "classroom/grading/gradestatus.h"
 #include "classroom/grading/gradetext.h"
 #include "handlers/checks/programstage.h"
 #include "handlers/report/programtext.h"
@@ -9,7 +10,7 @@ namespace retrylab {
 
 using namespace Qt::StringLiterals;
 
-Sheet gradeSheet(const QList<Grade> &grades)
+Sheet gradeSheet(const QList<Grade> &grades, bool showsNotes)
 {
     Sheet sheet;
     sheet.name = u"grades"_s;
@@ -19,14 +20,18 @@ Sheet gradeSheet(const QList<Grade> &grades)
         sheet.columns.append({{}, programStageTitle(stage), Sheet::For::People});
     }
     sheet.columns.append({u"score"_s, ProgramText::tr("Score")});
+    sheet.columns.append({{}, ProgramText::tr("Status"), Sheet::For::People});
     sheet.columns.append({u"note"_s, ProgramText::tr("Note")});
+    sheet.columns.append({u"status"_s, {}, Sheet::For::Machines});
+    sheet.columns.append({u"student_id"_s, {}, Sheet::For::Machines});
     for (const Grade &grade : grades) {
         QVariantList row{grade.student};
         for (const ProgramStage stage : programStages()) {
             const CheckResult::Status status = stageStatus(grade.report, stage);
             row << checkStatusId(status) << checkStatusText(status);
         }
-        sheet.rows.append(row << stagesPassed(grade.report) << gradeNote(grade));
+        sheet.rows.append(row << stagesPassed(grade.report) << gradeStatusText(grade.status)
+                              << (showsNotes ? gradeNote(grade) : QString()) << gradeStatusId(grade.status) << grade.id);
     }
     return sheet;
 }

@@ -5,7 +5,7 @@
 
 namespace retrylab {
 
-/// One row per student: the name, each stage, the score and the note.
-Sheet gradeSheet(const QList<Grade> &grades);
+/// One row per student: the name, each stage, the score, the note, the status and the platform's ID.
+Sheet gradeSheet(const QList<Grade> &grades, bool showsNotes = true);
 
 } // namespace retrylab

@@ -1,13 +1,18 @@
 #include "classroom/grading/gradetext.h"
 
+#include "classroom/grading/gradestatus.h"
+#include "course/progress/handinfile.h"
 #include "handlers/checks/programstage.h"
 #include "handlers/report/failuretext.h"
 #include "handlers/report/programtext.h"
+#include "handlers/stages/sourcetext.h"
 #include "model/design/request.h"
 #include "support/i18n/contexts.h"
 
 #include <QDir>
 #include <QRegularExpression>
+
+#include <algorithm>
 
 namespace retrylab {
 
@@ -24,6 +29,8 @@ QString withoutLocalPaths(QString text, const Grade &grade)
             components << QRegularExpression::escape(component);
         return components.join(uR"([/\\]+)"_s);
     };
+    if (grade.status == Grade::Status::Error) // Only the teacher sees it, and needs the folder.
+        return text;
     if (!grade.privateFolder.isEmpty())
         text.remove(QRegularExpression(patternOf(grade.privateFolder) +
                                        uR"((?:[/\\]+(?:submission|checks(?:[/\\]+\d+\b)?))?[/\\]*(?:\./)?)"_s));
@@ -53,44 +60,94 @@ QString unreadableFileText(const Submission::UnreadableFile &file)
     return ProgramText::tr("%1 was skipped: %2").arg(file.name, file.reason);
 }
 
-bool hasFailedWithMessage(const ProgramError &trouble)
+QString noProgramText(const Grade &grade)
 {
-    return trouble.kind == ProgramError::Kind::NoAnswer && trouble.end.reason == ProgramEnd::Reason::Exited &&
-           trouble.end.code != 0 && !trouble.end.errorOutput.trimmed().isEmpty();
+    static const QRegularExpression document(uR"(\.(?:m?html?|pdf|md)$)"_s, QRegularExpression::CaseInsensitiveOption),
+        canvasText(uR"(^(?:text|link)\.html$)"_s);
+    if (const auto notebook = std::ranges::find_if(grade.ignoredFiles, isNotebook); notebook != grade.ignoredFiles.end())
+        return ProgramText::tr("%1 is a notebook, which cannot be tested. Export it as a Python file.").arg(*notebook);
+    if (!grade.unreadable.isEmpty())
+        return unreadableFileText(grade.unreadable.constFirst());
+    if (!grade.ignoredFiles.filter(canvasText).isEmpty())
+        return ProgramText::tr("The student submitted text or a link instead of a file.");
+    const QStringList documents = grade.ignoredFiles.filter(document);
+    return documents.isEmpty() ? ProgramText::tr("No program was found.")
+                               : unreadableFileText({documents.constFirst(), noHandInDataText()});
 }
 
 /// Why the program was not tested, or not to the end. Empty if it was.
 QString untestedText(const Grade &grade)
 {
     switch (grade.obstacle) {
-    case Grade::Obstacle::NoProgram: return ProgramText::tr("No program was found.");
+    case Grade::Obstacle::NoProgram: return noProgramText(grade);
     case Grade::Obstacle::OtherLanguage: return ProgramText::tr("No program in the expected language was found.");
     case Grade::Obstacle::MainFileMissing: return ProgramText::tr("The main file %1 was not found.").arg(grade.mainFile);
     case Grade::Obstacle::BuildFailed: return buildFailureText(grade.build);
     case Grade::Obstacle::SetupFailed:
     case Grade::Obstacle::None: break;
     }
+    if (grade.report.error && grade.status == Grade::Status::Error)
+        return ProgramText::tr("Not graded because of a problem on this computer: %1").arg(grade.report.error->text());
     if (grade.report.error)
         return ProgramText::tr("The program could not be tested: %1").arg(grade.report.error->text());
-    if (!grade.report.trouble)
-        return {};
-    ProgramError trouble = *grade.report.trouble;
-    if (hasFailedWithMessage(trouble)) // A reminder of the reply format would only distract.
-        trouble.kind = ProgramError::Kind::Ended;
-    return programErrorText(trouble);
+    if (grade.report.trouble && !grade.mainFile.isEmpty() && grade.code.trimmed().isEmpty())
+        return ProgramText::tr("%1 is empty.").arg(grade.mainFile);
+    return grade.report.trouble ? programErrorText(*grade.report.trouble) : QString();
 }
 
-/// The checks that were not run, except where a failure explains it.
-QStringList unexplainedOmissions(const ProgramReport &report)
+/// The stages without a verdict, and the checks that passed stages did without. Empty if there are none.
+QString omissionText(const ProgramReport &report)
 {
-    using Status = CheckResult::Status;
+    if (const CheckResult *omitted = unexplainedOmissionIn(report))
+        return ProgramText::tr("Not run: %1. %2").arg(programCheckId(omitted->check), checkDetails(*omitted).join(u' '));
     QStringList ids;
     for (const CheckResult &result : report.checks) {
-        if (result.status == Status::NotRun &&
-            (report.count(Status::Failed) == 0 || stageStatus(report, stageOf(result.check)) == Status::Passed))
+        if (result.reason == CheckResult::Reason::NoClock &&
+            stageStatus(report, stageOf(result.check)) == CheckResult::Status::Passed)
             ids << programCheckId(result.check);
     }
-    return ids;
+    return ids.isEmpty() ? QString() : ProgramText::tr("Not run: %1.").arg(ids.join(u", "_s));
+}
+
+QString failedCheckText(const ProgramFailure &failure)
+{
+    const TraceEntry *error = failure.codingError();
+    return ProgramText::tr("Check “%1” failed: %2.")
+        .arg(programCheckId(failure.check), error ? error->text : failureWords(failure));
+}
+
+/// What became of the files that were not graded.
+QStringList otherFileLines(const Grade &grade)
+{
+    QStringList lines, ignored = grade.ignoredFiles;
+    if (grade.obstacle == Grade::Obstacle::NoProgram)
+        ignored.removeIf([named = noProgramText(grade)](const QString &path) { return named.startsWith(path); });
+    if (!ignored.isEmpty())
+        lines << ProgramText::tr("Ignored: %1.").arg(inOneLine(ignored.join(u", "_s)));
+    if (grade.hasOtherSolution)
+        lines << ProgramText::tr("An ignored program has a lower score. Check which one was meant.");
+    if (grade.isFromEarlierAttempt)
+        lines << ProgramText::tr("The latest upload could not be tested, so an earlier one was graded.");
+    else if (grade.hasUntestableProgram && grade.status == Grade::Status::Review)
+        lines << ProgramText::tr("An ignored program could not be tested.");
+    for (const Submission::UnreadableFile &file : grade.unreadable)
+        lines << unreadableFileText(file);
+    return lines;
+}
+
+QString numberedCode(const QByteArray &bytes)
+{
+    constexpr qsizetype kMaxLines = 1000, kLongestLine = 300;
+    const auto code = decodeSource(bytes);
+    QStringList lines = code ? code->split(u'\n') : QStringList();
+    while (!lines.isEmpty() && lines.constLast().trimmed().isEmpty())
+        lines.removeLast();
+    const bool isCut = lines.size() > kMaxLines;
+    lines = lines.mid(0, kMaxLines);
+    for (qsizetype i = 0; i < lines.size(); ++i)
+        lines[i] = QString::number(i + 1).rightJustified(3) + u"  "_s + lines[i].left(kLongestLine).replace(u'\t', u"    "_s) +
+                   (lines[i].size() > kLongestLine ? u"…"_s : QString());
+    return lines.join(u'\n') + (isCut ? u"\n…"_s : QString());
 }
 
 /// Empty if every stage that a hand-in claims has passed.
@@ -102,26 +159,30 @@ QString unconfirmedStagesText(const Grade &grade)
             stageStatus(grade.report, stage) != CheckResult::Status::Passed)
             titles << programStageTitle(stage);
     }
-    return titles.isEmpty() ? QString()
-                            : ProgramText::tr("Claimed in the hand-in, but not confirmed: %1.").arg(titles.join(u", "_s));
+    return titles.isEmpty() || grade.status == Grade::Status::Error
+               ? QString()
+               : ProgramText::tr("Claimed in the hand-in, but not confirmed: %1.").arg(titles.join(u", "_s));
 }
 
 QList<GradeSection> checkSections(const ProgramReport &report)
 {
-    QList<GradeSection> failed, omitted;
+    QList<GradeSection> sections;
+    QStringList reasons;
     for (const CheckResult &result : report.checks) {
-        const QString id = programCheckId(result.check), details = checkDetails(result).join(u'\n');
+        const QString details = checkDetails(result).join(u'\n');
         if (result.status == CheckResult::Status::Failed) {
-            failed.append(
-                {u"✗ %1 (%2): %3"_s.arg(programStageTitle(stageOf(result.check)), id, programCheckTitle(result.check)), details});
-        } else if (result.status == CheckResult::Status::NotRun) {
-            if (!omitted.isEmpty() && omitted.constLast().text == details)
-                omitted.last().heading += u", "_s + id;
-            else
-                omitted.append({checkStatusText(result.status) + u": "_s + id, details});
+            sections.append({u"✗ %1 (%2): %3"_s.arg(programStageTitle(stageOf(result.check)), programCheckId(result.check),
+                                                    checkResultTitle(result)),
+                             details});
+        } else if (result.status == CheckResult::Status::NotRun &&
+                   stageStatus(report, stageOf(result.check)) == CheckResult::Status::NotRun) {
+            reasons << programStageTitle(stageOf(result.check)) + u": "_s + details;
         }
     }
-    return failed + omitted;
+    reasons.removeDuplicates();
+    if (!reasons.isEmpty())
+        sections.append({ProgramText::tr("Stages that could not be fully tested"), reasons.join(u'\n')});
+    return sections;
 }
 
 } // namespace
@@ -135,26 +196,19 @@ QString gradingWarning()
 
 QString gradeNote(const Grade &grade)
 {
-    constexpr qsizetype kLongestPart = 200;
-    QString untested = untestedText(grade);
-    if (const auto &trouble = grade.report.trouble; trouble && hasFailedWithMessage(*trouble))
-        untested = untested.remove(endText(trouble->end)).trimmed(); // In a narrow column, the message matters most.
-    QStringList parts;
-    if (const QString unconfirmed = unconfirmedStagesText(grade); !unconfirmed.isEmpty())
-        parts << unconfirmed;
-    if (const QList<ProgramFailure> failures = grade.report.failures(); !failures.isEmpty()) {
-        const ProgramFailure &first = failures.constFirst();
-        parts << ProgramText::tr("Check “%1” failed: %2.")
-                     .arg(programCheckId(first.check), programFaultWord(first.violation.fault));
-    }
-    if (!untested.isEmpty())
-        parts << untested;
-    else if (const QStringList omitted = unexplainedOmissions(grade.report); !omitted.isEmpty())
-        parts << ProgramText::tr("Not run: %1.").arg(omitted.join(u", "_s));
+    constexpr qsizetype kLongestPart = 250, kMaxFileLines = 3;
+    const QString untested = untestedText(grade);
+    QStringList parts{unconfirmedStagesText(grade)};
+    if (const QList<ProgramFailure> failures = grade.report.failures(); !failures.isEmpty())
+        parts << failedCheckText(failures.constFirst());
+    if (const auto slip = likelySlipIn(grade.report))
+        parts << failedCheckText(*slip);
+    parts << (untested.isEmpty() ? omissionText(grade.report) : untested);
     if (grade.wasMainChosen)
         parts << ProgramText::tr("Main file: %1.").arg(grade.mainFile);
-    if (!grade.unreadable.isEmpty())
-        parts << unreadableFileText(grade.unreadable.constFirst());
+    parts += otherFileLines(grade).mid(0, kMaxFileLines);
+    parts.removeAll(QString());
+    parts.removeDuplicates();
     for (QString &part : parts)
         part = inOneLine(withoutLocalPaths(part, grade).simplified(), kLongestPart);
     return parts.join(u' ');
@@ -162,7 +216,11 @@ QString gradeNote(const Grade &grade)
 
 QString scoreText(const Grade &grade)
 {
-    return ProgramText::tr("Stages passed: %1 of %2").arg(stagesPassed(grade.report)).arg(programStages().size());
+    const QString score = ProgramText::tr("Stages passed: %1 of %2").arg(stagesPassed(grade.report)).arg(programStages().size());
+    return grade.status == Grade::Status::Error ? ProgramText::tr("Not graded")
+           : grade.status == Grade::Status::Review
+               ? ProgramText::tr("%1 (provisional: the teacher needs to review this submission)").arg(score)
+               : score;
 }
 
 QList<GradeSection> gradeDetails(const Grade &grade)
@@ -177,8 +235,8 @@ QList<GradeSection> gradeDetails(const Grade &grade)
         summary << unconfirmed;
     if (hasResults)
         summary << programSummary(grade.report);
-    for (const Submission::UnreadableFile &file : grade.unreadable)
-        summary << unreadableFileText(file);
+    summary += otherFileLines(grade);
+    summary.removeDuplicates();
     QList<GradeSection> sections{{ProgramText::tr("Summary"), summary.join(u'\n')}};
     if (grade.obstacle == Grade::Obstacle::BuildFailed && !grade.build.output.trimmed().isEmpty())
         sections.append({ProgramText::tr("Build output"), grade.build.output.trimmed()});
@@ -191,7 +249,28 @@ QList<GradeSection> gradeDetails(const Grade &grade)
         sections += checkSections(grade.report);
     for (GradeSection &section : sections)
         section.text = withoutLocalPaths(section.text, grade);
+    if (const QString code = numberedCode(grade.code); !code.isEmpty())
+        sections.append({inOneLine(grade.mainFile), code});
     return sections;
+}
+
+QString gradingTotalsText(const QList<Grade> &grades, qsizetype students)
+{
+    const auto count = [&grades](Grade::Status status) { return std::ranges::count(grades, status, &Grade::status); };
+    QStringList parts{ProgramText::tr("Graded: %1 of %2").arg(count(Grade::Status::Graded)).arg(students)};
+    if (count(Grade::Status::Review) > 0)
+        parts << ProgramText::tr("to review: %1").arg(count(Grade::Status::Review));
+    if (count(Grade::Status::Error) > 0)
+        parts << ProgramText::tr("errors on this computer: %1").arg(count(Grade::Status::Error));
+    if (grades.size() < students)
+        parts << ProgramText::tr("remaining: %1").arg(students - grades.size());
+    return parts.join(u", "_s);
+}
+
+QString savedFeedbackText(const QString &folder, const QString &moodleZip)
+{
+    const QString saved = ProgramText::tr("Feedback pages were saved in %1.").arg(QDir::toNativeSeparators(folder));
+    return moodleZip.isEmpty() ? saved : saved + u' ' + ProgramText::tr("For Moodle, upload %1.").arg(moodleZip);
 }
 
 } // namespace retrylab

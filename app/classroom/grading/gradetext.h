@@ -22,7 +22,12 @@ struct GradeSection
     QString heading;
     QString text;
 };
-/// The summary, then each failed check, then the checks that were not run.
+/// The summary, each failed check, the stages without a verdict, and the code.
 QList<GradeSection> gradeDetails(const Grade &grade);
+
+/// How many of the students have each status, or none yet.
+QString gradingTotalsText(const QList<Grade> &grades, qsizetype students);
+/// `moodleZip` may be empty.
+QString savedFeedbackText(const QString &folder, const QString &moodleZip);
 
 } // namespace retrylab

@@ -1,6 +1,7 @@
 #include "classroom/grading/handinprogram.h"
 
 #include "course/progress/handin.h"
+#include "support/i18n/contexts.h"
 
 #include <QRegularExpression>
 
@@ -16,11 +17,16 @@ QString withPythonExtension(QString path)
 
 } // namespace
 
-std::optional<QByteArray> packedHandIn(const QByteArray &content)
+std::optional<Result<QByteArray>> packedHandIn(const QByteArray &content)
 {
-    const auto read = readHandIn(content, {});
-    if (!read || !read->progress.handler)
+    const auto json = handInData(content);
+    if (!json && (content.isEmpty() || json.error().text() == noHandInDataText()))
         return std::nullopt;
+    const auto read = json ? HandIn::fromJson(*json, ProgramText::tr("The hand-in")) : json.error();
+    if (!read)
+        return read.error();
+    if (!read->progress.handler)
+        return Error{ErrorCode::BadArgument, ProgramText::tr("The hand-in contains no code."), {}};
     HandIn packed{read->name, read->at, {}, {}, {}, {}};
     packed.progress.handler = read->progress.handler;
     return packed.toJson();

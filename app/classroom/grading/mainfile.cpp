@@ -55,13 +55,6 @@ qsizetype usualNameRank(const QString &path)
     return rank < 0 ? kUnusualName : rank;
 }
 
-bool isSupportFile(const QString &path)
-{
-    static const QRegularExpression pattern(uR"((?:^|/)(?:tests?[/_.]|(?:conftest|setup|__init__)\.py$)|[_.]tests?\.\w+$)"_s,
-                                            QRegularExpression::CaseInsensitiveOption);
-    return path.contains(pattern);
-}
-
 /// The module names that the files import from each other. Imports by tests do not count, because they import the main file.
 QSet<QString> importedModules(const QList<SubmittedFile> &files)
 {
@@ -169,6 +162,27 @@ bool isSingleProgram(const QList<SubmittedFile> &files)
     }
     return entryPoints.size() == 1 && !entryPoints.constFirst().contains(u'/') &&
            (hasModules || usualNameRank(entryPoints.constFirst()) != kUnusualName);
+}
+
+bool isSupportFile(const QString &path)
+{
+    static const QRegularExpression pattern(uR"((?:^|/)(?:tests?[/_.]|(?:conftest|setup|__init__)\.py$)|[_.]tests?\.\w+$)"_s,
+                                            QRegularExpression::CaseInsensitiveOption);
+    return path.contains(pattern);
+}
+
+QStringList filesUsedBy(const QString &mainFile, const QList<SubmittedFile> &files)
+{
+    QStringList used{mainFile};
+    for (qsizetype i = 0; i < used.size(); ++i) {
+        const auto importer = std::ranges::find(files, used[i], &SubmittedFile::path);
+        const QSet<QString> modules = importer == files.end() ? QSet<QString>() : importedModules({*importer});
+        for (const SubmittedFile &file : files) {
+            if (modules.contains(moduleNameOf(file.path)) && !used.contains(file.path))
+                used << file.path;
+        }
+    }
+    return used;
 }
 
 } // namespace retrylab

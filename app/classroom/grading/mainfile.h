@@ -14,6 +14,10 @@ bool hasSourceFile(const Submission &submission);
 /// a usual name such as submit.py. `commands` selects the language if it names a known tool; if it is empty, only Python counts.
 QStringList mainFileCandidates(const QList<SubmittedFile> &files, const QString &commands);
 
+/// Whether the name is that of a test or of a packaging file.
+bool isSupportFile(const QString &path);
+/// The paths of the main file and of the files that it imports, directly or not.
+QStringList filesUsedBy(const QString &mainFile, const QList<SubmittedFile> &files);
 /// The path of the file with this name or path, ignoring case if there is no exact match. Empty if there is none.
 QString findFileNamed(const QList<SubmittedFile> &files, const QString &name);
 

@@ -27,6 +27,8 @@ struct Submission
     QList<SubmittedFile> files = {}; ///< Oldest upload first.
     QString mainFile = {};           ///< The path of one of the files. If empty, gradeSubmission() chooses it.
     QList<UnreadableFile> unreadable = {};
+    QString id = {};           ///< The student's ID on the learning platform, if there is one.
+    QString moodleFolder = {}; ///< See Submitter.
 };
 
 } // namespace retrylab

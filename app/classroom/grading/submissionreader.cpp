@@ -189,6 +189,7 @@ struct StudentUploads
 {
     QString name;
     QString id;
+    QString moodleFolder;
     QMap<QString, Upload> uploads; ///< By time.
 
     void add(const QString &time, DownloadEntry entry, const QStringList &ownParts)
@@ -207,7 +208,7 @@ struct StudentUploads
 /// A later upload replaces files of the same name and keeps the others.
 Submission submissionOf(const StudentUploads &student)
 {
-    Submission submission{student.name};
+    Submission submission{.student = student.name, .id = student.id, .moodleFolder = student.moodleFolder};
     int attempt = 0;
     bool followsBundle = false;
     for (Upload upload : student.uploads) {
@@ -231,6 +232,7 @@ void addPlatformEntry(StudentUploads &student, const DownloadEntry &entry)
     const Submitter &submitter = entry.file.submitter;
     student.name = submitter.name;
     student.id = submitter.id;
+    student.moodleFolder = submitter.moodleFolder;
     student.add(submitter.upload, entry, ownPartsOf(entry.file));
 }
 

@@ -10,7 +10,7 @@ namespace retrylab {
 
 namespace {
 
-enum class LearningPlatform { None, Canvas, Moodle, Blackboard };
+enum class LearningPlatform { None, Canvas, AnonymousCanvas, Moodle, Blackboard };
 
 struct PlatformName
 {
@@ -33,8 +33,10 @@ PlatformName platformNameIn(const QString &path)
 {
     static const QRegularExpression moodle(
         QStringLiteral(R"(^(?<name>.*?)_(?<id>\d+)_assignsubmission_[a-z]+(?:_(?<file>.*))?$)"));
-    static const QRegularExpression canvas(
-        QStringLiteral(R"(^(?<name>.*?)_(?:(?:LATE|late)_)?(?<id>[1-9]\d*)_(?<upload>[1-9]\d{0,19})_(?<file>.+)$)"));
+    static const QString canvasUpload = QStringLiteral(R"((?:(?<upload>[1-9]\d{0,19})_|(?=(?:text|link)\.html$))(?<file>.+)$)");
+    static const QRegularExpression canvas(QStringLiteral(R"(^(?<name>.*?)_(?:(?:LATE|late)_)?(?<id>[1-9]\d*)_)") + canvasUpload);
+    static const QRegularExpression anonymousCanvas(QStringLiteral(R"(^(?:(?:LATE|late)_)?(?<name>anon_(?<id>[A-Za-z\d]{5}))_)") +
+                                                    canvasUpload);
     const QStringList parts = path.normalized(QString::NormalizationForm_C).split(u'/');
     const auto found = [&parts](LearningPlatform platform, const QRegularExpressionMatch &match, qsizetype depth) {
         Submitter submitter;
@@ -46,6 +48,14 @@ PlatformName platformNameIn(const QString &path)
         submitter.upload = match.captured(u"upload").rightJustified(20, u'0');
         submitter.folder = parts.first(depth).join(u'/');
         submitter.depth = depth;
+        if (platform == LearningPlatform::Moodle) {
+            // The importer splits the name at underscores. Before Moodle 4.1, it needs a trailing one, as its downloads have.
+            submitter.moodleFolder = QStringLiteral("%1_%2_assignsubmission_file%3")
+                                         .arg(
+                                             submitter.name.left(50).replace(
+                                                 QRegularExpression(QStringLiteral(R"([_<>:"\\|?*\p{C}])")), QStringLiteral(" ")),
+                                             submitter.id, match.hasCaptured(u"file") ? u"_" : u"");
+        }
         return PlatformName{platform, submitter, parts[depth]};
     };
     for (qsizetype i = 0; i < parts.size(); ++i) {
@@ -57,6 +67,8 @@ PlatformName platformNameIn(const QString &path)
     }
     for (qsizetype i = 0; i < parts.size(); ++i) {
         const bool isFile = i + 1 == parts.size() || parts[i].endsWith(u".zip", Qt::CaseInsensitive);
+        if (const auto match = anonymousCanvas.match(parts[i]); isFile && match.hasMatch())
+            return found(LearningPlatform::AnonymousCanvas, match, i);
         if (const auto match = canvas.match(parts[i]); isFile && match.hasMatch())
             return found(LearningPlatform::Canvas, match, i);
     }

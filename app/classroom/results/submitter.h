@@ -10,6 +10,7 @@ namespace retrylab {
 /// The student who uploaded a file, according to the name that a learning platform gave it or its folder.
 ///
 ///     Canvas      name_[LATE_]userid_fileid_file
+///                 name_[LATE_]userid_text.html or _link.html, and [LATE_]anon_id_… with anonymous grading
 ///     Moodle      Full Name_id_assignsubmission_file_file, or a folder with that name
 ///     Blackboard  title_user_attempt_date_file, with the receipt title_user_attempt_date.txt
 struct Submitter
@@ -22,6 +23,8 @@ struct Submitter
     QString folder;        ///< The folder or zip file that contains the platform's name.
     qsizetype depth = 0;   ///< The index of that name in the path.
     bool isCertain = true; ///< False if the name may resemble Canvas's by coincidence, as "lab_3_20261234_kim.pdf" does.
+
+    QString moodleFolder = {}; ///< From Moodle: the folder in which its importer expects feedback for this student.
 
     bool isKnown() const { return !key.isEmpty(); }
 };

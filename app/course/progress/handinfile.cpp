@@ -95,8 +95,13 @@ Result<QByteArray> handInData(const QByteArray &file)
     }
     if (!json.isEmpty())
         return json;
-    return refuse(LessonText::tr("The file contains no answers that Retry Lab can read. If it is a hand-in, ask for the "
-                                 "original file, saved by the current version."));
+    return refuse(noHandInDataText());
+}
+
+QString noHandInDataText()
+{
+    return LessonText::tr("The file contains no answers that Retry Lab can read. If it is a hand-in, ask for the "
+                          "original file, saved by the current version.");
 }
 
 Result<HandIn> readHandIn(const QByteArray &file, const QString &path)

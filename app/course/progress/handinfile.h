@@ -12,5 +12,7 @@ inline constexpr qsizetype kHandInSizeLimit = 20'000'000;
 /// The JSON embedded in a hand-in: PDF, HTML, MHTML or Markdown, recognised by content.
 /// An error gives only the reason; the caller names the file.
 Result<QByteArray> handInData(const QByteArray &file);
+/// The reason that handInData() gives for a file without any sign of a hand-in.
+QString noHandInDataText();
 
 } // namespace retrylab

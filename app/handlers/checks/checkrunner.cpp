@@ -1,6 +1,7 @@
 #include "handlers/checks/checkrunner.h"
 
 #include "handlers/checks/historyshrinker.h"
+#include "handlers/tracing/tracerecorder.h"
 
 #include <algorithm>
 #include <atomic>
@@ -10,18 +11,25 @@ namespace retrylab {
 
 namespace {
 
-/// What a request without a fault was doing: raising its exception, hanging, making its first write, or else replying.
-std::optional<SourceLine> tellingLineOf(const ProgramRun &run)
+/// What a request without a fault was doing: hanging, raising an exception, making its first write, or else replying.
+std::optional<SourceLine> tellingLineOf(const ProgramRun &run, bool isReplyWrong)
 {
     using Kind = TraceEntry::Kind;
     const QList<TraceEntry> &trace = run.end.trace;
+    if (!run.endedByItself() && run.end.lastLine)
+        return run.end.lastLine;
     if (auto raised = run.exchange.reply ? std::nullopt : exceptionLine(run.end.errorOutput))
         return raised;
     const auto write = std::ranges::find_if(trace, [](const TraceEntry &one) {
         return one.kind == Kind::FileOperation && one.text.startsWith(QStringLiteral("write ") + requestfile::name);
     });
-    if (write != trace.end() && run.endedByItself())
+    if (write != trace.end() && !isReplyWrong)
         return write->source;
+    if (const auto returned = std::ranges::find_if(trace, [](const TraceEntry &one) { return one.origin.has_value(); });
+        returned != trace.end())
+        return returned->origin;
+    if (const TraceEntry *caught = run.exchange.reply ? nullptr : lastCaughtError(trace))
+        return caught->source;
     const auto last = std::find_if(trace.crbegin(), trace.crend(), [&run](const TraceEntry &one) {
         return one.source && (one.kind == Kind::Output || !run.exchange.reply);
     });
@@ -29,13 +37,14 @@ std::optional<SourceLine> tellingLineOf(const ProgramRun &run)
 }
 
 /// For each fault, and for the step that violates the specification.
-void addSourceLines(QList<ExecutedStep> &steps)
+void addSourceLines(QList<ExecutedStep> &steps, const Violation &violation)
 {
     for (ExecutedStep &one : steps) {
         if (one.result.target)
             one.source = one.result.target->source;
         else if (&one == &steps.constLast() && one.step.kind == ProgramStep::Kind::Send)
-            one.source = tellingLineOf(one.result.runs.constFirst());
+            one.source = tellingLineOf(one.result.runs.constFirst(),
+                                       violation.exchange && violation.fault != ProgramFault::Duplicate);
         if (auto &timedOut = one.result.timedOut; timedOut && timedOut->source)
             timedOut->source = timedOut->source->withText();
         if (one.source)
@@ -66,6 +75,7 @@ Result<CheckResult> CheckRunner::run(ProgramCheck check, const QList<PlannedHist
     m_hangCount += int(hasHung);
     for (qsizetype i = 0; i < histories.size() && !m_setup.stop.stop_requested(); ++i) {
         const HistoryResult &result = (*results)[i];
+        outcome.refused += result.refused;
         if (!result.violation && m_setup.keepsHistories)
             outcome.survived << result.steps;
         if (!result.violation)
@@ -82,10 +92,10 @@ Result<CheckResult> CheckRunner::run(ProgramCheck check, const QList<PlannedHist
             m_cache.clear();
             return run(check, histories);
         }
-        HistoryResult shortest = hasHung ? result : shrink(histories[i].steps, result);
-        addSourceLines(shortest.steps);
-        outcome.failures.append(
-            {check, shortest.violation.value_or(*result.violation), shortest.steps, histories[i].faultPoints});
+        HistoryResult shortest = hasHung ? result : shrink(check, histories[i].steps, result);
+        const Violation violation = shortest.violation.value_or(*result.violation);
+        addSourceLines(shortest.steps, violation);
+        outcome.failures.append({check, violation, shortest.steps, histories[i].faultPoints});
     }
     if (!outcome.failures.isEmpty())
         outcome.status = CheckResult::Status::Failed;
@@ -140,7 +150,7 @@ bool CheckRunner::isReproducible(const ProgramHistory &history)
     return result && result->violation;
 }
 
-HistoryResult CheckRunner::shrink(ProgramHistory history, HistoryResult result)
+HistoryResult CheckRunner::shrink(ProgramCheck check, ProgramHistory history, HistoryResult result)
 {
     const auto faultOf = [](const HistoryResult &one) {
         return one.violation ? std::optional(one.violation->fault) : std::nullopt;
@@ -155,8 +165,10 @@ HistoryResult CheckRunner::shrink(ProgramHistory history, HistoryResult result)
     };
     while (history.size() > 1 && fails(history.first(history.size() - 1))) // Steps after the violation never ran.
         history.removeLast();
-    // A single fault is the subject of its check, even if the program fails without it too.
-    shrinkHistory(history, std::ranges::count_if(history, &ProgramStep::isFault) == 1 && history.constFirst().isFault(), fails);
+    // These checks send only the example, which is known to work without their fault.
+    const bool keepsFaults = check == ProgramCheck::Kill || check == ProgramCheck::WriteError || check == ProgramCheck::Race ||
+                             check == ProgramCheck::PowerCut;
+    shrinkHistory(history, keepsFaults, fails);
     return result;
 }
 

@@ -30,7 +30,7 @@ private:
     HistoryRunner runnerIn(ProgramWorkspace &workspace, StepCache &cache) const;
     Result<std::vector<HistoryResult>> runAll(const QList<PlannedHistory> &histories);
     bool isReproducible(const ProgramHistory &history);
-    HistoryResult shrink(ProgramHistory history, HistoryResult result);
+    HistoryResult shrink(ProgramCheck check, ProgramHistory history, HistoryResult result);
 
     std::deque<ProgramWorkspace> &m_workspaces;
     StepCache &m_cache;

@@ -1,6 +1,6 @@
 #include "handlers/checks/historyplanner.h"
 
-#include <QRandomGenerator>
+#include "handlers/checks/randomhistories.h"
 
 #include <algorithm>
 
@@ -12,11 +12,25 @@ namespace {
 
 using StepKind = ProgramStep::Kind;
 
+constexpr QStringView kOptionLikeText = u"-n";
+
 ProgramHistory sending(const QList<Request> &requests)
 {
     ProgramHistory steps;
     for (const Request &request : requests)
         steps.append({.request = request});
+    return steps;
+}
+
+/// Like sending(), but the program may refuse empty or option-like values and very long keys.
+ProgramHistory offering(const QList<Request> &requests)
+{
+    ProgramHistory steps = sending(requests);
+    for (ProgramStep &step : steps) {
+        const Request &request = step.request;
+        step.mayBeRefused = hasVeryLongKey(request) || request.payload.trimmed().isEmpty() ||
+                            QStringList{request.scope, request.rid, request.payload}.contains(kOptionLikeText);
+    }
     return steps;
 }
 
@@ -52,13 +66,30 @@ HistoryPlanner::HistoryPlanner(HistoryRunner &runner, const Setup &setup)
 {
 }
 
-Result<QList<PlannedHistory>> HistoryPlanner::historiesFor(ProgramCheck check, bool detectsConflicts)
+Result<QList<PlannedHistory>> HistoryPlanner::historiesFor(ProgramCheck check, const QList<ProgramCheck> &broken)
 {
-    m_detectsConflicts = detectsConflicts;
+    m_broken = broken;
+    m_limitedBy.clear();
     QList<PlannedHistory> all = plan(check);
     if (m_error)
         return *m_error;
     return all;
+}
+
+bool HistoryPlanner::canUse(const QList<ProgramCheck> &checks)
+{
+    const auto broken = std::ranges::find_first_of(checks, m_broken);
+    if (broken != checks.end() && !m_limitedBy.contains(*broken))
+        m_limitedBy << *broken;
+    return broken == checks.end();
+}
+
+bool HistoryPlanner::worksAlone(const Request &sent)
+{
+    const auto result = m_runner.run(offering({sent, sent}));
+    if (!result)
+        m_error = result.error();
+    return result && !result->violation;
 }
 
 Request HistoryPlanner::request(int scope, int rid, int payload) const
@@ -97,7 +128,7 @@ QList<PlannedHistory> HistoryPlanner::plan(ProgramCheck check)
     case ProgramCheck::Replay: return {{sending({a, a, a})}};
     case ProgramCheck::OtherId: {
         const Request samePayload = request(0, 1, 0), c = request(0, 2, 2);
-        return {{sending({a, samePayload, a, samePayload})}, {sending({a, b, c, b, a})}};
+        return {{sending({a, samePayload, a, samePayload})}, {sending({a, c, b, c, a})}};
     }
     case ProgramCheck::OtherScope:
         return {{sending({a, request(1, 0, 0), a, request(1, 0, 0)})}, {sending({a, request(1, 0, 1)})}};
@@ -142,13 +173,20 @@ QList<PlannedHistory> HistoryPlanner::similarKeys() const
     }
     if (m_scopes.isFreeText() && a.scope.toUpper() != a.scope)
         ids.append({a.scope.toUpper(), a.rid, a.payload});
-    return {{sending(ids << a)}, {sending(joined)}};
+    QList<PlannedHistory> all{{sending(ids << a)}, {sending(joined)}};
+    const QStringList veryLong = lookAlikes(5000).constLast();
+    if (m_ids.isFreeText())
+        all.append({offering({{a.scope, veryLong[0], a.payload}, {a.scope, veryLong[1], a.payload}})});
+    if (m_scopes.isFreeText())
+        all.append({offering({{veryLong[0], a.rid, a.payload}, {veryLong[1], a.rid, a.payload}})});
+    return all;
 }
 
 QList<PlannedHistory> HistoryPlanner::specialTexts() const
 {
     const Request a = request(0, 0, 0);
-    const QString quoted = u"it's \"100%\" \\ $x; 보고서 é"_s, separated = u" a|b,c:d=e&f\tg\nh  %s {0} 😀 "_s, option = u"-n"_s;
+    const QString quoted = u"it's \"100%\" \\ $x; 보고서 é"_s, separated = u" a|b,c:d=e&f\tg\nh  %s {0} 😀 "_s,
+                  option = kOptionLikeText.toString();
     QList<Request> requests;
     int fallback = 0;
     for (const QString &text : {quoted, u""_s, QString(5000, u'x'), separated, option, u"007"_s})
@@ -157,7 +195,7 @@ QList<PlannedHistory> HistoryPlanner::specialTexts() const
         requests.append({m_scopes.containing(text, 1), m_ids.containing(text, 1), a.payload});
     QList<PlannedHistory> all;
     for (const Request &one : std::as_const(requests))
-        all.append({sending({one, one})});
+        all.append({offering({one, one})});
     return all;
 }
 
@@ -172,7 +210,7 @@ QList<PlannedHistory> HistoryPlanner::lateRetries() const
     return all;
 }
 
-QList<PlannedHistory> HistoryPlanner::similarPayloads() const
+QList<PlannedHistory> HistoryPlanner::similarPayloads()
 {
     QList<PlannedHistory> all;
     int fallback = 0;
@@ -181,7 +219,11 @@ QList<PlannedHistory> HistoryPlanner::similarPayloads() const
         QList<Request> requests;
         for (const QString &text : group)
             requests.append({m_setup.request.scope, m_setup.request.rid, m_payloads.containing(text, fallback++)});
-        all.append({sending(requests)});
+        if (m_broken.contains(ProgramCheck::SpecialText) &&
+            requests.removeIf([this](const Request &one) { return !worksAlone(one); }) > 0)
+            m_limitedBy = {ProgramCheck::SpecialText};
+        if (requests.size() > 1)
+            all.append({offering(requests)});
     }
     return all;
 }
@@ -219,6 +261,10 @@ QList<PlannedHistory> HistoryPlanner::writeErrors()
     for (int write = 0; seen && write < seen->writes; ++write)
         all.append({ProgramHistory{{StepKind::WriteError, a, write}} + retry, 1});
     all.append({ProgramHistory{{StepKind::FullDisk, a}} + retry, 1});
+    constexpr int kMaxStatements = 50;
+    const int statements = seen ? std::min(seen->result.runs.constFirst().end.writeStatements, kMaxStatements) : 0;
+    for (int statement = 0; statement < statements; ++statement)
+        all.append({ProgramHistory{{StepKind::StatementError, a, statement}} + retry, 1});
     return all;
 }
 
@@ -231,13 +277,13 @@ QList<PlannedHistory> HistoryPlanner::killSequences()
         all.append({done + ProgramHistory{kill} + sending({c, b, a}), 1});
     for (const ProgramStep &kill : killsAfter({}, a)) {
         const ProgramHistory killed = ProgramHistory{kill} + later;
-        if (m_detectsConflicts)
+        if (canUse({ProgramCheck::OtherPayload}))
             all.append({killed + sending({conflicting, a, conflicting}), 1});
         for (const ProgramStep &again : killsAfter(killed, a))
             all.append({killed + ProgramHistory{again} + sending({a, a}), 1});
     }
     for (const Request &repeated :
-         m_detectsConflicts ? QList{a, conflicting} : QList{a}) { // A replay or a conflict may also write.
+         canUse({ProgramCheck::OtherPayload}) ? QList{a, conflicting} : QList{a}) { // A replay or a conflict may also write.
         for (const ProgramStep &kill : killsAfter(done, repeated))
             all.append({done + ProgramHistory{kill} + sending({a}), 1});
     }
@@ -266,9 +312,9 @@ QList<PlannedHistory> HistoryPlanner::slowWorkers()
     QList<PlannedHistory> all = races({}, StepKind::SlowRace, a);
     // Between its first and last state, a program holds a lease or has done part of its work. Two retries compete for that.
     const QList<ProgramStep> crashes = killsAfter({}, a);
-    if (crashes.size() > 2 && m_detectsConflicts)
+    if (crashes.size() > 2 && canUse({ProgramCheck::OtherPayload}))
         all += races({}, StepKind::SlowRace, request(0, 0, 1));
-    for (qsizetype i = 1; i + 1 < crashes.size(); ++i)
+    for (qsizetype i = 1; i + 1 < crashes.size() && canUse({ProgramCheck::Kill}); ++i)
         all += races(ProgramHistory{crashes[i]} + waiting(1), StepKind::Race, a);
     return all;
 }
@@ -285,7 +331,7 @@ QList<PlannedHistory> HistoryPlanner::lockTimeouts()
     timeOutEachLock({}, a, StepKind::LockTimeout);
     timeOutEachLock({}, a, StepKind::LockHeld);
     timeOutEachLock(sending({a}), a, StepKind::LockTimeout); // A lookup that fails must not count as "not found".
-    if (m_detectsConflicts)
+    if (canUse({ProgramCheck::OtherPayload}))
         timeOutEachLock(sending({a}), request(0, 0, 1), StepKind::LockTimeout);
     const auto seen = observe({}, a);
     for (int point = 0; seen && point < seen->locks; ++point)
@@ -308,6 +354,8 @@ QList<PlannedHistory> HistoryPlanner::pathsAfterTimeouts(int point)
             all.append({ProgramHistory{{.kind = StepKind::LockTimeout, .request = a, .point = point, .timeouts = timeouts}} +
                             sending({a, a}),
                         1});
+        if (!canUse({ProgramCheck::Kill}))
+            continue;
         ProgramStep kill{.kind = StepKind::Kill, .request = a, .isReplyLost = true, .timeouts = timeouts, .timedOutLock = point};
         const auto seen = observeStep({}, kill);
         for (std::size_t i = 1; seen && i < seen->classes.size(); ++i) {
@@ -320,37 +368,22 @@ QList<PlannedHistory> HistoryPlanner::pathsAfterTimeouts(int point)
 
 QList<PlannedHistory> HistoryPlanner::randomHistories()
 {
-    constexpr int kHistories = 4, kSteps = 3;
+    using enum ProgramCheck;
     const auto seen = observe({}, request(0, 0, 0));
     if (!seen)
         return {};
-    QRandomGenerator random(m_setup.seed);
-    const auto below = [&random](qsizetype limit) { return int(random.bounded(std::max(int(limit), 1))); };
-    QList<PlannedHistory> all;
-    for (int i = 0; i < kHistories; ++i) {
-        ProgramHistory steps;
-        QList<Request> sent;
-        const auto anyRequest = [&] {
-            const int scope = below(2), rid = below(2), payload = below(2);
-            Request chosen = !sent.isEmpty() && below(3) == 0 ? sent[below(sent.size())] : request(scope, rid, payload);
-            if (!sent.contains(chosen))
-                sent << chosen;
-            return chosen;
-        };
-        for (int j = 0; j < kSteps; ++j) {
-            const Request one = anyRequest();
-            switch (below(m_setup.canWait ? 6 : 5)) {
-            case 0:
-            case 1: steps << killStep(one, below(qsizetype(seen->trace.snapshots().size()))); break;
-            case 2: steps.append({StepKind::WriteError, one, below(seen->writes)}); break;
-            case 3: steps.append({StepKind::Race, one, below(seen->preemptions.size()), anyRequest()}); break;
-            case 4: steps += sending({one}); break;
-            default: steps += waiting(1) + sending({one}); break;
-            }
-        }
-        all.append({steps + sending({sent.constFirst(), sent[below(sent.size())]})});
-    }
-    return all;
+    return generateRandomHistories(
+        {.seed = m_setup.seed,
+         .request = [this](int scope, int rid, int payload) { return request(scope, rid, payload); },
+         .variesIds = canUse({OtherId}),
+         .variesScopes = canUse({OtherId, OtherScope}),
+         .hasConflicts = canUse({OtherPayload, SimilarPayloads}),
+         .waits = m_setup.canWait && canUse({OtherId, OtherPayload, LateRetry}),
+         .killPoints = canUse({Kill, OtherId, KillSequences}) ? int(seen->trace.snapshots().size()) : 0,
+         .writes = canUse({Kill, WriteError}) ? seen->writes : 0,
+         .preemptions = canUse({Race, OtherId, RaceOtherKey}) && (m_broken.contains(OtherPayload) || canUse({RaceOtherPayload}))
+                            ? int(seen->preemptions.size())
+                            : 0});
 }
 
 } // namespace retrylab

@@ -6,12 +6,6 @@
 
 namespace retrylab {
 
-struct PlannedHistory
-{
-    ProgramHistory steps;
-    int faultPoints = 0; ///< The kill points, failing operations or interleavings that it stands for.
-};
-
 /// Generates the histories of each check. Faults are placed by observing the program, so planning also runs it.
 class HistoryPlanner
 {
@@ -24,11 +18,15 @@ public:
     };
     HistoryPlanner(HistoryRunner &runner, const Setup &setup);
 
-    /// Unless `detectsConflicts`, histories of faults contain no conflicts, which would fail for that reason alone. Not for the
-    /// power cut.
-    Result<QList<PlannedHistory>> historiesFor(ProgramCheck check, bool detectsConflicts);
+    /// The histories avoid what the `broken` checks test, since they would fail for that reason alone. Not for the power cut.
+    Result<QList<PlannedHistory>> historiesFor(ProgramCheck check, const QList<ProgramCheck> &broken);
+    /// The broken checks that made the last call leave something out.
+    const QList<ProgramCheck> &limitedBy() const { return m_limitedBy; }
 
 private:
+    /// Whether none of the checks is broken. Records the first that is.
+    bool canUse(const QList<ProgramCheck> &checks);
+    bool worksAlone(const Request &sent);
     /// Variants of the example's scope, request ID and payload.
     Request request(int scope, int rid, int payload) const;
     std::shared_ptr<const Observation> observe(const ProgramHistory &prefix, const Request &sent);
@@ -39,7 +37,7 @@ private:
     QList<PlannedHistory> plan(ProgramCheck check);
     QList<PlannedHistory> similarKeys() const;
     QList<PlannedHistory> specialTexts() const;
-    QList<PlannedHistory> similarPayloads() const;
+    QList<PlannedHistory> similarPayloads();
     QList<PlannedHistory> lateRetries() const;
     QList<PlannedHistory> kills();
     QList<PlannedHistory> writeErrors();
@@ -53,7 +51,7 @@ private:
     HistoryRunner &m_runner;
     Setup m_setup;
     TextVariants m_scopes, m_ids, m_payloads;
-    bool m_detectsConflicts = false;
+    QList<ProgramCheck> m_broken, m_limitedBy;
     std::optional<Error> m_error;
 };
 

@@ -1,10 +1,25 @@
 #include "handlers/checks/historyrunner.h"
 
+#include "handlers/checks/textvariants.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
 #include <utility>
 
 namespace retrylab {
 
 namespace {
+
+/// Whether a run without a reply rejected its request, as opposed to crashing on it.
+bool isRefusal(const ProgramRun &run)
+{
+    static const QRegularExpression deliberate(QStringLiteral("\\b(?:raise|assert|throw)\\b"));
+    const auto raised = exceptionLine(run.end.errorOutput);
+    // The limit on a key's length may be that of a file name or a constraint.
+    return run.end.reason == ProgramEnd::Reason::Exited &&
+           (!raised || raised->text.contains(deliberate) || hasVeryLongKey(run.exchange.request));
+}
 
 /// The state of one history while it runs.
 class HistoryExecution
@@ -52,6 +67,9 @@ private:
     bool send(const ProgramStep &step)
     {
         const bool isExcused = m_mayBeBlocked;
+        const Specification before = m_specification;
+        const requestfile::Contents rowsBefore = m_result.steps.isEmpty() ? requestfile::Contents{true}
+                                                                          : m_result.steps.constLast().result.contents;
         if (!execute(step))
             return false;
         const StepResult &result = m_result.steps.constLast().result;
@@ -59,6 +77,11 @@ private:
         const bool isHang = !last.endedByItself() && !isExcused;
         if (last.exchange.reply && !isHang)
             return true;
+        if (step.mayBeRefused && result.contents == rowsBefore && !before.hasAcknowledged(step.request) && isRefusal(last)) {
+            m_specification = before;
+            m_result.refused << step.request;
+            return true;
+        }
         if (isExcused)
             return wait(1) && send(step);
         m_result.violation = m_specification.missingReply(step.request, result.contents);
@@ -83,9 +106,25 @@ private:
             m_mayBeBlocked = m_mayBeBlocked || (step.isFault() && (!step.isRace() || !one.exchange.reply));
         }
         m_result.steps.append({step, m_state, *result});
-        m_state = {result->files, m_state.hours + (step.kind == Kind::SlowRace), m_state.zone};
+        m_state.files = result->files;
+        advanceClock(step, *result);
         m_result.violation = m_specification.apply(exchanges, result->contents);
         return !m_result.violation;
+    }
+
+    /// The next process starts after the last reading. Programs that never read the clock can thus share more of their runs.
+    void advanceClock(const ProgramStep &step, const StepResult &result)
+    {
+        constexpr qint64 kStartUs = 20'000, kRebootUs = 1'000'000;
+        constexpr qint64 kLongestStepUs = 600'000'000; // Skipped sleeps must not use up the time for which keys are kept.
+        const qint64 latest = m_state.elapsedUs + kLongestStepUs;
+        m_state.hours += int(step.kind == Kind::SlowRace);
+        m_state.elapsedUs += step.cut ? kRebootUs : 0;
+        for (const ProgramRun &run : result.runs) {
+            if (const auto reading = run.end.lastReadingUs)
+                m_state.elapsedUs = std::clamp(*reading - m_state.hours * ShiftedClock::hourUs + kStartUs, m_state.elapsedUs,
+                                               latest);
+        }
     }
 
     ProgramWorkspace &m_workspace;

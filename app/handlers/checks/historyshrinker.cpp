@@ -25,6 +25,11 @@ QList<ProgramHistory> simplerHistories(const ProgramHistory &history, bool keeps
         };
         if (history[i].isFault() && !keepsFaults)
             replacedBy({.request = history[i].request});
+        if (const ProgramStep first{.request = history[i].request}, second{.request = history[i].rival};
+            history[i].isRace() && !keepsFaults) {
+            for (const ProgramHistory &serial : {ProgramHistory{first, second}, ProgramHistory{second, first}})
+                all.append(history.first(i) + serial + history.sliced(i + 1));
+        }
         if (history[i].kind == ProgramStep::Kind::SlowRace)
             replacedBy({ProgramStep::Kind::Race, history[i].request, history[i].point, history[i].rival});
     }

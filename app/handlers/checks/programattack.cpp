@@ -20,11 +20,12 @@ public:
     {
         constexpr int kMaxThreads = 4;
         m_report.tracer = tracer;
+        m_report.checks[int(ProgramCheck::PowerCut)].isStrict = options.requiresStrictDurability;
         for (int i = 0; i < std::clamp(QThread::idealThreadCount(), 1, kMaxThreads); ++i) {
             m_workspaces.emplace_back(
                 QStringLiteral("%1/%2-%3").arg(options.folder, QString::number(int(tracer)), QString::number(i)), launch, tracer);
             m_workspaces.back().setStopToken(options.stop);
-            m_workspaces.back().setLimits({.replyMs = options.timeoutMs});
+            m_workspaces.back().setLimits({.replyMs = options.timeoutMs, .repeatsTimeouts = options.repeatsTimeouts});
         }
     }
 
@@ -50,12 +51,16 @@ private:
     const ProgramRun &firstRun() const { return m_first->result.runs.constFirst(); }
     Result<> observeFirstRequest();
     void learnReplyForm();
-    bool hasSuperJournal() const;
+    bool touches(const QString &filePart) const;
+    QList<ProgramCheck> brokenChecks() const;
+    void moveShrunkFailures(CheckResult &outcome);
+    void publish(const CheckResult &result);
+    PowerCuts powerCutsIn(const Observation &seen) const;
     std::optional<ProgramError> troubleInFirstRun() const;
     Result<> runChecks();
     std::optional<CheckResult> skipped(ProgramCheck check) const;
     CheckResult withoutVacuousPass(const CheckResult &result) const;
-    QList<PlannedHistory> planPowerCuts();
+    Result<QList<PlannedHistory>> planPowerCuts();
     void retryWithoutRecords();
 
     const ProgramAttackOptions &m_options;
@@ -91,12 +96,14 @@ Result<> ProgramChecker::observeFirstRequest()
             workspace.disablePreloading();
     }
     // A slow program or a busy machine gets more time.
-    const int firstMs = int(timer.elapsed());
-    const RunLimits limits{m_options.timeoutMs + 10 * firstMs, 3000 + 20 * firstMs, m_first->sleeps};
+    const int firstMs = int(std::min<qint64>(timer.elapsed(), m_options.timeoutMs / 4));
+    const RunLimits limits{m_options.timeoutMs + 10 * firstMs, 3000 + 20 * firstMs, m_first->sleeps, m_options.repeatsTimeouts};
     for (ProgramWorkspace &workspace : m_workspaces)
         workspace.setLimits(limits);
     learnReplyForm();
     m_report.trouble = troubleInFirstRun();
+    if (m_report.trouble)
+        m_report.trouble->usesFile = touches(requestfile::name) || m_first->result.files != m_empty;
     m_report.logs = firstRun().end.logs;
     if (!m_report.trouble && m_report.tracer != TracerKind::None) {
         m_report.killPoints = int(m_first->trace.snapshots().size());
@@ -114,10 +121,11 @@ void ProgramChecker::learnReplyForm()
         workspace.setReplyReader({firstRun().end.output, fileUse == calls.end() ? 0 : fileUse->call.outputSize});
 }
 
-/// A commit across attached databases stores the absolute path of its super-journal in each journal.
-bool ProgramChecker::hasSuperJournal() const
+/// Whether the first run used a file with this text in its name.
+bool ProgramChecker::touches(const QString &filePart) const
 {
-    return std::ranges::any_of(m_first->trace.calls(), [](const ProgramCall &one) { return one.call.file.contains(u"-mj"); });
+    return std::ranges::any_of(m_first->trace.calls(),
+                               [&filePart](const ProgramCall &one) { return one.call.file.contains(filePart); });
 }
 
 std::optional<ProgramError> ProgramChecker::troubleInFirstRun() const
@@ -141,7 +149,9 @@ Result<> ProgramChecker::runChecks()
     const bool canWait = firstRun().end.readsShiftedClock;
     HistoryRunner observer(m_workspaces.front(), m_cache, m_empty, canWait);
     HistoryPlanner planner(observer, {m_options.request, m_options.seed, canWait});
-    CheckRunner runner(m_workspaces, m_cache, {m_empty, canWait, hasSuperJournal(), m_options.keepsHistories, m_options.stop});
+    // A commit across attached databases stores the absolute path of its super-journal in each journal.
+    const bool hasSuperJournal = touches(QStringLiteral("-mj"));
+    CheckRunner runner(m_workspaces, m_cache, {m_empty, canWait, hasSuperJournal, m_options.keepsHistories, m_options.stop});
     for (const ProgramCheck check : programChecksInRunOrder()) {
         if (m_options.stop.stop_requested() || runner.hangCount() >= kMaxHangs)
             return Done{};
@@ -149,26 +159,63 @@ Result<> ProgramChecker::runChecks()
         timer.start();
         std::optional<CheckResult> outcome = skipped(check);
         if (!outcome) {
-            const auto histories = check == ProgramCheck::PowerCut
-                                       ? planPowerCuts()
-                                       : planner.historiesFor(check, hasPassed(ProgramCheck::OtherPayload));
-            const auto result = histories ? runner.run(check, *histories) : histories.error();
+            const auto histories = check == ProgramCheck::PowerCut ? planPowerCuts()
+                                                                   : planner.historiesFor(check, brokenChecks());
+            auto result = histories ? runner.run(check, *histories) : histories.error();
             if (!result)
                 return result.error();
+            if (check != ProgramCheck::PowerCut)
+                result->limitedBy = planner.limitedBy();
+            moveShrunkFailures(*result);
             outcome = withoutVacuousPass(*result);
         }
         outcome->mayUndo = check == ProgramCheck::PowerCut && m_report.power && m_report.power->mayUndo;
         outcome->elapsedMs = timer.elapsed();
-        m_report.checks[int(check)] = *outcome;
-        m_report.interleavings = m_report.resultOf(ProgramCheck::Race).histories;
-        if (m_options.checked)
-            m_options.checked(*outcome);
+        outcome->isStrict = m_report.resultOf(check).isStrict;
+        publish(*outcome);
     }
     if (!hasPassed(ProgramCheck::NewRequest) || m_options.stop.stop_requested() || runner.hangCount() > 0)
         return Done{};
     retryWithoutRecords();
     m_report.complete = std::ranges::none_of(m_report.checks, &CheckResult::isUndecided);
     return Done{};
+}
+
+void ProgramChecker::publish(const CheckResult &result)
+{
+    m_report.checks[int(result.check)] = result;
+    m_report.interleavings = m_report.resultOf(ProgramCheck::Race).histories;
+    if (m_options.checked)
+        m_options.checked(result);
+}
+
+QList<ProgramCheck> ProgramChecker::brokenChecks() const
+{
+    QList<ProgramCheck> broken;
+    for (const CheckResult &result : m_report.checks) {
+        if (result.status == Status::Failed || result.reason == Reason::Prerequisite || result.isUndecided())
+            broken << result.check;
+    }
+    return broken;
+}
+
+/// A failure that no longer needs the faults of its check belongs to an earlier one.
+void ProgramChecker::moveShrunkFailures(CheckResult &outcome)
+{
+    for (ProgramFailure failure : std::exchange(outcome.failures, {})) {
+        CheckResult target = m_report.resultOf(failure.fittingCheck());
+        if (target.status == Status::NotRun) {
+            outcome.failures << failure;
+            continue;
+        }
+        failure.check = outcome.prerequisite = target.check;
+        if (std::exchange(target.status, Status::Failed) == Status::Passed) {
+            target.failures << failure;
+            publish(target);
+        }
+    }
+    if (outcome.status == Status::Failed && outcome.failures.isEmpty())
+        outcome = {outcome.check, Status::NotRun, Reason::Prerequisite, outcome.prerequisite};
 }
 
 std::optional<CheckResult> ProgramChecker::skipped(ProgramCheck check) const
@@ -193,6 +240,8 @@ CheckResult ProgramChecker::withoutVacuousPass(const CheckResult &result) const
 {
     if (result.status != Status::Passed)
         return result;
+    if (result.histories == 0 && !result.limitedBy.isEmpty())
+        return {result.check, Status::NotRun, Reason::Prerequisite, std::ranges::min(result.limitedBy)};
     if (result.check != ProgramCheck::PowerCut)
         return result.histories > 0 ? result : CheckResult{result.check, Status::NotRun, Reason::NoFaultPoints};
     if (!m_report.power || !m_report.power->isSupported)
@@ -202,13 +251,31 @@ CheckResult ProgramChecker::withoutVacuousPass(const CheckResult &result) const
                                          : CheckResult{result.check, Status::NotRun, Reason::Prerequisite, ProgramCheck::Kill};
 }
 
-/// One history for each state that a power cut can leave and a kill cannot.
-QList<PlannedHistory> ProgramChecker::planPowerCuts()
+PowerCuts ProgramChecker::powerCutsIn(const Observation &seen) const
 {
-    const auto answer = m_workspaces.front().replyReader().read(firstRun().end.output);
-    const PowerCuts cuts = answer ? simulatePowerCuts(m_first->trace, firstRun().end.trace, *answer, m_first->classes,
-                                                      m_options.stop)
-                                  : PowerCuts();
+    const ProgramEnd &end = seen.result.runs.constFirst().end;
+    const auto answer = m_workspaces.front().replyReader().read(end.output);
+    return answer ? simulatePowerCuts(seen.trace, end.trace, *answer, seen.classes, m_options.requiresStrictDurability,
+                                      m_options.stop)
+                  : PowerCuts();
+}
+
+/// One history for each state that a power cut can leave and a kill cannot.
+Result<QList<PlannedHistory>> ProgramChecker::planPowerCuts()
+{
+    PowerCuts cuts = powerCutsIn(*m_first);
+    if (cuts.isSupported && touches(requestfile::walName)) { // With a rollback journal, an idle connection holds no lock.
+        const auto seen = m_cache.observe(m_workspaces.front(), {m_empty},
+                                          {.request = m_options.request, .hasIdleConnection = true}, Patience::MayBeBlocked);
+        if (!seen)
+            return seen.error();
+        PowerCuts shared = powerCutsIn(**seen);
+        for (PowerCutFinding &finding : shared.findings)
+            finding.hasIdleConnection = true;
+        cuts.findings += shared.findings;
+        cuts.cutPoints += shared.cutPoints;
+        cuts.states += shared.states;
+    }
     m_unmodelledFiles = cuts.unsupportedFiles;
     m_report.power = {cuts.isSupported, cuts.cutPoints, cuts.states, cuts.mayUndo};
     QList<PlannedHistory> all;
@@ -235,6 +302,28 @@ void ProgramChecker::retryWithoutRecords()
     }
 }
 
+ProgramReport testUnderFirstSuitableTracer(const ProgramAttackOptions &options, ProgramLaunch &launch,
+                                           const QString &runnerFolder)
+{
+    ProgramReport report;
+    QStringList reasons; // Why each tracer so far could not follow the program.
+    for (const TracerKind tracer : options.tracers) {
+        if (tracer == TracerKind::Python && !launch.python())
+            continue;
+        const auto ready = tracer == TracerKind::Python ? launch.installRunner(runnerFolder, options.stop) : Done{};
+        if (ready)
+            report = ProgramChecker(options, launch, tracer, tracer == TracerKind::None ? reasons.join(u' ') : QString()).run();
+        else
+            report.error = ready.error();
+        if (!report.error || report.error->code != ErrorCode::CannotHold)
+            break;
+        reasons << report.error->detail;
+    }
+    if (launch.python() && options.tracers.startsWith(TracerKind::Python))
+        report.fallbackReason = reasons.value(0);
+    return report;
+}
+
 } // namespace
 
 ProgramReport attackProgram(const ProgramAttackOptions &options)
@@ -245,23 +334,18 @@ ProgramReport attackProgram(const ProgramAttackOptions &options)
         report.error = launch.error();
         return report;
     }
-    QStringList reasons; // Why each tracer so far could not follow the program.
-    for (const TracerKind tracer : options.tracers) {
-        if (tracer == TracerKind::Python && !launch->python())
-            continue;
-        const auto ready = tracer == TracerKind::Python
-                               ? launch->installRunner(options.folder + QStringLiteral("/runner"), options.stop)
-                               : Done{};
-        if (ready)
-            report = ProgramChecker(options, *launch, tracer, tracer == TracerKind::None ? reasons.join(u' ') : QString()).run();
-        else
-            report.error = ready.error();
-        if (!report.error || report.error->code != ErrorCode::CannotHold)
-            break;
-        reasons << report.error->detail;
+    const QString runnerFolder = options.folder + QStringLiteral("/runner");
+    report = testUnderFirstSuitableTracer(options, *launch, runnerFolder);
+    if (!report.trouble || report.trouble->usesFile)
+        return report;
+    if (const auto callsFunction = launch->callSubmitFunction(runnerFolder); !callsFunction) {
+        report.error = callsFunction.error();
+    } else if (*callsFunction) {
+        ProgramAttackOptions inNewFolder = options;
+        inNewFolder.folder += QStringLiteral("/function");
+        report = testUnderFirstSuitableTracer(inNewFolder, *launch, runnerFolder);
+        report.callsFunction = true;
     }
-    if (launch->python() && options.tracers.startsWith(TracerKind::Python))
-        report.fallbackReason = reasons.value(0);
     return report;
 }
 

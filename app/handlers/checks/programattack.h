@@ -15,15 +15,17 @@ struct ProgramAttackOptions
     Journal journal = Journal::Delete; ///< With Wal, the file is created in WAL mode.
     QString folder;                    ///< Must be empty and used by nothing else.
     bool cutsPower = false;
+    bool requiresStrictDurability = false; ///< A deleted journal can reappear unless its directory was synced.
     quint32 seed = 1;
     QList<ProgramCheck> checks = programChecks(); ///< Must include their prerequisites. The power cut also needs `cutsPower`.
     int timeoutMs = TracedCommand().timeoutMs;
+    bool repeatsTimeouts = true; ///< A timeout in real time counts only if it happens twice.
     /// They are tried in this order until one can follow the program. The Python runner is tried only for Python programs.
     QList<TracerKind> tracers = {TracerKind::Python, TracerKind::Seccomp, TracerKind::None};
     bool keepsHistories = false; ///< Fill in CheckResult::survived.
     std::stop_token stop = {};
-    std::function<void(const CheckResult &)> checked =
-        {}; ///< Called on the calling thread after each check, and again if the next tracer starts over.
+    /// Called on the calling thread after each check, and again if its result changes or testing starts over.
+    std::function<void(const CheckResult &)> checked = {};
 };
 
 /// Model-based testing: runs the histories of every ProgramCheck on a user's program, and compares them with the Specification.

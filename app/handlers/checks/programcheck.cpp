@@ -27,7 +27,7 @@ const QList<CheckRow> &checkRows()
         {"similar-keys", QT_TRANSLATE_NOOP("Program", "Similar keys stay distinct"), {OtherId, OtherScope}},
         {"special-text", QT_TRANSLATE_NOOP("Program", "Empty, long and unusual text is preserved")},
         {"other-payload", QT_TRANSLATE_NOOP("Program", "A different payload is a conflict")},
-        {"similar-payloads", QT_TRANSLATE_NOOP("Program", "A similar payload is a conflict too"), {SpecialText, OtherPayload}},
+        {"similar-payloads", QT_TRANSLATE_NOOP("Program", "A similar payload is a conflict too"), {OtherPayload}},
         {"late-retry", QT_TRANSLATE_NOOP("Program", "A retry 23 hours later is replayed"), {OtherId, OtherPayload}},
         {"kill", QT_TRANSLATE_NOOP("Program", "A retry after a crash leaves one job")},
         {"full-disk", QT_TRANSLATE_NOOP("Program", "A write error loses nothing"), {Kill}},
@@ -35,10 +35,10 @@ const QList<CheckRow> &checkRows()
         {"race", QT_TRANSLATE_NOOP("Program", "Concurrent copies create one job")},
         {"race-payload", QT_TRANSLATE_NOOP("Program", "Concurrent payloads conflict"), {OtherPayload, Race}},
         {"race-other-id", QT_TRANSLATE_NOOP("Program", "Concurrent requests get their own jobs"), {OtherId, Race}},
-        {"lock-timeout", QT_TRANSLATE_NOOP("Program", "A lock timeout loses nothing"), {WriteError, Race}},
-        {"slow-worker", QT_TRANSLATE_NOOP("Program", "A worker may stall for an hour"), {Kill, Race, LockTimeout}},
+        {"lock-timeout", QT_TRANSLATE_NOOP("Program", "A lock timeout loses nothing"), {Race}},
+        {"slow-worker", QT_TRANSLATE_NOOP("Program", "A worker may stall for an hour"), {Race, LockTimeout}},
         {"random", QT_TRANSLATE_NOOP("Program", "Random mixes of requests and faults are safe")},
-        {"power-cut", QT_TRANSLATE_NOOP("Program", "A power cut loses no acknowledged job")},
+        {"power-cut", QT_TRANSLATE_NOOP("Program", "Commits are synced before the reply")},
     };
     return rows;
 }
@@ -74,7 +74,7 @@ QString programCheckTitle(ProgramCheck check)
 
 QList<ProgramCheck> prerequisitesOf(ProgramCheck check)
 {
-    if (check <= ProgramCheck::Replay || check == ProgramCheck::Random)
+    if (check <= ProgramCheck::Replay)
         return programChecks().first(int(check));
     return QList{ProgramCheck::NewRequest, ProgramCheck::Replay} + checkRows()[int(check)].prerequisites;
 }

@@ -16,17 +16,18 @@ namespace retrylab {
 struct ProgramStep
 {
     enum class Kind {
-        Send,        ///< If an earlier fault excuses a missing reply, the client waits an hour and retries.
-        Wait,        ///< `point` hours pass.
-        Kill,        ///< In snapshot number `point`.
-        WriteError,  ///< File operation number `point` fails.
-        FullDisk,    ///< Every write fails.
-        Race,        ///< The process is paused before preemption point number `point` while `rival` is handled.
-        SlowRace,    ///< Like Race, and an hour passes during the pause.
-        PowerCut,    ///< The files are replaced by those in `cut`.
-        LockTimeout, ///< Lock request number `point` times out, and the lock is then released.
-        LockHeld,    ///< Like LockTimeout, but the lock stays held until the program exits.
-        TimeZone,    ///< From now on, the server's local time is `point` hours ahead of UTC.
+        Send,           ///< If an earlier fault excuses a missing reply, the client waits an hour and retries.
+        Wait,           ///< `point` hours pass.
+        Kill,           ///< In snapshot number `point`.
+        WriteError,     ///< File operation number `point` fails.
+        FullDisk,       ///< Every write fails.
+        Race,           ///< The process is paused before preemption point number `point` while `rival` is handled.
+        SlowRace,       ///< Like Race, and an hour passes during the pause.
+        PowerCut,       ///< The files are replaced by those in `cut`.
+        LockTimeout,    ///< Lock request number `point` times out, and the lock is then released.
+        LockHeld,       ///< Like LockTimeout, but the lock stays held until the program exits.
+        StatementError, ///< Writing statement number `point` fails, and its transaction stays open.
+        TimeZone,       ///< From now on, the server's local time is `point` hours ahead of UTC.
     };
     Kind kind = Kind::Send;
     Request request = {};
@@ -34,8 +35,10 @@ struct ProgramStep
     Request rival = {};
     bool isReplyLost = false; ///< Kill: even a reply that was already printed does not reach the client.
     std::shared_ptr<const PowerCutFinding> cut = {};
-    int timeouts = 1;      ///< How often a lock request times out before the lock is released.
-    int timedOutLock = -1; ///< Kill: this lock request times out first, as in LockTimeout.
+    int timeouts = 1;               ///< How often a lock request times out before the lock is released.
+    int timedOutLock = -1;          ///< Kill: this lock request times out first, as in LockTimeout.
+    bool mayBeRefused = false;      ///< Send: a value is so unusual that the program may reject the request and change nothing.
+    bool hasIdleConnection = false; ///< Observations: another connection has the database open.
 
     bool isRace() const { return kind == Kind::Race || kind == Kind::SlowRace; }
     bool isLockWait() const { return kind == Kind::LockTimeout || kind == Kind::LockHeld; }
@@ -46,12 +49,19 @@ struct ProgramStep
 /// Steps that run in order, starting with an empty database.
 using ProgramHistory = QList<ProgramStep>;
 
+struct PlannedHistory
+{
+    ProgramHistory steps;
+    int faultPoints = 0; ///< The kill points, failing operations or interleavings that it stands for.
+};
+
 /// Everything that a step depends on.
 struct ProgramState
 {
     FolderState files;
-    int hours = 0; ///< The clock's offset.
-    int zone = 0;  ///< Hours ahead of UTC.
+    int hours = 0;        ///< The clock's offset.
+    int zone = 0;         ///< Hours ahead of UTC.
+    qint64 elapsedUs = 0; ///< In addition to `hours`. It grows only when the program reads its clock.
 };
 
 /// One execution of the program.
@@ -90,8 +100,9 @@ struct HistoryResult
 {
     QList<ExecutedStep> steps;
     std::optional<Violation> violation = {};
-    bool isHang = false;     ///< The violation is a run that exceeded a limit in real time.
-    bool needsClock = false; ///< Inconclusive: time had to pass, and the program's clock cannot be moved.
+    QList<Request> refused = {}; ///< See ProgramStep::mayBeRefused.
+    bool isHang = false;         ///< The violation is a run that exceeded a limit in real time.
+    bool needsClock = false;     ///< Inconclusive: time had to pass, and the program's clock cannot be moved.
 };
 
 } // namespace retrylab

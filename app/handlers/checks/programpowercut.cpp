@@ -62,7 +62,7 @@ QList<Counts> countsAfterKills(const ObservedRun &run, const std::vector<CrashSt
 } // namespace
 
 PowerCuts simulatePowerCuts(const ObservedRun &run, const QList<TraceEntry> &entries, const ProgramAnswer &answer,
-                            const std::vector<CrashStateClass> &classes, const std::stop_token &stop)
+                            const std::vector<CrashStateClass> &classes, bool isStrict, const std::stop_token &stop)
 {
     PowerCuts result;
     const auto last = std::ranges::max_element(classes, {}, [](const CrashStateClass &one) { return one.snapshots.back(); });
@@ -82,10 +82,9 @@ PowerCuts simulatePowerCuts(const ObservedRun &run, const QList<TraceEntry> &ent
         result.states += found.states;
         return found;
     };
-    // Test cuts after the reply first: an acknowledged client never retries, so they can lose the most.
-    for (const bool afterReply : {true, false}) {
+    const auto addFindings = [&](const Trace &operations, bool afterReply) {
         const QList<Counts> known = countsAfterKills(run, classes, afterReply ? answer.end : 0);
-        QList<OutcomeClass> outcomes = exploreCuts(trace, afterReply).classes;
+        QList<OutcomeClass> outcomes = exploreCuts(operations, afterReply).classes;
         // Report missing rows before corruption, because they are easier to understand.
         std::stable_sort(outcomes.begin(), outcomes.end(), [](const OutcomeClass &a, const OutcomeClass &b) {
             const auto rank = [](const PowerCutOutcome &one) {
@@ -103,7 +102,7 @@ PowerCuts simulatePowerCuts(const ObservedRun &run, const QList<TraceEntry> &ent
             const int cutCall = callOfOperation.value(one.story.cut.afterOps, int(run.calls().size()));
             const PowerCutFinding finding{afterReply ? std::optional(answer.reply) : std::nullopt,
                                           counts,
-                                          {trace, one.story},
+                                          {operations, one.story},
                                           one.example,
                                           traceBefore(entries, cutCall),
                                           {},
@@ -113,10 +112,17 @@ PowerCuts simulatePowerCuts(const ObservedRun &run, const QList<TraceEntry> &ent
             if (isLikeKill && afterReply)
                 result.harmless = finding;
         }
-    }
-    if (result.findings.isEmpty()) {
-        const Trace unsafe = withUnsafeDeletions(trace);
-        result.mayUndo = exploreCuts(unsafe, 1).anyLost();
+    };
+    // Test cuts after the reply first: an acknowledged client never retries, so they can lose the most.
+    addFindings(trace, true);
+    addFindings(trace, false);
+    if (result.findings.isEmpty() && isStrict) {
+        addFindings(withUnsafeDeletions(trace), true);
+        for (PowerCutFinding &finding : result.findings)
+            finding.restoresJournal = true;
+        result.mayUndo = !result.findings.isEmpty();
+    } else if (result.findings.isEmpty()) {
+        result.mayUndo = exploreCuts(withUnsafeDeletions(trace), 1).anyLost();
     }
     if (const QStringList extra = extraFilesIn(run.snapshots().back().files); !extra.isEmpty())
         result.findings.append({answer.reply, atEnd.counts, {trace, {}}, replay(trace), entries, extra});

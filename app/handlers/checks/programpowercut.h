@@ -27,7 +27,9 @@ struct PowerCutFinding
     QList<TraceEntry> trace = {}; ///< What the program had done by then.
     /// If set, SQLite's files are complete, and these other files have lost their data because they were never synced.
     QStringList lostFiles = {};
-    bool isHarmless = false; ///< Only an example: a kill can leave the same rows.
+    bool isHarmless = false;        ///< Only an example: a kill can leave the same rows.
+    bool hasIdleConnection = false; ///< Another connection was open, so closing did not checkpoint.
+    bool restoresJournal = false;   ///< The journal's deletion was not durable.
 };
 
 struct PowerCuts
@@ -42,7 +44,8 @@ struct PowerCuts
 };
 
 /// Replays a run without faults in the disk model. `classes` are the states that kills can leave; those are left out.
+/// Unless `isStrict`, deleting a journal counts as durable at once.
 PowerCuts simulatePowerCuts(const ObservedRun &run, const QList<TraceEntry> &entries, const ProgramAnswer &answer,
-                            const std::vector<CrashStateClass> &classes, const std::stop_token &stop);
+                            const std::vector<CrashStateClass> &classes, bool isStrict, const std::stop_token &stop);
 
 } // namespace retrylab

@@ -1,6 +1,11 @@
 #include "handlers/checks/programreport.h"
 
+#include "handlers/checks/programstage.h"
+
+#include <QRegularExpression>
+
 #include <algorithm>
+#include <array>
 
 namespace retrylab {
 
@@ -19,6 +24,9 @@ QString ProgramFailure::lesson() const
     const auto &[step, before, result, source] = cause();
     const ProgramFault fault = violation.fault;
     const bool isBlocked = fault == Half || fault == NotApplied || fault == NoAnswer;
+    // No lesson is about mistakes in Python or SQL, or about handling text.
+    if (codingError() || check == ProgramCheck::SpecialText || (!step.isFault() && !lastRun().endedByItself()))
+        return {};
     if (step.kind == Kind::PowerCut) {
         const bool usesWal = std::ranges::any_of(step.cut->loss.trace.ops,
                                                  [](const FileOp &op) { return op.role == FileRole::Wal; });
@@ -53,6 +61,43 @@ bool ProgramFailure::isUncommitted() const
 {
     const StepResult &last = steps.constLast().result;
     return steps.size() == 1 && !cause().step.isFault() && violation.fault == ProgramFault::Lost && last.contents.jobs.isEmpty();
+}
+
+const TraceEntry *ProgramFailure::codingError() const
+{
+    static const QRegularExpression pattern(u"^(?:Name|UnboundLocal|Type|Attribute|Index|Key|Programming|Interface)Error|"
+                                            "^OperationalError: (?!database|disk)"_s);
+    const QList<TraceEntry> &trace = lastRun().end.trace;
+    const auto found = std::ranges::find_if(
+        trace, [](const TraceEntry &one) { return one.kind >= TraceEntry::Kind::Exception && one.text.contains(pattern); });
+    return found == trace.end() || lastRun().exchange.reply ? nullptr : &*found;
+}
+
+ProgramCheck ProgramFailure::fittingCheck() const
+{
+    using enum ProgramCheck;
+    using Kind = ProgramStep::Kind;
+    const auto has = [this](const auto &matches) { return std::ranges::any_of(steps, matches, &ExecutedStep::step); };
+    const auto hasRequest = [&has](const auto &matches) {
+        return has([&matches](const ProgramStep &one) { return one.runsProgram() && matches(one.request); });
+    };
+    const auto conflicts = [&hasRequest](const Request &one) {
+        return hasRequest([&one](const Request &other) { return one.hasSameKey(other) && one != other; });
+    };
+    const Request &last = steps.constLast().step.request;
+    if (has([](const ProgramStep &one) { return one.isRace() || one.isLockWait() || one.timedOutLock >= 0 || one.cut; }))
+        return check;
+    const std::array<std::pair<bool, ProgramCheck>, 7> rules{{
+        {has([](const ProgramStep &one) { return one.kind == Kind::Kill; }), KillSequences},
+        {has(&ProgramStep::isFault), WriteError},
+        {has([](const ProgramStep &one) { return !one.runsProgram(); }), LateRetry},
+        {hasRequest(conflicts), OtherPayload},
+        {hasRequest([&last](const Request &one) { return one.scope != last.scope; }), OtherScope},
+        {hasRequest([&last](const Request &one) { return one.rid != last.rid; }), OtherId},
+        {true, SpecialText}, // One request fails by itself, although the example does not.
+    }};
+    const ProgramCheck fitting = std::ranges::find_if(rules, [](const auto &rule) { return rule.first; })->second;
+    return stageOf(fitting) < stageOf(check) ? fitting : check;
 }
 
 ProgramReport::ProgramReport()

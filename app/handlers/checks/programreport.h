@@ -15,9 +15,15 @@ struct ProgramFailure
 
     /// The last step with a fault, or else the last step.
     const ExecutedStep &cause() const;
-    QString lesson() const; ///< The ID of the built-in lesson that explains it.
+    QString lesson() const; ///< The ID of the built-in lesson that explains it. Empty if none fits.
     /// Whether a request without any fault was acknowledged, but left no job at all.
     bool isUncommitted() const;
+    /// The mistake in Python or SQL that kept the last run from replying. Null if there is none.
+    const TraceEntry *codingError() const;
+    /// The check for the faults and requests that remain after shrinking, if it is in an earlier stage. Otherwise `check`.
+    ProgramCheck fittingCheck() const;
+    /// In a race, that of the second process.
+    const ProgramRun &lastRun() const { return steps.constLast().result.runs.constFirst(); }
 };
 
 struct CheckResult
@@ -46,9 +52,15 @@ struct CheckResult
     qint64 elapsedMs = 0;
     bool mayUndo = false;                     ///< For the power cut; see ProgramPower.
     QList<QList<ExecutedStep>> survived = {}; ///< The histories that passed, if ProgramAttackOptions::keepsHistories.
+    bool isStrict = false;                    ///< For the power cut; see ProgramAttackOptions::requiresStrictDurability.
+    QList<ProgramCheck> limitedBy = {};       ///< Its histories leave out what these checks test, because they did not pass.
+    QList<Request> refused = {};              ///< See ProgramStep::mayBeRefused.
 
     /// It was requested and could apply, but a limit of the tracer prevents a verdict.
-    bool isUndecided() const { return reason == Reason::NeedsClockToDecide || reason == Reason::NotTraced; }
+    bool isUndecided() const
+    {
+        return reason == Reason::NeedsClockToDecide || reason == Reason::NotTraced || (isStrict && reason == Reason::NoDiskModel);
+    }
 };
 
 /// Why testing could not start or continue.
@@ -57,6 +69,7 @@ struct ProgramError
     enum class Kind { Ended, NoAnswer, NeverWrote, OtherFiles };
     Kind kind = Kind::Ended;
     ProgramEnd end;
+    bool usesFile = true; ///< False if the program never opened the database.
 };
 
 /// The coverage of the power-cut check.
@@ -75,12 +88,13 @@ struct ProgramReport
 
     QList<CheckResult> checks; ///< All of them, in the order of ProgramCheck.
     TracerKind tracer = TracerKind::None;
-    QString fallbackReason; ///< Why a Python program was not followed by the runner. Empty if it was.
-    int killPoints = 0;     ///< Snapshots that a kill of the first request can leave.
-    int states = 0;         ///< Their equivalence classes after recovery.
-    int interleavings = 0;  ///< Races of two copies of the first request.
-    int runs = 0;           ///< Executions of the program.
-    bool complete = false;  ///< Testing did not stop early, and no check was left undecided.
+    QString fallbackReason;     ///< Why a Python program was not followed by the runner. Empty if it was.
+    bool callsFunction = false; ///< The script ignores its arguments, so its submit() was called directly.
+    int killPoints = 0;         ///< Snapshots that a kill of the first request can leave.
+    int states = 0;             ///< Their equivalence classes after recovery.
+    int interleavings = 0;      ///< Races of two copies of the first request.
+    int runs = 0;               ///< Executions of the program.
+    bool complete = false;      ///< Testing did not stop early, and no check was left undecided.
     /// The reply and the rows after a retry with the records deleted. Not a failure: no program can detect that duplicate.
     std::optional<Reply> withoutRecords;
     Counts afterRecords;

@@ -27,11 +27,12 @@ constexpr std::array<StageRow, 5> kStageRows{{
 }};
 
 /// Whether a check's result leaves its stage undecided.
-bool leavesStageOpen(const ProgramReport &report, const CheckResult &result)
+bool leavesStageOpen(const CheckResult &result)
 {
-    if (result.status != CheckResult::Status::NotRun || result.reason == CheckResult::Reason::NoClock)
-        return false;
-    return result.reason != CheckResult::Reason::Prerequisite || leavesStageOpen(report, report.resultOf(result.prerequisite));
+    const bool lacksConflicts = result.check == ProgramCheck::RaceOtherPayload &&
+                                result.reason == CheckResult::Reason::Prerequisite &&
+                                result.prerequisite == ProgramCheck::OtherPayload;
+    return result.status == CheckResult::Status::NotRun && result.reason != CheckResult::Reason::NoClock && !lacksConflicts;
 }
 
 } // namespace
@@ -76,7 +77,7 @@ CheckResult::Status stageStatus(const ProgramReport &report, ProgramStage stage)
     for (const ProgramCheck check : checksOf(stage)) {
         if (report.resultOf(check).status == Status::Failed)
             return Status::Failed;
-        if (leavesStageOpen(report, report.resultOf(check)))
+        if (leavesStageOpen(report.resultOf(check)))
             status = Status::NotRun;
     }
     return status;

@@ -14,8 +14,8 @@ ProgramStage stageOf(ProgramCheck check);
 QList<ProgramCheck> checksOf(ProgramStage stage);
 ProgramCheck mainCheckOf(ProgramStage stage);
 
-/// A stage fails if one of its checks fails. It passes if its main check passes, and each other check either passes or was left
-/// out because of a failure in another stage or because the program's clock cannot be moved. One bug thus costs one stage.
+/// A stage fails if one of its checks fails, and passes if all of them pass. Two omissions are excused: checks that need a clock
+/// that cannot be moved, and the race of two payloads in a program that detects no conflicts.
 CheckResult::Status stageStatus(const ProgramReport &report, ProgramStage stage);
 int stagesPassed(const ProgramReport &report);
 

@@ -9,6 +9,7 @@
 #include <QDir>
 
 #include <algorithm>
+#include <filesystem>
 #include <utility>
 
 namespace retrylab {
@@ -23,6 +24,14 @@ QString createdFolder(const QString &folder)
     return QDir(folder).canonicalPath();
 }
 
+bool isDiskNearlyFull(const QString &folder)
+{
+    constexpr std::uintmax_t kReserveBytes = 1 << 20;
+    std::error_code error;
+    const auto space = std::filesystem::space(folder.toStdU16String(), error);
+    return !error && space.capacity > 0 && space.available < kReserveBytes;
+}
+
 bool canFail(const InterceptedSyscall &call)
 {
     return call.kind == SyscallType::Write || call.kind == SyscallType::Resize || call.kind == SyscallType::Sync;
@@ -33,6 +42,21 @@ Exchange exchangeOf(const Request &request, const QByteArray &output, const Repl
     const auto answer = reader.read(output);
     return {request, answer ? std::optional(answer->reply) : std::nullopt};
 }
+
+/// Simulates another open connection. In WAL mode it keeps a shared lock, so closing the program's own does not checkpoint.
+class IdleConnection
+{
+public:
+    /// Pass every call, in order.
+    bool blocks(const InterceptedSyscall &call)
+    {
+        m_usesWal = m_usesWal || (call.kind == SyscallType::Write && call.file == requestfile::walName);
+        return m_usesWal && call.acquiresLock && call.lock == LockKind::Exclusive && call.file == requestfile::name;
+    }
+
+private:
+    bool m_usesWal = false;
+};
 
 /// A client that stops waiting once a possibly blocked program keeps sleeping.
 class ImpatientClient
@@ -74,7 +98,9 @@ StepResult Observation::killedAt(const ProgramStep &kill, const ReplyReader &rea
         killed.call = int(std::ranges::count_if(trace.calls(), [index](const auto &one) { return one.snapshot <= index; })) - 1;
     const ProgramEnd end{.reason = ProgramEnd::Reason::Killed,
                          .output = complete.output.left(kill.isReplyLost ? 0 : snapshot.outputSize),
-                         .trace = killed.call ? traceBefore(complete.trace, *killed.call) : complete.trace};
+                         .trace = killed.call ? traceBefore(complete.trace, *killed.call) : complete.trace,
+                         .lastReadingUs = complete.lastReadingUs,
+                         .assumedTransaction = complete.assumedTransaction};
     killed.runs.append({exchangeOf(kill.request, end.output, reader), end});
     return killed;
 }
@@ -106,7 +132,7 @@ Result<FolderState> ProgramWorkspace::withoutRecords(const FolderState &files)
 
 Result<> ProgramWorkspace::restore(const ProgramState &state)
 {
-    m_clock.setHours(state.hours);
+    m_clock.setOffsetUs(state.hours * ShiftedClock::hourUs + state.elapsedUs);
     m_zone = state.zone;
     return state.files.write(m_folder);
 }
@@ -135,14 +161,29 @@ ProgramRun ProgramWorkspace::runOf(const Request &request, ProgramEnd end) const
 }
 
 /// Copies the files before inspecting them, so that recovery is left to the program's next run.
-StepResult ProgramWorkspace::resultOf(QList<ProgramRun> runs) const
+Result<StepResult> ProgramWorkspace::resultOf(QList<ProgramRun> runs) const
 {
+    if (isDiskNearlyFull(m_folder)) // A real write error would be mistaken for a bug in the program.
+        return Error{ErrorCode::DiskFull, QDir::tempPath(), {}};
     StepResult result{.runs = std::move(runs), .files = FolderState::read(m_folder)};
     result.contents = requestfile::inspect(m_file);
     return result;
 }
 
+bool ProgramWorkspace::shouldRepeat(const StepResult &result) const
+{
+    return m_limits.repeatsTimeouts && std::ranges::any_of(result.runs, &ProgramEnd::mayBeHostsFault, &ProgramRun::end);
+}
+
 Result<Observation> ProgramWorkspace::observe(const ProgramState &state, const ProgramStep &step, Patience patience)
+{
+    auto seen = observeOnce(state, step, patience);
+    if (seen && shouldRepeat(seen->result))
+        return observeOnce(state, step, patience);
+    return seen;
+}
+
+Result<Observation> ProgramWorkspace::observeOnce(const ProgramState &state, const ProgramStep &step, Patience patience)
 {
     const Request &request = step.request;
     const bool hasLockWait = step.timedOutLock >= 0;
@@ -151,6 +192,7 @@ Result<Observation> ProgramWorkspace::observe(const ProgramState &state, const P
     Observation seen{ObservedRun(m_folder), {}};
     ImpatientClient client(patience, m_limits);
     PreemptionPoints points;
+    IdleConnection idleConnection;
     bool isOverLimit = false, isWriting = false;
     LockContention contention(step.timedOutLock, step.timeouts);
     std::optional<InterceptedSyscall> timedOut;
@@ -163,9 +205,10 @@ Result<Observation> ProgramWorkspace::observe(const ProgramState &state, const P
         seen.locks += LockContention::canBeRefused(call);
         seen.sleeps += call.kind == SyscallType::Sleep;
         isOverLimit = !seen.trace.record(call);
-        const SyscallAction action = isOverLimit   ? SyscallAction::Kill
-                                     : hasLockWait ? contention.actionFor(call)
-                                                   : client.actionFor(call);
+        const SyscallAction action = isOverLimit                                             ? SyscallAction::Kill
+                                     : step.hasIdleConnection && idleConnection.blocks(call) ? SyscallAction::Busy
+                                     : hasLockWait                                           ? contention.actionFor(call)
+                                                                                             : client.actionFor(call);
         if (action == SyscallAction::Busy && !timedOut)
             timedOut = call;
         return action;
@@ -180,7 +223,10 @@ Result<Observation> ProgramWorkspace::observe(const ProgramState &state, const P
         return Error{ErrorCode::CannotHold,
                      {},
                      ProgramText::tr("The program writes in a way that Retry Lab cannot follow (%1).").arg(file)};
-    seen.result = resultOf({runOf(request, *end)});
+    auto result = resultOf({runOf(request, *end)});
+    if (!result)
+        return result.error();
+    seen.result = std::move(*result);
     seen.result.timedOut = timedOut;
     if (patience == Patience::Unlimited && !seen.result.runs.constFirst().endedByItself())
         return seen; // The snapshots may be huge, and will not be used.
@@ -192,6 +238,14 @@ Result<Observation> ProgramWorkspace::observe(const ProgramState &state, const P
 }
 
 Result<StepResult> ProgramWorkspace::execute(const ProgramState &state, const ProgramStep &step, Patience patience)
+{
+    auto result = executeOnce(state, step, patience);
+    if (result && shouldRepeat(*result))
+        return executeOnce(state, step, patience);
+    return result;
+}
+
+Result<StepResult> ProgramWorkspace::executeOnce(const ProgramState &state, const ProgramStep &step, Patience patience)
 {
     if (const auto restored = restore(state); !restored)
         return restored.error();
@@ -207,6 +261,8 @@ Result<StepResult> ProgramWorkspace::send(const ProgramStep &step, Patience pati
     const auto actionFor = [&](const InterceptedSyscall &call) {
         if (step.isLockWait())
             return contention.actionFor(call);
+        if (call.kind == SyscallType::FailingStatement)
+            return SyscallAction::NoSpace;
         if (!canFail(call))
             return client.actionFor(call);
         const int write = writes++;
@@ -218,6 +274,7 @@ Result<StepResult> ProgramWorkspace::send(const ProgramStep &step, Patience pati
     std::optional<int> failedIndex;
     // A lock wait makes thousands of calls, which a busy machine must have time for.
     TracedCommand command = commandFor(step.request, step.isLockWait() ? Patience::ReplyDue : patience);
+    command.failingStatement = step.kind == ProgramStep::Kind::StatementError ? step.point : -1;
     command.onSyscall = [&](const InterceptedSyscall &call) {
         const SyscallAction action = actionFor(call);
         if (!failed && (action == SyscallAction::NoSpace || action == SyscallAction::Busy)) {
@@ -230,18 +287,20 @@ Result<StepResult> ProgramWorkspace::send(const ProgramStep &step, Patience pati
     const auto end = runTraced(command);
     if (!end)
         return end.error();
-    StepResult result = resultOf({runOf(step.request, *end)});
-    result.op = failed ? fileOpOf(*failed) : std::nullopt;
-    result.call = failedIndex;
-    result.target = failed;
-    result.timedOut = step.isLockWait() ? failed : std::nullopt;
-    result.timeouts = contention.waits();
+    auto result = resultOf({runOf(step.request, *end)});
+    if (!result)
+        return result;
+    result->op = failed ? fileOpOf(*failed) : std::nullopt;
+    result->call = failedIndex;
+    result->target = failed;
+    result->timedOut = step.isLockWait() ? failed : std::nullopt;
+    result->timeouts = contention.waits();
     return result;
 }
 
 Result<StepResult> ProgramWorkspace::runRace(const ProgramStep &step)
 {
-    constexpr qint64 kHourUs = 3'600'000'000;
+
     const bool isSlow = step.kind == ProgramStep::Kind::SlowRace;
     const ProgramRace raced = race({.first = commandFor(step.request, Patience::ReplyDue),
                                     .second = commandFor(step.rival, Patience::ReplyDue),
@@ -249,15 +308,17 @@ Result<StepResult> ProgramWorkspace::runRace(const ProgramStep &step)
                                     .sleeps = m_limits.sleeps,
                                     .stallMs = m_limits.blockedMs,
                                     .outlastsWaits = isSlow,
-                                    .onPause = [&] { m_clock.advance(isSlow ? kHourUs : 0); }});
+                                    .onPause = [&] { m_clock.advance(isSlow ? ShiftedClock::hourUs : 0); }});
     for (const Result<ProgramEnd> &end : raced.ends) {
         if (!end)
             return end.error();
     }
-    StepResult result = resultOf({runOf(step.rival, *raced.ends[1]), runOf(step.request, *raced.ends[0])});
-    result.op = raced.paused ? fileOpOf(*raced.paused) : std::nullopt;
-    result.call = raced.pausedCall;
-    result.target = raced.paused;
+    auto result = resultOf({runOf(step.rival, *raced.ends[1]), runOf(step.request, *raced.ends[0])});
+    if (!result)
+        return result;
+    result->op = raced.paused ? fileOpOf(*raced.paused) : std::nullopt;
+    result->call = raced.pausedCall;
+    result->target = raced.paused;
     return result;
 }
 

@@ -11,9 +11,10 @@ namespace retrylab {
 /// How long a client waits for the program.
 struct RunLimits
 {
-    int replyMs = 0;   ///< For a reply that is due. Exceeding it is a hang.
-    int blockedMs = 0; ///< While a fault may be blocking the program. Giving up early is harmless: it is one more kill.
-    int sleeps = 0;    ///< Of a run without faults. A program that sleeps more often is waiting for something.
+    int replyMs = 0;             ///< For a reply that is due. Exceeding it is a hang.
+    int blockedMs = 0;           ///< While a fault may be blocking the program. Giving up early is harmless: it is one more kill.
+    int sleeps = 0;              ///< Of a run without faults. A program that sleeps more often is waiting for something.
+    bool repeatsTimeouts = true; ///< A step that ends as ProgramEnd::mayBeHostsFault() runs once more.
 };
 
 /// A run without faults, with the points at which faults can be injected.
@@ -54,10 +55,13 @@ public:
     Result<StepResult> execute(const ProgramState &state, const ProgramStep &step, Patience patience);
 
 private:
+    Result<Observation> observeOnce(const ProgramState &state, const ProgramStep &step, Patience patience);
+    Result<StepResult> executeOnce(const ProgramState &state, const ProgramStep &step, Patience patience);
+    bool shouldRepeat(const StepResult &result) const;
     Result<> restore(const ProgramState &state);
     TracedCommand commandFor(const Request &request, Patience patience);
     ProgramRun runOf(const Request &request, ProgramEnd end) const;
-    StepResult resultOf(QList<ProgramRun> runs) const;
+    Result<StepResult> resultOf(QList<ProgramRun> runs) const;
     Result<StepResult> send(const ProgramStep &step, Patience patience);
     Result<StepResult> runRace(const ProgramStep &step);
     Result<StepResult> cutPower(const ProgramStep &step);

@@ -15,6 +15,8 @@ QList<ProgramAnswer> answersIn(const QByteArray &output)
                                                         "\\w\\n]+(\\d+|None|null|undefined))?[^\\w\\n]*$"),
                                          QRegularExpression::MultilineOption);
     static const QRegularExpression colour(QStringLiteral("\x1b\\[[0-9;]*m")), digitOrSpace(QStringLiteral("[0-9\\s]"));
+    // A whole row or a negative number in place of the job ID, as in "REPLAY (1,)".
+    static const QRegularExpression notAnId(QStringLiteral(R"([\[{]\W*\d|\(\W*\d+['"]?,|\s-\d)"));
     QString text = QString::fromLatin1(output);
     for (auto codes = colour.globalMatch(text); codes.hasNext();) {
         const auto one = codes.next();
@@ -28,7 +30,7 @@ QList<ProgramAnswer> answersIn(const QByteArray &output)
         bool isNumber = false;
         if (const qint64 number = one.captured(3).toLongLong(&isNumber); isNumber)
             reply.result = number;
-        if (reply.result.has_value() == reply.acknowledges())
+        if (reply.result.has_value() == reply.acknowledges() && !one.captured().sliced(one.capturedLength(1)).contains(notAnId))
             answers.append({reply, std::max(one.capturedEnd(2), one.capturedEnd(3)), one.captured(1).remove(digitOrSpace)});
     }
     return answers;

@@ -54,6 +54,12 @@ std::optional<Violation> Specification::apply(QList<Exchange> exchanges, const r
     return checkJobs(contents.jobs);
 }
 
+bool Specification::hasAcknowledged(const Request &request) const
+{
+    const Completed *done = completed(request);
+    return done && done->request == request;
+}
+
 Violation Specification::missingReply(const Request &request, const requestfile::Contents &contents) const
 {
     const bool hasJob = completed(request) || hasUnacknowledgedJob(request, contents.jobs);

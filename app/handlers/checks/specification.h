@@ -52,6 +52,7 @@ class Specification
 public:
     /// Applies one exchange, or several concurrent ones. `contents` is the state of the file afterwards.
     std::optional<Violation> apply(QList<Exchange> exchanges, const requestfile::Contents &contents);
+    bool hasAcknowledged(const Request &request) const;
     /// The violation for a request that should have got a reply.
     Violation missingReply(const Request &request, const requestfile::Contents &contents) const;
 

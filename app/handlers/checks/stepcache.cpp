@@ -14,8 +14,8 @@ QByteArray cacheKeyOf(const ProgramState &state, const ProgramStep &step)
 {
     QByteArray bytes;
     QDataStream stream(&bytes, QIODevice::WriteOnly);
-    stream << state.files.files() << state.hours << state.zone << int(step.kind) << step.point << step.timeouts
-           << step.timedOutLock;
+    stream << state.files.files() << state.hours << state.zone << state.elapsedUs << step.hasIdleConnection << int(step.kind)
+           << step.point << step.timeouts << step.timedOutLock;
     for (const Request &request : {step.request, step.rival})
         stream << request.scope << request.rid << request.payload;
     return QCryptographicHash::hash(bytes, QCryptographicHash::Sha1);
@@ -31,8 +31,10 @@ bool wasStopped(const StepResult &result)
 Result<std::shared_ptr<const Observation>> StepCache::observe(ProgramWorkspace &workspace, const ProgramState &state,
                                                               const ProgramStep &step, Patience patience)
 {
-    const QByteArray key = cacheKeyOf(state,
-                                      {.request = step.request, .timeouts = step.timeouts, .timedOutLock = step.timedOutLock});
+    const QByteArray key = cacheKeyOf(state, {.request = step.request,
+                                              .timeouts = step.timeouts,
+                                              .timedOutLock = step.timedOutLock,
+                                              .hasIdleConnection = step.hasIdleConnection});
     if (const std::lock_guard lock(m_mutex); m_observations.contains(key))
         return m_observations.value(key);
     auto seen = workspace.observe(state, step, patience);

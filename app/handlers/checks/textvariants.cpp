@@ -106,4 +106,10 @@ QString TextVariants::containing(const QString &text, int fallback) const
     return edited.isUndefined() ? numbered(fallback) : jsonTextOf(edited);
 }
 
+bool hasVeryLongKey(const Request &request)
+{
+    constexpr qsizetype kUsualLimit = 255;
+    return request.scope.size() > kUsualLimit || request.rid.size() > kUsualLimit;
+}
+
 } // namespace retrylab

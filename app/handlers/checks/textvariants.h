@@ -1,5 +1,7 @@
 #pragma once
 
+#include "model/design/request.h"
+
 #include <QJsonValue>
 #include <QString>
 
@@ -28,5 +30,8 @@ private:
     QJsonValue m_json;
     bool m_isUuid;
 };
+
+/// Whether the scope or request ID is longer than the 255 characters that many services allow.
+bool hasVeryLongKey(const Request &request);
 
 } // namespace retrylab

@@ -1,5 +1,6 @@
 #include "handlers/report/failureheadline.h"
 
+#include "handlers/report/failureadvice.h"
 #include "handlers/report/failuretext.h"
 #include "handlers/report/playback.h"
 #include "support/i18n/contexts.h"
@@ -37,6 +38,7 @@ QString causePhrase(const ProgramFailure &failure)
         return atLine(isKilledDuringLine(cause.result) ? ProgramText::tr("A crash during line %1")
                                                        : ProgramText::tr("A crash before line %1"),
                       cause.result.call ? ProgramText::tr("A crash") : ProgramText::tr("A lost reply"));
+    case Kind::StatementError: return atLine(ProgramText::tr("An SQL error at line %1"), ProgramText::tr("A full disk"));
     case Kind::WriteError:
     case Kind::FullDisk: return atLine(ProgramText::tr("A full disk at line %1"), ProgramText::tr("A full disk"));
     case Kind::Race: return atLine(ProgramText::tr("A race at line %1"), ProgramText::tr("A race"));
@@ -80,6 +82,9 @@ QString failureExplanation(const ProgramFailure &failure)
     const bool isDuplicate = failure.violation.fault == ProgramFault::Duplicate,
                isKill = cause.step.kind == ProgramStep::Kind::Kill;
     const requestfile::Contents &left = cause.result.contents;
+    QString advice = adviceFor(failure);
+    if (cause.result.runs.constLast().end.assumedTransaction && isKill && !advice.isEmpty())
+        return advice;
     if (isDuplicate && isKill && cause.step.timedOutLock < 0 && commitLine > 0 && left.jobs.size() > left.records &&
         failure.steps.size() == 2)
         return ProgramText::tr("Line %1 had already committed the job, but no record, so the retry inserted another.")
@@ -90,9 +95,10 @@ QString failureExplanation(const ProgramFailure &failure)
         return ProgramText::tr("The client already had its reply, so it never retries. Reply only after COMMIT.");
     if (cause.step.kind == ProgramStep::Kind::PowerCut)
         return faultLines(cause).constLast();
-    const QString advice = adviceFor(failure);
-    return !advice.isEmpty() ? advice
-                             : ProgramText::tr("Expected: %1. Actual: %2").arg(expectedText(failure), actualText(failure));
+    const QString explanation = !advice.isEmpty()
+                                    ? advice
+                                    : ProgramText::tr("Expected: %1. Actual: %2").arg(expectedText(failure), actualText(failure));
+    return QString(lookupText(failure) + u' ' + explanation).trimmed();
 }
 
 } // namespace retrylab

@@ -1,6 +1,9 @@
 #include "handlers/report/failuretext.h"
 
 #include "course/lessons/lessonreader.h"
+#include "handlers/report/failureadvice.h"
+#include "handlers/report/playback.h"
+#include "handlers/tracing/tracerecorder.h"
 #include "model/design/verdict.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
@@ -32,15 +35,6 @@ std::optional<Verdict> verdictOf(ProgramFault fault)
     return std::nullopt;
 }
 
-QString quotedText(const QString &text)
-{
-    constexpr qsizetype kLongest = 60, kKept = 16; // Long texts in a history differ at their end.
-    if (text.size() > kLongest)
-        return ProgramText::tr("“%1…%2” (%3 characters)")
-            .arg(inOneLine(text.first(kKept)), inOneLine(text.last(kKept)), QString::number(text.size()));
-    return u'“' + inOneLine(text) + u'”';
-}
-
 QString jobsText(const requestfile::Contents &contents)
 {
     constexpr int kMaxShown = 6;
@@ -54,17 +48,6 @@ QString jobsText(const requestfile::Contents &contents)
     return jobs.isEmpty() ? ProgramText::tr("Jobs: none") : ProgramText::tr("Jobs: %1").arg(jobs.join(u", "_s));
 }
 
-/// The end of a program's output, without blank lines.
-QStringList lastLines(const QByteArray &output, qsizetype count)
-{
-    QStringList lines = QString::fromUtf8(output.right(16 << 10)).split(u'\n');
-    lines.removeIf([](const QString &line) { return line.trimmed().isEmpty(); });
-    lines = lines.last(std::min(count, lines.size()));
-    for (QString &line : lines)
-        line = inOneLine(line);
-    return lines;
-}
-
 QStringList powerCutLines(const PowerCutFinding &cut)
 {
     if (!cut.lostFiles.isEmpty()) {
@@ -72,7 +55,7 @@ QStringList powerCutLines(const PowerCutFinding &cut)
                 ProgramText::tr("The program never calls fsync on these files, so their contents are lost: %1")
                     .arg(inOneLine(cut.lostFiles.join(u", "_s)))};
     }
-    const auto &[trace, story] = cut.loss;
+    const Trace &trace = cut.loss.trace;
     if (cut.isHarmless)
         return {ProgramText::tr("The power fails after the reply (simulated).")};
     const bool isSynced = std::ranges::any_of(trace.ops, [](const FileOp &op) { return op.kind == FileOpKind::Sync; });
@@ -80,8 +63,14 @@ QStringList powerCutLines(const PowerCutFinding &cut)
     const bool usesJournal = std::ranges::any_of(trace.ops, [](const FileOp &op) { return op.role == FileRole::Journal; });
     QStringList lines{cut.reply ? ProgramText::tr("The power fails after the reply (simulated).")
                                 : ProgramText::tr("The power fails before the reply (simulated)."),
-                      storySummary(trace, story)};
-    if (!isSynced) {
+                      ProgramText::tr("Some changes had not reached the disk.")};
+    if (cut.hasIdleConnection)
+        lines.prepend(
+            ProgramText::tr("Another connection is open, as on any busy server, so closing the database does not sync it."));
+    if (cut.restoresJournal) {
+        lines << ProgramText::tr(
+            "The deleted journal reappears and rolls back the last commit. Use PRAGMA synchronous=EXTRA, or WAL mode with FULL.");
+    } else if (!isSynced) {
         lines << ProgramText::tr(
             "The program never calls fsync, so its changes are not durable. SQLite skips fsync with PRAGMA synchronous=OFF.");
     } else if (cut.reply && usesWal) {
@@ -138,29 +127,15 @@ QStringList lockWaitLines(const ExecutedStep &executed)
 
 QString killText(const StepResult &result)
 {
+    if (const TraceEntry *statement = interruptedStatement(result)) {
+        return (isKilledDuringLine(result) ? ProgramText::tr("The process is killed during %1.")
+                                           : ProgramText::tr("The process is killed before %1."))
+            .arg(firstWordOf(statement->text));
+    }
     if (result.op)
-        return ProgramText::tr("The process is killed before this operation: %1.").arg(fileOpLabel(*result.op));
+        return ProgramText::tr("The process is killed before this operation: %1.").arg(shortFileOpLabel(*result.op));
     return result.call ? ProgramText::tr("The process is killed.")
                        : ProgramText::tr("The process finishes, but its reply is lost.");
-}
-
-bool isMisspeltReply(const ProgramFailure &failure)
-{
-    const ProgramRun &run = failure.steps.constLast().result.runs.constFirst();
-    return !failure.cause().step.isFault() && !run.exchange.reply && run.end.reason == ProgramEnd::Reason::Exited &&
-           run.end.code == 0 && !lastLines(run.end.output, 1).isEmpty();
-}
-
-/// Whether the last request deleted SQLite's journal or log before it opened the database.
-bool deletesJournal(const ProgramFailure &failure)
-{
-    for (const TraceEntry &entry : failure.steps.constLast().result.runs.constFirst().end.trace) {
-        if (entry.text == u"open "_s + requestfile::name)
-            break;
-        if (entry.text == u"delete "_s + requestfile::journalName || entry.text == u"delete "_s + requestfile::walName)
-            return true;
-    }
-    return false;
 }
 
 /// What the program printed, unless runText() already shows exactly that.
@@ -186,6 +161,8 @@ QStringList stepLines(const ExecutedStep &executed)
     lines += faultLines(executed);
     if (source)
         lines << sourceText(*source);
+    if (const TraceEntry *caught = lastCaughtError(result.runs.constLast().end.trace))
+        lines << caughtErrorText(*caught);
     const QStringList leftFiles = result.files.without(before.files.files().keys()).files().keys();
     if (step.kind == ProgramStep::Kind::Kill && !leftFiles.isEmpty())
         lines << ProgramText::tr("New files that it leaves: %1").arg(inOneLine(leftFiles.join(u", "_s)));
@@ -243,6 +220,25 @@ QString lessonTitle(const QString &id)
 
 } // namespace
 
+QString quotedText(const QString &text)
+{
+    constexpr qsizetype kLongest = 60, kKept = 16; // Long texts in a history differ at their end.
+    if (text.size() > kLongest)
+        return ProgramText::tr("“%1…%2” (%3 characters)")
+            .arg(inOneLine(text.first(kKept)), inOneLine(text.last(kKept)), QString::number(text.size()));
+    return u'“' + inOneLine(text) + u'”';
+}
+
+QStringList lastLines(const QByteArray &output, qsizetype count)
+{
+    QStringList lines = QString::fromUtf8(output.right(16 << 10)).split(u'\n');
+    lines.removeIf([](const QString &line) { return line.trimmed().isEmpty(); });
+    lines = lines.last(std::min(count, lines.size()));
+    for (QString &line : lines)
+        line = inOneLine(line);
+    return lines;
+}
+
 QString requestText(const Request &request)
 {
     return u"(%1, %2, %3)"_s.arg(quotedText(request.scope), quotedText(request.rid), quotedText(request.payload));
@@ -268,17 +264,22 @@ QStringList faultLines(const ExecutedStep &executed)
     case ProgramStep::Kind::LockTimeout:
     case ProgramStep::Kind::LockHeld: return lockWaitLines(executed);
     case ProgramStep::Kind::Kill: return lockWaitLines(executed) << killText(result);
+    case ProgramStep::Kind::StatementError:
+        return {ProgramText::tr("The statement fails with “database or disk is full”. An open transaction stays open.")};
     case ProgramStep::Kind::WriteError:
-        return {result.op ? ProgramText::tr("This operation fails because the disk is full: %1.").arg(fileOpLabel(*result.op))
-                          : ProgramText::tr("A write fails because the disk is full.")};
+        if (const TraceEntry *statement = interruptedStatement(result))
+            return {ProgramText::tr("A write fails during %1 because the disk is full.").arg(firstWordOf(statement->text))};
+        return {result.op
+                    ? ProgramText::tr("This operation fails because the disk is full: %1.").arg(shortFileOpLabel(*result.op))
+                    : ProgramText::tr("A write fails because the disk is full.")};
     case ProgramStep::Kind::FullDisk: return {ProgramText::tr("Every write fails because the disk is full.")};
     case ProgramStep::Kind::Race:
         return {result.op ? ProgramText::tr("The process holds no file lock, and is paused before this operation: %1.")
-                                .arg(fileOpLabel(*result.op))
+                                .arg(shortFileOpLabel(*result.op))
                           : ProgramText::tr("The process is paused just before it requests a lock.")};
     case ProgramStep::Kind::SlowRace:
         return {result.op ? ProgramText::tr("The process holds no file lock, and stalls for an hour before this operation: %1.")
-                                .arg(fileOpLabel(*result.op))
+                                .arg(shortFileOpLabel(*result.op))
                           : ProgramText::tr("The process stalls for an hour just before it requests a lock.")};
     case ProgramStep::Kind::PowerCut: return powerCutLines(*executed.step.cut);
     }
@@ -290,48 +291,6 @@ QString runText(const ProgramRun &run)
     const QStringList output = run.exchange.reply ? QStringList() : lastLines(run.end.output, 1);
     return output.isEmpty() ? replyText(run.exchange.reply)
                             : ProgramText::tr("no final reply (output: %1)").arg(quotedText(output[0]));
-}
-
-QString adviceFor(const ProgramFailure &failure)
-{
-    const ProgramStep &cause = failure.cause().step;
-    const Violation &violation = failure.violation;
-    const auto reply = violation.exchange ? violation.exchange->reply : std::nullopt;
-    const ProgramRun &lastRun = failure.steps.constLast().result.runs.constFirst();
-    const bool isConflict = reply && reply->kind == ReplyKind::PayloadConflict;
-    if (failure.isUncommitted())
-        return ProgramText::tr("Is COMMIT missing? SQLite rolls back a transaction that is still open when the program exits.");
-    if (failure.check == ProgramCheck::SimilarKeys && failure.steps.size() == 2)
-        return ProgramText::tr("These are two different keys. Compare the scope and the request ID separately and exactly.");
-    if (isConflict && (cause.isLockWait() || (cause.isRace() && cause.rival == cause.request)))
-        return ProgramText::tr("A busy database is not a conflict. Exit without a final reply, and the client will retry.");
-    if (cause.isFault() && deletesJournal(failure))
-        return ProgramText::tr(
-            "The program deletes the -journal or -wal file, which SQLite needs to recover from a crash. Leave them to SQLite.");
-    if (cause.timedOutLock >= 0)
-        return ProgramText::tr(
-            "If BEGIN fails, do not carry on without a transaction. Exit without a final reply, and the client will retry.");
-    if (cause.isLockWait())
-        return ProgramText::tr("After an error, roll back before you try again, and reply only after COMMIT has succeeded.");
-    if (isConflict && failure.check == ProgramCheck::Replay) {
-        return ProgramText::tr("The retry has the same payload, so it is not a conflict. Check what you compare it with; a hash "
-                               "must be the same in every process.");
-    }
-    if (isMisspeltReply(failure))
-        return ProgramText::tr("%1 is not a valid reply. Print NEW n, REPLAY n or PAYLOAD_CONFLICT.")
-            .arg(quotedText(lastLines(lastRun.end.output, 1).constFirst()));
-    const Request &first = failure.steps.constFirst().step.request;
-    if (failure.check == ProgramCheck::OtherScope && failure.steps.size() == 2 && first.scope != cause.request.scope)
-        return ProgramText::tr(
-            "The same request ID in another scope is a new request. Look up the scope and the request ID together.");
-    if (failure.check == ProgramCheck::OtherId && failure.steps.size() == 2 && first.rid != cause.request.rid &&
-        !(reply && reply->kind == ReplyKind::New))
-        return ProgramText::tr("Another request ID is a new request, even with the same scope or payload. It needs its own job.");
-    if (failure.check == ProgramCheck::SpecialText && !reply && (cause.request.payload == u"-n" || cause.request.rid == u"-n"))
-        return ProgramText::tr("An argument that begins with “-” is data here, not an option.");
-    if (failure.steps.constFirst().step.kind == ProgramStep::Kind::TimeZone)
-        return ProgramText::tr("Store and compare all times in UTC.");
-    return {};
 }
 
 QString faultText(const ExecutedStep &executed)
@@ -353,9 +312,31 @@ QString programFaultId(ProgramFault fault)
                                                 : u"no-answer"_s;
 }
 
-QString programFaultWord(ProgramFault fault)
+QString queryResultText(const TraceEntry &statement)
 {
-    switch (fault) {
+    constexpr qsizetype kShownRows = 3;
+    if (!statement.rows || !statement.source)
+        return {};
+    const QStringList &rows = *statement.rows;
+    const QString shown = rows.mid(0, kShownRows).join(u", "_s) + (rows.size() > kShownRows ? u", …"_s : QString());
+    return rows.isEmpty()
+               ? ProgramText::tr("The query at line %1 found no row.").arg(statement.source->line)
+               : ProgramText::tr("The query at line %1 found %2.").arg(QString::number(statement.source->line), inOneLine(shown));
+}
+
+QString caughtErrorText(const TraceEntry &error)
+{
+    return ProgramText::tr("Line %1 raised an error that the program caught: “%2”.")
+        .arg(error.source ? QString::number(error.source->line) : u"?"_s, inOneLine(error.text));
+}
+
+QString failureWords(const ProgramFailure &failure)
+{
+    const Violation &violation = failure.violation;
+    if (const QString printed = misspeltReply(failure); violation.exchange && !printed.isEmpty())
+        return ProgramText::tr("invalid reply %1").arg(quotedText(printed));
+    const bool isRejected = violation.fault == ProgramFault::NotApplied && violation.exchange && violation.exchange->reply;
+    switch (isRejected ? ProgramFault::WrongAnswer : violation.fault) {
     case ProgramFault::Duplicate: return ProgramText::tr("duplicate job");
     case ProgramFault::Lost: return ProgramText::tr("lost job");
     case ProgramFault::Half: return ProgramText::tr("blocked by a record without a job");
@@ -416,14 +397,18 @@ QStringList storyOf(const ProgramFailure &failure)
         }
     }
     lines << ProgramText::tr("Expected: %1").arg(expectedText(failure)) << ProgramText::tr("Actual: %1").arg(actualText(failure));
-    if (const QString advice = adviceFor(failure); !advice.isEmpty())
-        lines << advice;
+    for (const QString &line : {lookupText(failure), adviceFor(failure)}) {
+        if (!line.isEmpty() && lines.filter(line).isEmpty())
+            lines << line;
+    }
     if (const QStringList errors = errorOutputOf(failure); !errors.isEmpty()) {
         lines << ProgramText::tr("Error output:");
         for (const QString &line : errors)
             lines << u"   "_s + line;
     }
-    return lines << ProgramText::tr("See the lesson “%1”.").arg(lessonTitle(failure.lesson()));
+    if (const QString lesson = failure.lesson(); !lesson.isEmpty())
+        lines << ProgramText::tr("See the lesson “%1”.").arg(lessonTitle(lesson));
+    return lines;
 }
 
 QString endText(const ProgramEnd &end)
@@ -446,6 +431,8 @@ QString endText(const ProgramEnd &end)
     case Reason::WroteTooMuch: return ProgramText::tr("The program wrote too much data for a single request.");
     case Reason::TooMuchOutput:
         return ProgramText::tr("The program printed too much output for a single request: more than 1 MiB.");
+    case Reason::TooMuchMemory:
+        return ProgramText::tr("The program used more than %1 GiB of memory.").arg(kMaxResidentBytes >> 30);
     case Reason::TooManyProcesses: return ProgramText::tr("The program started too many processes.");
     case Reason::WrongArchitecture:
         return ProgramText::tr("The program was built for a different architecture than Retry Lab (32-bit, for example).");

@@ -4,8 +4,15 @@
 
 namespace retrylab {
 
-QString programFaultId(ProgramFault fault);   ///< Not translated: "duplicate", "wrong-answer", …
-QString programFaultWord(ProgramFault fault); ///< Translated.
+QString programFaultId(ProgramFault fault);          ///< Not translated: "duplicate", "wrong-answer", …
+QString failureWords(const ProgramFailure &failure); ///< Translated: "duplicate job", …
+
+QString quotedText(const QString &text); ///< In one line, and shortened if it is long.
+/// The end of a program's output, without blank lines.
+QStringList lastLines(const QByteArray &output, qsizetype count);
+/// What a query returned, as a sentence. Empty if that is unknown.
+QString queryResultText(const TraceEntry &statement);
+QString caughtErrorText(const TraceEntry &error);
 
 QString requestText(const Request &request);
 QString replyText(const std::optional<Reply> &reply); ///< As the program prints it.
@@ -15,8 +22,6 @@ QString timeZoneText(int hours);
 QStringList faultLines(const ExecutedStep &executed);
 QString faultText(const ExecutedStep &executed);
 
-/// The likely cause, for failures that students often misread. Empty for the others.
-QString adviceFor(const ProgramFailure &failure);
 QString expectedText(const ProgramFailure &failure);
 QString actualText(const ProgramFailure &failure);
 /// The counterexample: its numbered steps, the expected and actual result, the error output and the lesson. One entry per line.

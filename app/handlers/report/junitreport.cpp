@@ -42,8 +42,8 @@ QList<JunitCase> junitCases(const ProgramReport &report)
         if (result.status == CheckResult::Status::Passed) {
             all.append({&result, {}, {}});
         } else if (result.status == CheckResult::Status::Failed) {
-            const QString fault = programFaultWord(result.failures.constFirst().violation.fault);
-            all.append({&result, u"failure"_s, programCheckTitle(result.check) + u": "_s + fault});
+            const QString fault = failureWords(result.failures.constFirst());
+            all.append({&result, u"failure"_s, checkResultTitle(result) + u": "_s + fault});
         } else if (!error.isEmpty()) {
             all.append({&result, u"error"_s, std::exchange(error, {})});
         } else {

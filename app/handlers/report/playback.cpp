@@ -30,14 +30,6 @@ struct PendingEvent
 /// By TraceEntry::order. Events with the same key keep the order in which they were added.
 using PendingEvents = std::multimap<quint64, PendingEvent>;
 
-QString firstWordOf(const QString &sql)
-{
-    static const QRegularExpression word(uR"(\A(?:\s|--[^\n]*\n|/\*.*?\*/)*(\w+))"_s,
-                                         QRegularExpression::DotMatchesEverythingOption);
-    const QString first = word.match(sql).captured(1).toUpper();
-    return first.isEmpty() ? u"SQL"_s : first;
-}
-
 /// Collects the events of one process.
 class ProcessEvents
 {
@@ -66,7 +58,7 @@ public:
             if (&entry == interrupted && step.isRace()) // It has done nothing yet that the other process could see.
                 m_key = std::max(m_key, resume);
             if (&entry == reply)
-                addReply(entry.source);
+                addReply(entry.origin ? entry.origin : entry.source);
             else if (&entry != interrupted || step.kind != ProgramStep::Kind::Kill || isKilledDuringLine(m_executed.result))
                 addEntry(entry);
         }
@@ -109,7 +101,10 @@ private:
 
     void addInjectedError()
     {
-        add(PlaybackKind::Error, m_executed.step.isLockWait() ? ProgramText::tr("lock timeout") : ProgramText::tr("disk full"),
+        add(PlaybackKind::Error,
+            m_executed.step.isLockWait()                                ? ProgramText::tr("lock timeout")
+            : m_executed.step.kind == ProgramStep::Kind::StatementError ? ProgramText::tr("SQL error")
+                                                                        : ProgramText::tr("disk full"),
             faultText(m_executed), m_executed.result.target.value_or(InterceptedSyscall()).source);
     }
 
@@ -124,10 +119,18 @@ private:
             add(PlaybackKind::Error, entry.text.section(u':', 0, 0), entry.text, entry.source).isException = true;
         } else if (entry.kind == Kind::FileOperation || entry.kind == Kind::Output || ++m_count > kMaxEventsPerProcess) {
             return;
+        } else if (entry.kind == Kind::CaughtError) {
+            add(PlaybackKind::Caught, entry.text.section(u':', 0, 0), ProgramText::tr("caught %1").arg(entry.text), entry.source);
         } else if (entry.kind == Kind::Statement) {
             const QString word = firstWordOf(entry.text);
             m_isInTransaction = m_isInTransaction || word == u"BEGIN";
-            add(PlaybackKind::Statement, word, entry.text.simplified(), entry.source).isInTransaction = m_isInTransaction;
+            Playback::Event &event = add(PlaybackKind::Statement, word, entry.text.simplified(), entry.source);
+            event.isInTransaction = m_isInTransaction;
+            if (entry.rows) {
+                event.found = entry.rows->isEmpty() ? ProgramText::tr("found no row")
+                                                    : ProgramText::tr("found %1").arg(entry.rows->constFirst());
+                event.detail += u" → "_s + event.found + (entry.rows->size() > 1 ? u", …"_s : QString());
+            }
             const bool isRollback = word == u"ROLLBACK" && !entry.text.contains(u" TO ", Qt::CaseInsensitive);
             m_isInTransaction = m_isInTransaction && word != u"COMMIT" && word != u"END" && !isRollback;
         } else if (entry.kind == Kind::LockWait) {
@@ -152,7 +155,8 @@ private:
             add(PlaybackKind::NoReply, ProgramText::tr("reply lost"), faultText(m_executed));
         } else if (!m_run.exchange.reply) {
             add(PlaybackKind::NoReply, ProgramText::tr("no reply"),
-                m_run.end.output.trimmed().isEmpty() ? endText(m_run.end) : ProgramText::tr("Reply: %1").arg(runText(m_run)));
+                m_run.end.output.trimmed().isEmpty() ? endText(m_run.end) : ProgramText::tr("Reply: %1").arg(runText(m_run)),
+                kind == ProgramStep::Kind::Send ? m_executed.source : std::nullopt);
         }
     }
 
@@ -332,6 +336,14 @@ bool isKilledDuringLine(const StepResult &result)
     return statement && std::ranges::any_of(result.runs.constLast().end.trace, [statement](const TraceEntry &one) {
                return one.kind == TraceEntry::Kind::FileOperation && one.order > statement->order;
            });
+}
+
+QString firstWordOf(const QString &sql)
+{
+    static const QRegularExpression word(uR"(\A(?:\s|--[^\n]*\n|/\*.*?\*/)*(\w+))"_s,
+                                         QRegularExpression::DotMatchesEverythingOption);
+    const QString first = word.match(sql).captured(1).toUpper();
+    return first.isEmpty() ? u"SQL"_s : first;
 }
 
 } // namespace retrylab

@@ -17,6 +17,7 @@ struct Playback
             Wait,   ///< For a lock, or in a sleep.
             Pause,  ///< By the checker, so that another process can run.
             Error,  ///< An injected error or an exception.
+            Caught, ///< An exception that the program handled.
             Reply,
             NoReply,
             Kill,
@@ -32,6 +33,7 @@ struct Playback
         int tables = 0;               ///< The index of the committed rows after this event.
         bool isInTransaction = false; ///< Statement: from BEGIN to COMMIT or ROLLBACK.
         bool isException = false;     ///< Error: the program did not catch it.
+        QString found = {};           ///< Statement: the first row that it returned, or that there was none. Empty if unknown.
         bool isWrong = false;         ///< The specification is violated here.
     };
     QList<Event> events;
@@ -48,5 +50,8 @@ struct Playback
 const TraceEntry *interruptedStatement(const StepResult &result);
 /// Whether a kill came after its line had begun to change files.
 bool isKilledDuringLine(const StepResult &result);
+
+/// For example "COMMIT".
+QString firstWordOf(const QString &sql);
 
 } // namespace retrylab

@@ -45,7 +45,8 @@ QVariantList failureRow(const ProgramFailure &failure)
 /// What each process of a failure did, in order.
 QVariantList traceFacts(const ProgramFailure &failure)
 {
-    static const QStringList kinds = u"sql file unlock lock-wait sleep output exception"_s.split(u' '); // As TraceEntry::Kind.
+    static const QStringList kinds = u"sql file unlock lock-wait sleep output exception caught"_s.split(
+        u' '); // As TraceEntry::Kind.
     QMap<quint64, QVariant> byOrder;
     QVariantList all;
     for (qsizetype step = 0; step < failure.steps.size(); ++step) {
@@ -93,7 +94,7 @@ Sheet checkSheet(const ProgramReport &report)
     QStringList reasons;
     QHash<QString, QStringList> checksByReason;
     for (const CheckResult &result : report.checks) {
-        const QString id = programCheckId(result.check), title = programCheckTitle(result.check);
+        const QString id = programCheckId(result.check), title = checkResultTitle(result);
         sheet.rows.append({checkStatusText(result.status), id, title});
         const QString details = checkDetails(result).join(u'\n');
         if (result.status == CheckResult::Status::Failed)

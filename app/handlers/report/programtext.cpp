@@ -1,6 +1,8 @@
 #include "handlers/report/programtext.h"
 
+#include "handlers/checks/textvariants.h"
 #include "handlers/report/failuretext.h"
+#include "handlers/tracing/tracerecorder.h"
 #include "model/design/request.h"
 #include "support/i18n/contexts.h"
 
@@ -18,24 +20,6 @@ namespace {
 QString lastLine(const QByteArray &text)
 {
     return inOneLine(QString::fromUtf8(text.trimmed().split('\n').constLast()));
-}
-
-/// Extracts the error message from standard error. Node prints an indented stack trace and its version after the message.
-QString errorMessageIn(const QByteArray &text)
-{
-    static const QRegularExpression error(QStringLiteral("^(?=\\S).*error.*$"),
-                                          QRegularExpression::MultilineOption | QRegularExpression::CaseInsensitiveOption);
-    static const QRegularExpression place(QStringLiteral("^  File \"(.*)\", line (\\d+)"), QRegularExpression::MultilineOption);
-    const QString decoded = QString::fromUtf8(text);
-    QString line = lastLine(text);
-    for (auto errors = error.globalMatch(decoded); errors.hasNext();)
-        line = inOneLine(errors.next().captured());
-    QString where;
-    for (auto places = place.globalMatch(decoded); places.hasNext();) { // Python lists the innermost frame last.
-        const auto one = places.next();
-        where = QStringLiteral(" (%1:%2)").arg(QFileInfo(one.captured(1)).fileName(), one.captured(2));
-    }
-    return line + where;
 }
 
 QString reasonText(const CheckResult &result)
@@ -71,6 +55,58 @@ QString reasonText(const CheckResult &result)
     return {};
 }
 
+/// Empty if nothing was refused.
+QStringList refusalAdvice(const QList<Request> &refused)
+{
+    QStringList lines;
+    for (const Request &request : refused) {
+        lines << (hasVeryLongKey(request)
+                      ? ProgramText::tr(
+                            "Advice: the program refuses very long keys. That is safe, but clients need to know the limit.")
+                  : request.payload.trimmed().isEmpty()
+                      ? ProgramText::tr("Advice: the program refuses an empty payload. That is safe, because it changes nothing.")
+                      : ProgramText::tr("Advice: the program takes the value “-n” for an option and refuses the request. That is "
+                                        "safe, but such a value is data here."));
+    }
+    lines.removeDuplicates();
+    return lines;
+}
+
+QStringList passedLines(const CheckResult &result)
+{
+    QStringList lines{ProgramText::tr("No failure. Histories tested: %1.").arg(result.histories)};
+    for (const ProgramCheck broken : result.limitedBy)
+        lines << ProgramText::tr("Some histories are left out until “%1” passes.").arg(programCheckTitle(broken));
+    return lines + refusalAdvice(result.refused);
+}
+
+/// Why a program that ended by itself gave no reply to its first request.
+QString missingReplyText(const ProgramEnd &end)
+{
+    if (end.errorOutput.contains("SyntaxError: Non-UTF-8 code") || end.errorOutput.contains("cannot contain null bytes"))
+        return ProgramText::tr(
+            "Python cannot read the file, because it is saved in another encoding, such as UTF-16. Save it as UTF-8.");
+    const TraceEntry *caught = lastCaughtError(end.trace);
+    const bool hasErrorOutput = !end.errorOutput.trimmed().isEmpty();
+    QStringList parts;
+    if (hasErrorOutput && end.reason == ProgramEnd::Reason::Exited && end.code != 0) {
+        parts << ProgramText::tr("The program stopped with an error: “%1”.").arg(errorMessageIn(end.errorOutput));
+    } else {
+        parts << (caught ? caughtErrorText(*caught) : endText(end));
+        if (!caught && end.reason == ProgramEnd::Reason::Exited)
+            parts << ProgramText::tr("It must print a line with NEW n, REPLAY n or PAYLOAD_CONFLICT.");
+        if (hasErrorOutput)
+            parts << ProgramText::tr("Error output: “%1”").arg(errorMessageIn(end.errorOutput));
+    }
+    if (caught && !parts.contains(caughtErrorText(*caught)))
+        parts << caughtErrorText(*caught);
+    if (!end.output.trimmed().isEmpty())
+        parts << ProgramText::tr("Output: “%1”").arg(lastLine(end.output));
+    if (end.errorOutput.contains("EOFError"))
+        parts << ProgramText::tr("The request is in the command-line arguments; standard input is empty.");
+    return parts.join(u' ');
+}
+
 QString lastCommitWarning()
 {
     return ProgramText::tr(
@@ -94,6 +130,15 @@ QString checkStatusText(CheckResult::Status status)
                                                    : QStringLiteral("– ") + ProgramText::tr("not run");
 }
 
+QString checkResultTitle(const CheckResult &result)
+{
+    const QString title = result.isStrict ? ProgramText::tr("A power cut loses no acknowledged job")
+                                          : programCheckTitle(result.check);
+    return result.status == CheckResult::Status::Passed && !result.limitedBy.isEmpty()
+               ? ProgramText::tr("%1 (partly tested)").arg(title)
+               : title;
+}
+
 QStringList checkDetails(const CheckResult &result)
 {
     if (result.status == CheckResult::Status::NotRun)
@@ -102,14 +147,15 @@ QStringList checkDetails(const CheckResult &result)
         const QString passed = result.histories == 0 ? ProgramText::tr("No failure. Every simulated power cut leaves the same "
                                                                        "rows as a kill, and the program recovers from those.")
                                                      : ProgramText::tr("No failure. Histories tested: %1.").arg(result.histories);
-        return result.mayUndo ? QStringList{passed, lastCommitWarning()} : QStringList{passed};
+        return result.mayUndo && !result.isStrict ? QStringList{passed, lastCommitWarning()} : QStringList{passed};
     }
     if (result.status == CheckResult::Status::Passed)
-        return {ProgramText::tr("No failure. Histories tested: %1.").arg(result.histories)};
+        return passedLines(result);
     // The failures of one check nearly always have one cause, so only the first gets a history.
     QStringList faults;
     for (const ProgramFailure &failure : result.failures)
-        faults << programFaultWord(failure.violation.fault);
+        faults << failureWords(failure);
+    faults.removeDuplicates();
     QStringList lines = QStringList{ProgramText::tr("Failure: %1").arg(faults.takeFirst())} +
                         storyOf(result.failures.constFirst());
     if (!faults.isEmpty())
@@ -128,8 +174,14 @@ QStringList programSummary(const ProgramReport &report)
     if (!report.fallbackReason.isEmpty() && report.tracer == TracerKind::Seccomp)
         lines << report.fallbackReason + u' ' +
                      ProgramText::tr("It was traced with seccomp instead, which works only on Linux and shows no source lines.");
+    if (report.callsFunction)
+        lines << ProgramText::tr("The file does not read its arguments, so its function submit() was called directly.");
     if (const auto first = std::ranges::find(report.checks, Status::Failed, &CheckResult::status); first != report.checks.end())
-        return lines << ProgramText::tr("Start with “%1”.").arg(programCheckTitle(first->check));
+        return lines << ProgramText::tr("Start with “%1”.").arg(checkResultTitle(*first));
+    QList<Request> refused;
+    for (const CheckResult &result : report.checks)
+        refused += result.refused;
+    lines += refusalAdvice(refused);
     if (report.power && report.power->isSupported) {
         lines << ProgramText::tr("Power cuts were simulated with a disk model (cut points: %1, disk states: %2).")
                      .arg(locale.toString(report.power->cutPoints), locale.toString(report.power->states));
@@ -149,16 +201,16 @@ QString programErrorText(const ProgramError &error)
 {
     QString text;
     switch (error.kind) {
-    case ProgramError::Kind::Ended: text = endText(error.end); break;
-    case ProgramError::Kind::NoAnswer:
-        text = endText(error.end) + u' ' + ProgramText::tr("It must print a line with NEW n, REPLAY n or PAYLOAD_CONFLICT.");
-        if (!error.end.output.trimmed().isEmpty())
-            text += u' ' + ProgramText::tr("Output: “%1”").arg(lastLine(error.end.output));
-        if (error.end.errorOutput.contains("EOFError"))
-            text += u' ' + ProgramText::tr("The request is in the command-line arguments; standard input is empty.");
+    case ProgramError::Kind::Ended:
+        text = endText(error.end);
+        if (const auto &place = error.end.lastLine)
+            text += u' ' + ProgramText::tr("It was at line %1: %2").arg(QString::number(place->line), inOneLine(place->text));
         break;
+    case ProgramError::Kind::NoAnswer: return missingReplyText(error.end);
     case ProgramError::Kind::NeverWrote:
         text = ProgramText::tr("The program replied but never modified the SQLite file passed as its first argument.");
+        if (const TraceEntry *caught = lastCaughtError(error.end.trace))
+            text += u' ' + caughtErrorText(*caught);
         if (!error.end.otherFiles.isEmpty())
             text += u' ' + ProgramText::tr("It wrote to %1 instead.").arg(error.end.otherFiles.join(QStringLiteral(", ")));
         break;
@@ -171,6 +223,20 @@ QString programErrorText(const ProgramError &error)
     if (!error.end.errorOutput.trimmed().isEmpty())
         text += u' ' + ProgramText::tr("Error output: “%1”").arg(errorMessageIn(error.end.errorOutput));
     return text;
+}
+
+/// Node prints an indented stack trace and its version after the message.
+QString errorMessageIn(const QByteArray &text)
+{
+    static const QRegularExpression error(QStringLiteral("^(?=\\S).*error.*$"),
+                                          QRegularExpression::MultilineOption | QRegularExpression::CaseInsensitiveOption);
+
+    const QString decoded = QString::fromUtf8(text);
+    QString line = lastLine(text);
+    for (auto errors = error.globalMatch(decoded); errors.hasNext();)
+        line = inOneLine(errors.next().captured());
+    const auto place = exceptionLine(text);
+    return place ? QStringLiteral("%1 (%2:%3)").arg(line, QFileInfo(place->file).fileName(), QString::number(place->line)) : line;
 }
 
 } // namespace retrylab

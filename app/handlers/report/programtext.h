@@ -6,11 +6,16 @@ namespace retrylab {
 
 QString checkStatusId(CheckResult::Status status);   ///< Not translated: "passed", "failed" or "not-run".
 QString checkStatusText(CheckResult::Status status); ///< Translated, with a symbol.
+/// The title of the check, adjusted to what was tested.
+QString checkResultTitle(const CheckResult &result);
 /// A check's failures, its coverage, or the reason why it was not run. One entry per line.
 QStringList checkDetails(const CheckResult &result);
 /// The totals, followed by the check to fix first or by findings that are not failures. One statement per line.
 QStringList programSummary(const ProgramReport &report);
 /// Why testing could not start or continue.
 QString programErrorText(const ProgramError &error);
+
+/// The last error message in standard error, with its file and line if it has them.
+QString errorMessageIn(const QByteArray &text);
 
 } // namespace retrylab

@@ -1,8 +1,11 @@
 #include "handlers/stages/handlertest.h"
 
+#include "handlers/report/failuretext.h"
 #include "handlers/stages/sourcetext.h"
+#include "handlers/tracing/tracerecorder.h"
 #include "storage/labfile/scratchfolder.h"
 #include "support/files/atomicwrite.h"
+#include "support/i18n/contexts.h"
 
 #include <QFileInfo>
 #include <QRegularExpression>
@@ -38,7 +41,15 @@ std::optional<ProgramException> exceptionOf(const HandlerTest &test)
                 return exception;
         }
     }
-    return test.report.trouble ? exceptionOf(test.report.trouble->end) : std::nullopt;
+    if (!test.report.trouble)
+        return std::nullopt;
+    const ProgramEnd &end = test.report.trouble->end;
+    if (end.lastLine && test.report.trouble->kind == ProgramError::Kind::Ended)
+        return ProgramException{*end.lastLine, endText(end)};
+    const TraceEntry *caught = test.report.trouble->kind == ProgramError::Kind::OtherFiles ? nullptr : lastCaughtError(end.trace);
+    if (caught && caught->source && end.code == 0)
+        return ProgramException{caught->source->withText(), ProgramText::tr("%1 (caught by the program)").arg(caught->text)};
+    return exceptionOf(end);
 }
 
 HandlerTest testWithError(const Error &error)
@@ -55,6 +66,7 @@ HandlerTest testInScratchFolder(ProgramAttackOptions options)
         return testWithError({ErrorCode::CannotCreate, folder.path(), folder.errorString()});
     options.folder = folder.path();
     options.keepsHistories = true;
+    options.repeatsTimeouts = false; // The student is waiting, and can test again.
     options.request = {QStringLiteral("reader-1"), QStringLiteral("request-7"), QStringLiteral("report")};
     HandlerTest test{attackProgram(options)};
     test.exception = exceptionOf(test);

@@ -5,7 +5,7 @@
 
 namespace retrylab {
 
-/// An uncaught exception or a syntax error.
+/// An exception, a syntax error, or the line at which the program was stopped.
 struct ProgramException
 {
     SourceLine place;

@@ -1,5 +1,6 @@
 #include "handlers/tracing/processsupervisor.h"
 
+#include "handlers/tracing/processtree.h"
 #include "handlers/tracing/syscallfilter.h"
 #include "support/i18n/contexts.h"
 
@@ -298,23 +299,9 @@ std::optional<int> ProcessSupervisor::readStatus(int &startErrno)
     return message.kind == MessageKind::Exited ? std::optional(message.value) : std::nullopt;
 }
 
-std::vector<pid_t> ProcessSupervisor::processes() const
+QList<qint64> ProcessSupervisor::processes() const
 {
-    std::vector<pid_t> all{m_pid};
-    for (std::size_t i = 0; i < all.size(); ++i) {
-        const QString threads = QStringLiteral("/proc/%1/task").arg(all[i]);
-        for (const QString &thread : QDir(threads).entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
-            QFile list(threads + u'/' + thread + QStringLiteral("/children"));
-            if (!list.open(QIODevice::ReadOnly | QIODevice::Unbuffered))
-                continue;
-            for (const QByteArray &child : list.readAll().split(' ')) {
-                if (const pid_t pid = child.toInt(); pid > 0)
-                    all.push_back(pid);
-            }
-        }
-    }
-    all.erase(all.begin());
-    return all;
+    return descendantsOf(m_pid);
 }
 
 void ProcessSupervisor::killAll()
@@ -322,9 +309,9 @@ void ProcessSupervisor::killAll()
     if (m_pid <= 0)
         return;
     // Kill the whole tree in rounds. A killed process cannot fork, and few forks succeed between rounds.
-    for (std::vector<pid_t> left = processes(); !left.empty(); left = processes()) {
-        for (const pid_t one : left)
-            kill(one, SIGKILL);
+    for (QList<qint64> left = processes(); !left.empty(); left = processes()) {
+        for (const qint64 one : std::as_const(left))
+            kill(pid_t(one), SIGKILL);
         usleep(500);
     }
     kill(m_pid, SIGTERM);

@@ -33,7 +33,7 @@ public:
     /// Blocks for the next message. If the program could not start, returns nothing and sets `startErrno`; its exit follows.
     std::optional<int> readStatus(int &startErrno); ///< A waitpid(2) status.
     /// The program and all its descendants that still exist.
-    std::vector<pid_t> processes() const;
+    QList<qint64> processes() const;
     void killAll();
 
 private:

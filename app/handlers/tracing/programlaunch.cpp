@@ -3,6 +3,7 @@
 #include "handlers/tracing/shiftedclock.h"
 #include "support/i18n/contexts.h"
 
+#include <QDateTime>
 #include <QDir>
 #include <QFileInfo>
 #include <QProcess>
@@ -68,6 +69,12 @@ qsizetype pythonTargetIn(const QStringList &argv)
     return -1;
 }
 
+Result<> writeRunner(const QString &folder)
+{
+    QDir().mkpath(folder);
+    return FolderState::read(u":/runner"_s).write(folder);
+}
+
 Error cannotFollow(const QString &reason)
 {
     return {ErrorCode::CannotHold, {}, reason};
@@ -99,6 +106,8 @@ QString brokenHookIn(const ProgramEnd &end)
 Result<ProgramLaunch> ProgramLaunch::prepare(const ProgramCommand &command)
 {
     ProgramLaunch launch;
+    // Close to the real time, which files are stamped with, but always at the same point of a minute.
+    launch.m_epochUs = QDateTime::currentSecsSinceEpoch() / 60 * 60'000'000 + 123'456;
     const QDir directory(command.directory.isEmpty() ? QDir::currentPath() : command.directory);
     launch.m_sourceFolders << directory.absolutePath();
     QStringList &argv = launch.m_argv = withPythonNamed(command.argv);
@@ -144,8 +153,7 @@ Result<> ProgramLaunch::installRunner(const QString &folder, const std::stop_tok
     if (target < 0)
         return cannotFollow(ProgramText::tr("The command names neither a Python file nor a module."));
     const QString scratch = folder + u"/scratch"_s;
-    QDir().mkpath(folder);
-    if (const auto written = FolderState::read(u":/runner"_s).write(folder); !written)
+    if (const auto written = writeRunner(folder); !written)
         return written.error();
     QDir().mkpath(scratch);
     m_runnerArgv = m_argv.first(target) << u"-X"_s << u"utf8"_s << folder + u"/start.py"_s << folder;
@@ -155,7 +163,9 @@ Result<> ProgramLaunch::installRunner(const QString &folder, const std::stop_tok
     selfTest.folder = selfTest.workingDirectory = scratch;
     selfTest.clock = &clock;
     selfTest.stop = stop;
-    const auto end = runTraced(selfTest);
+    auto end = runTraced(selfTest);
+    if (end && end->mayBeHostsFault() && FolderState().write(scratch))
+        end = runTraced(selfTest);
     if (!end)
         return end.error();
     if (const QString broken = brokenHookIn(*end); !broken.isEmpty() && !stop.stop_requested())
@@ -163,6 +173,26 @@ Result<> ProgramLaunch::installRunner(const QString &folder, const std::stop_tok
     const bool isModule = m_argv[target] == u"-m";
     m_runnerRequest = QStringList{isModule ? u"module"_s : u"script"_s} + m_argv.mid(target + isModule);
     return Done{};
+}
+
+Result<bool> ProgramLaunch::callSubmitFunction(const QString &folder)
+{
+    static const QRegularExpression commentOrDocstring(uR"(#[^\n]*|("""|''').*?\1)"_s,
+                                                       QRegularExpression::DotMatchesEverythingOption);
+    static const QRegularExpression definition(uR"((?:\A|\n)def\s+submit\s*\()"_s),
+        readsArguments(uR"(\b(?:argv|parse_args)\b)"_s);
+    constexpr qint64 kLargestScript = 1 << 20;
+    const qsizetype target = m_python && m_python->isAtLeast(8) ? pythonTargetIn(m_argv) : -1;
+    QFile script(m_argv.value(target));
+    if (target + 1 != m_argv.size() || !script.open(QIODevice::ReadOnly))
+        return false;
+    const QString code = QString::fromUtf8(script.read(kLargestScript)).remove(commentOrDocstring);
+    if (!code.contains(definition) || code.contains(readsArguments))
+        return false;
+    if (const auto written = writeRunner(folder); !written)
+        return written.error();
+    m_argv.insert(target, folder + u"/call_submit.py"_s);
+    return true;
 }
 
 TracedCommand ProgramLaunch::commandFor(TracerKind tracer, const QStringList &arguments) const
@@ -174,7 +204,7 @@ TracedCommand ProgramLaunch::commandFor(TracerKind tracer, const QStringList &ar
     const bool usesRunner = tracer == TracerKind::Python;
     return {.tracer = tracer,
             .argv = usesRunner ? m_runnerArgv : m_argv + arguments,
-            .runnerRequest = usesRunner ? m_runnerRequest + arguments : QStringList(),
+            .runnerRequest = usesRunner ? QStringList{QString::number(m_epochUs)} + m_runnerRequest + arguments : QStringList(),
             .folder = {},
             .environment = m_python ? fixed + m_python->environment : fixed};
 }

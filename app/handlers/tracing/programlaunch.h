@@ -18,6 +18,9 @@ public:
     const std::optional<PythonInterpreter> &python() const { return m_python; }
     /// Writes the Python runner into `folder` and tests its hooks. Fails with ErrorCode::CannotHold if it cannot be used.
     Result<> installRunner(const QString &folder, const std::stop_token &stop);
+    /// If the Python script defines submit() and ignores its arguments, makes the launch call that function, and returns true.
+    /// `folder` is as for installRunner().
+    Result<bool> callSubmitFunction(const QString &folder);
     /// Fills in the tracer, the arguments and the environment.
     TracedCommand commandFor(TracerKind tracer, const QStringList &arguments) const;
     /// The folders whose files the program may open by a relative path.
@@ -28,6 +31,7 @@ private:
     std::optional<PythonInterpreter> m_python;
     QStringList m_sourceFolders;
     QStringList m_runnerArgv, m_runnerRequest;
+    qint64 m_epochUs = 0; ///< Where simulated time starts.
 };
 
 } // namespace retrylab

@@ -44,10 +44,11 @@ struct RunnerMessage
     std::optional<InterceptedSyscall> toCall() const
     {
         using Kind = InterceptedSyscall::Kind;
-        static const QHash<QByteArray, Kind> kinds{
-            {"output", Kind::Output}, {"write", Kind::Write},     {"resize", Kind::Resize},
-            {"sync", Kind::Sync},     {"syncall", Kind::SyncAll}, {"lock", Kind::Lock},
-            {"unlock", Kind::Lock},   {"sleep", Kind::Sleep},     {"path", Kind::PathChange}};
+        static const QHash<QByteArray, Kind> kinds{{"output", Kind::Output},   {"write", Kind::Write},
+                                                   {"resize", Kind::Resize},   {"sync", Kind::Sync},
+                                                   {"syncall", Kind::SyncAll}, {"lock", Kind::Lock},
+                                                   {"unlock", Kind::Lock},     {"sleep", Kind::Sleep},
+                                                   {"path", Kind::PathChange}, {"failstatement", Kind::FailingStatement}};
         if (!kinds.contains(kind))
             return std::nullopt;
         InterceptedSyscall call{.kind = kinds[kind], .file = file, .source = source};
@@ -110,6 +111,9 @@ private:
     qint64 m_written = 0;
     qint64 m_sleptUs = 0;
     QString m_unfollowed;
+    int m_writeStatements = 0;
+    std::optional<qint64> m_lastReadingUs;
+    std::optional<SourceLine> m_lastLine, m_assumedTransaction;
 };
 
 Result<ProgramEnd> PythonTracer::runToEnd()
@@ -117,7 +121,8 @@ Result<ProgramEnd> PythonTracer::runToEnd()
     if (const auto started = m_process.start(); !started)
         return started.error();
     QByteArray request = clockOffset();
-    for (const QString &text : QStringList{m_command.folder} + m_command.runnerRequest)
+    for (const QString &text :
+         QStringList{m_command.folder, QString::number(m_command.failingStatement)} + m_command.runnerRequest)
         request += '\t' + text.toUtf8().toHex();
     m_process.write(request + '\n');
     QByteArray pending;
@@ -126,6 +131,7 @@ Result<ProgramEnd> PythonTracer::runToEnd()
         for (qsizetype end = pending.indexOf('\n'); end >= 0 && !m_process.isFinished(); end = pending.indexOf('\n', start)) {
             // Anything else was printed before the runner started, by a sitecustomize module for example.
             if (const auto message = RunnerMessage::parse(pending.mid(start, end - start))) {
+                m_lastLine = message->source ? message->source : m_lastLine;
                 if (auto call = message->toCall())
                     handleCall(std::move(*call), message->kind == "output" ? message->data : QByteArray());
                 else
@@ -141,6 +147,11 @@ Result<ProgramEnd> PythonTracer::runToEnd()
     if (!m_unfollowed.isEmpty())
         return Error{ErrorCode::CannotHold, {}, m_unfollowed};
     end.output = m_output;
+    end.writeStatements = m_writeStatements;
+    end.lastReadingUs = m_lastReadingUs;
+    end.assumedTransaction = m_assumedTransaction;
+    if (m_lastLine && end.reason != Reason::Exited)
+        end.lastLine = m_lastLine->withText();
     end.trace = m_recorder.entries();
     end.readsShiftedClock = m_command.clock != nullptr;
     for (auto file = m_outsideFiles.cbegin(); file != m_outsideFiles.cend(); ++file) {
@@ -157,6 +168,19 @@ void PythonTracer::handleNote(const RunnerMessage &message)
         m_recorder.note(TraceEntry::Kind::Statement, QString::fromUtf8(message.data).trimmed(), message.source);
     } else if (message.kind == "exception") {
         m_recorder.note(TraceEntry::Kind::Exception, QString::fromUtf8(message.data), message.source);
+    } else if (message.kind == "caught") {
+        m_recorder.note(TraceEntry::Kind::CaughtError, QString::fromUtf8(message.data), message.source);
+    } else if (message.kind == "rows") {
+        m_recorder.noteRows(message.first, QString::fromUtf8(message.data).split(u'\n', Qt::SkipEmptyParts));
+    } else if (message.kind == "returned" && message.source) {
+        m_recorder.noteReturn(QString::fromUtf8(message.data), *message.source);
+    } else if (message.kind == "writestatement") {
+        ++m_writeStatements;
+    } else if (message.kind == "notransaction") {
+        m_assumedTransaction = message.source;
+    } else if (message.kind == "clock" && m_command.clock) {
+        m_lastReadingUs = message.first;
+        m_command.clock->advance(std::max<qint64>(message.first - m_command.clock->offsetUs(), 0));
     } else if (message.kind == "unfollowed") {
         m_unfollowed = unfollowedText(message);
         m_process.finish(Reason::Stopped);

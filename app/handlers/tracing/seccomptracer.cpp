@@ -1,5 +1,6 @@
 #include "handlers/tracing/lockrequest.h"
 #include "handlers/tracing/processsupervisor.h"
+#include "handlers/tracing/processtree.h"
 #include "handlers/tracing/shiftedclock.h"
 #include "handlers/tracing/syscallfilter.h"
 #include "handlers/tracing/tracerecorder.h"
@@ -174,8 +175,11 @@ Result<ProgramEnd> SyscallTracer::runToEnd()
             finish(Reason::Stopped);
         if (processCheck.hasExpired()) {
             processCheck.setRemainingTime(kPollIntervalMs);
-            if (m_supervisor.processes().size() > std::size_t(kMaxProgramProcesses))
+            const QList<qint64> processes = m_supervisor.processes();
+            if (processes.size() > kMaxProgramProcesses)
                 finish(Reason::TooManyProcesses);
+            else if (residentBytesOf(processes) > kMaxResidentBytes)
+                finish(Reason::TooMuchMemory);
         }
         readAll(m_supervisor.outputFd(), m_end.output);
         readAll(m_supervisor.errorFd(), m_end.errorOutput);

@@ -58,11 +58,6 @@ QStringList ShiftedClock::preloadEnvironment()
             QStringLiteral("RETRYLAB_CLOCK=") + descriptorPath(m_offsetFile)};
 }
 
-void ShiftedClock::setHours(int hours)
-{
-    *m_offset = qint64(hours) * 3'600'000'000;
-}
-
 void ShiftedClock::advance(qint64 microseconds)
 {
     *m_offset += microseconds;

@@ -7,12 +7,14 @@
 
 namespace retrylab {
 
-/// A clock that is ahead of the real one. The Python runner is told the offset. Other programs get it through the library in
-/// preload/, which does not affect static executables or Go programs. Changes are thread-safe.
+/// The offset of a program's clock. The Python runner adds it to a fixed epoch. For other programs, the library in preload/ adds
+/// it to the real time, which does not affect static executables or Go programs. Changes are thread-safe.
 class ShiftedClock
 {
 public:
-    void setHours(int hours);
+    static constexpr qint64 hourUs = 3'600'000'000;
+
+    void setOffsetUs(qint64 offset) { *m_offset = offset; }
     /// Takes effect at once, also in running programs.
     void advance(qint64 microseconds);
     qint64 offsetUs() const { return *m_offset; }

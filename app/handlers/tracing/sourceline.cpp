@@ -24,7 +24,8 @@ QList<SourceLine> framesIn(const QString &text, const QString &pattern)
 /// `frames` begins with the innermost.
 std::optional<SourceLine> userLineIn(const QList<SourceLine> &frames)
 {
-    static const QRegularExpression library(QStringLiteral(R"(/lib/python|\\Lib\\|site-packages|/node_modules/|^<)"));
+    static const QRegularExpression library(
+        QStringLiteral(R"(/lib/python|\\Lib\\|site-packages|/node_modules/|retrylab_runner|call_submit\.py|^<)"));
     if (frames.isEmpty())
         return std::nullopt;
     const auto own = std::ranges::find_if(frames, [](const SourceLine &frame) { return !frame.file.contains(library); });

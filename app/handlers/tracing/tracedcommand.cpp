@@ -49,4 +49,10 @@ Result<ProgramEnd> runTraced(const TracedCommand &command)
 #endif
 }
 
+bool ProgramEnd::mayBeHostsFault() const
+{
+    constexpr int kSigkill = 9; // As sent by the out-of-memory killer.
+    return reason == Reason::IdleTimeout || reason == Reason::TotalTimeout || (reason == Reason::Signal && code == kSigkill);
+}
+
 } // namespace retrylab

@@ -44,11 +44,12 @@ struct InterceptedSyscall
         Output, ///< A write to standard output, or a call on any other descriptor outside the folder.
         Write,  ///< To a file in the folder.
         Resize,
-        Sync,       ///< fsync of a file, or of the folder itself if `file` is empty.
-        SyncAll,    ///< sync or syncfs.
-        Lock,       ///< Acquires, releases or queries a file lock.
-        Sleep,      ///< By a main thread, or after a Lock or PathChange.
-        PathChange, ///< Creates, truncates, renames or removes a file by path. Only the Python runner sets `file`.
+        Sync,             ///< fsync of a file, or of the folder itself if `file` is empty.
+        SyncAll,          ///< sync or syncfs.
+        Lock,             ///< Acquires, releases or queries a file lock.
+        Sleep,            ///< By a main thread, or after a Lock or PathChange.
+        PathChange,       ///< Creates, truncates, renames or removes a file by path. Only the Python runner sets `file`.
+        FailingStatement, ///< TracedCommand::failingStatement is about to fail.
     };
     Kind kind = Kind::Output;
     QString file = {};
@@ -79,7 +80,8 @@ struct TracedCommand
 {
     TracerKind tracer = TracerKind::Seccomp;
     QStringList argv;               ///< Begins with the program's path.
-    QStringList runnerRequest = {}; ///< For the Python runner: the mode, the script or module, and its arguments.
+    QStringList runnerRequest = {}; ///< For the Python runner: the epoch, the mode, the script or module, and its arguments.
+    int failingStatement = -1;      ///< For the Python runner: this one of ProgramEnd::writeStatements fails.
     QString folder;                 ///< The watched folder, as a canonical path.
     QString workingDirectory = {};  ///< Empty for that of this process.
     QStringList environment = {};   ///< "NAME=VALUE" overrides.
@@ -95,6 +97,7 @@ struct TracedCommand
 constexpr int kMaxProgramProcesses = 100; ///< Running at once.
 constexpr qint64 kMaxWrittenBytes = 64 << 20;
 constexpr qsizetype kMaxOutputBytes = 1 << 20;
+constexpr qint64 kMaxResidentBytes = 1 << 30;
 
 /// One thing that a run did. Statements, output, exceptions and source lines come only from the Python runner.
 struct TraceEntry
@@ -107,6 +110,7 @@ struct TraceEntry
         Sleep,
         Output,
         Exception,
+        CaughtError, ///< An exception that did not end the program.
     };
     Kind kind = Kind::Statement;
     QString text = {};
@@ -114,6 +118,8 @@ struct TraceEntry
     int call = 0;                          ///< The index of its own intercepted call, or else of the next one.
     quint64 order = 0;                     ///< Orders the entries of concurrent runs.
     FolderState files = {};
+    std::optional<QStringList> rows = {};  ///< Statement: the first rows that the program fetched, if it tried to.
+    std::optional<SourceLine> origin = {}; ///< Output: the `return` that produced the text.
 };
 
 /// How a traced run ended.
@@ -129,6 +135,7 @@ struct ProgramEnd
         WroteTooMuch,
         TooMuchOutput,
         TooManyProcesses,
+        TooMuchMemory,
         WrongArchitecture, ///< A 32-bit program, for example.
         Stopped,           ///< Through the stop token.
     };
@@ -141,6 +148,15 @@ struct ProgramEnd
     QStringList logs = {};       ///< Like otherFiles, but opened for appending.
     bool readsShiftedClock = false;
     QList<TraceEntry> trace = {};
+
+    // From the Python runner.
+    int writeStatements = 0;                           ///< INSERT, UPDATE and DELETE.
+    std::optional<qint64> lastReadingUs = {};          ///< The clock's offset when the program last read it.
+    std::optional<SourceLine> lastLine = {};           ///< Where the program was last seen running.
+    std::optional<SourceLine> assumedTransaction = {}; ///< A `with` block or commit() in autocommit mode, without BEGIN.
+
+    /// Whether a busy, suspended or exhausted computer could have caused this end.
+    bool mayBeHostsFault() const;
 };
 
 /// Runs a program, then kills any processes it left behind. Fails with ErrorCode::CannotHold if this tracer cannot follow the

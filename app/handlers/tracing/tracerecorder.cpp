@@ -1,5 +1,6 @@
 #include "handlers/tracing/tracerecorder.h"
 
+#include <algorithm>
 #include <atomic>
 #include <utility>
 
@@ -42,8 +43,13 @@ void TraceRecorder::record(const InterceptedSyscall &call, const QByteArray &pri
     } else if (call.holdsWriteLock == false && std::exchange(m_hasWritten, false) && m_entries.size() < kMaxTraceEntries) {
         note(Kind::Unlock, {}, call.source);
         m_entries.last().files = FolderState::read(m_folder);
-    } else if (!printed.isEmpty()) {
+    } else if (!printed.isEmpty() && m_entries.size() < kMaxTraceEntries) {
         note(Kind::Output, QString::fromUtf8(printed.left(kLongestTracedOutput)), call.source);
+        TraceEntry &output = m_entries.last();
+        const auto returned = std::ranges::find_if(m_returns,
+                                                   [&output](const auto &one) { return output.text.contains(one.first); });
+        if (returned != m_returns.end())
+            output.origin = returned->second;
     }
     ++m_calls;
 }
@@ -51,17 +57,42 @@ void TraceRecorder::record(const InterceptedSyscall &call, const QByteArray &pri
 void TraceRecorder::note(TraceEntry::Kind kind, const QString &text, const std::optional<SourceLine> &source)
 {
     static std::atomic<quint64> order = 0;
+    if (kind == TraceEntry::Kind::Exception) { // An error is reported when it is raised, before its fate is known.
+        m_entries.removeIf([&](const TraceEntry &one) {
+            return one.kind == TraceEntry::Kind::CaughtError && one.text == text && one.source == source;
+        });
+    }
     if (m_entries.size() < kMaxTraceEntries || kind == TraceEntry::Kind::Exception)
         m_entries.append({kind, text, source, m_calls, ++order});
+}
+
+void TraceRecorder::noteRows(qint64 statement, const QStringList &rows)
+{
+    for (TraceEntry &entry : m_entries) {
+        if (entry.kind == TraceEntry::Kind::Statement && statement-- == 0)
+            entry.rows = entry.rows.value_or(QStringList()) + rows;
+    }
+}
+
+void TraceRecorder::noteReturn(const QString &text, const SourceLine &source)
+{
+    m_returns.append({text, source});
 }
 
 QList<TraceEntry> traceBefore(QList<TraceEntry> trace, int call)
 {
     trace.removeIf([call](const TraceEntry &entry) {
-        const bool isNote = entry.kind == TraceEntry::Kind::Statement || entry.kind == TraceEntry::Kind::Exception;
+        const bool isNote = entry.kind == TraceEntry::Kind::Statement || entry.kind >= TraceEntry::Kind::Exception;
         return isNote ? entry.call > call : entry.call >= call;
     });
     return trace;
+}
+
+const TraceEntry *lastCaughtError(const QList<TraceEntry> &trace)
+{
+    const auto found = std::find_if(trace.crbegin(), trace.crend(),
+                                    [](const TraceEntry &one) { return one.kind == TraceEntry::Kind::CaughtError; });
+    return found == trace.crend() ? nullptr : &*found;
 }
 
 } // namespace retrylab

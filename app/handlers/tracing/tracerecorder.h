@@ -14,16 +14,24 @@ public:
     void record(const InterceptedSyscall &call, const QByteArray &printed = {});
     /// For a statement or an exception.
     void note(TraceEntry::Kind kind, const QString &text, const std::optional<SourceLine> &source);
+    /// `statement` counts the Statement entries from 0.
+    void noteRows(qint64 statement, const QStringList &rows);
+    /// A function has returned this text, which may be printed later.
+    void noteReturn(const QString &text, const SourceLine &source);
     const QList<TraceEntry> &entries() const { return m_entries; }
 
 private:
     QString m_folder;
     QList<TraceEntry> m_entries;
+    QList<std::pair<QString, SourceLine>> m_returns;
     int m_calls = 0;
     bool m_hasWritten = false; ///< Since the last Unlock entry.
 };
 
 /// The part of a trace that precedes this intercepted call.
 QList<TraceEntry> traceBefore(QList<TraceEntry> trace, int call);
+
+/// Null if there is none.
+const TraceEntry *lastCaughtError(const QList<TraceEntry> &trace);
 
 } // namespace retrylab

@@ -1,5 +1,6 @@
 #include "handlers/tracing/watchedprocess.h"
 
+#include "handlers/tracing/processtree.h"
 #include "support/platform/death.h"
 
 #include <utility>
@@ -89,6 +90,15 @@ void WatchedProcess::killAll()
     }
 }
 
+bool WatchedProcess::exceedsMemoryLimit()
+{
+    const qint64 process = m_process.processId();
+    if (process <= 0 || !m_memoryCheck.hasExpired())
+        return false;
+    m_memoryCheck.setRemainingTime(memoryCheckMs);
+    return residentBytesOf(descendantsOf(process) << process) > kMaxResidentBytes;
+}
+
 bool WatchedProcess::readInto(QByteArray &output)
 {
     using Reason = ProgramEnd::Reason;
@@ -105,6 +115,8 @@ bool WatchedProcess::readInto(QByteArray &output)
             finish(Reason::Stopped);
         else if (m_end.errorOutput.size() > kMaxOutputBytes)
             finish(Reason::TooMuchOutput);
+        else if (exceedsMemoryLimit())
+            finish(Reason::TooMuchMemory);
         else if (m_runDeadline.hasExpired())
             finish(Reason::TotalTimeout, m_command.totalMs / 1000);
         else if (more.isEmpty() && m_process.bytesAvailable() == 0 && m_process.state() == QProcess::NotRunning)

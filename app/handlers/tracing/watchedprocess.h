@@ -7,7 +7,7 @@
 
 namespace retrylab {
 
-/// A QProcess with the time and output limits of a TracedCommand. It needs no event loop. The process and its children are killed
+/// A QProcess with the limits of a TracedCommand. It needs no event loop. The process and its children are killed
 /// when the run ends. On Linux and Windows, it is also killed if Retry Lab dies.
 class WatchedProcess
 {
@@ -30,13 +30,16 @@ public:
     ProgramEnd takeEnd();
 
 private:
+    static constexpr int memoryCheckMs = 50;
+
     void confine();
+    bool exceedsMemoryLimit();
     void killAll();
 
     const TracedCommand &m_command;
     QProcess m_process;
     qintptr m_group = 0; ///< The process group, or the handle of a job object on Windows.
-    QDeadlineTimer m_idleDeadline, m_runDeadline;
+    QDeadlineTimer m_idleDeadline, m_runDeadline, m_memoryCheck{memoryCheckMs};
     ProgramEnd m_end;
     bool m_isFinished = false;
 };

@@ -79,4 +79,11 @@ QString fileOpLabel(const FileOp &op)
     return {};
 }
 
+QString shortFileOpLabel(const FileOp &op)
+{
+    if (op.kind == FileOpKind::Write)
+        return FileOpText::tr("write to %1").arg(roleLabel(op.role));
+    return op.kind == FileOpKind::Truncate ? FileOpText::tr("truncate %1").arg(roleLabel(op.role)) : fileOpLabel(op);
+}
+
 } // namespace retrylab

@@ -45,5 +45,7 @@ QString fileRoleId(FileRole role); ///< "database", "journal", "wal"
 std::optional<FileRole> fileRoleFromId(QStringView id);
 /// "write 4,096 bytes at 8,192 of the journal": for people, in the present language.
 QString fileOpLabel(const FileOp &op);
+/// The same without sizes and offsets.
+QString shortFileOpLabel(const FileOp &op);
 
 } // namespace retrylab

@@ -155,6 +155,7 @@ void removeThenDie(sigset_t signals)
     int number = 0;
     while (sigwait(&signals, &number) != 0) {
     }
+    runInterruptReport();
     if (const int nowhere = open("/dev/null", O_WRONLY); nowhere >= 0) {
         dup2(nowhere, STDOUT_FILENO);
         dup2(nowhere, STDERR_FILENO);
@@ -194,6 +195,7 @@ void ScratchFolder::goWithSignals()
 {
     // Runs in its own thread. Windows cannot delete files that are still open; a later start removes those.
     const auto cleanUp = [](DWORD) -> BOOL {
+        runInterruptReport();
         runTerminationHandler();
         removeAllBeforeExit();
         return FALSE; // The default handler ends the process.

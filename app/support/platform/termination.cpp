@@ -15,6 +15,7 @@ struct Termination
 {
     std::mutex mutex;
     std::map<const TerminationHook *, TerminationHandler> handlers; ///< The key of the main handler is null.
+    std::function<void()> report;
 };
 
 /// Never destroyed, because the thread that waits for signals may outlive main().
@@ -62,6 +63,19 @@ void runTerminationHandler()
         }
     }
     finished->tryAcquire(started, int(std::chrono::milliseconds(terminationGrace).count()));
+}
+
+void setInterruptReport(std::function<void()> report)
+{
+    const std::lock_guard lock(termination().mutex);
+    termination().report = std::move(report);
+}
+
+void runInterruptReport()
+{
+    const std::lock_guard lock(termination().mutex);
+    if (termination().report)
+        termination().report();
 }
 
 } // namespace retrylab

@@ -28,4 +28,9 @@ public:
 /// Calls the handlers and waits for them.
 void runTerminationHandler();
 
+/// Sets what a command prints before a signal ends it. It is called from another thread, before standard output is closed.
+/// An empty function removes the previous one, which is not running when this returns.
+void setInterruptReport(std::function<void()> report);
+void runInterruptReport();
+
 } // namespace retrylab

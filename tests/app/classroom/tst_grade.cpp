@@ -4,11 +4,15 @@
 #include "classroom/grading/mainfile.h"
 #include "classroom/grading/safenames.h"
 #include "classroom/grading/submissionreader.h"
+#include "classroom/results/classfiles.h"
+#include "course/progress/handinfile.h"
 #include "course/progress/report.h"
 #include "handlers/checks/programstage.h"
 #include "support/classfolder.h"
+#include "support/disktrouble.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
+#include "support/sample.h"
 #include "support/terminal.h"
 
 #include <QJsonObject>
@@ -96,7 +100,7 @@ private Q_SLOTS:
                                                 {"hw/ben.html", handInWith("x")},
                                                 {"hw/cho.html", handInWith({})},
                                                 {"notes.txt", "x"}}
-                                  << "Ada L: *a.py; ben: *ben.py; cho: cho.html; notes: notes.txt";
+                                  << "Ada L: *a.py; ben: *ben.py; cho: !cho.html; notes: notes.txt";
         QTest::newRow("hand-ins from Canvas") << ZipMembers{{"ada_11_99_mine.html", handInWith("old")},
                                                             {"ada_11_100_mine-1.html", handInWith("x", "A")},
                                                             {"ben_13_60_mine.html", handInWith("x")}}
@@ -112,6 +116,14 @@ private Q_SLOTS:
                                               {"ada_12_51_v2.zip", zipOf({{"v2/final.py", "x"}})},
                                               {"ben_13_60_grades.csv", "x"}}
                                 << "ada (11): *submit.py db.py; ada (12): *final.py submit.py; ben: grades.csv";
+        QTest::newRow("anonymous Canvas") << ZipMembers{{"anon_k2Lm9_71_hw.py", "import db"},
+                                                        {"LATE_anon_k2Lm9_72_db.py", "x"},
+                                                        {"anon_Zq81x_73_2026_1_hw.py", "x"},
+                                                        {"anon_pp0Ra_text.html", "x"}}
+                                          << "anon_k2Lm9: *hw.py db.py; anon_pp0Ra: text.html; anon_Zq81x: *2026_1_hw.py";
+        QTest::newRow("Canvas text and link")
+            << ZipMembers{{"ada_11_99_hw.py", "x"}, {"ben_12_text.html", "x"}, {"cho_LATE_13_link.html", "x"}}
+            << "ada: *hw.py; ben: text.html; cho: link.html";
         QTest::newRow("one Canvas student") << ZipMembers{{"ada_11_99_submit.py", "old"}, {"ada_11_100_submit-1.py", "x"}}
                                             << "ada: *submit.py";
         QTest::newRow("not Canvas") << ZipMembers{{"hw_1_2026_kim.py", "x"}, {"hw_1_2027_lee.py", "x"}}
@@ -134,6 +146,98 @@ private Q_SLOTS:
         writeClassFolder(m_folder->path(), {{"class.zip", zipOf(members)}});
         QCOMPARE(layoutOf(path("class")), expected);
         QCOMPARE(layoutOf(path("class.zip")), expected);
+    }
+
+    void statuses_data()
+    {
+        QTest::addColumn<ZipMembers>("members");
+        QTest::addColumn<QString>("result");
+        QTest::addColumn<QString>("note");
+        Sample sample = Sample::allBut({"imported", "renamed", "two solutions"});
+        const QByteArray correct = programTemplate("submit.py"), starter = programTemplate("starter.py"),
+                         handIn = handInWith(correct);
+        const auto with = [&correct](const char *before, const char *after) {
+            return QByteArray(correct).replace(before, after);
+        };
+        const auto row = [&sample](const char *name, const ZipMembers &members, const QString &result, const QString &note) {
+            sample.newRow(name) << members << result << note;
+        };
+        row("starter", {{"a/hw.py", starter}}, "0 graded", "duplicate job");
+        row("misspelt", {{"a/hw.py", with("f\"REPLAY", "f\"REPLY")}}, "0 review", "“REPLY 1”");
+        row("typo", {{"a/hw.py", with("old[1]", "odl[1]")}}, "0 review", "NameError");
+        row("empty", {{"a/hw.py", ""}}, "0 review", "hw.py is empty");
+        row("notebook", {{"a/hw.ipynb", "{}"}}, "0 review", "hw.ipynb is a notebook");
+        row("starter and notebook", {{"a/hw.py", starter}, {"a/hw.ipynb", "{}"}}, "0 review", "Ignored: hw.ipynb");
+        row("starter and syntax error", {{"a/hw.py", starter}, {"a/mine.py", m_syntaxError}}, "0 review", "Ignored: mine.py");
+        row("newer hand-in", {{"a/a.html", QByteArray(handIn).replace("\"version\":", "\"version\":9")}}, "0 review",
+            "newer Retry Lab");
+        row("truncated hand-in", {{"a/a.html", handIn.left(200)}}, "0 review", "invalid JSON");
+        row("oversized hand-in", {{"a/a.html", handIn + QByteArray(kHandInSizeLimit, ' ')}}, "0 review", "exceeds the limit");
+        row("imported",
+            {{"a/hw.py", with("\nprint(", "\nif __name__ == '__main__': print(")},
+             {"a/try.py", "import hw\nhw.submit('lab.db', 'a', 'b', 'c')"}},
+            "5 graded", "Main file: hw.py. Ignored: try.py.");
+        row("renamed", {{"a/homework.py", starter}, {"a/homework (1).py", correct}}, "5 graded", "Ignored: homework.py.");
+        row("two solutions", {{"a/submit.py", correct}, {"a/mine.py", with("old[0] == payload", "True")}}, "5 review",
+            "lower score");
+    }
+
+    SAMPLED void statuses()
+    {
+        QFETCH(ZipMembers, members);
+        QFETCH(QString, note);
+        const Ended ended = grade(members + ZipMembers{{"b.py", ""}}, {"--format", "json"});
+        QCOMPARE(ended.code, 0);
+        const QJsonObject row = rowsOf(ended).first().toObject();
+        QTEST(QString::number(row["score"].toInt(-1)) + ' ' + row["status"].toString(), "result");
+        QVERIFY2(row["note"].toString().contains(note) && !row["note"].toString().contains("No program"),
+                 qPrintable(row["note"].toString()));
+    }
+
+    FULL_ONLY void strictDurability()
+    {
+        const QJsonObject row = rowsOf(grade({{"ada.py", programTemplate("submit.py")}},
+                                             {"--strict-durability", "--format", "json"}))
+                                    .first()
+                                    .toObject();
+        QCOMPARE(row["power_cut"].toString(), "failed");
+        QCOMPARE(row["score"].toInt(), 4);
+    }
+
+    /// The disk fills at a different point for each size.
+    void fullDiskIsAnErrorAndKeepsFeedback()
+    {
+        QCOMPARE(grade({{"ada.py", programTemplate("starter.py")}}).code, 0);
+        const QByteArray page = bytesOfFile(path("class/pages/ada.html"));
+        QVERIFY2(page.contains("  def submit(") && !page.contains("similar-keys"), page);
+        for (const char *size : {"4k", "96k", "220k", "400k"}) {
+            const Ended ended = onSmallDisk(path("tmp"), size,
+                                            R"(cd "$D/.." && TMPDIR=$D "$R" grade class -o class/pages --format json)");
+            QCOMPARE(ended.code, 3);
+            QCOMPARE(rowsOf(ended).first()[u"status"].toString(), "error");
+            QCOMPARE(rowsOf(ended).first()[u"score"], 0);
+            QCOMPARE(bytesOfFile(path("class/pages/ada.html")), page);
+        }
+    }
+
+    /// Moodle's importer splits a folder's name at underscores into the name, the participant ID, and the type and name of a
+    /// plugin.
+    void moodleGetsIdsAndAZip()
+    {
+        const QJsonArray rows = rowsOf(grade({{"김 a_b_7_assignsubmission_file/hw.py", m_syntaxError},
+                                              {"Ben_8_assignsubmission_onlinetext_/onlinetext.html", "x"}},
+                                             {"--format", "json"}));
+        QCOMPARE(rows[0][u"student_id"].toString() + rows[1][u"student_id"].toString(), "87");
+        const auto zip = readClassFiles(path("class/pages/moodle-feedback.zip"),
+                                        [](const QByteArray &content) { return content; }, {});
+        QVERIFY(zip && zip->files.size() == 2);
+        QCOMPARE(zip->files[0].path, "Ben_8_assignsubmission_file_/retry-lab-feedback.html");
+        QCOMPARE(zip->files[1].path, "김 a b_7_assignsubmission_file/retry-lab-feedback.html");
+        QCOMPARE(zip->files[0].data, bytesOfFile(path("class/pages/Ben.html")));
+        QCOMPARE(layoutOf(path("class")), "Ben: onlinetext.html; 김 a_b: *hw.py");
+        FeedbackFolder interrupted(path("class/pages"));
+        QVERIFY(interrupted.write({.student = "Ben", .moodleFolder = "Ben_8_assignsubmission_file"}));
+        QCOMPARE(*interrupted.writeMoodleZip(2), "moodle-feedback-partial.zip");
     }
 
     void falseClaimsInAHandInAreNamed()
@@ -191,13 +295,13 @@ private Q_SLOTS:
         QVERIFY2(ended.err.section('\n', 0, 0).contains("without a sandbox"), qPrintable(ended.err));
         const QStringList lines = ended.out.trimmed().remove('\r').split('\n');
         QCOMPARE(lines.size(), 5);
-        QCOMPARE(lines[0], "student,replay,conflict,crash,race,power_cut,score,note");
-        QCOMPARE(lines[1], "'=ada,passed,passed,passed,passed,passed,5,Main file: hw.py.");
+        QCOMPARE(lines[0], "student,replay,conflict,crash,race,power_cut,score,note,status,student_id");
+        QCOMPARE(lines[1], "'=ada,passed,passed,passed,passed,passed,5,Main file: hw.py.,graded,");
         QVERIFY2(lines[2].startsWith("ben,failed,") && lines[2].contains("Check “replay” failed"), qPrintable(lines[2]));
         QVERIFY2(lines[3].startsWith("cho&<b>,not-run,not-run,not-run,not-run,not-run,0,") && lines[3].contains("SyntaxError") &&
                      lines[3].contains(".py:2)"),
                  qPrintable(lines[3]));
-        QCOMPARE(lines[4], "dan,not-run,not-run,not-run,not-run,not-run,0,No program was found.");
+        QCOMPARE(lines[4], "dan,not-run,not-run,not-run,not-run,not-run,0,No program was found. Ignored: report.txt.,review,");
         QVERIFY(isTemporaryFolderEmpty());
 
         QCOMPARE(QDir(path("class/pages")).entryList(QDir::Files).join(' '), "=ada.html ben.html cho&_b_.html dan.html");
@@ -257,7 +361,7 @@ private Q_SLOTS:
         QCOMPARE(rows.size(), 3);
         QCOMPARE(rows[0][u"replay"].toString(), "failed");
         QVERIFY2(rows[1][u"note"].toString().startsWith("The build failed: b.c:2:"), qPrintable(rows[1][u"note"].toString()));
-        QCOMPARE(rows[2][u"note"].toString(), "No program in the expected language was found.");
+        QCOMPARE(rows[2][u"note"].toString(), "No program in the expected language was found. Ignored: c.py.");
     }
 
     void buildHasLimits()
@@ -281,7 +385,7 @@ private Q_SLOTS:
                                               {"c/only.py", m_syntaxError}},
                                              {"--main", "other.py", "--format", "json"}));
         QVERIFY(rows[0][u"note"].toString().contains("Other.py:2"));
-        QCOMPARE(rows[1][u"note"].toString(), "The main file other.py was not found.");
+        QCOMPARE(rows[1][u"note"].toString(), "The main file other.py was not found. Ignored: one.py, two.py.");
         QVERIFY(rows[2][u"note"].toString().endsWith("Main file: only.py."));
     }
 
@@ -291,7 +395,7 @@ private Q_SLOTS:
         for (int run = 0; run < 2; ++run) {
             FeedbackFolder pages(path("out"));
             for (const char *student : {"ada", "ADA", "../con", "con"})
-                QVERIFY(pages.write(student, feedbackPage({.student = student})));
+                QVERIFY(pages.write({.student = student}));
         }
         QCOMPARE(QDir(path("out")).entryList(QDir::Files, QDir::Name).join(' '),
                  "ADA.html _.._con.html _con.html ada-2.html ada.html");
@@ -337,7 +441,8 @@ private Q_SLOTS:
     void interruptLeavesNothing()
     {
         QFETCH(QStringList, options);
-        writeClassFolder(path("class"), {{"ada.py", markerStatement(path("marker")) + "import signal; signal.pause()\n"}});
+        writeClassFolder(path("class"),
+                         {{"abe.txt", "x"}, {"ada.py", markerStatement(path("marker")) + "import signal; signal.pause()\n"}});
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         environment.insert("TMPDIR", path("tmp"));
         QProcess process;
@@ -348,6 +453,10 @@ private Q_SLOTS:
         QTRY_VERIFY(QFile::exists(path("marker")));
         QCOMPARE(kill(pid_t(process.processId()), SIGINT), 0);
         QVERIFY(process.waitForFinished());
+        const QByteArray rows = process.readAllStandardOutput();
+        QVERIFY2(rows.contains("abe") && !rows.contains("ada"), rows);
+        QVERIFY(process.readAllStandardError().contains("remaining: 1"));
+        QCOMPARE(QDir(path("pages")).entryList(QDir::Files), QStringList{"abe.html"});
         QTRY_VERIFY(!processExists(bytesOfFile(path("marker")).toLongLong()));
         QVERIFY(isTemporaryFolderEmpty());
     }

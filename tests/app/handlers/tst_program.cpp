@@ -88,8 +88,8 @@ private Q_SLOTS:
         const QString both = "kill duplicate, race duplicate";
         row("python3 HERE/wrong.py each-alone", both, "INTO requests");
         row("python3 HERE/wrong.py answered-early", "kill lost", "COMMIT");
-        row("python3 HERE/wrong.py payload-ignored", "other-payload lost", "print(");
-        row("python3 HERE/wrong.py scope-forgotten", "other-scope lost, other-scope nothing", "print(");
+        row("python3 HERE/wrong.py payload-ignored", "other-payload lost", "return (\"REPLAY");
+        row("python3 HERE/wrong.py scope-forgotten", "other-scope lost, other-scope nothing", "return (\"REPLAY");
         row("python3 HERE/wrong.py no-look-up", "replay no-answer", "INTO requests");
         row("python3 HERE/wrong.py no-record", "replay duplicate", "INTO jobs");
         row("python3 HERE/wrong.py error-hidden", "full-disk lost", "INTO jobs");
@@ -141,12 +141,9 @@ private Q_SLOTS:
         sample.newRow("floods-errors") << "printed too much output" << usual;
         sample.newRow("serves") << "The program is a server" << 5000;
         sample.newRow("crashes") << "The program crashed (signal 11)" << usual;
-        sample.newRow("fails")
-            << "exited with code 1 without replying. It must print a line with NEW n, REPLAY n or PAYLOAD_CONFLICT. "
-               "Error output: “no such luck”"
-            << usual;
-        sample.newRow("fails-like-node") << "Error output: “Error: no SQLite here”" << usual;
-        sample.newRow("is-unfinished") << "Error output: “SyntaxError: invalid syntax (mine.py:1)”" << usual;
+        sample.newRow("fails") << "stopped with an error: “no such luck”" << usual;
+        sample.newRow("fails-like-node") << "stopped with an error: “Error: no SQLite here”" << usual;
+        sample.newRow("is-unfinished") << "stopped with an error: “SyntaxError: invalid syntax (mine.py:1)”" << usual;
         sample.newRow("babbles") << "Output: “NEW ideas”" << usual;
         sample.newRow("prints-for-ever") << "printed too much output" << usual;
         sample.newRow("forks") << "started too many processes" << usual;
@@ -190,6 +187,10 @@ private Q_SLOTS:
         QTest::newRow("NEW 99999999999999999999\n") << "";
         QTest::newRow("NEW\n") << "";
         QTest::newRow("NEW x\n") << "";
+        QTest::newRow("REPLAY (1,)") << "";
+        QTest::newRow("('REPLAY', (1,))") << "";
+        QTest::newRow("REPLAY [1]") << "";
+        QTest::newRow("NEW -1") << "";
         QTest::newRow("RENEW 1\n") << "";
         QTest::newRow("PAYLOAD_CONFLICT 1\n") << "";
         QTest::newRow("") << "";

@@ -1,11 +1,7 @@
-#include "support/files/atomicwrite.h"
 #include "support/labtest.h"
-#include "support/programtest.h"
+#include "support/mutants.h"
 
 #include <QDir>
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
 
 #include <thread>
 
@@ -31,29 +27,6 @@ class TestProgramMutants : public QObject
         }
         return threads;
     }
-    static QByteArray contentsOf(const QString &path)
-    {
-        QFile file(path);
-        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-    }
-    /// Returns the command.
-    QString build(const QString &program, const QJsonArray &edits) const
-    {
-        QString source = QString::fromUtf8(contentsOf((program == "submit.py" ? kProgramTemplates : kTestPrograms) + program));
-        for (const auto &edit : edits) {
-            const QString before = edit[0].toString();
-            if (source.count(before) != 1)
-                qFatal("%s must occur once in %s", qPrintable(before), qPrintable(program));
-            source.replace(before, edit[1].toString());
-        }
-        const QString path = m_folder.filePath(program);
-        if (!writeWhole(path, source.toUtf8()))
-            qFatal("cannot write %s", qPrintable(path));
-        if (program.endsWith(".py"))
-            return "python3 -S " + path;
-        compileWithSqlite(path, path + ".out");
-        return path + ".out";
-    }
     static void verify(const ProgramReport &report, const QString &check)
     {
         const QList<ProgramFailure> failures = report.failures();
@@ -61,7 +34,8 @@ class TestProgramMutants : public QObject
         QVERIFY2(first == check, qPrintable(first + u'\n' + problemsOf(report)));
         if (check.isEmpty()) {
             QVERIFY2(report.complete, qPrintable(problemsOf(report)));
-            QCOMPARE(report.resultOf(ProgramCheck::Random).status, CheckResult::Status::Passed); // Requires all earlier checks.
+            QCOMPARE(report.resultOf(ProgramCheck::Random).status, CheckResult::Status::Passed);
+            QVERIFY(report.resultOf(ProgramCheck::Random).limitedBy.isEmpty());
             QCOMPARE(report.resultOf(ProgramCheck::SlowWorker).status, CheckResult::Status::Passed);
         }
     }
@@ -73,16 +47,20 @@ class TestProgramMutants : public QObject
             all << programCheckId(result.check) + u' ' + checkStatusId(result.status);
         return all << failureIds(report);
     }
-    /// A Python program runs under both tracers, which must agree.
-    static void verifyUnderEachTracer(const QString &command, ProgramAttackOptions options, const QString &check)
+    /// A Python program runs under both tracers, which must agree. The exception is a mutant that "needsStatementError": only
+    /// the Python tracer can fail a statement and leave its transaction open.
+    static void verifyUnderEachTracer(const QString &command, ProgramAttackOptions options, const QJsonObject &mutant)
     {
         const ProgramReport report = testUntilFailure(command, options);
-        verify(report, check);
+        verify(report, mutant["fails"].toString());
         if (!command.contains("python3 "))
             return;
         QVERIFY2(report.tracer == TracerKind::Python, qPrintable(report.fallbackReason));
         options.tracers = {TracerKind::Seccomp};
-        QCOMPARE(verdictsOf(testUntilFailure(command, options)), verdictsOf(report));
+        if (mutant["needsStatementError"].toBool())
+            verify(testUntilFailure(command, options), {});
+        else
+            QCOMPARE(verdictsOf(testUntilFailure(command, options)), verdictsOf(report));
     }
 
 private Q_SLOTS:
@@ -99,9 +77,8 @@ private Q_SLOTS:
                                     "submit.py: commits the job first", "lease.c: ignores a failed commit",
                                     "lease.c: claims without a transaction", "lease.c: keeps keys for two hours"});
         int wrong = 0;
-        for (const auto &value : QJsonDocument::fromJson(contentsOf(kTestPrograms + "mutants.json")).array()) {
-            const QJsonObject mutant = value.toObject();
-            sample.newRow(mutant["program"].toString() + ": " + mutant["name"].toString()) << mutant;
+        for (const QJsonObject &mutant : allMutants()) {
+            sample.newRow(mutantName(mutant)) << mutant;
             wrong += !mutant["fails"].toString().isEmpty();
         }
         QVERIFY(wrong >= 40);
@@ -111,13 +88,12 @@ private Q_SLOTS:
         QFETCH(const QJsonObject, mutant);
         ProgramAttackOptions options;
         options.cutsPower = true;
-        verifyUnderEachTracer(build(mutant["program"].toString(), mutant["edits"].toArray()), options,
-                              mutant["fails"].toString());
+        verifyUnderEachTracer(buildMutant(mutant, m_folder), options, mutant);
     }
 
     FULL_ONLY void correctProgramPassesUnderLoad()
     {
-        const QString command = build("lease.c", {});
+        const QString command = buildMutant({{"program", "lease.c"}}, m_folder);
         const auto load = busyThreads(4);
         verify(testProgram(command), {});
     }
@@ -146,7 +122,7 @@ private Q_SLOTS:
                                                    {"log-file-sync-off", "power-cut"},
                                                    {"print-before-commit", "kill"},
                                                    {"python-hash", "replay"},
-                                                   {"retry-loop-no-rollback", "lock-timeout"},
+                                                   {"retry-loop-no-rollback", "full-disk"},
                                                    {"slip-conflict-word", "other-payload"}};
         for (const QString &file : QDir(kTestPrograms + "samples").entryList(QDir::Files))
             sample.newRow(file) << (file.startsWith("right-") ? "" : firstFailure.value(file.mid(6).chopped(3), "?"));

@@ -51,11 +51,12 @@ class TestProgramPower : public QObject
         compileWithSqlite(path, m_folder.filePath("mine"));
         return m_folder.filePath("mine");
     }
-    static ProgramReport attack(const QString &program, Journal journal = Journal::Delete)
+    static ProgramReport attack(const QString &program, Journal journal = Journal::Delete, bool isStrict = false)
     {
         ProgramAttackOptions options;
         options.journal = journal;
         options.cutsPower = true;
+        options.requiresStrictDurability = isStrict;
         options.checks = {ProgramCheck::NewRequest, ProgramCheck::Replay, ProgramCheck::Kill, ProgramCheck::PowerCut};
         return testProgram(program, options);
     }
@@ -110,6 +111,9 @@ private Q_SLOTS:
         const QString details = checkDetails(report.resultOf(ProgramCheck::PowerCut)).join(u'\n');
         QVERIFY(details.contains("the same rows as a kill"));
         QTEST(details.contains("In DELETE mode, however, only synchronous=EXTRA protects the last commit"), "mayUndo");
+        QVERIFY(!checkResultTitle(report.resultOf(ProgramCheck::PowerCut)).contains("loses no"));
+        QCOMPARE(faultsOf(attack(programWith(language, pragma), journal, true)),
+                 report.power->mayUndo ? "power-cut lost told" : "");
     }
 
     void wrongOnes_data()
@@ -158,6 +162,18 @@ private Q_SLOTS:
         QCOMPARE(report.resultOf(ProgramCheck::Kill).status, CheckResult::Status::Failed);
         QCOMPARE(report.resultOf(ProgramCheck::PowerCut).status, CheckResult::Status::NotRun);
         QCOMPARE(report.resultOf(ProgramCheck::PowerCut).reason, CheckResult::Reason::Prerequisite);
+    }
+
+    /// The simulated idle connection has the same effect as a real one.
+    void closingDoesNotExcuseNormal()
+    {
+        const QString normal = "PRAGMA synchronous=NORMAL";
+        const QString withRealOne = normal + "\"); sys.idle = sqlite3.connect(path); sys.idle.execute(\"SELECT * FROM jobs";
+        for (const QString &pragma : {normal, withRealOne}) {
+            const ProgramReport report = attack(programWith("py", pragma), Journal::Wal);
+            QCOMPARE(faultsOf(report), "power-cut lost told");
+            QCOMPARE(problemsOf(report).contains("Another connection is open"), pragma == normal);
+        }
     }
 
     void hintNamesTheMissingJournal()
@@ -225,6 +241,8 @@ private Q_SLOTS:
         QVERIFY(with.out.contains("\"power_cut\""));
         const Ended table = retrylabRun({"attack", "--program", program, "--power-cut"});
         QVERIFY2(table.out.contains("The power fails after the reply"), qPrintable(table.out));
+        const Ended strict = retrylabRun({"attack", "--program", programWith("c", {}), "--strict-durability"});
+        QVERIFY2(strict.code == 1 && strict.out.contains("synchronous=EXTRA"), qPrintable(strict.out));
     }
 };
 

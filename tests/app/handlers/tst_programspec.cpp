@@ -110,7 +110,7 @@ private Q_SLOTS:
         QCOMPARE(idsOf(shrinkHistory(history, true, fails)), "ABC");
     }
 
-    void everyFailureHasALesson()
+    void everyLinkedLessonExists()
     {
         const QList<ProgramCheck> order = programChecksInRunOrder();
         QSet<QString> ids, lessons;
@@ -126,6 +126,7 @@ private Q_SLOTS:
             }
         }
         QCOMPARE(ids.size(), int(ProgramCheck::PowerCut) + 1);
+        lessons.remove({});
         for (const QString &lesson : std::as_const(lessons))
             QVERIFY2(readLesson(builtInLessons() + u'/' + lesson), qPrintable(lesson));
     }

@@ -264,29 +264,30 @@ private Q_SLOTS:
 
     void reportsShowTheCause_data()
     {
+        QTest::addColumn<QString>("stages");
         QTest::addColumn<QStringList>("parts");
         Sample sample = Sample::of({"wrong-forgot-commit.py"});
-        sample.newRow("wrong-forgot-commit.py") << QStringList{"Is COMMIT missing?", "“Killed before COMMIT”"};
-        sample.newRow("wrong-retry-loop-no-rollback.py") << QStringList{"COMMIT times out", "rollback.py:13: db.commit()",
+        sample.newRow("wrong-forgot-commit.py") << "F----" << QStringList{"Is COMMIT missing?", "“Killed before COMMIT”"};
+        sample.newRow("wrong-retry-loop-no-rollback.py") << "PPFFP"
+                                                         << QStringList{"COMMIT times out", "rollback.py:13: db.commit()",
                                                                         "Reply: REPLAY 1", "“Errors that call for a retry”"};
-        sample.newRow("wrong-local-time-expiry.py") << QStringList{"time zone is UTC−10", "in UTC", "“How long to keep records”"};
+        sample.newRow("wrong-local-time-expiry.py")
+            << "FPPPP" << QStringList{"time zone is UTC−10", "in UTC", "“How long to keep records”"};
         sample.newRow("wrong-slip-conflict-word.py")
-            << QStringList{"“CONFLICT” is not a valid reply", "“Same ID, different payload”"};
+            << "PFPPP" << QStringList{"“CONFLICT” is not a valid reply", "“Same ID, different payload”"};
         sample.newRow("wrong-deletes-journal.py")
-            << QStringList{"leaves: lab.sqlite-journal", "deletes the -journal or -wal file"};
-        sample.newRow("wrong-print-before-commit.py") << QStringList{"Reply: NEW 1", "“Killed before COMMIT”"};
+            << "PPFP-" << QStringList{"leaves: lab.sqlite-journal", "deletes the -journal or -wal file"};
+        sample.newRow("wrong-print-before-commit.py") << "PPFF-" << QStringList{"Reply: NEW 1", "“Killed before COMMIT”"};
     }
-    /// One bug fails one check, and costs at most the stage that it belongs to and the power cut.
+    /// One bug fails at most one check in a stage.
     SAMPLED void reportsShowTheCause()
     {
         QFETCH(const QStringList, parts);
         const ProgramReport report = check(kTestPrograms + "samples/" + QTest::currentDataTag(), programChecks());
-        QCOMPARE(report.count(Status::Failed), 1);
+        QTEST(stageLetters(report), "stages");
+        QCOMPARE(report.count(Status::Failed), stageLetters(report).count('F'));
         for (const QString &part : parts)
             QVERIFY2(problemsOf(report).contains(part), qPrintable(problemsOf(report)));
-        const ProgramStage stage = stageOf(report.failures().constFirst().check);
-        QCOMPARE(stageStatus(report, stage), Status::Failed);
-        QCOMPARE(stagesPassed(report), stage == ProgramStage::Replay ? 0 : stage == ProgramStage::Crash ? 3 : 4);
     }
 
     void rawOutputIsShown()

@@ -1,8 +1,8 @@
 #include "pages/classroom/classprograms.h"
 
 #include "classroom/grading/feedbackfolder.h"
-#include "classroom/grading/feedbackpage.h"
 #include "classroom/grading/gradesheet.h"
+#include "classroom/grading/gradestatus.h"
 #include "classroom/grading/gradetext.h"
 #include "handlers/checks/programstage.h"
 #include "handlers/report/programtext.h"
@@ -76,8 +76,10 @@ ClassProgramsView::ClassProgramsView(QString download, QList<Submission> submiss
     std::ranges::sort(m_anonymousOrder, {}, [this](qsizetype index) { return qHash(m_submissions.at(index).student); });
     createLayout();
     connect(m_grade, &QPushButton::clicked, this, [this] { m_isGrading ? cancel() : confirmGrading(); });
-    for (const QLineEdit *field : {m_command, m_build, m_mainName})
+    for (const QLineEdit *field : {m_command, m_build, m_mainName}) {
         connect(field, &QLineEdit::returnPressed, this, &ClassProgramsView::confirmGrading);
+        connect(field, &QLineEdit::textChanged, this, &ClassProgramsView::updateControls);
+    }
     connect(m_exportTable, &QPushButton::clicked, this, [this] { Q_EMIT tableWanted(shownSheet()); });
     connect(m_savePages, &QPushButton::clicked, this, &ClassProgramsView::choosePageFolder);
     connect(m_table, &QTreeWidget::currentItemChanged, this, &ClassProgramsView::showDetails);
@@ -130,6 +132,22 @@ void ClassProgramsView::confirmGrading()
     question->open();
 }
 
+QStringList ClassProgramsView::settings() const
+{
+    return {m_command->text(), m_build->text(), m_mainName->text()};
+}
+
+QList<qsizetype> ClassProgramsView::submissionsToGrade() const
+{
+    QList<qsizetype> all, open;
+    for (qsizetype index = 0; index < m_submissions.size(); ++index) {
+        all << index;
+        if (index >= m_grades.size() || m_grades[index].status == Grade::Status::Error)
+            open << index;
+    }
+    return open.isEmpty() || settings() != m_gradedSettings ? all : open;
+}
+
 void ClassProgramsView::startGrading()
 {
     m_isGrading = true;
@@ -141,29 +159,32 @@ void ClassProgramsView::startGrading()
                                 .build = m_build->text(),
                                 .mainName = m_mainName->text().trimmed(),
                                 .request = Experiment().request};
-    m_task.restart([this, chosen, submissions = m_submissions](const BackgroundTask::Context &context) {
-        if (const auto checked = checkGradingOptions(chosen); !checked)
-            return context.post([this, error = checked.error()] { finishGrading(error); });
-        context.post([this] { // Only now, so that a mistyped command keeps the earlier grades.
-            m_grades.clear();
-            m_hasUnsavedGrades = false;
-            m_savedFolder.clear();
-            fillTable();
-            updateControls();
+    m_task.restart(
+        [this, chosen, submissions = m_submissions, indexes = submissionsToGrade()](const BackgroundTask::Context &context) {
+            if (const auto checked = checkGradingOptions(chosen); !checked)
+                return context.post([this, error = checked.error()] { finishGrading(error); });
+            context.post([this] { // Only now, so that a mistyped command keeps the earlier grades.
+                if (std::exchange(m_gradedSettings, settings()) == settings())
+                    return;
+                m_grades.clear();
+                m_hasUnsavedGrades = false;
+                m_savedFolder.clear();
+                fillTable();
+                updateControls();
+            });
+            GradingOptions options = chosen;
+            options.stop = context.stopToken();
+            options.checked = [this, &context](const CheckResult &) {
+                context.post([this] { m_progress->setValue(m_progress->value() + 1); });
+            };
+            for (const qsizetype index : indexes) {
+                const Grade grade = gradeSubmission(submissions[index], options);
+                if (options.stop.stop_requested())
+                    break;
+                context.post([this, index, grade] { addGrade(index, grade); });
+            }
+            context.post([this] { finishGrading({}); });
         });
-        GradingOptions options = chosen;
-        options.stop = context.stopToken();
-        options.checked = [this, &context](const CheckResult &) {
-            context.post([this] { m_progress->setValue(m_progress->value() + 1); });
-        };
-        for (const Submission &submission : submissions) {
-            const Grade grade = gradeSubmission(submission, options);
-            if (options.stop.stop_requested())
-                break;
-            context.post([this, grade] { addGrade(grade); });
-        }
-        context.post([this] { finishGrading({}); });
-    });
 }
 
 void ClassProgramsView::cancel()
@@ -171,12 +192,13 @@ void ClassProgramsView::cancel()
     m_task.requestStop();
 }
 
-void ClassProgramsView::addGrade(const Grade &grade)
+void ClassProgramsView::addGrade(qsizetype index, const Grade &grade)
 {
-    m_grades << grade;
+    m_grades.resize(std::max(m_grades.size(), index + 1));
+    m_grades[index] = grade;
     m_hasUnsavedGrades = true;
-    m_progress->setValue(int(m_grades.size() * programChecks().size()));
-    const qsizetype index = m_grades.size() - 1;
+    m_savedFolder.clear();
+    m_progress->setValue(int((index + 1) * programChecks().size()));
     QTreeWidgetItem *item = m_table->topLevelItem(int(m_areNamesHidden ? m_anonymousOrder.indexOf(index) : index));
     fillRow(*item);
     if (item == m_table->currentItem())
@@ -203,15 +225,16 @@ void ClassProgramsView::choosePageFolder()
 
 void ClassProgramsView::savePages(const QString &folder)
 {
-    const auto write = [folder, grades = m_grades]() -> Result<> {
+    const auto write = [folder, grades = m_grades, students = m_submissions.size()]() -> Result<QString> {
         FeedbackFolder pages(folder);
         for (const Grade &grade : grades) {
-            if (const auto written = pages.write(grade.student, feedbackPage(grade)); !written)
+            if (const auto written = pages.write(grade); !written)
                 return written.error();
         }
-        return Done{};
+        return pages.writeMoodleZip(students);
     };
-    BackgroundTask::run(*this, write, [this, folder](const Result<> &written) {
+    BackgroundTask::run(*this, write, [this, folder](const Result<QString> &written) {
+        m_savedZip = written ? *written : QString();
         m_error = written ? std::nullopt : std::optional(written.error());
         m_hasUnsavedGrades = m_hasUnsavedGrades && !written;
         m_savedFolder = written ? folder : QString();
@@ -221,19 +244,14 @@ void ClassProgramsView::savePages(const QString &folder)
 
 Sheet ClassProgramsView::shownSheet() const
 {
-    Sheet sheet = gradeSheet(m_grades);
     if (!m_areNamesHidden)
-        return sheet;
-    const QList<QVariantList> named = std::exchange(sheet.rows, {});
+        return gradeSheet(m_grades);
+    QList<Grade> anonymous;
     for (const qsizetype index : m_anonymousOrder) {
-        if (index >= named.size())
-            continue;
-        QVariantList row = named[index];
-        row.first() = shownName(index);
-        row.last() = QString();
-        sheet.rows.append(row);
+        if (index < m_grades.size())
+            anonymous.append({.student = shownName(index), .status = m_grades[index].status, .report = m_grades[index].report});
     }
-    return sheet;
+    return gradeSheet(anonymous, false);
 }
 
 QString ClassProgramsView::shownName(qsizetype index) const
@@ -255,7 +273,13 @@ void ClassProgramsView::fillRow(QTreeWidgetItem &item) const
                                      : status == CheckResult::Status::Failed ? colors.bad
                                                                              : colors.dim);
     }
-    item.setText(column++, grade ? QString::number(stagesPassed(grade->report)) : QString());
+    item.setText(column++,
+                 grade && grade->status != Grade::Status::Error ? QString::number(stagesPassed(grade->report)) : QString());
+    const auto status = grade ? grade->status : Grade::Status::Graded;
+    item.setText(column, grade ? gradeStatusText(status) : QString());
+    item.setForeground(column++, status == Grade::Status::Graded   ? colors.dim
+                                 : status == Grade::Status::Review ? colors.warn
+                                                                   : colors.bad);
     const QString note = grade && !m_areNamesHidden ? gradeNote(*grade) : QString();
     item.setText(column, note);
     item.setToolTip(column, note);
@@ -282,8 +306,8 @@ void ClassProgramsView::fillTable()
     m_table->resizeColumnToContents(0);
     m_table->setColumnWidth(0, std::min(m_table->columnWidth(0) + em, 14 * em));
     for (int column = 1; column + 1 < titles.size(); ++column) {
-        const bool isStage = column <= programStages().size();
-        m_table->setColumnWidth(column, std::max(m_table->header()->sectionSizeHint(column), isStage ? statusWidth : 0));
+        const bool isScore = column == programStages().size() + 1;
+        m_table->setColumnWidth(column, std::max(m_table->header()->sectionSizeHint(column), isScore ? 0 : statusWidth));
     }
     showDetails();
 }
@@ -315,10 +339,10 @@ QString ClassProgramsView::statusText() const
     if (m_error)
         return m_error->text();
     if (!m_isGrading && !m_savedFolder.isEmpty())
-        return tr("Feedback pages were saved in %1.").arg(QDir::toNativeSeparators(m_savedFolder));
+        return savedFeedbackText(m_savedFolder, m_savedZip);
     if (!m_isGrading && m_grades.isEmpty())
         return tr("Not graded yet.");
-    return tr("Graded: %1 of %2").arg(m_grades.size()).arg(m_submissions.size());
+    return gradingTotalsText(m_grades, m_submissions.size());
 }
 
 void ClassProgramsView::updateControls()
@@ -327,7 +351,9 @@ void ClassProgramsView::updateControls()
         field->setEnabled(!m_isGrading);
     for (QPushButton *button : {m_exportTable, m_savePages})
         button->setEnabled(!m_isGrading && !m_grades.isEmpty());
-    m_grade->setText(m_isGrading ? tr("Cancel") : tr("Grade programs…"));
+    m_grade->setText(m_isGrading                                          ? tr("Cancel")
+                     : submissionsToGrade().size() < m_submissions.size() ? tr("Continue grading…")
+                                                                          : tr("Grade programs…"));
     m_progress->setVisible(m_isGrading);
     m_status->setText(statusText());
 }

@@ -47,7 +47,10 @@ private:
     void createLayout();
     void confirmGrading();
     void startGrading();
-    void addGrade(const Grade &grade);
+    QStringList settings() const;
+    /// The submissions that lack a grade for the current settings. If none does, all of them.
+    QList<qsizetype> submissionsToGrade() const;
+    void addGrade(qsizetype index, const Grade &grade);
     void finishGrading(const std::optional<Error> &error);
     void choosePageFolder();
     void savePages(const QString &folder);
@@ -67,6 +70,8 @@ private:
     bool m_isGrading = false, m_areNamesHidden = false, m_hasUnsavedGrades = false;
     std::optional<Error> m_error;
     QString m_savedFolder; ///< Where the current grades' pages were saved.
+    QString m_savedZip;
+    QStringList m_gradedSettings;
     QLabel *m_commandLabel, *m_buildLabel, *m_mainLabel, *m_status;
     QLineEdit *m_command, *m_build, *m_mainName;
     QPushButton *m_grade, *m_exportTable, *m_savePages;

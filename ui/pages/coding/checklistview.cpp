@@ -69,7 +69,7 @@ void CheckListView::refresh()
         item->setForeground(0, status == CheckResult::Status::Passed   ? colors.good
                                : status == CheckResult::Status::Failed ? colors.bad
                                                                        : colors.dim);
-        item->setText(1, programCheckTitle(check));
+        item->setText(1, checkResultTitle(m_results.value(check, {check})));
         item->setText(2, programCheckId(check));
         item->setForeground(2, colors.dim);
         item->setData(1, Qt::AccessibleDescriptionRole, item->text(0));

@@ -17,6 +17,21 @@ struct PlaybackMarkText
     Q_DECLARE_TR_FUNCTIONS(PlaybackMark)
 };
 
+/// The last lookup or caught error of a request that went wrong without a fault. Null if there is none.
+const Playback::Event *clueToLastRequest(const Playback &playback)
+{
+    using Kind = Playback::Event::Kind;
+    if (!playback.violation || std::ranges::any_of(playback.events, [](const Playback::Event &one) {
+            return one.kind == Kind::Kill || one.kind == Kind::Error || one.kind == Kind::PowerCut;
+        }))
+        return nullptr;
+    for (auto event = playback.events.crbegin(); event != playback.events.crend() && event->kind != Kind::Request; ++event) {
+        if (event->kind == Kind::Caught || !event->found.isEmpty())
+            return &*event;
+    }
+    return nullptr;
+}
+
 } // namespace
 
 QList<LineMark> playbackMarks(const Playback &playback, int position, const QString &fileName)
@@ -55,10 +70,13 @@ QList<LineMark> playbackMarks(const Playback &playback, int position, const QStr
         const Playback::Event &event = playback.events[i];
         if (event.isWrong)
             mark(faults, event, true,
-                 event.kind == Kind::Reply   ? PlaybackMarkText::tr("replied %1").arg(event.label)
-                 : playback.changesTables(i) ? PlaybackMarkText::tr("committed the duplicate")
-                                             : QString());
+                 event.kind == Kind::Reply     ? PlaybackMarkText::tr("replied %1").arg(event.label)
+                 : event.kind == Kind::NoReply ? event.label
+                 : playback.changesTables(i)   ? PlaybackMarkText::tr("committed the duplicate")
+                                               : QString());
     }
+    if (const Playback::Event *clue = isAtEnd && !isRace ? clueToLastRequest(playback) : nullptr)
+        mark(running, *clue, false, clue->kind == Kind::Caught ? clue->detail : clue->found);
     const auto isCommit = [&playback](int i) { return playback.events[i].kind == Kind::Statement && playback.changesTables(i); };
     const bool isLostInPowerCut = isAtEnd && playback.violation && playback.violation->fault == ProgramFault::Lost &&
                                   playback.tables.constLast() == playback.tables.constFirst() &&

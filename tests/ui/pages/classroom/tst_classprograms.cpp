@@ -80,9 +80,10 @@ private Q_SLOTS:
         QVERIFY(table->isVisible() && !find<QTabWidget>()->isTabVisible(0) && !find<QPushButton>("exportGrades")->isEnabled());
         startGrading();
         waitForGrades();
-        QCOMPARE(status(), "Graded: 2 of 2");
+        QCOMPARE(status(), "Graded: 1 of 2, to review: 1");
+        QCOMPARE(cell(0, 7) + ' ' + cell(1, 7), "graded review");
         QCOMPARE(cell(0, 1), "✗ failed");
-        QVERIFY2(cell(1, 7).contains("ben.py:2"), qPrintable(cell(1, 7)));
+        QVERIFY2(cell(1, 8).contains("ben.py:2"), qPrintable(cell(1, 8)));
         const auto *details = find<QPlainTextEdit>("gradeDetails");
         QVERIFY(details->toPlainText().contains("Failure: "));
         QTest::keyClick(table, Qt::Key_Down);
@@ -103,7 +104,7 @@ private Q_SLOTS:
         Language::use("ko");
         QTRY_COMPARE(table->headerItem()->text(0), "학생");
         find<QCheckBox>("hideNames")->click();
-        QCOMPARE(cell(0, 0) + cell(0, 7) + cell(1, 7) + details->toPlainText(), "학생 1");
+        QCOMPARE(cell(0, 0) + cell(0, 8) + cell(1, 8) + details->toPlainText(), "학생 1");
         click("exportGrades");
         QCOMPARE(exported.rows.value(1).value(0).toString(), "학생 2");
     }
@@ -111,7 +112,8 @@ private Q_SLOTS:
     void nothingRunsBeforeConfirmationAndEscapeCancels()
     {
         const QString marker = m_folder->filePath("marker");
-        open({{"ada.py", "if"}, {"ben.py", markerStatement(marker) + "import signal; signal.pause()\n"}});
+        open({{"ada.py", markerStatement(marker + "-ada")},
+              {"ben.py", markerStatement(marker) + "import signal; signal.pause()\n"}});
         click("gradePrograms");
         auto *question = find<QMessageBox>();
         QVERIFY(question->text().contains("without a sandbox"));
@@ -124,8 +126,15 @@ private Q_SLOTS:
         QTRY_VERIFY(QFile::exists(marker));
         QTest::keyClick(m_window.get(), Qt::Key_Escape);
         waitForGrades();
-        QCOMPARE(status(), "Graded: 1 of 2");
+        QCOMPARE(status(), "Graded: 0 of 2, to review: 1, remaining: 1");
         QVERIFY(m_window->isVisible() && !processExists(bytesOfFile(marker).toLongLong()));
+
+        QCOMPARE(find<QPushButton>("gradePrograms")->text(), "Continue grading…");
+        QVERIFY(QFile::remove(marker) && QFile::remove(marker + "-ada"));
+        startGrading();
+        QTRY_VERIFY(QFile::exists(marker));
+        QVERIFY(!QFile::exists(marker + "-ada"));
+        QCOMPARE(cell(0, 7), "review");
     }
 
     void closingAsksBeforeGradesAreLost_data()
@@ -177,7 +186,7 @@ private Q_SLOTS:
         command->setText("sh {}");
         startGrading();
         waitForGrades();
-        QVERIFY2(cell(0, 7).contains("from the shell"), qPrintable(cell(0, 7)));
+        QVERIFY2(cell(0, 8).contains("from the shell"), qPrintable(cell(0, 8)));
     }
 
     void handInIsGradedOnlyOnRequest()
@@ -193,7 +202,7 @@ private Q_SLOTS:
         QCOMPARE(cell(0, 0), "Ada");
         QVERIFY(!QFile::exists(marker));
         startGrading();
-        QTRY_VERIFY_WITH_TIMEOUT(cell(0, 7).contains("not confirmed: Replay, Conflict"), 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(cell(0, 8).contains("not confirmed: Replay, Conflict"), 60'000);
         QVERIFY(QFile::exists(marker));
     }
 };

@@ -9,6 +9,7 @@ import _thread
 import gc
 import os
 import sys
+import time
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -24,9 +25,11 @@ OTHER_LOCK, SHARED_LOCK, WRITE_LOCK, EXCLUSIVE_LOCK, FILE_LOCK = range(5)
 # The second field of a "sleep" call. The numbers are those of SleepKind.
 OWN_SLEEP, BUSY_HANDLER, BLOCKED = range(3)
 
-_read, _write, _exit = os.read, os.write, os._exit
+_read, _write, _exit, _sleep = os.read, os.write, os._exit, time.sleep
 _LIBRARY_FOLDERS = (os.path.dirname(os.__file__) + os.sep, os.path.dirname(os.path.dirname(__file__)) + os.sep)
 _NOTES_PER_WRITE = 100
+_SAMPLE_SECONDS = 0.1
+_LONGEST_ERROR = 500
 
 
 def _hex(text: str) -> str:
@@ -43,6 +46,7 @@ class Channel:
         self._lock = _thread.RLock()  # type: ignore[attr-defined]
         self._notes: list[str] = []
         self._is_own_source: dict[str, bool] = {}
+        self._has_clock_moved = False
         self.offset_us = 0
         self.last_call = ""
 
@@ -52,9 +56,32 @@ class Channel:
         self.offset_us = int(offset)
         return [bytes.fromhex(text.decode()).decode("utf-8", "surrogateescape") for text in texts]
 
-    def location(self) -> tuple[str, int] | None:
+    def advance_clock(self, microseconds: int) -> int:
+        """Returns the new offset. Retry Lab learns of it with the next message."""
+        self._has_clock_moved = True
+        self.offset_us += microseconds
+        return self.offset_us
+
+    def start_line_sampler(self) -> None:
+        """Keeps reporting the main thread's line, so that a program that is stopped at a limit has one."""
+        main_thread, started = _thread.get_ident(), _thread.allocate_lock()
+
+        def sample() -> None:
+            started.release()
+            while True:
+                _sleep(_SAMPLE_SECONDS)
+                with self._lock:
+                    location = self.location(sys._current_frames()[main_thread])
+                    self.note("line", location=location)
+                    self.flush()
+
+        started.acquire()
+        _thread.start_new_thread(sample, ())
+        started.acquire()
+
+    def location(self, frame: FrameType | None = None) -> tuple[str, int] | None:
         """The innermost line of the program's own code that is running."""
-        frame: FrameType | None = sys._getframe()
+        frame = frame or sys._getframe()
         while frame is not None:
             filename = frame.f_code.co_filename
             if filename not in self._is_own_source:
@@ -70,6 +97,20 @@ class Channel:
         if len(self._notes) >= _NOTES_PER_WRITE:
             self.flush()
 
+    def note_error(self, kind: str, error: BaseException) -> None:
+        """Its location is the innermost line of the program's own code that it has passed through, or else the current one."""
+        location = (error.filename, error.lineno or 0) if isinstance(error, SyntaxError) and error.filename else None
+        traceback = None if location else error.__traceback__
+        while traceback is not None:
+            if not is_library(traceback.tb_frame.f_code.co_filename):
+                location = traceback.tb_frame.f_code.co_filename, traceback.tb_lineno
+            traceback = traceback.tb_next
+        try:
+            text = f"{type(error).__name__}: {error}"
+        except Exception:  # The program's own __str__() has failed.
+            text = type(error).__name__
+        self.note(kind, text=text[:_LONGEST_ERROR], location=location)
+
     def call(self, kind: str, file: str = "", first: int = 0, second: int = 0, data: bytes = b"",
              location: tuple[str, int] | None = None) -> bytes:
         """Blocks until Retry Lab answers, which it does not if it kills the process."""
@@ -83,13 +124,17 @@ class Channel:
             finally:
                 if was_collecting:
                     gc.enable()
-        self.offset_us = int(offset)
+        self.offset_us = max(self.offset_us, int(offset))
         self.last_call = kind
         return action
 
     def flush(self) -> None:
         with self._lock:
-            notes, self._notes = self._notes, []
+            notes = self._notes[:]
+            del self._notes[:len(notes)]  # Another thread may append at any time.
+            if self._has_clock_moved:
+                self._has_clock_moved = False
+                notes.insert(0, self._message("clock", "", self.offset_us, 0, "", None))
             data = "".join(notes).encode()
             while data:
                 data = data[_write(self._output, data):]

@@ -1,81 +1,105 @@
-"""Simulated time: every clock is ahead by an offset that Retry Lab sets, and a sleep only adds to that offset."""
+"""Simulated time. It advances on sleeps, lock waits and readings, and never by itself."""
 from __future__ import annotations
 
 import _thread
-import ctypes
 import datetime
-import gc
+import sys
 import time
 
 from .channel import OWN_SLEEP, Channel
+from .patching import replace, replace_class_method
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
     from typing import Any, Callable
 
-_time_ns, _sleep, _localtime, _strftime, _asctime = time.time_ns, time.sleep, time.localtime, time.strftime, time.asctime
+_sleep, _localtime, _strftime, _asctime = time.sleep, time.localtime, time.strftime, time.asctime
+_utcnow = datetime.datetime.utcnow
+_TICK_US = 1001  # SQLite's clock has a resolution of a millisecond.
+_UPTIME_NS = 1000 * 10**9
+_WALL_CLOCKS = (getattr(time, "CLOCK_REALTIME", None), getattr(time, "CLOCK_TAI", None))
+# Methods that wait with a timeout, and whose callers compare that with the clock: asyncio, queue.Queue and threading.Event.
+_TIMED_WAITS = {"selectors": ("DefaultSelector", "select"), "threading": ("Condition", "wait"),
+                "asyncio.windows_events": ("IocpProactor", "select")}
 
 
-class _Function:
-    """Like a built-in function, it does not become a method when a class stores it, as logging.Formatter does."""
-
-    def __init__(self, function: Callable[..., Any]) -> None:
-        self._function = function
-        self.__name__ = self.__qualname__ = function.__name__
-
-    def __call__(self, /, *args: Any, **keywords: Any) -> Any:
-        return self._function(*args, **keywords)
-
-
-def replace(module: object, name: str, function: Callable[..., Any]) -> None:
-    """Replaces a built-in function, if this platform has it."""
-    if hasattr(module, name):
-        setattr(module, name, _Function(function))
-
-
-def _replace_class_method(built_in: type, name: str, function: Callable[..., Any]) -> None:
-    """A subclass would not do: SQLite's adapters and pickle look for the exact type."""
-    gc.get_referents(built_in.__dict__)[0][name] = classmethod(function)
-    ctypes.pythonapi.PyType_Modified(ctypes.py_object(built_in))
+def _has_other_threads() -> bool:
+    return _thread._count() > 1  # One is the runner's line sampler.
 
 
 class Clock:
-    def __init__(self, channel: Channel) -> None:
+    def __init__(self, channel: Channel, epoch_us: int) -> None:
         self._channel = channel
+        self._epoch_ns = epoch_us * 1000
+        self._unhooked_waits = dict(_TIMED_WAITS)
 
     def now_ns(self) -> int:
-        return _time_ns() + self._channel.offset_us * 1000
+        return self._epoch_ns + self._read_ns()
 
     def now(self) -> float:
         return self.now_ns() / 1e9
 
     def install(self) -> None:
-        for name in ("time", "monotonic", "perf_counter", "clock_gettime"):
-            if hasattr(time, name):
-                self._shift(name, 1e-6)
-                self._shift(name + "_ns", 1000)
+        self._replace_clock("time", self.now_ns)
+        self._replace_clock("monotonic", self._monotonic_ns)
+        self._replace_clock("perf_counter", self._monotonic_ns)
+        self._replace_clock("clock_gettime", lambda clock: self.now_ns() if clock in _WALL_CLOCKS else self._monotonic_ns())
         for name in ("localtime", "gmtime", "ctime"):
             self._default_to_now(name)
-        replace(time, "strftime", lambda form, moment=None: _strftime(form, moment or _localtime(self.now())))
-        replace(time, "asctime", lambda moment=None: _asctime(moment or _localtime(self.now())))
+        replace(time, "strftime", lambda form, moment=None, /: _strftime(form, moment or _localtime(self.now())))
+        replace(time, "asctime", lambda moment=None, /: _asctime(moment or _localtime(self.now())))
         replace(time, "sleep", self._sleep)
-        _replace_class_method(datetime.datetime, "now", lambda cls, tz=None: cls.fromtimestamp(self.now(), tz))
-        _replace_class_method(datetime.datetime, "utcnow",
-                              lambda cls: cls.fromtimestamp(self.now(), datetime.timezone.utc).replace(tzinfo=None))
-        _replace_class_method(datetime.date, "today", lambda cls: cls.fromtimestamp(self.now()))
+        replace_class_method(datetime.datetime, "now", lambda cls, tz=None: cls.fromtimestamp(self.now(), tz))
+        replace_class_method(datetime.datetime, "utcnow", self._utcnow)
+        replace_class_method(datetime.date, "today", lambda cls: cls.fromtimestamp(self.now()))
 
-    def _shift(self, name: str, per_microsecond: float) -> None:
-        real = getattr(time, name)
-        replace(time, name, lambda *clock: real(*clock) + self._channel.offset_us * per_microsecond)
+    def _read_ns(self) -> int:
+        for module, (name, method) in list(self._unhooked_waits.items()):  # Importing them in advance would slow every run.
+            cls = getattr(sys.modules.get(module), name, None)
+            if cls and self._unhooked_waits.pop(module, None):
+                setattr(cls, method, self._timed_wait(getattr(cls, method)))
+        return self._channel.advance_clock(_TICK_US) * 1000
+
+    def _utcnow(self, cls: type[datetime.datetime]) -> datetime.datetime:
+        _utcnow()  # For its deprecation warning.
+        return cls.fromtimestamp(self.now(), datetime.timezone.utc).replace(tzinfo=None)
+
+    def _monotonic_ns(self) -> int:
+        return _UPTIME_NS + self._read_ns()
+
+    def _replace_clock(self, name: str, read_ns: Callable[..., int]) -> None:
+        replace(time, name, lambda *args: read_ns(*args) / 1e9)
+        replace(time, name + "_ns", read_ns)
 
     def _default_to_now(self, name: str) -> None:
         real = getattr(time, name)
-        replace(time, name, lambda seconds=None: real(self.now() if seconds is None else seconds))
+        replace(time, name, lambda seconds=None, /: real(self.now() if seconds is None else seconds))
 
-    def _sleep(self, seconds: float) -> None:
+    def _sleep(self, seconds: float, /) -> None:
         # One thread may be waiting for another, and that takes real time.
-        is_waiting_for_thread = _thread._count() > 0 and self._channel.last_call not in ("lock", "unlock", "path", "sleep")
+        is_waiting_for_thread = _has_other_threads() and self._channel.last_call not in ("lock", "unlock", "path", "sleep")
         if is_waiting_for_thread or not seconds >= 0:
-            _sleep(seconds)
+            self._wait_in_real_time(_sleep, seconds)
         else:
             self._channel.call("sleep", first=int(min(seconds, 1e6) * 1e6), second=OWN_SLEEP)
+
+    def _wait_in_real_time(self, wait: Callable[[float], Any], seconds: float) -> Any:
+        """`wait` returns a false value if the time has run out."""
+        start_us = self._channel.offset_us
+        result = wait(seconds)
+        if not result:
+            self._channel.advance_clock(max(start_us + int(seconds * 1e6) - self._channel.offset_us, 0))
+        return result
+
+    def _timed_wait(self, real: Callable[[object, float | None], Any]) -> Callable[..., Any]:
+        def wait(instance: object, timeout: float | None = None) -> Any:
+            if timeout is None or not timeout > 0:
+                return real(instance, timeout)
+            if _has_other_threads():
+                return self._wait_in_real_time(lambda seconds: real(instance, seconds), timeout)
+            result = real(instance, 0)
+            if not result:
+                self._sleep(timeout)
+            return result
+
+        return wait

@@ -9,8 +9,8 @@ import os
 import sys
 
 from .channel import NO_SPACE, Channel
-from .clock import replace
 from .folder import Folder
+from .patching import replace
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -100,7 +100,7 @@ class FileHooks:
             self._printed_at = self._channel.location()  # The flush at exit has no line of its own.
             return write(text)
 
-        output.write = write_and_remember_line
+        replace(output, "write", write_and_remember_line)
 
     def _hook_writes(self, stream: Any, descriptor: int) -> None:
         """The buffered layers look up the methods of the raw file by name, so attributes of that object override them."""
@@ -153,7 +153,7 @@ class FileHooks:
         return size
 
     def _sync(self, file: Any) -> None:
-        known = self._files.get(_identity(file if isinstance(file, int) else file.fileno()))
+        known = self._files.get(_identity(file.fileno() if hasattr(file, "fileno") else file))
         if known and known.is_inside:
             _fail_if_full(self._channel.call("sync", known.name))
 

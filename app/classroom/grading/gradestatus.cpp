@@ -1,0 +1,60 @@
+#include "classroom/grading/gradestatus.h"
+
+#include "handlers/checks/programstage.h"
+#include "handlers/report/failureadvice.h"
+#include "support/i18n/contexts.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+bool needsReview(const Grade &grade)
+{
+    const ProgramReport &report = grade.report;
+    const bool mayHaveBetterFile = stagesPassed(report) < programStages().size() &&
+                                   (!grade.unreadable.isEmpty() || std::ranges::any_of(grade.ignoredFiles, isNotebook) ||
+                                    grade.hasUntestableProgram);
+    return grade.obstacle != Grade::Obstacle::None || report.error || report.trouble || grade.hasOtherSolution ||
+           grade.isFromEarlierAttempt || mayHaveBetterFile || likelySlipIn(report) || unexplainedOmissionIn(report);
+}
+
+std::optional<ProgramFailure> likelySlipIn(const ProgramReport &report)
+{
+    for (const ProgramFailure &failure : report.failures()) {
+        const bool isBasic = failure.check <= ProgramCheck::Replay || failure.check == ProgramCheck::OtherPayload;
+        if (isBasic && (!misspeltReply(failure).isEmpty() || failure.codingError()))
+            return failure;
+    }
+    return std::nullopt;
+}
+
+const CheckResult *unexplainedOmissionIn(const ProgramReport &report)
+{
+    const auto found = std::ranges::find_if(report.checks, [&report](const CheckResult &result) {
+        return result.status == CheckResult::Status::NotRun && result.reason != CheckResult::Reason::Prerequisite &&
+               result.reason != CheckResult::Reason::NoClock &&
+               stageStatus(report, stageOf(result.check)) == CheckResult::Status::NotRun;
+    });
+    return found == report.checks.end() ? nullptr : &*found;
+}
+
+bool isNotebook(const QString &path)
+{
+    return path.endsWith(u".ipynb", Qt::CaseInsensitive);
+}
+
+QString gradeStatusId(Grade::Status status)
+{
+    return status == Grade::Status::Graded   ? QStringLiteral("graded")
+           : status == Grade::Status::Review ? QStringLiteral("review")
+                                             : QStringLiteral("error");
+}
+
+QString gradeStatusText(Grade::Status status)
+{
+    return status == Grade::Status::Graded   ? ProgramText::tr("graded")
+           : status == Grade::Status::Review ? ProgramText::tr("review")
+                                             : ProgramText::tr("error");
+}
+
+} // namespace retrylab

@@ -1,0 +1,140 @@
+#include "handlers/report/failureadvice.h"
+
+#include "handlers/report/failuretext.h"
+#include "handlers/report/playback.h"
+#include "handlers/tracing/tracerecorder.h"
+#include "support/i18n/contexts.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace retrylab {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Whether the last request deleted SQLite's journal or log before it opened the database.
+bool deletesJournal(const ProgramFailure &failure)
+{
+    for (const TraceEntry &entry : failure.steps.constLast().result.runs.constFirst().end.trace) {
+        if (entry.text == u"open "_s + requestfile::name)
+            break;
+        if (entry.text == u"delete "_s + requestfile::journalName || entry.text == u"delete "_s + requestfile::walName)
+            return true;
+    }
+    return false;
+}
+
+/// Empty unless the fault came after a statement that had committed half of a change by itself.
+QString autocommitAdvice(const ProgramFailure &failure)
+{
+    const ExecutedStep &cause = failure.cause();
+    const ProgramEnd &end = cause.result.runs.constLast().end;
+    const TraceEntry *running = nullptr, *committed = nullptr;
+    for (const TraceEntry &entry : end.trace) {
+        running = entry.kind == TraceEntry::Kind::Statement ? &entry : running;
+        committed = entry.kind == TraceEntry::Kind::Unlock ? running : committed;
+    }
+    if ((cause.step.kind != ProgramStep::Kind::Kill && !cause.step.isLockWait()) || !committed || !committed->source)
+        return {};
+    const ProgramFault fault = failure.violation.fault;
+    const QString word = firstWordOf(committed->text);
+    const bool isHalfRequest = (word == u"INSERT" || word == u"REPLACE") &&
+                               (fault == ProgramFault::Duplicate || fault == ProgramFault::Lost) &&
+                               cause.result.contents.jobs.size() != cause.result.contents.records;
+    const bool isHalfMigration = (word == u"ALTER" || word == u"CREATE") &&
+                                 failure.lastRun().end.errorOutput.contains("OperationalError");
+    if (!isHalfRequest && !isHalfMigration)
+        return {};
+    QString text = ProgramText::tr("No transaction was open, so the %1 at line %2 committed by itself.")
+                       .arg(word)
+                       .arg(committed->source->line);
+    if (end.assumedTransaction) {
+        text += u' ' + ProgramText::tr("Line %1 does not start one: with isolation_level=None, only BEGIN does.")
+                           .arg(end.assumedTransaction->line);
+    }
+    return text;
+}
+
+/// The causes that the trace of the Python runner shows directly.
+QString tracedCause(const ProgramFailure &failure)
+{
+    const ExecutedStep &cause = failure.cause();
+    const TraceEntry *caught = lastCaughtError(failure.lastRun().end.trace);
+    if (caught && !cause.step.isFault() && (failure.isUncommitted() || !failure.lastRun().exchange.reply) &&
+        misspeltReply(failure).isEmpty())
+        return caughtErrorText(*caught);
+    if (cause.step.kind == ProgramStep::Kind::StatementError)
+        return ProgramText::tr("A failed statement does not undo the earlier ones. After an error, execute ROLLBACK instead of "
+                               "COMMIT, and give no final reply.");
+    return cause.step.timedOutLock < 0 ? autocommitAdvice(failure) : QString();
+}
+
+} // namespace
+
+QString misspeltReply(const ProgramFailure &failure)
+{
+    static const QRegularExpression errorMessage(u"^None$|error|fail|exception"_s, QRegularExpression::CaseInsensitiveOption);
+    const ProgramRun &run = failure.lastRun();
+    const QString line = lastLines(run.end.output, 1).value(0);
+    const bool hasEndedNormally = run.end.reason == ProgramEnd::Reason::Exited && run.end.code == 0;
+    return !failure.cause().step.isFault() && !run.exchange.reply && hasEndedNormally && !line.contains(errorMessage) ? line
+                                                                                                                      : QString();
+}
+
+QString lookupText(const ProgramFailure &failure)
+{
+    const QList<TraceEntry> &trace = failure.lastRun().end.trace;
+    const auto query = std::find_if(trace.crbegin(), trace.crend(),
+                                    [](const TraceEntry &one) { return one.rows && firstWordOf(one.text) == u"SELECT"; });
+    return query == trace.crend() || !failure.violation.exchange || failure.steps.constLast().step.isRace()
+               ? QString()
+               : queryResultText(*query);
+}
+
+QString adviceFor(const ProgramFailure &failure)
+{
+    const ProgramStep &cause = failure.cause().step;
+    const Violation &violation = failure.violation;
+    const auto reply = violation.exchange ? violation.exchange->reply : std::nullopt;
+
+    const bool isConflict = reply && reply->kind == ReplyKind::PayloadConflict;
+    if (QString traced = tracedCause(failure); !traced.isEmpty())
+        return traced;
+    if (failure.isUncommitted())
+        return ProgramText::tr("Is COMMIT missing? SQLite rolls back a transaction that is still open when the program exits.");
+    if (failure.check == ProgramCheck::SimilarKeys && failure.steps.size() == 2)
+        return ProgramText::tr("These are two different keys. Compare the scope and the request ID separately and exactly.");
+    if (isConflict && (cause.isLockWait() || (cause.isRace() && cause.rival == cause.request)))
+        return ProgramText::tr("A busy database is not a conflict. Exit without a final reply, and the client will retry.");
+    if (cause.isFault() && deletesJournal(failure))
+        return ProgramText::tr(
+            "The program deletes the -journal or -wal file, which SQLite needs to recover from a crash. Leave them to SQLite.");
+    if (cause.timedOutLock >= 0)
+        return ProgramText::tr(
+            "If BEGIN fails, do not carry on without a transaction. Exit without a final reply, and the client will retry.");
+    if (cause.isLockWait())
+        return ProgramText::tr("After an error, roll back before you try again, and reply only after COMMIT has succeeded.");
+    if (isConflict && failure.check == ProgramCheck::Replay) {
+        return ProgramText::tr("The retry has the same payload, so it is not a conflict. Check what you compare it with; a hash "
+                               "must be the same in every process.");
+    }
+    if (const QString printed = misspeltReply(failure); !printed.isEmpty())
+        return ProgramText::tr("%1 is not a valid reply. Print NEW n, REPLAY n or PAYLOAD_CONFLICT.").arg(quotedText(printed));
+    const Request &first = failure.steps.constFirst().step.request;
+    if (failure.check == ProgramCheck::OtherScope && failure.steps.size() == 2 && first.scope != cause.request.scope)
+        return ProgramText::tr(
+            "The same request ID in another scope is a new request. Look up the scope and the request ID together.");
+    if (failure.check == ProgramCheck::OtherId && failure.steps.size() == 2 && first.rid != cause.request.rid &&
+        !(reply && reply->kind == ReplyKind::New))
+        return ProgramText::tr("Another request ID is a new request, even with the same scope or payload. It needs its own job.");
+    if (failure.check == ProgramCheck::SpecialText && !reply && (cause.request.payload == u"-n" || cause.request.rid == u"-n"))
+        return ProgramText::tr("An argument that begins with “-” is data here, not an option.");
+    if (failure.steps.constFirst().step.kind == ProgramStep::Kind::TimeZone)
+        return ProgramText::tr("Store and compare all times in UTC.");
+    return {};
+}
+
+} // namespace retrylab

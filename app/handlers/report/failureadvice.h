@@ -1,0 +1,14 @@
+#pragma once
+
+#include "handlers/checks/programreport.h"
+
+namespace retrylab {
+
+/// The likely cause, for failures that students often misread. Empty for the others.
+QString adviceFor(const ProgramFailure &failure);
+/// What the program printed in place of a reply, if it ran normally without a fault. Empty otherwise.
+QString misspeltReply(const ProgramFailure &failure);
+/// What the last lookup before a wrong reply found. Empty if that is unknown.
+QString lookupText(const ProgramFailure &failure);
+
+} // namespace retrylab

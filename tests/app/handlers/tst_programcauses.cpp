@@ -1,0 +1,209 @@
+#include "handlers/report/failureheadline.h"
+#include "handlers/report/playback.h"
+#include "support/classfolder.h"
+#include "support/labtest.h"
+#include "support/programtest.h"
+#include "support/sample.h"
+#include "support/testprogram.h"
+
+#include <QStringEncoder>
+
+using namespace retrylab;
+
+/// Reasonable programs pass, and a failure points at its cause.
+class TestProgramCauses : public QObject
+{
+    Q_OBJECT
+
+    using Checks = QList<ProgramCheck>;
+    using Status = CheckResult::Status;
+
+    QTemporaryDir m_folder;
+    const QByteArray m_lastLine = "print(submit(*sys.argv[1:]))";
+
+    /// The correct example, with pairs of old and new text.
+    static QByteArray edited(const QByteArrayList &edits)
+    {
+        QByteArray code = programTemplate("submit.py");
+        for (qsizetype i = 0; i < edits.size(); i += 2) {
+            if (!code.contains(edits[i]))
+                qFatal("not found: %s", edits[i].constData());
+            code.replace(edits[i], edits[i + 1]);
+        }
+        return code;
+    }
+
+    ProgramReport check(const QByteArray &code, const Checks &checks = {}, ProgramAttackOptions options = {}) const
+    {
+        writeClassFolder(m_folder.path(), {{"mine.py", code}});
+        options.checks = Checks{ProgramCheck::NewRequest, ProgramCheck::Replay} + checks;
+        return testProgram("/usr/bin/python3 " + m_folder.filePath("mine.py"), options);
+    }
+
+private Q_SLOTS:
+    void init() { failOnWarnings(); }
+
+    void explanations_data()
+    {
+        QTest::addColumn<QByteArray>("code");
+        QTest::addColumn<Checks>("checks");
+        QTest::addColumn<QString>("shown");
+        QTest::addColumn<QString>("absent");
+        const auto row = [](const char *name, const QByteArray &code, const Checks &checks, const QString &shown,
+                            const QString &absent) { QTest::newRow(name) << code << checks << shown << absent; };
+        const QByteArray swallows = "except:\n        pass\n    finally:";
+        row("caught SQL error", edited({"COMMIT\")  #", "COMIT\")  #", "finally:", swallows}), {},
+            "Line 19 raised an error that the program caught: “OperationalError: near \"COMIT\"", "must print");
+        row("caught error in a retry", edited({"old[1]", "odl[1]", "finally:", swallows}), {},
+            "Line 16 raised an error that the program caught: “NameError", "lesson");
+        row("syntax error", edited({"if old:", "if old"}), {}, "SyntaxError: expected ':' (mine.py:14)", "must print");
+        row("UTF-16", QStringEncoder(QStringEncoder::Utf16, QStringEncoder::Flag::WriteBom)(QString::fromUtf8(edited({}))), {},
+            "Save it as UTF-8", "null bytes");
+        row("row as the job ID", edited({"old[1]", "old[1:]"}), {}, "“REPLAY (1,)” is not a valid reply", "Reply: REPLAY 1");
+        row("wrong conflict", edited({"scope=? AND rid=?", "(scope=? AND rid=?) OR payload<>'x' AND ?2='request-9'"}),
+            {ProgramCheck::OtherId}, "Failure: wrong reply", "never completes");
+        row("with block in autocommit mode",
+            edited(
+                {"db.execute(\"BEGIN IMMEDIATE\")", "pass", "db.execute(\"COMMIT\")", "pass", "job = db", "with db: job = db"}),
+            {ProgramCheck::Kill},
+            "No transaction was open, so the INSERT at line 17 committed by itself. Line 17 does not start one", "offset");
+        row("half a migration",
+            edited({"    try:\n", "    if not db.execute('PRAGMA user_version').fetchone()[0]:\n"
+                                  "        db.executescript('ALTER TABLE jobs ADD note; PRAGMA user_version=1')\n    try:\n"}),
+            {ProgramCheck::Kill}, "the ALTER at line 12 committed by itself", "lesson");
+        row("kill inside a commit", edited({"    try:\n", "    db.execute('PRAGMA journal_mode=OFF')\n    try:\n"}),
+            {ProgramCheck::Kill}, "killed during COMMIT.", "offset");
+    }
+
+    void explanations()
+    {
+        QFETCH(QByteArray, code);
+        QFETCH(Checks, checks);
+        QFETCH(QString, shown);
+        QFETCH(QString, absent);
+        const ProgramReport report = check(code, checks);
+        const QString text = report.failures().isEmpty()
+                                 ? problemsOf(report)
+                                 : checkDetails(report.resultOf(report.failures().constFirst().check)).join('\n');
+        QVERIFY2(text.contains(shown) && !text.contains(absent), qPrintable(text));
+    }
+
+    void wrongReplyMarksItsReturnAndLookup()
+    {
+        const QList<ProgramFailure> failures = check(edited({"old[1]", "old[1] + 1"})).failures();
+        QCOMPARE(failures.size(), 1);
+        const ProgramFailure &failure = failures.constFirst();
+        QCOMPARE(failure.cause().source.value_or(SourceLine()).line, 16);
+        QVERIFY(failureExplanation(failure).startsWith("The query at line 13 found ('report', 1)."));
+        const auto playback = Playback::of(failure.steps, failure.violation);
+        QVERIFY(playback && playback->events.constLast().isWrong);
+        QCOMPARE(playback->events.constLast().source.value_or(SourceLine()).line, 16);
+    }
+
+    FULL_ONLY void endlessLoopHasALine()
+    {
+        ProgramAttackOptions options;
+        options.timeoutMs = 3000;
+        options.repeatsTimeouts = false;
+        const QString text = problemsOf(check("x = 1\nwhile x: x = abs(x)\n", {}, options));
+        QVERIFY2(text.contains("It was at line 2: while x"), qPrintable(text));
+    }
+
+    /// The program hangs in its first run, and again in its first retry.
+    FULL_ONLY void singleTimeoutDoesNotCount()
+    {
+        ProgramAttackOptions options;
+        options.timeoutMs = 2000;
+        const QByteArray hang = "import os, signal\nmarker = __file__ + str(sqlite3.connect(sys.argv[1]).execute('SELECT * FROM "
+                                "jobs').fetchall())\n"
+                                "if not os.path.exists(marker): os.mkdir(marker); signal.pause()\n";
+        const ProgramReport report = check(edited({m_lastLine, hang + m_lastLine}), {}, options);
+        QVERIFY2(report.count(Status::Passed) == 2, qPrintable(problemsOf(report)));
+        QCOMPARE(QDir(m_folder.path()).entryList({"mine.py?*"}, QDir::Dirs).size(), 2);
+    }
+
+    FULL_ONLY void memoryIsLimited()
+    {
+        for (const TracerKind tracer : ProgramAttackOptions().tracers) {
+            ProgramAttackOptions options;
+            options.tracers = {tracer};
+            const QString text = problemsOf(check("import signal\ndata = b'x' * (1100 << 20)\nsignal.pause()", {}, options));
+            QVERIFY2(text.contains("more than 1 GiB of memory"), qPrintable(text));
+        }
+    }
+
+    void functionIsCalled_data()
+    {
+        QTest::addColumn<QByteArray>("ending");
+        QTest::addColumn<bool>("isCalled");
+        QTest::newRow("alone") << QByteArray("WAIT = 10  # not sys.argv") << true;
+        QTest::newRow("demonstration")
+            << QByteArray("WAIT = 10\npath = 'demo.db'\nsqlite3.connect(path).execute('CREATE TABLE jobs(a)')\n"
+                          "print('NEW 7')\nprint(submit(path, 'a', 'b', 'c'))")
+            << true;
+        QTest::newRow("wrong arguments") << QByteArray("WAIT = 10\nprint(submit(*sys.argv))") << false;
+    }
+
+    void functionIsCalled()
+    {
+        QFETCH(QByteArray, ending);
+        QFETCH(bool, isCalled);
+        for (const TracerKind tracer : ProgramAttackOptions().tracers) {
+            ProgramAttackOptions options;
+            options.tracers = {tracer};
+            const ProgramReport report = check(
+                edited({m_lastLine, ending, "timeout=10", "timeout=WAIT", "f\"NEW {job}\"", "'NEW', job"}), {}, options);
+            QCOMPARE(report.callsFunction, isCalled);
+            QVERIFY2(report.count(Status::Passed) == (isCalled ? 2 : 0), qPrintable(problemsOf(report)));
+        }
+    }
+
+    void refusals_data()
+    {
+        QTest::addColumn<QByteArray>("code");
+        QTest::addColumn<QString>("advice");
+        Sample sample = Sample::of({"argparse"});
+        sample.newRow("argparse")
+            << QByteArray("import argparse; p = argparse.ArgumentParser(); p.add_argument('a', nargs=4); p.parse_args()")
+            << "for an option";
+        sample.newRow("empty") << QByteArray("if not sys.argv[4]: raise ValueError('empty')") << "empty payload";
+        sample.newRow("long key") << QByteArray("if len(sys.argv[3]) > 255: sys.exit('too long')") << "very long keys";
+        sample.newRow("crash") << QByteArray("sys.argv[4][0]") << "";
+        sample.newRow("after storing") << QByteArray("if not sys.argv[4]: submit(*sys.argv[1:]); sys.exit(2)") << "";
+        sample.newRow("ordinary text") << QByteArray("if '%' in sys.argv[4]: sys.exit(2)") << "";
+    }
+
+    SAMPLED void refusals()
+    {
+        QFETCH(QByteArray, code);
+        QFETCH(QString, advice);
+        using enum ProgramCheck;
+        const ProgramReport report = check(edited({m_lastLine, code + '\n' + m_lastLine}),
+                                           checksOf(ProgramStage::Replay) + checksOf(ProgramStage::Conflict));
+        QCOMPARE(stageLetters(report), advice.isEmpty() ? "FP---" : "PP---");
+        QCOMPARE(report.resultOf(SpecialText).status == Status::Failed, advice.isEmpty());
+        QVERIFY(programSummary(report).join(' ').contains(advice));
+    }
+
+    /// The histories of other-id never store this payload as the second job, but those of later checks do.
+    void shrunkFailureMovesToItsStage()
+    {
+        using enum ProgramCheck;
+        const ProgramReport report = check(edited({"{job}", "{job + (job == 2 and payload == 'report 2')}"}),
+                                           {OtherId, OtherPayload, LateRetry});
+        QCOMPARE(failureIds(report), "other-id wrong-answer");
+        QCOMPARE(report.failures().constFirst().steps.size(), 2);
+        QCOMPARE(report.resultOf(LateRetry).reason, CheckResult::Reason::Prerequisite);
+    }
+
+    FULL_ONLY void randomSaysWhatItLeftOut()
+    {
+        const CheckResult random = check(edited({"old[0] == payload", "True"}), programChecks()).resultOf(ProgramCheck::Random);
+        QCOMPARE(random.status, Status::Passed);
+        QVERIFY(checkResultTitle(random).endsWith("(partly tested)"));
+        QVERIFY(checkDetails(random).constLast().contains("A different payload is a conflict"));
+    }
+};
+
+RETRYLAB_TEST(TestProgramCauses)
+#include "tst_programcauses.moc"
