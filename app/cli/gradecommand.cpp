@@ -114,7 +114,7 @@ private:
         printGrades(m_grades, m_call, m_options);
         std::fflush(stdout);
         complain(gradingTotalsText(m_grades, m_submissions.size()));
-        const auto zip = m_pages.writeMoodleZip(m_submissions.size());
+        const auto zip = m_pages.writeMoodleZip();
         if (m_writeError || !zip)
             return runError(m_writeError ? *m_writeError : zip.error());
         const auto errors = std::ranges::count(m_grades, Grade::Status::Error, &Grade::status);

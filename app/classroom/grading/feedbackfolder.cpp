@@ -3,6 +3,7 @@
 #include "classroom/grading/feedbackpage.h"
 #include "classroom/grading/grader.h"
 #include "classroom/grading/safenames.h"
+#include "classroom/results/classfiles.h"
 #include "classroom/results/zippacking.h"
 #include "support/files/atomicwrite.h"
 #include "support/files/writeerror.h"
@@ -42,23 +43,29 @@ Result<> FeedbackFolder::write(const Grade &grade)
     if (grade.status == Grade::Status::Error)
         return Done{};
     const QByteArray page = feedbackPage(grade);
-    ++m_written;
+
     if (!grade.moodleFolder.isEmpty())
         m_moodlePages.insert(grade.moodleFolder + u"/retry-lab-feedback.html"_s, page);
     return writeWhole(folder.filePath(name), page);
 }
 
-Result<QString> FeedbackFolder::writeMoodleZip(qsizetype students) const
+Result<QString> FeedbackFolder::writeMoodleZip() const
 {
     if (m_moodlePages.isEmpty())
         return QString();
-    const QString partialName = u"moodle-feedback-partial.zip"_s,
-                  name = m_written == students ? u"moodle-feedback.zip"_s : partialName;
-    const auto packed = packZip(m_moodlePages);
-    if (const auto written = packed ? writeWhole(QDir(m_path).filePath(name), *packed) : packed.error(); !written)
+    QString name = u"moodle-feedback.zip"_s;
+    const QString path = QDir(m_path).filePath(name);
+    QMap<QString, QByteArray> pages;
+    if (const auto earlier = readClassFiles(path, [](const QByteArray &content) { return content; }, {})) {
+        for (const ClassFile &file : earlier->files) {
+            if (isFeedbackPage(file.data))
+                pages.insert(file.path, file.data);
+        }
+    }
+    pages.insert(m_moodlePages);
+    const auto packed = packZip(pages);
+    if (const auto written = packed ? writeWhole(path, *packed) : packed.error(); !written)
         return written.error();
-    if (name != partialName)
-        QDir(m_path).remove(partialName);
     return name;
 }
 

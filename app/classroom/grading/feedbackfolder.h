@@ -19,19 +19,17 @@ class FeedbackFolder
 public:
     explicit FeedbackFolder(QString path) : m_path(std::move(path)) {}
 
-    /// Creates the folder if necessary, and writes the page atomically. After an error in grading, it leaves an earlier page as
-    /// it is.
-    /// Blocks on the disk.
+    /// Creates the folder if necessary, and writes the page atomically. Blocks on the disk.
+    /// After an error in grading, it leaves an earlier page as it is.
     Result<> write(const Grade &grade);
-    /// Packs the pages written so far for Moodle's "Upload multiple feedback files in a zip". Unless there is one for each of the
-    /// `students`, the zip file gets another name, so that it replaces no complete one. Returns the name, or nothing without
-    /// Moodle.
-    Result<QString> writeMoodleZip(qsizetype students) const;
+    /// Packs the pages written so far for Moodle's "Upload multiple feedback files in a zip". Like the folder, the zip file
+    /// keeps the earlier pages of other students. Returns its name, or nothing without Moodle.
+    Result<QString> writeMoodleZip() const;
 
 private:
     QString m_path;
     QSet<QString> m_usedNames; ///< Case-folded, because some file systems ignore case.
-    qsizetype m_written = 0;
+
     QMap<QString, QByteArray> m_moodlePages; ///< By their path in the zip file.
 };
 

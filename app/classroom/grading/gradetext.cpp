@@ -63,13 +63,15 @@ QString unreadableFileText(const Submission::UnreadableFile &file)
 QString noProgramText(const Grade &grade)
 {
     static const QRegularExpression document(uR"(\.(?:m?html?|pdf|md)$)"_s, QRegularExpression::CaseInsensitiveOption),
-        canvasText(uR"(^(?:text|link)\.html$)"_s);
+        onlineText(uR"(^(?:text|link|onlinetext)\.html$)"_s);
     if (const auto notebook = std::ranges::find_if(grade.ignoredFiles, isNotebook); notebook != grade.ignoredFiles.end())
         return ProgramText::tr("%1 is a notebook, which cannot be tested. Export it as a Python file.").arg(*notebook);
     if (!grade.unreadable.isEmpty())
         return unreadableFileText(grade.unreadable.constFirst());
-    if (!grade.ignoredFiles.filter(canvasText).isEmpty())
+    if (!grade.ignoredFiles.filter(onlineText).isEmpty())
         return ProgramText::tr("The student submitted text or a link instead of a file.");
+    if (const QStringList misnamed = grade.ignoredFiles.filter(u".py.txt"_s, Qt::CaseInsensitive); !misnamed.isEmpty())
+        return ProgramText::tr("%1 was saved as a text file. Its name must end in .py.").arg(misnamed.constFirst());
     const QStringList documents = grade.ignoredFiles.filter(document);
     return documents.isEmpty() ? ProgramText::tr("No program was found.")
                                : unreadableFileText({documents.constFirst(), noHandInDataText()});
@@ -219,7 +221,7 @@ QString scoreText(const Grade &grade)
     const QString score = ProgramText::tr("Stages passed: %1 of %2").arg(stagesPassed(grade.report)).arg(programStages().size());
     return grade.status == Grade::Status::Error ? ProgramText::tr("Not graded")
            : grade.status == Grade::Status::Review
-               ? ProgramText::tr("%1 (provisional: the teacher needs to review this submission)").arg(score)
+               ? ProgramText::tr("%1 (provisional: the teacher sets the final score)").arg(score)
                : score;
 }
 

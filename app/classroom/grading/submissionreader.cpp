@@ -308,11 +308,18 @@ QList<Submission> withUniqueNames(const QMap<QString, StudentUploads> &students)
 
 Result<ClassSubmissions> readSubmissions(const QString &path, const std::stop_token &stop)
 {
-    const auto download = readClassFiles(path, submittedContent, stop);
+    auto download = readClassFiles(path, submittedContent, stop);
     if (!download)
         return download.error();
     const QFileInfo info(QDir(path).absolutePath());
     const QString name = info.isDir() ? info.fileName() : info.completeBaseName();
+    if (const Submitter owner = submittersOf({name + u'/'}, {}).constFirst(); !owner.moodleFolder.isEmpty()) {
+        download->folders = QStringList{name}; // It is one student's part of a download.
+        for (ClassFile &file : download->files) {
+            file.path.prepend(name + u'/');
+            file.submitter = owner;
+        }
+    }
     ClassSubmissions found{withUniqueNames(groupByStudent(entriesOf(*download), name))};
     if (download->isIncomplete)
         found.damage = Error{ErrorCode::BadArgument, u"%1: %2"_s.arg(QDir::toNativeSeparators(path), incompleteZipText()), {}};

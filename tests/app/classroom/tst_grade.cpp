@@ -166,6 +166,7 @@ private Q_SLOTS:
         row("misspelt", {{"a/hw.py", with("f\"REPLAY", "f\"REPLY")}}, "0 review", "“REPLY 1”");
         row("typo", {{"a/hw.py", with("old[1]", "odl[1]")}}, "0 review", "NameError");
         row("empty", {{"a/hw.py", ""}}, "0 review", "hw.py is empty");
+        row("text file", {{"a/hw.py.txt", correct}}, "0 review", "must end in .py");
         row("notebook", {{"a/hw.ipynb", "{}"}}, "0 review", "hw.ipynb is a notebook");
         row("starter and notebook", {{"a/hw.py", starter}, {"a/hw.ipynb", "{}"}}, "0 review", "Ignored: hw.ipynb");
         row("starter and syntax error", {{"a/hw.py", starter}, {"a/mine.py", m_syntaxError}}, "0 review", "Ignored: mine.py");
@@ -235,9 +236,16 @@ private Q_SLOTS:
         QCOMPARE(zip->files[1].path, "김 a b_7_assignsubmission_file/retry-lab-feedback.html");
         QCOMPARE(zip->files[0].data, bytesOfFile(path("class/pages/Ben.html")));
         QCOMPARE(layoutOf(path("class")), "Ben: onlinetext.html; 김 a_b: *hw.py");
-        FeedbackFolder interrupted(path("class/pages"));
-        QVERIFY(interrupted.write({.student = "Ben", .moodleFolder = "Ben_8_assignsubmission_file"}));
-        QCOMPARE(*interrupted.writeMoodleZip(2), "moodle-feedback-partial.zip");
+        QVERIFY(rows[0][u"note"].toString().contains("instead of a file"));
+
+        FeedbackFolder later(path("class/pages"));
+        QVERIFY(later.write({.student = "Ben", .moodleFolder = "Ben_8_assignsubmission_file_"}) && later.writeMoodleZip());
+        const auto updated = readClassFiles(path("class/pages/moodle-feedback.zip"),
+                                            [](const QByteArray &content) { return content; }, {});
+        QVERIFY(updated && updated->files.size() == 2);
+        QVERIFY(updated->files[0].data != zip->files[0].data);
+        QCOMPARE(updated->files[1].data, zip->files[1].data);
+        QCOMPARE(layoutOf(path("class/김 a_b_7_assignsubmission_file")), "김 a_b: *hw.py");
     }
 
     void falseClaimsInAHandInAreNamed()

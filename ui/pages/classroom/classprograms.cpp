@@ -225,13 +225,13 @@ void ClassProgramsView::choosePageFolder()
 
 void ClassProgramsView::savePages(const QString &folder)
 {
-    const auto write = [folder, grades = m_grades, students = m_submissions.size()]() -> Result<QString> {
+    const auto write = [folder, grades = m_grades]() -> Result<QString> {
         FeedbackFolder pages(folder);
         for (const Grade &grade : grades) {
             if (const auto written = pages.write(grade); !written)
                 return written.error();
         }
-        return pages.writeMoodleZip(students);
+        return pages.writeMoodleZip();
     };
     BackgroundTask::run(*this, write, [this, folder](const Result<QString> &written) {
         m_savedZip = written ? *written : QString();
