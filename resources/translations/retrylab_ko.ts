@@ -462,6 +462,14 @@
         <source>Stage %1 of %2: %3.</source>
         <translation>%1/%2단계: %3.</translation>
     </message>
+    <message>
+        <source>The program did not finish.</source>
+        <translation>프로그램이 끝나지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>No check failed, but one risk remains.</source>
+        <translation>실패한 검사는 없지만 위험이 하나 남아 있습니다.</translation>
+    </message>
 </context>
 <context>
     <name>CommandLine</name>
@@ -7538,10 +7546,6 @@ email</source>
         <translation>채점하지 못함</translation>
     </message>
     <message>
-        <source>%1 (provisional: the teacher needs to review this submission)</source>
-        <translation>%1 (임시 점수: 교사의 검토가 필요합니다)</translation>
-    </message>
-    <message>
         <source>Graded: %1 of %2</source>
         <translation>%2명 중 %1명 채점 완료</translation>
     </message>
@@ -7588,10 +7592,6 @@ email</source>
     <message>
         <source>A failed statement does not undo the earlier ones. After an error, execute ROLLBACK instead of COMMIT, and give no final reply.</source>
         <translation>문장이 실패해도 앞서 실행한 문장은 취소되지 않습니다. 오류가 나면 COMMIT 대신 ROLLBACK을 실행하고, 최종 응답을 보내지 마세요.</translation>
-    </message>
-    <message>
-        <source>An SQL error at line %1</source>
-        <translation>%1행에서 SQL 오류가 나면</translation>
     </message>
     <message>
         <source>Some changes had not reached the disk.</source>
@@ -7696,6 +7696,66 @@ email</source>
     <message>
         <source>%1 (caught by the program)</source>
         <translation>%1 (프로그램이 잡은 예외)</translation>
+    </message>
+    <message>
+        <source>%1 was saved as a text file. Its name must end in .py.</source>
+        <translation>%1 파일은 텍스트 파일로 저장되었습니다. 이름이 .py로 끝나야 합니다.</translation>
+    </message>
+    <message>
+        <source>%1 (provisional: the teacher sets the final score)</source>
+        <translation>%1 (임시 점수: 최종 점수는 교사가 정합니다)</translation>
+    </message>
+    <message>
+        <source>Line %1 turns off the journal file, so SQLite cannot roll back a partial commit.</source>
+        <translation>%1행에서 저널 파일을 껐기 때문에 SQLite가 중단된 커밋을 롤백할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>PRAGMA synchronous is not stored in the file. Set it on every connection.</source>
+        <translation>PRAGMA synchronous는 파일에 저장되지 않습니다. 연결할 때마다 설정하세요.</translation>
+    </message>
+    <message>
+        <source>Line %1 sets the synchronous level.</source>
+        <translation>synchronous 수준은 %1행에서 설정합니다.</translation>
+    </message>
+    <message>
+        <source>Line %1 sets an unknown level, which SQLite treats as NORMAL.</source>
+        <translation>%1행에 지정한 수준은 없는 값이어서 SQLite가 NORMAL로 처리합니다.</translation>
+    </message>
+    <message>
+        <source>The previous transaction was committed at line %1.</source>
+        <translation>앞선 트랜잭션은 %1행에서 이미 커밋되었습니다.</translation>
+    </message>
+    <message>
+        <source>The program did not finish. Check for an endless loop at line %1.</source>
+        <translation>프로그램이 끝나지 않았습니다. %1행에 무한 루프가 있는지 확인하세요.</translation>
+    </message>
+    <message>
+        <source>Line %1 committed after the error.</source>
+        <translation>오류가 난 뒤에 %1행에서 커밋했습니다.</translation>
+    </message>
+    <message>
+        <source>The query at line %1 ran before the pause, so it missed the second process’s changes.</source>
+        <translation>%1행의 조회는 멈추기 전에 실행되어 두 번째 프로세스의 변경을 보지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>Pass values to SQL as ? parameters, not as part of the statement’s text.</source>
+        <translation>값은 SQL 문자열에 직접 넣지 말고 ? 매개변수로 전달하세요.</translation>
+    </message>
+    <message>
+        <source>An injected SQL error at line %1</source>
+        <translation>%1행에 SQL 오류를 주입하면</translation>
+    </message>
+    <message>
+        <source>submit() must return NEW n, REPLAY n or PAYLOAD_CONFLICT.</source>
+        <translation>submit() 함수는 NEW n, REPLAY n, PAYLOAD_CONFLICT 중 하나를 반환해야 합니다.</translation>
+    </message>
+    <message>
+        <source>The tables are in the database whose path is the first argument. Check which file you open.</source>
+        <translation>테이블은 첫 번째 인수로 받은 경로의 데이터베이스에 있습니다. 어떤 파일을 여는지 확인하세요.</translation>
+    </message>
+    <message>
+        <source>The command-line option --strict-durability tests that.</source>
+        <translation>명령줄 옵션 --strict-durability로 이 경우도 검사할 수 있습니다.</translation>
     </message>
 </context>
 <context>

@@ -165,9 +165,10 @@ HistoryResult CheckRunner::shrink(ProgramCheck check, ProgramHistory history, Hi
     };
     while (history.size() > 1 && fails(history.first(history.size() - 1))) // Steps after the violation never ran.
         history.removeLast();
+    if (check == ProgramCheck::PowerCut) // The files that a cut leaves depend on the steps before it.
+        return result;
     // These checks send only the example, which is known to work without their fault.
-    const bool keepsFaults = check == ProgramCheck::Kill || check == ProgramCheck::WriteError || check == ProgramCheck::Race ||
-                             check == ProgramCheck::PowerCut;
+    const bool keepsFaults = check == ProgramCheck::Kill || check == ProgramCheck::WriteError || check == ProgramCheck::Race;
     shrinkHistory(history, keepsFaults, fails);
     return result;
 }

@@ -76,6 +76,13 @@ Result<QList<PlannedHistory>> HistoryPlanner::historiesFor(ProgramCheck check, c
     return all;
 }
 
+QList<Request> HistoryPlanner::powerCutRequests(const QList<ProgramCheck> &broken)
+{
+    m_broken = broken;
+    m_limitedBy.clear();
+    return canUse({ProgramCheck::OtherId}) ? QList{request(0, 0, 0), request(0, 1, 1)} : QList{request(0, 0, 0)};
+}
+
 bool HistoryPlanner::canUse(const QList<ProgramCheck> &checks)
 {
     const auto broken = std::ranges::find_first_of(checks, m_broken);
@@ -214,7 +221,7 @@ QList<PlannedHistory> HistoryPlanner::similarPayloads()
 {
     QList<PlannedHistory> all;
     int fallback = 0;
-    const QList<QStringList> withEmpty{{u""_s, u" "_s}, {u"order"_s, u""_s}};
+    const QList<QStringList> withEmpty{{u""_s, u" "_s}, {u"order"_s, u""_s, m_setup.request.rid}};
     for (const QStringList &group : lookAlikes(5000) + withEmpty) {
         QList<Request> requests;
         for (const QString &text : group)

@@ -20,6 +20,8 @@ public:
 
     /// The histories avoid what the `broken` checks test, since they would fail for that reason alone. Not for the power cut.
     Result<QList<PlannedHistory>> historiesFor(ProgramCheck check, const QList<ProgramCheck> &broken);
+    /// The requests during which the power is cut, in order. The first may run setup code that later ones skip.
+    QList<Request> powerCutRequests(const QList<ProgramCheck> &broken);
     /// The broken checks that made the last call leave something out.
     const QList<ProgramCheck> &limitedBy() const { return m_limitedBy; }
 

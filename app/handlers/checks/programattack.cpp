@@ -55,12 +55,12 @@ private:
     QList<ProgramCheck> brokenChecks() const;
     void moveShrunkFailures(CheckResult &outcome);
     void publish(const CheckResult &result);
-    PowerCuts powerCutsIn(const Observation &seen) const;
+    Result<PowerCuts> powerCutsAfter(HistoryRunner &observer, const ProgramHistory &prefix, const Request &request) const;
     std::optional<ProgramError> troubleInFirstRun() const;
     Result<> runChecks();
     std::optional<CheckResult> skipped(ProgramCheck check) const;
     CheckResult withoutVacuousPass(const CheckResult &result) const;
-    Result<QList<PlannedHistory>> planPowerCuts();
+    Result<QList<PlannedHistory>> planPowerCuts(HistoryRunner &observer, const QList<Request> &requests);
     void retryWithoutRecords();
 
     const ProgramAttackOptions &m_options;
@@ -159,13 +159,13 @@ Result<> ProgramChecker::runChecks()
         timer.start();
         std::optional<CheckResult> outcome = skipped(check);
         if (!outcome) {
-            const auto histories = check == ProgramCheck::PowerCut ? planPowerCuts()
-                                                                   : planner.historiesFor(check, brokenChecks());
+            const auto histories = check == ProgramCheck::PowerCut
+                                       ? planPowerCuts(observer, planner.powerCutRequests(brokenChecks()))
+                                       : planner.historiesFor(check, brokenChecks());
             auto result = histories ? runner.run(check, *histories) : histories.error();
             if (!result)
                 return result.error();
-            if (check != ProgramCheck::PowerCut)
-                result->limitedBy = planner.limitedBy();
+            result->limitedBy = planner.limitedBy();
             moveShrunkFailures(*result);
             outcome = withoutVacuousPass(*result);
         }
@@ -240,7 +240,7 @@ CheckResult ProgramChecker::withoutVacuousPass(const CheckResult &result) const
 {
     if (result.status != Status::Passed)
         return result;
-    if (result.histories == 0 && !result.limitedBy.isEmpty())
+    if (result.histories == 0 && !result.limitedBy.isEmpty() && result.check != ProgramCheck::PowerCut)
         return {result.check, Status::NotRun, Reason::Prerequisite, std::ranges::min(result.limitedBy)};
     if (result.check != ProgramCheck::PowerCut)
         return result.histories > 0 ? result : CheckResult{result.check, Status::NotRun, Reason::NoFaultPoints};
@@ -251,40 +251,58 @@ CheckResult ProgramChecker::withoutVacuousPass(const CheckResult &result) const
                                          : CheckResult{result.check, Status::NotRun, Reason::Prerequisite, ProgramCheck::Kill};
 }
 
-PowerCuts ProgramChecker::powerCutsIn(const Observation &seen) const
+Result<PowerCuts> ProgramChecker::powerCutsAfter(HistoryRunner &observer, const ProgramHistory &prefix,
+                                                 const Request &request) const
 {
-    const ProgramEnd &end = seen.result.runs.constFirst().end;
-    const auto answer = m_workspaces.front().replyReader().read(end.output);
-    return answer ? simulatePowerCuts(seen.trace, end.trace, *answer, seen.classes, m_options.requiresStrictDurability,
-                                      m_options.stop)
-                  : PowerCuts();
-}
-
-/// One history for each state that a power cut can leave and a kill cannot.
-Result<QList<PlannedHistory>> ProgramChecker::planPowerCuts()
-{
-    PowerCuts cuts = powerCutsIn(*m_first);
-    if (cuts.isSupported && touches(requestfile::walName)) { // With a rollback journal, an idle connection holds no lock.
-        const auto seen = m_cache.observe(m_workspaces.front(), {m_empty},
-                                          {.request = m_options.request, .hasIdleConnection = true}, Patience::MayBeBlocked);
+    const auto simulate = [&](bool hasIdleConnection) -> Result<PowerCuts> {
+        const auto seen = observer.observeAfter(prefix, {.request = request, .hasIdleConnection = hasIdleConnection});
         if (!seen)
             return seen.error();
-        PowerCuts shared = powerCutsIn(**seen);
-        for (PowerCutFinding &finding : shared.findings)
-            finding.hasIdleConnection = true;
-        cuts.findings += shared.findings;
-        cuts.cutPoints += shared.cutPoints;
-        cuts.states += shared.states;
-    }
-    m_unmodelledFiles = cuts.unsupportedFiles;
-    m_report.power = {cuts.isSupported, cuts.cutPoints, cuts.states, cuts.mayUndo};
+        const ProgramEnd &end = (*seen)->result.runs.constFirst().end;
+        const auto answer = m_workspaces.front().replyReader().read(end.output);
+        return answer ? simulatePowerCuts((*seen)->trace, end.trace, *answer, (*seen)->classes,
+                                          m_options.requiresStrictDurability, m_options.stop)
+                      : PowerCuts();
+    };
+    auto cuts = simulate(false);
+    if (!cuts || !cuts->isSupported || !touches(requestfile::walName))
+        return cuts; // With a rollback journal, an idle connection holds no lock.
+    auto shared = simulate(true);
+    if (!shared)
+        return shared;
+    for (PowerCutFinding &finding : shared->findings)
+        finding.hasIdleConnection = true;
+    cuts->findings += shared->findings;
+    cuts->cutPoints += shared->cutPoints;
+    cuts->states += shared->states;
+    return cuts;
+}
+
+/// One history for each state that a power cut during one of the requests can leave and a kill cannot.
+Result<QList<PlannedHistory>> ProgramChecker::planPowerCuts(HistoryRunner &observer, const QList<Request> &requests)
+{
+    const auto losesEveryJob = [](const PowerCutFinding &one) { return one.reply && (!one.counts || one.counts->jobs == 0); };
+    ProgramPower &power = m_report.power.emplace();
     QList<PlannedHistory> all;
-    const bool addsExample = m_options.keepsHistories && cuts.harmless;
-    for (const PowerCutFinding &finding : addsExample ? cuts.findings + QList{*cuts.harmless} : cuts.findings) {
-        const ProgramStep cut{.kind = ProgramStep::Kind::PowerCut,
-                              .request = m_options.request,
-                              .cut = std::make_shared<const PowerCutFinding>(finding)};
-        all.append({ProgramHistory{cut, {.request = m_options.request}}});
+    ProgramHistory prefix;
+    for (const Request &request : requests) {
+        const auto found = powerCutsAfter(observer, prefix, request);
+        if (!found)
+            return found.error();
+        const PowerCuts &cuts = *found;
+        m_unmodelledFiles = cuts.unsupportedFiles;
+        power = {cuts.isSupported, power.cutPoints + cuts.cutPoints, power.states + cuts.states, power.mayUndo || cuts.mayUndo};
+        QList<PowerCutFinding> findings = cuts.findings;
+        if (m_options.keepsHistories && prefix.isEmpty() && cuts.harmless)
+            findings << *cuts.harmless;
+        for (const PowerCutFinding &finding : std::as_const(findings)) {
+            const ProgramStep cut{
+                .kind = ProgramStep::Kind::PowerCut, .request = request, .cut = std::make_shared<const PowerCutFinding>(finding)};
+            all.append({prefix + ProgramHistory{cut, {.request = request}} + prefix});
+        }
+        if (!cuts.isSupported || std::ranges::any_of(findings, losesEveryJob))
+            break;
+        prefix.append({.request = request});
     }
     return all;
 }
@@ -345,6 +363,8 @@ ProgramReport attackProgram(const ProgramAttackOptions &options)
         inNewFolder.folder += QStringLiteral("/function");
         report = testUnderFirstSuitableTracer(inNewFolder, *launch, runnerFolder);
         report.callsFunction = true;
+        if (report.trouble)
+            report.trouble->callsFunction = true;
     }
     return report;
 }

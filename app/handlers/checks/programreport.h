@@ -69,7 +69,8 @@ struct ProgramError
     enum class Kind { Ended, NoAnswer, NeverWrote, OtherFiles };
     Kind kind = Kind::Ended;
     ProgramEnd end;
-    bool usesFile = true; ///< False if the program never opened the database.
+    bool usesFile = true;       ///< False if the program never opened the database.
+    bool callsFunction = false; ///< See ProgramReport::callsFunction.
 };
 
 /// The coverage of the power-cut check.

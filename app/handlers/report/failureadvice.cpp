@@ -27,6 +27,42 @@ bool deletesJournal(const ProgramFailure &failure)
     return false;
 }
 
+/// The line of the last SQL statement that matches, or 0.
+int lineOfLastStatement(const QList<TraceEntry> &trace, const QString &pattern)
+{
+    const QRegularExpression expression(u"^\\s*"_s + pattern, QRegularExpression::CaseInsensitiveOption);
+    const auto found = std::find_if(trace.crbegin(), trace.crend(), [&expression](const TraceEntry &one) {
+        return one.kind == TraceEntry::Kind::Statement && one.text.contains(expression);
+    });
+    return found == trace.crend() ? 0 : found->source.value_or(SourceLine()).line;
+}
+
+/// Names the PRAGMA that decided what a kill or a power cut left.
+QString pragmaAdvice(const ProgramFailure &failure)
+{
+    const ExecutedStep &cause = failure.cause();
+    const QList<TraceEntry> &trace = cause.result.runs.constLast().end.trace;
+    const bool isInCommit = cause.step.kind == ProgramStep::Kind::Kill && isKilledDuringLine(cause.result);
+    if (const int line = lineOfLastStatement(trace, uR"(PRAGMA\s+journal_mode\W+(OFF|MEMORY))"_s); line > 0 && isInCommit)
+        return ProgramText::tr("Line %1 turns off the journal file, so SQLite cannot roll back a partial commit.").arg(line);
+    if (!cause.step.cut || !cause.step.cut->lostFiles.isEmpty())
+        return {};
+    const QString setsLevel = uR"(PRAGMA\s+(\w+\.)?synchronous\s*[=(])"_s;
+    const int line = lineOfLastStatement(trace, setsLevel);
+    if (line == 0) {
+        const bool wasSetEarlier = lineOfLastStatement(failure.steps.constFirst().result.runs.constLast().end.trace, setsLevel) >
+                                   0;
+        return wasSetEarlier && !failure.steps.constFirst().step.cut
+                   ? ProgramText::tr("PRAGMA synchronous is not stored in the file. Set it on every connection.")
+                   : QString();
+    }
+    const bool isKnown = line ==
+                         lineOfLastStatement(trace, setsLevel + uR"(\W*(OFF|NORMAL|FULL|EXTRA|ON|NO|YES|TRUE|FALSE|\d+)\b)"_s);
+    return (isKnown ? ProgramText::tr("Line %1 sets the synchronous level.")
+                    : ProgramText::tr("Line %1 sets an unknown level, which SQLite treats as NORMAL."))
+        .arg(line);
+}
+
 /// Empty unless the fault came after a statement that had committed half of a change by itself.
 QString autocommitAdvice(const ProgramFailure &failure)
 {
@@ -51,7 +87,9 @@ QString autocommitAdvice(const ProgramFailure &failure)
     QString text = ProgramText::tr("No transaction was open, so the %1 at line %2 committed by itself.")
                        .arg(word)
                        .arg(committed->source->line);
-    if (end.assumedTransaction) {
+    if (const int line = lineOfLastStatement(traceBefore(end.trace, committed->call), u"(COMMIT|END)"_s); line > 0) {
+        text += u' ' + ProgramText::tr("The previous transaction was committed at line %1.").arg(line);
+    } else if (end.assumedTransaction) {
         text += u' ' + ProgramText::tr("Line %1 does not start one: with isolation_level=None, only BEGIN does.")
                            .arg(end.assumedTransaction->line);
     }
@@ -62,13 +100,31 @@ QString autocommitAdvice(const ProgramFailure &failure)
 QString tracedCause(const ProgramFailure &failure)
 {
     const ExecutedStep &cause = failure.cause();
+    const QList<TraceEntry> &trace = cause.result.runs.constLast().end.trace;
+    if (const ProgramEnd &end = failure.lastRun().end;
+        !cause.step.isFault() && !failure.lastRun().endedByItself() && end.lastLine) {
+        const TraceEntry *first = firstCaughtError(end.trace);
+        return ProgramText::tr("The program did not finish. Check for an endless loop at line %1.").arg(end.lastLine->line) +
+               (first ? u' ' + caughtErrorText(*first) : QString());
+    }
     const TraceEntry *caught = lastCaughtError(failure.lastRun().end.trace);
     if (caught && !cause.step.isFault() && (failure.isUncommitted() || !failure.lastRun().exchange.reply) &&
         misspeltReply(failure).isEmpty())
         return caughtErrorText(*caught);
-    if (cause.step.kind == ProgramStep::Kind::StatementError)
-        return ProgramText::tr("A failed statement does not undo the earlier ones. After an error, execute ROLLBACK instead of "
+    if (cause.step.kind == ProgramStep::Kind::StatementError) {
+        const auto afterError = trace.sliced(traceBefore(trace, cause.result.call.value_or(0)).size());
+        const int line = lineOfLastStatement(afterError, u"(COMMIT|END)"_s);
+        return (line > 0 ? ProgramText::tr("Line %1 committed after the error.").arg(line) + u' ' : QString()) +
+               ProgramText::tr("A failed statement does not undo the earlier ones. After an error, execute ROLLBACK instead of "
                                "COMMIT, and give no final reply.");
+    }
+    if (cause.step.isRace() && failure.violation.fault == ProgramFault::Duplicate && cause.result.target) {
+        if (const int line = lineOfLastStatement(traceBefore(trace, cause.result.call.value_or(0) - 1), u"SELECT"_s); line > 0)
+            return ProgramText::tr("The query at line %1 ran before the pause, so it missed the second process’s changes.")
+                .arg(line);
+    }
+    if (QString advice = pragmaAdvice(failure); !advice.isEmpty())
+        return advice;
     return cause.step.timedOutLock < 0 ? autocommitAdvice(failure) : QString();
 }
 
@@ -130,6 +186,9 @@ QString adviceFor(const ProgramFailure &failure)
     if (failure.check == ProgramCheck::OtherId && failure.steps.size() == 2 && first.rid != cause.request.rid &&
         !(reply && reply->kind == ReplyKind::New))
         return ProgramText::tr("Another request ID is a new request, even with the same scope or payload. It needs its own job.");
+    if (const TraceEntry *error = failure.codingError();
+        failure.check == ProgramCheck::SpecialText && error && error->text.startsWith(u"OperationalError"))
+        return ProgramText::tr("Pass values to SQL as ? parameters, not as part of the statement’s text.");
     if (failure.check == ProgramCheck::SpecialText && !reply && (cause.request.payload == u"-n" || cause.request.rid == u"-n"))
         return ProgramText::tr("An argument that begins with “-” is data here, not an option.");
     if (failure.steps.constFirst().step.kind == ProgramStep::Kind::TimeZone)

@@ -38,7 +38,7 @@ QString causePhrase(const ProgramFailure &failure)
         return atLine(isKilledDuringLine(cause.result) ? ProgramText::tr("A crash during line %1")
                                                        : ProgramText::tr("A crash before line %1"),
                       cause.result.call ? ProgramText::tr("A crash") : ProgramText::tr("A lost reply"));
-    case Kind::StatementError: return atLine(ProgramText::tr("An SQL error at line %1"), ProgramText::tr("A full disk"));
+    case Kind::StatementError: return atLine(ProgramText::tr("An injected SQL error at line %1"), ProgramText::tr("A full disk"));
     case Kind::WriteError:
     case Kind::FullDisk: return atLine(ProgramText::tr("A full disk at line %1"), ProgramText::tr("A full disk"));
     case Kind::Race: return atLine(ProgramText::tr("A race at line %1"), ProgramText::tr("A race"));
@@ -94,7 +94,7 @@ QString failureExplanation(const ProgramFailure &failure)
     if (isKill && cause.result.runs.constFirst().exchange.reply && failure.violation.fault == ProgramFault::Lost)
         return ProgramText::tr("The client already had its reply, so it never retries. Reply only after COMMIT.");
     if (cause.step.kind == ProgramStep::Kind::PowerCut)
-        return faultLines(cause).constLast();
+        return QString(advice + u' ' + faultLines(cause).constLast()).trimmed();
     const QString explanation = !advice.isEmpty()
                                     ? advice
                                     : ProgramText::tr("Expected: %1. Actual: %2").arg(expectedText(failure), actualText(failure));

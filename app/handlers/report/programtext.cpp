@@ -81,8 +81,9 @@ QStringList passedLines(const CheckResult &result)
 }
 
 /// Why a program that ended by itself gave no reply to its first request.
-QString missingReplyText(const ProgramEnd &end)
+QString missingReplyText(const ProgramError &error)
 {
+    const ProgramEnd &end = error.end;
     if (end.errorOutput.contains("SyntaxError: Non-UTF-8 code") || end.errorOutput.contains("cannot contain null bytes"))
         return ProgramText::tr(
             "Python cannot read the file, because it is saved in another encoding, such as UTF-16. Save it as UTF-8.");
@@ -94,7 +95,8 @@ QString missingReplyText(const ProgramEnd &end)
     } else {
         parts << (caught ? caughtErrorText(*caught) : endText(end));
         if (!caught && end.reason == ProgramEnd::Reason::Exited)
-            parts << ProgramText::tr("It must print a line with NEW n, REPLAY n or PAYLOAD_CONFLICT.");
+            parts << (error.callsFunction ? ProgramText::tr("submit() must return NEW n, REPLAY n or PAYLOAD_CONFLICT.")
+                                          : ProgramText::tr("It must print a line with NEW n, REPLAY n or PAYLOAD_CONFLICT."));
         if (hasErrorOutput)
             parts << ProgramText::tr("Error output: “%1”").arg(errorMessageIn(end.errorOutput));
     }
@@ -102,6 +104,8 @@ QString missingReplyText(const ProgramEnd &end)
         parts << caughtErrorText(*caught);
     if (!end.output.trimmed().isEmpty())
         parts << ProgramText::tr("Output: “%1”").arg(lastLine(end.output));
+    if (!error.usesFile && parts.constFirst().contains(u"no such table"))
+        parts << ProgramText::tr("The tables are in the database whose path is the first argument. Check which file you open.");
     if (end.errorOutput.contains("EOFError"))
         parts << ProgramText::tr("The request is in the command-line arguments; standard input is empty.");
     return parts.join(u' ');
@@ -187,7 +191,7 @@ QStringList programSummary(const ProgramReport &report)
                      .arg(locale.toString(report.power->cutPoints), locale.toString(report.power->states));
     }
     if (report.power && report.power->mayUndo)
-        lines << lastCommitWarning();
+        lines << lastCommitWarning() + u' ' + ProgramText::tr("The command-line option --strict-durability tests that.");
     if (report.afterRecords.jobs > 1)
         lines << ProgramText::tr("As with any design, a retry repeats the job once its record is deleted, so keep records for as "
                                  "long as clients may retry.");
@@ -205,8 +209,10 @@ QString programErrorText(const ProgramError &error)
         text = endText(error.end);
         if (const auto &place = error.end.lastLine)
             text += u' ' + ProgramText::tr("It was at line %1: %2").arg(QString::number(place->line), inOneLine(place->text));
+        if (const TraceEntry *caught = firstCaughtError(error.end.trace))
+            text += u' ' + caughtErrorText(*caught);
         break;
-    case ProgramError::Kind::NoAnswer: return missingReplyText(error.end);
+    case ProgramError::Kind::NoAnswer: return missingReplyText(error);
     case ProgramError::Kind::NeverWrote:
         text = ProgramText::tr("The program replied but never modified the SQLite file passed as its first argument.");
         if (const TraceEntry *caught = lastCaughtError(error.end.trace))

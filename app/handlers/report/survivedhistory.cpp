@@ -44,6 +44,8 @@ QList<ExecutedStep> survivedHistory(const ProgramReport &report, ProgramStage st
 {
     const bool isSameStage = earlier && stageOf(earlier->check) == stage && earlier->check != ProgramCheck::NewRequest;
     const ProgramCheck check = isSameStage ? earlier->check : mainCheckOf(stage);
+    if (report.resultOf(check).mayUndo) // The same cut can also lose the job.
+        return {};
     const QList<ExecutedStep> earlierSteps = isSameStage ? earlier->steps : QList<ExecutedStep>();
     const QList<QList<ExecutedStep>> &candidates = report.resultOf(check).survived;
     const auto best = std::ranges::max_element(candidates, {}, [&](const QList<ExecutedStep> &steps) {

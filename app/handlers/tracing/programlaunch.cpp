@@ -179,7 +179,7 @@ Result<bool> ProgramLaunch::callSubmitFunction(const QString &folder)
 {
     static const QRegularExpression commentOrDocstring(uR"(#[^\n]*|("""|''').*?\1)"_s,
                                                        QRegularExpression::DotMatchesEverythingOption);
-    static const QRegularExpression definition(uR"((?:\A|\n)def\s+submit\s*\()"_s),
+    static const QRegularExpression definition(uR"((?:\A|\n)(?:async\s+)?def\s+submit\s*\()"_s),
         readsArguments(uR"(\b(?:argv|parse_args)\b)"_s);
     constexpr qint64 kLargestScript = 1 << 20;
     const qsizetype target = m_python && m_python->isAtLeast(8) ? pythonTargetIn(m_argv) : -1;

@@ -177,7 +177,7 @@ void PythonTracer::handleNote(const RunnerMessage &message)
     } else if (message.kind == "writestatement") {
         ++m_writeStatements;
     } else if (message.kind == "notransaction") {
-        m_assumedTransaction = message.source;
+        m_assumedTransaction = m_assumedTransaction ? m_assumedTransaction : message.source;
     } else if (message.kind == "clock" && m_command.clock) {
         m_lastReadingUs = message.first;
         m_command.clock->advance(std::max<qint64>(message.first - m_command.clock->offsetUs(), 0));

@@ -88,6 +88,12 @@ QList<TraceEntry> traceBefore(QList<TraceEntry> trace, int call)
     return trace;
 }
 
+const TraceEntry *firstCaughtError(const QList<TraceEntry> &trace)
+{
+    const auto found = std::ranges::find(trace, TraceEntry::Kind::CaughtError, &TraceEntry::kind);
+    return found == trace.end() ? nullptr : &*found;
+}
+
 const TraceEntry *lastCaughtError(const QList<TraceEntry> &trace)
 {
     const auto found = std::find_if(trace.crbegin(), trace.crend(),

@@ -33,5 +33,6 @@ QList<TraceEntry> traceBefore(QList<TraceEntry> trace, int call);
 
 /// Null if there is none.
 const TraceEntry *lastCaughtError(const QList<TraceEntry> &trace);
+const TraceEntry *firstCaughtError(const QList<TraceEntry> &trace);
 
 } // namespace retrylab

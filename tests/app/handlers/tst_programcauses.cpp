@@ -71,6 +71,28 @@ private Q_SLOTS:
             edited({"    try:\n", "    if not db.execute('PRAGMA user_version').fetchone()[0]:\n"
                                   "        db.executescript('ALTER TABLE jobs ADD note; PRAGMA user_version=1')\n    try:\n"}),
             {ProgramCheck::Kill}, "the ALTER at line 12 committed by itself", "lesson");
+        const auto first = [](const QByteArray &code) { return edited({"    try:\n", "    " + code + "\n    try:\n"}); };
+        const Checks power{ProgramCheck::Kill, ProgramCheck::PowerCut};
+        row("no journal", first("db.execute('PRAGMA journal_mode=MEMORY')"), {ProgramCheck::Kill},
+            "Line 11 turns off the journal", "No transaction");
+        row("misspelt level", first("db.executescript('PRAGMA journal_mode=WAL; PRAGMA synchronous=FUL')"), power,
+            "Line 11 sets an unknown level", "every connection");
+        row("level set once", first("if not db.execute('SELECT * FROM jobs').fetchall(): db.execute('PRAGMA synchronous=EXTRA')"),
+            power, "Set it on every connection", "unknown");
+        row("executescript commits",
+            edited({"job = db", "db.executescript(''); job = db", "db.execute(\"COMMIT\")", "db.commit()"}), {ProgramCheck::Kill},
+            "previous transaction was committed at line 17", "does not start");
+        row("commit in finally", edited({"db.close()", "db.commit()"}), {ProgramCheck::Kill, ProgramCheck::WriteError},
+            "Line 22 committed after the error", "No transaction");
+        row("early lookup", edited({"db.execute(\"BEGIN IMMEDIATE\")", "pass", "db.execute(\"COMMIT\")", "db.commit()"}),
+            {ProgramCheck::Race}, "The query at line 13 ran before the pause", "No transaction");
+        row("another database", edited({"connect(path", "connect(':memory:'"}), {}, "Check which file you open", "must print");
+        row("formatted SQL", edited({"VALUES(?)\", (payload,)", "VALUES('%s')\" % payload"}), {ProgramCheck::SpecialText},
+            "as ? parameters", "lesson");
+        row("compares every column",
+            edited({"payload, result FROM", "payload, result, rid FROM", "old[0] == payload", "payload in old"}),
+            checksOf(ProgramStage::Conflict), "Expected: PAYLOAD_CONFLICT", "Error");
+        row("no return", edited({m_lastLine, "", "return f\"NEW", "f\"NEW"}), {}, "submit() must return", "must print");
         row("kill inside a commit", edited({"    try:\n", "    db.execute('PRAGMA journal_mode=OFF')\n    try:\n"}),
             {ProgramCheck::Kill}, "killed during COMMIT.", "offset");
     }
@@ -81,7 +103,9 @@ private Q_SLOTS:
         QFETCH(Checks, checks);
         QFETCH(QString, shown);
         QFETCH(QString, absent);
-        const ProgramReport report = check(code, checks);
+        ProgramAttackOptions options;
+        options.cutsPower = options.requiresStrictDurability = true;
+        const ProgramReport report = check(code, checks, options);
         const QString text = report.failures().isEmpty()
                                  ? problemsOf(report)
                                  : checkDetails(report.resultOf(report.failures().constFirst().check)).join('\n');
@@ -105,8 +129,10 @@ private Q_SLOTS:
         ProgramAttackOptions options;
         options.timeoutMs = 3000;
         options.repeatsTimeouts = false;
-        const QString text = problemsOf(check("x = 1\nwhile x: x = abs(x)\n", {}, options));
-        QVERIFY2(text.contains("It was at line 2: while x"), qPrintable(text));
+        const QString text = problemsOf(check("try: x = y\nexcept NameError: x = 1\nwhile x: x = abs(x)\n", {}, options));
+        QVERIFY2(text.contains("It was at line 3: while x") && text.contains("Line 1 raised"), qPrintable(text));
+        const QString later = problemsOf(check(edited({"if old:", "while old: len(old)\n        if old:"}), {}, options));
+        QVERIFY2(later.contains("endless loop at line 14"), qPrintable(later));
     }
 
     /// The program hangs in its first run, and again in its first retry.
@@ -156,6 +182,12 @@ private Q_SLOTS:
             QCOMPARE(report.callsFunction, isCalled);
             QVERIFY2(report.count(Status::Passed) == (isCalled ? 2 : 0), qPrintable(problemsOf(report)));
         }
+    }
+
+    void coroutineIsAwaited()
+    {
+        const ProgramReport report = check(edited({m_lastLine, "", "def submit", "async def submit"}));
+        QVERIFY2(report.count(Status::Passed) == 2, qPrintable(problemsOf(report)));
     }
 
     void refusals_data()

@@ -25,6 +25,9 @@ std::optional<CodingHeadline> problemHeadline(const HandlerTest &test)
         return CodingHeadline{failureHeadline(*failure), failureExplanation(*failure), Tone::Bad};
     if (test.report.error)
         return CodingHeadline{CodingHeadlineText::tr("The test could not run."), test.report.error->text(), Tone::Warning};
+    if (test.report.trouble && test.report.trouble->kind == ProgramError::Kind::Ended)
+        return CodingHeadline{CodingHeadlineText::tr("The program did not finish."), programErrorText(*test.report.trouble),
+                              Tone::Bad};
     if (test.exception)
         return CodingHeadline{CodingHeadlineText::tr("Line %1 has an error.").arg(test.exception->place.line),
                               test.exception->message, Tone::Bad};
@@ -32,6 +35,12 @@ std::optional<CodingHeadline> problemHeadline(const HandlerTest &test)
         return CodingHeadline{CodingHeadlineText::tr("The program cannot be tested yet."), programErrorText(*test.report.trouble),
                               Tone::Bad};
     return std::nullopt;
+}
+
+QString lastCommitRisk()
+{
+    return CodingHeadlineText::tr("The test accepts FULL. In SQLite’s default journal mode, DELETE, only synchronous=EXTRA "
+                                  "also protects the last commit from a power cut just after it.");
 }
 
 /// Why a stage neither passed nor failed.
@@ -73,10 +82,7 @@ CodingHeadline stageHeadline(const HandlerTest &test, ProgramStage stage, const 
         return {CodingHeadlineText::tr("Stage %1 could not be decided.").arg(int(*open) + 1), undecidedReason(test.report, *open),
                 CodingHeadline::Tone::Warning};
     if (test.report.resultOf(ProgramCheck::PowerCut).mayUndo) {
-        return {CodingHeadlineText::tr("Stage 5 passes, but one risk remains."),
-                CodingHeadlineText::tr("The test accepts FULL. In SQLite’s default journal mode, DELETE, only synchronous=EXTRA "
-                                       "also protects the last commit from a power cut just after it."),
-                CodingHeadline::Tone::Good};
+        return {CodingHeadlineText::tr("Stage 5 passes, but one risk remains."), lastCommitRisk(), CodingHeadline::Tone::Good};
     }
     if (stage == ProgramStage::Race && reliesOnConstraint(test.report)) {
         return {stageText(stage).success,
@@ -99,6 +105,9 @@ CodingHeadline ownProgramHeadline(const HandlerTest &test)
     const QString totals = programSummary(test.report).constFirst();
     if (!test.report.complete)
         return {CodingHeadlineText::tr("Some checks could not be decided."), totals, CodingHeadline::Tone::Warning};
+    if (test.report.resultOf(ProgramCheck::PowerCut).mayUndo)
+        return {CodingHeadlineText::tr("No check failed, but one risk remains."), lastCommitRisk(),
+                CodingHeadline::Tone::Warning};
     return {CodingHeadlineText::tr("No check failed."), totals, CodingHeadline::Tone::Good};
 }
 

@@ -505,7 +505,7 @@ private Q_SLOTS:
         m_page->test();
         QCOMPARE(status(ProgramCheck::Replay), "");
         QTRY_VERIFY_WITH_TIMEOUT(!m_page->isTesting(), 120'000);
-        QCOMPARE(title(), "No check failed.");
+        QCOMPARE(title(), "No check failed, but one risk remains.");
         const QStringList lines = result().split(u'\n');
         QCOMPARE(lines.constFirst(), QString("%1 passed, 0 failed, 0 not run.").arg(programChecks().size()));
         QVERIFY2(lines.size() >= 4, qPrintable(result()));

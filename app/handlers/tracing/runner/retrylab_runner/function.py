@@ -59,5 +59,8 @@ def call_submit(path: str, request: list[str]) -> None:
     sys.path[0] = os.path.dirname(os.path.realpath(path))
     exec(compile_tree(tree, path), vars(module))
     reply = module.submit(*request)
+    if hasattr(reply, "cr_await"):
+        import asyncio
+        reply = asyncio.run(reply)
     if reply is not None:
         print(reply)
