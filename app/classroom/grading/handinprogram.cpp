@@ -1,6 +1,7 @@
 #include "classroom/grading/handinprogram.h"
 
 #include "course/progress/handin.h"
+#include "course/progress/handinfile.h"
 #include "support/i18n/contexts.h"
 
 #include <QRegularExpression>

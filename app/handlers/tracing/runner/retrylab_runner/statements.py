@@ -41,7 +41,7 @@ def _row_text(row: Any) -> str:
 
 def _subclass(original: type, methods: dict[str, Callable[..., Any]]) -> Any:
     members: dict[str, object] = {name: Method(getattr(original, name), function) for name, function in methods.items()}
-    cls = type(original.__name__, (original,), {"__slots__": (), **members})
+    cls = type(original.__name__, (original,), dict(members, __slots__=()))
     copy_type_name(original, cls)
     return cls
 
