@@ -114,12 +114,19 @@ private:
         printGrades(m_grades, m_call, m_options);
         std::fflush(stdout);
         complain(gradingTotalsText(m_grades, m_submissions.size()));
+        if (m_grades.size() < m_submissions.size()) {
+            QStringList names;
+            for (const Submission &submission : m_submissions.sliced(m_grades.size()))
+                names << submission.student;
+            complain(
+                CommandLineText::tr("To finish, grade a folder with these students: %1").arg(names.join(QStringLiteral(", "))));
+        }
         const auto zip = m_pages.writeMoodleZip();
         if (m_writeError || !zip)
             return runError(m_writeError ? *m_writeError : zip.error());
         const auto errors = std::ranges::count(m_grades, Grade::Status::Error, &Grade::status);
         if (errors < m_grades.size())
-            complain(savedFeedbackText(m_pageFolder, *zip));
+            complain(savedFeedbackText(m_pageFolder, m_grades.size() < m_submissions.size() ? QString() : *zip));
         return errors > 0 ? ExitCouldNotRun : ExitOk;
     }
 

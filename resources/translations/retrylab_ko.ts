@@ -1949,6 +1949,10 @@
         <source>Tests each student’s program as attack --program does, with power cuts. Prints one row per student and writes a feedback page for each. The programs run with your permissions, without a sandbox. The exit code is 0 whatever the scores, 1 if no program is found, and 3 if a problem on this computer prevented a grade.</source>
         <translation>각 학생의 프로그램을 attack --program과 같은 방법으로 전원 차단까지 검사합니다. 학생마다 한 행을 출력하고 피드백 페이지를 만듭니다. 프로그램은 샌드박스 없이 사용자의 권한으로 실행됩니다. 종료 코드는 점수와 관계없이 0이며, 프로그램이 없으면 1, 이 컴퓨터의 문제로 채점하지 못한 학생이 있으면 3입니다.</translation>
     </message>
+    <message>
+        <source>To finish, grade a folder with these students: %1</source>
+        <translation>마저 채점하려면 다음 학생만 모은 폴더를 채점하세요: %1</translation>
+    </message>
 </context>
 <context>
     <name>CommitPhase</name>
@@ -7756,6 +7760,14 @@ email</source>
     <message>
         <source>The command-line option --strict-durability tests that.</source>
         <translation>명령줄 옵션 --strict-durability로 이 경우도 검사할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>After the error, the program never finishes and keeps the write lock, which blocks every other request. Roll back before you try again.</source>
+        <translation>오류가 난 뒤 프로그램이 쓰기 잠금을 쥔 채 끝나지 않아 다른 요청이 모두 막힙니다. 다시 시도하기 전에 롤백하세요.</translation>
+    </message>
+    <message>
+        <source>One risk remains in this program.</source>
+        <translation>이 프로그램에는 위험이 하나 남아 있습니다.</translation>
     </message>
 </context>
 <context>

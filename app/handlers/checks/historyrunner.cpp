@@ -109,6 +109,10 @@ private:
         m_state.files = result->files;
         advanceClock(step, *result);
         m_result.violation = m_specification.apply(exchanges, result->contents);
+        if (!m_result.violation && result->keepsWriteLock) {
+            m_result.violation = m_specification.missingReply(step.request, result->contents);
+            m_result.isHang = true;
+        }
         return !m_result.violation;
     }
 

@@ -85,6 +85,7 @@ struct StepResult
     std::optional<InterceptedSyscall> target = {};   ///< That call.
     std::optional<InterceptedSyscall> timedOut = {}; ///< The lock request that timed out.
     int timeouts = 0;                                ///< How often it did.
+    bool keepsWriteLock = false; ///< The fault was over, but the program neither ended nor released SQLite's write lock.
 };
 
 struct ExecutedStep

@@ -78,6 +78,46 @@ private:
     int m_sleepsLeft;
 };
 
+/// Finds out whether a program holds SQLite's write lock forever after an error that happens only once. That blocks every retry.
+class WriteLockWatchdog
+{
+public:
+    WriteLockWatchdog(ProgramStep::Kind fault, TracerKind tracer)
+        : m_isActive(fault == ProgramStep::Kind::LockTimeout || fault == ProgramStep::Kind::WriteError ||
+                     fault == ProgramStep::Kind::StatementError),
+          m_simulatesTime(tracer == TracerKind::Python)
+    {
+    }
+
+    /// Pass every call, in order. A program that sleeps with the lock gets more time than `planned` may give it.
+    SyscallAction actionFor(const InterceptedSyscall &call, SyscallAction planned)
+    {
+        if (planned == SyscallAction::Busy)
+            m_sleptUs = m_sleeps = 0;
+        else
+            m_isHeld = m_isActive && call.holdsWriteLock.value_or(m_isHeld);
+        if (!m_isHeld || !m_simulatesTime || call.kind != SyscallType::Sleep || call.sleep != SleepKind::Own)
+            return planned;
+        ++m_sleeps;
+        m_sleptUs += call.sleepUs;
+        return hasSleptTooLong() ? SyscallAction::Kill : SyscallAction::Skip;
+    }
+
+    bool isStuck(const ProgramEnd &end) const
+    {
+        using enum ProgramEnd::Reason;
+        return m_isHeld &&
+               (hasSleptTooLong() || end.reason == IdleTimeout || end.reason == TotalTimeout || end.reason == TooMuchOutput);
+    }
+
+private:
+    bool hasSleptTooLong() const { return m_sleeps > 100 && m_sleptUs > ShiftedClock::hourUs; }
+
+    bool m_isActive, m_simulatesTime;
+    bool m_isHeld = false;
+    qint64 m_sleeps = 0, m_sleptUs = 0;
+};
+
 } // namespace
 
 StepResult Observation::killedAt(const ProgramStep &kill, const ReplyReader &reader) const
@@ -240,6 +280,8 @@ Result<Observation> ProgramWorkspace::observeOnce(const ProgramState &state, con
 Result<StepResult> ProgramWorkspace::execute(const ProgramState &state, const ProgramStep &step, Patience patience)
 {
     auto result = executeOnce(state, step, patience);
+    if (result && result->keepsWriteLock && !step.isLockWait()) // Only the full timeout shows a hang.
+        return executeOnce(state, step, Patience::ReplyDue);
     if (result && shouldRepeat(*result))
         return executeOnce(state, step, patience);
     return result;
@@ -272,11 +314,12 @@ Result<StepResult> ProgramWorkspace::send(const ProgramStep &step, Patience pati
     };
     std::optional<InterceptedSyscall> failed;
     std::optional<int> failedIndex;
+    WriteLockWatchdog watchdog(step.kind, m_tracer);
     // A lock wait makes thousands of calls, which a busy machine must have time for.
     TracedCommand command = commandFor(step.request, step.isLockWait() ? Patience::ReplyDue : patience);
     command.failingStatement = step.kind == ProgramStep::Kind::StatementError ? step.point : -1;
     command.onSyscall = [&](const InterceptedSyscall &call) {
-        const SyscallAction action = actionFor(call);
+        const SyscallAction action = watchdog.actionFor(call, actionFor(call));
         if (!failed && (action == SyscallAction::NoSpace || action == SyscallAction::Busy)) {
             failed = call;
             failedIndex = calls;
@@ -295,6 +338,7 @@ Result<StepResult> ProgramWorkspace::send(const ProgramStep &step, Patience pati
     result->target = failed;
     result->timedOut = step.isLockWait() ? failed : std::nullopt;
     result->timeouts = contention.waits();
+    result->keepsWriteLock = failed && watchdog.isStuck(*end);
     return result;
 }
 

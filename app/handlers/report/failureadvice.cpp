@@ -101,6 +101,9 @@ QString tracedCause(const ProgramFailure &failure)
 {
     const ExecutedStep &cause = failure.cause();
     const QList<TraceEntry> &trace = cause.result.runs.constLast().end.trace;
+    if (cause.result.keepsWriteLock)
+        return ProgramText::tr("After the error, the program never finishes and keeps the write lock, which blocks every other "
+                               "request. Roll back before you try again.");
     if (const ProgramEnd &end = failure.lastRun().end;
         !cause.step.isFault() && !failure.lastRun().endedByItself() && end.lastLine) {
         const TraceEntry *first = firstCaughtError(end.trace);
@@ -119,9 +122,13 @@ QString tracedCause(const ProgramFailure &failure)
                                "COMMIT, and give no final reply.");
     }
     if (cause.step.isRace() && failure.violation.fault == ProgramFault::Duplicate && cause.result.target) {
-        if (const int line = lineOfLastStatement(traceBefore(trace, cause.result.call.value_or(0) - 1), u"SELECT"_s); line > 0)
+        const QList<TraceEntry> before = traceBefore(trace, cause.result.call.value_or(0) - 1);
+        const int commitLine = lineOfLastStatement(before, u"(COMMIT|END)"_s);
+        if (const int line = lineOfLastStatement(before, u"SELECT"_s); line > 0)
             return ProgramText::tr("The query at line %1 ran before the pause, so it missed the second process’s changes.")
-                .arg(line);
+                       .arg(line) +
+                   (commitLine > 0 ? u' ' + ProgramText::tr("The previous transaction was committed at line %1.").arg(commitLine)
+                                   : QString());
     }
     if (QString advice = pragmaAdvice(failure); !advice.isEmpty())
         return advice;

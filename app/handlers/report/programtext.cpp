@@ -191,7 +191,8 @@ QStringList programSummary(const ProgramReport &report)
                      .arg(locale.toString(report.power->cutPoints), locale.toString(report.power->states));
     }
     if (report.power && report.power->mayUndo)
-        lines << lastCommitWarning() + u' ' + ProgramText::tr("The command-line option --strict-durability tests that.");
+        lines << ProgramText::tr("One risk remains in this program.") + u' ' + lastCommitWarning() + u' ' +
+                     ProgramText::tr("The command-line option --strict-durability tests that.");
     if (report.afterRecords.jobs > 1)
         lines << ProgramText::tr("As with any design, a retry repeats the job once its record is deleted, so keep records for as "
                                  "long as clients may retry.");
@@ -207,10 +208,11 @@ QString programErrorText(const ProgramError &error)
     switch (error.kind) {
     case ProgramError::Kind::Ended:
         text = endText(error.end);
-        if (const auto &place = error.end.lastLine)
-            text += u' ' + ProgramText::tr("It was at line %1: %2").arg(QString::number(place->line), inOneLine(place->text));
         if (const TraceEntry *caught = firstCaughtError(error.end.trace))
             text += u' ' + caughtErrorText(*caught);
+        if (const auto &place = error.end.lastLine)
+            text += u' ' + ProgramText::tr("It was at line %1: %2").arg(QString::number(place->line), inOneLine(place->text));
+
         break;
     case ProgramError::Kind::NoAnswer: return missingReplyText(error);
     case ProgramError::Kind::NeverWrote:

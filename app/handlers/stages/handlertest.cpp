@@ -44,10 +44,13 @@ std::optional<ProgramException> exceptionOf(const HandlerTest &test)
     if (!test.report.trouble)
         return std::nullopt;
     const ProgramEnd &end = test.report.trouble->end;
-    if (end.lastLine && test.report.trouble->kind == ProgramError::Kind::Ended)
+    const bool hasHung = test.report.trouble->kind == ProgramError::Kind::Ended;
+    if (end.lastLine && hasHung && std::ranges::count(end.trace, TraceEntry::Kind::CaughtError, &TraceEntry::kind) < 2)
         return ProgramException{*end.lastLine, endText(end)};
-    const TraceEntry *caught = test.report.trouble->kind == ProgramError::Kind::OtherFiles ? nullptr : lastCaughtError(end.trace);
-    if (caught && caught->source && end.code == 0)
+    const TraceEntry *caught = test.report.trouble->kind == ProgramError::Kind::OtherFiles ? nullptr
+                               : hasHung                                                   ? firstCaughtError(end.trace)
+                                                                                           : lastCaughtError(end.trace);
+    if (caught && caught->source && (hasHung || end.code == 0))
         return ProgramException{caught->source->withText(), ProgramText::tr("%1 (caught by the program)").arg(caught->text)};
     return exceptionOf(end);
 }

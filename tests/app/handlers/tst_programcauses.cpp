@@ -135,6 +135,39 @@ private Q_SLOTS:
         QVERIFY2(later.contains("endless loop at line 14"), qPrintable(later));
     }
 
+    void retryLoops_data()
+    {
+        QTest::addColumn<QByteArray>("attempts");
+        QTest::addColumn<QByteArray>("recovery");
+        QTest::addColumn<QString>("failures");
+        const QString both = "full-disk nothing, lock-timeout nothing";
+        QTest::newRow("spins") << QByteArray("10**12") << QByteArray("pass") << both;
+        QTest::newRow("sleeps") << QByteArray("10**12") << QByteArray("time.sleep(5)") << both;
+        QTest::newRow("gives up") << QByteArray("20") << QByteArray("time.sleep(5)") << "";
+        QTest::newRow("rolls back") << QByteArray("10**12") << QByteArray("time.sleep(5); db.rollback()") << "";
+    }
+
+    /// Without a rollback, BEGIN fails inside the open transaction on every later attempt.
+    FULL_ONLY void retryLoops()
+    {
+        QFETCH(QByteArray, attempts);
+        QFETCH(QByteArray, recovery);
+        const QByteArray loop = "import time\ndb = sqlite3.connect(sys.argv[1], isolation_level=None)\nfor _ in range(" +
+                                attempts + "):\n    try: " + m_lastLine +
+                                "; break\n    except sqlite3.OperationalError: " + recovery;
+        ProgramAttackOptions options;
+        options.timeoutMs = recovery == "pass" ? 3000 : options.timeoutMs;
+        const ProgramReport report = check(
+            edited({"db = sqlite3", "# ", "db.close()", "pass", m_lastLine, loop}),
+            {ProgramCheck::Kill, ProgramCheck::WriteError, ProgramCheck::Race, ProgramCheck::LockTimeout}, options);
+        QTEST(failureIds(report), "failures");
+        QCOMPARE(report.count(Status::Passed) + report.count(Status::Failed), 6);
+        for (const ProgramFailure &failure : report.failures()) {
+            QVERIFY(failureExplanation(failure).contains("keeps the write lock"));
+            QVERIFY(Playback::of(failure.steps, failure.violation));
+        }
+    }
+
     /// The program hangs in its first run, and again in its first retry.
     FULL_ONLY void singleTimeoutDoesNotCount()
     {
