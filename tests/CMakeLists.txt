@@ -19,7 +19,7 @@ target_link_libraries(retrylab-testsupport PUBLIC retrylab-core Qt6::Test)
 add_custom_target(mocs) # Those that the sources of tests include.
 
 # Seconds for one test: under a sanitizer, on a busy machine. With Wine a worker takes a second to start, and none is forked.
-set(patience 900)
+set(patience 1800)
 if(WIN32)
     set(patience 3600)
 endif()

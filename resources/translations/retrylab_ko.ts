@@ -7758,16 +7758,12 @@ email</source>
         <translation>테이블은 첫 번째 인수로 받은 경로의 데이터베이스에 있습니다. 어떤 파일을 여는지 확인하세요.</translation>
     </message>
     <message>
-        <source>The command-line option --strict-durability tests that.</source>
-        <translation>명령줄 옵션 --strict-durability로 이 경우도 검사할 수 있습니다.</translation>
-    </message>
-    <message>
         <source>After the error, the program never finishes and keeps the write lock, which blocks every other request. Roll back before you try again.</source>
         <translation>오류가 난 뒤 프로그램이 쓰기 잠금을 쥔 채 끝나지 않아 다른 요청이 모두 막힙니다. 다시 시도하기 전에 롤백하세요.</translation>
     </message>
     <message>
-        <source>One risk remains in this program.</source>
-        <translation>이 프로그램에는 위험이 하나 남아 있습니다.</translation>
+        <source>This program has that risk. The command-line option --strict-durability tests it.</source>
+        <translation>이 프로그램에도 그 위험이 있습니다. 명령줄 옵션 --strict-durability로 검사할 수 있습니다.</translation>
     </message>
 </context>
 <context>

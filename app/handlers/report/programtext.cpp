@@ -191,8 +191,8 @@ QStringList programSummary(const ProgramReport &report)
                      .arg(locale.toString(report.power->cutPoints), locale.toString(report.power->states));
     }
     if (report.power && report.power->mayUndo)
-        lines << ProgramText::tr("One risk remains in this program.") + u' ' + lastCommitWarning() + u' ' +
-                     ProgramText::tr("The command-line option --strict-durability tests that.");
+        lines << lastCommitWarning()
+              << ProgramText::tr("This program has that risk. The command-line option --strict-durability tests it.");
     if (report.afterRecords.jobs > 1)
         lines << ProgramText::tr("As with any design, a retry repeats the job once its record is deleted, so keep records for as "
                                  "long as clients may retry.");

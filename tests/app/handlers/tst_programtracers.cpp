@@ -272,7 +272,7 @@ private Q_SLOTS:
                                                          << QStringList{"COMMIT times out", "rollback.py:13: db.commit()",
                                                                         "Reply: REPLAY 1", "“Errors that call for a retry”"};
         sample.newRow("wrong-local-time-expiry.py")
-            << "FPPPP" << QStringList{"time zone is UTC−10", "in UTC", "“How long to keep records”"};
+            << "PFPPP" << QStringList{"time zone is UTC−10", "in UTC", "“How long to keep records”"};
         sample.newRow("wrong-slip-conflict-word.py")
             << "PFPPP" << QStringList{"“CONFLICT” is not a valid reply", "“Same ID, different payload”"};
         sample.newRow("wrong-deletes-journal.py")

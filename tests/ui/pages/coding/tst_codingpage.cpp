@@ -422,6 +422,8 @@ private Q_SLOTS:
         QCOMPARE(rowCounts(), "1 1");
         testCode(codeAfterHints(4).replace("synchronous=OFF", "synchronous=FULL"));
         QVERIFY2(detail().contains("only synchronous=EXTRA"), qPrintable(detail()));
+        QVERIFY(find<QPlainTextEdit>("codingResult")->isVisible()); // In place of a run that survives the cut.
+        testCode(codeAfterHints(4).replace("synchronous=OFF", "synchronous=EXTRA"));
         QTRY_VERIFY(find<QSlider>("playbackPosition")->isVisible());
         QVERIFY(stepTo("The power fails"));
         QCOMPARE(rowCounts(), "1 1");
