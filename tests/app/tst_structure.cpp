@@ -39,7 +39,7 @@ class TestStructure : public QObject
           {"storage"},
           {"support"}}},
         {"app/classroom", {{"grading"}, {"results"}}},
-        {"app/handlers", {{"stages"}, {"report"}, {"checks"}, {"tracing"}}},
+        {"app/handlers", {{"stages", "interactive"}, {"report"}, {"checks"}, {"tracing"}}},
         {"app/handlers/tracing", {{"preload"}}},
         {"app/course", {{"progress", "puzzles"}, {"lessons"}}},
         {"app/export", {{"webpage"}, {"lecture"}, {"codegen", "runfile", "sheet"}}},

@@ -43,9 +43,9 @@ std::optional<Violation> Specification::apply(QList<Exchange> exchanges, const r
         return Violation{ProgramFault::Corrupt, Violation::Expected::Readable};
     std::stable_sort(exchanges.begin(), exchanges.end(),
                      [](const Exchange &a, const Exchange &b) { return linearisationRank(a) < linearisationRank(b); });
-    // Of two concurrent copies, either may finish the work that the other began.
-    const bool areCopies = exchanges.size() == 2 && exchanges[0].request == exchanges[1].request;
     for (const auto &[request, reply] : std::as_const(exchanges)) {
+        // Of concurrent copies, any may finish the work that another began.
+        const bool areCopies = std::ranges::count(exchanges, request, &Exchange::request) > 1;
         if ((!reply || areCopies) && !completed(request) && !m_pending.contains(request))
             m_pending << request;
         if (auto violation = reply ? applyReply(request, *reply, contents.jobs) : std::nullopt)

@@ -1,6 +1,7 @@
 #include "handlers/report/playback.h"
 
 #include "handlers/report/failuretext.h"
+#include "handlers/report/traceevents.h"
 #include "handlers/tracing/tracerecorder.h"
 #include "storage/labfile/scratchfolder.h"
 #include "support/i18n/contexts.h"
@@ -45,7 +46,7 @@ public:
     {
         const ProgramStep &step = m_executed.step;
         const TraceEntry *interrupted = m_process == 0 ? interruptedStatement(m_executed.result) : nullptr;
-        const TraceEntry *reply = replyEntry();
+        const TraceEntry *reply = replyEntry(m_run.end.trace, m_run.exchange.reply);
         bool isErrorPending = step.isFault() && !step.isRace() && step.kind != ProgramStep::Kind::Kill && m_executed.result.call;
         m_key = start;
         const QString request = ProgramText::tr("Request %1").arg(requestText(m_run.exchange.request));
@@ -83,16 +84,6 @@ private:
         return m_events.insert({m_key, {{kind, m_process, label, detail, source}}})->second.event;
     }
 
-    const TraceEntry *replyEntry() const
-    {
-        const QList<TraceEntry> &trace = m_run.end.trace;
-        const auto found = std::find_if(trace.crbegin(), trace.crend(), [this](const TraceEntry &one) {
-            return m_run.exchange.reply && one.kind == TraceEntry::Kind::Output &&
-                   one.text.contains(replyWord(m_run.exchange.reply->kind));
-        });
-        return found == trace.crend() ? nullptr : &*found;
-    }
-
     void addReply(const std::optional<SourceLine> &source)
     {
         const QString text = replyText(m_run.exchange.reply);
@@ -110,34 +101,8 @@ private:
 
     void addEntry(const TraceEntry &entry)
     {
-        constexpr int kMaxEventsPerProcess = 60;
-        using Kind = TraceEntry::Kind;
-        if (entry.kind == Kind::Unlock) {
-            m_events.insert(
-                {m_key, {{PlaybackKind::Commit, m_process, ProgramText::tr("commit"), {}, entry.source}, &entry.files}});
-        } else if (entry.kind == Kind::Exception) {
-            add(PlaybackKind::Error, entry.text.section(u':', 0, 0), entry.text, entry.source).isException = true;
-        } else if (entry.kind == Kind::FileOperation || entry.kind == Kind::Output || ++m_count > kMaxEventsPerProcess) {
-            return;
-        } else if (entry.kind == Kind::CaughtError) {
-            add(PlaybackKind::Caught, entry.text.section(u':', 0, 0), ProgramText::tr("caught %1").arg(entry.text), entry.source);
-        } else if (entry.kind == Kind::Statement) {
-            const QString word = firstWordOf(entry.text);
-            m_isInTransaction = m_isInTransaction || word == u"BEGIN";
-            Playback::Event &event = add(PlaybackKind::Statement, word, entry.text.simplified(), entry.source);
-            event.isInTransaction = m_isInTransaction;
-            if (entry.rows) {
-                event.found = entry.rows->isEmpty() ? ProgramText::tr("found no row")
-                                                    : ProgramText::tr("found %1").arg(entry.rows->constFirst());
-                event.detail += u" → "_s + event.found + (entry.rows->size() > 1 ? u", …"_s : QString());
-            }
-            const bool isRollback = word == u"ROLLBACK" && !entry.text.contains(u" TO ", Qt::CaseInsensitive);
-            m_isInTransaction = m_isInTransaction && word != u"COMMIT" && word != u"END" && !isRollback;
-        } else if (entry.kind == Kind::LockWait) {
-            add(PlaybackKind::Wait, ProgramText::tr("waits"), ProgramText::tr("The process waits for a lock."), entry.source);
-        } else {
-            add(PlaybackKind::Wait, ProgramText::tr("sleeps"), ProgramText::tr("The process sleeps."), entry.source);
-        }
+        if (const auto event = m_trace.eventFor(entry))
+            m_events.insert({m_key, {*event, event->kind == PlaybackKind::Commit ? &entry.files : nullptr}});
     }
 
     void addEnd()
@@ -165,8 +130,7 @@ private:
     int m_process;
     const ProgramRun &m_run;
     quint64 m_key = 0;
-    int m_count = 0;
-    bool m_isInTransaction = false;
+    TraceEvents m_trace{m_process};
 };
 
 PendingEvents eventsOf(const ExecutedStep &executed)
@@ -216,9 +180,8 @@ public:
                       m_playback.tables.constLast().isIntact ? ProgramText::tr("These are the committed rows now.")
                                                              : QString()}});
         }
-        m_playback.violation = violation;
-        if (violation)
-            blame(*violation, steps.constLast());
+        if (violation && !m_error)
+            m_playback.blame(*violation, steps.constLast().result.contents.jobs, m_lastStepStart);
         return m_error ? Result<Playback>(*m_error) : m_playback;
     }
 
@@ -235,67 +198,17 @@ private:
         return isNew;
     }
 
-    /// Says how a request relates to the earlier ones.
-    QString labelOf(const Request &request, int process) const
-    {
-        constexpr qsizetype kLongestValue = 14;
-        if (m_requests.isEmpty())
-            return {};
-        const auto hasSameKey = [&request](const Request &other) {
-            return other.scope == request.scope && other.rid == request.rid;
-        };
-        if (const auto owner = std::ranges::find_if(m_requests, hasSameKey); owner != m_requests.end() && *owner == request)
-            return process == 1 ? ProgramText::tr("same request") : ProgramText::tr("retry");
-        const Request &first = m_requests.constFirst();
-        const auto [name, value] = request.scope != first.scope ? std::pair(u"scope"_s, request.scope)
-                                   : request.rid != first.rid   ? std::pair(u"rid"_s, request.rid)
-                                                                : std::pair(u"payload"_s, request.payload);
-        return u"%1 “%2”"_s.arg(name, inOneLine(value.size() > kLongestValue ? u'…' + value.last(kLongestValue) : value));
-    }
-
     void add(PendingEvent pending)
     {
         Playback::Event &event = pending.event;
-        QList<Playback::Event> &events = m_playback.events;
         if (pending.files && !showTables(*pending.files))
             return;
         event.tables = int(m_playback.tables.size()) - 1;
-        if (event.kind == PlaybackKind::Commit && events.constLast().kind == PlaybackKind::Statement &&
-            events.constLast().process == event.process && !m_playback.changesTables(events.size() - 1)) {
-            events.last().tables = event.tables;
-            return;
-        }
-        if (event.kind == PlaybackKind::Commit)
-            event.detail = ProgramText::tr("A transaction commits.");
         if (pending.request) {
-            event.label = labelOf(*pending.request, event.process);
+            event.label = requestLabel(*pending.request, m_requests, event.process == 1);
             m_requests << *pending.request;
         }
-        events << event;
-    }
-
-    /// Marks what the last step did wrong: its change of the jobs, its reply, or else its last event.
-    void blame(const Violation &violation, const ExecutedStep &last)
-    {
-        const bool isDuplicate = violation.fault == ProgramFault::Duplicate;
-        const auto &jobs = last.result.contents.jobs;
-        for (auto job = jobs.cbegin(); isDuplicate && job != jobs.cend(); ++job) {
-            if (job.value() == jobs.last() && std::ranges::count(jobs, job.value()) > 1)
-                m_playback.duplicateJobs << job.key();
-        }
-        const QString wrongReply = violation.exchange && violation.exchange->reply ? replyText(violation.exchange->reply)
-                                                                                   : QString();
-        const auto jobsAt = [this](qsizetype event) {
-            return m_playback.tables[event < 0 ? 0 : m_playback.events[event].tables].table(u"jobs"_s).rowCount;
-        };
-        bool isBlamed = false;
-        for (qsizetype i = m_lastStepStart; i < m_playback.events.size(); ++i) {
-            Playback::Event &event = m_playback.events[i];
-            event.isWrong = (isDuplicate && jobsAt(i) > jobsAt(i - 1) && jobsAt(i) == jobs.size()) ||
-                            (event.kind == PlaybackKind::Reply && event.label == wrongReply);
-            isBlamed = isBlamed || event.isWrong;
-        }
-        m_playback.events.last().isWrong |= !isBlamed;
+        m_playback.append(event);
     }
 
     ScratchFolder m_folder;
@@ -310,6 +223,37 @@ private:
 Result<Playback> Playback::of(const QList<ExecutedStep> &steps, const std::optional<Violation> &violation)
 {
     return PlaybackBuilder().build(steps, violation);
+}
+
+void Playback::append(const Event &event)
+{
+    if (event.kind == PlaybackKind::Commit && events.constLast().kind == PlaybackKind::Statement &&
+        events.constLast().process == event.process && !changesTables(events.size() - 1))
+        events.last().tables = event.tables;
+    else
+        events << event;
+}
+
+void Playback::blame(const Violation &found, const QMap<qint64, QString> &jobs, qsizetype firstEvent)
+{
+    violation = found;
+    const bool isDuplicate = found.fault == ProgramFault::Duplicate;
+    for (auto job = jobs.cbegin(); isDuplicate && job != jobs.cend(); ++job) {
+        if (job.value() == jobs.last() && std::ranges::count(jobs, job.value()) > 1)
+            duplicateJobs << job.key();
+    }
+    const QString wrongReply = found.exchange && found.exchange->reply ? replyText(found.exchange->reply) : QString();
+    const auto jobsAt = [this](qsizetype event) {
+        return tables[event < 0 ? 0 : events[event].tables].table(u"jobs"_s).rowCount;
+    };
+    bool isBlamed = false;
+    for (qsizetype i = firstEvent; i < events.size(); ++i) {
+        Playback::Event &event = events[i];
+        event.isWrong = (isDuplicate && jobsAt(i) > jobsAt(i - 1) && jobsAt(i) == jobs.size()) ||
+                        (event.kind == PlaybackKind::Reply && event.label == wrongReply);
+        isBlamed = isBlamed || event.isWrong;
+    }
+    events.last().isWrong |= !isBlamed;
 }
 
 const TraceEntry *interruptedStatement(const StepResult &result)

@@ -35,6 +35,7 @@ struct Playback
         bool isException = false;     ///< Error: the program did not catch it.
         QString found = {};           ///< Statement: the first row that it returned, or that there was none. Empty if unknown.
         bool isWrong = false;         ///< The specification is violated here.
+        bool isChecked = true;        ///< Reply: it was compared with the specification.
     };
     QList<Event> events;
     QList<TableSnapshot> tables; ///< The first is the empty database.
@@ -43,6 +44,11 @@ struct Playback
 
     /// Reads the tables in a temporary folder. Blocks. Texts are in the current language.
     static Result<Playback> of(const QList<ExecutedStep> &steps, const std::optional<Violation> &violation);
+    /// A commit that directly follows its statement becomes part of it.
+    void append(const Event &event);
+    /// Marks what went wrong from this event on: a change of the jobs, a reply, or else the last event.
+    void blame(const Violation &found, const QMap<qint64, QString> &jobs, qsizetype firstEvent);
+
     bool changesTables(qsizetype event) const { return events[event].tables != (event > 0 ? events[event - 1].tables : 0); }
 };
 

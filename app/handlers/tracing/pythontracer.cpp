@@ -1,5 +1,6 @@
 // The protocol is described in runner/retrylab_runner/channel.py.
 #include "handlers/tracing/shiftedclock.h"
+#include "handlers/tracing/stephooks.h"
 #include "handlers/tracing/tracerecorder.h"
 #include "handlers/tracing/tracers.h"
 #include "handlers/tracing/watchedprocess.h"
@@ -99,6 +100,8 @@ private:
 
     QByteArray clockOffset() const { return QByteArray::number(m_command.clock ? m_command.clock->offsetUs() : 0); }
     void handleNote(const RunnerMessage &message);
+    bool handleStepping(const RunnerMessage &message);
+    void reportProgress(const QByteArray &errorOutput);
     void handleCall(InterceptedSyscall call, const QByteArray &printed);
     void simulateSleep(qint64 microseconds, SyscallAction action);
     void countWritten(qint64 bytes);
@@ -111,6 +114,7 @@ private:
     qint64 m_written = 0;
     qint64 m_sleptUs = 0;
     QString m_unfollowed;
+    RunProgress m_progress;
     int m_writeStatements = 0;
     std::optional<qint64> m_lastReadingUs;
     std::optional<SourceLine> m_lastLine, m_assumedTransaction;
@@ -120,9 +124,14 @@ Result<ProgramEnd> PythonTracer::runToEnd()
 {
     if (const auto started = m_process.start(); !started)
         return started.error();
+    m_progress.pid = m_process.processId();
+    reportProgress({});
+    const StepHooks *stepping = m_command.stepping;
+    const QString pace = !stepping ? QString() : stepping->startsStepping ? u"step"_s : u"run"_s;
+    const QStringList settings{m_command.folder, QString::number(m_command.failingStatement), pace,
+                               QString::number(stepping ? stepping->killLine : 0)};
     QByteArray request = clockOffset();
-    for (const QString &text :
-         QStringList{m_command.folder, QString::number(m_command.failingStatement)} + m_command.runnerRequest)
+    for (const QString &text : settings + m_command.runnerRequest)
         request += '\t' + text.toUtf8().toHex();
     m_process.write(request + '\n');
     QByteArray pending;
@@ -134,7 +143,7 @@ Result<ProgramEnd> PythonTracer::runToEnd()
                 m_lastLine = message->source ? message->source : m_lastLine;
                 if (auto call = message->toCall())
                     handleCall(std::move(*call), message->kind == "output" ? message->data : QByteArray());
-                else
+                else if (!stepping || !handleStepping(*message))
                     handleNote(*message);
             }
             start = end + 1;
@@ -144,6 +153,7 @@ Result<ProgramEnd> PythonTracer::runToEnd()
             m_process.finish(Reason::TooMuchOutput);
     }
     ProgramEnd end = m_process.takeEnd();
+    reportProgress(end.errorOutput);
     if (!m_unfollowed.isEmpty())
         return Error{ErrorCode::CannotHold, {}, m_unfollowed};
     end.output = m_output;
@@ -159,6 +169,42 @@ Result<ProgramEnd> PythonTracer::runToEnd()
             (file.value() ? end.logs : end.otherFiles) << file.key();
     }
     return end;
+}
+
+void PythonTracer::reportProgress(const QByteArray &errorOutput)
+{
+    if (!m_command.stepping)
+        return;
+    m_progress.line = m_lastLine;
+    m_progress.trace = m_recorder.entries();
+    m_progress.output = m_output;
+    m_progress.errorOutput = errorOutput;
+    m_command.stepping->onProgress(m_progress);
+}
+
+/// Returns false for a message that has nothing to do with stepping.
+bool PythonTracer::handleStepping(const RunnerMessage &message)
+{
+    if (message.source && (message.kind == "variables" || message.kind == "handled")) {
+        (message.kind == "handled" ? m_progress.handled : m_progress.variables)
+            .insert(message.source->line, QString::fromUtf8(message.data));
+        return true;
+    }
+    if (message.kind != "statement" && message.kind != "line")
+        return false;
+    m_progress.unlocks = std::max(m_progress.unlocks, int(message.second));
+    reportProgress(m_process.errorOutput());
+    if (message.kind == "line")
+        return true;
+    QElapsedTimer paused;
+    paused.start();
+    const StepAction action = m_command.stepping->onStatement(message.first != 0);
+    m_process.noteActivity(paused.elapsed());
+    if (action == StepAction::Kill)
+        m_process.finish(Reason::Killed);
+    else
+        m_process.write((action == StepAction::Step ? "step " : "run ") + clockOffset() + '\n');
+    return true;
 }
 
 void PythonTracer::handleNote(const RunnerMessage &message)
@@ -201,8 +247,10 @@ void PythonTracer::handleCall(InterceptedSyscall call, const QByteArray &printed
     paused.start();
     // A process that is paused here makes the call only when it resumes, but a sleep starts now.
     const bool isSleep = call.kind == InterceptedSyscall::Kind::Sleep;
-    if (isSleep)
+    if (isSleep) {
         m_recorder.record(call);
+        reportProgress(m_process.errorOutput());
+    }
     const SyscallAction action = m_command.onSyscall ? m_command.onSyscall(call) : SyscallAction::Allow;
     m_process.noteActivity(paused.elapsed());
     if (action == SyscallAction::Kill)

@@ -15,6 +15,7 @@
 namespace retrylab {
 
 class ShiftedClock;
+struct StepHooks;
 
 /// How a program is observed.
 enum class TracerKind {
@@ -88,6 +89,7 @@ struct TracedCommand
     ShiftedClock *clock = nullptr;  ///< Without one, the program sees the real time.
     bool checksClock = false;       ///< Find out ProgramEnd::readsShiftedClock, which is slow under seccomp.
     std::function<SyscallAction(const InterceptedSyscall &)> onSyscall = {}; ///< Default: Allow. Allowed syncs are skipped.
+    const StepHooks *stepping = nullptr;                                     ///< For the Python runner.
     std::stop_token stop = {};
     int timeoutMs = 20'000; ///< The longest time without output or an intercepted call.
     int totalMs = 120'000;  ///< The longest run, not counting the time spent in `onSyscall`.

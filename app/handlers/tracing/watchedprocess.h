@@ -26,6 +26,8 @@ public:
     /// Ends the run. Only the first reason is recorded.
     void finish(ProgramEnd::Reason reason, int code = 0);
     bool isFinished() const { return m_isFinished; }
+    qint64 processId() const { return m_process.processId(); }
+    const QByteArray &errorOutput() const { return m_end.errorOutput; }
     /// Waits until the process is gone, because Windows cannot delete the files that it has open.
     ProgramEnd takeEnd();
 

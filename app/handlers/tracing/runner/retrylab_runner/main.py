@@ -13,7 +13,7 @@ from .files import FileHooks
 from .folder import Folder
 from .guards import guard_handlers
 from .patching import redirect_warnings, replace, without_runner
-from .script import Probes, compile_tree, parse
+from .script import Probes, compile_tree, parse, transformers
 from .shutdown import finalise_objects, run_exit_handlers
 from .statements import StatementHooks
 from .vfs import VfsHooks
@@ -63,7 +63,7 @@ def _report(channel: Channel, error: BaseException) -> int:
 
 def main() -> None:
     channel = Channel()
-    folder_path, failing_write, epoch_us, mode, *sys.argv = channel.read_request()
+    folder_path, failing_write, pace, kill_line, epoch_us, mode, *sys.argv = channel.read_request()
     channel.start_line_sampler()
     folder, clock = Folder(folder_path), Clock(channel, int(epoch_us))
     files, vfs = FileHooks(channel, folder), VfsHooks(channel, folder, clock)
@@ -72,6 +72,9 @@ def main() -> None:
     files.install()
     StatementHooks(channel, int(failing_write)).install()
     Probes(channel).install()
+    if pace:
+        from .stepping import Stepper
+        transformers.append(Stepper(channel, vfs, pace == "step", int(kill_line)).instrument)
     redirect_warnings()
     replace(os, "_exit", channel.exit)
     handlers = {**files.audit_handlers(), **LockHooks(channel, files).audit_handlers(), **guard_handlers(channel)}

@@ -10,11 +10,14 @@ from .channel import Channel
 TYPE_CHECKING = False
 if TYPE_CHECKING:
     from types import CodeType
-    from typing import Any
+    from typing import Any, Callable
 
 _RETURN_PROBE, _EXCEPT_PROBE = "__retrylab_return__", "__retrylab_except__"
 _MAX_PROBE_NOTES = 50
 _LONGEST_REPLY = 60
+
+# Each may change the syntax tree of the file with the given path before it is compiled.
+transformers: list[Callable[[Any, str], None]] = []
 
 
 def parse(path: str) -> Any:
@@ -31,6 +34,8 @@ def parse(path: str) -> Any:
 
 
 def compile_tree(tree: Any, path: str) -> CodeType:
+    for transform in transformers:
+        transform(tree, path)
     if hasattr(builtins, _RETURN_PROBE):
         _insert_probes(tree)
     code: CodeType = compile(tree, path, "exec", dont_inherit=True)

@@ -86,6 +86,7 @@ class VfsHooks:
         self._clock = clock
         self._method_tables: dict[int, ctypes.Array[c_void_p]] = {}
         self.open_files: dict[int, _OpenFile] = {}
+        self.unlocks = 0
 
     def install(self) -> None:
         address = default_vfs_by_name() or default_vfs_by_pointers()
@@ -195,6 +196,7 @@ class VfsHooks:
         return result
 
     def _release_write_lock(self, target: _OpenFile) -> None:
+        self.unlocks += 1  # Also counts the release of a shared lock, which is not announced.
         if target.has_write_lock and target.is_inside:
             target.has_write_lock = False
             self._channel.call("unlock", target.name, WRITE_LOCK)

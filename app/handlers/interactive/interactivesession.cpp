@@ -1,0 +1,164 @@
+#include "handlers/interactive/interactivesession.h"
+
+#include "handlers/tracing/workingdirectory.h"
+
+#include <QDeadlineTimer>
+#include <QDir>
+
+namespace retrylab {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+Result<> InteractiveSession::createDatabase()
+{
+    m_log.reset();
+    m_workingDirectory.clear();
+    m_root = std::make_unique<ScratchFolder>();
+    if (!m_root->isValid() || !QDir(m_root->path()).mkdir(u"data"_s))
+        return Error{ErrorCode::CannotCreate, QDir::tempPath(), m_root->errorString()};
+    m_folder = QDir(m_root->filePath(u"data"_s)).canonicalPath();
+    if (auto created = requestfile::create(m_folder + u'/' + requestfile::name, Journal::Delete); !created)
+        return created;
+    auto log = std::make_unique<InteractiveLog>(FolderState::read(m_folder));
+    if (const std::optional<Error> error = log->run().error)
+        return *error;
+    m_log = std::move(log);
+    return Done{};
+}
+
+void InteractiveSession::emptyTables()
+{
+    m_slots = {};
+    const auto created = createDatabase();
+    m_error = created ? std::nullopt : std::optional(created.error());
+}
+
+std::optional<ProgramLaunch> InteractiveSession::launchFor(const InteractiveProgram &program)
+{
+    if (!m_log)
+        emptyTables();
+    if (!m_log)
+        return std::nullopt;
+    if (const auto &attempts = m_log->run().attempts; !attempts.isEmpty() && attempts.constLast().code != program.code) {
+        killAll();
+        settle();
+    }
+    if (!m_launcher)
+        m_launcher.emplace();
+    const auto launch = m_launcher->launchFor(program);
+    m_error = launch ? std::nullopt : std::optional(launch.error());
+    if (launch)
+        return *launch;
+    m_launcher.reset();
+    return std::nullopt;
+}
+
+void InteractiveSession::send(const InteractiveProgram &program, const Request &request, bool startsStepping, int killLine)
+{
+    const std::optional<ProgramLaunch> launch = launchFor(program);
+    const int process = m_slots[0].process ? 1 : 0;
+    if (!launch || m_slots[process].process)
+        return;
+    if (m_workingDirectory.isEmpty())
+        m_workingDirectory = createWorkingDirectory(m_root->filePath(u"cwd"_s), launch->sourceFolders());
+    if (!m_slots[1 - process].process && m_idle.isValid()) // A lease expires between requests, but not during a pause.
+        m_clock.advance(m_idle.nsecsElapsed() / 1000);
+
+    TracedCommand command = launch->commandFor(
+        TracerKind::Python, {m_folder + u'/' + requestfile::name, request.scope, request.rid, request.payload});
+    command.folder = m_folder;
+    command.workingDirectory = m_workingDirectory;
+    command.clock = &m_clock;
+    const qsizetype attempt = m_log->begin({{request}, program.code, process, killLine});
+    m_slots[process] = {std::make_unique<SteppedProcess>(command, startsStepping, killLine), attempt};
+}
+
+void InteractiveSession::control(int process, StepAction action)
+{
+    const Slot &slot = m_slots.at(process);
+    if (!slot.process || (action != StepAction::Kill && !isIn(process, SteppedProcess::State::Paused)))
+        return;
+    m_log->activate(slot.attempt);
+    if (action == StepAction::Kill)
+        slot.process->kill();
+    else
+        slot.process->resume(action);
+    // Each wake-up uses some of SQLite's busy timeout, so a wait for one of its locks lasts until poll() sees a release.
+    if (isIn(1 - process, SteppedProcess::State::Sleeping)) {
+        const std::optional<LockKind> awaited = statusOf(1 - process).awaitedLock;
+        m_slots[1 - process].mayProceed = !awaited || awaited == LockKind::File || awaited == LockKind::Other;
+    }
+    poll(process, 0ms);
+}
+
+void InteractiveSession::killAll()
+{
+    for (int process = 0; process < InteractiveRun::maxProcesses; ++process)
+        control(process, StepAction::Kill);
+}
+
+const SteppedProcess::Status &InteractiveSession::statusOf(int process) const
+{
+    return m_log->run().attempts[m_slots[process].attempt].status;
+}
+
+bool InteractiveSession::isIn(int process, SteppedProcess::State state) const
+{
+    return m_slots[process].process && statusOf(process).state == state;
+}
+
+void InteractiveSession::poll(int process, std::chrono::milliseconds timeout)
+{
+    Slot &slot = m_slots[process];
+    const SteppedProcess::Status status = slot.process->wait(timeout);
+    if (status.progress.unlocks > statusOf(process).progress.unlocks)
+        m_slots[1 - process].mayProceed = true;
+    m_log->update(slot.attempt, status);
+    if (status.state == SteppedProcess::State::Ended) {
+        slot = {};
+        m_idle.start();
+    }
+}
+
+/// A sleep lasts as long as the other process stays paused. If both sleep, they take turns until one gives up.
+bool InteractiveSession::wakeOne()
+{
+    for (const int process : {1 - m_lastWoken, m_lastWoken}) {
+        const bool isOtherPaused = isIn(1 - process, SteppedProcess::State::Paused);
+        if (isIn(process, SteppedProcess::State::Sleeping) &&
+            (std::exchange(m_slots[process].mayProceed, false) || !isOtherPaused)) {
+            m_lastWoken = process;
+            m_slots[process].process->wake(!isOtherPaused);
+            poll(process, 0ms);
+            return true;
+        }
+    }
+    return false;
+}
+
+bool InteractiveSession::settle()
+{
+    const auto isRunning = [this](int process) { return isIn(process, SteppedProcess::State::Running); };
+    const QDeadlineTimer deadline(100ms);
+    while (isRunning(0) || isRunning(1) || wakeOne()) {
+        if (deadline.hasExpired())
+            return false;
+        for (const int process : {0, 1}) {
+            if (isRunning(process))
+                poll(process, 50ms);
+        }
+    }
+    if (m_log)
+        m_log->check(FolderState::read(m_folder));
+    return true;
+}
+
+InteractiveRun InteractiveSession::run() const
+{
+    InteractiveRun run = m_log ? m_log->run() : InteractiveRun();
+    run.error = m_error ? m_error : run.error;
+    return run;
+}
+
+} // namespace retrylab
