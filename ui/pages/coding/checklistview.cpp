@@ -52,6 +52,12 @@ void CheckListView::addResult(const CheckResult &result)
     refresh();
 }
 
+void CheckListView::setOutdated(bool isOutdated)
+{
+    m_isOutdated = isOutdated;
+    refresh();
+}
+
 void CheckListView::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange)
@@ -65,7 +71,8 @@ void CheckListView::refresh()
     for (const ProgramCheck check : programChecks()) {
         QTreeWidgetItem *item = m_list->topLevelItem(int(check));
         const CheckResult::Status status = m_results.value(check).status;
-        item->setText(0, m_results.contains(check) ? checkStatusText(status) : QString());
+        const bool isStalePass = m_isOutdated && status == CheckResult::Status::Passed;
+        item->setText(0, m_results.contains(check) && !isStalePass ? checkStatusText(status) : QString());
         item->setForeground(0, status == CheckResult::Status::Passed   ? colors.good
                                : status == CheckResult::Status::Failed ? colors.bad
                                                                        : colors.dim);

@@ -20,6 +20,8 @@ public:
     void reset(const QList<ProgramCheck> &checks);
     /// The first failure is selected, because it is the one to fix.
     void addResult(const CheckResult &result);
+    /// After an edit, no check is shown as passed.
+    void setOutdated(bool isOutdated);
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -32,6 +34,7 @@ private:
     QPlainTextEdit *m_details;
     QMap<ProgramCheck, CheckResult> m_results;
     std::optional<ProgramCheck> m_firstFailure;
+    bool m_isOutdated = false;
 };
 
 } // namespace retrylab

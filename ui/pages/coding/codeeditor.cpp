@@ -9,6 +9,7 @@
 #include <QGuiApplication>
 #include <QInputMethod>
 #include <QKeyEvent>
+#include <QMimeData>
 #include <QPainter>
 #include <QScrollBar>
 #include <QTextBlock>
@@ -30,6 +31,7 @@ CodeEditor::CodeEditor(QWidget *parent)
     setLineWrapMode(NoWrap);
     setPython(true);
     m_highlighter->setPalette(palette());
+    m_gutter->setObjectName(QStringLiteral("lineNumbers"));
     m_gutter->installEventFilter(this);
     connect(this, &QPlainTextEdit::blockCountChanged, this, &CodeEditor::layOutMargins);
     connect(this, &QPlainTextEdit::updateRequest, m_gutter, qOverload<>(&QWidget::update));
@@ -79,6 +81,11 @@ void CodeEditor::setPython(bool isPython)
     m_highlighter->setDocument(isPython ? document() : nullptr);
 }
 
+bool CodeEditor::isPython() const
+{
+    return m_highlighter->document() != nullptr;
+}
+
 void CodeEditor::setMarks(const QList<LineMark> &marks)
 {
     QList<LineMark> shown = marks;
@@ -88,6 +95,7 @@ void CodeEditor::setMarks(const QList<LineMark> &marks)
     for (const LineMark &mark : shown)
         spoken << tr("Line %1: %2").arg(QString::number(mark.line), mark.label);
     setAccessibleDescription(spoken.join(u'\n'));
+    shown.removeIf([](const LineMark &mark) { return mark.kind == LineMark::Kind::Note; });
     for (auto mark = shown.crbegin(); mark != shown.crend(); ++mark) // If they do not all fit, the first is visible.
         scrollToLine(mark->line);
     if (!shown.isEmpty())
@@ -118,8 +126,28 @@ void CodeEditor::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() != Qt::Key_Shift)
         setTabChangesFocus(event->key() == Qt::Key_Escape);
-    if (isReadOnly() || !handleIndentation(*event))
+    if (event->key() == Qt::Key_F9 && isPython())
+        Q_EMIT linePicked(textCursor().blockNumber() + 1);
+    else if (isReadOnly() || !handleIndentation(*event))
         QPlainTextEdit::keyPressEvent(event);
+}
+
+/// Qt inserts committed text even into a read-only editor, if its text can be selected.
+void CodeEditor::inputMethodEvent(QInputMethodEvent *event)
+{
+    if (isReadOnly())
+        event->ignore();
+    else
+        QPlainTextEdit::inputMethodEvent(event);
+}
+
+void CodeEditor::insertFromMimeData(const QMimeData *source)
+{
+    if (isReadOnly() || !isPython() || !source->hasText())
+        return QPlainTextEdit::insertFromMimeData(source);
+    QTextCursor cursor = textCursor();
+    insertPastedCode(cursor, source->text());
+    setTextCursor(cursor);
 }
 
 bool CodeEditor::handleIndentation(const QKeyEvent &event)
@@ -177,12 +205,34 @@ QList<std::pair<QTextBlock, QRectF>> CodeEditor::visibleBlocks() const
 
 void CodeEditor::paintEvent(QPaintEvent *event)
 {
-    if (!m_layout->marks().isEmpty()) {
-        QPainter painter(viewport());
-        for (const auto &[block, rect] : visibleBlocks())
-            m_layout->paintMarks(painter, block, rect.top(), colorsOf(palette()));
+    QPainter painter(viewport());
+    for (const auto &[block, rect] : visibleBlocks()) {
+        m_layout->paintMarks(painter, block, rect.top(), colorsOf(palette()));
+        if (isPython())
+            paintUnusualIndentation(painter, block, rect);
     }
+    painter.end();
     QPlainTextEdit::paintEvent(event);
+}
+
+/// Tabs and no-break spaces would look like spaces, but Python treats them differently.
+void CodeEditor::paintUnusualIndentation(QPainter &painter, const QTextBlock &block, const QRectF &rect) const
+{
+    const QString text = block.text();
+    painter.setFont(font());
+    painter.setPen(colorsOf(palette()).warn);
+    for (int i = 0; i < text.size() && text[i].isSpace(); ++i) {
+        if (const QTextLine line = block.layout()->lineForTextPosition(i); text[i] != u' ' && line.isValid())
+            painter.drawText(rect.topLeft() + QPointF(line.cursorToX(i), line.ascent()), QChar(text[i] == u'\t' ? u'→' : u'°'));
+    }
+}
+
+void CodeEditor::pickLineAt(qreal y)
+{
+    for (const auto &[block, rect] : visibleBlocks()) {
+        if (y >= rect.top() && y < rect.bottom())
+            Q_EMIT linePicked(block.blockNumber() + 1);
+    }
 }
 
 void CodeEditor::paintLineNumbers()
@@ -200,6 +250,11 @@ void CodeEditor::paintLineNumbers()
 
 bool CodeEditor::eventFilter(QObject *watched, QEvent *event)
 {
+    if (watched == m_gutter && isPython() && event->type() == QEvent::MouseButtonPress &&
+        static_cast<QMouseEvent *>(event)->button() == Qt::LeftButton) {
+        pickLineAt(static_cast<QMouseEvent *>(event)->position().y());
+        return true;
+    }
     if (watched != m_gutter || event->type() != QEvent::Paint)
         return QPlainTextEdit::eventFilter(watched, event);
     paintLineNumbers();

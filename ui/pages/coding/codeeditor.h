@@ -27,6 +27,7 @@ public:
     /// Makes the input method commit the text that it is composing.
     void finishComposing();
     void setPython(bool isPython);
+    bool isPython() const;
 
     /// Scrolls the marks into view. They are dropped when the code changes, and marks outside the code are ignored.
     void setMarks(const QList<LineMark> &marks);
@@ -36,9 +37,13 @@ Q_SIGNALS:
     /// Unlike textChanged(), it is not emitted for highlighting or composing.
     void codeChanged();
     void focusChanged();
+    /// By a click on a line number, or by F9. Only for Python.
+    void linePicked(int line);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
+    void inputMethodEvent(QInputMethodEvent *event) override;
+    void insertFromMimeData(const QMimeData *source) override;
     void focusInEvent(QFocusEvent *event) override;
     void focusOutEvent(QFocusEvent *event) override;
     void mousePressEvent(QMouseEvent *event) override;
@@ -52,6 +57,8 @@ private:
     void layOutMargins();
     void scrollToLine(int line);
     void paintLineNumbers();
+    void paintUnusualIndentation(QPainter &painter, const QTextBlock &block, const QRectF &rect) const;
+    void pickLineAt(qreal y);
     /// The visible blocks, with their rectangles in the viewport.
     QList<std::pair<QTextBlock, QRectF>> visibleBlocks() const;
 

@@ -11,8 +11,10 @@
 #include "pages/coding/reporttabs.h"
 #include "pages/coding/resultpane.h"
 #include "pages/coding/stagebar.h"
+#include "pages/coding/suppliedpane.h"
 #include "pages/coding/taskview.h"
 #include "pages/coding/testrunner.h"
+#include "pages/coding/trypane.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/style.h"
 
@@ -37,8 +39,9 @@ struct CodingPage::State
     QString ownPath; ///< The command's source file, if it has one.
 
     std::optional<HandlerTest> test;
-    QString testedCode;
-    bool isEdited = false;                     ///< The code differs from that of `test`.
+    std::optional<QString> testedCode;         ///< Set once a test has started, even if it was cancelled.
+    bool isEdited = false;                     ///< The code differs from `testedCode`.
+    bool showsSupplied = false;                ///< Try it runs the handler of the race exercise.
     std::optional<ProgramFailure> lastFailure; ///< After a fix, the same fault is shown again.
     QList<ProgramStage> passedBeforeTest;
     std::optional<Error> error; ///< Why there is no test.
@@ -50,10 +53,10 @@ struct CodingPage::State
 CodingPage::CodingPage(QWidget *parent)
     : QWidget(parent), m_state(std::make_unique<State>()), m_runner(new TestRunner), m_banner(new CodingBanner),
       m_cancel(m_banner->addButton("cancelTest")), m_lookAgain(m_banner->addButton("lookForPython")),
-      m_hint(m_banner->addButton("codingHint")), m_next(m_banner->addButton("codingNext")),
-      m_course(new ChipButton("backToCourse", ChipButton::Look::Plain)), m_stages(new StageBar), m_command(new CommandBar),
-      m_sources(new QStackedWidget), m_courseSource(new CoursePane), m_ownSource(new SourcePane), m_report(new ReportTabs),
-      m_status(new ElidedLabel)
+      m_hint(m_banner->addButton("codingHint")), m_switchHandler(m_banner->addButton("switchHandler")),
+      m_next(m_banner->addButton("codingNext")), m_course(new ChipButton("backToCourse", ChipButton::Look::Plain)),
+      m_stages(new StageBar), m_command(new CommandBar), m_sources(new QStackedWidget), m_courseSource(new CoursePane),
+      m_ownSource(new SourcePane), m_supplied(new SuppliedPane), m_report(new ReportTabs), m_status(new ElidedLabel)
 {
     m_runner->setParent(this);
     m_courseSource->setObjectName(QStringLiteral("courseSource"));
@@ -80,6 +83,7 @@ void CodingPage::layOut()
     row->addWidget(m_command, 1);
     m_sources->addWidget(m_courseSource);
     m_sources->addWidget(m_ownSource);
+    m_sources->addWidget(m_supplied);
     auto *halves = new QSplitter;
     halves->addWidget(m_sources);
     halves->addWidget(m_report);
@@ -98,7 +102,21 @@ void CodingPage::connectParts()
     connect(m_stages, &StageBar::stageRequested, this, &CodingPage::stageRequested);
     connect(m_cancel, &QPushButton::clicked, m_runner, &TestRunner::stop);
     connect(m_lookAgain, &QPushButton::clicked, this, [this] { lookForPython(); });
-    connect(m_report, &ReportTabs::tabChanged, this, &CodingPage::refresh);
+    connect(m_report, &ReportTabs::tabChanged, this, [this] {
+        refresh();
+        showMarks();
+    });
+    connect(&m_report->tryPane(), &TryPane::changed, this, [this] {
+        if (isTrying()) {
+            refreshBanner();
+            showMarks();
+        }
+    });
+    connect(&m_report->tryPane(), &TryPane::requested, this, [this] {
+        m_state->showsSupplied = m_state->showsSupplied && isTrying();
+        m_report->showTab(ReportTabs::Tab::Try);
+    });
+    connect(m_switchHandler, &QPushButton::clicked, this, [this] { showSupplied(shownEditor() != &m_supplied->editor()); });
     connect(&m_report->result(), &ResultPane::marksChanged, this, &CodingPage::showMarks);
     connect(m_hint, &QPushButton::clicked, this, &CodingPage::showHint);
     connect(m_next, &QPushButton::clicked, this, [this] {
@@ -107,11 +125,7 @@ void CodingPage::connectParts()
     });
     for (const SourcePane *pane : std::initializer_list<SourcePane *>{m_courseSource, m_ownSource}) {
         connect(pane, &SourcePane::statusChanged, this, &CodingPage::refreshStatus);
-        connect(&pane->editor(), &QPlainTextEdit::textChanged, this, [this, pane] {
-            const bool isUnchanged = pane->editor().code() == m_state->testedCode;
-            if (m_state->test && pane == source() && m_state->isEdited == isUnchanged)
-                refresh();
-        });
+        connect(&pane->editor(), &CodeEditor::codeChanged, this, &CodingPage::takeEdit);
     }
 
     connect(m_command, &CommandBar::testRequested, this, [this] {
@@ -162,10 +176,36 @@ void CodingPage::switchTo(std::optional<ProgramStage> stage)
     m_state->lastFailure.reset();
     m_stages->setVisible(stage.has_value());
     m_command->setVisible(!stage);
-    setFocusProxy(stage ? static_cast<QWidget *>(&m_courseSource->editor()) : m_command);
     m_report->task().setStage(stage);
-    m_report->showTab(ReportTabs::Tab::Task);
+    m_report->tryPane().endProcesses();
     clearResult();
+    showSupplied(stage == ProgramStage::Race && !m_state->passed.contains(ProgramStage::Race) && !m_state->lacksPython());
+}
+
+void CodingPage::showSupplied(bool showsSupplied)
+{
+    m_state->showsSupplied = showsSupplied;
+    m_report->showTab(showsSupplied ? ReportTabs::Tab::Try : ReportTabs::Tab::Task);
+}
+
+/// A running test is now about other code, so it ends, and F5 starts a new one.
+void CodingPage::takeEdit()
+{
+    if (!m_state->testedCode || !source() || m_state->isEdited == (source()->editor().code() != m_state->testedCode))
+        return;
+    m_runner->stop();
+    refresh();
+}
+
+bool CodingPage::isTrying() const
+{
+    return m_report->currentTab() == ReportTabs::Tab::Try;
+}
+
+/// Null if the command names no text file. The other tabs are about the student's own code.
+CodeEditor *CodingPage::shownEditor() const
+{
+    return m_state->showsSupplied && isTrying() ? &m_supplied->editor() : source() ? &source()->editor() : nullptr;
 }
 
 void CodingPage::setPassedStages(const QList<ProgramStage> &passed)
@@ -199,6 +239,7 @@ QList<ProgramCheck> CodingPage::checks() const
 void CodingPage::clearResult()
 {
     m_state->test.reset();
+    m_state->testedCode.reset();
     m_state->error.reset();
     m_state->message.clear();
     m_runner->stop();
@@ -248,6 +289,8 @@ void CodingPage::test()
     clearResult();
     if (SourcePane *pane = source())
         pane->editor().finishComposing();
+    m_state->showsSupplied = false;
+    m_report->tryPane().endProcesses();
     m_runner->begin(checks());
     m_report->showTab(ReportTabs::Tab::Checks);
     const std::optional<ProgramStage> stage = m_state->stage;
@@ -276,7 +319,9 @@ void CodingPage::testCourseFile(ProgramStage stage)
         return m_report->showTab(ReportTabs::Tab::Task);
     }
     m_state->testedCode = m_courseSource->editor().code();
-    m_runner->run([code = m_state->testedCode, stage](const TestObserver &observer) { return testStage(code, stage, observer); });
+    m_runner->run([code = m_courseSource->editor().code(), stage](const TestObserver &observer) {
+        return testStage(code, stage, observer);
+    });
 }
 
 void CodingPage::testOwnProgram()
@@ -325,17 +370,25 @@ void CodingPage::finishTest(const HandlerTest &outcome)
         return;
     showMarks();
     const std::optional<ProgramStage> open = stage ? outcome.firstOpenStage(*stage) : std::nullopt;
-    source()->file().addVersion({hasFailed || open ? SourceVersion::Kind::Failed : SourceVersion::Kind::Passed,
-                                 m_state->testedCode.toUtf8(), open && !outcome.report.trouble ? open : stage});
+    const QString code = m_state->testedCode.value_or(QString());
+    source()->file().addVersion({hasFailed || open ? SourceVersion::Kind::Failed : SourceVersion::Kind::Passed, code.toUtf8(),
+                                 open && !outcome.report.trouble ? open : stage});
     if (stage)
-        Q_EMIT tested(m_state->testedCode, passed);
+        Q_EMIT tested(code, passed);
 }
 
 /// Line numbers refer to the tested code, so nothing is marked once it has been edited.
 void CodingPage::showMarks()
 {
-    if (source() && source()->editor().code() == m_state->testedCode)
-        source()->editor().setMarks(m_report->result().marksIn(QFileInfo(source()->file().path()).fileName()));
+    CodeEditor *editor = shownEditor();
+    if (!editor)
+        return;
+    if (isTrying())
+        editor->setMarks(m_report->tryPane().marks());
+    else if (source() && editor->code() == m_state->testedCode)
+        editor->setMarks(m_report->result().marksIn(QFileInfo(source()->file().path()).fileName()));
+    else
+        editor->setMarks({});
 }
 
 void CodingPage::showHint()
@@ -354,6 +407,8 @@ CodingHeadline CodingPage::headline() const
         const int current = std::min(m_runner->checksDone() + 1, m_runner->checkCount());
         return {tr("Testing…"), tr("Check %1 of %2: %3").arg(current).arg(m_runner->checkCount()).arg(m_runner->currentTitle())};
     }
+    if (isTrying() && !state.lacksPython())
+        return m_report->tryPane().headline();
     if (state.error)
         return {tr("The test could not run."), state.error->text(), CodingHeadline::Tone::Warning};
     if (state.lacksPython())
@@ -369,6 +424,9 @@ CodingHeadline CodingPage::headline() const
                             ? tr("The previous version passed.")
                             : tr("Previous version: %1 %2").arg(result.title, result.detail)};
     }
+    if (state.testedCode)
+        return {tr("The test was cancelled."),
+                state.isEdited ? tr("The code has changed. Press F5 to test it.") : tr("Press F5 to start it again.")};
     if (state.stage)
         return {stageText(*state.stage).goal,
                 stagePosition(*state.stage) + u' ' + tr("Edit the code, then press F5 to test it.")};
@@ -382,7 +440,40 @@ QString CodingPage::trustWarning()
 
 void CodingPage::refresh()
 {
-    m_state->isEdited = m_state->test && source() && source()->editor().code() != m_state->testedCode;
+    m_state->isEdited = m_state->testedCode && source() && source()->editor().code() != m_state->testedCode;
+    const State &state = *m_state;
+    refreshSource();
+    refreshBanner();
+    m_course->setText(QStringLiteral("☰ ") + tr("Course"));
+    if (state.stage)
+        m_stages->showStages(*state.stage, state.passed, state.failed);
+    m_report->setOutdated(state.isEdited);
+    m_report->task().setWarning(state.python && !*state.python ? state.python->error().text() : QString());
+    refreshStatus();
+}
+
+void CodingPage::refreshSource()
+{
+    CodeEditor *editor = shownEditor();
+    TryPane::Target target;
+    if (editor == &m_supplied->editor())
+        target = {editor};
+    else if (m_state->stage)
+        target = {editor, &m_courseSource->file()};
+    else if (editor && editor->isPython() && m_state->command)
+        target = {editor, &m_ownSource->file(), *m_state->command};
+    m_sources->setVisible(editor != nullptr);
+    if (editor)
+        m_sources->setCurrentWidget(editor->parentWidget());
+    if (QWidget *first = m_state->stage ? static_cast<QWidget *>(editor) : m_command; first != focusProxy())
+        setFocusProxy(first);
+    m_report->tryPane().setTarget(target);
+    m_report->setCanTry(target.editor != nullptr);
+}
+
+void CodingPage::refreshBanner()
+{
+    const bool showsSupplied = shownEditor() == &m_supplied->editor();
     const State &state = *m_state;
     const bool isIdle = state.stage && !isTesting();
     const bool hasPassed = state.stage &&
@@ -394,18 +485,13 @@ void CodingPage::refresh()
     m_banner->showHeadline(headline());
     CodingBanner::offer(*m_cancel, isTesting(), tr("Cancel"));
     CodingBanner::offer(*m_lookAgain, isIdle && state.lacksPython(), tr("Look again"));
-    CodingBanner::offer(*m_hint, isIdle && hasHint && !(state.test && hasPassed), tr("Hint"));
+    CodingBanner::offer(*m_hint, isIdle && hasHint && !showsSupplied && !(state.test && hasPassed), tr("Hint"));
+    m_switchHandler->setProperty(kPrimaryProperty, showsSupplied && m_report->tryPane().hasFailure());
+    CodingBanner::offer(*m_switchHandler, isIdle && state.stage == ProgramStage::Race && !state.lacksPython(),
+                        showsSupplied ? tr("Open my handler") : tr("Race exercise"));
     CodingBanner::offer(*m_next, isIdle && (hasPassed || state.lacksPython()), hasPassed ? tr("Next") : tr("Skip for now"));
     if (hadFocus && !m_banner->isAncestorOf(QApplication::focusWidget())) // Its button was hidden.
         setFocus();
-    m_course->setText(QStringLiteral("☰ ") + tr("Course"));
-    if (state.stage)
-        m_stages->showStages(*state.stage, state.passed, state.failed);
-    m_sources->setVisible(source() != nullptr);
-    if (source())
-        m_sources->setCurrentWidget(source());
-    m_report->task().setWarning(state.python && !*state.python ? state.python->error().text() : QString());
-    refreshStatus();
 }
 
 void CodingPage::refreshStatus()
@@ -426,6 +512,13 @@ void CodingPage::changeEvent(QEvent *event)
             lookForPython();
     }
     QWidget::changeEvent(event);
+}
+
+void CodingPage::hideEvent(QHideEvent *event)
+{
+    if (!event->spontaneous()) // A minimised window is still on this page.
+        m_report->tryPane().endProcesses();
+    QWidget::hideEvent(event);
 }
 
 void CodingPage::resizeEvent(QResizeEvent *event)

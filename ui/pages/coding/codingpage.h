@@ -14,6 +14,7 @@ class QStackedWidget;
 namespace retrylab {
 
 class ChipButton;
+class CodeEditor;
 class CodingBanner;
 class CommandBar;
 class CoursePane;
@@ -21,6 +22,7 @@ class ElidedLabel;
 class ReportTabs;
 class SourcePane;
 class StageBar;
+class SuppliedPane;
 class TestRunner;
 struct CodingHeadline;
 struct HandlerTest;
@@ -40,7 +42,7 @@ public:
     void setPassedStages(const QList<ProgramStage> &passed);
     /// Code from stored or imported progress. It is used if the student has no file yet.
     void offerCode(const QString &code);
-    /// Starts a test, or cancels the running one.
+    /// Starts a test, or cancels the running one. An edit also cancels it.
     void test();
     bool isTesting() const;
 
@@ -55,6 +57,7 @@ Q_SIGNALS:
 
 protected:
     void changeEvent(QEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
@@ -65,6 +68,10 @@ private:
     void switchTo(std::optional<ProgramStage> stage);
     void clearResult();
     SourcePane *source() const;
+    CodeEditor *shownEditor() const;
+    bool isTrying() const;
+    void showSupplied(bool showsSupplied);
+    void takeEdit();
     QList<ProgramCheck> checks() const;
     void lookForPython(const std::function<void()> &done = {});
     void resolveCommand(const std::function<void()> &done = {});
@@ -77,18 +84,21 @@ private:
     CodingHeadline headline() const;
     static QString trustWarning();
     void refresh();
+    void refreshBanner();
+    void refreshSource();
     void refreshStatus();
 
     std::unique_ptr<State> m_state;
     TestRunner *m_runner;
     CodingBanner *m_banner;
-    QPushButton *m_cancel, *m_lookAgain, *m_hint, *m_next;
+    QPushButton *m_cancel, *m_lookAgain, *m_hint, *m_switchHandler, *m_next;
     ChipButton *m_course;
     StageBar *m_stages;
     CommandBar *m_command;
     QStackedWidget *m_sources;
     CoursePane *m_courseSource;
     SourcePane *m_ownSource;
+    SuppliedPane *m_supplied;
     ReportTabs *m_report;
     ElidedLabel *m_status;
 };

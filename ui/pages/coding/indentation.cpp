@@ -1,5 +1,7 @@
 #include "pages/coding/indentation.h"
 
+#include "pages/coding/pythonlines.h"
+
 #include <QRegularExpression>
 #include <QTextBlock>
 #include <QTextCursor>
@@ -41,6 +43,29 @@ QString statementStart(QTextBlock block, QString line)
             return unmatched == 0 ? line : last; // Otherwise the statement goes on.
     }
     return last;
+}
+
+/// Keeps the width that the indentation appears to have.
+QString withPlainIndentation(const QString &line, int startColumn, bool usesTabs)
+{
+    constexpr QChar kIdeographicSpace{0x3000};
+    int column = startColumn, length = 0;
+    for (; length < line.size() && (line[length].isSpace() || line[length].category() == QChar::Other_Format); ++length) {
+        const QChar space = line[length];
+        column += space == u'\t' ? kIndentWidth - column % kIndentWidth : space == kIdeographicSpace ? 2 : int(space.isSpace());
+    }
+    const int width = column - startColumn, tabs = usesTabs ? width / kIndentWidth : 0;
+    return QString(tabs, u'\t') + QString(width - tabs * kIndentWidth, u' ') + line.sliced(length);
+}
+
+bool isIndentedWithTabs(const QString &code)
+{
+    const QStringList lines = code.split(u'\n');
+    const QList<LineStart> starts = pythonLineStarts(code);
+    QString firstCharacters;
+    for (qsizetype i = 0; i < lines.size(); ++i)
+        firstCharacters += lines[i].left(starts[i] == LineStart::Statement ? 1 : 0);
+    return firstCharacters.contains(u'\t') && !firstCharacters.contains(u' ');
 }
 
 /// A selection that ends at the start of a line does not include that line.
@@ -103,6 +128,23 @@ bool deleteIndentBefore(QTextCursor &cursor)
     cursor.setPosition(cursor.position() - lastLevelLength(before), QTextCursor::KeepAnchor);
     cursor.removeSelectedText();
     return true;
+}
+
+void insertPastedCode(QTextCursor &cursor, const QString &text)
+{
+    static const QRegularExpression lineBreak(QStringLiteral("\r\n?|\n"));
+    cursor.beginEditBlock();
+    cursor.removeSelectedText();
+    const QString code = cursor.document()->toPlainText(), before = cursor.block().text().left(cursor.positionInBlock());
+    const bool usesTabs = isIndentedWithTabs(code);
+    QStringList lines = text.split(lineBreak);
+    const QList<LineStart> starts = pythonLineStarts(code.left(cursor.position()) + lines.join(u'\n')).last(lines.size());
+    for (qsizetype i = before.trimmed().isEmpty() ? 0 : 1; i < lines.size(); ++i) {
+        if (starts[i] != LineStart::String)
+            lines[i] = withPlainIndentation(lines[i], i == 0 ? int(before.count(u' ')) : 0, usesTabs);
+    }
+    cursor.insertText(lines.join(u'\n'));
+    cursor.endEditBlock();
 }
 
 } // namespace retrylab

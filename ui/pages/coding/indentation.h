@@ -1,5 +1,7 @@
 #pragma once
 
+#include <QString>
+
 class QTextCursor;
 
 namespace retrylab {
@@ -16,5 +18,9 @@ void indentAt(QTextCursor &cursor);
 void unindentAt(const QTextCursor &cursor);
 /// If only spaces precede the cursor, deletes them back to the previous level and returns true.
 bool deleteIndentBefore(QTextCursor &cursor);
+
+/// Inserts Python code. Its indentation is converted to spaces, or to tabs if the rest of the file uses only those. String
+/// literals are left alone.
+void insertPastedCode(QTextCursor &cursor, const QString &text);
 
 } // namespace retrylab

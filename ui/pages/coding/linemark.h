@@ -4,14 +4,22 @@
 
 namespace retrylab {
 
-/// A coloured row in the editor, with a label below it.
+/// A coloured row in the editor, with a label.
 struct LineMark
 {
-    enum class Kind { Current, OtherProcess, Fault };
+    /// Of several marks on a line, the last kind in this list colours the row.
+    enum class Kind {
+        Note,      ///< Only a label.
+        KillPoint, ///< A dashed line above the row.
+        Current,
+        OtherProcess,
+        Fault,
+    };
 
     int line = 0; ///< 1-based.
     Kind kind = Kind::Current;
-    QString label = {}; ///< May be empty.
+    QString label = {};         ///< May be empty.
+    bool prefersMargin = false; ///< The label goes to the right of the code if it fits, so that the lines do not move.
 
     bool operator==(const LineMark &) const = default;
 };

@@ -18,6 +18,8 @@ constexpr int kMarkLabelFlags = Qt::TextWordWrap | Qt::AlignTop;
 std::pair<QColor, QColor> markColors(LineMark::Kind kind, const Colors &colors)
 {
     switch (kind) {
+    case LineMark::Kind::Note: return {colors.text, colors.window};
+    case LineMark::Kind::KillPoint: return {colors.bad, Qt::transparent};
     case LineMark::Kind::Current: return {colors.transaction, colors.transactionFill};
     case LineMark::Kind::OtherProcess: return {colors.warn, colors.warnFill};
     case LineMark::Kind::Fault: break;
@@ -45,17 +47,18 @@ void MarkLayout::relayOut()
     requestUpdate();
 }
 
-QFont MarkLayout::labelFont() const
+QFont MarkLayout::labelFont(const LineMark &mark) const
 {
     QFont font = document()->defaultFont();
-    font.setBold(true);
+    font.setBold(mark.kind != LineMark::Kind::Note);
+    font.setItalic(mark.kind == LineMark::Kind::Note);
     return font;
 }
 
 /// Its top is 0. A label starts where the code of its line does.
 QRectF MarkLayout::labelRect(const QTextBlock &block, const LineMark &mark) const
 {
-    const QFontMetricsF metrics(labelFont());
+    const QFontMetricsF metrics(labelFont(mark));
     const QString text = block.text();
     const auto spaces = std::ranges::find_if(text, [](QChar c) { return c != u' '; }) - text.begin();
     const qreal margin = document()->documentMargin();
@@ -66,33 +69,54 @@ QRectF MarkLayout::labelRect(const QTextBlock &block, const LineMark &mark) cons
     return rect;
 }
 
+/// The marks of a block, with their labels relative to its top.
+QList<std::pair<LineMark, QRectF>> MarkLayout::placedMarks(const QTextBlock &block) const
+{
+    constexpr qreal kGap = 10;
+    QList<std::pair<LineMark, QRectF>> placed;
+    const QRectF row = QPlainTextDocumentLayout::blockBoundingRect(block);
+    qreal right = m_viewWidth - document()->documentMargin(), bottom = row.height();
+    for (const LineMark &mark : m_marks) {
+        if (mark.line != block.blockNumber() + 1)
+            continue;
+        const qreal width = QFontMetricsF(labelFont(mark)).horizontalAdvance(mark.label) + 2;
+        if (mark.prefersMargin && right - width >= row.width() + kGap) {
+            placed.append({mark, {right - width, 0, width, row.height()}});
+            right -= width + kGap;
+        } else {
+            placed.append({mark, labelRect(block, mark).translated(0, bottom)});
+            bottom = placed.constLast().second.bottom();
+        }
+    }
+    return placed;
+}
+
 QRectF MarkLayout::blockBoundingRect(const QTextBlock &block) const
 {
     QRectF rect = QPlainTextDocumentLayout::blockBoundingRect(block);
-    for (const LineMark &mark : m_marks) {
-        if (mark.line == block.blockNumber() + 1)
-            rect.setHeight(rect.height() + labelRect(block, mark).height());
-    }
+    for (const auto &[mark, label] : placedMarks(block))
+        rect.setHeight(std::max(rect.height(), label.bottom()));
     return rect;
 }
 
 void MarkLayout::paintMarks(QPainter &painter, const QTextBlock &block, qreal top, const Colors &colors) const
 {
     const QRectF row(0, top, m_viewWidth, QPlainTextDocumentLayout::blockBoundingRect(block).height());
-    qreal y = row.bottom();
-    LineMark::Kind strongest = LineMark::Kind::Current;
-    painter.setFont(labelFont());
-    for (const LineMark &mark : m_marks) {
-        if (mark.line != block.blockNumber() + 1)
-            continue;
+    const auto placed = placedMarks(block);
+    LineMark::Kind strongest = LineMark::Kind::KillPoint;
+    for (const auto &[mark, label] : placed)
         strongest = std::max(strongest, mark.kind);
-        painter.fillRect(row, markColors(strongest, colors).second);
+    painter.fillRect(row, markColors(strongest, colors).second);
+    for (const auto &[mark, place] : placed) {
         const auto [ink, fill] = markColors(mark.kind, colors);
-        const QRectF label = labelRect(block, mark).translated(0, y);
-        painter.fillRect(QRectF(0, y, m_viewWidth, label.height()), fill);
+        const QRectF label = place.translated(0, top);
+        painter.fillRect(place.top() > 0 ? QRectF(0, label.top(), m_viewWidth, label.height()) : label, fill);
+        painter.setFont(labelFont(mark));
         painter.setPen(ink);
         painter.drawText(label, kMarkLabelFlags, mark.label);
-        y = label.bottom();
+        painter.setPen(QPen(ink, 2, Qt::DashLine));
+        if (mark.kind == LineMark::Kind::KillPoint)
+            painter.drawLine(row.topLeft(), row.topRight());
     }
 }
 

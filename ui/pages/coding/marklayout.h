@@ -10,7 +10,7 @@ namespace retrylab {
 
 struct Colors;
 
-/// Makes room for the labels of marks below their lines, without changing the document, and paints the marks.
+/// Paints marks. A label that does not fit beside its line gets room below it, without a change to the document.
 class MarkLayout : public QPlainTextDocumentLayout
 {
 public:
@@ -26,8 +26,9 @@ public:
     void paintMarks(QPainter &painter, const QTextBlock &block, qreal top, const Colors &colors) const;
 
 private:
-    QFont labelFont() const;
+    QFont labelFont(const LineMark &mark) const;
     QRectF labelRect(const QTextBlock &block, const LineMark &mark) const;
+    QList<std::pair<LineMark, QRectF>> placedMarks(const QTextBlock &block) const;
     void relayOut();
 
     QList<LineMark> m_marks;

@@ -158,7 +158,7 @@ private:
         case Kind::Pause: set(ItemKind::Wait, Tone::Warn, lane); break;
         case Kind::Caught:
         case Kind::Error: set(ItemKind::Step, Tone::Warn, lane); break;
-        case Kind::Reply: set(ItemKind::Message, Tone::Good, lane, 0); break;
+        case Kind::Reply: set(ItemKind::Message, event.isChecked ? Tone::Good : Tone::Plain, lane, 0); break;
         case Kind::NoReply: set(ItemKind::LostMessage, Tone::Warn, lane, 0); break;
         case Kind::Kill:
             item.text = PlaybackRunText::tr("killed");

@@ -13,18 +13,23 @@ class ChipButton;
 class ElidedLabel;
 class ResultPane;
 class TaskView;
+class TryPane;
 
-/// The right half of the coding page. It shows one of the task, the result, the list of checks and the program's output.
+/// The right half of the coding page. It shows one of the task, Try it, the result, the list of checks and the program's output.
 class ReportTabs : public Card
 {
     Q_OBJECT
 public:
-    enum class Tab { Task, Result, Checks, Output };
+    enum class Tab { Task, Try, Result, Checks, Output };
 
     ReportTabs();
 
     TaskView &task() const { return *m_task; }
     ResultPane &result() const { return *m_result; }
+    TryPane &tryPane() const { return *m_try; }
+    void setCanTry(bool canTry);
+    /// The code has changed since the test.
+    void setOutdated(bool isOutdated);
     Tab currentTab() const;
     void showTab(Tab tab);
 
@@ -47,10 +52,13 @@ private:
     QList<ChipButton *> m_links; ///< Indexed by Tab.
     QStackedWidget *m_stack;
     TaskView *m_task;
+    TryPane *m_try;
     ResultPane *m_result;
     CheckListView *m_checks;
     QPlainTextEdit *m_output;
     std::optional<HandlerTest> m_test;
+    QList<ExecutedStep> m_survived;
+    bool m_isOutdated = false;
 };
 
 } // namespace retrylab

@@ -93,6 +93,7 @@ struct DiagramData
 {
     QStringList events; ///< The description of each.
     std::function<Sequence(StepDetail)> diagram;
+    bool hasEnded = true; ///< Otherwise it is not folded, and scrolls to its latest event.
 };
 
 /// What a sequence diagram shows.

@@ -192,6 +192,8 @@ bool TimelineView::isBeforeFirstRun() const
 
 bool TimelineView::hasEnded() const
 {
+    if (m_data)
+        return m_data->hasEnded;
     return !m_timeline || (m_timeline->latest().hasEnded() && m_timeline->experiment().clients > 0);
 }
 

@@ -1,0 +1,264 @@
+#include "pages/coding/codeeditor.h"
+#include "pages/coding/codingpage.h"
+#include "pages/coding/pythonlines.h"
+#include "pages/coding/trypane.h"
+#include "support/files/atomicwrite.h"
+#include "support/i18n/language.h"
+#include "support/labtest.h"
+#include "support/stagesolution.h"
+#include "widgets/theme.h"
+
+#include <QApplication>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QSettings>
+#include <QSignalSpy>
+#include <QSlider>
+#include <QTableView>
+#include <QTextBlock>
+
+using namespace retrylab;
+
+/// The Try it tab of the coding page.
+class TestTryIt : public QObject
+{
+    Q_OBJECT
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<CodingPage> m_page;
+
+    TryPane &pane() const { return *m_page->findChild<TryPane *>(); }
+    CodeEditor *editor() const
+    {
+        auto editors = m_page->findChildren<CodeEditor *>();
+        editors.removeIf([](const CodeEditor *one) { return !one->isVisible(); });
+        return editors.value(0);
+    }
+    QString title() const { return m_page->findChild<QLabel *>("codingTitle")->text(); }
+    QString detail() const { return m_page->findChild<QLabel *>("codingDetail")->text(); }
+    int rows(const char *table) const { return pane().findChild<QTableView *>(table)->model()->rowCount(); }
+    int lineOf(const QString &text) const { return int(editor()->code().section(text, 0, 0).count(u'\n')) + 1; }
+    QString labelsAt(int line) const
+    {
+        QStringList labels;
+        for (const LineMark &mark : editor()->marks()) {
+            if (mark.line == line)
+                labels << mark.label;
+        }
+        return labels.join(u'|');
+    }
+    void settle() const { QTRY_VERIFY_WITH_TIMEOUT(!pane().isBusy(), 60'000); }
+    void click(const char *name, int times = 1) const
+    {
+        for (auto *button = m_page->findChild<QPushButton *>(name); times > 0; --times) {
+            QVERIFY2(button && button->isVisible() && button->isEnabled(), name);
+            QTest::mouseClick(button, Qt::LeftButton);
+            settle();
+        }
+    }
+    void clickLineNumber(int line) const
+    {
+        editor()->setTextCursor(QTextCursor(editor()->document()->findBlockByNumber(line - 1)));
+        QTest::mouseClick(editor()->findChild<QWidget *>("lineNumbers"), Qt::LeftButton, {},
+                          {8, editor()->cursorRect().center().y()});
+        settle();
+    }
+    void press(Qt::Key key, int times = 1) const
+    {
+        for (; times > 0; --times) {
+            QTest::keyClick(QApplication::focusWidget(), key);
+            settle();
+        }
+    }
+    void openCode(const QString &code)
+    {
+        m_page->showStage(ProgramStage::Crash);
+        QTRY_VERIFY(!editor()->isReadOnly());
+        editor()->replaceCode(code);
+    }
+    void checkFit(const QString &picture) const
+    {
+        QCoreApplication::processEvents();
+        const QPixmap painted = m_page->grab();
+        if (const QString pictures = qEnvironmentVariable("RETRYLAB_PICTURES"); !pictures.isEmpty())
+            painted.save(pictures + "/try-" + picture + ".png");
+        QCoreApplication::processEvents();
+        QCOMPARE(m_page->size(), QSize(1024, 670));
+    }
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        QCoreApplication::setOrganizationName("retrylab-test");
+        QCoreApplication::setApplicationName("retrylab-test");
+        QSettings::setDefaultFormat(QSettings::IniFormat);
+    }
+    void init()
+    {
+        failOnWarnings();
+        m_folder = std::make_unique<QTemporaryDir>();
+        qputenv("XDG_DATA_HOME", m_folder->path().toUtf8());
+        QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_folder->path());
+        Language::use("en");
+        applyScheme(Scheme::Light);
+        m_page = std::make_unique<CodingPage>();
+        m_page->resize(1024, 670);
+        m_page->show();
+        QVERIFY(QTest::qWaitForWindowActive(m_page.get()));
+    }
+    void cleanup()
+    {
+        m_page.reset();
+        QVERIFY(QTest::qWaitFor([] { return childProcesses().isEmpty(); }, 30'000));
+    }
+
+    void aKillPointBelongsToAStatement()
+    {
+        const QString code = "a = ('(',  # )\n\n     1)\n\n# c\nb = \"\"\"\n)\n\"\"\" \\\n    + 'x'\nc = 1\n";
+        QList<int> starts;
+        for (int line = 1; line <= 11; ++line)
+            starts << statementLineAt(code, line);
+        QCOMPARE(starts, (QList{1, 1, 1, 6, 6, 6, 6, 6, 6, 10, 0}));
+    }
+
+    void findsTheFatalLineAndChecksTheFix()
+    {
+        const QSignalSpy tested(m_page.get(), &CodingPage::tested);
+        openCode(codeAfterHints(2));
+        const int fatal = lineOf("INSERT INTO requests") - 1;
+        clickLineNumber(fatal + 1);
+        QCOMPARE(labelsAt(fatal), "✕ kill point");
+        checkFit("point");
+        click("trySend");
+        QCOMPARE(title(), QString("Process 1 was killed before line %1.").arg(fatal));
+        QVERIFY(rows("jobs") == 1 && rows("requests") == 0);
+        click("trySendAndStep");
+        click("tryStep1", 6);
+        QCOMPARE(labelsAt(lineOf("old = ")), "no row · old = None");
+        checkFit("step");
+        click("tryContinue1");
+        QCOMPARE(title(), "The retry created a duplicate job.");
+        QVERIFY(detail().endsWith("It had committed a job, but no record."));
+        checkFit("duplicate");
+        QTest::keyClick(pane().findChild<QSlider *>("tryPosition"), Qt::Key_Home);
+        QVERIFY(rows("jobs") == 0 && title().contains("earlier moment"));
+
+        editor()->replaceCode(codeAfterHints(3));
+        clickLineNumber(fatal + 1);
+        click("trySend");
+        QVERIFY(rows("jobs") == 2 && detail().contains("never reached") && detail().contains("not checked"));
+        click("tryEmpty");
+        clickLineNumber(fatal + 1);
+        click("trySend", 2);
+        QCOMPARE(title(), "Process 1 replied NEW 1.");
+        QCOMPARE(pane().headline().tone, CodingHeadline::Tone::Neutral);
+        QVERIFY(tested.isEmpty());
+    }
+
+    void doesNotBlameNewCodeForOldRows()
+    {
+        openCode(starterCode());
+        click("showTry");
+        click("trySend");
+        editor()->replaceCode(codeAfterHints(1));
+        QVERIFY(editor()->marks().isEmpty());
+        click("trySend");
+        QVERIFY(rows("jobs") == 2 && detail().contains("earlier version"));
+    }
+
+    void racesTheSuppliedHandlerThenTestsTheStudents()
+    {
+        const QSignalSpy tested(m_page.get(), &CodingPage::tested);
+        openCode(codeAfterHints(4));
+        m_page->showStage(ProgramStage::Race);
+        QVERIFY(editor()->isReadOnly() && editor()->code().contains("INSERT OR IGNORE"));
+        click("trySendAndStep", 2);
+        click("tryStep1", 6);
+        click("tryStep2", 5);
+        QCOMPARE(title(), QString("Process 2 waits for the write lock at line %1.").arg(lineOf("BEGIN")));
+        checkFit("wait");
+        Language::use("ko");
+        applyScheme(Scheme::Dark);
+        checkFit("wait-ko");
+        QVERIFY(title().contains("잠금"));
+        Language::use("en");
+        click("tryContinue1");
+        click("tryContinue2");
+        QVERIFY(rows("jobs") == 2 && rows("requests") == 1 && detail().contains("INSERT OR IGNORE"));
+        checkFit("race");
+        m_page->test();
+        QTRY_COMPARE_WITH_TIMEOUT(tested.size(), 1, 120'000);
+        QCOMPARE(tested[0][0].toString(), codeAfterHints(4));
+        click("showTry");
+        QVERIFY(rows("jobs") == 0 && editor()->code() == codeAfterHints(4));
+    }
+
+    void worksByKeyboard()
+    {
+        openCode("a = 1\nprint('<b>', a)\ntry:\n    a / 0\nexcept Exception:\n    b = 2\nprint('NEW 1')");
+        m_page->setFocus();
+        editor()->moveCursor(QTextCursor::End);
+        press(Qt::Key_F9);
+        press(Qt::Key_Tab);
+        press(Qt::Key_Return);
+        press(Qt::Key_Tab, 2);
+        press(Qt::Key_Space, 6); // Two more than it has steps.
+        QCOMPARE(title(), "Process 1 was killed before line 7.");
+        QCOMPARE(labelsAt(4), "ZeroDivisionError: division by zero");
+        QCOMPARE(labelsAt(5), "caught ZeroDivisionError");
+        QCOMPARE(pane().findChild<QPlainTextEdit *>("tryOutput")->toPlainText(), "<b> 1");
+    }
+
+    void stopsAnEndlessLoopAndShowsErrors()
+    {
+        openCode("a = 1\nwhile True: pass\n");
+        click("showTry");
+        QTest::mouseClick(pane().findChild<QPushButton *>("trySend"), Qt::LeftButton);
+        QTRY_COMPARE_WITH_TIMEOUT(title(), "Process 1 is running, last seen at line 2.", 60'000);
+        click("tryKill1");
+        QCOMPARE(labelsAt(2), "✕ stopped here");
+        editor()->replaceCode("a = 1\nif a\n");
+        click("trySendAndStep");
+        QVERIFY(labelsAt(2).startsWith("✕ SyntaxError") && detail().startsWith("Line 2: SyntaxError"));
+    }
+
+    void editingLeavingOrQuittingEndsProcesses()
+    {
+        openCode(codeAfterHints(4));
+        const QList<std::function<void()>> ways{[this] { QTest::keyClick(editor(), Qt::Key_Return); }, [this] { m_page->hide(); },
+                                                [this] { m_page->showStage(ProgramStage::Replay); }, [this] { m_page.reset(); }};
+        for (const auto &leave : ways) {
+            m_page->show();
+            click("showTry");
+            click("trySendAndStep", 2);
+            QTRY_COMPARE(childProcesses().size(), 2);
+            leave();
+            QTRY_VERIFY(childProcesses().isEmpty() && (!m_page || !pane().isBusy()));
+        }
+    }
+
+    void runsATeachersFileWithItsImports()
+    {
+        QVERIFY(writeWhole(m_folder->filePath("words.py"), "def hello():\n    print('one\\ntwo\\nthree\\nfour')\n"));
+        QVERIFY(writeWhole(m_folder->filePath("demo.py"), "pass\n"));
+        m_page->findChild<QLineEdit *>("programCommand")->setText("python3 " + m_folder->filePath("demo.py"));
+        m_page->showOwnProgram();
+        QTRY_VERIFY(editor() && editor()->code() == "pass\n");
+        editor()->replaceCode("import words\nwords.hello()\n" + codeAfterHints(4));
+        click("showTry");
+        click("trySendAndStep");
+        click("tryStep1");
+        QCOMPARE(labelsAt(lineOf("print(submit")), "process 1");
+        pane().findChild<QLineEdit *>("try-payload")->setText("보고서 '%1'");
+        click("trySend");
+        click("tryContinue1");
+        QCOMPARE(title(), "Process 1 replied PAYLOAD_CONFLICT.");
+        QCOMPARE(pane().findChild<QTableView *>("jobs")->model()->index(0, 2).data().toString(), "보고서 '%1'");
+        Language::use("ko");
+        checkFit("own");
+    }
+};
+
+RETRYLAB_TEST(TestTryIt)
+#include "tst_tryit.moc"

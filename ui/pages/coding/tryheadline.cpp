@@ -1,0 +1,216 @@
+#include "pages/coding/tryheadline.h"
+
+#include "handlers/interactive/interactiverun.h"
+#include "handlers/report/failuretext.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+/// For a run with at least one attempt.
+class TryHeadline
+{
+    Q_DECLARE_TR_FUNCTIONS(TryHeadline)
+
+public:
+    explicit TryHeadline(const InteractiveRun &run) : m_run(run), m_attempt(run.attempts[run.active]) {}
+
+    CodingHeadline build() const
+    {
+        CodingHeadline headline = m_attempt.hasEnded() ? ended() : live();
+        if (m_run.failure && m_run.hasCurrentFailure()) {
+            headline = failed(*m_run.failure);
+        } else if (m_run.failure) {
+            const QString unchecked = tr(
+                "An earlier request went wrong, so this one is not checked. Press Empty tables to start again.");
+            headline.detail = headline.tone == Tone::Neutral ? unchecked : headline.detail + u' ' + unchecked;
+            headline.tone = Tone::Warning;
+        }
+        for (int process = 0; process < InteractiveRun::maxProcesses; ++process) {
+            const Attempt *one = m_run.attemptOf(process);
+            if (one && one->killLine > 0 && one->hasEnded() && !one->wasKilled()) {
+                headline.detail.prepend(tr("Line %1 was never reached, so the process was not killed.").arg(one->killLine) +
+                                        u' ');
+                headline.tone = std::max(headline.tone, Tone::Warning);
+            }
+        }
+        return headline;
+    }
+
+private:
+    using Attempt = InteractiveRun::Attempt;
+    using State = SteppedProcess::State;
+    using Tone = CodingHeadline::Tone;
+
+    static QString committedText(const Attempt &attempt)
+    {
+        if (attempt.addedJobs > 0)
+            return attempt.addedRecords > 0 ? tr("It had committed a job and a record.")
+                                            : tr("It had committed a job, but no record.");
+        return attempt.addedRecords > 0 ? tr("It had committed a record, but no job.")
+                                        : tr("It had committed no new job or record.");
+    }
+
+    /// Empty unless this is the retry after a kill.
+    QString earlierKillText() const
+    {
+        const Attempt *killed = m_run.killedBeforeRetry();
+        if (!killed)
+            return {};
+        const bool hasLine = killed->status.wasKilledBeforeLine && killed->code == m_attempt.code;
+        return (hasLine ? tr("The previous attempt was killed before line %1.").arg(killed->line())
+                        : tr("The previous attempt was killed.")) +
+               u' ' + committedText(*killed);
+    }
+
+    static QString stateText(const Attempt &attempt)
+    {
+        const auto atLine = [&attempt](const QString &text) { return text.arg(attempt.process + 1).arg(attempt.line()); };
+        const auto lock = attempt.status.awaitedLock;
+        switch (attempt.status.state) {
+        case State::Running:
+            return attempt.line() > 0 ? atLine(tr("Process %1 is running, last seen at line %2."))
+                                      : tr("Process %1 is starting.").arg(attempt.process + 1);
+        case State::Paused: return atLine(tr("Process %1 runs line %2 next."));
+        case State::Sleeping:
+            return atLine(!lock                     ? tr("Process %1 sleeps at line %2.")
+                          : lock == LockKind::Write ? tr("Process %1 waits for the write lock at line %2.")
+                                                    : tr("Process %1 waits for a lock at line %2."));
+        case State::Ended: break;
+        }
+        if (attempt.status.wasKilledBeforeLine)
+            return atLine(tr("Process %1 was killed before line %2."));
+        if (attempt.wasKilled())
+            return attempt.line() > 0 ? atLine(tr("Process %1 was killed, last seen at line %2."))
+                                      : tr("Process %1 was killed.").arg(attempt.process + 1);
+        return attempt.exchange.reply
+                   ? tr("Process %1 replied %2.").arg(attempt.process + 1).arg(replyText(attempt.exchange.reply))
+                   : tr("Process %1 ended without a reply.").arg(attempt.process + 1);
+    }
+
+    CodingHeadline live() const
+    {
+        const Attempt *other = m_run.attemptOf(1 - m_attempt.process);
+        const State state = m_attempt.status.state;
+        if (state == State::Sleeping && other && other->status.state == State::Paused)
+            return {stateText(m_attempt),
+                    tr("Step, continue or kill process %1. The wait does not time out while that process is paused.")
+                        .arg(other->process + 1)};
+        if (state != State::Paused)
+            return {stateText(m_attempt), tr("If it does not end, press Kill.")};
+        const QString context = other ? stateText(*other) : earlierKillText();
+        return {stateText(m_attempt), (context.isEmpty() ? tr("Sending now starts a second process.") : context) + u' ' +
+                                          tr("The tables show only committed rows.")};
+    }
+
+    /// Empty for a process that has replied and exited normally, or was killed or still exists.
+    static QString problemText(const Attempt &attempt)
+    {
+        if (!attempt.hasEnded() || attempt.wasKilled())
+            return {};
+        for (const TraceEntry &entry : attempt.status.progress.trace) {
+            if (entry.kind == TraceEntry::Kind::Exception)
+                return entry.source ? tr("Line %1: %2.").arg(QString::number(entry.source->line), entry.text) : entry.text;
+        }
+        if (attempt.status.error || attempt.status.end.reason != ProgramEnd::Reason::Exited)
+            return attempt.endDescription();
+        return attempt.exchange.reply ? QString() : tr("A reply is NEW n, REPLAY n or PAYLOAD_CONFLICT.");
+    }
+
+    CodingHeadline ended() const
+    {
+        const QString title = stateText(m_attempt);
+        const Attempt *other = m_run.attemptOf(1 - m_attempt.process);
+        if (const QString problem = problemText(m_attempt); !problem.isEmpty())
+            return {title, problem, Tone::Warning};
+        if (const QString problem = other ? problemText(*other) : QString(); other && !problem.isEmpty())
+            return {title, stateText(*other) + u' ' + problem, Tone::Warning};
+        if (m_attempt.wasKilled()) {
+            const QString next = other                      ? stateText(*other)
+                                 : m_attempt.exchange.reply ? tr("The client already has its reply.")
+                                                            : tr("The client got no reply. Press Send to retry.");
+            return {title, committedText(m_attempt) + u' ' + next, Tone::Warning};
+        }
+        if (other && !other->hasEnded())
+            return {title, stateText(*other)};
+        if (m_attempt.killLine > 0)
+            return {title, tr("To take the path of a new request, change rid or press Empty tables.")};
+        if (const QString context = other ? stateText(*other) : earlierKillText(); !context.isEmpty())
+            return {title, context + u' ' + tr("Nothing went wrong this time. Press Empty tables before you try another case.")};
+        return {title, m_attempt.addedJobs > 0
+                           ? tr("Send the same request again to retry it.")
+                           : tr("No job was added. To send a new request, change rid or press Empty tables.")};
+    }
+
+    QString failureTitle(const Violation &violation) const
+    {
+        const bool isRetry = std::ranges::count(m_run.attempts, m_attempt.exchange.request,
+                                                [](const Attempt &one) { return one.exchange.request; }) > 1;
+        if (violation.fault == ProgramFault::Duplicate)
+            return m_run.isRace() ? tr("The two processes created a duplicate job.")
+                   : isRetry      ? tr("The retry created a duplicate job.")
+                                  : tr("The request created a job that should not exist.");
+        if (violation.exchange)
+            return tr("%1 is the wrong reply.").arg(replyText(violation.exchange->reply));
+        return violation.fault == ProgramFault::Corrupt ? tr("The jobs table cannot be read.")
+               : violation.fault == ProgramFault::WrongJob
+                   ? tr("Job %1 has the wrong payload.").arg(violation.job)
+                   : tr("Job %1 was acknowledged, but does not exist.").arg(violation.job);
+    }
+
+    CodingHeadline failed(const InteractiveRun::Failure &failure) const
+    {
+        const QString title = failureTitle(failure.violation);
+        const bool hasOlderRows = std::ranges::any_of(m_run.log, [this](const InteractiveRun::LogEntry &one) {
+            return one.tables > 0 && m_run.attempts[one.attempt].code != m_attempt.code;
+        });
+        if (hasOlderRows)
+            return {title, tr("Rows from an earlier version of the code may be the cause. Press Empty tables, and try again."),
+                    Tone::Warning};
+        ProgramFailure described;
+        described.violation = failure.violation;
+        const QString kill = earlierKillText();
+        return {title, kill.isEmpty() ? tr("Expected: %1.").arg(expectedText(described)) : kill, Tone::Bad};
+    }
+
+    const InteractiveRun &m_run;
+    const Attempt &m_attempt;
+};
+
+} // namespace
+
+CodingHeadline tryHeadline(const InteractiveRun &run, const QString &code)
+{
+    if (run.error)
+        return {TryHeadline::tr("The handler could not run."), interactiveErrorText(*run.error), CodingHeadline::Tone::Warning};
+    if (run.active < 0)
+        return {TryHeadline::tr("Send a request to your handler."),
+                TryHeadline::tr("It runs in a real process, on a real SQLite file.")};
+    if (run.attempts[run.active].code != code)
+        return {TryHeadline::tr("The code has changed."),
+                TryHeadline::tr("An edit kills any paused process. The tables keep their rows until you press Empty tables.")};
+    return TryHeadline(run).build();
+}
+
+CodingHeadline raceExerciseHeadline(const InteractiveRun &run, const QString &code)
+{
+    CodingHeadline headline = tryHeadline(run, code);
+    if (run.error)
+        return headline;
+    if (run.active < 0)
+        return {TryHeadline::tr("Race this supplied handler into a duplicate job."),
+                TryHeadline::tr("Press Send and step twice to start two processes. Then choose which one takes each step.")};
+    if (run.hasCurrentFailure())
+        headline.detail = TryHeadline::tr("Both looked up the key before either had committed, and INSERT OR IGNORE hid the "
+                                          "primary key conflict. Can this happen in your handler?");
+    else if (run.liveProcesses() == 0 && headline.tone == CodingHeadline::Tone::Neutral)
+        headline.detail = TryHeadline::tr(
+            "No duplicate yet. Press Empty tables, start two processes, and step both past the SELECT before either commits.");
+    return headline;
+}
+
+} // namespace retrylab

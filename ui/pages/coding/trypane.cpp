@@ -1,0 +1,170 @@
+#include "pages/coding/trypane.h"
+
+#include "pages/coding/codeeditor.h"
+#include "pages/coding/processbar.h"
+#include "pages/coding/pythonlines.h"
+#include "pages/coding/requestbar.h"
+#include "pages/coding/sourcesync.h"
+#include "pages/coding/tryheadline.h"
+#include "pages/coding/trymarks.h"
+#include "pages/coding/tryrunview.h"
+
+#include <QApplication>
+#include <QFileInfo>
+#include <QVBoxLayout>
+
+namespace retrylab {
+
+TryPane::TryPane() : m_request(new RequestBar), m_processes{new ProcessBar(0), new ProcessBar(1)}, m_view(new TryRunView)
+{
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(4, 0, 4, 4);
+    layout->setSpacing(4);
+    layout->addWidget(m_request);
+    for (int process = 0; process < InteractiveRun::maxProcesses; ++process) {
+        layout->addWidget(m_processes[process]);
+        connect(m_processes[process], &ProcessBar::actionRequested, this,
+                [this, process](StepAction action) { m_session->control(process, action); });
+    }
+    layout->addWidget(m_view, 1);
+    connect(m_request, &RequestBar::sendRequested, this, &TryPane::send);
+    connect(m_request, &RequestBar::emptyingRequested, this, [this] { m_session->emptyTables(); });
+    connect(m_view, &TryRunView::positionChanged, this, &TryPane::changed);
+    setTarget({});
+}
+
+void TryPane::setTarget(const Target &target)
+{
+    TrySession &session = m_sessions[{target.editor, target.command ? target.command->text() : QString()}];
+    if (&session == m_session)
+        return;
+    if (m_target.editor) {
+        m_session->killAll();
+        m_session->disconnect(this);
+        m_target.editor->disconnect(this);
+    }
+    m_target = target;
+    m_session = &session;
+    m_killLine = 0;
+    if (target.editor) {
+        connect(m_session, &TrySession::changed, this, &TryPane::showRun);
+        connect(target.editor, &CodeEditor::linePicked, this, &TryPane::toggleKillPoint);
+        connect(target.editor, &CodeEditor::codeChanged, this, [this] {
+            m_killLine = 0;
+            endProcesses();
+            Q_EMIT changed();
+        });
+    }
+    prepare();
+    const QSignalBlocker blocker(this);
+    showRun();
+}
+
+void TryPane::endProcesses()
+{
+    m_session->killAll();
+}
+
+InteractiveProgram TryPane::program() const
+{
+    return {m_target.editor ? m_target.editor->code() : QString(), m_target.command};
+}
+
+void TryPane::prepare()
+{
+    if (m_target.editor && isVisible())
+        m_session->prepare(program());
+}
+
+void TryPane::toggleKillPoint(int line)
+{
+    const int start = statementLineAt(program().code, line);
+    m_killLine = start == m_killLine ? 0 : start;
+    Q_EMIT requested();
+    m_request->focusSend();
+    showRun();
+}
+
+void TryPane::send(bool startsStepping)
+{
+    const auto start = [this, startsStepping, request = m_request->request()] {
+        m_session->send(program(), request, startsStepping, std::exchange(m_killLine, 0));
+    };
+    if (!m_target.command)
+        return start();
+    ++m_saving;
+    m_target.file->sync([this, start, session = m_session] {
+        --m_saving;
+        if (session == m_session && isVisible() && !m_target.file->error())
+            start();
+        else
+            Q_EMIT changed();
+    });
+}
+
+void TryPane::showRun()
+{
+    const InteractiveRun &run = m_session->run();
+    const QWidget *focused = QApplication::focusWidget();
+    const bool hadFocus = focused && isAncestorOf(focused);
+    m_view->showRun(run);
+    for (int process = 0; process < InteractiveRun::maxProcesses; ++process)
+        m_processes[process]->showAttempt(run.attemptOf(process));
+    m_request->setCanSend(m_target.editor && run.liveProcesses() < InteractiveRun::maxProcesses);
+    // A disabled button would pass the focus to Kill or Empty tables, which the next key would then press.
+    if (hadFocus && !focused->hasFocus() && !m_processes[0]->focusStep() && !m_processes[1]->focusStep())
+        m_view->focusDiagram();
+    Q_EMIT changed();
+}
+
+CodingHeadline TryPane::headline() const
+{
+    const InteractiveRun &run = m_session->run();
+    if (const std::optional<Error> unsaved = m_target.command ? m_target.file->error() : std::nullopt)
+        return {tr("The file cannot run until it is saved."), unsaved->text(), CodingHeadline::Tone::Warning};
+    if (const QString event = m_view->rewoundEvent(); !event.isNull())
+        return {tr("You are viewing an earlier moment."), event};
+    if (m_killLine > 0) {
+        const bool hasRows = run.tables.size() > 1;
+        return {tr("The next process will be killed before line %1.").arg(m_killLine),
+                hasRows
+                    ? tr("The tables have rows from earlier requests. To crash a first attempt, press Empty tables before Send.")
+                    : tr("Press Send, then Send again to retry. The retry is not killed.")};
+    }
+    return m_target.file ? tryHeadline(run, program().code) : raceExerciseHeadline(run, program().code);
+}
+
+QList<LineMark> TryPane::marks() const
+{
+    using Kind = LineMark::Kind;
+    const QString code = program().code;
+    const QString fileName = m_target.command ? QFileInfo(m_target.file->path()).fileName() : QStringLiteral("submit.py");
+    QList<LineMark> marks;
+    if (m_killLine > 0)
+        marks.append({m_killLine, Kind::KillPoint, QStringLiteral("✕ ") + tr("kill point"), true});
+    if (m_view->rewoundEvent().isNull())
+        return marks + tryMarks(m_session->run(), code, fileName);
+    if (const Playback::Event *event = m_view->rewoundEventOf(code);
+        event && event->source && QFileInfo(event->source->file).fileName() == fileName) {
+        const Kind kind = event->kind == Playback::Event::Kind::Kill ? Kind::Fault
+                          : event->process == 0                      ? Kind::Current
+                                                                     : Kind::OtherProcess;
+        marks.prepend({event->source->line, kind, event->found.isEmpty() ? event->label : event->found, true});
+    }
+    return marks;
+}
+
+void TryPane::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    prepare();
+}
+
+void TryPane::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::LanguageChange)
+        showRun();
+    QWidget::changeEvent(event);
+}
+
+} // namespace retrylab

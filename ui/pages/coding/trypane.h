@@ -1,0 +1,72 @@
+#pragma once
+
+#include "pages/coding/codingheadline.h"
+#include "pages/coding/linemark.h"
+#include "pages/coding/trysession.h"
+
+#include <QWidget>
+
+#include <array>
+#include <map>
+
+namespace retrylab {
+
+class CodeEditor;
+class ProcessBar;
+class RequestBar;
+class SourceSync;
+class TryRunView;
+
+/// The Try it tab: sends requests to the Python handler in an editor, and kills or steps its processes. Each handler keeps its
+/// own tables.
+class TryPane : public QWidget
+{
+    Q_OBJECT
+
+public:
+    struct Target
+    {
+        CodeEditor *editor = nullptr;               ///< Null if there is no Python code to try.
+        SourceSync *file = nullptr;                 ///< Null for the supplied handler of the race exercise.
+        std::optional<ProgramCommand> command = {}; ///< Starts the file itself. Without it, a copy runs.
+    };
+
+    TryPane();
+
+    /// Another handler ends the processes of the previous one.
+    void setTarget(const Target &target);
+    void endProcesses();
+
+    CodingHeadline headline() const;
+    QList<LineMark> marks() const;
+    bool hasFailure() const { return m_session->run().failure.has_value(); }
+    bool isBusy() const { return m_saving > 0 || m_session->isBusy(); }
+
+Q_SIGNALS:
+    /// The headline or the marks may have changed.
+    void changed();
+    /// The user has set a kill point, so the tab should be shown.
+    void requested();
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    void changeEvent(QEvent *event) override;
+
+private:
+    InteractiveProgram program() const;
+    void prepare();
+    void toggleKillPoint(int line);
+    void send(bool startsStepping);
+    void showRun();
+
+    RequestBar *m_request;
+    std::array<ProcessBar *, InteractiveRun::maxProcesses> m_processes;
+    TryRunView *m_view;
+    Target m_target;
+    std::map<std::pair<const CodeEditor *, QString>, TrySession> m_sessions; ///< By editor and command.
+    TrySession *m_session = nullptr;
+    int m_killLine = 0; ///< For the next request.
+    int m_saving = 0;   ///< Requests that wait for the file to be saved.
+};
+
+} // namespace retrylab

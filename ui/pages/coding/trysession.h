@@ -1,0 +1,39 @@
+#pragma once
+
+#include "handlers/interactive/interactivesession.h"
+#include "session/backgroundtask.h"
+
+#include <atomic>
+
+namespace retrylab {
+
+/// Runs the commands of an InteractiveSession in order, outside the GUI thread.
+class TrySession : public QObject
+{
+    Q_OBJECT
+
+public:
+    const InteractiveRun &run() const { return m_run; }
+    bool isBusy() const { return m_pending > 0; }
+
+    void prepare(const InteractiveProgram &program);
+    void send(const InteractiveProgram &program, const Request &request, bool startsStepping, int killLine);
+    void control(int process, StepAction action);
+    void killAll();
+    void emptyTables();
+
+Q_SIGNALS:
+    void changed();
+
+private:
+    void queue(std::function<void()> command);
+    void interrupt();
+
+    InteractiveRun m_run;
+    int m_pending = 0;
+    std::atomic<int> m_interruptions = 0;
+    InteractiveSession m_session;
+    BackgroundTask m_task{QStringLiteral("try-it")};
+};
+
+} // namespace retrylab
