@@ -30,14 +30,14 @@ Result<SourceFile::Synced> SourceFile::sync(const QString &base, const QString &
             return written.error();
         return Synced{change, text};
     };
-    const auto keepText = [&] { // The editor still has it, so a failure loses nothing.
+    const auto keepText = [&](SourceVersion::Kind kind) { // The editor still has it, so a failure loses nothing.
         if (!text.isEmpty())
-            static_cast<void>(versions.add({SourceVersion::Kind::Replaced, text.toUtf8()}));
+            static_cast<void>(versions.add({kind, text.toUtf8()}));
     };
 
     if (!QFileInfo::exists(path)) {
         if (text == base && (text.isEmpty() || !isRecreated)) {
-            keepText();
+            keepText(SourceVersion::Kind::Replaced);
             return Synced{Change::Missing, text};
         }
         QDir().mkpath(QFileInfo(path).absolutePath()); // The write reports a failure.
@@ -56,12 +56,25 @@ Result<SourceFile::Synced> SourceFile::sync(const QString &base, const QString &
     if (text == base) {
         if (!stored)
             return stored.error();
-        keepText();
+        keepText(SourceVersion::Kind::Reloaded);
         return Synced{Change::Loaded, *stored};
     }
     if (const auto kept = versions.add({SourceVersion::Kind::Conflict, *bytes}); !kept)
         return kept.error();
     return write(*bytes, Change::Conflict);
+}
+
+Result<> SourceFile::replace(const QString &text) const
+{
+    const auto previous = QFileInfo::exists(path) ? readSourceBytes(path) : Result<QByteArray>(QByteArray());
+    if (!previous)
+        return previous.error();
+    if (!previous->isEmpty()) {
+        if (auto kept = versions.add({SourceVersion::Kind::Replaced, *previous}); !kept)
+            return kept;
+    }
+    QDir().mkpath(QFileInfo(path).absolutePath()); // The write reports a failure.
+    return writeWhole(path, encodeSource(text, *previous));
 }
 
 } // namespace retrylab

@@ -32,6 +32,8 @@ struct SourceFile
     /// Brings the file and an editor's `text` into agreement. `base` is the text on which they last agreed, and is empty at
     /// first. Whatever one side loses to the other becomes a version. Blocks.
     Result<Synced> sync(const QString &base, const QString &text) const;
+    /// Keeps the file's contents as a version, and overwrites them. Blocks.
+    Result<> replace(const QString &text) const;
 };
 
 } // namespace retrylab

@@ -9,6 +9,8 @@
 #include <QFileInfo>
 #include <QRegularExpression>
 
+#include <algorithm>
+
 namespace retrylab {
 
 namespace {
@@ -21,7 +23,7 @@ struct VersionText
 /// In the order of SourceVersion::Kind.
 QStringList versionKindIds()
 {
-    return QStringLiteral("passed failed replaced conflict unsaved imported").split(u' ');
+    return QStringLiteral("passed failed replaced conflict unsaved imported reloaded").split(u' ');
 }
 
 /// Empty for a file that is not a version or cannot be read.
@@ -43,6 +45,46 @@ std::optional<SourceVersion> readVersion(const QFileInfo &file)
     return version;
 }
 
+bool sharesCapacity(SourceVersion::Kind a, SourceVersion::Kind b)
+{
+    return a == b || std::max(a, b) <= SourceVersion::Kind::Failed;
+}
+
+/// The version that followed its predecessor soonest, which is never the text from before a series of autosaves.
+/// `versions` has at least two entries, newest first.
+const SourceVersion &shortestLivedVersion(const QList<SourceVersion> &versions)
+{
+    const auto lifetime = [&versions](qsizetype i) { return versions[i + 1].time.secsTo(versions[i].time); };
+    qsizetype shortest = 0;
+    for (qsizetype i = 1; i + 1 < versions.size(); ++i)
+        shortest = lifetime(i) <= lifetime(shortest) ? i : shortest;
+    return versions[shortest];
+}
+
+void removeEvictedVersions(const SourceVersion &added, const QList<SourceVersion> &earlier)
+{
+    QList<SourceVersion> rivals;
+    for (const SourceVersion &one : earlier) {
+        if (one.kind == added.kind && one.stage == added.stage && one.bytes == added.bytes)
+            QFile::remove(one.path);
+        else if (sharesCapacity(one.kind, added.kind))
+            rivals << one;
+    }
+    if (added.kind == SourceVersion::Kind::Reloaded) {
+        if (rivals.size() >= VersionStore::capacity)
+            QFile::remove(shortestLivedVersion(rivals).path);
+        return;
+    }
+    rivals.prepend(added);
+    QList<std::optional<ProgramStage>> passed;
+    for (qsizetype i = 0; i < rivals.size(); ++i) {
+        if (rivals[i].kind == SourceVersion::Kind::Passed && !passed.contains(rivals[i].stage))
+            passed << rivals[i].stage;
+        else if (i >= VersionStore::capacity)
+            QFile::remove(rivals[i].path);
+    }
+}
+
 } // namespace
 
 QString SourceVersion::description() const
@@ -54,6 +96,7 @@ QString SourceVersion::description() const
     case Kind::Failed:
         return QStringLiteral("✕ ") + (stage ? VersionText::tr("Failed: %1").arg(title) : VersionText::tr("Failed"));
     case Kind::Replaced: return VersionText::tr("Before it was replaced");
+    case Kind::Reloaded: return VersionText::tr("Before an outside edit");
     case Kind::Conflict: return VersionText::tr("From the other editor");
     case Kind::Unsaved: return VersionText::tr("Could not be saved");
     case Kind::Imported: return VersionText::tr("From your saved progress");
@@ -74,7 +117,9 @@ QList<SourceVersion> VersionStore::list() const
 Result<> VersionStore::add(const SourceVersion &version) const
 {
     const QList<SourceVersion> earlier = list();
-    if (version.kind == SourceVersion::Kind::Replaced && !earlier.isEmpty() && earlier.constFirst().bytes == version.bytes)
+    const bool isBackup = version.kind == SourceVersion::Kind::Replaced || version.kind == SourceVersion::Kind::Reloaded;
+    if (isBackup && !earlier.isEmpty() && earlier.constFirst().bytes == version.bytes &&
+        earlier.constFirst().kind != SourceVersion::Kind::Reloaded)
         return Done{};
     const int number = earlier.isEmpty() ? 1 : QFileInfo(earlier.constFirst().path).fileName().section(u'-', 0, 0).toInt() + 1;
     QStringList parts{QString::number(number).rightJustified(6, u'0'), versionKindIds().at(int(version.kind))};
@@ -83,19 +128,7 @@ Result<> VersionStore::add(const SourceVersion &version) const
     QDir().mkpath(m_folder); // The write reports a failure.
     if (auto written = writeWhole(m_folder + u'/' + parts.join(u'-') + QStringLiteral(".txt"), version.bytes); !written)
         return written;
-
-    int kept = 1;
-    QList<std::optional<ProgramStage>> passed;
-    if (version.kind == SourceVersion::Kind::Passed)
-        passed << version.stage;
-    for (const SourceVersion &one : earlier) {
-        const bool isRepeat = one.kind == version.kind && one.stage == version.stage && one.bytes == version.bytes;
-        const bool isLastPass = one.kind == SourceVersion::Kind::Passed && !passed.contains(one.stage);
-        if (isLastPass)
-            passed << one.stage;
-        if (isRepeat || (++kept > capacity && !isLastPass))
-            QFile::remove(one.path);
-    }
+    removeEvictedVersions(version, earlier);
     return Done{};
 }
 

@@ -17,10 +17,11 @@ struct SourceVersion
     enum class Kind {
         Passed,
         Failed,
-        Replaced, ///< By an outside edit or a restored version.
+        Replaced, ///< By a restored version, or the file was deleted.
         Conflict, ///< An outside edit that was made while the app had unsaved edits.
         Unsaved,  ///< The source file could not be written.
         Imported, ///< From stored or imported progress.
+        Reloaded, ///< Replaced by an outside edit. An editor that autosaves makes many of these.
     };
     Kind kind = Kind::Replaced;
     QByteArray bytes = {};
@@ -35,7 +36,8 @@ struct SourceVersion
 class VersionStore
 {
 public:
-    /// Older versions are deleted, except the last that passed each stage.
+    /// Applies separately to the tested versions and to each other kind, so that one kind never evicts another. The last version
+    /// that passed each stage is always kept.
     static constexpr int capacity = 100;
 
     explicit VersionStore(QString folder = {}) : m_folder(std::move(folder)) {}

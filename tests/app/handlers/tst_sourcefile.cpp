@@ -8,6 +8,8 @@
 #include <QFile>
 #include <QScopeGuard>
 
+#include <algorithm>
+
 using namespace retrylab;
 
 /// A source file that is edited in the app and elsewhere, and its versions.
@@ -108,6 +110,24 @@ private Q_SLOTS:
         QCOMPARE(versions[0].bytes, "101");
         QCOMPARE(versions[1].bytes, "100");
         QCOMPARE(versions.constLast().description(), "✓ Passed: Power cut");
+    }
+
+    void autosavesEvictOnlyEachOther()
+    {
+        const QList<Kind> kinds{Kind::Passed, Kind::Failed, Kind::Replaced, Kind::Conflict, Kind::Unsaved, Kind::Imported};
+        for (const Kind kind : kinds)
+            QVERIFY(m_file.versions.add({kind, "kept " + QByteArray::number(int(kind))}));
+        QString text = "typed here";
+        for (int i = 0; i < VersionStore::capacity + 3; ++i) {
+            write(m_file.path, QByteArray::number(i));
+            text = m_file.sync(text, text)->text;
+        }
+        const QList<SourceVersion> versions = m_file.versions.list();
+        QCOMPARE(versions.size(), VersionStore::capacity + kinds.size());
+        for (const Kind kind : kinds)
+            QCOMPARE(std::ranges::count(versions, kind, &SourceVersion::kind), 1);
+        QCOMPARE(versions[0].bytes, "101");
+        QCOMPARE(versions[VersionStore::capacity - 1].bytes, "typed here");
     }
 
     void opensAnEditorAndNotTheFile()
