@@ -56,6 +56,8 @@ SourceSync::~SourceSync()
 void SourceSync::open(const SourceFile &file, const QString &initialText)
 {
     flush();
+    if (hasEdits())
+        m_earlier.insert(m_file.path, {m_file, m_base, editedText(), m_error});
     ++m_generation;
     m_file = file;
     m_initialText = initialText;
@@ -63,6 +65,14 @@ void SourceSync::open(const SourceFile &file, const QString &initialText)
     m_error.reset();
     m_isLoaded = m_isMissing = m_isBusy = false;
     m_editor.setPlainText({});
+    if (m_earlier.contains(file.path)) {
+        const Edits edits = m_earlier.value(file.path);
+        m_editor.setPlainText(edits.text);
+        m_earlier.remove(file.path);
+        m_base = edits.base;
+        m_error = edits.error;
+        m_isLoaded = true;
+    }
     if (const QStringList watched = m_watcher.files() + m_watcher.directories(); !watched.isEmpty())
         m_watcher.removePaths(watched);
     sync();
@@ -72,6 +82,43 @@ void SourceSync::open(const SourceFile &file, const QString &initialText)
 bool SourceSync::isSaved() const
 {
     return m_isLoaded && !m_error && !m_isMissing && m_editor.code() == m_base;
+}
+
+/// Whatever reaches the editor before the file has loaded is not an edit of that file.
+QString SourceSync::editedText() const
+{
+    return m_isLoaded ? m_editor.code() : QString();
+}
+
+bool SourceSync::hasEdits() const
+{
+    const QString text = editedText();
+    return text != m_base && (!m_base.isEmpty() || text != m_initialText);
+}
+
+QList<SourceSync::Edits> SourceSync::unsavedEdits() const
+{
+    QList<Edits> all = m_earlier.values();
+    if (hasEdits())
+        all.append({m_file, m_base, editedText(), m_error});
+    return all;
+}
+
+void SourceSync::saveEarlierFiles()
+{
+    for (const Edits &edits : std::as_const(m_earlier)) {
+        m_task.queueAlways([this, edits](const BackgroundTask::Context &context) {
+            context.post([this, edits, result = edits.file.sync(edits.base, edits.text)] {
+                const auto entry = m_earlier.find(edits.file.path);
+                if (entry == m_earlier.end() || entry->text != edits.text)
+                    return;
+                if (result)
+                    m_earlier.erase(entry);
+                else
+                    entry->error = result.error();
+            });
+        });
+    }
 }
 
 void SourceSync::schedule()
@@ -88,7 +135,8 @@ void SourceSync::sync(std::function<void()> done)
     if (m_needsRepeat)
         return;
     m_timer.stop();
-    m_task.queueAlways([this, file = m_file, base = m_base, text = m_editor.code(),
+    saveEarlierFiles();
+    m_task.queueAlways([this, file = m_file, base = m_base, text = editedText(),
                         generation = m_generation](const BackgroundTask::Context &context) {
         context.post([this, text, generation, result = file.sync(base, text)] {
             if (generation == m_generation)
@@ -117,7 +165,7 @@ void SourceSync::apply(const QString &sent, const SourceFile::Synced &synced)
 {
     using Change = SourceFile::Change;
     m_isMissing = synced.change == Change::Missing;
-    if (synced.change == Change::Loaded && (m_editor.code() != sent || m_editor.isComposing()))
+    if (m_isLoaded && synced.change == Change::Loaded && (m_editor.code() != sent || m_editor.isComposing()))
         return schedule(); // The user has typed meanwhile, so the next attempt will find a conflict.
     m_base = synced.text;
     if (m_isMissing && !m_isLoaded && !m_initialText.isEmpty()) {
@@ -125,7 +173,7 @@ void SourceSync::apply(const QString &sent, const SourceFile::Synced &synced)
         m_needsRepeat = true;
     } else if (synced.change == Change::Loaded && m_isLoaded) {
         m_editor.replaceCode(synced.text);
-    } else if (synced.change == Change::Loaded) {
+    } else if (!m_isLoaded) {
         m_editor.setPlainText(synced.text);
     }
     m_isLoaded = true;
@@ -144,9 +192,10 @@ void SourceSync::watch()
 
 void SourceSync::restore(const QString &text)
 {
-    if (const QString old = m_editor.code(); !old.isEmpty() && old != text)
+    if (const QString old = editedText(); !old.isEmpty() && old != text)
         addVersion({SourceVersion::Kind::Replaced, old.toUtf8()});
     m_editor.replaceCode(text);
+    m_isLoaded = true; // A version may also replace a file that cannot be decoded.
     sync();
 }
 
@@ -171,7 +220,7 @@ void SourceSync::flush(std::function<void()> done)
     if (m_file.path.isEmpty() && !done)
         return;
     m_task.queueAlways(
-        [file = m_file, base = m_base, text = m_editor.code(), done = std::move(done)](const BackgroundTask::Context &) {
+        [file = m_file, base = m_base, text = editedText(), done = std::move(done)](const BackgroundTask::Context &) {
             if (text != base && !file.sync(base, text))
                 static_cast<void>(file.versions.add({SourceVersion::Kind::Unsaved, text.toUtf8()})); // Nobody is left to tell.
             if (done)

@@ -5,6 +5,7 @@
 #include "support/platform/termination.h"
 
 #include <QFileSystemWatcher>
+#include <QMap>
 #include <QTimer>
 
 namespace retrylab {
@@ -17,6 +18,14 @@ class SourceSync : public QObject
 {
     Q_OBJECT
 public:
+    /// Text that has not reached its file.
+    struct Edits
+    {
+        SourceFile file;
+        QString base, text;
+        std::optional<Error> error; ///< Set once a save has failed.
+    };
+
     explicit SourceSync(CodeEditor &editor);
     ~SourceSync() override;
 
@@ -29,8 +38,10 @@ public:
     bool isMissing() const { return m_isMissing; }
     /// Why the last attempt to read or write failed.
     const std::optional<Error> &error() const { return m_error; }
+    /// Those of the open file, and of earlier files that could not be saved.
+    QList<Edits> unsavedEdits() const;
 
-    /// Calls `done` once the editor and the file agree, or the attempt has failed.
+    /// Calls `done` once the editor and the file agree, or the attempt has failed. Also retries the earlier files.
     void sync(std::function<void()> done = {});
     /// Keeps the editor's text as a version, and replaces it.
     void restore(const QString &text);
@@ -44,6 +55,9 @@ Q_SIGNALS:
     void versionFailed(const retrylab::Error &error);
 
 private:
+    QString editedText() const;
+    bool hasEdits() const;
+    void saveEarlierFiles();
     void schedule();
     void take(const QString &sent, const Result<SourceFile::Synced> &result);
     void apply(const QString &sent, const SourceFile::Synced &synced);
@@ -56,6 +70,7 @@ private:
     QString m_initialText;
     QString m_base; ///< The text on which the editor and the file last agreed.
     std::optional<Error> m_error;
+    QMap<QString, Edits> m_earlier; ///< By path. They return to the editor if their file is opened again.
     bool m_isLoaded = false, m_isMissing = false;
     bool m_isBusy = false, m_needsRepeat = false;
     int m_generation = 0; ///< Counts the files opened, to recognise results for an earlier one.
