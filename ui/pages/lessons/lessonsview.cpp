@@ -298,6 +298,7 @@ CodingPanel &LessonsView::coding()
         return *m_coding;
     m_coding = new CodingPanel(m_store);
     layout()->addWidget(m_coding);
+    Q_EMIT codingCreated();
     connect(m_coding, &CodingPanel::failed, this, &LessonsView::failed);
     connect(m_coding, &CodingPanel::progressChanged, this, &LessonsView::updateScores);
     connect(m_coding, &CodingPanel::testingChanged, this, &LessonsView::startActionChanged);

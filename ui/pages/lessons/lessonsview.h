@@ -60,6 +60,8 @@ Q_SIGNALS:
     /// unfinished: the titles of lessons with draft answers, which a hand-in does not include.
     void handedIn(const QString &path, const QStringList &unfinished, const QString &notice);
     void lessonMade(const QString &folder);
+    /// The coding page and its editors now exist.
+    void codingCreated();
 
 protected:
     bool event(QEvent *event) override;
