@@ -3,6 +3,7 @@
 #include "model/design/designfile.h"
 #include "pages/crash/presentation/runlist.h"
 #include "pages/lessons/lessonsview.h"
+#include "session/backgroundtask.h"
 #include "support/files/settingsfile.h"
 #include "support/platform/termination.h"
 #include "window/files/lecturefile.h"
@@ -24,16 +25,14 @@ WorkKeeper::WorkKeeper(QWidget *window, PageRouter &router, LectureFile &lecture
     : m_window(window), m_router(router), m_lecture(lecture), m_messages(messages), m_copy([this] { return collect(); }),
       m_offer(window,
               [this](const RecoveryFolder &folder, const std::function<void(bool)> &done) {
-                  const auto apply = [this, folder, done] {
-                      restore(folder);
-                      m_copy.write(done);
-                  };
+                  const auto apply = [this, folder, done] { restore(folder, done); };
                   folder.work.lecture.isEmpty() ? apply() : m_lecture.closeThen(apply);
               }),
       m_prompt(
-          window, [this] { return m_answers; }, [this] { return collectForCopy(); })
+          window, m_sources, [this] { return m_answers; }, [this] { return collectForCopy(); })
 {
     connect(&m_copy, &RecoveryCopy::failed, &messages, &MessageBar::showUntilClosed);
+    connect(&m_sources, &OpenSources::failedCodeChanged, &m_copy, &RecoveryCopy::noteChange);
     connect(&m_offer, &RecoveryOffer::failed, &messages, &MessageBar::show);
     connect(&m_offer, &RecoveryOffer::hintWanted, &messages, &MessageBar::hint);
     connect(&m_prompt, &QuitPrompt::confirmed, this, [this] {
@@ -51,6 +50,8 @@ WorkKeeper::WorkKeeper(QWidget *window, PageRouter &router, LectureFile &lecture
             m_messages.showUntilClosed(*damage);
     });
     connect(&router, &PageRouter::lessonsCreated, this, [this](LessonsView *lessons) {
+        m_sources.addEditorsIn(*lessons);
+        connect(lessons, &LessonsView::codingCreated, this, [this, lessons] { m_sources.addEditorsIn(*lessons); });
         m_answers = &lessons->store();
         connect(m_answers, &ProgressStore::unsavedChanged, &m_copy, &RecoveryCopy::noteChange);
         connect(m_answers, &ProgressStore::damaged, &m_messages, &MessageBar::showUntilClosed);
@@ -103,6 +104,7 @@ UnsavedWork WorkKeeper::collect() const
     if (m_answers)
         work.answers = m_answers->unsavedLessons();
     work.designs = m_router.designs().unsaved();
+    work.code = m_sources.failedCode();
     return work;
 }
 
@@ -118,7 +120,26 @@ UnsavedWork WorkKeeper::collectForCopy() const
     return work;
 }
 
-void WorkKeeper::restore(const RecoveryFolder &folder)
+/// Code goes straight to its file, from which an open editor loads it like any outside edit.
+void WorkKeeper::restore(const RecoveryFolder &folder, const std::function<void(bool)> &done)
+{
+    const auto writeCode = [all = folder.work.code] {
+        QList<Error> errors;
+        for (const UnsavedCode &code : all) {
+            if (const auto restored = restoreCode(code); !restored)
+                errors << restored.error();
+        }
+        return errors;
+    };
+    const auto finish = [this, folder, done](const QList<Error> &codeErrors) {
+        restoreIntoWindow(folder);
+        reportRestored(folder, codeErrors);
+        m_copy.write([done, hasCode = codeErrors.isEmpty()](bool isComplete) { done(isComplete && hasCode); });
+    };
+    folder.work.code.isEmpty() ? finish({}) : BackgroundTask::run(*this, writeCode, finish);
+}
+
+void WorkKeeper::restoreIntoWindow(const RecoveryFolder &folder)
 {
     const UnsavedWork &work = folder.work;
     if (!work.settings.isEmpty()) {
@@ -130,7 +151,7 @@ void WorkKeeper::restore(const RecoveryFolder &folder)
     // Turning the page clears the message bar, so it comes before anything that can fail.
     if (!work.lecture.isEmpty())
         Q_EMIT lectureRestored(work);
-    else if (!work.answers.isEmpty())
+    else if (!work.answers.isEmpty() || !work.code.isEmpty())
         m_router.showPage(PageRouter::Page::Lessons);
     else if (!work.designs.isEmpty())
         m_router.showPage(PageRouter::Page::Break);
@@ -142,12 +163,21 @@ void WorkKeeper::restore(const RecoveryFolder &folder)
         if (std::ranges::none_of(m_router.designs().own(), isSame))
             m_router.designs().add(design);
     }
-    for (const Error &error : folder.errors)
+}
+
+void WorkKeeper::reportRestored(const RecoveryFolder &folder, const QList<Error> &codeErrors)
+{
+    for (const Error &error : folder.errors + codeErrors)
         m_messages.showUntilClosed(error);
-    m_messages.hint(folder.hasOriginalChanged
-                        ? tr("Your work was restored. %1 has been changed or removed since, so Save will ask for a file name.")
-                              .arg(QDir::toNativeSeparators(work.lecturePath))
-                        : tr("Your work was restored."));
+    if (!codeErrors.isEmpty())
+        return;
+    QString text = folder.hasOriginalChanged
+                       ? tr("Your work was restored. %1 has been changed or removed since, so Save will ask for a file name.")
+                             .arg(QDir::toNativeSeparators(folder.work.lecturePath))
+                       : tr("Your work was restored.");
+    if (!folder.work.code.isEmpty())
+        text += u' ' + tr("Any code that it replaced is under Versions in the editor.");
+    m_messages.hint(text);
 }
 
 /// Some fields, such as a design's title, take effect only when they lose the focus.
@@ -165,11 +195,16 @@ void WorkKeeper::saveBeforeTermination(const std::function<void()> &done)
 {
     commitTyping();
     const bool isSavingAnswers = m_answers && m_answers->hasUnsavedEdits();
-    m_copy.write([this, done, isSavingAnswers](bool) {
+    const bool isSavingCode = !m_sources.unsavedEdits().isEmpty();
+    m_copy.write([this, done, isSavingAnswers, isSavingCode](bool) {
         Q_EMIT settingsWanted();
         static_cast<void>(flushSettings()); // Designs that cannot be saved are in the copy.
-        if (isSavingAnswers)                // Once they are saved, the copy must not offer them.
-            m_answers->refresh([this, done] { m_copy.write([done](bool) { done(); }); });
+        // Once answers and code are saved, the copy must not offer them. Code that fails only now must be added.
+        const auto updateCopy = [this, done] { m_sources.save([this, done] { m_copy.write([done](bool) { done(); }); }); };
+        if (isSavingAnswers)
+            m_answers->refresh(updateCopy);
+        else if (isSavingCode)
+            updateCopy();
         else
             done();
     });

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "window/recovery/opensources.h"
 #include "window/recovery/quitprompt.h"
 #include "window/recovery/recoverycopy.h"
 #include "window/recovery/recoveryoffer.h"
@@ -14,7 +15,7 @@ class LectureFile;
 class MessageBar;
 class PageRouter;
 
-/// Protects everything in a window that is not saved yet: the lecture, and answers and designs whose save has failed.
+/// Protects everything in a window that is not saved yet: the lecture, and answers, code and designs whose save has failed.
 /// To protect another kind of document, add it to UnsavedWork, collect() and restore().
 class WorkKeeper : public QObject
 {
@@ -40,7 +41,9 @@ Q_SIGNALS:
 private:
     UnsavedWork collect() const;
     UnsavedWork collectForCopy() const;
-    void restore(const RecoveryFolder &folder);
+    void restore(const RecoveryFolder &folder, const std::function<void(bool isSafe)> &done);
+    void restoreIntoWindow(const RecoveryFolder &folder);
+    void reportRestored(const RecoveryFolder &folder, const QList<Error> &codeErrors);
     void commitTyping();
     void saveBeforeTermination(const std::function<void()> &done);
     void waitForSaveAtLogout();
@@ -51,6 +54,7 @@ private:
     MessageBar &m_messages;
     ProgressStore *m_answers = nullptr; ///< Null until the lessons page exists.
     bool m_hasAskedAboutLecture = false, m_isQuitConfirmed = false, m_isStarted = false;
+    OpenSources m_sources;
     RecoveryCopy m_copy;
     RecoveryOffer m_offer;
     QuitPrompt m_prompt;

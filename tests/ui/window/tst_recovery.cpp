@@ -1,3 +1,5 @@
+#include "pages/coding/codeeditor.h"
+#include "pages/coding/sourcepane.h"
 #include "pages/crash/presentation/runlist.h"
 #include "pages/lessons/lessonpage.h"
 #include "pages/lessons/lessonsview.h"
@@ -92,6 +94,28 @@ class TestRecovery : public QObject, private WindowTest
         m_window.reset();
         QVERIFY(QFile::remove(progressPath()));
         QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_folder->filePath("other")); // Drops pending changes.
+    }
+    QString ownPath() const { return m_folder->filePath("mine.py"); }
+    /// Edits the course's file and another. With `blocksSaving`, both have changed outside and no version can be kept.
+    void editCode(bool blocksSaving)
+    {
+        m_window->showPage(MainWindow::Page::Lessons);
+        find<LessonsView>()->showOwnProgram();
+        const QList<SourcePane *> panes{find<SourcePane>("courseSource"), find<SourcePane>("ownSource")};
+        panes[0]->open(SourceFile::ofCourse(), "old");
+        panes[1]->open(SourceFile::at(ownPath()), "old");
+        QTRY_VERIFY(panes[0]->file().isSaved() && panes[1]->file().isSaved());
+        for (SourcePane *pane : panes) {
+            if (blocksSaving) {
+                stored::write(dataFolder() + "/versions", "a file in the folder's place");
+                stored::write(pane->file().path(), "outside");
+            }
+            pane->editor().replaceCode("# 한 " + pane->objectName());
+        }
+    }
+    bool isCodeStored() const
+    {
+        return stored::read(SourceFile::ofCourse().path) == "# 한 courseSource" && stored::read(ownPath()) == "# 한 ownSource";
     }
     void leaveCopy(const QString &name, const QString &words)
     {
@@ -424,6 +448,55 @@ private Q_SLOTS:
         QCOMPARE(Progress::load(progressPath())->lastText(m_essay, "why"), "my essay");
         m_window.reset();
         QVERIFY(copies().isEmpty());
+    }
+
+    void quittingWaitsForCodeWithoutAsking()
+    {
+        start();
+        editCode(false);
+        m_window->close();
+        QTRY_VERIFY(!m_window->isVisible());
+        QVERIFY(isCodeStored());
+    }
+
+    void quittingNamesUnsavedCodeAndCopiesIt()
+    {
+        start();
+        editCode(true);
+        const QString copy = m_folder->filePath("copy");
+        answerLater("Retry", "Your code in submit.py",
+                    [=, this] { answerLater("Save a copy…", "Your code in mine.py", [=, this] { chooseLater(copy); }); });
+        QVERIFY(!m_window->close());
+        QTRY_VERIFY_WITH_TIMEOUT(!m_window->isVisible(), 30'000);
+        start();
+        QVERIFY(QFile::remove(dataFolder() + "/versions") && !isCodeStored());
+        chooseLater(copy);
+        find<QAction>("restoreCopy")->trigger();
+        QTRY_VERIFY(messages().contains("was restored"));
+        QVERIFY(isCodeStored());
+        QCOMPARE(SourceFile::ofCourse().versions.list().value(0).bytes, "outside");
+
+        QVERIFY(QFile::remove(ownPath()));
+        chooseLater(copy);
+        find<QAction>("restoreCopy")->trigger();
+        QTRY_VERIFY(messages().contains("changed or removed") && messages().contains(copy));
+        QVERIFY(!QFile::exists(ownPath()));
+    }
+
+    void codeStaysInTheCopyUntilItIsSaved()
+    {
+        start();
+        editCode(true);
+        QTRY_COMPARE(onlyCopy().code.size(), 2);
+        start();
+        QTRY_VERIFY(offer().contains("Code: submit.py") && offer().contains("Code: mine.py"));
+        answer("Restore");
+        QTRY_VERIFY(messages().contains("code was not restored"));
+        QTRY_VERIFY(QDir(root()).entryList({"*.lock"}).isEmpty());
+        QVERIFY(QFile::remove(dataFolder() + "/versions"));
+        find<QAction>("recoverWork")->trigger();
+        answer("Restore");
+        QTRY_VERIFY(isCodeStored() && copies().isEmpty());
     }
 
     /// Every failed save also retries the lab file, whose error arrives later.

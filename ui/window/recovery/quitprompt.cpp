@@ -3,6 +3,7 @@
 #include "pages/lessons/progressstore.h"
 #include "session/backgroundtask.h"
 #include "support/files/settingsfile.h"
+#include "window/recovery/opensources.h"
 
 #include <QDir>
 #include <QFileDialog>
@@ -30,8 +31,9 @@ QList<Error> writeCopyToNewFolder(const UnsavedWork &work, const QString &wanted
 
 } // namespace
 
-QuitPrompt::QuitPrompt(QWidget *window, std::function<ProgressStore *()> answers, std::function<UnsavedWork()> collect)
-    : m_window(window), m_answers(std::move(answers)), m_collect(std::move(collect))
+QuitPrompt::QuitPrompt(QWidget *window, OpenSources &sources, std::function<ProgressStore *()> answers,
+                       std::function<UnsavedWork()> collect)
+    : m_window(window), m_sources(sources), m_answers(std::move(answers)), m_collect(std::move(collect))
 {
 }
 
@@ -40,20 +42,28 @@ bool QuitPrompt::mayQuit()
     if (m_isWaiting)
         return false;
     ProgressStore *answers = m_answers();
-    if (!answers || !answers->hasUnsavedEdits())
+    const bool savesAnswers = answers && answers->hasUnsavedEdits();
+    if (!savesAnswers && m_sources.unsavedEdits().isEmpty())
         return ask({});
     m_isWaiting = true;
-    answers->refresh([this, answers] {
+    const auto decide = [this, answers] {
         m_isWaiting = false;
-        if (answers->saveError() ? ask({}) : mayQuit())
+        const bool hasFailed = (answers && answers->saveError()) || !m_sources.failedCode().isEmpty();
+        if (hasFailed ? ask({}) : mayQuit())
             Q_EMIT confirmed();
-    });
+    };
+    m_sources.save([answers, savesAnswers, decide] { savesAnswers ? answers->refresh(decide) : decide(); });
     return false;
 }
 
 bool QuitPrompt::ask(const QList<Error> &copyErrors)
 {
     QStringList text;
+    for (const SourceSync::Edits &edits : m_sources.unsavedEdits()) {
+        if (edits.error)
+            text << tr("Your code in %1 has not been saved.").arg(QFileInfo(edits.file.path).fileName()) + u' ' +
+                        edits.error->text();
+    }
     if (const auto error = m_answers() ? m_answers()->saveError() : std::nullopt)
         text << tr("Your latest answers have not been saved.") + u' ' + error->text();
     if (const auto saved = flushSettings(); !saved)

@@ -10,16 +10,18 @@ class QWidget;
 
 namespace retrylab {
 
+class OpenSources;
 class ProgressStore;
 
-/// Before quitting, saves answers, designs and settings. If that fails, asks whether to retry, save a copy elsewhere or lose
-/// them.
+/// Before quitting, saves answers, code, designs and settings. If that fails, asks whether to retry, save a copy elsewhere or
+/// lose them.
 class QuitPrompt : public QObject
 {
     Q_OBJECT
 public:
     /// `answers` returns null while the window has no lessons page. `collect` returns what a copy must contain.
-    QuitPrompt(QWidget *window, std::function<ProgressStore *()> answers, std::function<UnsavedWork()> collect);
+    QuitPrompt(QWidget *window, OpenSources &sources, std::function<ProgressStore *()> answers,
+               std::function<UnsavedWork()> collect);
 
     /// True if everything is saved or the user gives it up. If a write has to finish first, returns false and emits confirmed()
     /// when that has become true.
@@ -33,6 +35,7 @@ private:
     bool startCopy();
 
     QWidget *m_window;
+    OpenSources &m_sources;
     std::function<ProgressStore *()> m_answers;
     std::function<UnsavedWork()> m_collect;
     bool m_isWaiting = false;

@@ -27,9 +27,10 @@ RecoveryOffer::RecoveryOffer(QWidget *window, Restore restore)
                               QT_TR_NOOP("Restore work that was not saved before a crash or logout"),
                               [this] { offerNext({}, true); });
     m_recover->setObjectName(u"recoverWork"_s);
-    m_open = m_actions.add({}, QT_TR_NOOP("Restore a saved copy…"),
-                           QT_TR_NOOP("Restore answers, designs and settings that you saved to another folder when quitting"),
-                           [this] { openChosenFolder(); });
+    m_open = m_actions.add(
+        {}, QT_TR_NOOP("Restore a saved copy…"),
+        QT_TR_NOOP("Restore answers, code, designs and settings that you saved to another folder when quitting"),
+        [this] { openChosenFolder(); });
     m_open->setObjectName(u"restoreCopy"_s);
 }
 
@@ -87,6 +88,8 @@ QString RecoveryOffer::describe(const RecoveryFolder &folder)
         parts << tr("Answers (lessons: %1)").arg(work.answers.lessons.size());
     if (work.answers.handler)
         parts << tr("Coding stages (passed: %1)").arg(work.answers.passedStages().size());
+    for (const UnsavedCode &code : work.code)
+        parts << tr("Code: %1").arg(inOneLine(QFileInfo(code.path).fileName()));
     QStringList titles;
     for (const Design &design : work.designs)
         titles << design.title();

@@ -30,7 +30,8 @@ constexpr QLatin1StringView kLecturePart("lecture.retrylab"), kOriginPart("lectu
 /// The files that hold work.
 QFileInfoList recoveryPartsIn(const QString &path)
 {
-    return QDir(path).entryInfoList({kLecturePart, kAnswersPart, kSettingsPart, u"design-*.json"_s}, QDir::Files, QDir::Name);
+    const QStringList patterns{kLecturePart, kAnswersPart, kSettingsPart, u"design-*.json"_s};
+    return QDir(path).entryInfoList(patterns + codePartPatterns(), QDir::Files, QDir::Name);
 }
 
 Result<> writeLecturePart(const UnsavedWork &work, const QDir &folder)
@@ -85,6 +86,11 @@ Result<> readRecoveryPart(const QFileInfo &part, RecoveryFolder &folder)
         folder.work.settings = read.values;
         if (read.isDamaged)
             folder.errors << Error{ErrorCode::BadArgument, settingsDamageText(read, path), {}};
+    } else if (QDir::match(codePartPatterns(), part.fileName())) {
+        const auto code = readCodePart(path);
+        if (!code)
+            return code.error();
+        folder.work.code << *code;
     } else {
         const auto design = loadDesign(path);
         if (!design)
@@ -108,6 +114,8 @@ QList<Error> writeRecoveryFolder(const UnsavedWork &work, const QString &path)
         if (!result)
             errors << result.error();
     };
+    for (const UnsavedCode &code : work.code)
+        note(codePartName(code), writeCodePart(code, path));
     if (!work.answers.isEmpty())
         note(kAnswersPart, work.answers.save(folder.filePath(kAnswersPart)));
     for (qsizetype i = 0; i < work.designs.size(); ++i) {

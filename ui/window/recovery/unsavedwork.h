@@ -3,14 +3,15 @@
 #include "course/progress/progress.h"
 #include "export/runfile/runfile.h"
 #include "model/design/design.h"
+#include "window/recovery/unsavedcode.h"
 
 #include <QDateTime>
 #include <QStringList>
 #include <QVariantMap>
 
 // A recovery folder holds work that could not be saved in its usual place, as one ordinary file for each part:
-// lecture.retrylab (with lecture.json, which names its original), progress.json, design-N.json and settings.conf.
-// The functions block on the disk.
+// lecture.retrylab (with lecture.json, which names its original), progress.json, design-N.json, settings.conf and
+// the files of unsavedcode.h. The functions block on the disk.
 namespace retrylab {
 
 struct UnsavedWork
@@ -21,8 +22,12 @@ struct UnsavedWork
     Progress answers;          ///< Only the lessons that have changed.
     QList<Design> designs;
     QVariantMap settings;
+    QList<UnsavedCode> code = {};
 
-    bool isEmpty() const { return lecture.isEmpty() && answers.isEmpty() && designs.isEmpty() && settings.isEmpty(); }
+    bool isEmpty() const
+    {
+        return lecture.isEmpty() && answers.isEmpty() && designs.isEmpty() && settings.isEmpty() && code.isEmpty();
+    }
 };
 
 struct RecoveryFolder
