@@ -21,6 +21,16 @@ bool isRefusal(const ProgramRun &run)
            (!raised || raised->text.contains(deliberate) || hasVeryLongKey(run.exchange.request));
 }
 
+/// COMMIT reports an error but takes effect if its last fsync fails, as with synchronous=EXTRA. A program that tries again then
+/// finds its own record, just as the client's retry would.
+bool replaysAfterFailedSync(const ProgramStep &step, const StepResult &result)
+{
+    if (step.kind != ProgramStep::Kind::WriteError || !result.target || result.target->kind != InterceptedSyscall::Kind::Sync)
+        return false;
+    const std::optional<Reply> &reply = result.runs.constFirst().exchange.reply;
+    return reply && reply->kind == ReplyKind::Replay;
+}
+
 /// The state of one history while it runs.
 class HistoryExecution
 {
@@ -99,6 +109,8 @@ private:
             return false;
         }
         QList<Exchange> exchanges;
+        if (replaysAfterFailedSync(step, *result))
+            exchanges.append({step.request}); // The program's first attempt, which has no reply.
         for (const ProgramRun &one : result->runs) {
             if (one.end.reason == ProgramEnd::Reason::Stopped)
                 return false;
