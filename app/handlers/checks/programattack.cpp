@@ -70,6 +70,8 @@ private:
     FolderState m_empty;
     std::shared_ptr<const Observation> m_first;
     QStringList m_unmodelledFiles;
+    std::optional<CommitSettings> m_commitSettings;
+    bool m_needsSoleConnection = false;
     ProgramReport m_report;
 };
 
@@ -169,7 +171,12 @@ Result<> ProgramChecker::runChecks()
             moveShrunkFailures(*result);
             outcome = withoutVacuousPass(*result);
         }
-        outcome->mayUndo = check == ProgramCheck::PowerCut && m_report.power && m_report.power->mayUndo;
+        if (check == ProgramCheck::PowerCut && m_report.power) {
+            if (m_options.requiresStrictDurability && outcome->status == Status::Passed)
+                m_report.power->mayUndo = false; // The rollback was tested, and no reply depended on that commit.
+            outcome->mayUndo = m_report.power->mayUndo;
+            outcome->settings = m_commitSettings;
+        }
         outcome->elapsedMs = timer.elapsed();
         outcome->isStrict = m_report.resultOf(check).isStrict;
         publish(*outcome);
@@ -246,6 +253,8 @@ CheckResult ProgramChecker::withoutVacuousPass(const CheckResult &result) const
         return result.histories > 0 ? result : CheckResult{result.check, Status::NotRun, Reason::NoFaultPoints};
     if (!m_report.power || !m_report.power->isSupported)
         return {.check = result.check, .reason = Reason::NoDiskModel, .detail = m_unmodelledFiles.join(QStringLiteral(", "))};
+    if (m_needsSoleConnection)
+        return {result.check, Status::NotRun, Reason::NeedsSoleConnection};
     // The states that a kill can also leave were left to that check.
     return hasPassed(ProgramCheck::Kill) ? result
                                          : CheckResult{result.check, Status::NotRun, Reason::Prerequisite, ProgramCheck::Kill};
@@ -254,10 +263,13 @@ CheckResult ProgramChecker::withoutVacuousPass(const CheckResult &result) const
 Result<PowerCuts> ProgramChecker::powerCutsAfter(HistoryRunner &observer, const ProgramHistory &prefix,
                                                  const Request &request) const
 {
+    bool usesWal = touches(requestfile::walName);
     const auto simulate = [&](bool hasIdleConnection) -> Result<PowerCuts> {
         const auto seen = observer.observeAfter(prefix, {.request = request, .hasIdleConnection = hasIdleConnection});
         if (!seen)
             return seen.error();
+        usesWal |= std::ranges::any_of((*seen)->trace.calls(),
+                                       [](const ProgramCall &one) { return one.call.file == requestfile::walName; });
         const ProgramEnd &end = (*seen)->result.runs.constFirst().end;
         const auto answer = m_workspaces.front().replyReader().read(end.output);
         return answer ? simulatePowerCuts((*seen)->trace, end.trace, *answer, (*seen)->classes,
@@ -265,13 +277,15 @@ Result<PowerCuts> ProgramChecker::powerCutsAfter(HistoryRunner &observer, const 
                       : PowerCuts();
     };
     auto cuts = simulate(false);
-    if (!cuts || !cuts->isSupported || !touches(requestfile::walName))
+    if (!cuts || !cuts->isSupported || !usesWal)
         return cuts; // With a rollback journal, an idle connection holds no lock.
     auto shared = simulate(true);
     if (!shared)
         return shared;
     for (PowerCutFinding &finding : shared->findings)
         finding.hasIdleConnection = true;
+    cuts->needsSoleConnection = !shared->isSupported;
+    cuts->mayUndo |= shared->mayUndo;
     cuts->findings += shared->findings;
     cuts->cutPoints += shared->cutPoints;
     cuts->states += shared->states;
@@ -291,6 +305,8 @@ Result<QList<PlannedHistory>> ProgramChecker::planPowerCuts(HistoryRunner &obser
             return found.error();
         const PowerCuts &cuts = *found;
         m_unmodelledFiles = cuts.unsupportedFiles;
+        m_commitSettings = cuts.settings;
+        m_needsSoleConnection |= cuts.needsSoleConnection;
         power = {cuts.isSupported, power.cutPoints + cuts.cutPoints, power.states + cuts.states, power.mayUndo || cuts.mayUndo};
         QList<PowerCutFinding> findings = cuts.findings;
         if (m_options.keepsHistories && prefix.isEmpty() && cuts.harmless)
@@ -364,7 +380,7 @@ ProgramReport attackProgram(const ProgramAttackOptions &options)
         report = testUnderFirstSuitableTracer(inNewFolder, *launch, runnerFolder);
         report.callsFunction = true;
         if (report.trouble)
-            report.trouble->callsFunction = true;
+            report.trouble->returnsReply = true;
     }
     return report;
 }

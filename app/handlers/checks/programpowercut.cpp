@@ -115,15 +115,22 @@ PowerCuts simulatePowerCuts(const ObservedRun &run, const QList<TraceEntry> &ent
     };
     // Test cuts after the reply first: an acknowledged client never retries, so they can lose the most.
     addFindings(trace, true);
-    addFindings(trace, false);
-    if (result.findings.isEmpty() && isStrict) {
+    // The program may recover from any other finding, so only a lost job makes the journal's deletion irrelevant.
+    const bool losesJob = std::ranges::any_of(
+        result.findings, [&atEnd](const PowerCutFinding &one) { return one.counts && one.counts->jobs < atEnd.counts.jobs; });
+    if (isStrict && !losesJob) {
+        const qsizetype first = result.findings.size();
         addFindings(withUnsafeDeletions(trace), true);
-        for (PowerCutFinding &finding : result.findings)
-            finding.restoresJournal = true;
-        result.mayUndo = !result.findings.isEmpty();
-    } else if (result.findings.isEmpty()) {
-        result.mayUndo = exploreCuts(withUnsafeDeletions(trace), 1).anyLost();
+        for (qsizetype i = first; i < result.findings.size(); ++i)
+            result.findings[i].restoresJournal = true;
+        result.mayUndo = result.findings.size() > first;
     }
+    addFindings(trace, false);
+    if (!isStrict && result.findings.isEmpty())
+        result.mayUndo = exploreCuts(withUnsafeDeletions(trace), 1).anyLost();
+    result.settings = settingsOfLastCommit(run);
+    for (PowerCutFinding &finding : result.findings)
+        finding.settings = result.settings;
     if (const QStringList extra = extraFilesIn(run.snapshots().back().files); !extra.isEmpty())
         result.findings.append({answer.reply, atEnd.counts, {trace, {}}, replay(trace), entries, extra});
     return result;

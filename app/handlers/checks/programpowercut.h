@@ -1,5 +1,6 @@
 #pragma once
 
+#include "handlers/checks/commitsettings.h"
 #include "handlers/checks/crashstateclass.h"
 #include "handlers/checks/replyreader.h"
 #include "model/design/request.h"
@@ -27,9 +28,10 @@ struct PowerCutFinding
     QList<TraceEntry> trace = {}; ///< What the program had done by then.
     /// If set, SQLite's files are complete, and these other files have lost their data because they were never synced.
     QStringList lostFiles = {};
-    bool isHarmless = false;        ///< Only an example: a kill can leave the same rows.
-    bool hasIdleConnection = false; ///< Another connection was open, so closing did not checkpoint.
-    bool restoresJournal = false;   ///< The journal's deletion was not durable.
+    bool isHarmless = false;                     ///< Only an example: a kill can leave the same rows.
+    bool hasIdleConnection = false;              ///< Another connection was open, so closing did not checkpoint.
+    bool restoresJournal = false;                ///< The journal's deletion was not durable.
+    std::optional<CommitSettings> settings = {}; ///< Of the request's last commit.
 };
 
 struct PowerCuts
@@ -41,6 +43,8 @@ struct PowerCuts
     int cutPoints = 0;
     quint64 states = 0;   ///< Disk states explored.
     bool mayUndo = false; ///< A deleted journal can reappear and roll back the last acknowledged commit.
+    std::optional<CommitSettings> settings = {};
+    bool needsSoleConnection = false; ///< In WAL mode, it could not be tested with another connection open.
 };
 
 /// Replays a run without faults in the disk model. `classes` are the states that kills can leave; those are left out.

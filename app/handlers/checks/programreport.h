@@ -38,7 +38,8 @@ struct CheckResult
         NeedsClockToDecide,
         NoDiskModel,
         NoFaultPoints,
-        NotTraced
+        NotTraced,
+        NeedsSoleConnection
     };
 
     ProgramCheck check = ProgramCheck::NewRequest;
@@ -50,16 +51,18 @@ struct CheckResult
     QList<ProgramFailure> failures = {};
     int histories = 0;
     qint64 elapsedMs = 0;
-    bool mayUndo = false;                     ///< For the power cut; see ProgramPower.
-    QList<QList<ExecutedStep>> survived = {}; ///< The histories that passed, if ProgramAttackOptions::keepsHistories.
-    bool isStrict = false;                    ///< For the power cut; see ProgramAttackOptions::requiresStrictDurability.
-    QList<ProgramCheck> limitedBy = {};       ///< Its histories leave out what these checks test, because they did not pass.
-    QList<Request> refused = {};              ///< See ProgramStep::mayBeRefused.
+    bool mayUndo = false;                        ///< For the power cut; see ProgramPower.
+    QList<QList<ExecutedStep>> survived = {};    ///< The histories that passed, if ProgramAttackOptions::keepsHistories.
+    bool isStrict = false;                       ///< For the power cut; see ProgramAttackOptions::requiresStrictDurability.
+    QList<ProgramCheck> limitedBy = {};          ///< Its histories leave out what these checks test, because they did not pass.
+    QList<Request> refused = {};                 ///< See ProgramStep::mayBeRefused.
+    std::optional<CommitSettings> settings = {}; ///< For the power cut: those of the last commit that was tested.
 
     /// It was requested and could apply, but a limit of the tracer prevents a verdict.
     bool isUndecided() const
     {
-        return reason == Reason::NeedsClockToDecide || reason == Reason::NotTraced || (isStrict && reason == Reason::NoDiskModel);
+        return reason == Reason::NeedsClockToDecide || reason == Reason::NotTraced ||
+               (isStrict && (reason == Reason::NoDiskModel || reason == Reason::NeedsSoleConnection));
     }
 };
 
@@ -69,8 +72,8 @@ struct ProgramError
     enum class Kind { Ended, NoAnswer, NeverWrote, OtherFiles };
     Kind kind = Kind::Ended;
     ProgramEnd end;
-    bool usesFile = true;       ///< False if the program never opened the database.
-    bool callsFunction = false; ///< See ProgramReport::callsFunction.
+    bool usesFile = true;      ///< False if the program never opened the database.
+    bool returnsReply = false; ///< The output is what submit() returns.
 };
 
 /// The coverage of the power-cut check.

@@ -49,6 +49,9 @@ QString pragmaAdvice(const ProgramFailure &failure)
         return {};
     const QString setsLevel = uR"(PRAGMA\s+(\w+\.)?synchronous\s*[=(])"_s;
     const int line = lineOfLastStatement(trace, setsLevel);
+    const QString misspellsName = uR"(PRAGMA\s+(\w+\.)?(?!synchronous\b)(s[iy]\w*\s*[=(]|\w+\s*[=(]\W*EXTRA\b))"_s;
+    if (const int misspelt = lineOfLastStatement(trace, misspellsName); misspelt > 0)
+        return ProgramText::tr("Line %1 misspells “synchronous”, so SQLite ignores it.").arg(misspelt);
     if (line == 0) {
         const bool wasSetEarlier = lineOfLastStatement(failure.steps.constFirst().result.runs.constLast().end.trace, setsLevel) >
                                    0;
@@ -147,6 +150,13 @@ QString misspeltReply(const ProgramFailure &failure)
                                                                                                                       : QString();
 }
 
+QString adviceForError(const QString &message)
+{
+    return message.contains(u"Safety level may not be changed") || message.contains(u"wal mode from within a transaction")
+               ? ProgramText::tr("Execute this PRAGMA before BEGIN.")
+               : QString();
+}
+
 QString lookupText(const ProgramFailure &failure)
 {
     const QList<TraceEntry> &trace = failure.lastRun().end.trace;
@@ -185,7 +195,7 @@ QString adviceFor(const ProgramFailure &failure)
                                "must be the same in every process.");
     }
     if (const QString printed = misspeltReply(failure); !printed.isEmpty())
-        return ProgramText::tr("%1 is not a valid reply. Print NEW n, REPLAY n or PAYLOAD_CONFLICT.").arg(quotedText(printed));
+        return ProgramText::tr("%1 is not a valid reply. Expected NEW n, REPLAY n or PAYLOAD_CONFLICT.").arg(quotedText(printed));
     const Request &first = failure.steps.constFirst().step.request;
     if (failure.check == ProgramCheck::OtherScope && failure.steps.size() == 2 && first.scope != cause.request.scope)
         return ProgramText::tr(

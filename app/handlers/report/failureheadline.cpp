@@ -94,7 +94,9 @@ QString failureExplanation(const ProgramFailure &failure)
     if (isKill && cause.result.runs.constFirst().exchange.reply && failure.violation.fault == ProgramFault::Lost)
         return ProgramText::tr("The client already had its reply, so it never retries. Reply only after COMMIT.");
     if (cause.step.kind == ProgramStep::Kind::PowerCut)
-        return QString(advice + u' ' + faultLines(cause).constLast()).trimmed();
+        return QStringList{commitSettingsText(cause.step.cut->settings), advice, faultLines(cause).constLast()}
+            .join(u' ')
+            .simplified();
     const QString explanation = !advice.isEmpty()
                                     ? advice
                                     : ProgramText::tr("Expected: %1. Actual: %2").arg(expectedText(failure), actualText(failure));

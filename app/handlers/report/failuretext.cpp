@@ -67,6 +67,8 @@ QStringList powerCutLines(const PowerCutFinding &cut)
     if (cut.hasIdleConnection)
         lines.prepend(
             ProgramText::tr("Another connection is open, as on any busy server, so closing the database does not sync it."));
+    if (cut.settings)
+        lines << commitSettingsText(cut.settings);
     if (cut.restoresJournal) {
         lines << ProgramText::tr(
             "The deleted journal reappears and rolls back the last commit. Use PRAGMA synchronous=EXTRA, or WAL mode with FULL.");
@@ -301,6 +303,16 @@ QString faultText(const ExecutedStep &executed)
 QString timeZoneText(int hours)
 {
     return (hours < 0 ? u"UTC−%1"_s : u"UTC+%1"_s).arg(std::abs(hours));
+}
+
+QString commitSettingsText(const std::optional<CommitSettings> &settings)
+{
+    if (!settings)
+        return {};
+    QString level = synchronousWord(settings->levels.constFirst());
+    if (settings->levels.size() > 1)
+        level = ProgramText::tr("%1 or %2").arg(level, synchronousWord(settings->levels.constLast()));
+    return ProgramText::tr("In effect: synchronous=%1, journal_mode=%2.").arg(level, journalWord(settings->journal));
 }
 
 QString programFaultId(ProgramFault fault)

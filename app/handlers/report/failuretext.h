@@ -18,6 +18,8 @@ QString requestText(const Request &request);
 QString replyText(const std::optional<Reply> &reply); ///< As the program prints it.
 QString runText(const ProgramRun &run);               ///< The reply, or else the last output.
 QString timeZoneText(int hours);
+/// A sentence. Empty if the settings are unknown.
+QString commitSettingsText(const std::optional<CommitSettings> &settings);
 /// What the checker did in this step, besides sending a request. One sentence per entry.
 QStringList faultLines(const ExecutedStep &executed);
 QString faultText(const ExecutedStep &executed);

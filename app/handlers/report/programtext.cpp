@@ -1,6 +1,7 @@
 #include "handlers/report/programtext.h"
 
 #include "handlers/checks/textvariants.h"
+#include "handlers/report/failureadvice.h"
 #include "handlers/report/failuretext.h"
 #include "handlers/tracing/tracerecorder.h"
 #include "model/design/request.h"
@@ -49,6 +50,9 @@ QString reasonText(const CheckResult &result)
                    ? ProgramText::tr("The program uses FILE in a way that the disk model does not support.")
                    : ProgramText::tr("The program syncs other files next to FILE, which the disk model does not cover: %1")
                          .arg(result.detail);
+    case CheckResult::Reason::NeedsSoleConnection:
+        return ProgramText::tr("In WAL mode, power cuts must also be tested with another connection open. The program then gives "
+                               "no reply, or uses FILE in a way that the disk model does not support.");
     case CheckResult::Reason::NoFaultPoints:
         return ProgramText::tr("The program makes no system call at which this fault could be injected.");
     }
@@ -95,8 +99,8 @@ QString missingReplyText(const ProgramError &error)
     } else {
         parts << (caught ? caughtErrorText(*caught) : endText(end));
         if (!caught && end.reason == ProgramEnd::Reason::Exited)
-            parts << (error.callsFunction ? ProgramText::tr("submit() must return NEW n, REPLAY n or PAYLOAD_CONFLICT.")
-                                          : ProgramText::tr("It must print a line with NEW n, REPLAY n or PAYLOAD_CONFLICT."));
+            parts << (error.returnsReply ? ProgramText::tr("submit() must return NEW n, REPLAY n or PAYLOAD_CONFLICT.")
+                                         : ProgramText::tr("It must print a line with NEW n, REPLAY n or PAYLOAD_CONFLICT."));
         if (hasErrorOutput)
             parts << ProgramText::tr("Error output: “%1”").arg(errorMessageIn(end.errorOutput));
     }
@@ -106,6 +110,8 @@ QString missingReplyText(const ProgramError &error)
         parts << ProgramText::tr("Output: “%1”").arg(lastLine(end.output));
     if (!error.usesFile && parts.constFirst().contains(u"no such table"))
         parts << ProgramText::tr("The tables are in the database whose path is the first argument. Check which file you open.");
+    if (const QString advice = adviceForError(parts.join(u' ')); !advice.isEmpty())
+        parts << advice;
     if (end.errorOutput.contains("EOFError"))
         parts << ProgramText::tr("The request is in the command-line arguments; standard input is empty.");
     return parts.join(u' ');
@@ -151,7 +157,9 @@ QStringList checkDetails(const CheckResult &result)
         const QString passed = result.histories == 0 ? ProgramText::tr("No failure. Every simulated power cut leaves the same "
                                                                        "rows as a kill, and the program recovers from those.")
                                                      : ProgramText::tr("No failure. Histories tested: %1.").arg(result.histories);
-        return result.mayUndo && !result.isStrict ? QStringList{passed, lastCommitWarning()} : QStringList{passed};
+        QStringList lines{passed, commitSettingsText(result.settings), result.mayUndo ? lastCommitWarning() : QString()};
+        lines.removeAll(QString());
+        return lines;
     }
     if (result.status == CheckResult::Status::Passed)
         return passedLines(result);

@@ -36,6 +36,7 @@ class TestProgramPower : public QObject
         if (!original.open(QIODevice::ReadOnly))
             qFatal("%s", qPrintable(original.fileName()));
         QString text = QString::fromUtf8(original.readAll());
+        text.remove(R"(db.execute("PRAGMA synchronous=EXTRA"))"); // Every language starts from SQLite's defaults.
         if (!pragma.isEmpty())
             text.replace(begin, before.arg(pragma) + begin);
         if (!beforeAnswer.isEmpty())
@@ -174,6 +175,55 @@ private Q_SLOTS:
             QCOMPARE(faultsOf(report), "power-cut lost told");
             QCOMPARE(problemsOf(report).contains("Another connection is open"), pragma == normal);
         }
+    }
+
+    void showsTheSettingsInEffect_data()
+    {
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<QString>("pragmas");
+        QTest::addColumn<QString>("shown");
+        QTest::addColumn<bool>("passes");
+        Sample sample = Sample::of({"py syncronous=EXTRA", "py journal_mode=WAL"});
+        for (const QString language : {"py", "sh"}) { // One for each tracer.
+            const auto row = [&](const QString &pragmas, const QString &shown, bool passes) {
+                sample.newRow(language + u' ' + pragmas) << language << pragmas << shown << passes;
+            };
+            row("synchronous=OFF", "OFF, journal_mode=DELETE", false);
+            row("synchronous=EXTR", "NORMAL, journal_mode=DELETE", false);
+            row("syncronous=EXTRA", "FULL, journal_mode=DELETE", false);
+            row("synchronous=3", "EXTRA, journal_mode=DELETE", true);
+            row("journal_mode=TRUNCATE", "FULL or EXTRA, journal_mode=TRUNCATE", true);
+            row("journal_mode=PERSIST", "FULL or EXTRA, journal_mode=PERSIST", true);
+            row("journal_mode=WAL", "FULL or EXTRA, journal_mode=WAL", true);
+            row("journal_mode=WAL,synchronous=NORMAL", "NORMAL, journal_mode=WAL", false);
+            row("journal_mode=WAL,synchronous=OFF", "OFF, journal_mode=WAL", false);
+            row("journal_mode=WAL,locking_mode=EXCLUSIVE", "", true);
+            row("locking_mode=EXCLUSIVE", "", true);
+        }
+    }
+    SAMPLED void showsTheSettingsInEffect()
+    {
+        QFETCH(QString, language);
+        QFETCH(QString, pragmas);
+        QFETCH(QString, shown);
+        pragmas.replace(",", language == "py" ? R"("); db.execute("PRAGMA )" : "; PRAGMA ");
+        const CheckResult result = attack(programWith(language, "PRAGMA " + pragmas), Journal::Delete, true)
+                                       .resultOf(ProgramCheck::PowerCut);
+        const QString details = checkDetails(result).join(u'\n');
+        QCOMPARE(details.section("In effect: synchronous=", 1).section(u'.', 0, 0), shown);
+        QTEST(result.status == CheckResult::Status::Passed, "passes");
+        QCOMPARE(details.contains("Line 12 misspells"), language == "py" && pragmas.contains("syncronous"));
+    }
+
+    /// Leaving WAL mode fails while another connection is open.
+    void noReplyBesideAnIdleConnectionIsNotAPass()
+    {
+        const QString program = programWith("py", "PRAGMA journal_mode=WAL",
+                                            "sqlite3.connect(sys.argv[1], timeout=0).execute('PRAGMA journal_mode=DELETE')");
+        const ProgramReport report = attack(program, Journal::Delete, true);
+        QCOMPARE(report.resultOf(ProgramCheck::PowerCut).status, CheckResult::Status::NotRun);
+        QCOMPARE(report.resultOf(ProgramCheck::PowerCut).reason, CheckResult::Reason::NeedsSoleConnection);
+        QVERIFY(!report.complete);
     }
 
     void hintNamesTheMissingJournal()
