@@ -152,6 +152,15 @@ QString numberedCode(const QByteArray &bytes)
     return lines.join(u'\n') + (isCut ? u"\n…"_s : QString());
 }
 
+/// A hand-in does not record which test it passed, but none has accepted synchronous=OFF.
+bool mayHavePassedOlderPowerCut(const ProgramReport &report)
+{
+    const CheckResult &result = report.resultOf(ProgramCheck::PowerCut);
+    if (result.status != CheckResult::Status::Failed)
+        return result.reason == CheckResult::Reason::NeedsSoleConnection;
+    return !result.settings || result.settings->levels != QList{Synchronous::Off};
+}
+
 /// Empty if every stage that a hand-in claims has passed.
 QString unconfirmedStagesText(const Grade &grade)
 {
@@ -161,9 +170,12 @@ QString unconfirmedStagesText(const Grade &grade)
             stageStatus(grade.report, stage) != CheckResult::Status::Passed)
             titles << programStageTitle(stage);
     }
-    return titles.isEmpty() || grade.status == Grade::Status::Error
-               ? QString()
-               : ProgramText::tr("Claimed in the hand-in, but not confirmed: %1.").arg(titles.join(u", "_s));
+    if (titles.isEmpty() || grade.status == Grade::Status::Error)
+        return {};
+    QString text = ProgramText::tr("Claimed in the hand-in, but not confirmed: %1.").arg(titles.join(u", "_s));
+    if (grade.claimedStages.contains(programStageId(ProgramStage::PowerCut)) && mayHavePassedOlderPowerCut(grade.report))
+        text += u' ' + ProgramText::tr("The power-cut test has changed, so this code may have passed in an older Retry Lab.");
+    return text;
 }
 
 QList<GradeSection> checkSections(const ProgramReport &report)

@@ -197,12 +197,17 @@ private Q_SLOTS:
 
     FULL_ONLY void strictDurability()
     {
-        const QJsonObject row = rowsOf(grade({{"ada.py", programTemplate("submit.py")}},
-                                             {"--strict-durability", "--format", "json"}))
-                                    .first()
-                                    .toObject();
+        const QByteArray handIn = handInWith(programTemplate("submit.py").replace("=EXTRA", "=FULL"), "Ada",
+                                             {"replay", "conflict", "crash", "race", "power_cut"});
+        const QJsonObject
+            row = rowsOf(grade({{"ada.html", handIn}}, {"--strict-durability", "--format", "json"})).first().toObject();
         QCOMPARE(row["power_cut"].toString(), "failed");
         QCOMPARE(row["score"].toInt(), 4);
+        QVERIFY2(row["note"].toString().contains("Power cut. The power-cut test has changed"),
+                 qPrintable(row["note"].toString()));
+        const QJsonObject byDefault = rowsOf(grade({{"ada.html", handIn}}, {"--format", "json"})).first().toObject();
+        QCOMPARE(byDefault["score"].toInt(), 5);
+        QCOMPARE(byDefault["note"].toString(), "");
     }
 
     /// The disk fills at a different point for each size.
@@ -268,7 +273,7 @@ private Q_SLOTS:
         const QByteArray handIn = handInWith(program, "Ada", {"replay", "conflict", "crash", "race", "power_cut"});
         const QJsonObject row = rowsOf(grade({{"retry-lab Ada.html", handIn}}, {"--format", "json"})).first().toObject();
         QCOMPARE(row["score"].toInt(), 4);
-        QVERIFY2(row["note"].toString().contains("not confirmed: Power cut."), qPrintable(row["note"].toString()));
+        QVERIFY2(row["note"].toString().contains("not confirmed: Power cut. Check"), qPrintable(row["note"].toString()));
     }
 
     void namesCannotLeaveThePrivateFolder()
