@@ -12,9 +12,9 @@ const { DatabaseSync } = require('node:sqlite');
 
 function submit(path, scope, rid, payload) {
     const db = new DatabaseSync(path);
+    db.exec('PRAGMA busy_timeout=10000');
+    db.exec('PRAGMA synchronous=OFF');
     try {
-        db.exec('PRAGMA busy_timeout=10000');
-        db.exec('PRAGMA synchronous=OFF');
         const job = db.prepare('INSERT INTO jobs(payload) VALUES(?)').run(payload).lastInsertRowid;
         return `NEW ${job}`;
     } finally {

@@ -13,10 +13,12 @@ import sys
 
 
 def submit(path, scope, rid, payload):
+    # isolation_level=None: each statement commits
+    # by itself, unless you begin a transaction.
     db = sqlite3.connect(
         path, timeout=10, isolation_level=None)
+    db.execute("PRAGMA synchronous=OFF")
     try:
-        db.execute("PRAGMA synchronous=OFF")
         job = db.execute(
             "INSERT INTO jobs(payload) VALUES(?)",
             (payload,)).lastrowid

@@ -1,5 +1,4 @@
 """Handles one request: python3 submit.py FILE SCOPE RID PAYLOAD.
-
 Prints NEW n, REPLAY n or PAYLOAD_CONFLICT. To test it: retrylab attack --program "python3 submit.py"
 """
 import sqlite3
@@ -8,6 +7,7 @@ import sys
 
 def submit(path, scope, rid, payload):
     db = sqlite3.connect(path, timeout=10, isolation_level=None)
+    db.execute("PRAGMA synchronous=EXTRA")  # Even the last commit survives a power cut.
     try:
         db.execute("BEGIN IMMEDIATE")  # Take the write lock. Concurrent requests wait here.
         old = db.execute("SELECT payload, result FROM requests WHERE scope=? AND rid=?", (scope, rid)).fetchone()

@@ -140,11 +140,14 @@ HandlerTest testStage(const QString &code, ProgramStage stage, const TestObserve
                                             .request = {},
                                             .folder = {},
                                             .cutsPower = stage == ProgramStage::PowerCut,
+                                            .requiresStrictDurability = true,
                                             .checks = checksUpTo(stage),
                                             .stop = stop->get_token(),
                                             .checked = checked});
     if (test.firstFailure()) // The checker reports the early stop as trouble.
         test.report.trouble.reset();
+    if (test.report.trouble && code.contains(u"print(submit(")) // As in the starter.
+        test.report.trouble->returnsReply = true;
     return test;
 }
 

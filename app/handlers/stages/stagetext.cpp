@@ -18,7 +18,8 @@ StageText replayStage()
         Stages::tr("Make a retry return the first result."),
         Stages::tr("A retry now returns the first result."),
         {Stages::tr("A client that gets no reply sends the same request again. The starter inserts a job every time, so each "
-                    "retry creates a duplicate."),
+                    "retry creates a duplicate.") +
+             u' ' + Stages::tr("To see it, press Send twice on the tab “Try it”, and watch the tables."),
          Stages::tr("Change `submit()` so that it stores a record of each new request in the table `requests`. If a record "
                     "with the same `scope` and `rid` already exists, insert nothing and return `REPLAY n`, where n is the ID "
                     "of the first job.")},
@@ -61,9 +62,14 @@ StageText crashStage()
     return {Stages::tr("Survive a crash at any line."),
             Stages::tr("Your handler survives a crash at any line."),
             {Stages::tr("The test now kills your program at every point where it writes, and makes writes fail. Then the client "
-                        "retries."),
+                        "retries.") +
+                 u' ' +
+                 Stages::tr("To do that by hand, open the tab “Try it”, click a line number to kill the process before that "
+                            "line, and press Send twice."),
              Stages::tr("After the retry there must be exactly one job. Make sure that the job and its record are either both "
-                        "stored or both missing, and reply only when they are stored.")},
+                        "stored or both missing, and reply only when they are stored."),
+             Stages::tr("The starter connects with `isolation_level=None`, which is autocommit mode: Python never begins a "
+                        "transaction for you, not even in `with db:`. Keep the PRAGMA outside any transaction.")},
             {Stages::tr("In autocommit mode, each INSERT commits separately. What does the retry find after a crash between the "
                         "two?"),
              Stages::tr("Swapping the INSERTs only moves the problem. Put both in one transaction, which is atomic: execute "
@@ -102,14 +108,36 @@ StageText powerCutStage()
         {Stages::tr("A crash leaves the operating system’s page cache intact, but a power cut does not. The test now simulates "
                     "power cuts, in which writes without an fsync may be lost."),
          Stages::tr("Once your program has replied `NEW n`, that job must survive, and the database must never be corrupted. "
-                    "Make each COMMIT durable.")},
+                    "Make each COMMIT durable.") +
+             u' ' + Stages::tr("SQLite’s default settings are not enough.")},
         {Stages::tr("A COMMIT is durable only if SQLite calls fsync before it returns. One line of the starter turns that off."),
-         Stages::tr("`PRAGMA synchronous` controls fsync, and must be set before the transaction begins. The test accepts the "
-                    "default, `FULL`. `EXTRA` also syncs the directory after the journal is deleted, which protects the very "
-                    "last commit."),
-         Stages::tr("Replace the line that sets `synchronous=OFF`:")},
-        QStringLiteral(R"py(        db.execute("PRAGMA synchronous=EXTRA"))py")};
+         Stages::tr("`PRAGMA synchronous` controls fsync, and must be set before the transaction begins. With the default, "
+                    "`FULL`, the deleted journal can reappear and roll back the last commit. `EXTRA` also syncs the directory, "
+                    "which prevents that. With `PRAGMA journal_mode=WAL`, `FULL` is enough."),
+         Stages::tr("Change the line that sets `synchronous=OFF`, and keep its indentation:")},
+        QStringLiteral(R"py(    db.execute("PRAGMA synchronous=EXTRA"))py")};
 }
+
+/// Students may still have it as their file.
+constexpr QStringView kPreviousStarterBody = uR"py(import sqlite3
+import sys
+
+
+def submit(path, scope, rid, payload):
+    db = sqlite3.connect(
+        path, timeout=10, isolation_level=None)
+    try:
+        db.execute("PRAGMA synchronous=OFF")
+        job = db.execute(
+            "INSERT INTO jobs(payload) VALUES(?)",
+            (payload,)).lastrowid
+        return f"NEW {job}"
+    finally:
+        db.close()
+
+
+print(submit(*sys.argv[1:]))
+)py";
 
 QString afterDocstring(const QString &code)
 {
@@ -142,7 +170,8 @@ QStringList handlerInterfaceText()
     return {Stages::tr("`path`: a SQLite database with the tables `jobs` and `requests` (see Schema)"),
             Stages::tr("`scope`, `rid`: the client and its request ID, which together are the idempotency key"),
             Stages::tr("`payload`: the work to do, stored in the job"),
-            Stages::tr("Replies: `NEW n` for a new job with ID n, `REPLAY n` for a retry, or `PAYLOAD_CONFLICT`")};
+            Stages::tr("Replies: `NEW n` for a new job with ID n, `REPLAY n` for a retry, or `PAYLOAD_CONFLICT`"),
+            Stages::tr("`submit()` returns the reply as a string, and the last line of the file prints it")};
 }
 
 QString starterCode()
@@ -154,7 +183,8 @@ QString starterCode()
 
 bool isStarterCode(const QString &text)
 {
-    return afterDocstring(text) == starterBody();
+    const QString body = afterDocstring(text);
+    return body == starterBody() || body == kPreviousStarterBody;
 }
 
 QString handlerSchema()

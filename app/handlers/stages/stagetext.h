@@ -21,7 +21,7 @@ QStringList handlerInterfaceText();
 
 /// The program that a student starts with. Its header comment is in the current language.
 QString starterCode();
-/// Whether the text is the starter, with any header comment.
+/// Whether the text is the current or the previous starter, with any header comment.
 bool isStarterCode(const QString &text);
 /// The CREATE TABLE statements of the database that a handler is given.
 QString handlerSchema();

@@ -77,8 +77,9 @@ private Q_SLOTS:
             "Line 11 turns off the journal", "No transaction");
         row("misspelt level", first("db.executescript('PRAGMA journal_mode=WAL; PRAGMA synchronous=FUL')"), power,
             "Line 11 sets an unknown level", "every connection");
-        row("level set once", first("if not db.execute('SELECT * FROM jobs').fetchall(): db.execute('PRAGMA synchronous=EXTRA')"),
-            power, "Set it on every connection", "unknown");
+        row("level set once",
+            edited({"db.execute(\"PRAGMA", "if not db.execute('SELECT * FROM jobs').fetchall(): db.execute(\"PRAGMA"}), power,
+            "Set it on every connection", "unknown");
         row("executescript commits",
             edited({"job = db", "db.executescript(''); job = db", "db.execute(\"COMMIT\")", "db.commit()"}), {ProgramCheck::Kill},
             "previous transaction was committed at line 17", "does not start");

@@ -1,4 +1,5 @@
 #include "handlers/stages/handlertest.h"
+#include "support/classfolder.h"
 #include "support/labtest.h"
 #include "support/programtest.h"
 #include "support/sample.h"
@@ -66,6 +67,33 @@ private Q_SLOTS:
         const ProgramException exception = run(code, ProgramStage::Replay).exception.value_or(ProgramException());
         QCOMPARE(exception.message, "IndexError: tuple index out of range");
         QVERIFY(code.split(u'\n').value(exception.place.line - 1).contains("old[2]"));
+    }
+
+    FULL_ONLY void theExamplePassesEveryStage()
+    {
+        QCOMPARE(run(programTemplate("submit.py"), ProgramStage::PowerCut).stagesWith(CheckResult::Status::Passed),
+                 programStages());
+    }
+
+    void beginMayFollowTry()
+    {
+        const auto withTransaction = [](QString code) {
+            code.replace("try:\n", "try:\n        db.execute('BEGIN')\n").replace("return f", "db.commit(); return f");
+            return run(code, ProgramStage::Replay).report;
+        };
+        QCOMPARE(withTransaction(starterCode()).resultOf(ProgramCheck::NewRequest).status, CheckResult::Status::Passed);
+        const QString previous = QString::fromUtf8(bytesOfFile(kTestPrograms + "previous-starter.py"));
+        QVERIFY(problemsOf(withTransaction(previous)).contains("Execute this PRAGMA before BEGIN."));
+        QVERIFY(isStarterCode(previous) && isStarterCode(starterCode()) && !isStarterCode(previous + "#"));
+    }
+
+    void errorsNeverAskToPrintTheReply()
+    {
+        for (const auto &[before, after] :
+             {std::pair("return f\"NEW", "f\"NEW"), std::pair("NEW {", "done {"), std::pair("REPLAY", "AGAIN")}) {
+            const QString text = problemsOf(run(codeAfterHints(1).replace(before, after), ProgramStage::Replay).report);
+            QVERIFY2(text.contains("NEW n, REPLAY n") && !text.contains("print ", Qt::CaseInsensitive), qPrintable(text));
+        }
     }
 
     void schemaIsTheRealOne()

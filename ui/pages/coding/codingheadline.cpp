@@ -1,6 +1,8 @@
 #include "pages/coding/codingheadline.h"
 
+#include "handlers/report/failureadvice.h"
 #include "handlers/report/failureheadline.h"
+#include "handlers/report/failuretext.h"
 #include "handlers/report/programtext.h"
 #include "handlers/stages/stagetext.h"
 
@@ -17,6 +19,12 @@ struct CodingHeadlineText
     Q_DECLARE_TR_FUNCTIONS(CodingHeadline)
 };
 
+QString withAdvice(const QString &message)
+{
+    const QString advice = adviceForError(message);
+    return advice.isEmpty() ? message : message + QStringLiteral(". ") + advice;
+}
+
 /// Empty if the program was tested and nothing failed.
 std::optional<CodingHeadline> problemHeadline(const HandlerTest &test)
 {
@@ -30,7 +38,7 @@ std::optional<CodingHeadline> problemHeadline(const HandlerTest &test)
                               Tone::Bad};
     if (test.exception)
         return CodingHeadline{CodingHeadlineText::tr("Line %1 has an error.").arg(test.exception->place.line),
-                              test.exception->message, Tone::Bad};
+                              withAdvice(test.exception->message), Tone::Bad};
     if (test.report.trouble)
         return CodingHeadline{CodingHeadlineText::tr("The program cannot be tested yet."), programErrorText(*test.report.trouble),
                               Tone::Bad};
@@ -54,14 +62,32 @@ QString undecidedReason(const ProgramReport &report, ProgramStage stage)
     return {};
 }
 
-/// Whether the loser of a race ends with an uncaught constraint violation.
-bool reliesOnConstraint(const ProgramReport &report)
+/// Whether this error, caught or not, keeps the loser of a race from replying.
+bool losesRaceWith(const ProgramReport &report, const char *error)
 {
-    return std::ranges::any_of(report.resultOf(ProgramCheck::Race).survived, [](const QList<ExecutedStep> &steps) {
-        return !steps.isEmpty() && std::ranges::any_of(steps.constFirst().result.runs, [](const ProgramRun &run) {
-            return !run.exchange.reply && run.end.errorOutput.contains("IntegrityError");
-        });
+    const auto isCaught = [error](const TraceEntry &entry) {
+        return entry.kind == TraceEntry::Kind::CaughtError && entry.text.contains(QLatin1StringView(error));
+    };
+    const auto hasLost = [&](const ProgramRun &run) {
+        return !run.exchange.reply && (run.end.errorOutput.contains(error) || std::ranges::any_of(run.end.trace, isCaught));
+    };
+    return std::ranges::any_of(report.resultOf(ProgramCheck::Race).survived, [&hasLost](const QList<ExecutedStep> &steps) {
+        return !steps.isEmpty() && std::ranges::any_of(steps.constFirst().result.runs, hasLost);
     });
+}
+
+/// Explains an error in a race that passed. Empty if there is none.
+QString raceErrorAdvice(const ProgramReport &report)
+{
+    if (losesRaceWith(report, "database is locked")) {
+        return CodingHeadlineText::tr("One client gets “database is locked” and must retry, which is safe. To make it wait "
+                                      "instead, use BEGIN IMMEDIATE before the lookup, on a connection with a timeout.");
+    }
+    if (losesRaceWith(report, "IntegrityError")) {
+        return CodingHeadlineText::tr("A constraint stops the second INSERT, so one client gets an error and must retry. That "
+                                      "is safe, but BEGIN IMMEDIATE before the lookup would make it wait instead.");
+    }
+    return {};
 }
 
 } // namespace
@@ -81,21 +107,13 @@ CodingHeadline stageHeadline(const HandlerTest &test, ProgramStage stage, const 
     if (const auto open = test.firstOpenStage(stage))
         return {CodingHeadlineText::tr("Stage %1 could not be decided.").arg(int(*open) + 1), undecidedReason(test.report, *open),
                 CodingHeadline::Tone::Warning};
-    if (test.report.resultOf(ProgramCheck::PowerCut).mayUndo) {
-        return {CodingHeadlineText::tr("Stage 5 passes, but one risk remains."), lastCommitRisk(), CodingHeadline::Tone::Good};
-    }
-    if (stage == ProgramStage::Race && reliesOnConstraint(test.report)) {
-        return {stageText(stage).success,
-                CodingHeadlineText::tr("A constraint stops the second INSERT, so one client gets an error and must retry. That "
-                                       "is safe, but BEGIN IMMEDIATE before the lookup would make it wait instead."),
-                CodingHeadline::Tone::Good};
-    }
-    return {stageText(stage).success,
-            stagePosition(stage) + u' ' +
-                CodingHeadlineText::tr("Checks passed: %1. Runs of your program: %L2.")
-                    .arg(test.report.count(CheckResult::Status::Passed))
-                    .arg(test.report.runs),
-            CodingHeadline::Tone::Good};
+    if (const QString advice = stage == ProgramStage::Race ? raceErrorAdvice(test.report) : QString(); !advice.isEmpty())
+        return {stageText(stage).success, advice, CodingHeadline::Tone::Good};
+    const QStringList detail{stagePosition(stage), commitSettingsText(test.report.resultOf(ProgramCheck::PowerCut).settings),
+                             CodingHeadlineText::tr("Checks passed: %1. Runs of your program: %L2.")
+                                 .arg(test.report.count(CheckResult::Status::Passed))
+                                 .arg(test.report.runs)};
+    return {stageText(stage).success, detail.join(u' ').simplified(), CodingHeadline::Tone::Good};
 }
 
 CodingHeadline ownProgramHeadline(const HandlerTest &test)

@@ -3,6 +3,7 @@
 #include "handlers/stages/sourcetext.h"
 #include "pages/coding/codeeditor.h"
 #include "pages/coding/codingpage.h"
+#include "pages/coding/sourcesync.h"
 #include "pages/coding/versiondialog.h"
 #include "support/files/atomicwrite.h"
 #include "support/i18n/language.h"
@@ -281,6 +282,44 @@ private Q_SLOTS:
         QCOMPARE(SourceFile::ofCourse().versions.list().value(0).bytes, "mine\n");
     }
 
+    void textBeforeTheLoadIsNeverSaved()
+    {
+        const SourceFile file = SourceFile::at(m_folder->filePath("mine.py"));
+        QVERIFY(writeWhole(file.path, "mine\n"));
+        CodeEditor early;
+        for (const bool waitsForLoad : {false, true}) {
+            SourceSync sync(early);
+            sync.open(file);
+            early.insertPlainText("한");
+            if (waitsForLoad)
+                QTRY_VERIFY(sync.isSaved());
+        }
+        QCOMPARE(early.code(), "mine\n");
+        QCOMPARE(stored(file.path), "mine\n");
+        QVERIFY(file.versions.list().isEmpty());
+    }
+
+    void unsavedEditsSurviveOpeningAnotherFile()
+    {
+        const SourceFile first = SourceFile::at(m_folder->filePath("a.py")), second = SourceFile::at(m_folder->filePath("b.py"));
+        CodeEditor own;
+        SourceSync sync(own);
+        sync.open(first, "a");
+        QTRY_VERIFY(sync.isSaved());
+        QVERIFY(QFile::remove(first.path) && QDir().mkdir(first.path));
+        own.replaceCode("edited");
+        sync.open(second, "b");
+        QTRY_VERIFY(sync.isSaved());
+        QVERIFY(sync.unsavedEdits().value(0).error);
+        sync.open(first);
+        QCOMPARE(own.code(), "edited");
+        sync.open(second);
+        QVERIFY(QDir().rmdir(first.path));
+        sync.sync();
+        QTRY_VERIFY(sync.unsavedEdits().isEmpty());
+        QCOMPARE(stored(first.path), "edited");
+    }
+
     void offeredCodeNeverReplacesWork()
     {
         openStage();
@@ -409,6 +448,16 @@ private Q_SLOTS:
         keepPicture("race-korean");
     }
 
+    FULL_ONLY void explainsTheErrorInARaceThatPasses()
+    {
+        openStage(ProgramStage::Race);
+        testCode(codeAfterHints(4).replace("BEGIN IMMEDIATE", "BEGIN"));
+        QCOMPARE(title(), stageText(ProgramStage::Race).success);
+        QVERIFY2(detail().contains("database is locked") && detail().contains("BEGIN IMMEDIATE"), qPrintable(detail()));
+        testCode(codeAfterHints(4));
+        QVERIFY2(detail().contains("Checks passed"), qPrintable(detail()));
+    }
+
     FULL_ONLY void showsThePowerCutAndThenItsSurvival()
     {
         openStage(ProgramStage::PowerCut);
@@ -420,10 +469,15 @@ private Q_SLOTS:
         keepPicture("power");
         QVERIFY(stepTo("Reply: NEW 1"));
         QCOMPARE(rowCounts(), "1 1");
-        testCode(codeAfterHints(4).replace("synchronous=OFF", "synchronous=FULL"));
-        QVERIFY2(detail().contains("only synchronous=EXTRA"), qPrintable(detail()));
-        QVERIFY(find<QPlainTextEdit>("codingResult")->isVisible()); // In place of a run that survives the cut.
-        testCode(codeAfterHints(4).replace("synchronous=OFF", "synchronous=EXTRA"));
+        testCode(codeAfterHints(4).replace("synchronous=OFF", "syncronous=EXTRA"));
+        QCOMPARE(title(), "A power cut loses an acknowledged job.");
+        QVERIFY2(detail().contains("synchronous=FULL, journal_mode=DELETE") && detail().contains("misspells"),
+                 qPrintable(detail()));
+        QTRY_VERIFY(find<QSlider>("playbackPosition")->isVisible());
+        QCOMPARE(rowCounts(), "0 0");
+        keepPicture("power-full");
+        testCode(codeAfterHints(5));
+        QVERIFY2(detail().contains("synchronous=EXTRA, journal_mode=DELETE"), qPrintable(detail()));
         QTRY_VERIFY(find<QSlider>("playbackPosition")->isVisible());
         QVERIFY(stepTo("The power fails"));
         QCOMPARE(rowCounts(), "1 1");
