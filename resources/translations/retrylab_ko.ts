@@ -14402,6 +14402,10 @@ the retry</source>
         <source>A delivers, D drops, U duplicates and L delays the first message</source>
         <translation>첫 번째 메시지 A 전달, D 유실, U 복제, L 지연</translation>
     </message>
+    <message>
+        <source>A delivers, D drops and L delays the first message</source>
+        <translation>첫 메시지: A 전달, D 유실, L 지연</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::QuestionBox</name>

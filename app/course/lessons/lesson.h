@@ -91,6 +91,7 @@ struct Task
     QMap<FaultKind, int> limits; ///< Break: how often an action may be used. Others are unlimited.
     QList<PuzzleMove> play;      ///< Break: the solution, move by move.
     bool resends = false;        ///< Break: a finished request can be sent again after a clock jump or a deletion.
+    bool duplicates = true;      ///< Break: the message faults include duplication.
     /// Break, before format 4: has `solution` instead of `play`, and `fewest` counts deviations from round-robin order.
     bool isLegacy = false;
 };

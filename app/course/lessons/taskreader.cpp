@@ -63,6 +63,8 @@ void readBreak(const Lesson &lesson, const QJsonArray &runs, JsonFields &fields,
     if (task.means.isEmpty())
         fields.refuse(u"use", LessonText::tr("a task must list at least one allowed action"));
     task.fewest = int(fields.number(u"acts", 1, kMaxTaskFaults, 0));
+    if (lesson.format >= 6 && fields.has(u"duplicate"))
+        task.duplicates = fields.flag(u"duplicate");
     if (lesson.format >= 4)
         return readPuzzleRules(fields, task);
     task.isLegacy = task.resends = true;

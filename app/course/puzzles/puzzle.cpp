@@ -78,6 +78,8 @@ QList<PuzzleOffer> Puzzle::offers(const PuzzleState &state, const QList<Choice> 
                              state.moment.workers().value(state.runningWorker).done.contains(true);
     QList<PuzzleOffer> all;
     for (const Choice &choice : enabled) {
+        if (choice.kind == Choice::Kind::Copy && !task.duplicates)
+            continue;
         const auto fault = faultOf(choice, state);
         const bool interrupts = !fault && canContinue && choice != continuation;
         all.append({{Kind::Transition, choice}, interrupts ? FaultKind::Turns : fault});

@@ -221,6 +221,29 @@ private Q_SLOTS:
                  qPrintable(classroom->notes[0].text));
     }
 
+    void firstPuzzleNeedsARetry()
+    {
+        const Lesson &lesson = builtIn("43-the-slow-letter");
+        const PuzzleState duplicated = play(lesson, "d1 a1 1 1 a1 1");
+        QVERIFY(!duplicated.isWon);
+        QCOMPARE(puzzleMovesText(duplicated.moves), "a1 1 1");
+        for (const char *moves : {"a1 1 1 xr1 c1 a1 1", "a1 1 1 c1 c1 a1 1"}) { // The reply is dropped or delayed.
+            const PuzzleState retried = play(lesson, moves);
+            QVERIFY2(retried.isWon && retried.decisions.size() == 1, moves);
+            QCOMPARE(retried.moment.clients()[0].tryNo, 2);
+        }
+        QVERIFY(earnsStar(lesson, *lesson.task(), {"messages", "1", true, 0, {}})); // Also how a duplicate was saved.
+    }
+
+    void duplicationIsAllowedUnlessTheTaskForbidsIt()
+    {
+        const QByteArray run = R"("design": "effect-only")", task = R"("wanted": "end.jobs = 2", "use": ["messages"])";
+        for (const int format : {4, 5, 6}) {
+            QVERIFY(play(*lessonWith(format, run, task), "d1 a1 1 1 a1 1").isWon);
+            QCOMPARE(bool(lessonWith(format, run, task + R"(, "duplicate": false)")), format == 6);
+        }
+    }
+
     void longerRepairsPassWithoutTheBonus()
     {
         const Lesson &lesson = builtIn("64-one-transaction-too-many");

@@ -229,7 +229,8 @@ QString PuzzleView::keysText() const
     if (allowed.contains(FaultKind::Kill))
         keys << (m_puzzle.given.fault.cutsPower() ? tr("K cuts the power") : tr("K kills the last one stepped"));
     if (allowed.contains(FaultKind::Messages))
-        keys << tr("A delivers, D drops, U duplicates and L delays the first message");
+        keys << (m_puzzle.task.duplicates ? tr("A delivers, D drops, U duplicates and L delays the first message")
+                                          : tr("A delivers, D drops and L delays the first message"));
     if (allowed.contains(FaultKind::Clock) && m_puzzle.given.keepSeconds)
         keys << tr("C advances the clock");
     keys << tr("T times out or retries") << tr("Space continues · Backspace undoes · R restarts");

@@ -277,7 +277,11 @@ private Q_SLOTS:
         QCOMPARE(puzzleMovesText(puzzle().state().moves), "c1");
         press("ra");
         QCOMPARE(puzzleMovesText(puzzle().state().moves), "a1");
-        press("ru");
+        QVERIFY(!label("puzzleKeys").contains("U duplicates"));
+
+        openPuzzle(QStringLiteral("53-a-lock-and-a-cache"));
+        enterFromTheList();
+        press("u");
         QVERIFY(puzzle().state().moves.constFirst().is(Choice::Kind::Copy));
 
         openPuzzle(QStringLiteral("47-too-late-to-ask"));
