@@ -24,7 +24,7 @@ struct CourseStatus
 
     int coreDone() const { return coreItems - int(left.size()); }
     bool isLeft(const QString &id) const;
-    /// "Core path: 3 of 24 done"
+    /// "Core path: 3 of 21 done"
     QString coreText() const;
     /// "Optional practice: 2 of 57 done"
     QString practiceText() const;

@@ -30,6 +30,7 @@ class TestCourse : public QObject
         progress.handler = SavedHandler{code, stages, m_at.addSecs(seconds)};
         return progress;
     }
+    const Lesson &lessonWith(const QString &id) const { return *std::ranges::find(m_lessons, id, &Lesson::id); }
     HandIn handIn(const Progress &progress, const QString &name = {}) const { return handInOf(m_lessons, progress, name, m_at); }
 
 private Q_SLOTS:
@@ -59,6 +60,30 @@ private Q_SLOTS:
         QCOMPARE(course.order().size(), m_lessons.size() + stages.size());
     }
 
+    void repeatedLessonsArePracticeAndStayFinished()
+    {
+        Progress progress;
+        for (const QString &id : QStringList{"04-same-time", "46-no-kill-needed", "13-mail-and-payment"}) {
+            for (const Question &question : lessonWith(id).questions)
+                progress.note(id, question.id, {"turns", "1", true, 0, m_at});
+        }
+        const CourseStatus status = courseStatusOf(m_lessons, *Progress::fromJson(progress.toJson(), {}));
+        QCOMPARE(status.coreDone(), 0);
+        QCOMPARE(status.practiceDone, 3);
+    }
+
+    void corePathDefinesItsTerms()
+    {
+        QString text;
+        for (const CourseItem &item : builtInCourse().coreItems()) {
+            if (!builtInCourse().stage(item.id))
+                text += lessonWith(item.id).proseIn("en").parts().join(u' ');
+        }
+        for (const char *term : {"idempotency key", "timeout", "atomicity", "write lock", "interleaving", "race condition",
+                                 "check-then-act", "durability", "dual write", "transactional outbox", "deduplication"})
+            QVERIFY2(text.contains(QString("**%1**").arg(term), Qt::CaseInsensitive), term);
+    }
+
     void textsExistInBothLanguages()
     {
         for (const QString &language : Language::all()) {
@@ -85,7 +110,7 @@ private Q_SLOTS:
         QCOMPARE(status.practiceDone, 1);
         QCOMPARE(status.left[0].id, "01-first-request");
         QCOMPARE(status.left[2].title, "Stage 2: Conflict");
-        QCOMPARE(status.minutesLeft, courseStatusOf(m_lessons, {}).minutesLeft - 14);
+        QCOMPARE(status.minutesLeft, courseStatusOf(m_lessons, {}).minutesLeft - 16);
     }
 
     void theCodeThatPassedMostIsKept()
@@ -150,7 +175,7 @@ private Q_SLOTS:
         QVERIFY(markdown.contains("\n````python\n" + code + "````\n"));
         for (const QString &report : {html, markdown}) {
             qsizetype at = 0;
-            for (const char *text : {"Core path: 3 of 24 done", "Not done: A request and its retry;", "Optional practice: 2 of",
+            for (const char *text : {"Core path: 3 of 21 done", "Not done: A request and its retry;", "Optional practice: 2 of",
                                      "Stage 1: Replay (passed)", "Stage 2: Conflict (not passed)", "Three jobs, one kill",
                                      "One kill, two jobs", "kill a process", "A fast COMMIT", "cut the power"}) {
                 at = report.indexOf(text, at);

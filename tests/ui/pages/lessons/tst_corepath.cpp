@@ -53,7 +53,7 @@ private Q_SLOTS:
     void nextFollowsThePathAndAStageCanBeSkipped()
     {
         openItem("01-first-request");
-        QCOMPARE(textOf("corePath"), "Core path: 0 of 24 done\nAbout 120 min left");
+        QCOMPARE(textOf("corePath"), "Core path: 0 of 21 done\nAbout 120 min left");
         QCOMPARE(list().currentItem()->text(1), "4 min");
         picture("start");
         for (const CourseItem &item : builtInCourse().coreItems()) {
@@ -105,7 +105,7 @@ private Q_SLOTS:
 
         m_window.reset();
         openItem("summary");
-        QTRY_COMPARE(textOf("milestoneTitle"), "Core path: 2 of 24 done");
+        QTRY_COMPARE(textOf("milestoneTitle"), "Core path: 2 of 21 done");
         QSignalSpy saved(find<LessonsView>(), &LessonsView::handedIn);
         const QString path = m_folder->filePath("mine.pdf");
         find<LessonsView>()->writeReport(path);
