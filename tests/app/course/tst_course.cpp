@@ -84,6 +84,12 @@ private Q_SLOTS:
             QVERIFY2(text.contains(QString("**%1**").arg(term), Qt::CaseInsensitive), term);
     }
 
+    void powerCutLessonExplainsTheJournalChecksum()
+    {
+        QVERIFY(lessonWith("10-power-cut").proseIn("en").before.contains("checksum"));
+        QVERIFY(lessonWith("10-power-cut").proseIn("ko").before.contains("체크섬"));
+    }
+
     void textsExistInBothLanguages()
     {
         for (const QString &language : Language::all()) {
