@@ -1,9 +1,19 @@
 #include "course/lessons/runschema.h"
 
 #include "simulation/engine/filewatcher.h"
+#include "simulation/worker/statements.h"
 #include "storage/labfile/labfile.h"
 
 namespace retrylab {
+
+namespace {
+
+bool readsStoredAt(const Experiment &experiment)
+{
+    return experiment.keepSeconds || (experiment.design.steps + experiment.designOfTry(2).steps).contains(Step::ReserveRecord);
+}
+
+} // namespace
 
 QStringList schemaOf(const Experiment &experiment)
 {
@@ -16,7 +26,17 @@ QStringList schemaOf(const Experiment &experiment)
     tables.removeIf([&](const QString &sql) {
         return (!showsRequests && sql.contains(u" requests(")) || (!showsOutbox && sql.contains(u" outbox("));
     });
+    if (!readsStoredAt(experiment))
+        tables.replaceInStrings(u", stored_at INTEGER NOT NULL", u"");
     return tables.replaceInStrings(u" IF NOT EXISTS", u""); // As SQLite stores it.
+}
+
+QStringList statementsOf(const Experiment &experiment, const Design &design, Step step)
+{
+    QStringList sql = statements::ofStep(design, step);
+    if (!readsStoredAt(experiment))
+        sql.replaceInStrings(u", stored_at)", u")").replaceInStrings(u", :now)", u")");
+    return sql;
 }
 
 QStringList pragmasOf(const Experiment &experiment)

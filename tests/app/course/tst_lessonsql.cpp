@@ -1,6 +1,8 @@
+#include "course/lessons/course.h"
 #include "course/lessons/lesson.h"
+#include "course/lessons/lessonreader.h"
 #include "course/lessons/runschema.h"
-#include "simulation/worker/statements.h"
+#include "handlers/stages/stagetext.h"
 #include "support/labtest.h"
 
 #include <QSqlDatabase>
@@ -41,7 +43,8 @@ private Q_SLOTS:
         QFETCH(QString, design);
         QFETCH(int, tables);
         LabTest lab;
-        const Experiment experiment = LabTest::experiment(design);
+        Experiment experiment = LabTest::experiment(design);
+        experiment.keepSeconds = 3600; // Shows every column.
         QCOMPARE(lab.run(experiment).latest().counts().jobs, 1);
         QStringList stored;
         for (QSqlQuery query(QStringLiteral("SELECT sql FROM sqlite_master"), open(lab.file())); query.next();)
@@ -65,11 +68,39 @@ private Q_SLOTS:
         for (const QString &sql : schemaOf(experiment))
             QVERIFY2(query.exec(sql), qPrintable(sql));
         for (const Step step : experiment.design.steps + experiment.design.relay) {
-            const QStringList all = statements::ofStep(experiment.design, step);
+            const QStringList all = statementsOf(experiment, experiment.design, step);
             QCOMPARE(!all.isEmpty(), usesFile(step));
             for (const QString &sql : all)
                 QVERIFY2(query.prepare(sql), qPrintable(sql + u' ' + query.lastError().text()));
         }
+    }
+
+    void sqlBeforeTheLastStageWorksOnTheHandlersTables()
+    {
+        QSqlQuery query(open(QStringLiteral(":memory:")));
+        for (const QString &sql : handlerSchema().split(u';', Qt::SkipEmptyParts))
+            QVERIFY(query.exec(sql));
+        const Course &course = builtInCourse();
+        QStringList shown;
+        for (const QString &id : course.order().first(course.order().indexOf(course.stages.constLast().id))) {
+            if (course.stage(id))
+                continue;
+            const auto lesson = readLesson(builtInLessons() + u'/' + id);
+            for (const LessonRun &run : lesson->runs) {
+                QVERIFY2(!schemaOf(run.experiment).join(u' ').contains("stored_at"), qPrintable(id));
+                for (const Step step : run.experiment.design.steps)
+                    shown += statementsOf(run.experiment, run.experiment.design, step);
+            }
+        }
+        QVERIFY(!shown.filter("INSERT INTO requests").isEmpty());
+        for (const QString &sql : shown)
+            QVERIFY2(query.prepare(sql), qPrintable(sql));
+    }
+
+    void retentionShowsWhenARecordWasStored()
+    {
+        const Experiment experiment = readLesson(builtInLessons() + "/12-retention")->runs[0].experiment;
+        QVERIFY(statementsOf(experiment, experiment.design, Step::InsertRecord).join(u' ').contains("stored_at"));
     }
 
     void pragmasAppearWhenTheyMatter()

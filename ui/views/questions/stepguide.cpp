@@ -1,7 +1,6 @@
 #include "views/questions/stepguide.h"
 
 #include "course/lessons/runschema.h"
-#include "simulation/worker/statements.h"
 #include "widgets/codefont.h"
 #include "widgets/theme.h"
 
@@ -60,13 +59,14 @@ QString StepGuide::schemaHtml(const Experiment &experiment) const
            sqlHtml(pragmasOf(experiment) + schemaOf(experiment));
 }
 
-QString StepGuide::stepsHtml(const QString &title, const Design &design, const QList<Step> &steps) const
+QString StepGuide::stepsHtml(const QString &title, const Experiment &experiment, const Design &design,
+                             const QList<Step> &steps) const
 {
     if (steps.isEmpty())
         return {};
     QString html = guideHeading(title) + QStringLiteral("<table cellspacing=\"0\" cellpadding=\"3\">");
     for (qsizetype i = 0; i < steps.size(); ++i) {
-        const QStringList sql = statements::ofStep(design, steps[i]);
+        const QStringList sql = statementsOf(experiment, design, steps[i]);
         const QString name = QStringLiteral("<div><b>%1</b></div>").arg(stepLine(design, steps[i]).toHtmlEscaped());
         html += QStringLiteral("<tr><td>%1</td><td>%2<div>%3</div></td></tr>")
                     .arg(QString::number(i + 1), sql.isEmpty() ? name : sqlHtml(sql), stepDescription(steps[i]).toHtmlEscaped());
@@ -79,10 +79,10 @@ void StepGuide::setExperiment(const Experiment &experiment)
     setAccessibleName(tr("Schema and SQL"));
     setWhatsThis(tr("The tables of this experiment, and the SQL that each step executes. Names such as :rid are parameters."));
     const Design &design = experiment.design, &retry = experiment.designOfTry(2);
-    QString html = schemaHtml(experiment) + stepsHtml(tr("The server’s steps"), design, design.steps) +
-                   stepsHtml(tr("The relay’s steps"), design, design.relay);
+    QString html = schemaHtml(experiment) + stepsHtml(tr("The server’s steps"), experiment, design, design.steps) +
+                   stepsHtml(tr("The relay’s steps"), experiment, design, design.relay);
     if (retry != design)
-        html += stepsHtml(tr("The steps of the server that handles the retry"), retry, retry.steps);
+        html += stepsHtml(tr("The steps of the server that handles the retry"), experiment, retry, retry.steps);
     if (std::exchange(m_html, html) != html) // Keeps the scroll position.
         setHtml(html);
 }

@@ -21,7 +21,7 @@ public:
 private:
     QString sqlHtml(const QStringList &statements) const;
     QString schemaHtml(const Experiment &experiment) const;
-    QString stepsHtml(const QString &title, const Design &design, const QList<Step> &steps) const;
+    QString stepsHtml(const QString &title, const Experiment &experiment, const Design &design, const QList<Step> &steps) const;
 
     QString m_html;
 };

@@ -462,7 +462,7 @@ private Q_SLOTS:
         QVERIFY(puzzle().accessibleDescription().contains("has no primary key"));
         click<QPushButton>("puzzleSql");
         const auto *guide = puzzle().findChild<QTextEdit *>("stepGuide");
-        QVERIFY(guide->isVisible() && guide->toPlainText().contains("stored_at INTEGER NOT NULL);"));
+        QVERIFY(guide->isVisible() && guide->toPlainText().contains("result INTEGER);"));
         savePicture("puzzle-sql");
         openLesson(QStringLiteral("73-a-queue-consumer"));
         QTRY_VERIFY(find<QLabel>("missingKey")->isVisible());
