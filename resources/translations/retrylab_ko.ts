@@ -8925,6 +8925,37 @@ email</source>
     </message>
 </context>
 <context>
+    <name>StepBranch</name>
+    <message>
+        <source>If a result is found, skip: %1. If the record has no result yet, resume with its job.</source>
+        <translation>결과가 있으면 %1 단계를 건너뜁니다. 기록에 아직 결과가 없으면 그 작업을 이어서 처리합니다.</translation>
+    </message>
+    <message>
+        <source>If a result or an unexpired lease is found, skip: %1.</source>
+        <translation>결과가 있거나 임대가 아직 유효하면 %1 단계를 건너뜁니다.</translation>
+    </message>
+    <message>
+        <source>If a record is found, skip: %1.</source>
+        <translation>기록이 있으면 %1 단계를 건너뜁니다.</translation>
+    </message>
+    <message>
+        <source>If another attempt has taken the key, skip: %1.</source>
+        <translation>다른 시도가 키를 선점했으면 %1 단계를 건너뜁니다.</translation>
+    </message>
+    <message>
+        <source>If the version has changed, skip: %1.</source>
+        <translation>버전이 바뀌었으면 %1 단계를 건너뜁니다.</translation>
+    </message>
+    <message>
+        <source>If the request is too old, skip: %1.</source>
+        <translation>요청이 너무 오래되었으면 %1 단계를 건너뜁니다.</translation>
+    </message>
+    <message>
+        <source>If there is no unsent message, skip: %1.</source>
+        <translation>보낼 메시지가 없으면 %1 단계를 건너뜁니다.</translation>
+    </message>
+</context>
+<context>
     <name>StorageLayers</name>
     <message>
         <source>job %1</source>

@@ -3,6 +3,7 @@
 #include "course/lessons/lessonreader.h"
 #include "course/lessons/runschema.h"
 #include "handlers/stages/stagetext.h"
+#include "narration/stepbranch.h"
 #include "support/labtest.h"
 
 #include <QSqlDatabase>
@@ -101,6 +102,28 @@ private Q_SLOTS:
     {
         const Experiment experiment = readLesson(builtInLessons() + "/12-retention")->runs[0].experiment;
         QVERIFY(statementsOf(experiment, experiment.design, Step::InsertRecord).join(u' ').contains("stored_at"));
+    }
+
+    void branchListsTheStepsThatARetrySkips_data() { statementsCompileAgainstTheShownSchema_data(); }
+    void branchListsTheStepsThatARetrySkips()
+    {
+        QFETCH(QString, design);
+        Experiment experiment = LabTest::experiment(design);
+        experiment.workers = 1;
+        experiment.script.followUps = {FollowUp::Retry};
+        const QList<Step> &steps = experiment.design.steps;
+        QList<int> shown, skipped;
+        for (int i = 0; i < steps.size() && shown.isEmpty(); ++i) {
+            if (steps[i] != Step::CheckAge && !branchText(experiment.design, steps, i).isEmpty())
+                shown = stepsSkippedAfter(steps, i);
+        }
+        LabTest lab;
+        const WorkerStatus worker = lab.run(experiment).latest().workers().constFirst();
+        for (int i = 0; i < steps.size(); ++i) {
+            if (!worker.done.value(i))
+                skipped << i;
+        }
+        QCOMPARE(shown, skipped);
     }
 
     void pragmasAppearWhenTheyMatter()

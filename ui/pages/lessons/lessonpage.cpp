@@ -11,7 +11,7 @@
 #include "widgets/taborder.h"
 #include "widgets/theme.h"
 
-#include <QCoreApplication>
+#include <QApplication>
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -23,6 +23,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <utility>
 
 namespace retrylab {
 
@@ -94,13 +95,24 @@ LessonPage::LessonPage(QWidget *parent)
         focusQuestion(m_boxes[m_revealed]);
         reveal(m_revealed); // A field is not locked while it has the focus.
     });
+    connect(qApp, &QApplication::focusChanged, this, [this](const QWidget *, const QWidget *now) {
+        for (const QuestionBox *box : std::as_const(m_boxes)) {
+            if (!m_running && box->isAncestorOf(now))
+                setCurrent(*box);
+        }
+    });
     retranslate();
+}
+
+LessonPage::~LessonPage()
+{
+    qApp->disconnect(this); // The focus moves while the children are destroyed.
 }
 
 void LessonPage::setLesson(std::shared_ptr<const Lesson> lesson, const Progress &progress)
 {
-    qDeleteAll(m_boxes);
-    m_boxes.clear();
+    qDeleteAll(std::exchange(m_boxes, {}));
+    m_current = nullptr;
     m_findings.clear();
     m_lesson = std::move(lesson);
     for (qsizetype i = 0; m_lesson && i < m_lesson->questions.size(); ++i) {
@@ -109,6 +121,7 @@ void LessonPage::setLesson(std::shared_ptr<const Lesson> lesson, const Progress 
         box->restore(progress);
         connect(box, &QuestionBox::answerChanged, this, [this, box] {
             m_hasNewAnswers = true;
+            setCurrent(*box);
             revealAnswered();
             Q_EMIT entered(box->question(), {box->field().draft(), box->hintsSeen(), QDateTime::currentDateTimeUtc()});
         });
@@ -130,7 +143,8 @@ void LessonPage::setLesson(std::shared_ptr<const Lesson> lesson, const Progress 
 /// until the run.
 void LessonPage::reveal(qsizetype count)
 {
-    m_revealed = std::min(std::max(m_revealed, count), m_boxes.size());
+    for (; m_revealed < std::min(count, m_boxes.size()); ++m_revealed)
+        setCurrent(*m_boxes[m_revealed]);
     bool isGivenAway = false;
     for (qsizetype i = m_boxes.size() - 1; i >= 0; --i) {
         QuestionBox *box = m_boxes[i];
@@ -153,6 +167,12 @@ void LessonPage::revealAnswered()
         count = isNextWritten ? i + 1 : i + 2;
     }
     reveal(count);
+}
+
+void LessonPage::setCurrent(const QuestionBox &box)
+{
+    if (std::exchange(m_current, &box.question()) != &box.question())
+        Q_EMIT currentQuestionChanged(box.question());
 }
 
 void LessonPage::focusQuestion(QuestionBox *box)

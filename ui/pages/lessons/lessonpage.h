@@ -24,6 +24,7 @@ class LessonPage : public QWidget
     Q_OBJECT
 public:
     explicit LessonPage(QWidget *parent = nullptr);
+    ~LessonPage() override;
 
     /// Null: none.
     void setLesson(std::shared_ptr<const Lesson> lesson, const Progress &progress);
@@ -50,8 +51,11 @@ public:
     bool asksFirst();
     /// Calls `run`, after asking for confirmation if that would record blank predictions as first answers.
     void confirmRun(const Progress &progress, const std::function<void()> &run);
+    /// The question that last appeared, took the focus or was answered. Null if the lesson has none.
+    const Question *currentQuestion() const { return m_current; }
 
 Q_SIGNALS:
+    void currentQuestionChanged(const retrylab::Question &question);
     void entered(const retrylab::Question &question, const retrylab::AnswerDraft &draft);
     void runRequested();
     void cancelRequested();
@@ -73,7 +77,9 @@ private:
     void focusQuestion(QuestionBox *box);
     void reveal(qsizetype count);
     void revealAnswered();
+    void setCurrent(const QuestionBox &box);
 
+    const Question *m_current = nullptr;
     std::shared_ptr<const Lesson> m_lesson; ///< Before the boxes, which refer to it.
     Findings m_findings;
     FieldColumn *m_column;

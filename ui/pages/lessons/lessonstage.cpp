@@ -1,6 +1,7 @@
 #include "pages/lessons/lessonstage.h"
 
 #include "model/history/safety.h"
+#include "narration/stepbranch.h"
 #include "views/durability/layersview.h"
 #include "views/explanation/whypanel.h"
 #include "views/questions/stepguide.h"
@@ -10,6 +11,7 @@
 
 #include <QEvent>
 #include <QHBoxLayout>
+#include <QLabel>
 #include <QToolButton>
 
 #include <algorithm>
@@ -28,15 +30,29 @@ bool dependsOnSql(const LessonRun &run)
            run.experiment.designOfTry(2) != design;
 }
 
+/// The SQL panel lists the later ones too.
+QString firstBranchOf(const Design &design)
+{
+    for (int i = 0; i < design.steps.size(); ++i) {
+        if (QString text = branchText(design, design.steps, i); !text.isEmpty())
+            return text;
+    }
+    return {};
+}
+
 } // namespace
 
 LessonStage::LessonStage(QWidget *parent)
     : QWidget(parent), m_choice(new PlainCombo), m_showWhy(new QToolButton), m_sql(new QToolButton), m_wider(new QToolButton),
-      m_lab(new QToolButton), m_rail(new RailView), m_guide(new StepGuide), m_why(new WhyPanel), m_layers(new LayersView)
+      m_lab(new QToolButton), m_rail(new RailView), m_branches(new QLabel), m_guide(new StepGuide), m_why(new WhyPanel),
+      m_layers(new LayersView)
 {
     m_choice->setObjectName(QStringLiteral("lessonRuns"));
     m_rail->setAttribute(Qt::WA_TransparentForMouseEvents); // A question has its own rail to click.
     m_rail->setFocusPolicy(Qt::NoFocus);
+    m_branches->setObjectName(QStringLiteral("lessonBranches"));
+    m_branches->setTextFormat(Qt::PlainText);
+    m_branches->setWordWrap(true);
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(2);
     for (const auto &[button, name] :
@@ -53,6 +69,7 @@ LessonStage::LessonStage(QWidget *parent)
     layout->addWidget(m_choice);
     layout->addLayout(buttons);
     layout->addWidget(m_rail);
+    layout->addWidget(m_branches);
     layout->addWidget(m_viewer.diagram(), 6);
     layout->addWidget(m_viewer.slider());
     layout->addWidget(m_layers, 5);
@@ -107,6 +124,16 @@ void LessonStage::show(const QString &run, const QString &moment)
     }
 }
 
+void LessonStage::follow(const Question &question)
+{
+    const QStringList asked = question.runs + QStringList{question.fact.run, question.wanted.fact.run};
+    const auto found = std::ranges::find_if(m_runs, [&asked](const LessonRun &run) { return asked.contains(run.id); });
+    if (!m_findings.isEmpty() || found == m_runs.end() || asked.contains(currentRun().id))
+        return;
+    m_choice->setCurrentIndex(int(found - m_runs.begin()));
+    showRun({});
+}
+
 void LessonStage::showRun(const QString &moment)
 {
     const LessonRun run = currentRun();
@@ -150,6 +177,7 @@ void LessonStage::showPanels()
     m_lab->setVisible(!m_runs.isEmpty());
     m_showWhy->setVisible(showsResults);
     m_rail->setVisible(hasSteps && (!showsResults || height() >= kLinesForRailWithRun * fontMetrics().height()));
+    m_branches->setVisible(hasSteps && !showsResults && !showsSql && !m_branches->text().isEmpty());
     m_viewer.diagram()->setVisible(!showsSql && (hasSteps || !showsResults));
     m_viewer.slider()->setVisible(showsResults && hasSteps);
     m_layers->setVisible(showsResults && !hasSteps);
@@ -189,6 +217,7 @@ void LessonStage::retranslate()
     m_wider->setToolTip(tr("Hide the lesson list to make room for the run. Click again to show it."));
     m_sql->setText(QStringLiteral("SQL"));
     m_sql->setToolTip(tr("Show the schema and the SQL of each step instead of the results"));
+    m_branches->setText(firstBranchOf(currentRun().experiment.design));
     m_guide->setExperiment(currentRun().illustration());
     showPanels();
 }

@@ -5,6 +5,7 @@
 
 #include <QWidget>
 
+class QLabel;
 class QToolButton;
 
 namespace retrylab {
@@ -28,6 +29,8 @@ public:
     void setFindings(const QList<LessonRun> &runs, const Findings &findings);
     void show(const QString &run, const QString &moment);
     using QWidget::show;
+    /// Until the lesson has been run, shows an experiment that the question asks about.
+    void follow(const Question &question);
     /// The run that is shown.
     const Timeline &timeline() const { return m_viewer.timeline(); }
     /// Emits widened() if it changes.
@@ -59,6 +62,7 @@ private:
     PlainCombo *m_choice;
     QToolButton *m_showWhy, *m_sql, *m_wider, *m_lab;
     RailView *m_rail;
+    QLabel *m_branches; ///< When steps of m_rail are skipped.
     StepGuide *m_guide;
     WhyPanel *m_why;
     LayersView *m_layers; ///< Replaces the diagram for a power cut.

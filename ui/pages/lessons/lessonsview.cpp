@@ -121,6 +121,7 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
         m_page->setRunning(false);
     });
     connect(m_page, &LessonPage::shown, m_stage, qOverload<const QString &, const QString &>(&LessonStage::show));
+    connect(m_page, &LessonPage::currentQuestionChanged, m_stage, &LessonStage::follow);
     connect(m_page, &LessonPage::playRequested, this, [this](const Question &question) {
         showPuzzle(&question);
         m_puzzle->setFocus();
@@ -263,6 +264,8 @@ void LessonsView::showLesson(const QString &id)
         results = {lesson->runs, {}};
     m_stage->setNeedsSql(mentionsSql(lesson->proseIn(Language::current())));
     m_stage->setFindings(results.runs, results.findings);
+    if (const Question *question = m_page->currentQuestion())
+        m_stage->follow(*question);
     if (!results.findings.isEmpty()) {
         m_page->setFindings(results.findings);
         if (lesson->task()) // Otherwise the first run, the original failure, would be shown.

@@ -1,6 +1,7 @@
 #include "views/questions/stepguide.h"
 
 #include "course/lessons/runschema.h"
+#include "narration/stepbranch.h"
 #include "widgets/codefont.h"
 #include "widgets/theme.h"
 
@@ -65,11 +66,12 @@ QString StepGuide::stepsHtml(const QString &title, const Experiment &experiment,
     if (steps.isEmpty())
         return {};
     QString html = guideHeading(title) + QStringLiteral("<table cellspacing=\"0\" cellpadding=\"3\">");
-    for (qsizetype i = 0; i < steps.size(); ++i) {
+    for (int i = 0; i < steps.size(); ++i) {
         const QStringList sql = statementsOf(experiment, design, steps[i]);
         const QString name = QStringLiteral("<div><b>%1</b></div>").arg(stepLine(design, steps[i]).toHtmlEscaped());
-        html += QStringLiteral("<tr><td>%1</td><td>%2<div>%3</div></td></tr>")
-                    .arg(QString::number(i + 1), sql.isEmpty() ? name : sqlHtml(sql), stepDescription(steps[i]).toHtmlEscaped());
+        html += QStringLiteral("<tr><td>%1</td><td>%2<div>%3 <b>%4</b></div></td></tr>")
+                    .arg(QString::number(i + 1), sql.isEmpty() ? name : sqlHtml(sql), stepDescription(steps[i]).toHtmlEscaped(),
+                         branchText(design, steps, i).toHtmlEscaped());
     }
     return html + QStringLiteral("</table>");
 }

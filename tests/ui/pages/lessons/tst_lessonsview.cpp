@@ -216,6 +216,36 @@ private Q_SLOTS:
         QVERIFY(guide->isVisible() && !find<LessonStage>()->findChild<TimelineView *>()->isVisible());
     }
 
+    void stepsAreThoseOfTheServerInTheQuestion()
+    {
+        openLessons();
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        const auto shownDesign = [this] { return find<LessonStage>()->timeline().experiment().design.id; };
+        choose("26-where-to-send-the-mail");
+        QCOMPARE(shownDesign(), "mail-before-commit");
+        trigger("nextQuestion");
+        QCOMPARE(shownDesign(), "mail-after-commit");
+        const auto *branch = find<QLabel>("lessonBranches");
+        QVERIFY(branch->isVisible());
+        QCOMPARE(branch->text(), "If a record is found, skip: INSERT jobs, INSERT requests, send email.");
+        click<QToolButton>("lessonSql");
+        field("twice").takeFocus();
+        QCOMPARE(shownDesign(), "mail-before-commit");
+        const auto *guide = find<QTextEdit>("stepGuide");
+        QVERIFY(guide->isVisible() && guide->toPlainText().contains(branch->text()));
+
+        choose("13-mail-and-payment");
+        field("before").takeFocus();
+        QTest::keyClicks(m_window->focusWidget(), "2");
+        QCOMPARE(shownDesign(), "mail-after-commit");
+        choose("01-first-request");
+        choose("13-mail-and-payment");
+        QCOMPARE(shownDesign(), "mail-after-commit");
+        trigger("nextQuestion");
+        QCOMPARE(shownDesign(), "payment-no-key");
+    }
+
     void oneButtonAnswersRunsAndContinues()
     {
         openLessons();
