@@ -93,18 +93,16 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     connect(m_list, &QTreeWidget::currentItemChanged, this, &LessonsView::openLesson);
     connect(m_list, &QTreeWidget::itemActivated, this, [this](const QTreeWidgetItem *item) {
         if (!CourseList::idOf(item).isEmpty())
-            focusContent();
+            enterItem();
     });
+    connect(m_list, &QTreeWidget::itemClicked, this, &LessonsView::enterStage);
     connect(m_milestone, &MilestonePage::editorRequested, this, &LessonsView::showStage);
     connect(m_milestone, &MilestonePage::nextRequested, this, &LessonsView::openNext);
     connect(m_milestone, &MilestonePage::handInRequested, this, &LessonsView::handIn);
-    connect(m_milestone, &MilestonePage::itemRequested, this, [this](const QString &id) {
-        m_list->open(id);
-        focusContent();
-    });
+    connect(m_milestone, &MilestonePage::itemRequested, this, &LessonsView::openItem);
     connect(m_milestone, &MilestonePage::practiceRequested, this, [this] {
         m_list->openPractice(progress());
-        focusContent();
+        enterItem();
     });
     connect(m_page, &LessonPage::runRequested, this, [this] {
         m_page->confirmRun(progress(), [this] {
@@ -141,7 +139,7 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
         m_content->layout()->activate();
         m_reading->setSizes({text, m_reading->width() - m_reading->handleWidth() - text});
     });
-    connect(m_skills, &SkillMap::lessonWanted, m_list, &CourseList::open);
+    connect(m_skills, &SkillMap::lessonWanted, this, &LessonsView::openItem);
     connect(m_name, &QLineEdit::textEdited, this, [this] { QSettings().setValue(kNameSetting, m_name->text()); });
     connect(&m_session, &LessonSession::failed, this, &LessonsView::failed);
     connect(&m_session, &LessonSession::made, this, &LessonsView::lessonMade);
@@ -188,6 +186,9 @@ void LessonsView::takeShelf(const QString &directory, const LessonShelf &shelf)
     fillList();
     if (m_puzzle && m_puzzle->isVisibleTo(window())) // A resumed puzzle takes its keys at once.
         m_puzzle->setFocus();
+    const bool isLoaded = !m_own.isLoading && !m_builtIn.content.lessons.isEmpty();
+    if (isLoaded && !std::exchange(m_hasResumed, true) && m_list->isVisibleTo(window()))
+        enterStage();
     for (const Error &error : shelf.errors)
         Q_EMIT failed(error);
 }
@@ -357,8 +358,26 @@ bool LessonsView::showsLesson() const
     return m_page->lesson() && m_milestone->isHidden();
 }
 
-void LessonsView::focusContent()
+void LessonsView::openItem(const QString &id)
 {
+    m_list->open(id);
+    enterItem();
+}
+
+/// Opens the editor if the current item is a coding stage. Merely selecting one does not, so that the arrow keys can pass it and
+/// the coding page can return to the list.
+bool LessonsView::enterStage()
+{
+    const CourseStage *stage = builtInCourse().stage(CourseList::idOf(m_list->currentItem()));
+    if (stage)
+        showStage(stage->id);
+    return stage != nullptr;
+}
+
+void LessonsView::enterItem()
+{
+    if (enterStage())
+        return;
     if (!m_milestone->isHidden())
         m_milestone->focusText();
     else if (m_reading->isHidden())
@@ -477,7 +496,7 @@ bool LessonsView::asksFirst()
 void LessonsView::openNext()
 {
     m_list->openNext();
-    focusContent();
+    enterItem();
 }
 
 void LessonsView::takeFindings(const Findings &findings, const std::optional<Error> &error)

@@ -91,7 +91,9 @@ private:
     void setCoding(bool shows);
     bool isCoding() const;
     bool showsLesson() const;
-    void focusContent();
+    void openItem(const QString &id);
+    bool enterStage();
+    void enterItem();
     void startPreview(const Lesson &lesson, const Question &task);
     void showPuzzle(const Question *question);
     void makePuzzle();
@@ -111,6 +113,7 @@ private:
     ProgressStore m_store;
     QString m_lastLesson; ///< Where to resume.
     QString m_lastFolder; ///< The folder of custom lessons that was open at the time.
+    bool m_hasResumed = false;
     Shelf m_own, m_builtIn;
     QHash<QString, Results> m_found; ///< For the lessons that were run in this session.
     QList<LessonRun> m_runs;         ///< In progress.

@@ -17,6 +17,15 @@
 
 namespace retrylab {
 
+namespace {
+
+QString bulletSection(const QString &title, const QStringList &lines)
+{
+    return lines.isEmpty() ? QString() : QStringLiteral("\n\n### %1\n- %2").arg(title, lines.join(QStringLiteral("\n- ")));
+}
+
+} // namespace
+
 MilestonePage::MilestonePage(QWidget *parent)
     : QWidget(parent), m_title(new QLabel), m_text(proseLabel()), m_edit(new QPushButton), m_next(new QPushButton),
       m_continue(new QPushButton), m_handIn(new QPushButton), m_practise(new QPushButton)
@@ -108,16 +117,12 @@ QString MilestonePage::stageText(const CourseStage &stage) const
                              ? tr("Each test also reruns the earlier stages. You need Python 3; without it, skip the stage and "
                                   "come back later.")
                              : tr("✓ You have passed this stage. Your hand-in includes the code that passed it.");
-    return stage.text.body() + QStringLiteral("\n\n") + note;
+    return stage.text.body() + QStringLiteral("\n\n") + note + progressText();
 }
 
-QString MilestonePage::summaryText() const
+QString MilestonePage::progressText() const
 {
     const Course &course = builtInCourse();
-    const auto section = [](const QString &title, const QStringList &lines) {
-        return lines.isEmpty() ? QString() : QStringLiteral("\n\n### %1\n- %2").arg(title, lines.join(QStringLiteral("\n- ")));
-    };
-    const auto passed = std::ranges::count_if(course.stages, [this](const CourseStage &one) { return !m_status.isLeft(one.id); });
     QStringList shown, left;
     for (const CoursePart &part : course.core) {
         QStringList titles;
@@ -131,16 +136,24 @@ QString MilestonePage::summaryText() const
         else
             left << line + titles.join(QStringLiteral(" · "));
     }
+    return bulletSection(tr("What you have shown"), shown) +
+           bulletSection(tr("Still to do (about %1 min)").arg(m_status.minutesLeft), left);
+}
+
+QString MilestonePage::summaryText() const
+{
+    const Course &course = builtInCourse();
+    const auto passed = std::ranges::count_if(course.stages, [this](const CourseStage &one) { return !m_status.isLeft(one.id); });
     return (passed == course.stages.size()
                 ? tr("Your handler passed all five stages. It replays retries, rejects conflicts, and keeps exactly one job "
                      "through the crashes, races and power cuts that were tested.")
                 : tr("Your handler has passed %1 of %2 stages.").arg(passed).arg(course.stages.size())) +
-           section(tr("What you have shown"), shown) + section(tr("Still to do (about %1 min)").arg(m_status.minutesLeft), left) +
-           section(tr("What comes next"),
-                   {tr("Hand in your work. The file contains your answers, your code and the stages passed."),
-                    tr("Optional practice adds leases, payments, queues and harder puzzles (%1 of %2 done).")
-                        .arg(m_status.practiceDone)
-                        .arg(m_status.practiceItems)});
+           progressText() +
+           bulletSection(tr("What comes next"),
+                         {tr("Hand in your work. The file contains your answers, your code and the stages passed."),
+                          tr("Optional practice adds leases, payments, queues and harder puzzles (%1 of %2 done).")
+                              .arg(m_status.practiceDone)
+                              .arg(m_status.practiceItems)});
 }
 
 void MilestonePage::refresh()

@@ -12,7 +12,7 @@ namespace retrylab {
 class FieldColumn;
 struct CourseStage;
 
-/// Shows a course item that is not a lesson: the task of a coding stage, or the summary at the end of the core path.
+/// Shows the progress on the core path beside the list: in its summary, or below the task of the selected coding stage.
 class MilestonePage : public QWidget
 {
     Q_OBJECT
@@ -41,6 +41,7 @@ protected:
 private:
     void refresh();
     QString stageText(const CourseStage &stage) const;
+    QString progressText() const;
     QString summaryText() const;
 
     QString m_id;

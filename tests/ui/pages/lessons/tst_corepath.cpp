@@ -4,6 +4,8 @@
 #include "pages/coding/codingpage.h"
 #include "pages/lessons/courselist.h"
 #include "pages/lessons/lessonsview.h"
+#include "pages/lessons/skillmap.h"
+#include "pages/puzzles/puzzleview.h"
 #include "support/platform/datafolder.h"
 #include "ui/window/windowtest.h"
 #include "widgets/style.h"
@@ -23,6 +25,7 @@ class TestCorePath : public QObject, WindowTest
     CourseList &list() { return *static_cast<CourseList *>(find<QTreeWidget>("lessons")); }
     QString current() { return CourseList::idOf(list().currentItem()); }
     QString textOf(const char *name) { return find<QLabel>(name)->text(); }
+    bool showsEditor() { return find<CodingPage>() && find<CodingPage>()->isVisible(); }
     void openItem(const QString &id)
     {
         if (!m_window)
@@ -55,21 +58,25 @@ private Q_SLOTS:
         openItem("01-first-request");
         QCOMPARE(textOf("corePath"), "Core path: 0 of 21 done\nAbout 120 min left");
         QCOMPARE(list().currentItem()->text(1), "4 min");
+        QVERIFY(!find<CodingPage>());
         picture("start");
         for (const CourseItem &item : builtInCourse().coreItems()) {
             QCOMPARE(current(), item.id);
             if (builtInCourse().stage(item.id)) {
+                QVERIFY(showsEditor());
+                click<QPushButton>("backToCourse");
+                QVERIFY(list().isVisible() && find<QPushButton>("leaveStage")->isVisible());
                 QCOMPARE(find<QPushButton>("leaveStage")->text(), "Skip this stage");
                 picture(item.id);
                 click<QPushButton>("leaveStage");
             } else if (find<QPushButton>("lessonPrimary")->isVisible()) {
                 trigger("nextLesson");
             } else { // A puzzle offers Next only once it is solved.
-                list().openNext();
+                Q_EMIT find<PuzzleView>()->nextRequested();
             }
         }
         QCOMPARE(current(), "summary");
-        QVERIFY(!find<CodingPage>());
+        QVERIFY(!showsEditor());
         QVERIFY(textOf("milestoneText").contains("Stage 4: Race") && !textOf("milestoneText").contains("What you have shown"));
         picture("nothing-done");
         click<QPushButton>("startPractice");
@@ -78,6 +85,33 @@ private Q_SLOTS:
         trigger("nextLesson");
         click<QPushButton>("continueCore");
         QCOMPARE(current(), "01-first-request");
+    }
+
+    void stageOpensTheEditorDirectly()
+    {
+        const auto returnsToTheList = [this] {
+            if (!showsEditor() || !find<CodingPage>()->isAncestorOf(m_window->focusWidget()))
+                return false;
+            click<QPushButton>("backToCourse");
+            QCoreApplication::processEvents();
+            return !showsEditor() && m_window->focusWidget() == &list() && current() == u"conflict";
+        };
+        openItem("02-other-payload");
+        QTest::keyClick(&list(), Qt::Key_Down); // The arrow keys only select.
+        QVERIFY(current() == u"conflict" && !showsEditor());
+        QTest::keyClick(&list(), Qt::Key_Return);
+        QVERIFY(returnsToTheList());
+        QTest::mouseClick(list().viewport(), Qt::LeftButton, {}, list().visualItemRect(list().currentItem()).center());
+        QVERIFY(returnsToTheList());
+        openItem("summary");
+        Q_EMIT find<SkillMap>()->lessonWanted("conflict");
+        QVERIFY(returnsToTheList());
+
+        m_window.reset();
+        openWindow({1024, 768});
+        m_window->showLastPage();
+        QTRY_VERIFY(showsEditor());
+        QVERIFY(returnsToTheList());
     }
 
     void passedStagesAreSavedAndHandedIn()
