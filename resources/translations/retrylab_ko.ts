@@ -36,7 +36,7 @@
     </message>
     <message>
         <source>not tested</source>
-        <translation>시험하지 않음</translation>
+        <translation>테스트하지 않음</translation>
     </message>
     <message>
         <source>complete</source>
@@ -52,7 +52,7 @@
     </message>
     <message>
         <source>Kills: %1.</source>
-        <translation>강제 종료 시험: %1.</translation>
+        <translation>강제 종료 테스트: %1.</translation>
     </message>
     <message>
         <source>Races: %1.</source>
@@ -120,11 +120,11 @@
     </message>
     <message>
         <source>Lost and delayed messages: %1. Duplicated messages: not tested.</source>
-        <translation>메시지 유실과 지연: %1. 메시지 중복: 시험하지 않음.</translation>
+        <translation>메시지 유실과 지연: %1. 메시지 중복: 테스트하지 않음.</translation>
     </message>
     <message>
         <source>The external service was down in every run, so delivery was not tested.</source>
-        <translation>모든 실행에서 외부 서비스가 중단된 상태였으므로 전달 과정은 시험하지 않았습니다.</translation>
+        <translation>모든 실행에서 외부 서비스가 중단된 상태였으므로 전달 과정은 테스트하지 않았습니다.</translation>
     </message>
     <message>
         <source>Simulated power cuts at each kill point, with synchronous=%1: %2.</source>
@@ -412,7 +412,7 @@
     <name>CodingHeadline</name>
     <message>
         <source>The test could not run.</source>
-        <translation>시험을 실행하지 못했습니다.</translation>
+        <translation>테스트를 실행하지 못했습니다.</translation>
     </message>
     <message>
         <source>Line %1 has an error.</source>
@@ -420,7 +420,7 @@
     </message>
     <message>
         <source>The program cannot be tested yet.</source>
-        <translation>아직 프로그램을 시험할 수 없습니다.</translation>
+        <translation>아직 프로그램을 테스트할 수 없습니다.</translation>
     </message>
     <message>
         <source>Stage %1 (%2) no longer passes.</source>
@@ -731,19 +731,19 @@
     </message>
     <message>
         <source>Random testing samples the possible runs, so it can miss a failure.</source>
-        <translation>무작위 시험은 가능한 실행 중 일부만 확인하므로 실패를 놓칠 수 있습니다.</translation>
+        <translation>무작위 테스트는 가능한 실행 중 일부만 확인하므로 실패를 놓칠 수 있습니다.</translation>
     </message>
     <message>
         <source>Tests a design at every kill point and in every interleaving of two workers, with and without a kill.</source>
-        <translation>설계를 모든 종료 지점과 두 worker의 모든 실행 순서에서 시험합니다. 실행 순서는 강제 종료가 있는 경우와 없는 경우를 모두 확인합니다.</translation>
+        <translation>설계를 모든 종료 지점과 두 worker의 모든 실행 순서에서 테스트합니다. 실행 순서는 강제 종료가 있는 경우와 없는 경우를 모두 확인합니다.</translation>
     </message>
     <message>
         <source>Test your own program instead of a design, for example “python3 submit.py”. It is called as COMMAND FILE SCOPE RID PAYLOAD and must print NEW n, REPLAY n or PAYLOAD_CONFLICT. The exit code is 1 if a failure is found.</source>
-        <translation>설계 대신 직접 만든 프로그램을 시험합니다. 예: ‘python3 submit.py’. 프로그램은 COMMAND FILE SCOPE RID PAYLOAD 형식으로 호출되며, NEW n, REPLAY n, PAYLOAD_CONFLICT 중 하나를 출력해야 합니다. 실패가 발견되면 종료 코드는 1입니다.</translation>
+        <translation>설계 대신 직접 만든 프로그램을 테스트합니다. 예: ‘python3 submit.py’. 프로그램은 COMMAND FILE SCOPE RID PAYLOAD 형식으로 호출되며, NEW n, REPLAY n, PAYLOAD_CONFLICT 중 하나를 출력해야 합니다. 실패가 발견되면 종료 코드는 1입니다.</translation>
     </message>
     <message>
         <source>%1 is not a design. To test a program, use: retrylab attack --program %2</source>
-        <translation>설계가 아닙니다: %1. 프로그램을 시험하려면: retrylab attack --program %2</translation>
+        <translation>설계가 아닙니다: %1. 프로그램을 테스트하려면: retrylab attack --program %2</translation>
     </message>
     <message>
         <source>Run with real processes and real files; SQLite %1.</source>
@@ -759,7 +759,7 @@
     </message>
     <message>
         <source>This test used one client and its retries. It does not cover race conditions, which need two concurrent requests.</source>
-        <translation>이 시험은 클라이언트 하나의 요청과 재시도만 다룹니다. 동시 요청 두 개가 있어야 생기는 경쟁 조건은 시험하지 않았습니다.</translation>
+        <translation>이 테스트는 클라이언트 하나의 요청과 재시도만 다룹니다. 동시 요청 두 개가 있어야 생기는 경쟁 조건은 테스트하지 않았습니다.</translation>
     </message>
     <message>
         <source>%1: expected %2, got %3</source>
@@ -855,7 +855,7 @@
     </message>
     <message>
         <source>try every kill point of a design and show each verdict</source>
-        <translation>설계의 모든 종료 지점을 시험하고 각각 판정합니다</translation>
+        <translation>설계의 모든 종료 지점을 테스트하고 각각 판정합니다</translation>
     </message>
     <message>
         <source>send the same request from several clients concurrently</source>
@@ -863,7 +863,7 @@
     </message>
     <message>
         <source>try every interleaving of two workers, optionally with kills</source>
-        <translation>두 worker의 모든 실행 순서를 시험합니다(강제 종료 추가 가능)</translation>
+        <translation>두 worker의 모든 실행 순서를 테스트합니다(강제 종료 추가 가능)</translation>
     </message>
     <message>
         <source>kill at random thousands of times; show counterexamples</source>
@@ -947,7 +947,7 @@
     </message>
     <message>
         <source>Also drop, duplicate and delay requests and replies.</source>
-        <translation>요청과 응답의 유실, 중복, 지연도 시험합니다.</translation>
+        <translation>요청과 응답의 유실, 중복, 지연도 테스트합니다.</translation>
     </message>
     <message>
         <source>Scope of the request ID; identifies the caller.</source>
@@ -1031,7 +1031,7 @@
     </message>
     <message>
         <source>If a cut has more disk states than this, test a sample of about this size.</source>
-        <translation>차단 시점의 디스크 상태가 이 수보다 많으면 대략 이 크기의 표본만 시험합니다.</translation>
+        <translation>차단 시점의 디스크 상태가 이 수보다 많으면 대략 이 크기의 표본만 테스트합니다.</translation>
     </message>
     <message>
         <source>Random seed for the sample.</source>
@@ -1167,7 +1167,7 @@
     </message>
     <message>
         <source>Also kill one worker at every point of every interleaving.</source>
-        <translation>각 실행 순서의 모든 지점에서 worker 하나를 강제 종료하는 경우도 시험합니다.</translation>
+        <translation>각 실행 순서의 모든 지점에서 worker 하나를 강제 종료하는 경우도 테스트합니다.</translation>
     </message>
     <message>
         <source>Run each interleaving separately, even if it reaches a state already seen.</source>
@@ -1179,7 +1179,7 @@
     </message>
     <message>
         <source>Tries every interleaving of workers that handle the same request.</source>
-        <translation>같은 요청을 처리하는 worker들의 모든 실행 순서를 시험합니다.</translation>
+        <translation>같은 요청을 처리하는 worker들의 모든 실행 순서를 테스트합니다.</translation>
     </message>
     <message>
         <source>Stop after this many runs and show the results so far.</source>
@@ -1187,7 +1187,7 @@
     </message>
     <message>
         <source>--messages tests a single client and cannot be used with --workers</source>
-        <translation>--messages는 클라이언트 하나만 시험하므로 --workers와 함께 쓸 수 없습니다</translation>
+        <translation>--messages는 클라이언트 하나만 테스트하므로 --workers와 함께 쓸 수 없습니다</translation>
     </message>
     <message>
         <source>Number of requests handled concurrently.</source>
@@ -1267,7 +1267,7 @@
     </message>
     <message>
         <source>disk states tested</source>
-        <translation>시험한 디스크 상태</translation>
+        <translation>테스트한 디스크 상태</translation>
     </message>
     <message>
         <source>upper bound</source>
@@ -1671,7 +1671,7 @@
     </message>
     <message>
         <source>The external service was down in every run, so delivery was not tested.</source>
-        <translation>모든 실행에서 외부 서비스가 중단된 상태였으므로 전달 과정은 시험하지 않았습니다.</translation>
+        <translation>모든 실행에서 외부 서비스가 중단된 상태였으므로 전달 과정은 테스트하지 않았습니다.</translation>
     </message>
     <message>
         <source>Here “once” only means that the email is waiting in the outbox.</source>
@@ -1751,7 +1751,7 @@
     </message>
     <message>
         <source>test your own program with retries, crashes and races</source>
-        <translation>직접 만든 프로그램을 재시도, 강제 종료, 경쟁 조건으로 시험합니다</translation>
+        <translation>직접 만든 프로그램을 재시도, 강제 종료, 경쟁 조건으로 테스트합니다</translation>
     </message>
     <message>
         <source>consumer %1: %2</source>
@@ -1791,7 +1791,7 @@
     </message>
     <message>
         <source>try every kill and interleaving; show a short counterexample</source>
-        <translation>모든 강제 종료와 실행 순서를 시험해 짧은 반례를 보여 줍니다</translation>
+        <translation>모든 강제 종료와 실행 순서를 테스트해 짧은 반례를 보여 줍니다</translation>
     </message>
     <message>
         <source>before reconciliation</source>
@@ -2958,7 +2958,7 @@ email</source>
     </message>
     <message>
         <source>To test a program, Retry Lab must pause it before each file change. This requires a Linux system that permits it.</source>
-        <translation>프로그램을 시험하려면 각 파일 변경 직전에 프로그램을 일시 정지해야 합니다. 이를 허용하는 Linux 시스템이 필요합니다.</translation>
+        <translation>프로그램을 테스트하려면 각 파일 변경 직전에 프로그램을 일시 정지해야 합니다. 이를 허용하는 Linux 시스템이 필요합니다.</translation>
     </message>
     <message>
         <source>%1 is locked by another program. Nothing was changed; try again.</source>
@@ -3398,7 +3398,7 @@ email</source>
     </message>
     <message>
         <source>Reordering fields requires a JSON payload with at least two fields, such as %1.</source>
-        <translation>필드 순서를 바꾸려면 요청 내용이 필드가 둘 이상인 JSON이어야 합니다. 예: %1</translation>
+        <translation>필드 순서를 바꾸려면 요청 내용이 필드가 2개 이상인 JSON이어야 합니다. 예: %1</translation>
     </message>
     <message>
         <source>retried after %1</source>
@@ -3530,7 +3530,7 @@ email</source>
     </message>
     <message>
         <source>Two workers handle the same request concurrently. Every interleaving of their steps was tested.</source>
-        <translation>두 worker가 같은 요청을 동시에 처리합니다. 가능한 모든 실행 순서를 시험했습니다.</translation>
+        <translation>두 worker가 같은 요청을 동시에 처리합니다. 가능한 모든 실행 순서를 테스트했습니다.</translation>
     </message>
     <message>
         <source>Data at risk in a power cut</source>
@@ -3874,11 +3874,11 @@ email</source>
     </message>
     <message>
         <source>Only kills were tested. A race or a message fault may still cause a failure.</source>
-        <translation>강제 종료만 시험했습니다. 경쟁 조건이나 메시지 장애로는 실패할 수도 있습니다.</translation>
+        <translation>강제 종료만 테스트했습니다. 경쟁 조건이나 메시지 장애로는 실패할 수도 있습니다.</translation>
     </message>
     <message>
         <source>Incomplete: %1 of %2 kill points tested.</source>
-        <translation>미완료: 종료 지점 %2개 중 %1개만 시험했습니다.</translation>
+        <translation>미완료: 종료 지점 %2개 중 %1개만 테스트했습니다.</translation>
     </message>
     <message>
         <source>Not done at %1 of %2 kill points.</source>
@@ -3910,7 +3910,7 @@ email</source>
     </message>
     <message>
         <source>No process was killed, so this run does not test recovery.</source>
-        <translation>강제 종료된 프로세스가 없으므로 이 실행은 복구를 시험하지 않았습니다.</translation>
+        <translation>강제 종료된 프로세스가 없으므로 이 실행은 복구를 테스트하지 않았습니다.</translation>
     </message>
     <message>
         <source>Not safe: reconciliation had to correct the charges.</source>
@@ -4714,7 +4714,7 @@ email</source>
     </message>
     <message>
         <source>Not tested: the chosen fault did not happen.</source>
-        <translation>시험하지 못함: 선택한 장애가 일어나지 않았습니다.</translation>
+        <translation>테스트하지 못함: 선택한 장애가 일어나지 않았습니다.</translation>
     </message>
     <message>
         <source>No duplicate so far.</source>
@@ -4730,11 +4730,11 @@ email</source>
     </message>
     <message>
         <source>Tested without traffic: one request from each client, and the fault hits every first attempt.</source>
-        <translation>트래픽 없이 시험했습니다. 클라이언트마다 요청 1건을 보내고, 모든 첫 시도에 장애를 일으켰습니다.</translation>
+        <translation>트래픽 없이 테스트했습니다. 클라이언트마다 요청 1건을 보내고, 모든 첫 시도에 장애를 일으켰습니다.</translation>
     </message>
     <message>
         <source>Tested on empty tables.</source>
-        <translation>빈 테이블에서 시험했습니다.</translation>
+        <translation>빈 테이블에서 테스트했습니다.</translation>
     </message>
     <message>
         <source>A reply arrived after the client had stopped waiting.</source>
@@ -4810,7 +4810,7 @@ email</source>
     </message>
     <message>
         <source>Not tested: the kill point was not hit.</source>
-        <translation>시험하지 못함: 종료 지점에서 장애가 없었습니다.</translation>
+        <translation>테스트하지 못함: 종료 지점에서 장애가 없었습니다.</translation>
     </message>
     <message>
         <source>A record with this message ID exists.</source>
@@ -4826,7 +4826,7 @@ email</source>
     </message>
     <message>
         <source>Tested without the manual or scripted actions of the live run.</source>
-        <translation>현재 실행에서 직접 한 조작과 시나리오 동작은 빼고 시험했습니다.</translation>
+        <translation>현재 실행에서 직접 한 조작과 시나리오 동작은 빼고 테스트했습니다.</translation>
     </message>
     <message>
         <source>%L1 gave up at the attempt limit (%2).</source>
@@ -4834,19 +4834,19 @@ email</source>
     </message>
     <message>
         <source>Only your own kills were tested. Other kill points may fail.</source>
-        <translation>직접 종료한 경우만 시험했습니다. 다른 종료 지점에서는 실패할 수 있습니다.</translation>
+        <translation>직접 종료한 경우만 테스트했습니다. 다른 종료 지점에서는 실패할 수 있습니다.</translation>
     </message>
     <message>
         <source>Only one kill point is tested: %1. Others may fail.</source>
-        <translation>시험한 종료 지점은 하나뿐입니다(%1). 다른 지점에서는 실패할 수 있습니다.</translation>
+        <translation>테스트한 종료 지점은 하나뿐입니다(%1). 다른 지점에서는 실패할 수 있습니다.</translation>
     </message>
     <message>
         <source>Only %1 of %2 kill points have been hit. The others may fail.</source>
-        <translation>종료 지점 %2곳 중 %1곳만 시험했습니다. 나머지에서는 실패할 수 있습니다.</translation>
+        <translation>종료 지점 %2곳 중 %1곳만 테스트했습니다. 나머지에서는 실패할 수 있습니다.</translation>
     </message>
     <message>
         <source>All %1 kill points have been hit.</source>
-        <translation>종료 지점 %1곳을 모두 시험했습니다.</translation>
+        <translation>종료 지점 %1곳을 모두 테스트했습니다.</translation>
     </message>
     <message>
         <source>Requests: %L1. None duplicated or lost.</source>
@@ -4894,7 +4894,7 @@ email</source>
     </message>
     <message>
         <source>No power cut has been tested.</source>
-        <translation>전원 차단은 시험하지 않았습니다.</translation>
+        <translation>전원 차단은 테스트하지 않았습니다.</translation>
     </message>
     <message>
         <source>A client that gets no reply cannot know how far its request got, so it retries. The server must then recognise the work that it has already finished.</source>
@@ -4906,7 +4906,7 @@ email</source>
     </message>
     <message>
         <source>Let the traffic run for longer to test the remaining kill points.</source>
-        <translation>나머지 종료 지점까지 시험하려면 트래픽을 더 오래 실행하세요.</translation>
+        <translation>나머지 종료 지점까지 테스트하려면 트래픽을 더 오래 실행하세요.</translation>
     </message>
     <message>
         <source>Repeated emails that the receiver discarded: %L1.</source>
@@ -5510,7 +5510,7 @@ email</source>
     </message>
     <message>
         <source>the solution to task “%1” fails testing: %2</source>
-        <translation>과제 ‘%1’의 풀이가 시험을 통과하지 못합니다: %2</translation>
+        <translation>과제 ‘%1’의 풀이가 테스트를 통과하지 못합니다: %2</translation>
     </message>
     <message>
         <source>the solution to task “%1” does not reach the goal: %2</source>
@@ -5566,7 +5566,7 @@ email</source>
     </message>
     <message>
         <source>expected at least two different values</source>
-        <translation>서로 다른 값이 둘 이상 필요합니다</translation>
+        <translation>서로 다른 값이 2개 이상 필요합니다</translation>
     </message>
     <message>
         <source>“%1” is not a valid answer to this question</source>
@@ -5582,7 +5582,7 @@ email</source>
     </message>
     <message>
         <source>expected at least two different runs</source>
-        <translation>서로 다른 실행이 둘 이상 필요합니다</translation>
+        <translation>서로 다른 실행이 2개 이상 필요합니다</translation>
     </message>
     <message>
         <source>a question needs one of the fields “predict”, “killPointOf”, “choose”, “explain”, “break” or “mend”</source>
@@ -6030,7 +6030,7 @@ email</source>
     </message>
     <message>
         <source>The record of your coding stages was lost. Test your code again to restore it.</source>
-        <translation>코딩 단계의 기록이 손실되었습니다. 코드를 다시 시험하면 복구됩니다.</translation>
+        <translation>코딩 단계의 기록이 손실되었습니다. 코드를 다시 테스트하면 복구됩니다.</translation>
     </message>
     <message>
         <source>Not done: %1</source>
@@ -6073,7 +6073,7 @@ email</source>
     </message>
     <message>
         <source>Only kills and power cuts between steps were tested.</source>
-        <translation>단계 사이의 강제 종료와 전원 차단만 시험했습니다.</translation>
+        <translation>단계 사이의 강제 종료와 전원 차단만 테스트했습니다.</translation>
     </message>
     <message>
         <source>A kill is unsafe at %1 of %2 kill points.</source>
@@ -6326,11 +6326,11 @@ email</source>
     </message>
     <message>
         <source>cancelled; disk states tested: %1</source>
-        <translation>취소됨(시험한 디스크 상태 %1개)</translation>
+        <translation>취소됨(테스트한 디스크 상태 %1개)</translation>
     </message>
     <message>
         <source>all possible disk states tested: %1</source>
-        <translation>가능한 디스크 상태를 모두 시험(%1개)</translation>
+        <translation>가능한 디스크 상태를 모두 테스트(%1개)</translation>
     </message>
     <message>
         <source>sampled: %1 of at most %2 disk states (seed %3)</source>
@@ -6559,7 +6559,7 @@ email</source>
     </message>
     <message>
         <source>The program is a server listening for connections. To be tested, it must handle one request and exit.</source>
-        <translation>연결을 기다리는 서버 프로그램입니다. 요청 하나를 처리하고 종료하는 프로그램만 시험할 수 있습니다.</translation>
+        <translation>연결을 기다리는 서버 프로그램입니다. 요청 하나를 처리하고 종료하는 프로그램만 테스트할 수 있습니다.</translation>
     </message>
     <message>
         <source>The program timed out: it was still running after %1 s.</source>
@@ -6859,7 +6859,7 @@ email</source>
     </message>
     <message>
         <source>Testing stopped before this check.</source>
-        <translation>이 검사를 하기 전에 시험이 중단되었습니다.</translation>
+        <translation>이 검사를 하기 전에 테스트가 중단되었습니다.</translation>
     </message>
     <message>
         <source>“%1” must pass first.</source>
@@ -6887,7 +6887,7 @@ email</source>
     </message>
     <message>
         <source>No failure. Histories tested: %1.</source>
-        <translation>실패가 없습니다. 시험한 실행 이력: %1개.</translation>
+        <translation>실패가 없습니다. 테스트한 실행 이력: %1개.</translation>
     </message>
     <message>
         <source>Failure: %1</source>
@@ -7375,7 +7375,7 @@ email</source>
     </message>
     <message>
         <source>“%1” is not executable. Compile it, then test the result: %2</source>
-        <translation>“%1” 파일은 실행할 수 없습니다. 컴파일한 뒤 그 결과를 시험하세요: %2</translation>
+        <translation>“%1” 파일은 실행할 수 없습니다. 컴파일한 뒤 그 결과를 테스트하세요: %2</translation>
     </message>
     <message>
         <source>“%1” has Windows line endings (CRLF), which break its #! line. Save it with LF.</source>
@@ -8270,7 +8270,7 @@ email</source>
     </message>
     <message>
         <source>The search stopped at the run limit and is incomplete. To shorten it, use two workers, turn off kills, or do not run each interleaving separately.</source>
-        <translation>실행 한도에 도달해 탐색이 완료되지 않았습니다. 실행 횟수를 줄이려면 worker를 둘로 하거나, 강제 종료를 제외하거나, 실행 순서를 각각 따로 실행하는 옵션을 끄세요.</translation>
+        <translation>실행 한도에 도달해 탐색이 완료되지 않았습니다. 실행 횟수를 줄이려면 worker를 2개로 하거나, 강제 종료를 제외하거나, 실행 순서를 각각 따로 실행하는 옵션을 끄세요.</translation>
     </message>
 </context>
 <context>
@@ -8360,7 +8360,7 @@ email</source>
     </message>
     <message>
         <source>Races: workers handle the same request at the same time, in every interleaving of their steps.</source>
-        <translation>경쟁: 여러 worker가 같은 요청을 동시에 처리하며, 가능한 모든 실행 순서를 시험합니다.</translation>
+        <translation>경쟁: 여러 worker가 같은 요청을 동시에 처리하며, 가능한 모든 실행 순서를 테스트합니다.</translation>
     </message>
     <message>
         <source>Races with a kill: one of the workers is also killed, at each point of every interleaving.</source>
@@ -8380,7 +8380,7 @@ email</source>
     </message>
     <message>
         <source>What the search tests</source>
-        <translation>탐색이 시험하는 내용</translation>
+        <translation>탐색이 테스트하는 내용</translation>
     </message>
 </context>
 <context>
@@ -8431,7 +8431,7 @@ email</source>
     </message>
     <message>
         <source>This covers only the faults that were tested.</source>
-        <translation>시험한 장애에 한정된 결과입니다.</translation>
+        <translation>테스트한 장애에 한정된 결과입니다.</translation>
     </message>
     <message>
         <source>No failure, but the service was down in every run.</source>
@@ -8439,7 +8439,7 @@ email</source>
     </message>
     <message>
         <source>Press Run to test it with real kills and races.</source>
-        <translation>실행을 누르면 실제 강제 종료와 경쟁 상황으로 시험합니다.</translation>
+        <translation>실행을 누르면 실제 강제 종료와 경쟁 상황으로 테스트합니다.</translation>
     </message>
 </context>
 <context>
@@ -8821,7 +8821,7 @@ email</source>
     </message>
     <message>
         <source>The test now kills your program at every point where it writes, and makes writes fail. Then the client retries.</source>
-        <translation>이번 시험은 쓰기가 일어나는 모든 지점에서 프로그램을 강제 종료하고, 쓰기 오류도 일으킵니다. 그런 다음 클라이언트가 재시도합니다.</translation>
+        <translation>이번 테스트는 쓰기가 일어나는 모든 지점에서 프로그램을 강제 종료하고, 쓰기 오류도 일으킵니다. 그런 다음 클라이언트가 재시도합니다.</translation>
     </message>
     <message>
         <source>After the retry there must be exactly one job. Make sure that the job and its record are either both stored or both missing, and reply only when they are stored.</source>
@@ -8849,7 +8849,7 @@ email</source>
     </message>
     <message>
         <source>A retry can arrive while the first attempt is still running. The test now pauses your program at each step and runs a second process meanwhile.</source>
-        <translation>첫 시도가 끝나기 전에 재시도가 도착할 수 있습니다. 이번 시험은 프로그램을 곳곳에서 잠시 멈추고, 그사이 두 번째 프로세스를 실행합니다.</translation>
+        <translation>첫 시도가 끝나기 전에 재시도가 도착할 수 있습니다. 이번 테스트는 프로그램을 곳곳에서 잠시 멈추고, 그사이 두 번째 프로세스를 실행합니다.</translation>
     </message>
     <message>
         <source>In every interleaving there must be one job, and both clients must get its ID. A process that fails without replying is retried, so the primary key of `requests` may already protect you: the second INSERT raises an exception, and its transaction rolls back. A better handler makes the second process wait and return `REPLAY n`.</source>
@@ -8873,11 +8873,11 @@ email</source>
     </message>
     <message>
         <source>Your handler survives every fault in the test.</source>
-        <translation>시험한 모든 장애를 견뎌 냈습니다.</translation>
+        <translation>테스트한 모든 장애를 견뎌 냈습니다.</translation>
     </message>
     <message>
         <source>A crash leaves the operating system’s page cache intact, but a power cut does not. The test now simulates power cuts, in which writes without an fsync may be lost.</source>
-        <translation>운영체제의 페이지 캐시는 프로세스가 강제 종료되어도 남지만, 전원이 차단되면 사라집니다. 이번 시험은 fsync하지 않은 쓰기가 사라질 수 있는 전원 차단을 시뮬레이션합니다.</translation>
+        <translation>운영체제의 페이지 캐시는 프로세스가 강제 종료되어도 남지만, 전원이 차단되면 사라집니다. 이번 테스트는 fsync하지 않은 쓰기가 사라질 수 있는 전원 차단을 시뮬레이션합니다.</translation>
     </message>
     <message>
         <source>Once your program has replied `NEW n`, that job must survive, and the database must never be corrupted. Make each COMMIT durable.</source>
@@ -8889,7 +8889,7 @@ email</source>
     </message>
     <message>
         <source>`PRAGMA synchronous` controls fsync, and must be set before the transaction begins. The test accepts the default, `FULL`. `EXTRA` also syncs the directory after the journal is deleted, which protects the very last commit.</source>
-        <translation>fsync는 `PRAGMA synchronous`로 제어하며, 트랜잭션을 시작하기 전에 설정해야 합니다. 기본값인 `FULL`이면 시험을 통과합니다. `EXTRA`는 저널을 삭제한 뒤 디렉터리까지 fsync하여 맨 마지막 커밋도 보호합니다.</translation>
+        <translation>fsync는 `PRAGMA synchronous`로 제어하며, 트랜잭션을 시작하기 전에 설정해야 합니다. 기본값인 `FULL`이면 테스트를 통과합니다. `EXTRA`는 저널을 삭제한 뒤 디렉터리까지 fsync하여 맨 마지막 커밋도 보호합니다.</translation>
     </message>
     <message>
         <source>Replace the line that sets `synchronous=OFF`:</source>
@@ -8921,7 +8921,7 @@ email</source>
     </message>
     <message>
         <source>Press F5 to test it.</source>
-        <translation>시험하려면 F5를 누르세요.</translation>
+        <translation>테스트하려면 F5를 누르세요.</translation>
     </message>
 </context>
 <context>
@@ -9967,7 +9967,7 @@ in progress</source>
     </message>
     <message>
         <source>not tested</source>
-        <translation>시험하지 못함</translation>
+        <translation>테스트하지 못함</translation>
     </message>
     <message>
         <source>once, no result</source>
@@ -9987,7 +9987,7 @@ in progress</source>
     </message>
     <message>
         <source>once, partly tested</source>
-        <translation>한 번, 일부만 시험</translation>
+        <translation>한 번, 일부만 테스트</translation>
     </message>
 </context>
 <context>
@@ -10237,7 +10237,7 @@ in progress</source>
     </message>
     <message>
         <source>No process was killed and no message was dropped or duplicated, so this run does not test those faults.</source>
-        <translation>강제 종료된 프로세스도, 유실되거나 중복된 메시지도 없었으므로 이 실행은 그런 장애를 시험하지 않았습니다.</translation>
+        <translation>강제 종료된 프로세스도, 유실되거나 중복된 메시지도 없었으므로 이 실행은 그런 장애를 테스트하지 않았습니다.</translation>
     </message>
     <message>
         <source>Charges refunded by reconciliation: %1. A refund compensates for a wrong charge; it does not prevent one.</source>
@@ -10537,7 +10537,7 @@ in progress</source>
     </message>
     <message>
         <source>Not tested: the chosen fault did not happen</source>
-        <translation>시험하지 못함: 선택한 장애가 일어나지 않았습니다</translation>
+        <translation>테스트하지 못함: 선택한 장애가 일어나지 않았습니다</translation>
     </message>
     <message>
         <source>No duplicate, but the sender never got the result</source>
@@ -10783,7 +10783,7 @@ in progress</source>
     </message>
     <message>
         <source>Test every kill point and every interleaving of two workers, using real processes</source>
-        <translation>모든 종료 지점과 두 worker의 모든 실행 순서를 실제 프로세스로 시험합니다</translation>
+        <translation>모든 종료 지점과 두 worker의 모든 실행 순서를 실제 프로세스로 테스트합니다</translation>
     </message>
     <message>
         <source>interleavings</source>
@@ -10791,7 +10791,7 @@ in progress</source>
     </message>
     <message>
         <source>Run every interleaving of the workers’ steps, using real processes and files</source>
-        <translation>worker들의 모든 실행 순서를 실제 프로세스와 파일로 시험합니다</translation>
+        <translation>worker들의 모든 실행 순서를 실제 프로세스와 파일로 테스트합니다</translation>
     </message>
     <message>
         <source>random kills</source>
@@ -10807,7 +10807,7 @@ in progress</source>
     </message>
     <message>
         <source>Also kill one worker at each point of every interleaving</source>
-        <translation>각 실행 순서의 모든 지점에서 worker 하나를 강제 종료하는 경우도 시험합니다</translation>
+        <translation>각 실행 순서의 모든 지점에서 worker 하나를 강제 종료하는 경우도 테스트합니다</translation>
     </message>
     <message>
         <source>with message faults</source>
@@ -10815,7 +10815,7 @@ in progress</source>
     </message>
     <message>
         <source>Also drop, duplicate and delay requests and replies. The interleavings then cover one client making at most two attempts.</source>
-        <translation>요청과 응답의 유실, 중복, 지연도 시험합니다. 이때 실행 순서는 클라이언트 하나가 최대 두 번 시도하는 경우를 다룹니다.</translation>
+        <translation>요청과 응답의 유실, 중복, 지연도 테스트합니다. 이때 실행 순서는 클라이언트 하나가 최대 두 번 시도하는 경우를 다룹니다.</translation>
     </message>
     <message>
         <source>do not merge states</source>
@@ -10847,7 +10847,7 @@ in progress</source>
     </message>
     <message>
         <source>Test your own program, written in any language</source>
-        <translation>직접 만든 프로그램을 시험합니다. 작성한 언어는 상관없습니다</translation>
+        <translation>직접 만든 프로그램을 테스트합니다. 작성한 언어는 상관없습니다</translation>
     </message>
     <message>
         <source>Receiver deduplicates</source>
@@ -10871,7 +10871,7 @@ in progress</source>
     </message>
     <message>
         <source>Which faults to test</source>
-        <translation>시험할 장애의 종류</translation>
+        <translation>테스트할 장애의 종류</translation>
     </message>
     <message>
         <source>More</source>
@@ -11525,7 +11525,7 @@ in progress</source>
     <name>retrylab::CodingPage</name>
     <message>
         <source>Testing…</source>
-        <translation>시험 중…</translation>
+        <translation>테스트 중…</translation>
     </message>
     <message>
         <source>Check %1 of %2: %3</source>
@@ -11533,11 +11533,11 @@ in progress</source>
     </message>
     <message>
         <source>The test could not run.</source>
-        <translation>시험을 실행하지 못했습니다.</translation>
+        <translation>테스트를 실행하지 못했습니다.</translation>
     </message>
     <message>
         <source>Install Python to test your code.</source>
-        <translation>코드를 시험하려면 Python을 설치하세요.</translation>
+        <translation>코드를 테스트하려면 Python을 설치하세요.</translation>
     </message>
     <message>
         <source>Until then, you can edit your code and go on with the course.</source>
@@ -11545,7 +11545,7 @@ in progress</source>
     </message>
     <message>
         <source>The code has changed. Press F5 to test it.</source>
-        <translation>코드가 바뀌었습니다. F5를 눌러 시험하세요.</translation>
+        <translation>코드가 바뀌었습니다. F5를 눌러 테스트하세요.</translation>
     </message>
     <message>
         <source>The previous version passed.</source>
@@ -11557,15 +11557,15 @@ in progress</source>
     </message>
     <message>
         <source>Edit the code, then press F5 to test it.</source>
-        <translation>코드를 고친 뒤 F5를 눌러 시험하세요.</translation>
+        <translation>코드를 고친 뒤 F5를 눌러 테스트하세요.</translation>
     </message>
     <message>
         <source>Test my program</source>
-        <translation>직접 만든 프로그램 시험</translation>
+        <translation>직접 만든 프로그램 테스트</translation>
     </message>
     <message>
         <source>The program runs with your permissions, so test only programs you trust.</source>
-        <translation>프로그램은 사용자의 권한으로 실행되므로, 믿을 수 있는 프로그램만 시험하세요.</translation>
+        <translation>프로그램은 사용자의 권한으로 실행되므로, 믿을 수 있는 프로그램만 테스트하세요.</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -11600,7 +11600,7 @@ in progress</source>
     <name>retrylab::CodingPanel</name>
     <message>
         <source>This test does not count towards your progress, because the code is longer than %1 characters.</source>
-        <translation>코드가 %1자를 넘어 이번 시험은 진도에 반영되지 않습니다.</translation>
+        <translation>코드가 %1자를 넘어 이번 테스트는 진도에 반영되지 않습니다.</translation>
     </message>
 </context>
 <context>
@@ -11615,11 +11615,11 @@ in progress</source>
     </message>
     <message>
         <source>%1 is not safe to retry yet. Test it, then fix the first check that fails.</source>
-        <translation>%1 프로그램은 아직 재시도에 안전하지 않습니다. 시험한 뒤 처음 실패한 검사부터 고치세요.</translation>
+        <translation>%1 프로그램은 아직 재시도에 안전하지 않습니다. 테스트한 뒤 처음 실패한 검사부터 고치세요.</translation>
     </message>
     <message>
         <source>%1 is a correct implementation. Edit it, then test it.</source>
-        <translation>%1: 올바르게 동작하는 예제입니다. 수정한 뒤 시험해 보세요.</translation>
+        <translation>%1: 올바르게 동작하는 예제입니다. 수정한 뒤 테스트해 보세요.</translation>
     </message>
     <message>
         <source>Compile it first: %1</source>
@@ -11659,7 +11659,7 @@ in progress</source>
     </message>
     <message>
         <source>Test power cuts</source>
-        <translation>전원 차단 시험</translation>
+        <translation>전원 차단 테스트</translation>
     </message>
     <message>
         <source>Simulate power cuts: data written without an fsync may be missing after the restart</source>
@@ -11819,11 +11819,11 @@ in progress</source>
     </message>
     <message>
         <source>Only kill points were tested. Press Run for the other tests.</source>
-        <translation>종료 지점만 시험했습니다. 나머지는 실행을 눌러 시험하세요.</translation>
+        <translation>종료 지점만 테스트했습니다. 나머지는 실행을 눌러 테스트하세요.</translation>
     </message>
     <message>
         <source>Not tested yet</source>
-        <translation>아직 시험하지 않았습니다</translation>
+        <translation>아직 테스트하지 않았습니다</translation>
     </message>
     <message>
         <source>Runs so far: %1. Branches left to explore: %2.</source>
@@ -12047,7 +12047,7 @@ in progress</source>
     </message>
     <message>
         <source>Save this design as a JSON file to share, or to test with retrylab attack FILE</source>
-        <translation>이 설계를 JSON 파일로 저장합니다. 공유하거나 retrylab attack FILE로 시험할 수 있습니다</translation>
+        <translation>이 설계를 JSON 파일로 저장합니다. 공유하거나 retrylab attack FILE로 테스트할 수 있습니다</translation>
     </message>
 </context>
 <context>
@@ -12623,7 +12623,7 @@ in progress</source>
     </message>
     <message>
         <source>Answer three questions, then test the recommended design</source>
-        <translation>세 가지 질문에 답하고 추천받은 설계를 시험해 봅니다</translation>
+        <translation>세 가지 질문에 답하고 추천받은 설계를 테스트해 봅니다</translation>
     </message>
     <message>
         <source>Manual</source>
@@ -13095,7 +13095,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Test it</source>
-        <translation>시험하기</translation>
+        <translation>테스트하기</translation>
     </message>
     <message>
         <source>Run without faults</source>
@@ -13222,7 +13222,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>This result covers every cut that was tested. The picture shows one: a cut after the reply.</source>
-        <translation>이 결과는 시험한 모든 전원 차단을 종합한 것입니다. 그림은 그중 응답 뒤에 차단한 경우입니다.</translation>
+        <translation>이 결과는 테스트한 모든 전원 차단을 종합한 것입니다. 그림은 그중 응답 뒤에 차단한 경우입니다.</translation>
     </message>
 </context>
 <context>
@@ -13325,7 +13325,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Test your own program, written in any language</source>
-        <translation>직접 만든 프로그램을 시험합니다. 작성한 언어는 상관없습니다</translation>
+        <translation>직접 만든 프로그램을 테스트합니다. 작성한 언어는 상관없습니다</translation>
     </message>
     <message>
         <source>Save your answers, your code and your score as PDF, HTML or Markdown</source>
@@ -13494,11 +13494,11 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Disk states tested: %1 (all that the model allows)</source>
-        <translation>시험한 디스크 상태: %1개(모델이 허용하는 상태 전체)</translation>
+        <translation>테스트한 디스크 상태: %1개(모델이 허용하는 상태 전체)</translation>
     </message>
     <message>
         <source>Disk states tested: %1 (a sample of those the model allows)</source>
-        <translation>시험한 디스크 상태: %1개(모델이 허용하는 상태의 표본)</translation>
+        <translation>테스트한 디스크 상태: %1개(모델이 허용하는 상태의 표본)</translation>
     </message>
 </context>
 <context>
@@ -13797,7 +13797,7 @@ the retry</source>
     <name>retrylab::MilestonePage</name>
     <message>
         <source>Each test also reruns the earlier stages. You need Python 3; without it, skip the stage and come back later.</source>
-        <translation>시험할 때마다 앞 단계도 다시 검사합니다. Python 3이 필요하며, 없다면 이 단계를 건너뛰고 나중에 돌아와도 됩니다.</translation>
+        <translation>테스트할 때마다 앞 단계도 다시 검사합니다. Python 3이 필요하며, 없다면 이 단계를 건너뛰고 나중에 돌아와도 됩니다.</translation>
     </message>
     <message>
         <source>✓ You have passed this stage. Your hand-in includes the code that passed it.</source>
@@ -13805,7 +13805,7 @@ the retry</source>
     </message>
     <message>
         <source>Your handler passed all five stages. It replays retries, rejects conflicts, and keeps exactly one job through the crashes, races and power cuts that were tested.</source>
-        <translation>직접 작성한 핸들러가 다섯 단계를 모두 통과했습니다. 재시도에는 저장된 결과를 돌려주고, 충돌은 거절하며, 시험한 강제 종료와 경쟁과 전원 차단에서 작업을 정확히 하나만 남깁니다.</translation>
+        <translation>직접 작성한 핸들러가 다섯 단계를 모두 통과했습니다. 재시도에는 저장된 결과를 돌려주고, 충돌은 거절하며, 테스트한 강제 종료와 경쟁과 전원 차단에서 작업을 정확히 하나만 남깁니다.</translation>
     </message>
     <message>
         <source>Your handler has passed %1 of %2 stages.</source>
@@ -13876,7 +13876,7 @@ the retry</source>
     </message>
     <message>
         <source>Try a race</source>
-        <translation>경쟁 시험하기</translation>
+        <translation>경쟁 테스트하기</translation>
     </message>
     <message>
         <source>Cut the power</source>
@@ -13892,7 +13892,7 @@ the retry</source>
     </message>
     <message>
         <source>The lowest synchronous level at which a test run did not have this outcome</source>
-        <translation>시험 실행에서 이 결과가 나오지 않은 가장 낮은 synchronous 수준입니다</translation>
+        <translation>테스트 실행에서 이 결과가 나오지 않은 가장 낮은 synchronous 수준입니다</translation>
     </message>
     <message>
         <source>Start the lessons</source>
@@ -13970,7 +13970,7 @@ the retry</source>
     </message>
     <message>
         <source>Test a design with kills, interleavings and random faults, or build your own</source>
-        <translation>강제 종료, 실행 순서, 무작위 장애로 설계를 시험하거나 설계를 직접 만듭니다</translation>
+        <translation>강제 종료, 실행 순서, 무작위 장애로 설계를 테스트하거나 설계를 직접 만듭니다</translation>
     </message>
     <message>
         <source>Retention</source>
@@ -14193,7 +14193,7 @@ the retry</source>
     </message>
     <message>
         <source>client %1, attempt %2</source>
-        <translation>클라이언트 %1, 시도 %2</translation>
+        <translation>클라이언트 %1, %2 번째 시도</translation>
     </message>
     <message>
         <source>Server</source>
@@ -14249,11 +14249,11 @@ the retry</source>
     </message>
     <message>
         <source>Reply to attempt %1</source>
-        <translation>시도 %1의 응답</translation>
+        <translation>%1 번째 시도의 응답</translation>
     </message>
     <message>
         <source>Request, attempt %1</source>
-        <translation>요청, 시도 %1</translation>
+        <translation>요청, %1 번째 시도</translation>
     </message>
     <message>
         <source>Deliver</source>
@@ -14435,7 +14435,7 @@ the retry</source>
     </message>
     <message>
         <source>A delivers, D drops and L delays the first message</source>
-        <translation>첫 메시지: A 전달, D 유실, L 지연</translation>
+        <translation>첫 번째 메시지 A 전달, D 유실, L 지연</translation>
     </message>
 </context>
 <context>
@@ -14470,7 +14470,7 @@ the retry</source>
     </message>
     <message>
         <source>You have not changed the design, so it was not tested.</source>
-        <translation>설계를 고치지 않아 시험하지 않았습니다.</translation>
+        <translation>설계를 고치지 않아 테스트하지 않았습니다.</translation>
     </message>
     <message>
         <source>Model answer:</source>
@@ -14478,7 +14478,7 @@ the retry</source>
     </message>
     <message>
         <source>You did not select a kill point, so none was tested.</source>
-        <translation>종료 지점을 선택하지 않아 시험하지 않았습니다.</translation>
+        <translation>종료 지점을 선택하지 않아 테스트하지 않았습니다.</translation>
     </message>
     <message>
         <source>The run gave no result for this question.</source>
@@ -14694,15 +14694,15 @@ the retry</source>
     </message>
     <message>
         <source>Try a race</source>
-        <translation>경쟁 시험하기</translation>
+        <translation>경쟁 테스트하기</translation>
     </message>
     <message>
         <source>Try all</source>
-        <translation>모두 시험</translation>
+        <translation>모두 테스트</translation>
     </message>
     <message>
         <source>Test every kill point, every synchronous level, a race or a second design</source>
-        <translation>모든 종료 지점, 모든 synchronous 수준, 경쟁 또는 다른 설계를 시험합니다</translation>
+        <translation>모든 종료 지점, 모든 synchronous 수준, 경쟁 또는 다른 설계를 테스트합니다</translation>
     </message>
     <message>
         <source>Close</source>
@@ -14718,7 +14718,7 @@ the retry</source>
     </message>
     <message>
         <source>Stop the test</source>
-        <translation>시험을 중단합니다</translation>
+        <translation>테스트를 중단합니다</translation>
     </message>
     <message>
         <source>Search the interleavings of two identical requests, and show a failing one if there is one</source>
@@ -14859,7 +14859,7 @@ the retry</source>
     </message>
     <message>
         <source>Pass %1</source>
-        <translation>%1번째 처리</translation>
+        <translation>%1 번째 처리</translation>
     </message>
     <message>
         <source>Queue %1</source>
@@ -14871,11 +14871,11 @@ the retry</source>
     </message>
     <message>
         <source>Delivery %1</source>
-        <translation>%1번째 전달</translation>
+        <translation>%1 번째 전달</translation>
     </message>
     <message>
         <source>Attempt %1</source>
-        <translation>%1번째 시도</translation>
+        <translation>%1 번째 시도</translation>
     </message>
     <message>
         <source>Next run: %1</source>
@@ -14895,7 +14895,7 @@ the retry</source>
     </message>
     <message>
         <source>Each marker shows the outcome of a kill at that point, or ? if it has not been tried.</source>
-        <translation>각 표시는 그 지점에서 강제 종료했을 때의 결과이며, 아직 시험하지 않았으면 ?로 나타납니다.</translation>
+        <translation>각 표시는 그 지점에서 강제 종료했을 때의 결과이며, 아직 테스트하지 않았으면 ?로 나타납니다.</translation>
     </message>
     <message>
         <source>Autocommit: this statement is committed on its own, as soon as it ends.</source>
@@ -15643,11 +15643,11 @@ the retry</source>
     </message>
     <message>
         <source>Test</source>
-        <translation>시험</translation>
+        <translation>테스트</translation>
     </message>
     <message>
         <source>Test your program</source>
-        <translation>프로그램을 시험합니다</translation>
+        <translation>프로그램을 테스트합니다</translation>
     </message>
     <message>
         <source>End of the lecture. Press Esc to leave the presentation.</source>
@@ -15903,7 +15903,7 @@ the retry</source>
     </message>
     <message>
         <source>Tests of this kind with this outcome: %1 of %2.</source>
-        <translation>이 종류의 시험 %2번 중 %1번에서 이 결과가 나왔습니다.</translation>
+        <translation>이 종류의 테스트 %2번 중 %1번에서 이 결과가 나왔습니다.</translation>
     </message>
     <message>
         <source>a client received BUSY</source>
@@ -16805,7 +16805,7 @@ the retry</source>
     </message>
     <message>
         <source>A version is kept each time you test the code, and whenever it is replaced.</source>
-        <translation>코드를 시험하거나 다른 코드로 바꿀 때마다 버전이 보관됩니다.</translation>
+        <translation>코드를 테스트하거나 다른 코드로 바꿀 때마다 버전이 보관됩니다.</translation>
     </message>
     <message>
         <source>Starter</source>

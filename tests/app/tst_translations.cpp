@@ -130,6 +130,29 @@ private Q_SLOTS:
         Language::use(QStringLiteral("en"));
     }
 
+    void koreanWordingIsConsistent_data()
+    {
+        QTest::addColumn<QString>("forbidden");
+        QTest::newRow("a test is not an exam") << "(?<!중간|기말)시험(?! 문제)";
+        QTest::newRow("particles after a vowel") << "테스트’?(은|을|이|과|으로)(?![가-힣])";
+        QTest::newRow("attempts use ordinal()") << "\\d번째 (시도|전달|처리)";
+        QTest::newRow("counts have a counter") << "(작업|기록|요청|결제|메일|프로세스|worker)[이가은는을를도]? (둘|셋|넷)(?! 다)";
+    }
+    void koreanWordingIsConsistent()
+    {
+        QFETCH(QString, forbidden);
+        const QRegularExpression pattern(forbidden);
+        QDirIterator files(RETRYLAB_SOURCE_DIR "/resources", {"*.md", "*.ts", "*.json"}, QDir::Files, QDirIterator::Subdirectories);
+        QStringList found;
+        while (files.hasNext()) {
+            QFile file(files.next());
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            if (const auto match = pattern.match(QString::fromUtf8(file.readAll())); match.hasMatch())
+                found << file.fileName() + ": " + match.captured();
+        }
+        QVERIFY2(found.isEmpty(), qPrintable(found.join(u'\n')));
+    }
+
     void switchedWhileRunning()
     {
         const Error error{ErrorCode::FileMissing, QStringLiteral("x"), {}};

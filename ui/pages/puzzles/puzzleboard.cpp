@@ -1,6 +1,7 @@
 #include "pages/puzzles/puzzleboard.h"
 
 #include "support/i18n/duration.h"
+#include "support/i18n/ordinal.h"
 #include "views/questions/questionbox.h"
 #include "widgets/card.h"
 #include "widgets/theme.h"
@@ -152,7 +153,7 @@ QString PuzzleBoard::statusOf(const WorkerStatus &worker)
     case WorkerStatus::Phase::Idle: return tr("idle");
     case WorkerStatus::Phase::AtStep: break;
     }
-    return worker.relay ? tr("running") : tr("client %1, attempt %2").arg(worker.client + 1).arg(worker.tryNo);
+    return worker.relay ? tr("running") : tr("client %1, attempt %2").arg(worker.client + 1).arg(ordinal(worker.tryNo));
 }
 
 PuzzleBoard::Actor PuzzleBoard::workerOf(const Puzzle &puzzle, const PuzzleState &state, int index) const
@@ -248,7 +249,7 @@ PuzzleBoard::Actor PuzzleBoard::messageOf(const PuzzleState &state, const Choice
         return offer.move.is(Choice::Kind::Arrival) && other.index == arrival.index && other.ofReply == arrival.ofReply;
     });
     const Moment::OnItsWay message = alike.value(alike.size() - inFlight + arrival.which);
-    const QString name = (arrival.ofReply ? tr("Reply to attempt %1") : tr("Request, attempt %1")).arg(message.tryNo);
+    const QString name = (arrival.ofReply ? tr("Reply to attempt %1") : tr("Request, attempt %1")).arg(ordinal(message.tryNo));
     const QString subject = state.moment.clients().size() > 1 ? tr("Client %1").arg(arrival.index + 1) : message.request.payload;
     const auto moveOf = [&arrival](Choice::Kind kind) {
         PuzzleMove move{PuzzleMove::Kind::Transition, arrival};

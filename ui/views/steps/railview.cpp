@@ -1,5 +1,6 @@
 #include "views/steps/railview.h"
 
+#include "support/i18n/ordinal.h"
 #include "views/steps/railpainting.h"
 #include "widgets/theme.h"
 
@@ -122,14 +123,14 @@ QString RailView::caption() const
 {
     QStringList parts{m_other ? tr("This attempt uses: %1").arg(m_other->title()) : m_title};
     if (m_worker && m_isRelay) {
-        parts << tr("Pass %1").arg(m_worker->tryNo);
+        parts << tr("Pass %1").arg(ordinal(m_worker->tryNo));
     } else if (m_worker) {
         const bool isQueue = shownDesign().isQueue();
         if (m_namesClient)
             parts << (isQueue ? tr("Queue %1") : tr("Client %1")).arg(m_worker->client + 1);
         if (m_namesRequest)
             parts << inOneLine(m_worker->request.rid, 20);
-        parts << (isQueue ? tr("Delivery %1") : tr("Attempt %1")).arg(m_worker->tryNo);
+        parts << (isQueue ? tr("Delivery %1") : tr("Attempt %1")).arg(ordinal(m_worker->tryNo));
     }
     parts.removeAll(QString());
     return parts.join(QStringLiteral(" · "));

@@ -384,6 +384,9 @@ private Q_SLOTS:
         QCOMPARE(rail()->caption(), QString());
         run();
         QCOMPARE(rail()->caption(), "Attempt 3");
+        Language::use("ko");
+        QCOMPARE(rail()->caption(), "세 번째 시도");
+        Language::use("en");
         QTest::keyClick(find<TimelineView>(), Qt::Key_Home);
         while (!lab().playback().moment().kill())
             lab().presenter().stepForward();
