@@ -762,9 +762,9 @@ private Q_SLOTS:
             QCOMPARE(third->isExpanded(), open);
         }
         QVERIFY(!second->isExpanded());
-        QVERIFY(third->child(2)->text(0).startsWith("Chapter exercise 2: "));
+        QVERIFY(third->child(0)->text(0).startsWith("Chapter exercise 2: "));
         QTest::keyClick(list, Qt::Key_Down);
-        QCOMPARE(find<LessonPage>()->lesson()->id, "04-same-time");
+        QCOMPARE(find<LessonPage>()->lesson()->id, "25-look-up-too-early");
 
         openLesson(QStringLiteral("recap-1"));
         savePicture("recap");
