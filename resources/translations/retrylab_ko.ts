@@ -435,10 +435,6 @@
         <translation>%1단계를 판정하지 못했습니다.</translation>
     </message>
     <message>
-        <source>Stage 5 passes, but one risk remains.</source>
-        <translation>5단계를 통과했지만 위험이 하나 남아 있습니다.</translation>
-    </message>
-    <message>
         <source>The test accepts FULL. In SQLite’s default journal mode, DELETE, only synchronous=EXTRA also protects the last commit from a power cut just after it.</source>
         <translation>검사는 FULL을 인정합니다. 다만 SQLite의 기본 저널 모드인 DELETE에서 커밋 직후의 전원 차단까지 견디는 것은 synchronous=EXTRA뿐입니다.</translation>
     </message>
@@ -469,6 +465,10 @@
     <message>
         <source>No check failed, but one risk remains.</source>
         <translation>실패한 검사는 없지만 위험이 하나 남아 있습니다.</translation>
+    </message>
+    <message>
+        <source>One client gets “database is locked” and must retry, which is safe. To make it wait instead, use BEGIN IMMEDIATE before the lookup, on a connection with a timeout.</source>
+        <translation>한 클라이언트는 “database is locked” 오류를 받고 재시도해야 하지만 안전합니다. 오류 없이 기다리게 하려면 타임아웃을 설정한 연결에서 조회 전에 BEGIN IMMEDIATE를 실행하세요.</translation>
     </message>
 </context>
 <context>
@@ -7254,10 +7254,6 @@ email</source>
         <translation>재시도의 요청 내용이 같으므로 충돌이 아닙니다. 무엇과 비교하는지 확인하세요. 해시를 쓴다면 어느 프로세스에서나 값이 같아야 합니다.</translation>
     </message>
     <message>
-        <source>%1 is not a valid reply. Print NEW n, REPLAY n or PAYLOAD_CONFLICT.</source>
-        <translation>올바른 응답이 아닙니다: %1. NEW n, REPLAY n, PAYLOAD_CONFLICT 중 하나를 출력하세요.</translation>
-    </message>
-    <message>
         <source>The same request ID in another scope is a new request. Look up the scope and the request ID together.</source>
         <translation>요청 번호가 같아도 scope가 다르면 새 요청입니다. scope와 요청 번호를 함께 조회하세요.</translation>
     </message>
@@ -7764,6 +7760,34 @@ email</source>
     <message>
         <source>This program has that risk. The command-line option --strict-durability tests it.</source>
         <translation>이 프로그램에도 그 위험이 있습니다. 명령줄 옵션 --strict-durability로 검사할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The tests have changed, so an older Retry Lab may have given a different result.</source>
+        <translation>테스트가 바뀌었으므로 이전 버전의 Retry Lab에서는 결과가 달랐을 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Line %1 misspells “synchronous”, so SQLite ignores it.</source>
+        <translation>%1행은 “synchronous”의 철자가 틀려서 SQLite가 무시합니다.</translation>
+    </message>
+    <message>
+        <source>Execute this PRAGMA before BEGIN.</source>
+        <translation>이 PRAGMA는 BEGIN보다 먼저 실행하세요.</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid reply. Expected NEW n, REPLAY n or PAYLOAD_CONFLICT.</source>
+        <translation>올바른 응답이 아닙니다: %1. 응답은 NEW n, REPLAY n, PAYLOAD_CONFLICT 중 하나여야 합니다.</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1 또는 %2</translation>
+    </message>
+    <message>
+        <source>In effect: synchronous=%1, journal_mode=%2.</source>
+        <translation>실제 적용된 설정: synchronous=%1, journal_mode=%2.</translation>
+    </message>
+    <message>
+        <source>In WAL mode, power cuts must also be tested with another connection open. The program then gives no reply, or uses FILE in a way that the disk model does not support.</source>
+        <translation>WAL 모드에서는 다른 연결이 열린 상태에서도 전원 차단을 테스트해야 합니다. 이 프로그램은 그 상태에서 응답하지 않거나, 디스크 모델이 지원하지 않는 방식으로 FILE을 사용합니다.</translation>
     </message>
 </context>
 <context>
@@ -8752,6 +8776,10 @@ email</source>
         <source>From your saved progress</source>
         <translation>학습 기록에 있던 코드</translation>
     </message>
+    <message>
+        <source>Before an outside edit</source>
+        <translation>외부에서 편집하기 전</translation>
+    </message>
 </context>
 <context>
     <name>Stages</name>
@@ -8888,14 +8916,6 @@ email</source>
         <translation>COMMIT이 끝나기 전에 SQLite가 fsync를 호출해야 지속성이 보장됩니다. 시작 코드의 한 줄이 이 호출을 끄고 있습니다.</translation>
     </message>
     <message>
-        <source>`PRAGMA synchronous` controls fsync, and must be set before the transaction begins. The test accepts the default, `FULL`. `EXTRA` also syncs the directory after the journal is deleted, which protects the very last commit.</source>
-        <translation>fsync는 `PRAGMA synchronous`로 제어하며, 트랜잭션을 시작하기 전에 설정해야 합니다. 기본값인 `FULL`이면 테스트를 통과합니다. `EXTRA`는 저널을 삭제한 뒤 디렉터리까지 fsync하여 맨 마지막 커밋도 보호합니다.</translation>
-    </message>
-    <message>
-        <source>Replace the line that sets `synchronous=OFF`:</source>
-        <translation>`synchronous=OFF`를 설정하는 줄을 다음과 같이 바꾸세요.</translation>
-    </message>
-    <message>
         <source>`path`: a SQLite database with the tables `jobs` and `requests` (see Schema)</source>
         <translation>`path`: `jobs`와 `requests` 테이블이 있는 SQLite 데이터베이스(‘스키마’ 참고)</translation>
     </message>
@@ -8922,6 +8942,34 @@ email</source>
     <message>
         <source>Press F5 to test it.</source>
         <translation>테스트하려면 F5를 누르세요.</translation>
+    </message>
+    <message>
+        <source>To see it, press Send twice on the tab “Try it”, and watch the tables.</source>
+        <translation>‘직접 실행’ 탭에서 ‘보내기’를 두 번 누르고 테이블을 확인해 보세요.</translation>
+    </message>
+    <message>
+        <source>To do that by hand, open the tab “Try it”, click a line number to kill the process before that line, and press Send twice.</source>
+        <translation>직접 해 보려면 ‘직접 실행’ 탭을 열고, 행 번호를 클릭해 그 행 직전에 강제 종료되게 한 뒤 ‘보내기’를 두 번 누르세요.</translation>
+    </message>
+    <message>
+        <source>The starter connects with `isolation_level=None`, which is autocommit mode: Python never begins a transaction for you, not even in `with db:`. Keep the PRAGMA outside any transaction.</source>
+        <translation>시작 코드의 `isolation_level=None`은 자동 커밋 모드를 뜻합니다. 이 모드에서는 `with db:` 안에서도 Python이 트랜잭션을 대신 시작하지 않습니다. PRAGMA는 트랜잭션 밖에 두세요.</translation>
+    </message>
+    <message>
+        <source>SQLite’s default settings are not enough.</source>
+        <translation>SQLite의 기본 설정만으로는 부족합니다.</translation>
+    </message>
+    <message>
+        <source>`PRAGMA synchronous` controls fsync, and must be set before the transaction begins. With the default, `FULL`, the deleted journal can reappear and roll back the last commit. `EXTRA` also syncs the directory, which prevents that. With `PRAGMA journal_mode=WAL`, `FULL` is enough.</source>
+        <translation>fsync는 `PRAGMA synchronous`로 제어하며, 트랜잭션을 시작하기 전에 설정해야 합니다. 기본값인 `FULL`에서는 삭제된 저널이 다시 나타나 마지막 커밋이 롤백될 수 있습니다. `EXTRA`는 디렉터리까지 fsync하여 이를 막습니다. `PRAGMA journal_mode=WAL`에서는 `FULL`로 충분합니다.</translation>
+    </message>
+    <message>
+        <source>Change the line that sets `synchronous=OFF`, and keep its indentation:</source>
+        <translation>`synchronous=OFF`를 설정하는 행을 들여쓰기는 그대로 두고 다음과 같이 고치세요.</translation>
+    </message>
+    <message>
+        <source>`submit()` returns the reply as a string, and the last line of the file prints it</source>
+        <translation>`submit()`은 응답을 문자열로 반환하고, 파일의 마지막 행이 이를 출력합니다</translation>
     </message>
 </context>
 <context>
@@ -9921,6 +9969,263 @@ in progress</source>
     <message>
         <source>several differences</source>
         <translation>여러 설정이 다름</translation>
+    </message>
+</context>
+<context>
+    <name>TryHeadline</name>
+    <message>
+        <source>An earlier request went wrong, so this one is not checked. Press Empty tables to start again.</source>
+        <translation>앞선 요청에서 문제가 생겨 이번 요청은 검사하지 않습니다. ‘테이블 비우기’를 눌러 다시 시작하세요.</translation>
+    </message>
+    <message>
+        <source>Line %1 was never reached, so the process was not killed.</source>
+        <translation>%1행에 도달하지 않아 프로세스를 강제 종료하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>It had committed a job and a record.</source>
+        <translation>작업과 기록을 모두 커밋한 뒤였습니다.</translation>
+    </message>
+    <message>
+        <source>It had committed a job, but no record.</source>
+        <translation>작업은 커밋했지만 기록은 커밋하지 않은 상태였습니다.</translation>
+    </message>
+    <message>
+        <source>It had committed a record, but no job.</source>
+        <translation>기록은 커밋했지만 작업은 커밋하지 않은 상태였습니다.</translation>
+    </message>
+    <message>
+        <source>It had committed no new job or record.</source>
+        <translation>새로 커밋한 작업이나 기록은 없었습니다.</translation>
+    </message>
+    <message>
+        <source>The previous attempt was killed before line %1.</source>
+        <translation>이전 시도는 %1행 직전에 강제 종료되었습니다.</translation>
+    </message>
+    <message>
+        <source>The previous attempt was killed.</source>
+        <translation>이전 시도는 강제 종료되었습니다.</translation>
+    </message>
+    <message>
+        <source>Process %1 is running, last seen at line %2.</source>
+        <translation>%1번 프로세스가 실행 중입니다(최근 위치: %2행).</translation>
+    </message>
+    <message>
+        <source>Process %1 is starting.</source>
+        <translation>%1번 프로세스를 시작하고 있습니다.</translation>
+    </message>
+    <message>
+        <source>Process %1 runs line %2 next.</source>
+        <translation>%1번 프로세스가 %2행을 실행할 차례입니다.</translation>
+    </message>
+    <message>
+        <source>Process %1 sleeps at line %2.</source>
+        <translation>%1번 프로세스가 %2행의 sleep에서 대기 중입니다.</translation>
+    </message>
+    <message>
+        <source>Process %1 waits for the write lock at line %2.</source>
+        <translation>%1번 프로세스가 %2행에서 쓰기 잠금을 기다립니다.</translation>
+    </message>
+    <message>
+        <source>Process %1 waits for a lock at line %2.</source>
+        <translation>%1번 프로세스가 %2행에서 잠금을 기다립니다.</translation>
+    </message>
+    <message>
+        <source>Process %1 was killed before line %2.</source>
+        <translation>%1번 프로세스가 %2행 직전에 강제 종료되었습니다.</translation>
+    </message>
+    <message>
+        <source>Process %1 was killed, last seen at line %2.</source>
+        <translation>%1번 프로세스가 강제 종료되었습니다(최근 위치: %2행).</translation>
+    </message>
+    <message>
+        <source>Process %1 was killed.</source>
+        <translation>%1번 프로세스가 강제 종료되었습니다.</translation>
+    </message>
+    <message>
+        <source>Process %1 replied %2.</source>
+        <translation>%1번 프로세스의 응답은 %2입니다.</translation>
+    </message>
+    <message>
+        <source>Process %1 ended without a reply.</source>
+        <translation>%1번 프로세스가 응답 없이 끝났습니다.</translation>
+    </message>
+    <message>
+        <source>Step, continue or kill process %1. The wait does not time out while that process is paused.</source>
+        <translation>%1번 프로세스를 진행하거나 강제 종료하세요. 그 프로세스가 일시 정지된 동안에는 타임아웃이 나지 않습니다.</translation>
+    </message>
+    <message>
+        <source>If it does not end, press Kill.</source>
+        <translation>끝나지 않으면 ‘강제 종료’를 누르세요.</translation>
+    </message>
+    <message>
+        <source>Sending now starts a second process.</source>
+        <translation>지금 요청을 보내면 두 번째 프로세스가 시작됩니다.</translation>
+    </message>
+    <message>
+        <source>The tables show only committed rows.</source>
+        <translation>테이블에는 커밋된 행만 보입니다.</translation>
+    </message>
+    <message>
+        <source>Line %1: %2.</source>
+        <translation>%1행: %2.</translation>
+    </message>
+    <message>
+        <source>A reply is NEW n, REPLAY n or PAYLOAD_CONFLICT.</source>
+        <translation>응답은 NEW n, REPLAY n, PAYLOAD_CONFLICT 중 하나여야 합니다.</translation>
+    </message>
+    <message>
+        <source>The client already has its reply.</source>
+        <translation>클라이언트는 이미 응답을 받았습니다.</translation>
+    </message>
+    <message>
+        <source>The client got no reply. Press Send to retry.</source>
+        <translation>클라이언트는 응답을 받지 못했습니다. ‘보내기’를 눌러 재시도하세요.</translation>
+    </message>
+    <message>
+        <source>To take the path of a new request, change rid or press Empty tables.</source>
+        <translation>새 요청의 경로를 실행하려면 rid를 바꾸거나 ‘테이블 비우기’를 누르세요.</translation>
+    </message>
+    <message>
+        <source>Nothing went wrong this time. Press Empty tables before you try another case.</source>
+        <translation>이번에는 문제가 없었습니다. 다른 경우를 해 보려면 먼저 ‘테이블 비우기’를 누르세요.</translation>
+    </message>
+    <message>
+        <source>Send the same request again to retry it.</source>
+        <translation>같은 요청을 다시 보내면 재시도가 됩니다.</translation>
+    </message>
+    <message>
+        <source>No job was added. To send a new request, change rid or press Empty tables.</source>
+        <translation>추가된 작업은 없습니다. 새 요청을 보내려면 rid를 바꾸거나 ‘테이블 비우기’를 누르세요.</translation>
+    </message>
+    <message>
+        <source>The two processes created a duplicate job.</source>
+        <translation>두 프로세스가 중복 작업을 만들었습니다.</translation>
+    </message>
+    <message>
+        <source>The retry created a duplicate job.</source>
+        <translation>재시도가 중복 작업을 만들었습니다.</translation>
+    </message>
+    <message>
+        <source>The request created a job that should not exist.</source>
+        <translation>이 요청이 있어서는 안 될 작업을 만들었습니다.</translation>
+    </message>
+    <message>
+        <source>%1 is the wrong reply.</source>
+        <translation>잘못된 응답입니다: %1</translation>
+    </message>
+    <message>
+        <source>The jobs table cannot be read.</source>
+        <translation>jobs 테이블을 읽을 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Job %1 has the wrong payload.</source>
+        <translation>%1번 작업의 payload가 요청과 다릅니다.</translation>
+    </message>
+    <message>
+        <source>Job %1 was acknowledged, but does not exist.</source>
+        <translation>성공 응답을 보냈지만 %1번 작업이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Rows from an earlier version of the code may be the cause. Press Empty tables, and try again.</source>
+        <translation>이전 버전의 코드가 남긴 행 때문일 수 있습니다. ‘테이블 비우기’를 누르고 다시 해 보세요.</translation>
+    </message>
+    <message>
+        <source>Expected: %1.</source>
+        <translation>기대한 결과: %1.</translation>
+    </message>
+    <message>
+        <source>The handler could not run.</source>
+        <translation>핸들러를 실행하지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>Send a request to your handler.</source>
+        <translation>내 핸들러에 요청을 보내 보세요.</translation>
+    </message>
+    <message>
+        <source>It runs in a real process, on a real SQLite file.</source>
+        <translation>실제 프로세스가 실제 SQLite 파일로 요청을 처리합니다.</translation>
+    </message>
+    <message>
+        <source>The code has changed.</source>
+        <translation>코드가 바뀌었습니다.</translation>
+    </message>
+    <message>
+        <source>An edit kills any paused process. The tables keep their rows until you press Empty tables.</source>
+        <translation>코드를 고치면 일시 정지된 프로세스는 강제 종료됩니다. 테이블의 행은 ‘테이블 비우기’를 누를 때까지 남습니다.</translation>
+    </message>
+    <message>
+        <source>Race this supplied handler into a duplicate job.</source>
+        <translation>예제 핸들러에 경쟁을 일으켜 중복 작업을 만들어 보세요.</translation>
+    </message>
+    <message>
+        <source>Press Send and step twice to start two processes. Then choose which one takes each step.</source>
+        <translation>‘보내고 단계 실행’을 두 번 눌러 프로세스 2개를 시작한 뒤, 원하는 순서로 한 단계씩 진행하세요.</translation>
+    </message>
+    <message>
+        <source>Both looked up the key before either had committed, and INSERT OR IGNORE hid the primary key conflict. Can this happen in your handler?</source>
+        <translation>둘 다 상대가 커밋하기 전에 키를 조회했고, INSERT OR IGNORE가 기본 키 충돌을 숨겼습니다. 내 핸들러는 어떨까요?</translation>
+    </message>
+    <message>
+        <source>No duplicate yet. Press Empty tables, start two processes, and step both past the SELECT before either commits.</source>
+        <translation>아직 중복이 없습니다. ‘테이블 비우기’를 누르고 프로세스 2개를 시작한 뒤, 어느 쪽도 커밋하기 전에 둘 다 SELECT를 실행하게 하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>TryMarks</name>
+    <message>
+        <source>process %1 waits</source>
+        <translation>프로세스 %1 대기 중</translation>
+    </message>
+    <message>
+        <source>process %1</source>
+        <translation>프로세스 %1</translation>
+    </message>
+    <message>
+        <source>killed before this line</source>
+        <translation>이 줄 직전에 강제 종료됨</translation>
+    </message>
+    <message>
+        <source>stopped here</source>
+        <translation>여기서 중단됨</translation>
+    </message>
+    <message>
+        <source>caught %1</source>
+        <translation>잡은 예외: %1</translation>
+    </message>
+    <message>
+        <source>process %1: %2</source>
+        <translation>프로세스 %1: %2</translation>
+    </message>
+    <message>
+        <source>no row</source>
+        <translation>조회 결과 없음</translation>
+    </message>
+    <message>
+        <source>found %1</source>
+        <translation>조회 결과 %1</translation>
+    </message>
+    <message>
+        <source>both: %1</source>
+        <translation>둘 다: %1</translation>
+    </message>
+    <message>
+        <source>earlier kill</source>
+        <translation>이전 종료 지점</translation>
+    </message>
+</context>
+<context>
+    <name>UnsavedCode</name>
+    <message>
+        <source>%1 contains unsaved code, but its original file is unknown.</source>
+        <translation>%1에 저장되지 않은 코드가 있지만, 원본 파일을 알 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Your code was not restored. %1 The code is still in %2</source>
+        <translation>코드를 복원하지 못했습니다. %1 코드는 다음 파일에 남아 있습니다: %2</translation>
+    </message>
+    <message>
+        <source>%1 has been changed or removed.</source>
+        <translation>%1 파일이 바뀌었거나 삭제되었습니다.</translation>
     </message>
 </context>
 <context>
@@ -11594,6 +11899,22 @@ in progress</source>
     <message>
         <source>Python not found</source>
         <translation>Python 없음</translation>
+    </message>
+    <message>
+        <source>The test was cancelled.</source>
+        <translation>테스트가 취소되었습니다.</translation>
+    </message>
+    <message>
+        <source>Press F5 to start it again.</source>
+        <translation>다시 테스트하려면 F5를 누르세요.</translation>
+    </message>
+    <message>
+        <source>Open my handler</source>
+        <translation>내 핸들러 열기</translation>
+    </message>
+    <message>
+        <source>Race exercise</source>
+        <translation>경쟁 실습</translation>
     </message>
 </context>
 <context>
@@ -14111,6 +14432,41 @@ the retry</source>
     </message>
 </context>
 <context>
+    <name>retrylab::ProcessBar</name>
+    <message>
+        <source>running</source>
+        <translation>실행 중</translation>
+    </message>
+    <message>
+        <source>line %1</source>
+        <translation>%1행</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>대기 중</translation>
+    </message>
+    <message>
+        <source>killed</source>
+        <translation>강제 종료됨</translation>
+    </message>
+    <message>
+        <source>process %1</source>
+        <translation>프로세스 %1</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>한 단계</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>계속</translation>
+    </message>
+    <message>
+        <source>Kill</source>
+        <translation>강제 종료</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::PuzzleBanner</name>
     <message>
         <source>%1: %2 (goal: %3)</source>
@@ -14563,6 +14919,10 @@ the retry</source>
         <source>Name a new folder for the copy</source>
         <translation>사본을 저장할 새 폴더 이름 입력</translation>
     </message>
+    <message>
+        <source>Your code in %1 has not been saved.</source>
+        <translation>%1의 코드가 저장되지 않았습니다.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::RaceBar</name>
@@ -14979,10 +15339,6 @@ the retry</source>
         <translation>저장한 사본 불러오기…</translation>
     </message>
     <message>
-        <source>Restore answers, designs and settings that you saved to another folder when quitting</source>
-        <translation>끝낼 때 다른 폴더에 저장한 답, 설계, 설정을 불러옵니다</translation>
-    </message>
-    <message>
         <source>There is no unsaved work to recover.</source>
         <translation>복구할 내용이 없습니다.</translation>
     </message>
@@ -15045,6 +15401,14 @@ the retry</source>
     <message>
         <source>Coding stages (passed: %1)</source>
         <translation>코딩 단계(%1개 통과)</translation>
+    </message>
+    <message>
+        <source>Restore answers, code, designs and settings that you saved to another folder when quitting</source>
+        <translation>끝낼 때 다른 폴더에 저장한 답, 코드, 설계, 설정을 불러옵니다</translation>
+    </message>
+    <message>
+        <source>Code: %1</source>
+        <translation>코드: %1</translation>
     </message>
 </context>
 <context>
@@ -15120,10 +15484,6 @@ the retry</source>
         <translation>과제</translation>
     </message>
     <message>
-        <source>Result</source>
-        <translation>결과</translation>
-    </message>
-    <message>
         <source>All checks</source>
         <translation>모든 검사</translation>
     </message>
@@ -15140,8 +15500,43 @@ the retry</source>
         <translation>통과한 실행</translation>
     </message>
     <message>
-        <source>When a check fails, this shows what your program printed in the failing run.</source>
-        <translation>검사에 실패하면 그 실행에서 프로그램이 출력한 내용이 여기에 표시됩니다.</translation>
+        <source>Try it</source>
+        <translation>직접 실행</translation>
+    </message>
+    <message>
+        <source>Test result</source>
+        <translation>테스트 결과</translation>
+    </message>
+    <message>
+        <source>Previous version</source>
+        <translation>이전 버전</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::RequestBar</name>
+    <message>
+        <source>Send</source>
+        <translation>보내기</translation>
+    </message>
+    <message>
+        <source>Run the handler with this request in a new process</source>
+        <translation>새 프로세스에서 이 요청으로 핸들러를 실행합니다</translation>
+    </message>
+    <message>
+        <source>Send and step</source>
+        <translation>보내고 단계 실행</translation>
+    </message>
+    <message>
+        <source>Start a process and pause it before each statement. Two can exist at a time.</source>
+        <translation>프로세스를 시작하고 각 문장 직전에 일시 정지합니다. 동시에 2개까지 실행할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Empty tables</source>
+        <translation>테이블 비우기</translation>
+    </message>
+    <message>
+        <source>End the processes and start again with a new database</source>
+        <translation>프로세스를 종료하고 새 데이터베이스로 다시 시작합니다</translation>
     </message>
 </context>
 <context>
@@ -16354,6 +16749,13 @@ the retry</source>
     </message>
 </context>
 <context>
+    <name>retrylab::SuppliedPane</name>
+    <message>
+        <source>Supplied handler (read-only, not graded)</source>
+        <translation>예제 핸들러(읽기 전용, 채점 제외)</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::TableColumn</name>
     <message>
         <source>Delete records</source>
@@ -16659,6 +17061,56 @@ the retry</source>
     </message>
 </context>
 <context>
+    <name>retrylab::TryPane</name>
+    <message>
+        <source>The file cannot run until it is saved.</source>
+        <translation>파일이 저장되어야 실행할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>You are viewing an earlier moment.</source>
+        <translation>이전 시점을 보고 있습니다.</translation>
+    </message>
+    <message>
+        <source>The next process will be killed before line %1.</source>
+        <translation>다음 프로세스는 %1행 직전에 강제 종료됩니다.</translation>
+    </message>
+    <message>
+        <source>The tables have rows from earlier requests. To crash a first attempt, press Empty tables before Send.</source>
+        <translation>테이블에 이전 요청의 행이 남아 있습니다. 첫 시도를 강제 종료하려면 ‘테이블 비우기’를 누른 뒤 보내세요.</translation>
+    </message>
+    <message>
+        <source>Press Send, then Send again to retry. The retry is not killed.</source>
+        <translation>‘보내기’를 누른 뒤 한 번 더 눌러 재시도하세요. 재시도는 강제 종료되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>kill point</source>
+        <translation>종료 지점</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::TryRunView</name>
+    <message>
+        <source>&lt;b&gt;Retry:&lt;/b&gt; press Send twice. The tables keep their rows between requests.</source>
+        <translation>&lt;b&gt;재시도:&lt;/b&gt; ‘보내기’를 두 번 누르세요. 테이블의 행은 다음 요청에도 그대로 남습니다.</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;Crash:&lt;/b&gt; click a line number, or press F9 in the editor. The next process is killed before that line. Then send again.</source>
+        <translation>&lt;b&gt;강제 종료:&lt;/b&gt; 줄 번호를 클릭하거나 편집기에서 F9를 누르세요. 다음 프로세스가 그 줄 직전에 강제 종료됩니다. 그런 다음 다시 보내세요.</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;Race:&lt;/b&gt; press Send and step twice, and step the two processes in turn.</source>
+        <translation>&lt;b&gt;경쟁:&lt;/b&gt; ‘보내고 단계 실행’을 두 번 누르고, 두 프로세스를 번갈아 한 단계씩 진행하세요.</translation>
+    </message>
+    <message>
+        <source>process %1: %2</source>
+        <translation>프로세스 %1: %2</translation>
+    </message>
+    <message>
+        <source>Output</source>
+        <translation>출력</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::TurnDescription</name>
     <message>
         <source>still waiting for the lock</source>
@@ -16836,6 +17288,10 @@ the retry</source>
     <message>
         <source>Your work was restored.</source>
         <translation>내용을 복구했습니다.</translation>
+    </message>
+    <message>
+        <source>Any code that it replaced is under Versions in the editor.</source>
+        <translation>교체된 코드는 편집기의 ‘이전 버전’에 있습니다.</translation>
     </message>
 </context>
 </TS>

@@ -24,6 +24,7 @@ class TestStructure : public QObject
         {"ui", {{"window"}, {"export"}, {"pages"}, {"views"}, {"session"}, {"widgets"}}},
         {"ui/window", {{"files", "help", "recovery"}}},
         {"ui/pages", {{"break", "classroom", "commit", "crash", "lessons", "retention"}, {"coding", "puzzles"}}},
+        {"ui/pages/coding", {{"editor"}}},
         {"ui/pages/crash", {{"presentation", "settings"}, {"state"}}},
         {"ui/views", {{"questions", "run"}, {"code", "durability", "explanation", "search", "steps", "tables", "timeline"}}},
         {"ui/views/timeline", {{"model"}}},

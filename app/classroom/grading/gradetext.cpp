@@ -152,13 +152,11 @@ QString numberedCode(const QByteArray &bytes)
     return lines.join(u'\n') + (isCut ? u"\n…"_s : QString());
 }
 
-/// A hand-in does not record which test it passed, but none has accepted synchronous=OFF.
-bool mayHavePassedOlderPowerCut(const ProgramReport &report)
+/// A hand-in does not record which version of the tests it passed, but none has accepted synchronous=OFF.
+bool failsEveryPowerCutTest(const ProgramReport &report)
 {
     const CheckResult &result = report.resultOf(ProgramCheck::PowerCut);
-    if (result.status != CheckResult::Status::Failed)
-        return result.reason == CheckResult::Reason::NeedsSoleConnection;
-    return !result.settings || result.settings->levels != QList{Synchronous::Off};
+    return result.status == CheckResult::Status::Failed && result.settings && result.settings->levels == QList{Synchronous::Off};
 }
 
 /// Empty if every stage that a hand-in claims has passed.
@@ -173,8 +171,8 @@ QString unconfirmedStagesText(const Grade &grade)
     if (titles.isEmpty() || grade.status == Grade::Status::Error)
         return {};
     QString text = ProgramText::tr("Claimed in the hand-in, but not confirmed: %1.").arg(titles.join(u", "_s));
-    if (grade.claimedStages.contains(programStageId(ProgramStage::PowerCut)) && mayHavePassedOlderPowerCut(grade.report))
-        text += u' ' + ProgramText::tr("The power-cut test has changed, so this code may have passed in an older Retry Lab.");
+    if (titles != QStringList{programStageTitle(ProgramStage::PowerCut)} || !failsEveryPowerCutTest(grade.report))
+        text += u' ' + ProgramText::tr("The tests have changed, so an older Retry Lab may have given a different result.");
     return text;
 }
 

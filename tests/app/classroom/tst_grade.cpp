@@ -203,8 +203,7 @@ private Q_SLOTS:
             row = rowsOf(grade({{"ada.html", handIn}}, {"--strict-durability", "--format", "json"})).first().toObject();
         QCOMPARE(row["power_cut"].toString(), "failed");
         QCOMPARE(row["score"].toInt(), 4);
-        QVERIFY2(row["note"].toString().contains("Power cut. The power-cut test has changed"),
-                 qPrintable(row["note"].toString()));
+        QVERIFY2(row["note"].toString().contains("Power cut. The tests have changed"), qPrintable(row["note"].toString()));
         const QJsonObject byDefault = rowsOf(grade({{"ada.html", handIn}}, {"--format", "json"})).first().toObject();
         QCOMPARE(byDefault["score"].toInt(), 5);
         QCOMPARE(byDefault["note"].toString(), "");
@@ -261,7 +260,8 @@ private Q_SLOTS:
         const QJsonArray rows = rowsOf(ended);
         QCOMPARE(rows.size(), 2);
         const QString note = rows[0][u"note"].toString();
-        QVERIFY2(note.startsWith("Claimed in the hand-in, but not confirmed: Replay, Race.") && note.contains("SyntaxError"),
+        QVERIFY2(note.startsWith("Claimed in the hand-in, but not confirmed: Replay, Race. The tests have changed") &&
+                     note.contains("SyntaxError"),
                  qPrintable(note));
         QVERIFY(!rows[1][u"note"].toString().contains("Claimed"));
     }

@@ -4,6 +4,7 @@
 #include "support/labtest.h"
 #include "support/stagesolution.h"
 
+#include <QDeadlineTimer>
 #include <QFile>
 #include <QRandomGenerator>
 
@@ -21,7 +22,8 @@ class TestInteractive : public QObject
 
     void settle()
     {
-        QVERIFY(QTest::qWaitFor([this] { return m_session->settle(); }, 60'000));
+        for (const QDeadlineTimer deadline(60'000); !m_session->settle();)
+            QVERIFY(!deadline.hasExpired());
         m_run = m_session->run();
         QVERIFY(!m_run.error);
     }

@@ -1,4 +1,4 @@
-#include "pages/coding/codeeditor.h"
+#include "pages/coding/editor/codeeditor.h"
 #include "pages/coding/sourcepane.h"
 #include "pages/crash/presentation/runlist.h"
 #include "pages/lessons/lessonpage.h"

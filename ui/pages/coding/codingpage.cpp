@@ -4,7 +4,7 @@
 #include "handlers/stages/stagetext.h"
 #include "handlers/tracing/pythonfinder.h"
 #include "pages/coding/chipbutton.h"
-#include "pages/coding/codeeditor.h"
+#include "pages/coding/editor/codeeditor.h"
 #include "pages/coding/codingbanner.h"
 #include "pages/coding/commandbar.h"
 #include "pages/coding/coursepane.h"

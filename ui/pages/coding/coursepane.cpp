@@ -1,7 +1,7 @@
 #include "pages/coding/coursepane.h"
 
 #include "handlers/stages/stagetext.h"
-#include "pages/coding/codeeditor.h"
+#include "pages/coding/editor/codeeditor.h"
 
 #include <QEvent>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "handlers/stages/handlertest.h"
-#include "pages/coding/linemark.h"
+#include "pages/coding/editor/linemark.h"
 #include "session/backgroundtask.h"
 #include "views/run/runviewer.h"
 

@@ -3,7 +3,7 @@
 #include "handlers/stages/externaleditor.h"
 #include "handlers/stages/stagetext.h"
 #include "pages/coding/chipbutton.h"
-#include "pages/coding/codeeditor.h"
+#include "pages/coding/editor/codeeditor.h"
 #include "pages/coding/noticebar.h"
 #include "pages/coding/versiondialog.h"
 #include "widgets/codefont.h"

@@ -1,6 +1,6 @@
 #include "pages/coding/sourcesync.h"
 
-#include "pages/coding/codeeditor.h"
+#include "pages/coding/editor/codeeditor.h"
 
 #include <QFileInfo>
 #include <QGuiApplication>

@@ -11,7 +11,7 @@ SuppliedPane::SuppliedPane() : Card({}), m_title(new ElidedLabel), m_editor(new 
     QFont bold;
     bold.setBold(true);
     m_title->setFont(bold);
-    m_title->setContentsMargins(4, 3, 0, 3);
+    m_title->setContentsMargins(4, 0, 0, 0);
     if (QFile file(QStringLiteral(":/program-template/racy.py")); file.open(QIODevice::ReadOnly | QIODevice::Text))
         m_editor->setPlainText(QString::fromUtf8(file.readAll()));
     m_editor->setObjectName(QStringLiteral("suppliedEditor"));

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "pages/coding/codeeditor.h"
+#include "pages/coding/editor/codeeditor.h"
 #include "widgets/card.h"
 
 namespace retrylab {

@@ -42,7 +42,8 @@ public:
         return {};
     }
 
-    QList<LineMark> notes() const
+    /// By line.
+    QMap<int, QString> notes() const
     {
         const RunProgress &progress = m_attempt.status.progress;
         QMap<int, QString> results = traceResults();
@@ -52,12 +53,13 @@ public:
             QString &result = results[line];
             result += result.isEmpty() || changes.isEmpty() ? changes : QStringLiteral(" · ") + changes;
         }
-        QList<LineMark> marks;
-        for (const auto &[line, text] : results.asKeyValueRange()) {
-            if (!text.isEmpty())
-                marks.append({line, LineMark::Kind::Note, named(text), true});
-        }
-        return marks;
+        results.removeIf([](QMap<int, QString>::iterator result) { return result->isEmpty(); });
+        return results;
+    }
+
+    QString named(const QString &text) const
+    {
+        return m_isRace ? tr("process %1: %2").arg(QString::number(m_attempt.process + 1), text) : text;
     }
 
 private:
@@ -90,11 +92,6 @@ private:
         return source && QFileInfo(source->file).fileName() == m_fileName ? source->line : 0;
     }
 
-    QString named(const QString &text) const
-    {
-        return m_isRace ? tr("process %1: %2").arg(QString::number(m_attempt.process + 1), text) : text;
-    }
-
     const InteractiveRun::Attempt &m_attempt;
     QString m_fileName;
     bool m_isRace;
@@ -111,7 +108,14 @@ QList<LineMark> tryMarks(const InteractiveRun &run, const QString &code, const Q
         if (const InteractiveRun::Attempt *attempt = run.attemptOf(process)) {
             const TryMarks marks(*attempt, fileName, run.isRace());
             positions = attempt == &run.attempts[run.active] ? marks.position() + positions : positions + marks.position();
-            notes += marks.notes();
+            const InteractiveRun::Attempt *other = run.attemptOf(1 - process);
+            const QMap<int, QString> own = marks.notes(),
+                                     others = other ? TryMarks(*other, fileName, true).notes() : QMap<int, QString>();
+            for (const auto &[line, text] : own.asKeyValueRange()) {
+                if (const bool isShared = others.value(line) == text; !isShared || process == 0)
+                    notes.append(
+                        {line, LineMark::Kind::Note, isShared ? TryMarks::tr("both: %1").arg(text) : marks.named(text), true});
+            }
         }
     }
     if (const InteractiveRun::Attempt *killed = run.killedBeforeRetry(); killed && killed->code == code) {

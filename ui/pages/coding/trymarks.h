@@ -1,6 +1,6 @@
 #pragma once
 
-#include "pages/coding/linemark.h"
+#include "pages/coding/editor/linemark.h"
 
 #include <QList>
 

@@ -1,8 +1,8 @@
 #include "pages/coding/trypane.h"
 
-#include "pages/coding/codeeditor.h"
+#include "pages/coding/editor/codeeditor.h"
 #include "pages/coding/processbar.h"
-#include "pages/coding/pythonlines.h"
+#include "pages/coding/editor/pythonlines.h"
 #include "pages/coding/requestbar.h"
 #include "pages/coding/sourcesync.h"
 #include "pages/coding/tryheadline.h"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "pages/coding/codingheadline.h"
-#include "pages/coding/linemark.h"
+#include "pages/coding/editor/linemark.h"
 #include "pages/coding/trysession.h"
 
 #include <QWidget>

@@ -1,7 +1,7 @@
 #include "pages/coding/versiondialog.h"
 
 #include "handlers/stages/sourcetext.h"
-#include "pages/coding/codeeditor.h"
+#include "pages/coding/editor/codeeditor.h"
 
 #include <QDialogButtonBox>
 #include <QDir>

@@ -1,7 +1,7 @@
 #include "handlers/stages/newprogram.h"
 #include "handlers/stages/sourcefile.h"
 #include "handlers/stages/sourcetext.h"
-#include "pages/coding/codeeditor.h"
+#include "pages/coding/editor/codeeditor.h"
 #include "pages/coding/codingpage.h"
 #include "pages/coding/sourcesync.h"
 #include "pages/coding/versiondialog.h"
@@ -183,6 +183,46 @@ private Q_SLOTS:
         QTest::keyClick(&editor(), Qt::Key_Escape);
         QTest::keyClick(&editor(), Qt::Key_Tab);
         QVERIFY(!editor().hasFocus());
+    }
+
+    void convertsPastedIndentation()
+    {
+        openStage();
+        const auto pasted = [this](const QString &code, const QString &text) {
+            editor().replaceCode(code);
+            editor().moveCursor(QTextCursor::End);
+            QGuiApplication::clipboard()->setText(text);
+            QTest::keyClick(&editor(), Qt::Key_V, Qt::ControlModifier);
+            return editor().code().sliced(code.size());
+        };
+        QCOMPARE(pasted("if a:\n", "\tb\t= 1\r\n\u00a0 \u00a0 c\n\u200b\u3000\u3000d"), "    b\t= 1\n    c\n    d");
+        QCOMPARE(pasted("", "\ta = \"\"\"\n\tb\n\t\"\"\"\n\tc"), "    a = \"\"\"\n\tb\n\t\"\"\"\n    c");
+        QCOMPARE(pasted("a = \"\"\"\n", "\tb"), "\tb");
+        QCOMPARE(pasted("a = '", "\tb'"), "\tb'");
+        QCOMPARE(pasted("if a:\n\tb\n", "    c"), "\tc");
+        editor().undo();
+        QCOMPARE(editor().code(), "if a:\n\tb\n");
+        editor().clearFocus();
+        const QRect indentation(0, 0, 3 * editor().fontMetrics().horizontalAdvance(u' '), 100);
+        const QImage withTab = editor().viewport()->grab(indentation).toImage();
+        editor().replaceCode("if a:\n    b\n");
+        QVERIFY(editor().viewport()->grab(indentation).toImage() != withTab);
+    }
+
+    void anEditEndsTheTestAndItsPasses()
+    {
+        openStage();
+        editor().replaceCode(endlessProgram());
+        m_page->test();
+        QTRY_VERIFY(QFile::exists(startMarker()));
+        editor().replaceCode("edited");
+        QCOMPARE(title(), "The test was cancelled.");
+        testCode("print('debugging')\n" + codeAfterHints(1));
+        QVERIFY(status(ProgramCheck::Replay).contains("passed"));
+        click("showOutput");
+        QVERIFY(find<QPlainTextEdit>("programOutput")->toPlainText().contains("debugging\nREPLAY 1"));
+        QTest::keyClick(&editor(), 'x');
+        QCOMPARE(status(ProgramCheck::Replay), "");
     }
 
     void composingSurvivesAutosave()

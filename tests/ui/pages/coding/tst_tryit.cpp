@@ -1,6 +1,6 @@
-#include "pages/coding/codeeditor.h"
+#include "pages/coding/editor/codeeditor.h"
 #include "pages/coding/codingpage.h"
-#include "pages/coding/pythonlines.h"
+#include "pages/coding/editor/pythonlines.h"
 #include "pages/coding/trypane.h"
 #include "support/files/atomicwrite.h"
 #include "support/i18n/language.h"
@@ -80,6 +80,7 @@ class TestTryIt : public QObject
     void checkFit(const QString &picture) const
     {
         QCoreApplication::processEvents();
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
         const QPixmap painted = m_page->grab();
         if (const QString pictures = qEnvironmentVariable("RETRYLAB_PICTURES"); !pictures.isEmpty())
             painted.save(pictures + "/try-" + picture + ".png");
@@ -177,6 +178,7 @@ private Q_SLOTS:
         click("tryStep1", 6);
         click("tryStep2", 5);
         QCOMPARE(title(), QString("Process 2 waits for the write lock at line %1.").arg(lineOf("BEGIN")));
+        QCOMPARE(labelsAt(lineOf("old = ")), "both: no row · old = None");
         checkFit("wait");
         Language::use("ko");
         applyScheme(Scheme::Dark);

@@ -48,7 +48,7 @@ def _value_text(value: Any, depth: int = 0) -> str:
 
 def _variables(frame: FrameType) -> dict[str, str]:
     return {name: _value_text(value) for name, value in {**frame.f_globals, **frame.f_locals}.items()
-            if type(name) is str and not name.startswith("__")}
+            if type(name) is str and not name.startswith("__") and not issubclass(type(value), sqlite3.Connection)}
 
 
 def _is_stop(statement: Any) -> bool:

@@ -1,4 +1,4 @@
-#include "pages/coding/pythonlines.h"
+#include "pages/coding/editor/pythonlines.h"
 
 #include <QStringList>
 

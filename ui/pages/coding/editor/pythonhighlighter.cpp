@@ -1,4 +1,4 @@
-#include "pages/coding/pythonhighlighter.h"
+#include "pages/coding/editor/pythonhighlighter.h"
 
 #include "widgets/theme.h"
 

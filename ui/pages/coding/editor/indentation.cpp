@@ -1,6 +1,6 @@
-#include "pages/coding/indentation.h"
+#include "pages/coding/editor/indentation.h"
 
-#include "pages/coding/pythonlines.h"
+#include "pages/coding/editor/pythonlines.h"
 
 #include <QRegularExpression>
 #include <QTextBlock>

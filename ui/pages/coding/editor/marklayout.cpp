@@ -1,4 +1,4 @@
-#include "pages/coding/marklayout.h"
+#include "pages/coding/editor/marklayout.h"
 
 #include "widgets/theme.h"
 
@@ -18,7 +18,7 @@ constexpr int kMarkLabelFlags = Qt::TextWordWrap | Qt::AlignTop;
 std::pair<QColor, QColor> markColors(LineMark::Kind kind, const Colors &colors)
 {
     switch (kind) {
-    case LineMark::Kind::Note: return {colors.text, colors.window};
+    case LineMark::Kind::Note: return {colors.warn, colors.window};
     case LineMark::Kind::KillPoint: return {colors.bad, Qt::transparent};
     case LineMark::Kind::Current: return {colors.transaction, colors.transactionFill};
     case LineMark::Kind::OtherProcess: return {colors.warn, colors.warnFill};
@@ -51,7 +51,7 @@ QFont MarkLayout::labelFont(const LineMark &mark) const
 {
     QFont font = document()->defaultFont();
     font.setBold(mark.kind != LineMark::Kind::Note);
-    font.setItalic(mark.kind == LineMark::Kind::Note);
+
     return font;
 }
 
@@ -80,7 +80,8 @@ QList<std::pair<LineMark, QRectF>> MarkLayout::placedMarks(const QTextBlock &blo
         if (mark.line != block.blockNumber() + 1)
             continue;
         const qreal width = QFontMetricsF(labelFont(mark)).horizontalAdvance(mark.label) + 2;
-        if (mark.prefersMargin && right - width >= row.width() + kGap) {
+        if (mark.prefersMargin && block.layout()->lineCount() > 0 &&
+            right - width >= block.layout()->lineAt(0).naturalTextRect().right() + kGap) {
             placed.append({mark, {right - width, 0, width, row.height()}});
             right -= width + kGap;
         } else {

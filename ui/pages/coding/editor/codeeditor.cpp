@@ -1,8 +1,8 @@
-#include "pages/coding/codeeditor.h"
+#include "pages/coding/editor/codeeditor.h"
 
-#include "pages/coding/indentation.h"
-#include "pages/coding/marklayout.h"
-#include "pages/coding/pythonhighlighter.h"
+#include "pages/coding/editor/indentation.h"
+#include "pages/coding/editor/marklayout.h"
+#include "pages/coding/editor/pythonhighlighter.h"
 #include "widgets/codefont.h"
 #include "widgets/theme.h"
 
