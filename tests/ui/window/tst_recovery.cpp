@@ -328,6 +328,19 @@ private Q_SLOTS:
         QVERIFY(held && !lockRecoveryFolder(root() + "/a"));
     }
 
+    void readsAFolderOfVersion1()
+    {
+        const QString folder = root() + "/a/", data = RETRYLAB_SOURCE_DIR "/tests/data/";
+        QVERIFY(QDir().mkpath(folder));
+        QVERIFY(QFile::copy(data + "race-version-2.retrylab", folder + "lecture.retrylab"));
+        QVERIFY(QFile::copy(data + "progress-format-3.json", folder + "progress.json"));
+        stored::write(folder + "lecture.json", R"({"version": 1, "path": "/old.retrylab", "modified": ""})");
+        const RecoveryFolder read = readRecoveryFolder(folder);
+        QVERIFY(read.errors.isEmpty() && read.work.code.isEmpty());
+        QVERIFY(!read.work.lecture.isEmpty() && !read.work.answers.isEmpty());
+        QCOMPARE(read.work.lecturePath, "/old.retrylab");
+    }
+
     void damagedPartCostsNoOther()
     {
         UnsavedWork work;
