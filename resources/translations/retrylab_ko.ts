@@ -8,10 +8,6 @@
         <translation>프로세스 강제 종료</translation>
     </message>
     <message>
-        <source>end a wait, move the clock</source>
-        <translation>대기 끝내기, 시계 조정</translation>
-    </message>
-    <message>
         <source>delete the records</source>
         <translation>완료 기록 삭제</translation>
     </message>
@@ -26,6 +22,10 @@
     <message>
         <source>delay, drop or duplicate a message</source>
         <translation>메시지 지연, 유실 또는 중복</translation>
+    </message>
+    <message>
+        <source>end a wait or move the clock</source>
+        <translation>대기 끝내기 또는 시계 조정</translation>
     </message>
 </context>
 <context>
@@ -7647,7 +7647,7 @@ email</source>
     </message>
     <message>
         <source>caught %1</source>
-        <translation>잡은 예외: %1</translation>
+        <translation>처리한 예외: %1</translation>
     </message>
     <message>
         <source>found no row</source>
@@ -8971,6 +8971,10 @@ email</source>
         <source>`submit()` returns the reply as a string, and the last line of the file prints it</source>
         <translation>`submit()`은 응답을 문자열로 반환하고, 파일의 마지막 행이 이를 출력합니다</translation>
     </message>
+    <message>
+        <source>First do the race exercise on the tab “Try it”: step two processes of a supplied handler so that both insert a job. Then open your own handler and test it.</source>
+        <translation>먼저 ‘직접 실행’ 탭에서 경쟁 실습을 하세요. 예제 핸들러의 두 프로세스를 한 단계씩 진행해 둘 다 작업을 삽입하게 만들면 됩니다. 그런 다음 내 핸들러를 열어 테스트하세요.</translation>
+    </message>
 </context>
 <context>
     <name>StepBranch</name>
@@ -9995,7 +9999,7 @@ in progress</source>
     </message>
     <message>
         <source>It had committed no new job or record.</source>
-        <translation>새로 커밋한 작업이나 기록은 없었습니다.</translation>
+        <translation>그때까지 새로 커밋한 작업이나 기록은 없었습니다.</translation>
     </message>
     <message>
         <source>The previous attempt was killed before line %1.</source>
@@ -10012,10 +10016,6 @@ in progress</source>
     <message>
         <source>Process %1 is starting.</source>
         <translation>%1번 프로세스를 시작하고 있습니다.</translation>
-    </message>
-    <message>
-        <source>Process %1 runs line %2 next.</source>
-        <translation>%1번 프로세스가 %2행을 실행할 차례입니다.</translation>
     </message>
     <message>
         <source>Process %1 sleeps at line %2.</source>
@@ -10150,10 +10150,6 @@ in progress</source>
         <translation>코드가 바뀌었습니다.</translation>
     </message>
     <message>
-        <source>An edit kills any paused process. The tables keep their rows until you press Empty tables.</source>
-        <translation>코드를 고치면 일시 정지된 프로세스는 강제 종료됩니다. 테이블의 행은 ‘테이블 비우기’를 누를 때까지 남습니다.</translation>
-    </message>
-    <message>
         <source>Race this supplied handler into a duplicate job.</source>
         <translation>예제 핸들러에 경쟁을 일으켜 중복 작업을 만들어 보세요.</translation>
     </message>
@@ -10169,6 +10165,26 @@ in progress</source>
         <source>No duplicate yet. Press Empty tables, start two processes, and step both past the SELECT before either commits.</source>
         <translation>아직 중복이 없습니다. ‘테이블 비우기’를 누르고 프로세스 2개를 시작한 뒤, 어느 쪽도 커밋하기 전에 둘 다 SELECT를 실행하게 하세요.</translation>
     </message>
+    <message>
+        <source>Process %1 is paused before line %2.</source>
+        <translation>%1번 프로세스가 %2행 직전에 멈춰 있습니다.</translation>
+    </message>
+    <message>
+        <source>In a race, a process may fail. Press Send to retry.</source>
+        <translation>경쟁 중에는 한쪽이 실패해도 됩니다. ‘보내기’를 눌러 재시도하세요.</translation>
+    </message>
+    <message>
+        <source>One key must have only one job. Drag the slider to see the order of the statements.</source>
+        <translation>키 하나에는 작업이 하나만 있어야 합니다. 슬라이더를 움직여 실행 순서를 확인하세요.</translation>
+    </message>
+    <message>
+        <source>An edit removes the kill point and kills paused processes. The tables keep their rows until you press Empty tables.</source>
+        <translation>코드를 고치면 종료 지점이 해제되고 일시 정지된 프로세스는 강제 종료됩니다. 테이블의 행은 ‘테이블 비우기’를 누를 때까지 남습니다.</translation>
+    </message>
+    <message>
+        <source>Solved: your race created a duplicate job.</source>
+        <translation>해결: 경쟁을 일으켜 중복 작업을 만들었습니다.</translation>
+    </message>
 </context>
 <context>
     <name>TryMarks</name>
@@ -10181,16 +10197,12 @@ in progress</source>
         <translation>프로세스 %1</translation>
     </message>
     <message>
-        <source>killed before this line</source>
-        <translation>이 줄 직전에 강제 종료됨</translation>
-    </message>
-    <message>
         <source>stopped here</source>
         <translation>여기서 중단됨</translation>
     </message>
     <message>
         <source>caught %1</source>
-        <translation>잡은 예외: %1</translation>
+        <translation>처리한 예외: %1</translation>
     </message>
     <message>
         <source>process %1: %2</source>
@@ -10211,6 +10223,10 @@ in progress</source>
     <message>
         <source>earlier kill</source>
         <translation>이전 종료 지점</translation>
+    </message>
+    <message>
+        <source>killed before line %1</source>
+        <translation>%1행 직전에 강제 종료됨</translation>
     </message>
 </context>
 <context>
@@ -16930,6 +16946,10 @@ the retry</source>
         <source>It must use `FILE`, a new SQLite database with the tables `jobs` and `requests`, and print `NEW n`, `REPLAY n` or `PAYLOAD_CONFLICT`.</source>
         <translation>`FILE`은 `jobs`와 `requests` 테이블이 있는 새 SQLite 데이터베이스입니다. 이 파일을 사용하고 `NEW n`, `REPLAY n`, `PAYLOAD_CONFLICT` 중 하나를 출력해야 합니다.</translation>
     </message>
+    <message>
+        <source>A Python file may instead define `submit(path, scope, rid, payload)`. For Python, the tab “Try it” appears, where you can send, kill and step requests by hand.</source>
+        <translation>Python 파일은 `submit(path, scope, rid, payload)`만 정의해도 됩니다. Python 파일을 열면 ‘직접 실행’ 탭에서 요청을 보내고, 강제 종료하고, 한 문장씩 실행할 수 있습니다.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::TimelinePanel</name>
@@ -17083,8 +17103,8 @@ the retry</source>
         <translation>‘보내기’를 누른 뒤 한 번 더 눌러 재시도하세요. 재시도는 강제 종료되지 않습니다.</translation>
     </message>
     <message>
-        <source>kill point</source>
-        <translation>종료 지점</translation>
+        <source>kill before line %1</source>
+        <translation>%1행 직전에 종료 예정</translation>
     </message>
 </context>
 <context>

@@ -223,6 +223,13 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
         return paintButtonPanel(*painter, *option, widget);
     QProxyStyle::drawPrimitive(element, option, painter, widget);
     const Colors &colors = colorsOf(option->palette);
+    if (colors.dark && element == PE_FrameLineEdit && !option->state.testFlag(State_HasFocus)) {
+        painter->save();
+        painter->setPen(colors.line);
+        painter->setBrush(Qt::NoBrush);
+        painter->drawRect(option->rect.adjusted(0, 0, -1, -1));
+        painter->restore();
+    }
     if (!colors.dark || (element != PE_IndicatorCheckBox && element != PE_IndicatorRadioButton))
         return;
     // Fusion's outline is darker than a dark window.

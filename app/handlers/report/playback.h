@@ -31,7 +31,7 @@ struct Playback
         QString detail = {}; ///< The whole statement, or a sentence.
         std::optional<SourceLine> source = {};
         int tables = 0;               ///< The index of the committed rows after this event.
-        bool isInTransaction = false; ///< Statement: from BEGIN to COMMIT or ROLLBACK.
+        bool isInTransaction = false; ///< Statement or Commit: from BEGIN to COMMIT or ROLLBACK.
         bool isException = false;     ///< Error: the program did not catch it.
         QString found = {};           ///< Statement: the first row that it returned, or that there was none. Empty if unknown.
         bool isWrong = false;         ///< The specification is violated here.

@@ -19,6 +19,7 @@ std::optional<Playback::Event> TraceEvents::eventFor(const TraceEntry &entry)
                      .label = label,
                      .detail = detail,
                      .source = entry.source,
+                     .isInTransaction = entry.kind == Kind::Unlock && m_isCommitting,
                      .isException = entry.kind == Kind::Exception};
     };
     if (entry.kind == Kind::Unlock)
@@ -48,6 +49,7 @@ Playback::Event TraceEvents::statementEvent(const TraceEntry &entry)
     }
     const bool isRollback = word == u"ROLLBACK" && !entry.text.contains(u" TO ", Qt::CaseInsensitive);
     m_isInTransaction = event.isInTransaction && word != u"COMMIT" && word != u"END" && !isRollback;
+    m_isCommitting = event.isInTransaction && !m_isInTransaction;
     return event;
 }
 

@@ -23,6 +23,7 @@ private:
     int m_process;
     int m_count = 0;
     bool m_isInTransaction = false;
+    bool m_isCommitting = false; ///< The latest statement ends a transaction.
 };
 
 /// The output that contains the reply. Null if there is none.

@@ -86,7 +86,9 @@ StageText raceStage()
     return {
         Stages::tr("Handle two copies of a request at once."),
         Stages::tr("Your handler survives concurrent requests."),
-        {Stages::tr("A retry can arrive while the first attempt is still running. The test now pauses your program at each "
+        {Stages::tr("First do the race exercise on the tab “Try it”: step two processes of a supplied handler so that both "
+                    "insert a job. Then open your own handler and test it."),
+         Stages::tr("A retry can arrive while the first attempt is still running. The test now pauses your program at each "
                     "step and runs a second process meanwhile."),
          Stages::tr("In every interleaving there must be one job, and both clients must get its ID. A process that fails without "
                     "replying is retried, so the primary key of `requests` may already protect you: the second INSERT raises "

@@ -66,7 +66,7 @@ QString faultKindText(FaultKind kind)
     case FaultKind::Clients: return FaultKindText::tr("add a second client");
     case FaultKind::Turns: return FaultKindText::tr("choose who runs next");
     case FaultKind::Messages: return FaultKindText::tr("delay, drop or duplicate a message");
-    case FaultKind::Clock: return FaultKindText::tr("end a wait, move the clock");
+    case FaultKind::Clock: return FaultKindText::tr("end a wait or move the clock");
     case FaultKind::Deletion: return FaultKindText::tr("delete the records");
     }
     return {};

@@ -240,6 +240,20 @@ private Q_SLOTS:
         }
     }
 
+    void aCommitThatWaitsStaysInItsTransaction()
+    {
+        m_code = codeAfterHints(4).replace("BEGIN IMMEDIATE", "BEGIN");
+        send(true);
+        stepTo(0, "job = ");
+        send();
+        QCOMPARE(attempt(1).status.awaitedLock, LockKind::Exclusive);
+        control(0, StepAction::Continue);
+        QVERIFY(!attempt(0).exchange.reply && reply(1) == "NEW 1" && !m_run.failure);
+        const Playback playback = m_run.playback();
+        const auto commit = std::ranges::find(playback.events, Playback::Event::Kind::Commit, &Playback::Event::kind);
+        QVERIFY(commit != playback.events.end() && commit->isInTransaction);
+    }
+
     void aReplyBeforeTheCommitLosesTheJob()
     {
         m_code = codeAfterHints(4).replace("db.execute(\"COMMIT", "print('NEW', job)\n        db.execute(\"COMMIT");

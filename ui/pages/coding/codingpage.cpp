@@ -21,6 +21,7 @@
 #include <QApplication>
 #include <QEvent>
 #include <QFileInfo>
+#include <QKeyEvent>
 #include <QSplitter>
 #include <QStackedWidget>
 
@@ -197,12 +198,14 @@ void CodingPage::takeEdit()
     refresh();
 }
 
+/// Whether the banner and the marks are those of Try it.
 bool CodingPage::isTrying() const
 {
-    return m_report->currentTab() == ReportTabs::Tab::Try;
+    const ReportTabs::Tab tab = m_report->currentTab();
+    return tab == ReportTabs::Tab::Try || (m_state->showsSupplied && tab == ReportTabs::Tab::Task);
 }
 
-/// Null if the command names no text file. The other tabs are about the student's own code.
+/// Null if the command names no text file. The tabs with test results are about the student's own code.
 CodeEditor *CodingPage::shownEditor() const
 {
     return m_state->showsSupplied && isTrying() ? &m_supplied->editor() : source() ? &source()->editor() : nullptr;
@@ -291,6 +294,8 @@ void CodingPage::test()
         pane->editor().finishComposing();
     m_state->showsSupplied = false;
     m_report->tryPane().endProcesses();
+    // Even if this test is cancelled, the failures of an earlier version no longer apply. None of them turns into a pass.
+    m_state->failed.removeIf([this](ProgramStage stage) { return !m_state->passed.contains(stage); });
     m_runner->begin(checks());
     m_report->showTab(ReportTabs::Tab::Checks);
     const std::optional<ProgramStage> stage = m_state->stage;
@@ -459,7 +464,7 @@ void CodingPage::refreshSource()
     if (editor == &m_supplied->editor())
         target = {editor};
     else if (m_state->stage)
-        target = {editor, &m_courseSource->file()};
+        target = {editor, &m_courseSource->file(), {}, m_state->stage};
     else if (editor && editor->isPython() && m_state->command)
         target = {editor, &m_ownSource->file(), *m_state->command};
     m_sources->setVisible(editor != nullptr);
@@ -512,6 +517,21 @@ void CodingPage::changeEvent(QEvent *event)
             lookForPython();
     }
     QWidget::changeEvent(event);
+}
+
+void CodingPage::step()
+{
+    if (isTrying())
+        m_report->tryPane().controlLatest(StepAction::Step);
+}
+
+/// The keys are those of the main page.
+void CodingPage::keyPressEvent(QKeyEvent *event)
+{
+    if (isTrying() && !event->modifiers() && (event->key() == Qt::Key_F10 || event->key() == Qt::Key_F8))
+        m_report->tryPane().controlLatest(event->key() == Qt::Key_F8 ? StepAction::Kill : StepAction::Step);
+    else
+        QWidget::keyPressEvent(event);
 }
 
 void CodingPage::hideEvent(QHideEvent *event)

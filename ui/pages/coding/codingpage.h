@@ -45,6 +45,8 @@ public:
     /// Starts a test, or cancels the running one. An edit also cancels it.
     void test();
     bool isTesting() const;
+    /// Steps a paused process of Try it.
+    void step();
 
 Q_SIGNALS:
     void courseRequested();
@@ -57,6 +59,7 @@ Q_SIGNALS:
 
 protected:
     void changeEvent(QEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
     void hideEvent(QHideEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 

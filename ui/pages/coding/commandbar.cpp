@@ -42,7 +42,7 @@ CommandBar::CommandBar()
     m_cutsPower->setChecked(true);
     m_newStarter->setObjectName(QStringLiteral("newStarter"));
     m_newCorrect->setObjectName(QStringLiteral("newCorrectProgram"));
-    m_new->setMenu(new QMenu(this));
+    m_new->setMenu(new QMenu(m_new)); // As the first child of this widget, it would break the tab order.
     m_new->menu()->addActions({m_newStarter, m_newCorrect});
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins({});

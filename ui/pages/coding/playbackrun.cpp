@@ -78,7 +78,7 @@ Sequence::Item::Role playbackRoleOf(const Playback::Event &event)
     using Role = Sequence::Item::Role;
     if (event.kind == Kill || event.kind == PowerCut || event.kind == Error || event.kind == Pause)
         return Role::Fault;
-    return event.kind == Reply ? Role::Result : event.isWrong ? Role::Harm : Role::None;
+    return event.kind == Reply ? Role::Result : event.isWrong ? Role::Harm : event.found.isEmpty() ? Role::None : Role::Check;
 }
 
 class PlaybackSequenceBuilder
@@ -116,6 +116,14 @@ private:
                                  : PlaybackRunText::tr("corrupt");
     }
 
+    bool waitsAfter(int index) const
+    {
+        const QList<Playback::Event> &events = m_playback.events;
+        const auto next = std::ranges::find(events.begin() + index + 1, events.end(), events[index].process,
+                                            &Playback::Event::process);
+        return next != events.end() && next->kind == Kind::Wait && next->source == events[index].source;
+    }
+
     void addStep(int index, Sequence::Item &item)
     {
         const Playback::Event &event = m_playback.events[index];
@@ -128,6 +136,10 @@ private:
             item.effect = {{}, item.tone, rowsText(event.tables), item.tone};
         }
         int &span = m_transactions[event.process];
+        if (event.label == u"BEGIN" && waitsAfter(index)) { // Its transaction begins only when it has the lock.
+            span = -1;
+            return;
+        }
         if (event.isInTransaction && (span < 0 || event.label == u"BEGIN")) {
             span = int(m_sequence.spans.size());
             m_sequence.spans.append({Sequence::Span::Kind::Transaction, item.lane, index});

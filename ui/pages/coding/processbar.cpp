@@ -50,7 +50,8 @@ void ProcessBar::showAttempt(const InteractiveRun::Attempt *attempt)
     m_hasEnded = attempt->hasEnded();
     const QString name = tr("process %1").arg(m_process + 1);
     const qint64 pid = attempt->status.progress.pid;
-    m_text->setText(name + (pid > 0 ? QStringLiteral(" · PID %1 · ").arg(pid) : QStringLiteral(" · ")) + stateText(*attempt));
+    m_text->setText(name + QStringLiteral(" · ") + stateText(*attempt) +
+                    (pid > 0 ? QStringLiteral(" · PID %1").arg(pid) : QString()));
     const QStringList texts{tr("Step"), tr("Continue"), tr("Kill")};
     for (int i = 0; i < m_buttons.size(); ++i) {
         m_buttons[i]->setText(texts[i]);

@@ -5,7 +5,7 @@
 #include "pages/coding/chipbutton.h"
 #include "pages/coding/editor/codeeditor.h"
 #include "pages/coding/noticebar.h"
-#include "pages/coding/versiondialog.h"
+#include "pages/coding/editor/versiondialog.h"
 #include "widgets/codefont.h"
 #include "widgets/elidedlabel.h"
 

@@ -107,6 +107,8 @@ void TaskView::refresh()
                          "PAYLOAD`, once for each request.")) +
         taskParagraph(tr("It must use `FILE`, a new SQLite database with the tables `jobs` and `requests`, and print `NEW n`, "
                          "`REPLAY n` or `PAYLOAD_CONFLICT`.")) +
+        taskParagraph(tr("A Python file may instead define `submit(path, scope, rid, payload)`. For Python, the tab “Try it” "
+                         "appears, where you can send, kill and step requests by hand.")) +
         QStringLiteral("<pre>%1</pre>").arg(handlerSchema().toHtmlEscaped()));
 }
 

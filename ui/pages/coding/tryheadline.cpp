@@ -2,6 +2,7 @@
 
 #include "handlers/interactive/interactiverun.h"
 #include "handlers/report/failuretext.h"
+#include "support/i18n/contexts.h"
 
 #include <QCoreApplication>
 
@@ -75,7 +76,7 @@ private:
         case State::Running:
             return attempt.line() > 0 ? atLine(tr("Process %1 is running, last seen at line %2."))
                                       : tr("Process %1 is starting.").arg(attempt.process + 1);
-        case State::Paused: return atLine(tr("Process %1 runs line %2 next."));
+        case State::Paused: return atLine(tr("Process %1 is paused before line %2."));
         case State::Sleeping:
             return atLine(!lock                     ? tr("Process %1 sleeps at line %2.")
                           : lock == LockKind::Write ? tr("Process %1 waits for the write lock at line %2.")
@@ -118,17 +119,23 @@ private:
         }
         if (attempt.status.error || attempt.status.end.reason != ProgramEnd::Reason::Exited)
             return attempt.endDescription();
-        return attempt.exchange.reply ? QString() : tr("A reply is NEW n, REPLAY n or PAYLOAD_CONFLICT.");
+        if (attempt.exchange.reply)
+            return {};
+        const QString printed = lastLines(attempt.status.progress.output, 1).value(0);
+        return printed.isEmpty() ? tr("A reply is NEW n, REPLAY n or PAYLOAD_CONFLICT.")
+                                 : ProgramText::tr("%1 is not a valid reply. Expected NEW n, REPLAY n or PAYLOAD_CONFLICT.")
+                                       .arg(quotedText(printed));
     }
 
     CodingHeadline ended() const
     {
         const QString title = stateText(m_attempt);
         const Attempt *other = m_run.attemptOf(1 - m_attempt.process);
+        const QString retry = other ? u' ' + tr("In a race, a process may fail. Press Send to retry.") : QString();
         if (const QString problem = problemText(m_attempt); !problem.isEmpty())
-            return {title, problem, Tone::Warning};
+            return {title, problem + retry, Tone::Warning};
         if (const QString problem = other ? problemText(*other) : QString(); other && !problem.isEmpty())
-            return {title, stateText(*other) + u' ' + problem, Tone::Warning};
+            return {title, stateText(*other) + u' ' + problem + retry, Tone::Warning};
         if (m_attempt.wasKilled()) {
             const QString next = other                      ? stateText(*other)
                                  : m_attempt.exchange.reply ? tr("The client already has its reply.")
@@ -162,15 +169,31 @@ private:
                    : tr("Job %1 was acknowledged, but does not exist.").arg(violation.job);
     }
 
+    bool exitedWithoutCommit() const
+    {
+        QString last;
+        for (const TraceEntry &entry : m_attempt.status.progress.trace)
+            last = entry.kind == TraceEntry::Kind::Statement ? firstWordOf(entry.text) : last;
+        return m_attempt.hasEnded() && !m_attempt.wasKilled() && m_attempt.addedJobs == 0 && m_attempt.addedRecords == 0 &&
+               last == u"INSERT";
+    }
+
     CodingHeadline failed(const InteractiveRun::Failure &failure) const
     {
         const QString title = failureTitle(failure.violation);
+        if (failure.violation.fault == ProgramFault::Lost && exitedWithoutCommit())
+            return {
+                title,
+                ProgramText::tr("Is COMMIT missing? SQLite rolls back a transaction that is still open when the program exits."),
+                Tone::Bad};
         const bool hasOlderRows = std::ranges::any_of(m_run.log, [this](const InteractiveRun::LogEntry &one) {
             return one.tables > 0 && m_run.attempts[one.attempt].code != m_attempt.code;
         });
         if (hasOlderRows)
             return {title, tr("Rows from an earlier version of the code may be the cause. Press Empty tables, and try again."),
                     Tone::Warning};
+        if (failure.violation.fault == ProgramFault::Duplicate && m_run.isRace())
+            return {title, tr("One key must have only one job. Drag the slider to see the order of the statements."), Tone::Bad};
         ProgramFailure described;
         described.violation = failure.violation;
         const QString kill = earlierKillText();
@@ -192,7 +215,8 @@ CodingHeadline tryHeadline(const InteractiveRun &run, const QString &code)
                 TryHeadline::tr("It runs in a real process, on a real SQLite file.")};
     if (run.attempts[run.active].code != code)
         return {TryHeadline::tr("The code has changed."),
-                TryHeadline::tr("An edit kills any paused process. The tables keep their rows until you press Empty tables.")};
+                TryHeadline::tr("An edit removes the kill point and kills paused processes. The tables keep their rows until you "
+                                "press Empty tables.")};
     return TryHeadline(run).build();
 }
 
@@ -204,10 +228,13 @@ CodingHeadline raceExerciseHeadline(const InteractiveRun &run, const QString &co
     if (run.active < 0)
         return {TryHeadline::tr("Race this supplied handler into a duplicate job."),
                 TryHeadline::tr("Press Send and step twice to start two processes. Then choose which one takes each step.")};
-    if (run.hasCurrentFailure())
+    if (run.hasCurrentFailure()) {
+        headline.title = TryHeadline::tr("Solved: your race created a duplicate job.");
         headline.detail = TryHeadline::tr("Both looked up the key before either had committed, and INSERT OR IGNORE hid the "
                                           "primary key conflict. Can this happen in your handler?");
-    else if (run.liveProcesses() == 0 && headline.tone == CodingHeadline::Tone::Neutral)
+        return headline;
+    }
+    if (run.liveProcesses() == 0 && headline.tone == CodingHeadline::Tone::Neutral)
         headline.detail = TryHeadline::tr(
             "No duplicate yet. Press Empty tables, start two processes, and step both past the SELECT before either commits.");
     return headline;

@@ -4,7 +4,7 @@
 #include "pages/coding/processbar.h"
 #include "pages/coding/editor/pythonlines.h"
 #include "pages/coding/requestbar.h"
-#include "pages/coding/sourcesync.h"
+#include "pages/coding/editor/sourcesync.h"
 #include "pages/coding/tryheadline.h"
 #include "pages/coding/trymarks.h"
 #include "pages/coding/tryrunview.h"
@@ -12,6 +12,8 @@
 #include <QApplication>
 #include <QFileInfo>
 #include <QVBoxLayout>
+
+#include <algorithm>
 
 namespace retrylab {
 
@@ -28,14 +30,17 @@ TryPane::TryPane() : m_request(new RequestBar), m_processes{new ProcessBar(0), n
     }
     layout->addWidget(m_view, 1);
     connect(m_request, &RequestBar::sendRequested, this, &TryPane::send);
-    connect(m_request, &RequestBar::emptyingRequested, this, [this] { m_session->emptyTables(); });
+    connect(m_request, &RequestBar::emptyingRequested, this, [this] {
+        m_announcesKillPoint = true;
+        m_session->emptyTables();
+    });
     connect(m_view, &TryRunView::positionChanged, this, &TryPane::changed);
     setTarget({});
 }
 
 void TryPane::setTarget(const Target &target)
 {
-    TrySession &session = m_sessions[{target.editor, target.command ? target.command->text() : QString()}];
+    TrySession &session = m_sessions[{target.editor, target.command ? target.command->text() : QString(), target.stage}];
     if (&session == m_session)
         return;
     if (m_target.editor) {
@@ -45,12 +50,12 @@ void TryPane::setTarget(const Target &target)
     }
     m_target = target;
     m_session = &session;
-    m_killLine = 0;
+    m_killLine = m_sentKillLine = 0;
     if (target.editor) {
         connect(m_session, &TrySession::changed, this, &TryPane::showRun);
         connect(target.editor, &CodeEditor::linePicked, this, &TryPane::toggleKillPoint);
         connect(target.editor, &CodeEditor::codeChanged, this, [this] {
-            m_killLine = 0;
+            m_killLine = m_sentKillLine = 0;
             endProcesses();
             Q_EMIT changed();
         });
@@ -63,6 +68,17 @@ void TryPane::setTarget(const Target &target)
 void TryPane::endProcesses()
 {
     m_session->killAll();
+}
+
+void TryPane::controlLatest(StepAction action)
+{
+    const InteractiveRun &run = m_session->run();
+    if (run.liveProcesses() == 0)
+        return;
+    const InteractiveRun::Attempt &latest = run.attempts[run.active];
+    const bool isWaiting = latest.status.state == SteppedProcess::State::Sleeping;
+    m_session->control(latest.hasEnded() || (isWaiting && action != StepAction::Kill) ? 1 - latest.process : latest.process,
+                       action);
 }
 
 InteractiveProgram TryPane::program() const
@@ -80,6 +96,8 @@ void TryPane::toggleKillPoint(int line)
 {
     const int start = statementLineAt(program().code, line);
     m_killLine = start == m_killLine ? 0 : start;
+    m_sentKillLine = 0;
+    m_announcesKillPoint = true;
     Q_EMIT requested();
     m_request->focusSend();
     showRun();
@@ -88,6 +106,8 @@ void TryPane::toggleKillPoint(int line)
 void TryPane::send(bool startsStepping)
 {
     const auto start = [this, startsStepping, request = m_request->request()] {
+        m_announcesKillPoint = false;
+        m_sentKillLine = m_killLine > 0 ? m_killLine : m_sentKillLine;
         m_session->send(program(), request, startsStepping, std::exchange(m_killLine, 0));
     };
     if (!m_target.command)
@@ -102,8 +122,23 @@ void TryPane::send(bool startsStepping)
     });
 }
 
+/// Otherwise the next request would pass the line unharmed, and make it look safe.
+void TryPane::keepUnreachedKillPoint()
+{
+    if (m_sentKillLine == 0 || m_session->isBusy())
+        return;
+    const QList<InteractiveRun::Attempt> &attempts = m_session->run().attempts;
+    const auto sent = std::find_if(attempts.crbegin(), attempts.crend(),
+                                   [](const InteractiveRun::Attempt &one) { return one.killLine > 0; });
+    if (sent == attempts.crend() || (sent->hasEnded() && !sent->wasKilled()))
+        m_killLine = std::exchange(m_sentKillLine, 0);
+    else if (sent->hasEnded())
+        m_sentKillLine = 0;
+}
+
 void TryPane::showRun()
 {
+    keepUnreachedKillPoint();
     const InteractiveRun &run = m_session->run();
     const QWidget *focused = QApplication::focusWidget();
     const bool hadFocus = focused && isAncestorOf(focused);
@@ -113,7 +148,7 @@ void TryPane::showRun()
     m_request->setCanSend(m_target.editor && run.liveProcesses() < InteractiveRun::maxProcesses);
     // A disabled button would pass the focus to Kill or Empty tables, which the next key would then press.
     if (hadFocus && !focused->hasFocus() && !m_processes[0]->focusStep() && !m_processes[1]->focusStep())
-        m_view->focusDiagram();
+        m_view->focusSlider();
     Q_EMIT changed();
 }
 
@@ -124,7 +159,7 @@ CodingHeadline TryPane::headline() const
         return {tr("The file cannot run until it is saved."), unsaved->text(), CodingHeadline::Tone::Warning};
     if (const QString event = m_view->rewoundEvent(); !event.isNull())
         return {tr("You are viewing an earlier moment."), event};
-    if (m_killLine > 0) {
+    if (m_killLine > 0 && m_announcesKillPoint) {
         const bool hasRows = run.tables.size() > 1;
         return {tr("The next process will be killed before line %1.").arg(m_killLine),
                 hasRows
@@ -140,10 +175,12 @@ QList<LineMark> TryPane::marks() const
     const QString code = program().code;
     const QString fileName = m_target.command ? QFileInfo(m_target.file->path()).fileName() : QStringLiteral("submit.py");
     QList<LineMark> marks;
-    if (m_killLine > 0)
-        marks.append({m_killLine, Kind::KillPoint, QStringLiteral("✕ ") + tr("kill point"), true});
-    if (m_view->rewoundEvent().isNull())
-        return marks + tryMarks(m_session->run(), code, fileName);
+    if (const int line = std::max(m_killLine, m_sentKillLine); line > 0)
+        marks.append({line, Kind::KillPoint, QStringLiteral("✕ ") + tr("kill before line %1").arg(line), true});
+    if (m_view->rewoundEvent().isNull()) {
+        const QList<LineMark> ofRun = tryMarks(m_session->run(), code, fileName);
+        return m_announcesKillPoint ? marks + ofRun : ofRun + marks; // The editor scrolls to the first.
+    }
     if (const Playback::Event *event = m_view->rewoundEventOf(code);
         event && event->source && QFileInfo(event->source->file).fileName() == fileName) {
         const Kind kind = event->kind == Playback::Event::Kind::Kill ? Kind::Fault

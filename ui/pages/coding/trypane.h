@@ -8,6 +8,7 @@
 
 #include <array>
 #include <map>
+#include <tuple>
 
 namespace retrylab {
 
@@ -17,8 +18,8 @@ class RequestBar;
 class SourceSync;
 class TryRunView;
 
-/// The Try it tab: sends requests to the Python handler in an editor, and kills or steps its processes. Each handler keeps its
-/// own tables.
+/// The Try it tab: sends requests to the Python handler in an editor, and kills or steps its processes. Each handler and stage
+/// keeps its own tables.
 class TryPane : public QWidget
 {
     Q_OBJECT
@@ -29,6 +30,7 @@ public:
         CodeEditor *editor = nullptr;               ///< Null if there is no Python code to try.
         SourceSync *file = nullptr;                 ///< Null for the supplied handler of the race exercise.
         std::optional<ProgramCommand> command = {}; ///< Starts the file itself. Without it, a copy runs.
+        std::optional<ProgramStage> stage = {};
     };
 
     TryPane();
@@ -36,6 +38,8 @@ public:
     /// Another handler ends the processes of the previous one.
     void setTarget(const Target &target);
     void endProcesses();
+    /// Applies to the process that was last used, or else to the other.
+    void controlLatest(StepAction action);
 
     CodingHeadline headline() const;
     QList<LineMark> marks() const;
@@ -57,16 +61,19 @@ private:
     void prepare();
     void toggleKillPoint(int line);
     void send(bool startsStepping);
+    void keepUnreachedKillPoint();
     void showRun();
 
     RequestBar *m_request;
     std::array<ProcessBar *, InteractiveRun::maxProcesses> m_processes;
     TryRunView *m_view;
     Target m_target;
-    std::map<std::pair<const CodeEditor *, QString>, TrySession> m_sessions; ///< By editor and command.
+    std::map<std::tuple<const CodeEditor *, QString, std::optional<ProgramStage>>, TrySession> m_sessions;
     TrySession *m_session = nullptr;
-    int m_killLine = 0; ///< For the next request.
-    int m_saving = 0;   ///< Requests that wait for the file to be saved.
+    int m_killLine = 0;                ///< For the next request.
+    int m_sentKillLine = 0;            ///< It is set again if its process ends without reaching it.
+    bool m_announcesKillPoint = false; ///< In place of the result of the last request.
+    int m_saving = 0;                  ///< Requests that wait for the file to be saved.
 };
 
 } // namespace retrylab

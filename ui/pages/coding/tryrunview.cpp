@@ -3,6 +3,7 @@
 #include "handlers/report/failuretext.h"
 #include "pages/coding/playbackrun.h"
 #include "widgets/codefont.h"
+#include "widgets/scaledfont.h"
 
 #include <QLabel>
 #include <QPlainTextEdit>
@@ -26,6 +27,8 @@ TryRunView::TryRunView() : m_instructions(new QLabel), m_output(new QPlainTextEd
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->setSpacing(2);
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_viewer.diagram()->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     layout->addWidget(m_instructions, 1);
     layout->addWidget(m_viewer.diagram(), 1);
     layout->addWidget(m_viewer.slider());
@@ -45,13 +48,14 @@ void TryRunView::showRun(const InteractiveRun &run)
                                    tr("<b>Race:</b> press Send and step twice, and step the two processes in turn.")};
     m_instructions->setText(QStringLiteral("<p>%1</p>").arg(instructions.join(u"</p><p>")));
     m_instructions->setVisible(run.attempts.isEmpty());
-    m_viewer.diagram()->setVisible(!run.attempts.isEmpty());
+
     m_viewer.slider()->setVisible(!run.attempts.isEmpty());
     m_viewer.tables()->setVisible(!run.tables.isEmpty());
     showOutput(run);
     m_codes.clear();
     for (const InteractiveRun::Attempt &attempt : run.attempts)
         m_codes << attempt.code;
+    fitDiagram();
     m_playback = run.tables.isEmpty() ? nullptr : std::make_shared<const Playback>(run.playback());
     if (!m_playback)
         return;
@@ -61,10 +65,33 @@ void TryRunView::showRun(const InteractiveRun &run)
     m_viewer.tables()->scrollToNewest();
 }
 
+/// The tables always stay in view. With large text, the diagram shrinks, and gives way once it would be unreadable.
+void TryRunView::fitDiagram()
+{
+    constexpr qreal kDiagramEms = 15, kSmallestPixelSize = 10;
+    const int line = m_output->fontMetrics().lineSpacing();
+    m_output->setFixedHeight(std::clamp(height() / (7 * line), 2, 6) * line + 12);
+    const int room = height() - m_viewer.tables()->sizeHint().height() - m_viewer.slider()->sizeHint().height() -
+                     (m_output->isHidden() ? 0 : m_output->height());
+    const qreal pixelSize = room / kDiagramEms;
+    TimelineView &diagram = *m_viewer.diagram();
+    diagram.setVisible(!m_codes.isEmpty() && pixelSize >= kSmallestPixelSize);
+    const qreal scale = std::min(std::max(pixelSize, kSmallestPixelSize) / fontInfo().pixelSize(), 1.0);
+    if (const QFont fitted = scaledFont(font(), scale); fitted != diagram.font())
+        diagram.setFont(fitted);
+}
+
+bool TryRunView::event(QEvent *event)
+{
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)
+        fitDiagram();
+    return QWidget::event(event);
+}
+
 /// Output that is only the reply is already in the diagram.
 void TryRunView::showOutput(const InteractiveRun &run)
 {
-    constexpr qsizetype kShownBytes = 20'000, kVisibleLines = 4;
+    constexpr qsizetype kShownBytes = 20'000;
     QStringList lines;
     for (const InteractiveRun::Attempt &attempt : run.attempts.mid(run.firstCurrent)) {
         const RunProgress &progress = attempt.status.progress;
@@ -77,8 +104,7 @@ void TryRunView::showOutput(const InteractiveRun &run)
     }
     m_output->setAccessibleName(tr("Output"));
     m_output->setVisible(!lines.isEmpty());
-    m_output->setFixedHeight(int(std::clamp<qsizetype>(lines.size(), 2, kVisibleLines)) * m_output->fontMetrics().lineSpacing() +
-                             14);
+
     if (const QString text = lines.join(u'\n'); text != m_output->toPlainText()) {
         m_output->setPlainText(text);
         m_output->moveCursor(QTextCursor::End);

@@ -26,12 +26,16 @@ public:
     QString rewoundEvent() const;
     /// Null unless the slider is at an earlier event of an attempt that ran this code.
     const Playback::Event *rewoundEventOf(const QString &code) const;
-    void focusDiagram() { m_viewer.diagram()->setFocus(); }
+    void focusSlider() { m_viewer.slider()->setFocus(); }
 
 Q_SIGNALS:
     void positionChanged();
 
+protected:
+    bool event(QEvent *event) override;
+
 private:
+    void fitDiagram();
     void showOutput(const InteractiveRun &run);
 
     RunViewer m_viewer{"tryPosition"};

@@ -1,14 +1,19 @@
 #include "pages/coding/trysession.h"
 
+#include <QDeadlineTimer>
+
 namespace retrylab {
 
 void TrySession::queue(std::function<void()> command)
 {
     ++m_pending;
-    m_task.queue([this, command = std::move(command), seen = m_interruptions.load()](const BackgroundTask::Context &context) {
+    m_task.queue([this, command = std::move(command), number = ++m_commands,
+                  seen = m_interruptions.load()](const BackgroundTask::Context &context) {
         command();
+        const QDeadlineTimer patience(2000); // After it, the next command no longer waits for this process.
         for (bool isDone = false; !isDone;) {
-            isDone = seen != m_interruptions || context.isStale() || m_session.settle();
+            isDone = seen != m_interruptions || context.isStale() || m_session.settle() ||
+                     (number != m_commands && patience.hasExpired());
             context.post([this, isDone, run = m_session.run()] {
                 m_run = run;
                 m_pending -= int(isDone);

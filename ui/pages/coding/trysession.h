@@ -31,7 +31,7 @@ private:
 
     InteractiveRun m_run;
     int m_pending = 0;
-    std::atomic<int> m_interruptions = 0;
+    std::atomic<int> m_commands = 0, m_interruptions = 0; ///< So far.
     InteractiveSession m_session;
     BackgroundTask m_task{QStringLiteral("try-it")};
 };

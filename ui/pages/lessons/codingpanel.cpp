@@ -68,6 +68,11 @@ void CodingPanel::test()
     m_page->test();
 }
 
+void CodingPanel::step()
+{
+    m_page->step();
+}
+
 bool CodingPanel::isTesting() const
 {
     return m_page->isTesting();

@@ -24,6 +24,7 @@ public:
     /// Starts or cancels a test.
     void test();
     bool isTesting() const;
+    void step();
 
 Q_SIGNALS:
     void courseRequested();

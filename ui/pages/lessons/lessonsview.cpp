@@ -42,6 +42,13 @@ constexpr QSizeF kUnzoomedLines(76, 38); ///< The size of a page, in lines of te
 constexpr qreal kMaxZoom = 1.2;
 constexpr QMargins kCourseMargins(6, 4, 6, 2);
 
+/// If a lesson begins by asking for a kill point, its first run has no kill and would seem to contradict the answer.
+void showPickedKill(const Lesson &lesson, LessonStage &stage)
+{
+    if (!lesson.questions.isEmpty() && lesson.questions.constFirst().kind == Question::Kind::KillPoint)
+        stage.show(lesson.questions.constFirst().id, {});
+}
+
 bool mentionsSql(const Prose &prose)
 {
     static const QRegularExpression word(QStringLiteral("\\bSQL\\b"));
@@ -269,6 +276,7 @@ void LessonsView::showLesson(const QString &id)
         m_stage->follow(*question);
     if (!results.findings.isEmpty()) {
         m_page->setFindings(results.findings);
+        showPickedKill(*lesson, *m_stage);
         if (lesson->task()) // Otherwise the first run, the original failure, would be shown.
             m_stage->show(lesson->task()->id, {});
     }
@@ -486,6 +494,8 @@ void LessonsView::step(int by)
 {
     if (!isCoding())
         press(m_list, by > 0 ? Qt::Key_Down : Qt::Key_Up);
+    else if (by > 0)
+        m_coding->step();
 }
 
 bool LessonsView::asksFirst()
@@ -507,9 +517,7 @@ void LessonsView::takeFindings(const Findings &findings, const std::optional<Err
     if (m_isPreview && !m_page->lesson()->task()) {
         if (m_runs != m_page->runs()) // Another kill point has been picked since.
             return;
-        m_found[m_page->lesson()->id] = {m_runs, findings};
-        m_page->setFindings(findings);
-        return m_stage->setFindings(m_runs, findings);
+        return showFindings(findings);
     }
     if (m_isPreview) {
         m_page->setOriginal(findings);
@@ -534,15 +542,21 @@ void LessonsView::takeFindings(const Findings &findings, const std::optional<Err
             m_store.edit({[id, name = question.id, record](Progress &saved) { saved.note(id, name, record); }, {}, false});
         }
     }
-    m_found[id] = {m_runs, findings};
-    m_page->setFindings(findings);
-    m_stage->setFindings(m_runs, findings);
+    showFindings(findings);
     for (QuestionBox *box : m_page->boxes()) {
         if (box->showContradiction())
             break;
     }
     updateScores();
     m_page->tellResults(m_score->text());
+}
+
+void LessonsView::showFindings(const Findings &findings)
+{
+    m_found[m_page->lesson()->id] = {m_runs, findings};
+    m_page->setFindings(findings);
+    m_stage->setFindings(m_runs, findings);
+    showPickedKill(*m_page->lesson(), *m_stage);
 }
 
 void LessonsView::keepBest(const Lesson &lesson, const Question &question, const AnswerRecord &record)

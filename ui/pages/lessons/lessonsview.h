@@ -102,6 +102,7 @@ private:
     void reloadLesson();
     void openNext();
     void takeFindings(const Findings &findings, const std::optional<Error> &error);
+    void showFindings(const Findings &findings);
     void keepBest(const Lesson &lesson, const Question &question, const AnswerRecord &record);
     void takeExternalChanges(const Progress &before);
     const Progress &progress() const { return m_store.progress(); }

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "pages/coding/sourcesync.h"
+#include "pages/coding/editor/sourcesync.h"
 #include "window/recovery/unsavedcode.h"
 
 #include <QObject>

@@ -3,8 +3,9 @@
 #include "handlers/stages/sourcetext.h"
 #include "pages/coding/editor/codeeditor.h"
 #include "pages/coding/codingpage.h"
-#include "pages/coding/sourcesync.h"
-#include "pages/coding/versiondialog.h"
+#include "pages/coding/editor/sourcesync.h"
+#include "pages/coding/editor/versiondialog.h"
+#include "pages/coding/resultpane.h"
 #include "support/files/atomicwrite.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
@@ -76,7 +77,7 @@ class TestCodingPage : public QObject
             .arg(find<QTableView>("jobs")->model()->rowCount())
             .arg(find<QTableView>("requests")->model()->rowCount());
     }
-    QStringList timelineTexts() const { return m_page->findChild<TimelineView *>()->scene().texts(); }
+    QStringList timelineTexts() const { return m_page->findChild<ResultPane *>()->findChild<TimelineView *>()->scene().texts(); }
     /// Steps from the start of the run, by keyboard, to the first event with this text.
     bool stepTo(const QString &text) const
     {

@@ -129,7 +129,7 @@ private Q_SLOTS:
         openCode(codeAfterHints(2));
         const int fatal = lineOf("INSERT INTO requests") - 1;
         clickLineNumber(fatal + 1);
-        QCOMPARE(labelsAt(fatal), "✕ kill point");
+        QCOMPARE(labelsAt(fatal), QString("✕ kill before line %1").arg(fatal));
         checkFit("point");
         click("trySend");
         QCOMPARE(title(), QString("Process 1 was killed before line %1.").arg(fatal));
@@ -150,8 +150,9 @@ private Q_SLOTS:
         click("trySend");
         QVERIFY(rows("jobs") == 2 && detail().contains("never reached") && detail().contains("not checked"));
         click("tryEmpty");
-        clickLineNumber(fatal + 1);
+        QCOMPARE(labelsAt(fatal + 1), QString("✕ kill before line %1").arg(fatal + 1));
         click("trySend", 2);
+        QVERIFY(detail().startsWith("The previous attempt was killed"));
         QCOMPARE(title(), "Process 1 replied NEW 1.");
         QCOMPARE(pane().headline().tone, CodingHeadline::Tone::Neutral);
         QVERIFY(tested.isEmpty());
@@ -166,6 +167,17 @@ private Q_SLOTS:
         QVERIFY(editor()->marks().isEmpty());
         click("trySend");
         QVERIFY(rows("jobs") == 2 && detail().contains("earlier version"));
+        m_page->showStage(ProgramStage::Conflict);
+        click("showTry");
+        QCOMPARE(rows("jobs"), 0);
+    }
+
+    void doesNotBlameAKillForAMissingCommit()
+    {
+        openCode(codeAfterHints(3).replace("db.execute(\"COMMIT\")", "pass"));
+        clickLineNumber(lineOf("INSERT INTO requests"));
+        click("trySend", 2);
+        QVERIFY2(detail().startsWith("Is COMMIT missing?"), qPrintable(detail()));
     }
 
     void racesTheSuppliedHandlerThenTestsTheStudents()
@@ -173,7 +185,10 @@ private Q_SLOTS:
         const QSignalSpy tested(m_page.get(), &CodingPage::tested);
         openCode(codeAfterHints(4));
         m_page->showStage(ProgramStage::Race);
+        QVERIFY(pane().isVisible());
+        click("showTask");
         QVERIFY(editor()->isReadOnly() && editor()->code().contains("INSERT OR IGNORE"));
+        click("showTry");
         click("trySendAndStep", 2);
         click("tryStep1", 6);
         click("tryStep2", 5);
@@ -218,8 +233,10 @@ private Q_SLOTS:
         click("showTry");
         QTest::mouseClick(pane().findChild<QPushButton *>("trySend"), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(title(), "Process 1 is running, last seen at line 2.", 60'000);
+        QTest::mouseClick(pane().findChild<QPushButton *>("trySendAndStep"), Qt::LeftButton);
+        QTRY_COMPARE_WITH_TIMEOUT(title(), "Process 2 is paused before line 1.", 60'000);
         click("tryKill1");
-        QCOMPARE(labelsAt(2), "✕ stopped here");
+        QCOMPARE(labelsAt(2), "✕ process 1: stopped here");
         editor()->replaceCode("a = 1\nif a\n");
         click("trySendAndStep");
         QVERIFY(labelsAt(2).startsWith("✕ SyntaxError") && detail().startsWith("Line 2: SyntaxError"));

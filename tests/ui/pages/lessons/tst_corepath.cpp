@@ -2,6 +2,7 @@
 #include "course/lessons/jsonfields.h"
 #include "course/progress/skillstate.h"
 #include "pages/coding/codingpage.h"
+#include "pages/coding/trypane.h"
 #include "pages/lessons/courselist.h"
 #include "pages/lessons/lessonsview.h"
 #include "pages/lessons/skillmap.h"
@@ -11,8 +12,10 @@
 #include "widgets/style.h"
 
 #include <QDir>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QTableView>
 
 using namespace retrylab;
 
@@ -85,6 +88,42 @@ private Q_SLOTS:
         trigger("nextLesson");
         click<QPushButton>("continueCore");
         QCOMPARE(current(), "01-first-request");
+    }
+
+    void aTeacherRacesAFileByKeyboardAndPresentsIt()
+    {
+        openItem("02-other-payload");
+        m_window->resize(1024, 768);
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        const auto press = [this](Qt::Key key) {
+            QTest::keyClick(m_window->focusWidget(), key);
+            QTRY_VERIFY_WITH_TIMEOUT(!find<TryPane>()->isBusy(), 60'000);
+        };
+        const auto tabTo = [&](const char *name) {
+            for (int i = 0; i < 60 && m_window->focusWidget()->objectName() != name; ++i)
+                press(Qt::Key_Tab);
+            return m_window->focusWidget()->objectName() == name;
+        };
+        const QString path = m_folder->filePath("racy.py");
+        QVERIFY(QFile::copy(":/program-template/racy.py", path));
+        find<LessonsView>()->showOwnProgram();
+        QTest::keyClicks(m_window->focusWidget(), "python3 " + path);
+        press(Qt::Key_Tab);
+        QTRY_VERIFY(find<QPushButton>("showTry")->isVisible());
+        for (const char *name : {"showTry", "trySendAndStep", "trySendAndStep"}) {
+            QVERIFY2(tabTo(name), name);
+            press(Qt::Key_Space);
+        }
+        QVERIFY(tabTo("codeEditor"));
+        press(Qt::Key_F10);
+        QCOMPARE(textOf("codingTitle"), "Process 2 is paused before line 6.");
+        press(Qt::Key_F11);
+        m_window->resize(1024, 768);
+        press(Qt::Key_PageDown);
+        QCOMPARE(textOf("codingTitle"), "Process 2 is paused before line 7.");
+        const auto *jobs = find<TryPane>()->findChild<QTableView *>("jobs");
+        QTRY_COMPARE(jobs->visibleRegion().boundingRect().height(), jobs->height());
     }
 
     void stageOpensTheEditorDirectly()

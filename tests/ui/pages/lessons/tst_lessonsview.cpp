@@ -348,6 +348,9 @@ private Q_SLOTS:
         runLesson();
         const QString feedback = page().boxes()[0]->resultText();
         QVERIFY2(feedback.contains("Result: 1 (emails"), qPrintable(feedback));
+        choose("01-first-request");
+        choose("26-where-to-send-the-mail");
+        QVERIFY(find<LessonStage>()->timeline().latest().kill());
         QVERIFY(!find<QPushButton>("lessonPrimary")->visibleRegion().isEmpty());
     }
 

@@ -18,7 +18,7 @@ constexpr int kMarkLabelFlags = Qt::TextWordWrap | Qt::AlignTop;
 std::pair<QColor, QColor> markColors(LineMark::Kind kind, const Colors &colors)
 {
     switch (kind) {
-    case LineMark::Kind::Note: return {colors.warn, colors.window};
+    case LineMark::Kind::Note: return {colors.dim, colors.window};
     case LineMark::Kind::KillPoint: return {colors.bad, Qt::transparent};
     case LineMark::Kind::Current: return {colors.transaction, colors.transactionFill};
     case LineMark::Kind::OtherProcess: return {colors.warn, colors.warnFill};

@@ -1,4 +1,4 @@
-#include "pages/coding/versiondialog.h"
+#include "pages/coding/editor/versiondialog.h"
 
 #include "handlers/stages/sourcetext.h"
 #include "pages/coding/editor/codeeditor.h"

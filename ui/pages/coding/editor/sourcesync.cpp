@@ -1,4 +1,4 @@
-#include "pages/coding/sourcesync.h"
+#include "pages/coding/editor/sourcesync.h"
 
 #include "pages/coding/editor/codeeditor.h"
 
