@@ -36,7 +36,11 @@ void InteractiveSession::emptyTables()
 
 std::optional<ProgramLaunch> InteractiveSession::launchFor(const InteractiveProgram &program)
 {
-    if (!m_log)
+    // A failure that has never added a row, such as a missing COMMIT, need not keep its fix from being checked.
+    const auto isObsolete = [&program](const InteractiveRun &run) {
+        return run.failure && run.tables.size() == 1 && run.attempts.constLast().code != program.code;
+    };
+    if (!m_log || isObsolete(m_log->run()))
         emptyTables();
     if (!m_log)
         return std::nullopt;

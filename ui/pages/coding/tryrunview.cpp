@@ -1,6 +1,5 @@
 #include "pages/coding/tryrunview.h"
 
-#include "handlers/report/failuretext.h"
 #include "pages/coding/playbackrun.h"
 #include "widgets/codefont.h"
 #include "widgets/scaledfont.h"
@@ -97,7 +96,7 @@ void TryRunView::showOutput(const InteractiveRun &run)
         const RunProgress &progress = attempt.status.progress;
         const QString text = QString::fromUtf8(progress.output.right(kShownBytes) + progress.errorOutput.right(kShownBytes))
                                  .trimmed();
-        if (text.isEmpty() || text == replyText(attempt.exchange.reply))
+        if (text.isEmpty() || (attempt.exchange.reply && !text.contains(u'\n')))
             continue;
         for (const QString &line : text.split(u'\n'))
             lines << (run.isRace() ? tr("process %1: %2").arg(QString::number(attempt.process + 1), line) : line);

@@ -178,6 +178,9 @@ private Q_SLOTS:
         clickLineNumber(lineOf("INSERT INTO requests"));
         click("trySend", 2);
         QVERIFY2(detail().startsWith("Is COMMIT missing?"), qPrintable(detail()));
+        editor()->replaceCode(codeAfterHints(3));
+        click("trySend");
+        QCOMPARE(detail(), "Send the same request again to retry it.");
     }
 
     void racesTheSuppliedHandlerThenTestsTheStudents()

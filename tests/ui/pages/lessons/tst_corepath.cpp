@@ -124,6 +124,11 @@ private Q_SLOTS:
         QCOMPARE(textOf("codingTitle"), "Process 2 is paused before line 7.");
         const auto *jobs = find<TryPane>()->findChild<QTableView *>("jobs");
         QTRY_COMPARE(jobs->visibleRegion().boundingRect().height(), jobs->height());
+        QVERIFY(tabTo("codeEditor"));
+        press(Qt::Key_Escape);
+        QVERIFY(m_window->isFullScreen());
+        press(Qt::Key_Escape);
+        QVERIFY(!m_window->isFullScreen());
     }
 
     void stageOpensTheEditorDirectly()

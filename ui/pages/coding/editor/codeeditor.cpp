@@ -122,8 +122,18 @@ void CodeEditor::scrollToLine(int line)
     bar.setValue(std::clamp(bar.value(), top, line - 1));
 }
 
+/// The first Esc lets Tab leave the editor. Only the second may end a presentation.
+bool CodeEditor::event(QEvent *event)
+{
+    if (event->type() != QEvent::ShortcutOverride || static_cast<QKeyEvent *>(event)->key() != Qt::Key_Escape || m_hasSeenEscape)
+        return QPlainTextEdit::event(event);
+    event->accept();
+    return true;
+}
+
 void CodeEditor::keyPressEvent(QKeyEvent *event)
 {
+    m_hasSeenEscape = event->key() == Qt::Key_Escape;
     if (event->key() != Qt::Key_Shift)
         setTabChangesFocus(event->key() == Qt::Key_Escape);
     if (event->key() == Qt::Key_F9 && isPython())
@@ -175,6 +185,7 @@ bool CodeEditor::handleIndentation(const QKeyEvent &event)
 void CodeEditor::focusInEvent(QFocusEvent *event)
 {
     setTabChangesFocus(event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason);
+    m_hasSeenEscape = false;
     QPlainTextEdit::focusInEvent(event);
     Q_EMIT focusChanged();
 }

@@ -41,6 +41,7 @@ Q_SIGNALS:
     void linePicked(int line);
 
 protected:
+    bool event(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void inputMethodEvent(QInputMethodEvent *event) override;
     void insertFromMimeData(const QMimeData *source) override;
@@ -66,6 +67,7 @@ private:
     MarkLayout *m_layout = nullptr;
     PythonHighlighter *m_highlighter;
     QString m_lastCode;
+    bool m_hasSeenEscape = false; ///< It was the last key.
 };
 
 } // namespace retrylab

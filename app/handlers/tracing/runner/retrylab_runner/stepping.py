@@ -41,7 +41,7 @@ def _value_text(value: Any, depth: int = 0) -> str:
                  for key, item in list(value.items())[:_SHOWN_ITEMS]]
     else:
         items = [_value_text(item, depth + 1) for item in list(value)[:_SHOWN_ITEMS]]
-    start, end = _BRACKETS[kind]
+    start, end = tuple(_BRACKETS[kind])
     rest = ", …" if len(value) > _SHOWN_ITEMS else "," if len(value) == 1 and start == "(" else ""
     return "set()" if kind is set and not value else start + ", ".join(items) + rest + end
 
