@@ -116,6 +116,19 @@ private:
                                  : PlaybackRunText::tr("corrupt");
     }
 
+    /// Shows the transaction that a wait is for, even before its next statement.
+    void extendOpenTransaction(int process, int index)
+    {
+        if (m_transactions[process] < 0)
+            return;
+        Sequence::Span &span = m_sequence.spans[m_transactions[process]];
+        const auto latest = std::ranges::find(m_playback.events.crend() - index, m_playback.events.crend(), process,
+                                              &Playback::Event::process);
+        const bool hasEnded = latest->label == u"COMMIT" || latest->label == u"END" || latest->label == u"ROLLBACK";
+        if (latest->kind == Kind::Statement && latest->isInTransaction && !hasEnded)
+            span.last = index;
+    }
+
     bool waitsAfter(int index) const
     {
         const QList<Playback::Event> &events = m_playback.events;
@@ -183,6 +196,8 @@ private:
             set(ItemKind::State, Tone::Plain, m_database);
             break;
         }
+        if (event.kind == Kind::Wait)
+            extendOpenTransaction(1 - event.process, index);
         item.role = playbackRoleOf(event);
         m_sequence.items << item;
     }

@@ -13,6 +13,7 @@ namespace retrylab {
 namespace {
 
 constexpr int kMarkLabelFlags = Qt::TextWordWrap | Qt::AlignTop;
+constexpr int kMarginLabelFlags = Qt::TextDontClip | Qt::AlignVCenter; ///< Korean text is taller than a line of code.
 
 /// The text colour and the fill.
 std::pair<QColor, QColor> markColors(LineMark::Kind kind, const Colors &colors)
@@ -72,7 +73,7 @@ QRectF MarkLayout::labelRect(const QTextBlock &block, const LineMark &mark) cons
 /// The marks of a block, with their labels relative to its top.
 QList<std::pair<LineMark, QRectF>> MarkLayout::placedMarks(const QTextBlock &block) const
 {
-    constexpr qreal kGap = 10;
+    constexpr qreal kMarkLabelGap = 10;
     QList<std::pair<LineMark, QRectF>> placed;
     const QRectF row = QPlainTextDocumentLayout::blockBoundingRect(block);
     qreal right = m_viewWidth - document()->documentMargin(), bottom = row.height();
@@ -81,9 +82,9 @@ QList<std::pair<LineMark, QRectF>> MarkLayout::placedMarks(const QTextBlock &blo
             continue;
         const qreal width = QFontMetricsF(labelFont(mark)).horizontalAdvance(mark.label) + 2;
         if (mark.prefersMargin && block.layout()->lineCount() > 0 &&
-            right - width >= block.layout()->lineAt(0).naturalTextRect().right() + kGap) {
+            right - width >= block.layout()->lineAt(0).naturalTextRect().right() + kMarkLabelGap) {
             placed.append({mark, {right - width, 0, width, row.height()}});
-            right -= width + kGap;
+            right -= width + kMarkLabelGap;
         } else {
             placed.append({mark, labelRect(block, mark).translated(0, bottom)});
             bottom = placed.constLast().second.bottom();
@@ -114,7 +115,7 @@ void MarkLayout::paintMarks(QPainter &painter, const QTextBlock &block, qreal to
         painter.fillRect(place.top() > 0 ? QRectF(0, label.top(), m_viewWidth, label.height()) : label, fill);
         painter.setFont(labelFont(mark));
         painter.setPen(ink);
-        painter.drawText(label, kMarkLabelFlags, mark.label);
+        painter.drawText(label, place.top() > 0 ? kMarkLabelFlags : kMarginLabelFlags, mark.label);
         painter.setPen(QPen(ink, 2, Qt::DashLine));
         if (mark.kind == LineMark::Kind::KillPoint)
             painter.drawLine(row.topLeft(), row.topRight());

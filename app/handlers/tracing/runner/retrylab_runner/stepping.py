@@ -135,4 +135,5 @@ class Stepper:
             return [statement]
         self._stops.append(statement.lineno)
         is_compound = hasattr(statement, "body") or hasattr(statement, "cases")
-        return [_probe("before", statement), statement, *([] if is_compound else [_probe("after", statement)])]
+        is_long_literal = isinstance(getattr(statement, "value", None), _ast.Constant) and statement.end_lineno > statement.lineno
+        return [_probe("before", statement), statement, *([] if is_compound or is_long_literal else [_probe("after", statement)])]
