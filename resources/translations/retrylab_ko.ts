@@ -10170,10 +10170,6 @@ in progress</source>
         <translation>%1번 프로세스가 %2행 직전에 멈춰 있습니다.</translation>
     </message>
     <message>
-        <source>In a race, a process may fail. Press Send to retry.</source>
-        <translation>경쟁 중에는 한쪽이 실패해도 됩니다. ‘보내기’를 눌러 재시도하세요.</translation>
-    </message>
-    <message>
         <source>One key must have only one job. Drag the slider to see the order of the statements.</source>
         <translation>키 하나에는 작업이 하나만 있어야 합니다. 슬라이더를 움직여 실행 순서를 확인하세요.</translation>
     </message>
@@ -10184,6 +10180,10 @@ in progress</source>
     <message>
         <source>Solved: your race created a duplicate job.</source>
         <translation>해결: 경쟁을 일으켜 중복 작업을 만들었습니다.</translation>
+    </message>
+    <message>
+        <source>A client that gets no reply retries. Press Send to do so.</source>
+        <translation>응답을 받지 못한 클라이언트는 재시도합니다. ‘보내기’를 눌러 보세요.</translation>
     </message>
 </context>
 <context>

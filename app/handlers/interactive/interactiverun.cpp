@@ -85,7 +85,8 @@ private:
         const Attempt &attempt = m_run.attempts[logged.attempt];
         const QString text = replyText(attempt.exchange.reply);
         Step event{Step::Kind::Reply, attempt.process, text, ProgramText::tr("Reply: %1").arg(text), source};
-        event.isChecked = attempt.hasEnded() && (!m_run.failure || logged.attempt < m_run.failure->firstAttempt);
+        const bool isDecided = !m_run.error && (logged.attempt < m_run.firstCurrent || m_run.liveProcesses() == 0);
+        event.isChecked = isDecided && (!m_run.failure || logged.attempt < m_run.failure->firstAttempt);
         return event;
     }
 

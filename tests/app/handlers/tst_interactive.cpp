@@ -254,6 +254,18 @@ private Q_SLOTS:
         QVERIFY(commit != playback.events.end() && commit->isInTransaction);
     }
 
+    void aReplyIsUndecidedWhileItsRivalExists()
+    {
+        m_code = codeAfterHints(4);
+        send(true);
+        send();
+        const qsizetype index = m_run.playback().events.size() - 1;
+        QCOMPARE(m_run.playback().events[index].label, "NEW 1");
+        QVERIFY(!m_run.playback().events[index].isChecked);
+        control(0, StepAction::Continue);
+        QVERIFY(m_run.playback().events[index].isChecked);
+    }
+
     void aReplyBeforeTheCommitLosesTheJob()
     {
         m_code = codeAfterHints(4).replace("db.execute(\"COMMIT", "print('NEW', job)\n        db.execute(\"COMMIT");

@@ -131,7 +131,7 @@ private:
     {
         const QString title = stateText(m_attempt);
         const Attempt *other = m_run.attemptOf(1 - m_attempt.process);
-        const QString retry = other ? u' ' + tr("In a race, a process may fail. Press Send to retry.") : QString();
+        const QString retry = other ? u' ' + tr("A client that gets no reply retries. Press Send to do so.") : QString();
         if (const QString problem = problemText(m_attempt); !problem.isEmpty())
             return {title, problem + retry, Tone::Warning};
         if (const QString problem = other ? problemText(*other) : QString(); other && !problem.isEmpty())
