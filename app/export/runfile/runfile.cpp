@@ -80,13 +80,16 @@ bool storesMissingEvidence(const Event &event)
 
 /// Version 3 added orders, traffic and the fault's target. Version 4 added text slides, names, questions and slide options.
 /// Version 5 added the missing evidence of power-cut outcomes. Version 6 added kills anywhere and the baseline of traffic.
+/// Version 7 added comparisons and the selected request.
 QByteArray versionFor(const QList<SavedRun> &runs)
 {
     int version = 2;
     for (const SavedRun &run : runs) {
         const Experiment &experiment = run.recording.experiment;
-        if (experiment.fault.place.isAnywhere() || run.recording.baseline)
-            version = 6;
+        if (run.comparedRun || (run.options && run.options->request != -1))
+            version = 7;
+        else if (experiment.fault.place.isAnywhere() || run.recording.baseline)
+            version = std::max(version, 6);
         else if (std::ranges::any_of(run.recording.events, storesMissingEvidence))
             version = std::max(version, 5);
         else if (run.isText() || run.options || !run.name.isEmpty() || !run.question.isEmpty())

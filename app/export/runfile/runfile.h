@@ -12,13 +12,13 @@
 //   {"runs": [{"words": "…", "file": "lab.sqlite", "experiment": {…}, "events": [{"kind": "run-started", …}, …]}, …]}
 //
 // experimentjson.h and eventjson.h list the fields; default values are omitted. A web page (webpage/) embeds the same JSON
-// and can be opened too.
+// and can be opened too. A comparison is two entries, of which the first has "comparedWithNext": true.
 namespace retrylab {
 
 class Moment;
 
 /// The newest version. A file gets the oldest version, from 2, that can hold it, so that earlier releases can open it.
-inline constexpr int runFileVersion = 6;
+inline constexpr int runFileVersion = 7;
 /// Limits for one file, applied when saving and when opening. The size limit also applies after decompression.
 inline constexpr qsizetype maxRunFileBytes = qsizetype(256) << 20;
 inline constexpr qsizetype maxRunFileRuns = 10'000, maxRunFileEvents = 500'000, maxRunFileValues = 10'000'000;
@@ -33,6 +33,7 @@ struct SavedRun
     QString name = {};
     QString question = {};
     std::optional<SlideOptions> options = {};
+    std::optional<Recording> comparedRun = {}; ///< The other run of a comparison, shown first. Traffic has a baseline instead.
 
     bool isText() const { return recording.events.isEmpty(); }
 };

@@ -205,12 +205,24 @@ Result<QList<SavedRun>> parseRuns(const QByteArray &json, bool keepsEvents)
     if (stored.isEmpty())
         return invalidRuns(RunJsonText::tr("the file is corrupt"));
     QList<SavedRun> runs;
+    std::optional<Recording> compared;
+    const auto corruptRun = [&runs] { return invalidRuns(RunJsonText::tr("run %1 is corrupt").arg(runs.size() + 1)); };
     for (const auto &entry : stored) {
-        const auto run = runFromJson(entry.toObject(), runs.size() + 1, chunks, keepsEvents);
+        QJsonObject object = entry.toObject();
+        const QJsonValue mark = object.take(u"comparedWithNext");
+        const auto run = runFromJson(object, runs.size() + 1, chunks, keepsEvents);
         if (!run)
             return run.error();
-        runs.append(*run);
+        const bool canCompare = object.contains(u"events") && !run->recording.experiment.isTraffic();
+        if (mark.isUndefined() && (!compared || canCompare))
+            runs.emplaceBack(*run).comparedRun = std::exchange(compared, std::nullopt);
+        else if (mark.toBool() && !compared && canCompare)
+            compared = run->recording;
+        else
+            return corruptRun();
     }
+    if (compared)
+        return corruptRun();
     return runs;
 }
 
@@ -220,19 +232,22 @@ std::optional<QByteArray> runsToJson(const QList<SavedRun> &runs, qsizetype maxB
 {
     QByteArray text = R"({"runs":[)";
     const auto addEntry = [&text](const QByteArray &entry) { text.append(text.endsWith('[') ? "" : ",").append(entry); };
-    for (SavedRun run : runs) {
-        if (run.isText()) {
-            addEntry(R"({"text":)" + compactText(jsonOf(StoredTextSlide{run})) + '}');
-            continue;
-        }
-        addEntry(R"({"events":[)");
+    const auto addRun = [&](SavedRun run, const QByteArray &opening) {
+        addEntry(opening + R"("events":[)");
         for (const Event &event : std::as_const(run.recording.events)) {
             addEntry(compactText(jsonOf(event)));
             if (text.size() > maxBytes)
-                return std::nullopt;
+                return false;
         }
         run.recording.file = QFileInfo(run.recording.file).fileName();
         text += "]," + compactText(jsonOf(run)).mid(1); // The other fields and the closing brace.
+        return true;
+    };
+    for (const SavedRun &run : runs) {
+        if (run.isText())
+            addEntry(R"({"text":)" + compactText(jsonOf(StoredTextSlide{run})) + '}');
+        else if ((run.comparedRun && !addRun({*run.comparedRun}, R"({"comparedWithNext":true,)")) || !addRun(run, "{"))
+            return std::nullopt;
     }
     text += "]}";
     return text.size() > maxBytes ? std::nullopt : std::optional(text);

@@ -17,6 +17,9 @@ struct SlideOptions
     bool showsStorage = false;
     bool isOptional = false; ///< A presenter who is short of time can skip it.
     bool runsLive = false;   ///< A presentation executes it again instead of replaying its events.
+    /// The selected request of a run with many, or -1. Requests are counted from 0, in the order in which clients first sent
+    /// them.
+    int request = -1;
     bool operator==(const SlideOptions &) const = default;
 };
 
@@ -48,6 +51,7 @@ void fields(Archive &archive, SlideOptions &options)
     archive(u"storage", options.showsStorage);
     archive(u"optional", options.isOptional);
     archive(u"live", options.runsLive);
+    archive(u"request", options.request, -1);
 }
 
 } // namespace retrylab

@@ -135,6 +135,37 @@ private Q_SLOTS:
         QVERIFY(!withCut(unreadable, R"({"ops":"many"})"));
     }
 
+    void selectionAndComparisonNeedVersion7()
+    {
+        const auto old = loadRuns(QStringLiteral(RETRYLAB_SOURCE_DIR "/tests/support/runs-of-format-1.retrylab"));
+        QVERIFY(old);
+        SavedRun selected = old->at(0), pair = old->at(1);
+        QVERIFY(!pair.comparedRun);
+        selected.options.emplace();
+        QVERIFY(writeRuns({selected}).startsWith("retrylab-runs 4\n"));
+        QCOMPARE(readRuns(writeRuns({selected}), {})->at(0).options->request, -1);
+
+        selected.options->request = 0;
+        pair.comparedRun = old->at(2).recording;
+        pair.comparedRun->file = "/private/lab.sqlite";
+        for (const SavedRun &step : {selected, pair})
+            QVERIFY(writeRuns({step}).startsWith("retrylab-runs 7\n"));
+        const auto bytes = runFileData({pair, selected}, {});
+        QVERIFY(bytes);
+        const auto read = readRuns(*bytes, {});
+        QVERIFY(read && read->size() == 2 && read->at(0).comparedRun && !read->at(1).comparedRun);
+        QCOMPARE(read->at(0).comparedRun->file, "lab.sqlite");
+        QCOMPARE(endOf(*read->at(0).comparedRun).verdict(), Verdict::Duplicate);
+        QCOMPARE(read->at(1).options->request, 0);
+        QCOMPARE(writeRuns(*read), *bytes);
+
+        // The second run is missing, is a text slide, or begins another comparison.
+        for (const QList<SavedRun> &rest : {QList<SavedRun>(), QList{SavedRun()}, QList{pair}}) {
+            QByteArray json = runsToJson(QList{selected} + rest, maxRunFileBytes).value();
+            QVERIFY(!runsFromJson(json.replace(R"({"runs":[{)", R"({"runs":[{"comparedWithNext":true,)")));
+        }
+    }
+
     FULL_ONLY void manyEventsAreSmall()
     {
         LabTest lab;
@@ -163,7 +194,7 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("bytes");
         QTest::newRow("nothing") << QByteArray();
         QTest::newRow("something else") << QByteArray("SQLite format 3");
-        QTest::newRow("a newer version") << QByteArray(good).replace("runs 2", "runs 7");
+        QTest::newRow("a newer version") << QByteArray(good).replace("runs 2", "runs 8");
         QTest::newRow("no version") << QByteArray(good).replace("runs 2", "runs x");
         QTest::newRow("the half of it") << good.first(good.size() / 2);
         QTest::newRow("another byte in the middle") << QByteArray(good).replace(good.size() / 2, 1, "~~");
