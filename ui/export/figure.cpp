@@ -40,16 +40,17 @@ constexpr double kPixelsPerMm = 96 / 25.4;
 constexpr qreal kStillReadable = 0.6; ///< Times the usual size.
 constexpr qreal kColumnScale = 7.05 / 9; ///< The usual size is 9 pt, and a printed column needs at least 7 pt.
 constexpr qreal kSlideLines = 50; ///< The least width of a slide, in lines of text.
-constexpr int kSlideTableRows = 6;
+constexpr int kSlideTableRows = 6, kTrafficTableRows = 6;
 constexpr std::array kParts{FigurePart::KillPointResults, FigurePart::Chaos, FigurePart::Periods, FigurePart::Rail, FigurePart::Inside, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix,
                             FigurePart::Why, FigurePart::Order, FigurePart::Endings, FigurePart::Layers,
-                            FigurePart::Grid, FigurePart::Levels};
+                            FigurePart::Grid, FigurePart::Levels, FigurePart::Verdict};
 
 } // namespace
 
 QString figurePartId(FigurePart part)
 {
     switch (part) {
+    case FigurePart::Verdict: return QStringLiteral("verdict");
     case FigurePart::KillPointResults: return QStringLiteral("fates");
     case FigurePart::Periods: return QStringLiteral("periods");
     case FigurePart::Rail: return QStringLiteral("rail");
@@ -99,6 +100,8 @@ double figurePresetWidthMm(FigurePreset preset)
 /// The notes explain in their own words, and few are about files.
 bool isUsualPart(FigurePart part, const FigureContent &content)
 {
+    if (content.showsComparison())
+        return part == FigurePart::Timeline || part == FigurePart::Tables;
     if (part == FigurePart::Layers)
         return content.run && content.showsLayers.value_or(content.run->experiment.fault.cutsPower());
     return part != FigurePart::Inside && part != FigurePart::Why;
@@ -110,6 +113,16 @@ QList<PlacedText> userTextsOf(const Experiment &experiment)
             {FigureText::tr("scope"), experiment.request.scope},
             {FigureText::tr("request ID"), experiment.request.rid},
             {FigureText::tr("payload"), experiment.request.payload}};
+}
+
+FigureContent figureContentOf(const SavedRun &step)
+{
+    FigureContent content;
+    content.run = step.recording;
+    content.request = step.options ? step.options->request : -1;
+    if (step.comparedRun)
+        content.columns = content.clock.emplace(*step.comparedRun, step.recording).columnCount();
+    return content;
 }
 
 Figure::Figure(const FigureContent &content, const FigureOptions &options)
@@ -131,7 +144,7 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
         addPeriods(content);
     if (content.run)
         addRun(content, parts, options);
-    if (content.clock)
+    if (content.showsComparison())
         addTwoRuns(content, parts, options.masked);
     if (parts.contains(FigurePart::Order)) {
         auto view = std::make_unique<InterleavingView>();
@@ -248,6 +261,8 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
     for (qsizetype i = 0; i < count; ++i)
         moment.apply(run.events[i]);
 
+    if (parts.contains(FigurePart::Verdict))
+        addVerdict(run, count);
     if (parts.contains(FigurePart::Rail))
         addRails(content, moment);
     if (parts.contains(FigurePart::Inside)) {
@@ -257,10 +272,10 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
             track->setKill(FileOpTrack::Place{*place.step(), *place.fileOp()});
         add(std::make_unique<PanelBlock>(m_look, std::move(track)));
     }
-    if (parts.contains(FigurePart::Timeline))
-        add(std::make_unique<TimelineBlock>(m_look, run, content.position, content.fileName, content.showsHistogram, options.timelinePage));
-    if (parts.contains(FigurePart::Tables))
-        addTables(moment);
+    if (parts.contains(FigurePart::Timeline) && !content.showsComparison())
+        add(std::make_unique<TimelineBlock>(m_look, run, content, options.timelinePage));
+    if (parts.contains(FigurePart::Tables) && !content.showsComparison())
+        addTables(moment, run.experiment.isTraffic() ? content.request : -1);
     if (parts.contains(FigurePart::Matrix))
         addMatrix(content);
     if (parts.contains(FigurePart::Why)) {
@@ -269,6 +284,18 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
         for (const QString &paragraph : why.lines())
             add(std::make_unique<TextBlock>(m_look, paragraph, TextBlock::Rank::Plain));
     }
+}
+
+void Figure::addVerdict(const Recording &run, qsizetype count)
+{
+    Timeline timeline;
+    timeline.start(run.experiment);
+    for (const Event &event : run.events.mid(0, count))
+        timeline.append(event);
+    const Headline headline = headlineAt(timeline, timeline.events().size(), timeline.latest());
+    add(std::make_unique<TextBlock>(m_look, headline.text, TextBlock::Rank::Heading));
+    if (timeline.latest().hasEnded() && !headline.detail.isEmpty())
+        add(std::make_unique<TextBlock>(m_look, headline.detail, TextBlock::Rank::Plain));
 }
 
 /// One above the other, each with its name, what it says and its tables.
@@ -327,8 +354,9 @@ void Figure::addRails(const FigureContent &content, const Moment &moment)
 }
 
 /// Those of the lab file, and below them what the design has outside of jobs and requests.
-void Figure::addTables(const Moment &moment)
+void Figure::addTables(const Moment &moment, int request)
 {
+    const int maxRows = moment.experiment().isTraffic() ? kTrafficTableRows : m_maxRunRows;
     using Table = RowsModel::Table;
     for (const auto &row : {QList{Table::Jobs, Table::Requests}, ShownTable::outsideOf(moment)}) {
         std::vector<std::unique_ptr<FigureBlock>> tables;
@@ -337,7 +365,7 @@ void Figure::addTables(const Moment &moment)
             m_look.dress(*panel);
             panel->show(moment);
             const QTableView *view = panel->view();
-            const QList<int> rows = chooseRows(*static_cast<const RowsModel *>(view->model()), moment, m_maxRunRows);
+            const QList<int> rows = chooseRows(*static_cast<const RowsModel *>(view->model()), moment, maxRows, request);
             tables.push_back(std::make_unique<TableBlock>(m_look, std::move(panel), view, view->objectName(), rows));
         }
         if (!tables.empty())

@@ -15,6 +15,10 @@ bool isUsualPart(FigurePart part, const FigureContent &content); ///< Whether it
 /// The design titles and the request.
 QList<PlacedText> userTextsOf(const Experiment &experiment);
 
+struct SavedRun;
+/// The end of a lecture's step, with its selected request or its comparison.
+FigureContent figureContentOf(const SavedRun &step);
+
 /// The usual places for a figure.
 enum class FigurePreset {
     Page,   ///< The text width of an A4 page.
@@ -71,7 +75,8 @@ private:
     void addRun(const FigureContent &content, const QList<FigurePart> &parts, const FigureOptions &options);
     void addTwoRuns(const FigureContent &content, const QList<FigurePart> &parts, bool isMasked);
     void addRails(const FigureContent &content, const Moment &moment);
-    void addTables(const Moment &moment);
+    void addVerdict(const Recording &run, qsizetype count);
+    void addTables(const Moment &moment, int request = -1);
     void addList(std::unique_ptr<QListWidget> list, const QString &title);
     void addMatrix(const FigureContent &content);
     void addLevels(const QList<LevelCell> &cells, bool isMasked);

@@ -215,7 +215,7 @@ Result<Drawn> loadSavedRun(const QString &typedPath, int number)
     if (saved.isText())
         return badArgument(CommandLineText::tr("step %1 is a text slide; choose a run with --run").arg(number));
     Drawn drawn;
-    drawn.content.run = saved.recording;
+    drawn.content = figureContentOf(saved);
     drawn.content.title = saved.name.isEmpty() ? nameOf(saved.recording) : saved.name;
     drawn.caption = saved.words;
     return drawn;

@@ -25,8 +25,17 @@ bool isOfCurrentRequest(const Origin &origin, const Moment &moment)
 
 } // namespace
 
-QList<int> chooseRows(const RowsModel &table, const Moment &moment, int count)
+QList<int> chooseRows(const RowsModel &table, const Moment &moment, int count, int request)
 {
+    QList<int> selected;
+    for (int i = 0; request >= 0 && i < table.rowCount(); ++i) {
+        const Origin &origin = table.rowAt(i).origin;
+        if (origin.hasKey() && moment.assessment().indexOf({origin.scope, origin.rid, {}}) == request)
+            selected << i;
+    }
+    if (!selected.isEmpty())
+        return selected.mid(0, count);
+
     using Priority = std::tuple<bool, bool, bool, QString, int>; // Lowest first.
     QList<Priority> priorities;
     for (int i = 0; i < table.rowCount(); ++i) {

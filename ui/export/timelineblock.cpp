@@ -18,11 +18,13 @@ constexpr qreal kPageAspect = 0.52;     ///< Height by width of a slide without 
 constexpr qreal kMinPageScale = 0.8;
 } // namespace
 
-TimelineBlock::TimelineBlock(const FigureLook &look, const Recording &recording, qsizetype position, QString fileName,
-                             std::optional<bool> showsHistogram, std::optional<int> page)
+TimelineBlock::TimelineBlock(const FigureLook &look, const Recording &recording, const FigureContent &content,
+                             std::optional<int> page)
     : m_look(look), m_font(look.font), m_timeline(false), m_model(&m_timeline),
-      m_position(position == kNoPosition || position >= recording.events.size() ? SceneState::end : position),
-      m_fileName(std::move(fileName)), m_traffic{recording.baseline, showsHistogram}, m_page(page)
+      m_position(content.position == kNoPosition || content.position >= recording.events.size() ? SceneState::end
+                                                                                                : content.position),
+      m_request(content.request), m_fileName(content.fileName), m_traffic{recording.baseline, content.showsHistogram},
+      m_page(page)
 {
     m_timeline.start(recording.experiment);
     for (const Event &event : recording.events)
@@ -46,7 +48,8 @@ qreal TimelineBlock::heightFor(qreal width)
                               .traffic = m_traffic,
                               .keepsTransactionsWhole = true,
                               .overflow = Overflow::Pages,
-                              .page = m_page.value_or(0)});
+                              .page = m_page.value_or(0)},
+                             m_request);
     return std::max(0.0, std::ceil(m_scene.pixelSize().height()));
 }
 

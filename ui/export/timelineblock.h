@@ -7,13 +7,14 @@
 
 namespace retrylab {
 
+struct FigureContent;
+
 /// The diagram of a whole run. A long run wraps or is summarised, unless one page of it is wanted.
 class TimelineBlock : public FigureBlock
 {
 public:
-    /// `position` is the moment to mark, or kNoPosition. For `page`, see FigureOptions::timelinePage.
-    TimelineBlock(const FigureLook &look, const Recording &recording, qsizetype position, QString fileName,
-                  std::optional<bool> showsHistogram, std::optional<int> page);
+    /// `recording` is the run of `content`, which may have been masked. For `page`, see FigureOptions::timelinePage.
+    TimelineBlock(const FigureLook &look, const Recording &recording, const FigureContent &content, std::optional<int> page);
     Q_DISABLE_COPY_MOVE(TimelineBlock) // The model points to the timeline.
     ~TimelineBlock() override = default;
 
@@ -30,6 +31,7 @@ private:
     Timeline m_timeline;
     TimelineModel m_model;
     qsizetype m_position;
+    int m_request;
     QString m_fileName;
     TrafficOptions m_traffic;
     std::optional<int> m_page;

@@ -7,6 +7,7 @@ namespace retrylab {
 QString figurePartLabel(FigurePart part)
 {
     switch (part) {
+    case FigurePart::Verdict: return FigureText::tr("Verdict");
     case FigurePart::KillPointResults: return FigureText::tr("Step diagram with outcomes");
     case FigurePart::Periods: return FigureText::tr("Retention period and retry window");
     case FigurePart::Rail: return FigureText::tr("Steps and kill point");
@@ -34,6 +35,8 @@ QString figureTitle(const Design &design)
 QList<FigurePart> FigureContent::parts() const
 {
     QList<FigurePart> parts;
+    if (run && run->experiment.isTraffic())
+        parts << FigurePart::Verdict;
     if (!fates.isEmpty())
         parts << FigurePart::KillPointResults;
     if (!chaos.isEmpty())
@@ -42,7 +45,7 @@ QList<FigurePart> FigureContent::parts() const
         parts << FigurePart::Periods;
     if (run)
         parts << FigurePart::Rail << FigurePart::Inside << FigurePart::Timeline << FigurePart::Tables << FigurePart::Layers;
-    if (clock)
+    else if (clock)
         parts << FigurePart::Timeline << FigurePart::Tables;
     if (!cases.isEmpty())
         parts << FigurePart::Matrix;

@@ -15,6 +15,7 @@ namespace retrylab {
 
 /// The parts of a figure, from top to bottom.
 enum class FigurePart {
+    Verdict,
     KillPointResults,
     Chaos,
     Periods,
@@ -49,6 +50,7 @@ struct FigureContent
     QString title;                    ///< The default title. May be empty.
     std::optional<Recording> run;     ///< For the rail, timeline, tables and explanation.
     qsizetype position = kNoPosition; ///< The moment that they show. kNoPosition is the end, unmarked.
+    int request = -1;                 ///< See SlideOptions::request.
     QString fileName;
     std::optional<bool> showsHistogram;  ///< See TrafficOptions.
     std::optional<bool> showsLayers;     ///< Whether the storage layers are drawn by default. Unset: for a power cut.
@@ -65,6 +67,8 @@ struct FigureContent
     QList<LevelCell> levels;
     QList<ChaosSample> chaos; ///< One random search. Its times are measured, and never masked.
 
+    /// With both `run` and `clock`, the comparison replaces the timeline and tables of the finished run.
+    bool showsComparison() const { return clock && position == kNoPosition; }
     QList<FigurePart> parts() const;
 };
 
