@@ -77,11 +77,16 @@ QString retrySetting(RetryAs retryAs)
 
 QList<NamedSetting> settingsWithControls(const Experiment &e)
 {
+    const Experiment usual;
+    const bool isAboutDurability = (e.fault.place && e.fault.cutsPower()) || e.cutAfterRequests > 0 ||
+                                   e.file.synchronous != usual.file.synchronous;
+    const bool isAboutJournal = e.file.journal != usual.file.journal || e.fault.place.fileOp() ||
+                                (e.clients > 1 && e.design.steps.contains(Step::BeginDeferred));
     return {{SettingsText::tr("Design"), e.design.title()},
-            {SettingsText::tr("Clients"), clientsSetting(e)},
-            {SettingsText::tr("Failure"), failureSetting(e), e.fault.place || e.cutAfterRequests == 0},
-            {u"journal"_s, journalWord(e.file.journal)},
-            {u"synchronous"_s, synchronousWord(e.file.synchronous)}};
+            {SettingsText::tr("Clients"), clientsSetting(e), e.clients > 1 || e.isTraffic()},
+            {SettingsText::tr("Failure"), failureSetting(e), bool(e.fault.place)},
+            {u"journal"_s, journalWord(e.file.journal), isAboutDurability || isAboutJournal},
+            {u"synchronous"_s, synchronousWord(e.file.synchronous), isAboutDurability}};
 }
 
 /// Every experiment gets the same entries in the same order.
