@@ -36,6 +36,7 @@ desktop-file-utils: validates the desktop file
 appstream: validates the AppStream metadata
 fonts-noto-color-emoji: a colour font for the export tests
 poppler-utils: renders exported PDFs in tests
+pandoc: converts the editable notes in tests
 nodejs: runs the JavaScript tests
 chromium: runs the browser tests'
 if [ "$preset" = windows ]; then

@@ -724,7 +724,7 @@ CommandSpec lectureRow()
         .summary = CommandLineText::tr("export a lecture as slides, notes, a worksheet, figures or a web page"),
         .description = CommandLineText::tr("Exports a lecture. Slides are 16:9, with a question and an answer for each run. A "
                                            "worksheet NAME.pdf gets its answer key in NAME-answers.pdf. Notes are a folder with "
-                                           "notes.md and its figures."),
+                                           "notes.md for PowerPoint, handout.md for Word, and their figures."),
         .example = u"-o slides.pdf"_s,
         .options = {pathArgument(u"file"_s, u"FILE"_s,
                                  CommandLineText::tr("A file of saved runs. Default: the supplied lecture."), false),

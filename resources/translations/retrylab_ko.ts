@@ -1914,10 +1914,6 @@
         <translation>강의를 슬라이드, 노트, 학습지, 그림 또는 웹 페이지로 내보내기</translation>
     </message>
     <message>
-        <source>Exports a lecture. Slides are 16:9, with a question and an answer for each run. A worksheet NAME.pdf gets its answer key in NAME-answers.pdf. Notes are a folder with notes.md and its figures.</source>
-        <translation>강의를 내보냅니다. 슬라이드는 16:9이며 실행마다 질문과 답이 한 장씩 나옵니다. 학습지 NAME.pdf의 정답지는 NAME-answers.pdf에 저장됩니다. 노트는 notes.md와 그림이 든 폴더입니다.</translation>
-    </message>
-    <message>
         <source>Output file, or a folder for figures or notes.</source>
         <translation>출력 파일. 그림과 노트는 폴더를 지정합니다.</translation>
     </message>
@@ -1952,6 +1948,10 @@
     <message>
         <source>To finish, grade a folder with these students: %1</source>
         <translation>마저 채점하려면 다음 학생만 모은 폴더를 채점하세요: %1</translation>
+    </message>
+    <message>
+        <source>Exports a lecture. Slides are 16:9, with a question and an answer for each run. A worksheet NAME.pdf gets its answer key in NAME-answers.pdf. Notes are a folder with notes.md for PowerPoint, handout.md for Word, and their figures.</source>
+        <translation>강의를 내보냅니다. 슬라이드는 16:9이며 실행마다 질문과 답이 한 장씩 나옵니다. 학습지 NAME.pdf의 정답지는 NAME-answers.pdf에 저장됩니다. 노트는 PowerPoint용 notes.md, Word용 handout.md와 그림이 든 폴더입니다.</translation>
     </message>
 </context>
 <context>
@@ -3648,6 +3648,10 @@ email</source>
         <source>question</source>
         <translation>문제</translation>
     </message>
+    <message>
+        <source>Verdict</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>FileOp</name>
@@ -4959,44 +4963,12 @@ email</source>
         <translation>실행의 타임라인입니다.</translation>
     </message>
     <message>
-        <source>Steps</source>
-        <translation>단계</translation>
-    </message>
-    <message>
-        <source>Answer: %1</source>
-        <translation>정답: %1</translation>
-    </message>
-    <message>
         <source>Result</source>
         <translation>결과</translation>
     </message>
     <message>
-        <source>Timeline</source>
-        <translation>타임라인</translation>
-    </message>
-    <message>
-        <source>Storage layers</source>
-        <translation>저장 계층</translation>
-    </message>
-    <message>
-        <source>Scoreboard</source>
-        <translation>집계표</translation>
-    </message>
-    <message>
         <source>Rows in %1: %2</source>
         <translation>%1 테이블: %2행</translation>
-    </message>
-    <message>
-        <source>The timeline of the run, continued.</source>
-        <translation>실행 타임라인(계속).</translation>
-    </message>
-    <message>
-        <source>Timeline, part %1 of %2</source>
-        <translation>타임라인 (%1/%2)</translation>
-    </message>
-    <message>
-        <source>Question</source>
-        <translation>질문</translation>
     </message>
     <message>
         <source>Run</source>
@@ -5009,6 +4981,14 @@ email</source>
     <message>
         <source>A crash can happen at any kill point.</source>
         <translation>어느 종료 지점에서든 장애가 일어날 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>%1 (continued)</source>
+        <translation>%1 (계속)</translation>
+    </message>
+    <message>
+        <source>Two timelines. A: %1. B: %2.</source>
+        <translation>타임라인 두 개입니다. A: %1. B: %2.</translation>
     </message>
 </context>
 <context>
@@ -5044,6 +5024,14 @@ email</source>
     <message>
         <source>Page %1 of %2</source>
         <translation>%1 / %2쪽</translation>
+    </message>
+    <message>
+        <source>Step %1 of the lecture</source>
+        <translation>강의 %1단계</translation>
+    </message>
+    <message>
+        <source>The tables %1:</source>
+        <translation>%1의 테이블:</translation>
     </message>
 </context>
 <context>
@@ -8725,6 +8713,93 @@ email</source>
     <message>
         <source>When is it safe to retry?</source>
         <translation>언제 재시도해도 안전할까요?</translation>
+    </message>
+</context>
+<context>
+    <name>SlideAnswer</name>
+    <message>
+        <source>1 email</source>
+        <translation>메일 1통</translation>
+    </message>
+    <message>
+        <source>%1 emails</source>
+        <translation>메일 %1통</translation>
+    </message>
+    <message>
+        <source>1 charge</source>
+        <translation>결제 1건</translation>
+    </message>
+    <message>
+        <source>%1 charges</source>
+        <translation>결제 %1건</translation>
+    </message>
+    <message>
+        <source>1 job</source>
+        <translation>작업 1개</translation>
+    </message>
+    <message>
+        <source>%1 jobs</source>
+        <translation>작업 %1개</translation>
+    </message>
+    <message>
+        <source>The run does not crash.</source>
+        <translation>이 실행에는 강제 종료가 없습니다.</translation>
+    </message>
+    <message>
+        <source>1 record</source>
+        <translation>완료 기록 1개</translation>
+    </message>
+    <message>
+        <source>%1 records</source>
+        <translation>완료 기록 %1개</translation>
+    </message>
+    <message>
+        <source>The crash leaves %1 and %2.</source>
+        <translation>강제 종료 직후 %1, %2입니다.</translation>
+    </message>
+    <message>
+        <source>The database is corrupt.</source>
+        <translation>데이터베이스가 손상됩니다.</translation>
+    </message>
+    <message>
+        <source>The last reply is %1.</source>
+        <translation>마지막 응답은 %1입니다.</translation>
+    </message>
+    <message>
+        <source>The client gets no reply.</source>
+        <translation>클라이언트는 응답을 받지 못합니다.</translation>
+    </message>
+    <message>
+        <source>Each request took effect once.</source>
+        <translation>모든 요청이 한 번씩 반영되었습니다.</translation>
+    </message>
+    <message>
+        <source>At least one request was duplicated.</source>
+        <translation>중복 처리된 요청이 있습니다.</translation>
+    </message>
+    <message>
+        <source>At least one request was lost.</source>
+        <translation>유실된 요청이 있습니다.</translation>
+    </message>
+    <message>
+        <source>The worst outcome is “%1”.</source>
+        <translation>최악의 결과는 “%1”입니다.</translation>
+    </message>
+    <message>
+        <source>The first request of client %1 ends with %2.</source>
+        <translation>클라이언트 %1의 첫 요청 결과는 %2입니다.</translation>
+    </message>
+    <message>
+        <source>The worst case leaves %1.</source>
+        <translation>최악의 결과는 %1입니다.</translation>
+    </message>
+    <message>
+        <source>The run ends with %1.</source>
+        <translation>최종 결과는 %1입니다.</translation>
+    </message>
+    <message>
+        <source>right after the crash</source>
+        <translation>강제 종료 직후</translation>
     </message>
 </context>
 <context>

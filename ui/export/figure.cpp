@@ -167,6 +167,12 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
     layOut(options);
 }
 
+Figure::Figure(std::unique_ptr<FigureBlock> block, qreal width, Scheme scheme)
+    : m_look(scheme), m_maxRunRows(0), m_size(width, block->heightFor(width))
+{
+    m_blocks.push_back({std::move(block), QRectF({}, m_size)});
+}
+
 void Figure::add(std::unique_ptr<FigureBlock> block)
 {
     m_blocks.push_back({std::move(block), {}});

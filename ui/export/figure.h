@@ -52,6 +52,8 @@ class Figure
 {
 public:
     Figure(const FigureContent &content, const FigureOptions &options);
+    /// One block that fills the figure.
+    Figure(std::unique_ptr<FigureBlock> block, qreal width, Scheme scheme);
     Figure(Figure &&) = default;
     Figure &operator=(Figure &&) = default;
 

@@ -4,6 +4,8 @@
 #include "cli/output.h"
 #include "cli/saverun.h"
 #include "export/lecture/chapterlecture.h"
+#include "export/lecture/lecturehandout.h"
+#include "export/lecture/lecturenotes.h"
 #include "export/lecture/slide.h"
 #include "export/lecturefiles.h"
 #include "export/lecturepages.h"
@@ -130,18 +132,15 @@ QList<Error> writeLecture(const QList<SavedRun> &runs, const QString &kind, cons
                            figureData(lectureFigure(runs[number - 1], number, scheme, preset), format, scale));
         }
     } else if (kind == u"notes") {
-        const auto addFigures = [&](qsizetype index, NotesFigure which) {
-            const QString part = QStringList{u"steps"_s, u"timeline"_s, u"storage"_s}.at(int(which));
-            QStringList names;
-            for (const Figure &figure : notesFigures(runs[index], index + 1, which, scheme, preset)) {
-                const QString page = names.isEmpty() ? QString() : u"-%1"_s.arg(names.size() + 1);
-                names << figureFileName(index + 1, runs.size(), format, part + page);
-                output.add(QDir(path).filePath(names.constLast()), figureData(figure, format, scale));
-            }
-            return names;
+        const auto addFigure = [&](qsizetype index, NotesFigure which) {
+            QString name = figureFileName(index + 1, runs.size(), format, notesFigureId(which));
+            output.add(QDir(path).filePath(name),
+                       figureData(notesFigure(runs[index], index + 1, which, scheme, preset), format, scale));
+            return name;
         };
-        const QByteArray notes = lectureNotes(runs, addFigures).toUtf8();
-        output.add(QDir(path).filePath(u"notes.md"_s), notes);
+        const QString notes = lectureNotes(runs, addFigure), handout = lectureHandout(runs, addFigure);
+        output.add(QDir(path).filePath(u"notes.md"_s), notes.toUtf8());
+        output.add(QDir(path).filePath(u"handout.md"_s), handout.toUtf8());
     } else if (kind == u"worksheet") {
         output.add(path, pdfData(lectureWorksheet(runs)));
         output.add(answerKeyPath(path), pdfData(lectureAnswerKey(runs)));

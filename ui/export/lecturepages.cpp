@@ -3,6 +3,7 @@
 #include "export/lecture/settingstext.h"
 #include "export/lecture/slide.h"
 #include "export/pagecolumn.h"
+#include "export/slidepicture.h"
 #include "narration/prediction.h"
 #include "support/i18n/contexts.h"
 
@@ -23,7 +24,8 @@ struct LecturePagesText
 
 constexpr QSizeF kSlideSize(1280, 720), kPaperSize(794, 1123);
 constexpr qreal kSlideMargin = 48, kSlideTop = 28, kSlideBottom = kSlideSize.height() - kSlideTop - 12, kPaperMargin = 56;
-constexpr double kEnlargedWidthMm = 200; ///< A page of a timeline is laid out at this width, then enlarged to fill a slide.
+constexpr qreal kSlideWidth = kSlideSize.width() - 2 * kSlideMargin, kPaperWidth = kPaperSize.width() - 2 * kPaperMargin;
+constexpr QSizeF kHalfSlideSize(565, 475); ///< A column of Pandoc's PowerPoint template.
 
 QString questionText(const Slide &slide)
 {
@@ -60,13 +62,9 @@ QList<FigurePart> panelsOf(const SlideOptions &options, const Recording &run)
     return parts;
 }
 
-void addEvidence(PageColumn &page, const Recording &run, const SlideOptions &options, qsizetype position, qreal height)
+Figure figureOfPicture(SlidePicture picture, qreal width, Scheme scheme)
 {
-    const QList<FigurePart> parts = panelsOf(options, run);
-    if (options.showsStorage && !parts.isEmpty())
-        page.addFigures(run, parts, FigurePart::Layers, position, height);
-    else
-        page.addFigure(run, parts.isEmpty() ? QList{FigurePart::Layers} : parts, position, height);
+    return {std::make_unique<SlidePicture>(std::move(picture)), width, scheme};
 }
 
 QString runPlace(qsizetype number)
@@ -81,6 +79,8 @@ QList<PlacedText> userTextsOfRun(const SavedRun &run, qsizetype number)
                             {FigureText::tr("question"), run.question},
                             {FigureText::tr("conclusion"), run.conclusion}};
     texts += userTextsOf(run.recording.experiment);
+    if (run.comparedRun)
+        texts += userTextsOf(run.comparedRun->experiment);
     for (PlacedText &text : texts)
         text.place = u"%1, %2"_s.arg(runPlace(number), text.place);
     return texts;
@@ -90,19 +90,22 @@ QList<PlacedText> userTextsOfRun(const SavedRun &run, qsizetype number)
 Document paginate(const PageColumn &heading, const QList<SavedRun> &runs,
                   const std::function<void(PageColumn &, const Slide &, const SavedRun &)> &fill)
 {
-    const PageColumn empty(Scheme::Print, kPaperSize.width() - 2 * kPaperMargin);
+    const PageColumn empty(Scheme::Print, kPaperWidth);
     Document document{lectureTitle(runs), kPaperSize};
     QList<PageColumn> pages{empty};
     pages.last().addText(document.title, {22, 1, QFont::Bold});
     pages.last().addColumn(heading);
     pages.last().addSpace(14);
+    int number = 0;
     for (qsizetype i = 0; i < runs.size(); ++i) {
         document.userTexts += userTextsOfRun(runs[i], i + 1);
         if (runs[i].isText())
             continue;
         const Slide slide = printedSlideOf(runs[i]);
         PageColumn item = empty;
-        item.addText(u"%1. %2"_s.arg(i + 1).arg(markedTitle(slide.title, slide.options)), {15, 2, QFont::Bold});
+        item.addText(u"%1. %2"_s.arg(++number).arg(markedTitle(slide.title, slide.options)), {15, 2, QFont::Bold});
+        if (number != i + 1)
+            item.addText(LecturePagesText::tr("Step %1 of the lecture").arg(i + 1), {11, 1});
         fill(item, slide, runs[i]);
         if (pages.last().height() + item.height() > kPaperSize.height() - 2 * kPaperMargin)
             pages << empty;
@@ -130,35 +133,32 @@ PageColumn textPage(const PageColumn &empty, const Slide &slide, const QString &
     return page;
 }
 
-PageColumn questionPage(const PageColumn &empty, const Slide &slide, const SavedRun &run, const QString &number)
+PageColumn questionPage(Scheme scheme, const Slide &slide, const SavedRun &run, const QString &number)
 {
-    PageColumn page = empty, poll = empty;
+    PageColumn page(scheme, kSlideWidth), poll = page;
     page.addText(number, {18, 1});
     page.addText(markedTitle(slide.title, slide.options), {44, 1, QFont::Bold});
     page.addText(slide.caption, {26, 3});
     page.addText(settingsText(run), {19, 2});
     poll.addText(questionText(slide), {28, 2, QFont::Bold});
     poll.addText(choicesText(slide), {28, 1});
-    const qreal room = kSlideBottom - 12 - page.height() - poll.height();
-    if (slide.askedAt > 1) {
-        Recording soFar = run.recording; // Later events would take room, and their lanes would hint at the answer.
-        soFar.events = soFar.events.mid(0, slide.askedAt);
-        addEvidence(page, soFar, slide.options, slide.askedAt, room);
-    } else {
-        page.addFigure(run.recording, {FigurePart::Rail}, 1, room);
-    }
+    const QSizeF room(kSlideWidth, kSlideBottom - 28 - page.height() - poll.height());
+    page.addFigure(figureOfPicture(SlidePicture::ofQuestion(run, scheme, room), kSlideWidth, scheme));
+    page.addSpace(16);
     page.addColumn(poll);
     return page;
 }
 
-PageColumn answerPage(const PageColumn &empty, const Slide &slide, const SavedRun &run, const QString &number)
+PageColumn answerPage(Scheme scheme, const Slide &slide, const SavedRun &run, const QString &number)
 {
-    PageColumn page = empty;
-    page.addText(u"%1 · %2"_s.arg(number, slide.prediction ? wordsOf(*slide.prediction).first : slide.title), {20, 1});
-    if (slide.prediction)
-        page.addText(answerText(slide, run), {48, 1, QFont::Bold});
-    page.addText(slide.conclusion, slide.prediction ? PageColumn::TextStyle{26, 2} : PageColumn::TextStyle{34, 3, QFont::Bold});
-    addEvidence(page, run.recording, slide.options, kNoPosition, kSlideBottom - page.height());
+    const SlideAnswer answer = slideAnswerOf(run);
+    PageColumn page(scheme, kSlideWidth);
+    page.addText(u"%1 · %2"_s.arg(number, slide.title), {18, 1});
+    page.addText(answer.title, {44, 1, QFont::Bold});
+    page.addText(answer.explanation, {26, 2});
+    page.addSpace(8);
+    const QSizeF room(kSlideWidth, kSlideBottom - 12 - page.height());
+    page.addFigure(figureOfPicture(SlidePicture::ofAnswer(run, answer, scheme, room), kSlideWidth, scheme));
     return page;
 }
 
@@ -173,53 +173,27 @@ FigureOptions optionsFor(const QList<FigurePart> &parts, Scheme scheme, FigurePr
     return options;
 }
 
-Figure figureOfRun(const SavedRun &run, qsizetype number, const FigureOptions &options)
+Figure withOrigin(Figure figure, const SavedRun &run, qsizetype number)
 {
-    FigureContent content;
-    content.run = run.recording;
-    Figure figure(content, options);
     figure.setOrigin(runPlace(number), userTextsOfRun(run, number));
     return figure;
 }
 
-/// The pages of a timeline that would be illegible on one slide. Empty for any other.
-std::vector<Figure> timelinePages(const SavedRun &run, qsizetype number, Scheme scheme, double widthMm)
+Figure paperFigure(const Recording &run, FigurePart part, qsizetype position)
 {
-    FigureOptions options = optionsFor({FigurePart::Timeline}, scheme, FigurePreset::Page);
-    options.widthMm = widthMm;
-    std::vector<Figure> pages;
-    for (int page = 0; page == 0 || page < pages.front().timelinePageCount(); ++page) {
-        options.timelinePage = page;
-        pages.push_back(figureOfRun(run, number, options));
-    }
-    if (pages.size() == 1)
-        pages.clear();
-    return pages;
-}
-
-/// The answer, and then a long timeline on pages of its own.
-QList<PageColumn> answerPages(const PageColumn &empty, Slide slide, const SavedRun &run, const QString &number,
-                              std::vector<Figure> timeline)
-{
-    if (!timeline.empty()) {
-        slide.options.showsTimeline = false;
-        slide.options.showsTables = slide.options.showsTables || !slide.options.showsStorage;
-    }
-    QList<PageColumn> pages{answerPage(empty, slide, run, number)};
-    for (Figure &figure : timeline) {
-        PageColumn page = empty;
-        page.addText(u"%1 · %2"_s.arg(number, timelineHeading(pages.size() - 1, qsizetype(timeline.size()))), {20, 1});
-        page.addEnlarged(std::move(figure), kSlideBottom - kSlideTop - page.height());
-        pages << page;
-    }
-    return pages;
+    FigureContent content;
+    content.run = run;
+    content.position = position;
+    FigureOptions options = optionsFor({part}, Scheme::Print, FigurePreset::Page);
+    options.widthMm = kPaperWidth * 25.4 / 96;
+    return {content, options};
 }
 
 } // namespace
 
 Document lectureSlides(const QList<SavedRun> &runs, Scheme scheme)
 {
-    const PageColumn empty(scheme, kSlideSize.width() - 2 * kSlideMargin);
+    const PageColumn empty(scheme, kSlideWidth);
     Document document{lectureTitle(runs), kSlideSize};
     const auto addPage = [&document](const PageColumn &page) {
         document.pages << page.asPage(kSlideSize, {kSlideMargin, kSlideTop});
@@ -232,11 +206,8 @@ Document lectureSlides(const QList<SavedRun> &runs, Scheme scheme)
         if (run.isText()) {
             addPage(textPage(empty, slide, number, i == 0));
         } else {
-            addPage(questionPage(empty, slide, run, number));
-            auto timeline = slide.options.showsTimeline ? timelinePages(run, i + 1, scheme, kEnlargedWidthMm)
-                                                        : std::vector<Figure>();
-            for (const PageColumn &page : answerPages(empty, slide, run, number, std::move(timeline)))
-                addPage(page);
+            addPage(questionPage(scheme, slide, run, number));
+            addPage(answerPage(scheme, slide, run, number));
         }
     }
     return document;
@@ -249,7 +220,7 @@ Document lectureWorksheet(const QList<SavedRun> &runs)
     return paginate(heading, runs, [](PageColumn &item, const Slide &slide, const SavedRun &run) {
         item.addText(slide.caption, {13, 10});
         item.addText(settingsText(run), {11, 4});
-        item.addFigure(run.recording, {FigurePart::Rail}, 1);
+        item.addFigure(paperFigure(run.recording, FigurePart::Rail, 1));
         item.addText(questionText(slide), {13, 4});
         item.addText(choicesText(slide), {13, 1});
         item.addWritingLine(LecturePagesText::tr("Explain why."));
@@ -268,7 +239,10 @@ Document lectureAnswerKey(const QList<SavedRun> &runs)
         }
         item.addText(slide.conclusion, {13, 10});
         const bool isTraffic = run.recording.experiment.isTraffic(); // Its tables would fill a page.
-        item.addFigure(run.recording, {isTraffic ? FigurePart::Timeline : FigurePart::Tables}, kNoPosition);
+        const SlideAnswer answer = slideAnswerOf(run);
+        if (!answer.momentName.isEmpty())
+            item.addText(LecturePagesText::tr("The tables %1:").arg(answer.momentName), {11, 1});
+        item.addFigure(paperFigure(run.recording, isTraffic ? FigurePart::Timeline : FigurePart::Tables, answer.position));
     });
 }
 
@@ -280,21 +254,22 @@ Figure lectureFigure(const SavedRun &run, qsizetype number, Scheme scheme, Figur
         options.parts << FigurePart::Layers;
     options.title = slide.title;
     options.caption = (slide.caption + u'\n' + slide.conclusion).trimmed();
-    return figureOfRun(run, number, options);
+    return withOrigin({figureContentOf(run), options}, run, number);
 }
 
-std::vector<Figure> notesFigures(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, FigurePreset preset)
+Figure notesFigure(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, FigurePreset preset)
 {
-    std::vector<Figure> figures;
-    if (which == NotesFigure::Timeline && preset != FigurePreset::Column)
-        figures = timelinePages(run, number, scheme, figurePresetWidthMm(FigurePreset::Page));
-    if (figures.empty()) {
-        const FigurePart part = which == NotesFigure::Steps      ? FigurePart::Rail
-                                : which == NotesFigure::Timeline ? FigurePart::Timeline
-                                                                 : FigurePart::Layers;
-        figures.push_back(figureOfRun(run, number, optionsFor({part}, scheme, preset)));
+    if (which == NotesFigure::Question || which == NotesFigure::Answer) {
+        SlidePicture picture = which == NotesFigure::Question
+                                   ? SlidePicture::ofQuestion(run, scheme, kHalfSlideSize,
+                                                              decidingSettings(run.recording.experiment))
+                                   : SlidePicture::ofAnswer(run, slideAnswerOf(run), scheme, kHalfSlideSize);
+        return withOrigin(figureOfPicture(std::move(picture), kHalfSlideSize.width(), scheme), run, number);
     }
-    return figures;
+    const FigurePart part = which == NotesFigure::Steps      ? FigurePart::Rail
+                            : which == NotesFigure::Timeline ? FigurePart::Timeline
+                                                             : FigurePart::Layers;
+    return withOrigin({figureContentOf(run), optionsFor({part}, scheme, preset)}, run, number);
 }
 
 } // namespace retrylab

@@ -1,12 +1,12 @@
 #pragma once
 
 #include "export/figurefile.h"
-#include "export/lecture/lecturenotes.h"
+#include "export/lecture/notesfigure.h"
 
 // The printed forms of a lecture, in the current language. Use them in the GUI thread.
 namespace retrylab {
 
-/// 16:9 pages: the question and the answer for each run, and one for each text slide. A long timeline gets further pages.
+/// 16:9 pages: the question and the answer for each run, and one for each text slide.
 Document lectureSlides(const QList<SavedRun> &runs, Scheme scheme);
 /// A4 pages in greyscale, with room for a prediction and a reason. They leave out the text slides.
 Document lectureWorksheet(const QList<SavedRun> &runs);
@@ -14,7 +14,7 @@ Document lectureAnswerKey(const QList<SavedRun> &runs);
 /// One run with its title and conclusion. `number` counts from 1, and appears in error messages.
 Figure lectureFigure(const SavedRun &run, qsizetype number, Scheme scheme, FigurePreset preset = FigurePreset::Page);
 
-/// Without texts and tables, which the notes have as text. A timeline that is too long for a slide becomes several figures.
-std::vector<Figure> notesFigures(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, FigurePreset preset);
+/// The pictures for slides ignore `preset`.
+Figure notesFigure(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, FigurePreset preset);
 
 } // namespace retrylab

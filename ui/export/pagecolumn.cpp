@@ -6,9 +6,6 @@
 #include <QFontMetricsF>
 #include <QPainter>
 
-#include <algorithm>
-#include <cmath>
-
 namespace retrylab {
 
 void PageColumn::addText(const QString &whole, const TextStyle &style)
@@ -47,63 +44,10 @@ void PageColumn::addBody(const QString &text, int pixels, qreal maxHeight, Qt::A
     });
 }
 
-/// A height of 0 lets the figure be as high as it needs.
-std::shared_ptr<Figure> PageColumn::makeFigure(const Recording &run, const QList<FigurePart> &parts, qsizetype position,
-                                               QSizeF size) const
+void PageColumn::addFigure(Figure figure)
 {
-    FigureContent content;
-    content.run = run;
-    content.position = position;
-    FigureOptions options;
-    options.parts = parts;
-    options.widthMm = size.width() * 25.4 / 96;
-    options.isSlide = size.height() > 0;
-    options.slideAspect = size.height() / size.width();
-    options.scheme = m_scheme;
-    options.listsCutOutcomes = false;
-    return std::make_shared<Figure>(content, options);
-}
-
-void PageColumn::addFigure(const Recording &run, const QList<FigurePart> &parts, qsizetype position, qreal height)
-{
-    const auto figure = makeFigure(run, parts, position, {m_width, height});
-    add(figure->size().height(), [figure](QPainter &painter) { figure->paint(painter); });
-}
-
-PageColumn::Painting PageColumn::fittedFigure(const Recording &run, const QList<FigurePart> &parts, qsizetype position,
-                                              const QRectF &area) const
-{
-    qreal scale = 1.6;
-    auto figure = makeFigure(run, parts, position, {area.width() / scale, 0});
-    for (int attempt = 0; attempt < 4 && figure->size().height() * scale > area.height(); ++attempt) {
-        scale *= std::min(0.93, std::sqrt(area.height() / (figure->size().height() * scale)));
-        figure = makeFigure(run, parts, position, {area.width() / scale, 0});
-    }
-    scale = std::min(scale, area.height() / figure->size().height());
-    return [figure, scale, area](QPainter &painter) {
-        painter.translate(area.left(), (area.height() - figure->size().height() * scale) / 2);
-        painter.scale(scale, scale);
-        figure->paint(painter);
-    };
-}
-
-void PageColumn::addFigures(const Recording &run, const QList<FigurePart> &left, FigurePart right, qsizetype position,
-                            qreal height)
-{
-    const qreal split = m_width * 0.62;
-    add(0, fittedFigure(run, left, position, {0, 0, split, height}));
-    add(height, fittedFigure(run, {right}, position, {split, 0, m_width - split, height}));
-}
-
-void PageColumn::addEnlarged(Figure figure, qreal height)
-{
-    const qreal scale = std::min(m_width / figure.size().width(), height / figure.size().height());
-    const QSizeF spare = QSizeF(m_width, height) - figure.size() * scale;
-    add(height, [shown = std::make_shared<Figure>(std::move(figure)), scale, spare](QPainter &painter) {
-        painter.translate(spare.width() / 2, spare.height() / 2);
-        painter.scale(scale, scale);
-        shown->paint(painter);
-    });
+    const auto shown = std::make_shared<Figure>(std::move(figure));
+    add(shown->size().height(), [shown](QPainter &painter) { shown->paint(painter); });
 }
 
 void PageColumn::addWritingLine(const QString &label)

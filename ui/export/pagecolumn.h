@@ -17,33 +17,24 @@ public:
         Qt::Alignment alignment = Qt::AlignLeft;
     };
 
-    PageColumn(Scheme scheme, qreal width) : m_look(scheme), m_scheme(scheme), m_width(width) {}
+    PageColumn(Scheme scheme, qreal width) : m_look(scheme), m_width(width) {}
 
     qreal height() const { return m_height; }
     void addSpace(qreal height) { m_height += height; }
     void addText(const QString &text, const TextStyle &style);
     /// See SlideBody.
     void addBody(const QString &text, int pixels, qreal maxHeight, Qt::Alignment alignment);
-    /// With a height, the figure is scaled to fit it.
-    void addFigure(const Recording &run, const QList<FigurePart> &parts, qsizetype position, qreal height = 0);
-    /// Two figures side by side, each as large as fits.
-    void addFigures(const Recording &run, const QList<FigurePart> &left, FigurePart right, qsizetype position, qreal height);
-    /// Enlarges the figure to the width of the column, and centres it in `height`.
-    void addEnlarged(Figure figure, qreal height);
+    void addFigure(Figure figure);
     void addWritingLine(const QString &label = {});
     void addColumn(const PageColumn &other);
     /// The footer is centred at the bottom of the page.
     Painting asPage(QSizeF size, QPointF origin, const QString &footer = {}) const;
 
 private:
-    std::shared_ptr<Figure> makeFigure(const Recording &run, const QList<FigurePart> &parts, qsizetype position,
-                                       QSizeF size) const;
-    Painting fittedFigure(const Recording &run, const QList<FigurePart> &parts, qsizetype position, const QRectF &area) const;
     void add(qreal height, const Painting &draw);
     void paint(QPainter &painter) const;
 
     FigureLook m_look;
-    Scheme m_scheme;
     qreal m_width, m_height = 0;
     QList<std::pair<qreal, Painting>> m_items;
 };

@@ -1,18 +1,11 @@
 #pragma once
 
-#include "export/runfile/runfile.h"
-
-#include <functional>
+#include "export/lecture/notesfigure.h"
 
 namespace retrylab {
 
-enum class NotesFigure { Steps, Timeline, Storage };
-/// Provides a figure of the step with this index, and returns its file name. Only a timeline may have several pages.
-using NotesFigureSource = std::function<QStringList(qsizetype index, NotesFigure which)>;
-
-/// A lecture as Markdown in the current language, with pipe tables and alternative text. Each heading starts a slide in Pandoc.
-QString lectureNotes(const QList<SavedRun> &runs, const NotesFigureSource &figureFiles);
-/// `page` counts from 0.
-QString timelineHeading(qsizetype page, qsizetype pageCount);
+/// A lecture as Markdown slides for Pandoc, in the current language: two for each run, each with one picture beside its text.
+/// The tables are in the picture, because Pandoc drops or overlaps a second picture or table in a column.
+QString lectureNotes(const QList<SavedRun> &runs, const NotesFigureSource &figureFile);
 
 } // namespace retrylab

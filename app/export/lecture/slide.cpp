@@ -180,10 +180,14 @@ QString markedTitle(const QString &title, const SlideOptions &options)
     return options.isOptional ? SlideText::tr("%1 (optional)").arg(title) : title;
 }
 
+bool hasTitleSlide(const QList<SavedRun> &runs)
+{
+    return !runs.isEmpty() && runs.constFirst().isText();
+}
+
 QString lectureTitle(const QList<SavedRun> &runs)
 {
-    return !runs.isEmpty() && runs.constFirst().isText() ? slideTitle(runs.constFirst())
-                                                         : SlideText::tr("When is it safe to retry?");
+    return hasTitleSlide(runs) ? slideTitle(runs.constFirst()) : SlideText::tr("When is it safe to retry?");
 }
 
 QString shortenedForSlide(const QString &text)

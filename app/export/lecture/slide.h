@@ -30,6 +30,7 @@ QString slideTitle(const SavedRun &run);
 SlideOptions slideOptions(const SavedRun &run);
 /// The title with a note if the step is optional.
 QString markedTitle(const QString &title, const SlideOptions &options);
+bool hasTitleSlide(const QList<SavedRun> &runs);
 /// The name of the opening text slide, or else a default.
 QString lectureTitle(const QList<SavedRun> &runs);
 /// Null unless the step names a scenario and has its settings.

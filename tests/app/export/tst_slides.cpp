@@ -1,7 +1,9 @@
+#include "export/lecture/lecturehandout.h"
 #include "export/lecture/lecturenotes.h"
 #include "export/lecture/scenario.h"
 #include "export/lecture/settingstext.h"
 #include "export/lecture/slide.h"
+#include "export/lecture/slideanswer.h"
 #include "export/webpage/webpage.h"
 #include "model/history/timeline.h"
 #include "narration/prediction.h"
@@ -19,24 +21,44 @@ class TestSlides : public QObject
 
     QList<SavedRun> m_own;
 
+    static QString figureName(qsizetype index, NotesFigure which) { return QString("%1-%2.png").arg(index).arg(int(which)); }
     static QString notesOf(const QList<SavedRun> &steps)
     {
-        return lectureNotes(steps, [](qsizetype index, NotesFigure which) {
-            return QStringList{QString("%1-%2.png").arg(index).arg(int(which))};
-        });
+        return lectureNotes(steps, figureName).trimmed() + lectureHandout(steps, figureName);
     }
 
 private Q_SLOTS:
     void initTestCase() { m_own = sampleLecture(); }
     void cleanup() { Language::use("en"); }
 
-    void aQuestionThatWouldOverflowGetsItsOwnSlide()
+    void longTextsDoNotOverflowASlide()
     {
-        SavedRun step = m_own[1];
-        step.words = "A short caption.";
-        QVERIFY(!notesOf({step}).contains("# 1. Question"));
-        step.words = QString("A long caption. ").repeated(12);
-        QVERIFY(notesOf({step}).section("# 1. Question", 1).section("# 1. Answer", 0, 0).contains("○ 2 or more"));
+        SavedRun step = m_own[1], text = m_own[5];
+        step.words = step.conclusion = "A short text.";
+        QCOMPARE(lectureNotes({step}, figureName).count(":::: columns"), 2);
+        step.words = text.words = QString("A long caption. ").repeated(50);
+        QCOMPARE(lectureNotes({step}, figureName).count(":::: columns"), 1);
+        const QString slides = lectureNotes({m_own[0], text}, figureName);
+        QCOMPARE(slides.count("# 2. To remember"), 2);
+        QCOMPARE(slides.count("caption"), 50);
+    }
+
+    void anAnswerIsASentenceAboutTheMomentAskedFor()
+    {
+        using Question = SlideOptions::Question;
+        const auto answer = [this](int index, Question question) {
+            return slideAnswerOf({.recording = m_own[index].recording, .options = SlideOptions{.question = question}});
+        };
+        QCOMPARE(answer(1, Question::RowsAfterCrash).title, "The crash leaves 1 job and 0 records.");
+        QCOMPARE(answer(1, Question::RowsAfterCrash).moment.counts(), (Counts{1, 0}));
+        QCOMPARE(answer(1, Question::Jobs).title, "The run ends with 2 jobs.");
+        QCOMPARE(answer(1, Question::Jobs).moment.counts(), (Counts{2, 1}));
+        QCOMPARE(answer(1, Question::LastReply).title, "The last reply is NEW.");
+        QCOMPARE(answer(1, Question::Outcome).title, "At least one request was duplicated.");
+        QCOMPARE(answer(2, Question::Outcome).title, "Each request took effect once.");
+        QCOMPARE(answer(3, Question::Jobs).title, "The database is corrupt.");
+        QCOMPARE(answer(4, Question::Jobs).title, "The first request of client 1 ends with 2 jobs.");
+        QVERIFY(!answer(1, Question::None).explanation.contains(answer(1, Question::None).title));
     }
 
     void everyQuestionHasACorrectChoice()
@@ -74,9 +96,11 @@ private Q_SLOTS:
     {
         const Experiment race = findScenario(u"exercise-2")->experiment();
         const QStringList settings = decidingSettings(race);
-        for (const char *setting :
-             {"Clients: 2, the same request at the same time", "Primary key on requests: no", "journal: DELETE"})
+        for (const char *setting : {"Clients: 2, the same request at the same time", "Primary key on requests: no"})
             QVERIFY2(settings.contains(setting), setting);
+        QCOMPARE(decidingSettings(m_own[2].recording.experiment).size(), 1);
+        QCOMPARE(decidingSettings(findScenario(u"delete-full")->experiment()).sliced(2),
+                 (QStringList{"journal: DELETE", "synchronous: FULL"}));
         QVERIFY(decidingSettings(m_own[4].recording.experiment).contains("Clients: 3, different requests"));
         const auto changes = [](const char16_t *from, const char16_t *to) {
             return changedSettings(findScenario(from)->experiment(), findScenario(to)->experiment());
@@ -136,9 +160,8 @@ private Q_SLOTS:
             Language::use(language);
             const QString notes = notesOf(m_own);
             QVERIFY(notes.startsWith("---\ntitle: 'Retries in week 7'\n") && notes.contains("\nlang: " + language + '\n'));
-            QCOMPARE(
-                notes.count(QRegularExpression(R"(^!\[.{20,}\]\(\d-\d\.png( ".+")?\)$)", QRegularExpression::MultilineOption)),
-                9);
+            QCOMPARE(notes.count(QRegularExpression(R"(!\[.{20,}\]\(\d-\d\.png\))")), 9);
+            QCOMPARE(notes.count(QRegularExpression(R"(!\[\]\(\d-\d\.png ".{20,}"\))")), 8);
             QVERIFY(notes.contains("| id | payload |\n|---|---|\n| 1 | report |\n| 2 | report |\n"));
             QVERIFY(notes.contains("- Commit together\n- Keep the record\n"));
         }
@@ -153,7 +176,7 @@ private Q_SLOTS:
         QVERIFY2(notes.contains(R"(\<b>)") && !notes.contains(QRegularExpression(R"([^\\]<b>)")), qPrintable(notes));
         for (const char *markup : {"$x$", "\n# heading", "\n1. ", "![a]", " @cite", "\n> ", "\n\n---", "input{", "--flag", "..."})
             QVERIFY2(!notes.contains(markup), markup);
-        QVERIFY(notesOf({slide}).startsWith("---\ntitle: 'It''s "));
+        QVERIFY(notesOf({slide}).startsWith("---\ntitle: 'It\\''s "));
 
         for (char mark = '!'; mark <= '~'; ++mark) {
             slide.words = QString("a %1 b%1").arg(mark);

@@ -1,5 +1,6 @@
 #include "export/lecture/chapterlecture.h"
 #include "export/lecture/slide.h"
+#include "export/lecture/slideanswer.h"
 #include "export/lecturepages.h"
 #include "export/textprobe.h"
 #include "narration/prediction.h"
@@ -9,6 +10,7 @@
 #include <QDir>
 #include <QPainter>
 #include <QProcess>
+#include <QXmlStreamReader>
 
 using namespace retrylab;
 
@@ -57,6 +59,38 @@ class TestLecturePages : public QObject
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     }
 
+    /// Converts the Markdown file with Pandoc, and unpacks the result into a folder named after the format.
+    bool convert(const QString &name, const QString &format) const
+    {
+        const QFileInfo file(m_folder.filePath(name));
+        const QString folder = file.dir().filePath(format), output = folder + '.' + format;
+        return QProcess::execute("pandoc",
+                                 {"--fail-if-warnings", "--resource-path", file.path(), file.filePath(), "-o", output}) == 0 &&
+               QProcess::execute("python3", {"-m", "zipfile", "-e", output, folder}) == 0;
+    }
+
+    /// An XML part of a PowerPoint or Word file.
+    struct OfficePart
+    {
+        QString text;
+        QHash<QString, int> counts; ///< By element name, and by paragraph style.
+        QStringList descriptions;
+
+        explicit OfficePart(const QByteArray &xml)
+        {
+            for (QXmlStreamReader reader(xml); !reader.atEnd();) {
+                if (reader.readNext() != QXmlStreamReader::StartElement)
+                    continue;
+                const QXmlStreamAttributes attributes = reader.attributes();
+                ++counts[(reader.name() == u"pStyle" ? attributes.value("w:val") : reader.name()).toString()];
+                if (attributes.hasAttribute("descr"))
+                    descriptions << attributes.value("descr").toString();
+                if (reader.name() == u"t")
+                    text += reader.readElementText();
+            }
+        }
+    };
+
 private Q_SLOTS:
     void initTestCase()
     {
@@ -66,8 +100,6 @@ private Q_SLOTS:
             lab.folder(), lab.pool(), [this](const Result<QList<SavedRun>> &runs) { m_chapter = runs ? *runs : m_chapter; });
         QTRY_VERIFY_WITH_TIMEOUT(!m_chapter.isEmpty(), 120'000);
         m_own = sampleLecture();
-        if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty())
-            QVERIFY(saveRuns(m_own, folder + "/own-lecture.retrylab"));
     }
     void cleanup() { Language::use("en"); }
 
@@ -96,41 +128,84 @@ private Q_SLOTS:
                 QString answer;
                 for (const TextProbe::Word &word : probe->words())
                     answer += heightOf(word) > largest - 1 ? word.text : QString();
-                QVERIFY2(squeezed(answer).endsWith(':' + squeezed(resultText(*slide.prediction, endOf(step.recording)))),
-                         qPrintable(answer));
-                for (int part = 1; page < slides.pages.size(); ++part, ++page) {
-                    const auto isHeading = [&, text = textOf(slides, page)](int count) {
-                        return text.contains(squeezed(timelineHeading(part - 1, count)));
-                    };
-                    if (!isHeading(2) && !isHeading(3))
-                        break;
-                }
+                QCOMPARE(squeezed(answer), squeezed(slideAnswerOf(step).title));
             }
             QCOMPARE(slides.pages.size(), page);
         }
     }
 
-    void aLongTimelineGetsLegiblePagesOfItsOwn()
+    void slidesAreLegible()
     {
-        const SavedRun race = longRaceStep();
-        const Document slides = lectureSlides({race}, Scheme::Light);
-        QVERIFY(slides.pages.size() >= 4);
-        QVERIFY(textOf(slides, 2).contains(QString("Timeline,part1of%1").arg(slides.pages.size() - 2)));
-        QCOMPARE(textOf(slides).count("attempt2"), 3);
-        QCOMPARE(textOf(slides).count("SELECT"), 7); // One for each attempt, and one in the question's diagram.
-        for (const auto &page : slides.pages)
-            QVERIFY(heightOf(std::ranges::min(TextProbe::of(slides.pageSize, page)->words(), {}, heightOf)) >= 14);
-
-        const std::vector<Figure> figures = notesFigures(race, 1, NotesFigure::Timeline, Scheme::Light, FigurePreset::Page);
-        QVERIFY(figures.size() > 1);
-        for (const Figure &figure : figures) {
-            const auto probe = TextProbe::of(figure.size(), [&figure](QPainter &painter) { figure.paint(painter); });
-            QVERIFY(heightOf(std::ranges::min(probe->words(), {}, heightOf)) * 72 / 96 >= 7);
-            QVERIFY(figure.size().height() < figure.size().width() * 9 / 16);
+        QStringList small;
+        for (const QString &language : Language::all()) {
+            Language::use(language);
+            for (const SavedRun &step : m_chapter + QList{longRaceStep()}) {
+                const Document slides = lectureSlides({step}, Scheme::Light);
+                QCOMPARE(slides.pages.size(), step.isText() ? 1 : 2);
+                for (const auto &page : slides.pages) {
+                    const auto probe = TextProbe::of(slides.pageSize, page);
+                    const bool hasStorage = slideOptions(step).showsStorage && &page == &slides.pages.constLast();
+                    for (const TextProbe::Word &word : probe->words()) {
+                        const bool isStorage = hasStorage && word.box.left() > 700 && word.box.top() > 150;
+                        if (heightOf(word) < (isStorage ? 18.6 : 14)) // 14 pt and 10.5 pt.
+                            small << QString("%1: %2").arg(slideTitle(step)).arg(heightOf(word), 0, 'f', 1);
+                    }
+                }
+            }
         }
-        QVERIFY(saveRuns({race}, m_folder.filePath("race.retrylab")));
-        QCOMPARE(lecture({"race.retrylab", "--as", "notes", "-o", "race"}), 0);
-        QVERIFY(read("race/notes.md").contains("](run-01-timeline-2.png)") && !read("race/run-01-timeline-2.png").isEmpty());
+        small.removeDuplicates();
+        QVERIFY2(small.isEmpty(), qPrintable(small.join('\n')));
+    }
+
+    void tablesShowTheMomentAskedAbout()
+    {
+        const SavedRun step = *std::ranges::find(m_chapter, QString("effect-only"), &SavedRun::scenario);
+        for (const QString &text : {textOf(lectureSlides({step}, Scheme::Light), 1), textOf(lectureAnswerKey({step}))})
+            QVERIFY2(text.contains("rightafterthecrash") && text.contains("result(writtenby)norows") && text.count("norows") == 1,
+                     qPrintable(text));
+    }
+
+    void pandocKeepsEveryTextPictureAndTable()
+    {
+        SavedRun pair = m_own[2];
+        pair.comparedRun = m_own[1].recording;
+        pair.name = pair.words = R"(It's "quoted" -- <b>$x$</b>)";
+        pair.conclusion = QString("A long conclusion. ").repeated(30).trimmed();
+        const QList<SavedRun> steps = m_chapter + QList{pair};
+        QVERIFY(saveRuns(steps, m_folder.filePath("all.retrylab")));
+        if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty())
+            QVERIFY(saveRuns(m_own + QList{pair, longRaceStep()}, folder + "/own-lecture.retrylab"));
+        QCOMPARE(lecture({"all.retrylab", "--as", "notes", "-o", "all"}), 0);
+        QVERIFY(convert("all/notes.md", "pptx") && convert("all/handout.md", "docx"));
+
+        QList<OfficePart> slides;
+        for (int i = 1; QFile::exists(m_folder.filePath(QString("all/pptx/ppt/slides/slide%1.xml").arg(i))); ++i)
+            slides << OfficePart(read(QString("all/pptx/ppt/slides/slide%1.xml").arg(i)));
+        QVERIFY(slides.size() <= 65);
+        const OfficePart word(read("all/docx/word/document.xml"));
+        for (qsizetype i = 1; i < steps.size(); ++i) {
+            QList<OfficePart> own = slides;
+            own.removeIf([i](const OfficePart &one) { return !one.text.startsWith(QString("%1. ").arg(i + 1)); });
+            const Slide slide = slideOf(steps[i]);
+            QVERIFY2(!own.isEmpty() && own[0].text.contains(slide.title) && word.text.contains(slide.title),
+                     qPrintable(slide.title));
+            if (steps[i].isText())
+                continue;
+            QCOMPARE(own.size(), 2);
+            const SlideAnswer answer = slideAnswerOf(steps[i]);
+            QVERIFY(own[0].text.contains(slide.caption) && own[0].text.contains(wordsOf(*slide.prediction).first));
+            QCOMPARE(own[1].text, QString("%1. ").arg(i + 1) + answer.title + answer.explanation);
+            QVERIFY(word.text.contains(answer.title + answer.explanation));
+            for (const OfficePart &one : own) { // The title, one text box and one picture.
+                QCOMPARE((QList{one.counts["sp"], one.counts["pic"], one.counts["tbl"]}), (QList{2, 1, 0}));
+                QVERIFY2(one.descriptions.value(0).section("run-", 0, 0).size() > 40, qPrintable(slide.title));
+            }
+        }
+        const QByteArray handout = read("all/handout.md");
+        QCOMPARE(word.counts["Heading1"], steps.size() - 1);
+        QCOMPARE(word.counts["pic"], handout.count("\n!["));
+        QCOMPARE(word.counts["tbl"], handout.count("\n|---"));
+        QVERIFY(word.counts["tbl"] > steps.size() && !read("all/notes.md").contains("|---"));
     }
 
     void theAnswerKeySummarisesTraffic()
@@ -157,7 +232,7 @@ private Q_SLOTS:
     void worksheetsHaveANameLineAndPageNumbers()
     {
         const Document worksheet = lectureWorksheet(m_chapter);
-        QVERIFY(textOf(worksheet, 0).contains("Name:"));
+        QVERIFY(textOf(worksheet, 0).contains("Name:1."));
         QVERIFY(textOf(worksheet, 1).contains(QString("Page2of%1").arg(worksheet.pages.size())));
         QVERIFY(!textOf(lectureAnswerKey(m_own)).contains("diskstates"));
     }
@@ -184,7 +259,7 @@ private Q_SLOTS:
         const SavedRun run{m_chapter[2].recording, "<b>%1</b> " + QString(5000, 'W'), QString("long words ").repeated(500)};
         for (const Document &document : {lectureSlides({run}, Scheme::Dark), lectureWorksheet({run})})
             QVERIFY(textOf(document).contains("<b>%1</b>"));
-        QVERIFY(textOf(lectureWorksheet({run})).contains("synchronous:FULL"));
+        QVERIFY(textOf(lectureWorksheet({run})).contains("Design:effectandrecord"));
         QVERIFY(textOf(lectureAnswerKey({run})).contains("longwords"));
     }
 
@@ -217,9 +292,9 @@ private Q_SLOTS:
         QCOMPARE(QDir(m_folder.filePath("figures")).entryList(QDir::Files), (QStringList{"run-01.svg", "run-02.svg"}));
         QCOMPARE(lecture({"two.retrylab", "--as", "notes", "-o", "notes"}), 0);
         const QStringList noteFiles = QDir(m_folder.filePath("notes")).entryList({"*.png"});
-        QCOMPARE(noteFiles.size(), 4);
+        QCOMPARE(noteFiles.size(), 8);
         for (const QString &name : noteFiles)
-            QVERIFY(read("notes/notes.md").contains("](" + name.toUtf8()));
+            QVERIFY((read("notes/notes.md") + read("notes/handout.md")).contains("](" + name.toUtf8()));
         QVERIFY(read("sheet.pdf").contains("/Lang (en)"));
         QCOMPARE(lecture({"two.retrylab", "-o", "two.html"}), 0);
         QVERIFY(read("two.html").contains(slideOf(m_chapter[3]).conclusion.toUtf8()));

@@ -1,0 +1,108 @@
+#include "export/lecture/lecturehandout.h"
+
+#include "export/lecture/pandoctext.h"
+#include "export/lecture/settingstext.h"
+#include "export/lecture/slideanswer.h"
+#include "export/lecture/trafficcaption.h"
+#include "export/sheet/labsheets.h"
+#include "narration/prediction.h"
+#include "narration/tracealignment.h"
+
+#include <QCoreApplication>
+
+using namespace Qt::StringLiterals;
+
+namespace retrylab {
+
+namespace {
+
+struct HandoutText
+{
+    Q_DECLARE_TR_FUNCTIONS(LectureNotes)
+};
+
+/// Only the SQL columns, and only the first rows of a long table.
+QString tableOf(const Sheet &sheet)
+{
+    constexpr qsizetype maxRows = 12;
+    QStringList titles;
+    for (const Sheet::Column &column : sheet.columns) {
+        if (column.key == u"committed" || column.key == u"worker")
+            break;
+        titles << column.title;
+    }
+    QList<QStringList> rows;
+    for (const QVariantList &row : sheet.rows.mid(0, maxRows)) {
+        QStringList &cells = rows.emplaceBack();
+        for (qsizetype i = 0; i < titles.size(); ++i)
+            cells << (titles[i] == u"sent_at" && row[i].isValid() ? HandoutText::tr("sent") : row[i].toString());
+    }
+    if (sheet.rows.size() > maxRows)
+        rows << QStringList(titles.size(), u"…"_s);
+    return pipeTable(titles, rows);
+}
+
+QString scoreTable(const QList<TrafficSummary> &runs)
+{
+    QList<QStringList> rows;
+    for (const TrafficCaption &caption : trafficCaptions(runs))
+        rows.append({caption.title, caption.result, caption.totals});
+    return pipeTable({HandoutText::tr("Run"), HandoutText::tr("Result"), HandoutText::tr("Totals")}, rows);
+}
+
+QString handoutTables(const SavedRun &run, const SlideOptions &options, const SlideAnswer &answer)
+{
+    if (run.recording.experiment.isTraffic())
+        return scoreTable(withBaseline(run.recording.baseline, summarizeTraffic(answer.moment)));
+    if (!options.showsTables || answer.moment.verdict() == Verdict::Corrupt)
+        return {};
+    QString markdown;
+    for (const Sheet &sheet : tableSheets(answer.moment)) {
+        const QString name = answer.momentName.isEmpty() ? sheet.name : u"%1 (%2)"_s.arg(sheet.name, answer.momentName);
+        const QString count = plainLine(HandoutText::tr("Rows in %1: %2").arg(name).arg(sheet.rows.size()));
+        // A caption before its table would be taken for that of the previous table.
+        markdown += sheet.rows.isEmpty() ? u"*%1*\n\n"_s.arg(count) : tableOf(sheet) + u"Table: %1\n\n"_s.arg(count);
+    }
+    return markdown;
+}
+
+QString handoutRun(const SavedRun &run, const Slide &slide, const std::function<QString(NotesFigure)> &image)
+{
+    QString markdown = paragraphsOf(decidingSettings(run.recording.experiment).join(u" · "_s)) + image(NotesFigure::Steps);
+    if (slide.prediction)
+        markdown += pollOf(*slide.prediction);
+    const SlideAnswer answer = slideAnswerOf(run);
+    markdown += u"## %1\n\n"_s.arg(plainLine(answer.title)) + paragraphsOf(answer.explanation);
+    if (slide.options.showsTimeline || run.comparedRun)
+        markdown += image(NotesFigure::Timeline);
+    if (slide.options.showsStorage)
+        markdown += image(NotesFigure::Storage);
+    if (run.comparedRun && slide.options.showsTables) {
+        const SavedRun first{.recording = *run.comparedRun, .options = slide.options};
+        const auto label = [](int side, const Recording &of) {
+            return u"**%1: %2**\n\n"_s.arg(TraceAlignment::nameOf(side), plainLine(nameOf(of)));
+        };
+        markdown += label(0, first.recording) + handoutTables(first, slide.options, slideAnswerOf(first)) +
+                    label(1, run.recording);
+    }
+    return markdown + handoutTables(run, slide.options, answer);
+}
+
+} // namespace
+
+QString lectureHandout(const QList<SavedRun> &runs, const NotesFigureSource &figureFile)
+{
+    QString markdown = titleBlock(runs);
+    for (qsizetype i = hasTitleSlide(runs) ? 1 : 0; i < runs.size(); ++i) {
+        const Slide slide = slideOf(runs[i]);
+        const auto image = [&](NotesFigure which) { // Without the space, Pandoc would print the alternative text as a caption.
+            return u"![%1](%2)&#8203;\n\n"_s.arg(plainLine(alternativeTextOf(runs[i], which)), figureFile(i, which));
+        };
+        markdown += stepHeading(i, markedTitle(slide.title, slide.options)) + paragraphsOf(slide.caption);
+        if (!runs[i].isText())
+            markdown += handoutRun(runs[i], slide, image);
+    }
+    return markdown;
+}
+
+} // namespace retrylab

@@ -1,0 +1,73 @@
+#include "export/lecture/notesfigure.h"
+
+#include "export/lecture/settingstext.h"
+#include "export/lecture/slideanswer.h"
+#include "narration/keymoments.h"
+#include "narration/storagelayers.h"
+
+#include <QCoreApplication>
+
+using namespace Qt::StringLiterals;
+
+namespace retrylab {
+
+namespace {
+
+struct NotesFigureText
+{
+    Q_DECLARE_TR_FUNCTIONS(LectureNotes)
+};
+
+QString stepsDescription(const Experiment &experiment)
+{
+    QStringList steps;
+    for (const Step step : experiment.design.steps + experiment.design.relay)
+        steps << stepLine(experiment.design, step);
+    const QString text = NotesFigureText::tr("The steps in order: %1.").arg(steps.join(u", "_s));
+    if (experiment.fault.place.isAnywhere())
+        return text + u' ' + NotesFigureText::tr("A crash can happen at any kill point.");
+    return experiment.fault.place ? text + u' ' + NotesFigureText::tr("The crash is marked %1.").arg(killLabel(experiment))
+                                  : text;
+}
+
+QString timelineDescription(const Recording &run)
+{
+    constexpr qsizetype maxMoments = 12;
+    const Timeline timeline = maskedTimelineOf(run);
+    QList<qsizetype> positions = keyMomentsOf(timeline.experiment(), timeline.events());
+    if (run.experiment.isTraffic() || positions.size() > maxMoments)
+        positions.clear();
+    QStringList sentences{NotesFigureText::tr("The timeline of the run.")};
+    for (const qsizetype position : positions << timeline.events().size())
+        sentences << headlineAt(timeline, position, timeline.at(position)).said();
+    sentences.removeDuplicates();
+    return sentences.join(u' ');
+}
+
+QString storageDescription(const Recording &run)
+{
+    const Timeline timeline = maskedTimelineOf(run);
+    return storageLayersAt(timeline, timeline.events().size(), timeline.latest()).description().replace(u'\n', u"; "_s);
+}
+
+} // namespace
+
+QString notesFigureId(NotesFigure which)
+{
+    return QStringList{u"steps"_s, u"timeline"_s, u"storage"_s, u"question"_s, u"answer"_s}.at(int(which));
+}
+
+QString alternativeTextOf(const SavedRun &run, NotesFigure which)
+{
+    const Experiment &experiment = run.recording.experiment;
+    if (which == NotesFigure::Steps)
+        return stepsDescription(experiment);
+    if (which == NotesFigure::Question)
+        return stepsDescription(experiment) + u' ' + decidingSettings(experiment).join(u"; "_s);
+    if (run.comparedRun && which != NotesFigure::Storage)
+        return NotesFigureText::tr("Two timelines. A: %1. B: %2.").arg(labelOf(*run.comparedRun), labelOf(run.recording));
+    const bool isStorage = which == NotesFigure::Storage || (which == NotesFigure::Answer && slideOptions(run).showsStorage);
+    return isStorage ? storageDescription(run.recording) : timelineDescription(run.recording);
+}
+
+} // namespace retrylab

@@ -1,0 +1,20 @@
+#pragma once
+
+#include "export/runfile/runfile.h"
+
+#include <functional>
+
+namespace retrylab {
+
+/// The pictures in the editable forms of a lecture. The last two have the shape of half a slide.
+enum class NotesFigure { Steps, Timeline, Storage, Question, Answer };
+
+/// Provides a figure of the step with this index, and returns its file name.
+using NotesFigureSource = std::function<QString(qsizetype index, NotesFigure which)>;
+
+/// The part of the file name, such as "steps".
+QString notesFigureId(NotesFigure which);
+/// In the current language. It reveals the result only if the figure does.
+QString alternativeTextOf(const SavedRun &run, NotesFigure which);
+
+} // namespace retrylab

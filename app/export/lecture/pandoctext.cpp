@@ -1,0 +1,83 @@
+#include "export/lecture/pandoctext.h"
+
+#include "export/sheet/sheet.h"
+#include "narration/prediction.h"
+#include "support/i18n/language.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace retrylab {
+
+namespace {
+
+QString yamlString(const QString &text)
+{
+    return u'\'' + plainLine(text).replace(u'\'', u"''"_s) + u'\'';
+}
+
+} // namespace
+
+QString plainLine(const QString &text)
+{
+    static const QRegularExpression inlineMarkup(uR"(([$^@{}#'"]|(?<=-)-|(?<=\.)\.))"_s);
+    static const QRegularExpression blockMarkup(uR"(\A(?:(?=[-+>:=%(])|\w+\K(?=[.)](?: |\z))))"_s);
+    QString line = markdownText(printableText(text).simplified()).replace(inlineMarkup, uR"(\\1)"_s);
+    if (const auto match = blockMarkup.match(line); match.hasMatch())
+        line.insert(match.capturedEnd(), u'\\');
+    return line;
+}
+
+QString paragraphsOf(const QString &text)
+{
+    QString markdown;
+    bool isInList = false;
+    for (const QString &line : withBullets(text).split(u'\n', Qt::SkipEmptyParts)) {
+        const bool isItem = line.startsWith(u"• ");
+        if (isItem && isInList)
+            markdown.chop(1);
+        markdown += (isItem ? u"- "_s + plainLine(line.sliced(2)) : plainLine(line)) + u"\n\n"_s;
+        isInList = isItem;
+    }
+    return markdown;
+}
+
+QString pipeTable(const QStringList &titles, const QList<QStringList> &rows)
+{
+    const auto lineOf = [](QStringList cells) {
+        std::ranges::transform(cells, cells.begin(), plainLine);
+        return u"| "_s + cells.join(u" | "_s) + u" |\n"_s;
+    };
+    QString markdown = lineOf(titles) + u"|---"_s.repeated(titles.size()) + u"|\n"_s;
+    for (const QStringList &row : rows)
+        markdown += lineOf(row);
+    return markdown + u'\n';
+}
+
+QString titleBlock(const QList<SavedRun> &runs)
+{
+    const QString subtitle = hasTitleSlide(runs) ? slideOf(runs.constFirst()).caption : QString();
+    QString markdown = u"---\ntitle: %1\n"_s.arg(yamlString(lectureTitle(runs)));
+    if (!subtitle.isEmpty())
+        markdown += u"subtitle: %1\n"_s.arg(yamlString(subtitle.split(u'\n', Qt::SkipEmptyParts).join(u" · "_s)));
+    return markdown + u"lang: %1\n---\n\n"_s.arg(Language::current());
+}
+
+QString stepHeading(qsizetype index, const QString &title)
+{
+    return u"# %1. %2\n\n"_s.arg(QString::number(index + 1), plainLine(title));
+}
+
+QString pollOf(const CrashQuestion &question)
+{
+    const auto [text, detail] = wordsOf(question);
+    QStringList choices;
+    for (const QString &choice : choicesOf(question))
+        choices << plainLine(u"○ "_s + choice).replace(u' ', QChar::Nbsp);
+    return (u"**%1** "_s.arg(plainLine(text)) + plainLine(detail)).trimmed() + u"\n\n"_s + choices.join(u' ') + u"\n\n"_s;
+}
+
+} // namespace retrylab

@@ -1,0 +1,120 @@
+#include "export/lecture/slideanswer.h"
+
+#include "model/history/masked.h"
+#include "narration/prediction.h"
+#include "narration/tracealignment.h"
+
+#include <QCoreApplication>
+
+using namespace Qt::StringLiterals;
+
+namespace retrylab {
+
+namespace {
+
+struct SlideAnswerText
+{
+    Q_DECLARE_TR_FUNCTIONS(SlideAnswer)
+};
+
+QString countedEffects(Counted what, qint64 count)
+{
+    switch (what) {
+    case Counted::Mails: return count == 1 ? SlideAnswerText::tr("1 email") : SlideAnswerText::tr("%1 emails").arg(count);
+    case Counted::Charges: return count == 1 ? SlideAnswerText::tr("1 charge") : SlideAnswerText::tr("%1 charges").arg(count);
+    case Counted::Jobs: break;
+    }
+    return count == 1 ? SlideAnswerText::tr("1 job") : SlideAnswerText::tr("%1 jobs").arg(count);
+}
+
+std::optional<Counts> rowsAfterCrashAt(const Moment &moment)
+{
+    const auto &kill = moment.kill();
+    return kill ? kill->counts : std::nullopt;
+}
+
+QString rowsSentence(const Moment &end)
+{
+    const std::optional<Counts> rows = rowsAfterCrashAt(end);
+    if (!rows)
+        return SlideAnswerText::tr("The run does not crash.");
+    const QString records = rows->records == 1 ? SlideAnswerText::tr("1 record")
+                                               : SlideAnswerText::tr("%1 records").arg(rows->records);
+    return SlideAnswerText::tr("The crash leaves %1 and %2.").arg(countedEffects(Counted::Jobs, rows->jobs), records);
+}
+
+QString answerSentence(const CrashQuestion &question, const Moment &end)
+{
+    const QString result = resultText(question, end);
+    if (result == verdictWord(Verdict::Corrupt))
+        return SlideAnswerText::tr("The database is corrupt.");
+    switch (question.topic) {
+    case CrashQuestion::Topic::RowsAfterCrash: return rowsSentence(end);
+    case CrashQuestion::Topic::LastReply:
+        return end.clients().value(0).reply ? SlideAnswerText::tr("The last reply is %1.").arg(result)
+                                            : SlideAnswerText::tr("The client gets no reply.");
+    case CrashQuestion::Topic::Outcome:
+        return result == verdictWord(Verdict::Once)        ? SlideAnswerText::tr("Each request took effect once.")
+               : result == verdictWord(Verdict::Duplicate) ? SlideAnswerText::tr("At least one request was duplicated.")
+               : result == verdictWord(Verdict::Lost)      ? SlideAnswerText::tr("At least one request was lost.")
+                                                           : SlideAnswerText::tr("The worst outcome is “%1”.").arg(result);
+    case CrashQuestion::Topic::Count: break;
+    }
+    const QString count = countedEffects(question.of, answerTo(question, end));
+    if (question.client >= 0)
+        return SlideAnswerText::tr("The first request of client %1 ends with %2.").arg(question.client + 1).arg(count);
+    return (question.powerCut ? SlideAnswerText::tr("The worst case leaves %1.") : SlideAnswerText::tr("The run ends with %1."))
+        .arg(count);
+}
+
+/// The position at which the file was first read after the last crash, or 0.
+qsizetype positionAfterCrash(const Timeline &timeline)
+{
+    qsizetype found = 0;
+    Moment now(timeline.experiment());
+    for (qsizetype i = 0; i < timeline.events().size(); ++i) {
+        now.apply(timeline.events()[i]);
+        if (!rowsAfterCrashAt(now))
+            found = 0;
+        else if (found == 0)
+            found = i + 1;
+    }
+    return found;
+}
+
+} // namespace
+
+SlideAnswer slideAnswerOf(const SavedRun &run)
+{
+    const Slide slide = printedSlideOf(run);
+    const Timeline timeline = maskedTimelineOf(run.recording);
+    const Moment &end = timeline.latest();
+    SlideAnswer answer{slide.prediction ? answerSentence(*slide.prediction, end)
+                                        : headlineAt(timeline, timeline.events().size(), end).said(),
+                       slide.conclusion,
+                       timeline.events().size(),
+                       end,
+                       {}};
+    if (answer.explanation.startsWith(answer.title))
+        answer.explanation = answer.explanation.sliced(answer.title.size()).trimmed();
+    if (run.comparedRun)
+        answer.title = u"%1: %2"_s.arg(TraceAlignment::nameOf(1), answer.title);
+    const bool isAboutCrash = slide.prediction && slide.prediction->topic == CrashQuestion::Topic::RowsAfterCrash;
+    if (const qsizetype crash = isAboutCrash ? positionAfterCrash(timeline) : 0; crash > 0) {
+        answer.position = crash;
+        answer.moment = timeline.at(crash);
+        answer.momentName = SlideAnswerText::tr("right after the crash");
+    }
+    return answer;
+}
+
+Timeline maskedTimelineOf(const Recording &run)
+{
+    Timeline timeline;
+    timeline.start(run.experiment);
+    for (const Event &event : masked(run).events)
+        timeline.append(event);
+    return timeline;
+}
+
+} // namespace retrylab
