@@ -102,6 +102,10 @@ bool isUsualPart(FigurePart part, const FigureContent &content)
 {
     if (content.showsComparison())
         return part == FigurePart::Timeline || part == FigurePart::Tables;
+    if (part == FigurePart::Matrix && content.run) // It would give away the end of a rewound run.
+        return content.position == kNoPosition;
+    if (part == FigurePart::Tables && content.run && content.run->experiment.isTraffic()) // The grid sums up their rows.
+        return content.request >= 0;
     if (part == FigurePart::Layers)
         return content.run && content.showsLayers.value_or(content.run->experiment.fault.cutsPower());
     return part != FigurePart::Inside && part != FigurePart::Why;
