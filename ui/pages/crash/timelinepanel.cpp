@@ -67,9 +67,10 @@ TimelinePanel::TimelinePanel(PlaybackModel &playback, const PanelToggles &toggle
     auto *footer = new QHBoxLayout(m_footer);
     footer->setContentsMargins(0, 0, 0, 0);
     footer->addWidget(m_rewind, 1);
-    for (QPushButton *button : {m_histogram, m_earlier, m_compare, m_add, m_resume})
+    for (QPushButton *button : {m_resume, m_histogram, m_earlier, m_compare, m_add})
         footer->addWidget(button);
     reservePlace(*m_rewind);
+    reservePlace(*m_resume);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(3);
@@ -114,7 +115,6 @@ void TimelinePanel::showPosition(const Moment &moment)
     m_what->setToolTip(text);
 }
 
-/// Resume and Add share one place.
 void TimelinePanel::updateButtons()
 {
     const bool hasRun = m_playback.isOfRun(), isPresenting = m_playback.isPresenting();
@@ -122,8 +122,8 @@ void TimelinePanel::updateButtons()
     const bool canResume = position > 0 && (position < count || !m_backToLive->isHidden());
     m_rewind->setVisible(hasRun || count > 2); // Opening the file takes two events.
     m_resume->setVisible(canResume);
-    reservePlace(*m_add, !canResume);
-    m_add->setVisible(m_canAdd && !canResume);
+    reservePlace(*m_add, m_playback.source() != PlaybackModel::Source::Saved); // A saved run is already in the lecture.
+    m_add->setVisible(m_canAdd);
     const bool isTraffic = m_playback.timeline().experiment().isTraffic();
     reservePlace(*m_compare, !isTraffic);
     m_compare->setVisible(m_canCompare);
@@ -178,8 +178,6 @@ void TimelinePanel::retranslate()
     m_resume->setText(tr("Resume from here"));
     m_resume->setToolTip(tr(
         "Re-execute the run up to this point with real workers. You can then step, kill a worker or send a different request."));
-    for (QPushButton *button : {m_add, m_resume})
-        button->setMinimumWidth(std::max(m_add->sizeHint().width(), m_resume->sizeHint().width()));
     m_heading->setToolTip(tr("The messages and steps of the run, in order from left to right"));
     m_forward->setText(tr("Step forward"));
     m_forward->setToolTip(tr("After rewinding, show the next event"));
