@@ -3,6 +3,7 @@
 
 const {languages, states} = JSON.parse(document.getElementById('display').textContent);
 const runs = JSON.parse(document.querySelector('[id^=retrylab-runs-]').textContent).runs
+    .filter(run => !run.comparedWithNext)
     .map(run => run.text ? {isText: true, events: [], experiment: {}} : run);
 
 /// The state of the worker of an event, after that event. Undefined if the event has no worker.

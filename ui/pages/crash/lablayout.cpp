@@ -16,6 +16,7 @@
 #include "views/steps/fileopstrip.h"
 #include "views/tables/matrixpanel.h"
 #include "widgets/card.h"
+#include "widgets/reservedplace.h"
 
 #include <QBoxLayout>
 #include <QDataStream>
@@ -59,14 +60,15 @@ public:
 } // namespace
 
 LabLayout::LabLayout(QWidget &page, const LabPanels &panels, PanelToggles &toggles)
-    : m_panels(panels), m_toggles(toggles), m_outer(makePageLayout(page)), m_body(new QHBoxLayout), m_sidebar(new Sidebar),
-      m_columns(new QSplitter(Qt::Horizontal))
+    : m_panels(panels), m_toggles(toggles), m_outer(makePageLayout(page)), m_body(new QHBoxLayout), m_content(new QVBoxLayout),
+      m_sidebar(new Sidebar), m_columns(new QSplitter(Qt::Horizontal))
 {
     m_outer->addWidget(panels.headline);
     m_outer->addWidget(panels.choices);
     m_outer->addLayout(m_body, 1);
     m_body->addWidget(m_sidebar);
-    m_body->addWidget(m_columns, 1);
+    m_body->addLayout(m_content, 1);
+    m_content->addWidget(m_columns, 1);
     m_sidebar->layout()->addWidget(panels.drawer);
     m_columns->addWidget(makeCentre());
     m_columns->addWidget(panels.tables);
@@ -194,7 +196,7 @@ void LabLayout::addCaption(CaptionBar *caption)
 {
     m_caption = caption;
     connect(caption, &CaptionBar::gridToggled, this, &LabLayout::gridToggled);
-    m_outer->insertWidget(m_outer->indexOf(m_panels.choices) + 1, caption);
+    m_content->insertWidget(0, caption);
     updateVisibility();
 }
 
@@ -207,14 +209,14 @@ void LabLayout::setRunListOpen(bool open)
 void LabLayout::addTextSlide(QWidget *slide)
 {
     m_textSlide = slide;
-    m_body->addWidget(slide, 1);
+    m_content->addWidget(slide, 1);
     updateVisibility();
 }
 
 void LabLayout::addFullPageView(QWidget *view)
 {
     m_fullPageView = view;
-    m_body->addWidget(view, 1);
+    m_content->addWidget(view, 1);
 }
 
 void LabLayout::updateVisibility()
@@ -229,7 +231,13 @@ void LabLayout::updateVisibility()
     m_panels.drawer->setOpen(showsMore);
     if (m_runList)
         m_runList->setVisible(m_isRunListOpen);
-    m_sidebar->setVisible(showsPanels && !m_isPresenting && (showsMore || m_isRunListOpen));
+    m_sidebar->setVisible((showsPanels || m_lectureView == View::Comparison) && !m_isPresenting &&
+                          (showsMore || m_isRunListOpen));
+
+    // The list of steps must not move when another step is selected.
+    const bool showsList = m_isRunListOpen && !m_sidebar->isHidden();
+    reservePlace(*m_panels.headline, showsList);
+    reservePlace(*m_panels.choices, showsList);
 
     const auto isOpen = [this](PanelToggles::Panel panel) { return !m_isPresenting && m_toggles.isOpen(panel); };
     m_panels.why->setOpen(isOpen(PanelToggles::Explanation));

@@ -90,7 +90,8 @@ private:
     LabPanels m_panels;
     PanelToggles &m_toggles;
     QVBoxLayout *m_outer;
-    QHBoxLayout *m_body; ///< Everything below the set-up.
+    QHBoxLayout *m_body;    ///< Everything below the set-up.
+    QVBoxLayout *m_content; ///< Beside the sidebar.
     QWidget *m_sidebar;
     QSplitter *m_columns;
     CaptionBar *m_caption = nullptr;

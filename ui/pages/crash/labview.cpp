@@ -71,7 +71,7 @@ LabView::LabView(LabSession &session, QWidget *parent)
                  *m_panels.why),
       m_nextStep(m_settings, m_playback, m_tracker, m_predictions, m_cases, m_durability, *m_panels.headline),
       m_scenarios(session, m_settings, m_playback, m_predictions),
-      m_lecture(session, m_settings, m_playback, m_predictions, m_scenarios, m_layout),
+      m_lecture(session, m_settings, m_playback, m_predictions, m_scenarios, m_layout, *m_viewer.diagram()),
       m_presenter(session, m_playback, m_predictions, m_lecture, m_tracker, *m_panels.headline)
 {
     connectSettings();
@@ -571,6 +571,7 @@ FigureContent LabView::figureContent() const
     if (hasRun)
         content.run = Recording{used, m_session.file(), timeline.events(), m_playback.baseline()};
     content.position = m_playback.isAtEnd() && timeline.latest().hasEnded() ? kNoPosition : m_playback.position();
+    content.request = m_viewer.diagram()->openedRequest();
     content.showsLayers = m_toggles.isOpen(PanelToggles::Storage);
     content.fileName = m_playback.fileName(m_session.file());
     content.showsHistogram = m_traffic.showsHistogram();

@@ -48,8 +48,7 @@ TableColumn::TableColumn(LabSession &session, PlaybackModel &playback, const Pre
     m_delete->setEnabled(false);
     tables->showMoment(Moment());
     const TablePanel *jobs = &tables->table(ShownTable::Which::Jobs), *records = &tables->table(ShownTable::Which::Requests);
-    records->view()->addAction(m_delete);
-    records->view()->setContextMenuPolicy(Qt::ActionsContextMenu);
+    records->view()->addAction(m_delete); // CopyController puts it in the context menu.
     retranslate();
 
     connect(&playback, &PlaybackModel::momentChanged, this, &TableColumn::showMoment);

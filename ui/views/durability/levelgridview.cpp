@@ -144,16 +144,35 @@ const LevelGrid::Cell &LevelGridView::cell(int place) const
     return m_grid.rows[place / m_grid.columns.size()].cells[place % m_grid.columns.size()];
 }
 
-QString LevelGridView::itemText(int place) const
+QString LevelGridView::cellText(int place) const
 {
     const LevelGrid::Cell &one = cell(place);
-    const QString result = one.verdicts.isEmpty()             ? tr("not run yet")
-                           : !one.isReached                   ? tr("the kill point was not reached")
-                           : one.qualifier != Qualifier::None ? verdictWord({one.verdicts.constFirst(), one.qualifier})
-                           : one.isSampled                    ? tr("%1 (sampled)").arg(verdictList(one.verdicts))
-                                                              : verdictList(one.verdicts);
+    return one.verdicts.isEmpty()             ? tr("not run yet")
+           : !one.isReached                   ? tr("the kill point was not reached")
+           : one.qualifier != Qualifier::None ? verdictWord({one.verdicts.constFirst(), one.qualifier})
+           : one.isSampled                    ? tr("%1 (sampled)").arg(verdictList(one.verdicts))
+                                              : verdictList(one.verdicts);
+}
+
+QList<QStringList> LevelGridView::cellTexts() const
+{
+    QList<QStringList> rows{{QString(), tr("fsyncs per commit")}};
+    for (const Case &column : m_grid.columns)
+        rows.first() << column.label();
+    int place = 0;
+    for (const LevelGrid::Row &row : m_grid.rows) {
+        rows.append({rowTitle(row), row.level ? QString::number(row.syncsPerCommit) : QString()});
+        while (rows.last().size() < rows.first().size())
+            rows.last() << cellText(place++);
+    }
+    return rows;
+}
+
+QString LevelGridView::itemText(int place) const
+{
     return QStringLiteral("%1; %2: %3")
-        .arg(rowTitle(m_grid.rows[place / m_grid.columns.size()]), m_grid.columns[place % m_grid.columns.size()].label(), result);
+        .arg(rowTitle(m_grid.rows[place / m_grid.columns.size()]), m_grid.columns[place % m_grid.columns.size()].label(),
+             cellText(place));
 }
 
 int LevelGridView::placeAt(const QPointF &point) const

@@ -17,6 +17,8 @@ public:
     void setGrid(const LevelGrid &grid);
     const LevelGrid &grid() const { return m_grid; }
     QRectF cellRect(int row, int column) const;
+    /// The titles of the columns, then each row with its title.
+    QList<QStringList> cellTexts() const;
     /// What the cells cover, and what they leave out.
     QString footnote() const;
 
@@ -50,6 +52,7 @@ private:
     QRectF cellRect(const Margins &margins, int row, int column) const;
     QRectF labelRect(const Margins &margins, qreal width, int column) const;
     const LevelGrid::Cell &cell(int place) const;
+    QString cellText(int place) const;
     int placeAt(const QPointF &point) const;
     QString rowTitle(const LevelGrid::Row &row) const;
     void paintCell(QPainter &painter, const LevelGrid::Cell &cell, const QRectF &rect) const;

@@ -338,6 +338,11 @@ QString TablePanel::countText(qint64 carried, qint64 total)
                             : tr("last %1 of %2 rows").arg(QLocale().toString(carried), QLocale().toString(total));
 }
 
+QString TablePanel::incompleteText() const
+{
+    return m_damaged || m_isFiltered || m_total > rowCount() ? m_count->text() : QString();
+}
+
 void TablePanel::showCount()
 {
     int committed = m_model->rowCount(), ghosts = 0;

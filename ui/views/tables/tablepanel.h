@@ -42,6 +42,8 @@ public:
     /// The height at which this many rows are visible.
     int heightFor(int rows, qreal scale) const;
     int rowCount() const { return m_model->rowCount(); }
+    /// Says so if the table is corrupt, or only some of its rows are shown. Otherwise empty.
+    QString incompleteText() const;
     /// Outlines the rows for which this is true, and hides the others if they keep these out of view. Empty: none.
     void setHighlight(std::function<bool(const ShownTable::Row &)> isRelated);
     QList<int> highlightedRows() const;

@@ -53,10 +53,11 @@ Scene layOutOneRequest(const TimelineModel &model, const SceneFont &font, SceneO
     scene.followsPosition = true;
     SceneShape link = font.label(TimelineText::tr("‹ All requests"), Tone::Transaction, 1, line / 2);
     link.kind = SceneShape::Kind::Link;
-    scene.shapes << link;
+    if (options.isInteractive)
+        scene.shapes << link;
     const auto [status, tone] = statusOfRequest(model, row, options.position);
     const QString title = TimelineText::tr("%1: %2").arg(requestTitle(model, row), status);
-    const qreal left = link.rect.right() + font.em();
+    const qreal left = options.isInteractive ? link.rect.right() + font.em() : 1;
     if (left + font.width(title, tone) < options.size.width() / scene.scale)
         scene.shapes << font.label(title, tone, left, line / 2);
     if (!cause.isEmpty())

@@ -139,6 +139,14 @@ void TimelineView::openRequest(int request)
     invalidate();
 }
 
+bool TimelineView::pickRequest(int request)
+{
+    if (request < 0 || !model().hasManyRequests() || request >= model().requests().rows().size())
+        return false;
+    pickRow(request, true);
+    return true;
+}
+
 void TimelineView::setTrafficOptions(const TrafficOptions &options)
 {
     if (std::exchange(m_traffic, options) != options)
@@ -197,30 +205,34 @@ bool TimelineView::hasEnded() const
     return !m_timeline || (m_timeline->latest().hasEnded() && m_timeline->experiment().clients > 0);
 }
 
-Scene TimelineView::layOut() const
+SceneOptions TimelineView::sceneOptions() const
 {
     const QSizeF room = diagramRect().size().expandedTo({1, 1});
-    const SceneOptions options{.size = room,
-                               .position = m_position,
-                               .fileName = m_fileName,
-                               .maxScale = std::clamp(room.width() / (m_font.em() * kUsualViewWidth), 1.0, kMaxViewScale),
-                               .isInteractive = true,
-                               .minScale = m_isPointing ? kMinPresentedScale : 1,
-                               .traffic = m_traffic,
-                               .keepsTransactionsWhole = m_isPointing,
-                               .overflow = hasEnded() && !m_isUnfolded ? Overflow::FoldOrScroll : Overflow::Scroll};
+    return {.size = room,
+            .position = m_position,
+            .fileName = m_fileName,
+            .maxScale = std::clamp(room.width() / (m_font.em() * kUsualViewWidth), 1.0, kMaxViewScale),
+            .isInteractive = true,
+            .minScale = m_isPointing ? kMinPresentedScale : 1,
+            .traffic = m_traffic,
+            .keepsTransactionsWhole = m_isPointing,
+            .overflow = hasEnded() && !m_isUnfolded ? Overflow::FoldOrScroll : Overflow::Scroll};
+}
+
+Scene TimelineView::layOut(const SceneOptions &options) const
+{
     if (isBeforeFirstRun())
         return layOutSystem(m_font, options);
     if (m_data)
         return fitSequences([this](StepDetail detail) { return QList{m_data->diagram(detail)}; }, m_font, options).value(0).scene;
-    return layOutTimeline(model(), m_font, options, m_isRowOpen ? m_state.currentRow : -1);
+    return layOutTimeline(model(), m_font, options, openedRequest());
 }
 
 const Scene &TimelineView::scene() const
 {
     if (!m_scene || m_sceneSize != size()) {
         m_sceneSize = size();
-        m_scene = layOut();
+        m_scene = layOut(sceneOptions());
         m_scroller->setScene(*m_scene, diagramRect().width());
         m_scrollsToPosition = true;
     }
@@ -235,6 +247,32 @@ const Scene &TimelineView::scene() const
         m_scroller->reveal(anchor ? anchor->point.x() * m_scene->scale : 0, showsCause ? 0.3 : 0.6, m_position == m_eventCount);
     }
     return *m_scene;
+}
+
+SceneState TimelineView::sceneState() const
+{
+    SceneState state = m_state;
+    state.position = m_position == m_eventCount ? SceneState::end : m_position;
+    state.travelFrom = SceneState::end;
+    if (m_isRowOpen && state.highlightedTry == 0) // That would highlight the whole diagram.
+        state.highlightedClient = -1;
+    return state;
+}
+
+Scene TimelineView::printedScene() const
+{
+    SceneOptions options = sceneOptions();
+    options.isInteractive = options.traffic.canKill = false;
+    if (!scene().scrollArea.isEmpty()) {
+        options.size.setHeight(0);
+        options.overflow = Overflow::Pages;
+    }
+    return layOut(options);
+}
+
+void TimelineView::paintPrinted(QPainter &painter, const Scene &printed) const
+{
+    paintScene(painter, printed, m_font, colorsOf(palette()), sceneState());
 }
 
 QPointF TimelineView::mapFromScene(const QPointF &point) const
@@ -309,12 +347,9 @@ void TimelineView::paintEvent(QPaintEvent *)
         painter.drawText(diagramRect(), int(Qt::AlignCenter | Qt::TextWordWrap), itemText(0));
         return;
     }
-    SceneState state = m_state;
-    state.position = m_position == m_eventCount ? SceneState::end : m_position;
+    SceneState state = sceneState();
     state.showsPointer = m_isPointing && (m_position < m_eventCount || !hasEnded());
     state.travelFrom = isAnimating() ? m_state.travelFrom : SceneState::end;
-    if (m_isRowOpen && state.highlightedTry == 0) // That would highlight the whole diagram.
-        state.highlightedClient = -1;
     state.travelled = m_travel.currentValue().toReal();
     painter.translate(diagramRect().topLeft());
     m_scroller->paint(painter, [&] { paintScene(painter, scene(), m_font, colors, state); });

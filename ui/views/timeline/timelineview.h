@@ -39,6 +39,10 @@ public:
     void setHighlightedAttempt(int client, int tryNo);
     /// In traffic: shows the sequence diagram of a request, by its number in the assessment. -1 shows all requests.
     void openRequest(int request);
+    /// The request whose sequence diagram is shown, or -1. See SlideOptions::request.
+    int openedRequest() const { return m_isRowOpen ? m_state.currentRow : -1; }
+    /// Opens and selects it, as a click does. Returns false if the run has no such request.
+    bool pickRequest(int request);
     void setTrafficOptions(const TrafficOptions &options);
     /// Whether messages visibly travel along their arrows when the position advances by a step.
     void setAnimated(bool animated);
@@ -54,6 +58,9 @@ public:
 
     /// The diagram as it is painted.
     const Scene &scene() const;
+    /// The same without the controls. A diagram that scrolls is wrapped instead.
+    Scene printedScene() const;
+    void paintPrinted(QPainter &painter, const Scene &printed) const;
     /// Converts a point of the scene to widget coordinates.
     QPointF mapFromScene(const QPointF &point) const;
 
@@ -86,7 +93,9 @@ private:
     QRectF diagramRect() const;
     bool isBeforeFirstRun() const;
     bool hasEnded() const;
-    Scene layOut() const;
+    SceneOptions sceneOptions() const;
+    Scene layOut(const SceneOptions &options) const;
+    SceneState sceneState() const;
     /// Converts widget coordinates to pixels of the scene.
     QPointF scenePixel(const QPointF &point) const;
     qsizetype steppedPosition(qsizetype position, int steps) const;

@@ -46,11 +46,13 @@ void ComparisonController::compareWithPrevious()
 
 void ComparisonController::compare(QList<SavedRun> runs)
 {
+    if (runs.size() == 1 && m_previous && isLiveRun(runs[0].recording) && !runs[0].recording.experiment.isTraffic())
+        runs.prepend({*m_previous});
     if (runs.size() == 1) {
         const Timeline &live = m_playback.live();
-        if (live.latest().clients().isEmpty())
+        if (live.latest().clients().isEmpty() || isLiveRun(runs[0].recording))
             return Q_EMIT failed(
-                {ErrorCode::BadArgument, tr("There is no recent run to compare with. Select two runs in the list."), {}});
+                {ErrorCode::BadArgument, tr("There is no other recent run to compare with. Select two runs in the list."), {}});
         runs.append(SavedRun{{live.experiment(), m_session.file(), live.events()}});
     }
     if (runs[0].recording.experiment.isTraffic() != runs[1].recording.experiment.isTraffic())
@@ -60,19 +62,45 @@ void ComparisonController::compare(QList<SavedRun> runs)
         end();
         return Q_EMIT trafficPairWanted(pair);
     }
+    showPair(runs[0], runs[1], false);
+}
+
+bool ComparisonController::isLiveRun(const Recording &run) const
+{
+    // Two executions never have the same measured times.
+    return std::ranges::equal(run.events, m_playback.live().events(), {}, &Event::ns, &Event::ns);
+}
+
+void ComparisonController::showStep(const SavedRun &step)
+{
+    if (step.comparedRun)
+        showPair({*step.comparedRun}, {step.recording}, true);
+}
+
+bool ComparisonController::showsStep() const
+{
+    return view() && m_view->isStep();
+}
+
+void ComparisonController::showPair(const SavedRun &first, const SavedRun &second, bool isStep)
+{
+    m_pair = {.recording = second.recording, .comparedRun = first.recording};
     if (!m_view) {
         m_view = new SideBySide;
         m_stage.addFullPageView(m_view);
+        connect(m_view, &SideBySide::addWanted, this, &ComparisonController::addWanted);
+        connect(m_view, &SideBySide::moveWanted, this, &ComparisonController::moveWanted);
         connect(m_view, &SideBySide::closed, this, [this] {
             end();
             Q_EMIT closed();
         });
     }
     m_view->show();
-    Q_EMIT visibilityChanged();
-    m_stage.updateVisibility();
+    if (!isStep) // Otherwise the list of steps would lose the focus.
+        m_stage.updateVisibility();
     m_view->setPresenting(m_playback.isPresenting());
-    m_view->setRuns(runs[0], runs[1]);
+    m_view->setRuns(first, second, isStep);
+    Q_EMIT visibilityChanged();
 }
 
 void ComparisonController::end()

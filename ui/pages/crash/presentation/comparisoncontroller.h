@@ -20,11 +20,17 @@ public:
 
     /// The view while it is shown, otherwise nullptr.
     SideBySide *view() const;
-    /// A single run is compared with the live run.
+    /// A single run is compared with the live run, or with the one before that if it is the live run itself.
     void compare(QList<SavedRun> runs);
     /// The last finished live run other than the one on the page, or null.
     const Recording *previousRun() const;
     void compareWithPrevious();
+    /// Shows the comparison that a step of the lecture holds.
+    void showStep(const SavedRun &step);
+    bool showsStep() const;
+    /// The two runs in the view, as one step.
+    const SavedRun &shownPair() const { return m_pair; }
+    bool isLiveRun(const Recording &run) const;
     void end();
 
 Q_SIGNALS:
@@ -33,13 +39,19 @@ Q_SIGNALS:
     void trafficPairWanted(const retrylab::Recording &pair);
     /// The user has closed the view.
     void closed();
+    void addWanted();
+    /// See SideBySide::moveWanted().
+    void moveWanted(int by);
     void failed(const retrylab::Error &error);
 
 private:
+    void showPair(const SavedRun &first, const SavedRun &second, bool isStep);
+
     const LabSession &m_session;
     PlaybackModel &m_playback;
     LectureStage &m_stage;
     SideBySide *m_view = nullptr;
+    SavedRun m_pair;
     std::optional<Recording> m_latest;   ///< The live run, once it has ended.
     std::optional<Recording> m_previous; ///< The one that ended before it.
 };

@@ -14,6 +14,7 @@
 #include "pages/crash/state/predictioncontroller.h"
 #include "session/labsession.h"
 #include "support/i18n/language.h"
+#include "views/timeline/timelineview.h"
 
 #include <algorithm>
 #include <utility>
@@ -21,11 +22,19 @@
 namespace retrylab {
 
 LectureController::LectureController(const LabSession &session, ExperimentModel &experiment, PlaybackModel &playback,
-                                     PredictionController &predictions, ScenarioController &scenarios, LectureStage &stage)
+                                     PredictionController &predictions, ScenarioController &scenarios, LectureStage &stage,
+                                     TimelineView &diagram)
     : m_session(session), m_experiment(experiment), m_playback(playback), m_predictions(predictions), m_scenarios(scenarios),
-      m_stage(stage), m_comparisons(session, playback, stage)
+      m_stage(stage), m_diagram(diagram), m_comparisons(session, playback, stage)
 {
     connect(&m_comparisons, &ComparisonController::failed, this, &LectureController::failed);
+    connect(&m_comparisons, &ComparisonController::addWanted, this, &LectureController::addShownRun);
+    connect(&m_comparisons, &ComparisonController::moveWanted, this, [this](int by) {
+        if (by > 0)
+            go(by);
+        else
+            m_comparisons.end();
+    });
     connect(&m_comparisons, &ComparisonController::visibilityChanged, this, &LectureController::showMoment);
     connect(&m_comparisons, &ComparisonController::visibilityChanged, this, &LectureController::comparisonToggled);
     connect(&m_comparisons, &ComparisonController::closed, this, [this] {
@@ -93,29 +102,40 @@ RunList &LectureController::open(const QList<SavedRun> &runs)
 
 SavedRun LectureController::shownRun() const
 {
+    if (comparison())
+        return m_comparisons.shownPair();
     SavedRun run{m_playback.recording(m_session.file())};
     if (const Scenario *scenario = m_scenarios.current(); scenario && scenario->isSetUpIn(run.recording.experiment)) {
         if (scenario->holdsFor(endOf(run.recording)))
             run.scenario = scenario->id();
+    }
+    if (m_diagram.openedRequest() >= 0) {
+        SlideOptions options = slideOptions(run);
+        options.request = m_diagram.openedRequest();
+        options.showsTimeline = true;
+        options.runsLive = false; // In another execution, something else may happen to that request.
+        run.options = options;
     }
     return run;
 }
 
 bool LectureController::addShownRun()
 {
-    if (!m_playback.hasRun() || !m_playback.timeline().latest().hasEnded())
+    const SavedRun step = shownRun();
+    if (comparison() ? !endOf(step.recording).hasEnded() : !m_playback.isOfRun() || !m_playback.timeline().latest().hasEnded())
         return false;
     const bool isNew = !m_isOpen;
     openList();
-    if (m_playback.isLive()) { // The page keeps the run and the user's settings.
+    if (m_playback.isLive() && m_comparisons.isLiveRun(step.recording)) { // The page keeps the run and the user's settings.
         const QSignalBlocker blocker(m_list);
-        m_list->add({shownRun()}, false);
+        m_list->add({step}, false);
         m_liveRow = LiveRow::Yes;
         m_hasAsked = true;
     } else {
-        m_list->add({shownRun()}, false);
+        m_list->add({step}, false);
     }
     readSlide();
+    m_comparisons.showStep(step);
     if (isNew)
         Q_EMIT created(*m_list);
     return true;
@@ -139,7 +159,7 @@ void LectureController::updatePresenting()
         m_caption->setPresenting(m_playback.isPresenting());
     const Break before = std::exchange(m_break, m_playback.isPresenting() ? Break::None : m_break);
     const SavedRun *run = m_list ? m_list->current() : nullptr;
-    if (run && m_playback.isPresenting() && !comparison() && before != Break::Ending)
+    if (run && m_playback.isPresenting() && (!comparison() || m_comparisons.showsStep()) && before != Break::Ending)
         showRun(*run, true);
     if (std::exchange(m_wasPresenting, m_playback.isPresenting()) && !m_playback.isPresenting()) {
         m_break = Break::Taken;
@@ -151,7 +171,7 @@ void LectureController::updatePresenting()
 
 bool LectureController::prepareToPresent()
 {
-    if (m_isEdited || m_playback.isPresenting() || comparison())
+    if (m_isEdited || m_playback.isPresenting() || (comparison() && !m_comparisons.showsStep()))
         return false;
     if (m_break != Break::Taken || !(isInLecture() || canReturn()))
         return isInLecture() && m_liveRow == LiveRow::No;
@@ -162,6 +182,8 @@ bool LectureController::prepareToPresent()
 void LectureController::showRun(const SavedRun &run, bool fromStart)
 {
     m_slide.reset();
+    if (m_comparisons.showsStep())
+        m_comparisons.end();
     m_isEdited = false;
     m_break = Break::None;
     const qsizetype position = m_position = std::exchange(m_returnTo, std::nullopt).value_or(1);
@@ -186,6 +208,18 @@ void LectureController::showRun(const SavedRun &run, bool fromStart)
     }
     m_hasAsked = !fromStart || position > slide.askedAt;
     askIfDue();
+    if (!fromStart)
+        showKeptView();
+}
+
+/// Shows the comparison or the selected request of the current step. Returns false if it has none, or that is already shown.
+bool LectureController::showKeptView()
+{
+    const SavedRun *step = m_list->current();
+    if (!step || step->isText() || comparison())
+        return false;
+    m_comparisons.showStep(*step);
+    return comparison() || (step->options && m_diagram.openedRequest() < 0 && m_diagram.pickRequest(step->options->request));
 }
 
 void LectureController::leaveLecture()
@@ -271,7 +305,7 @@ void LectureController::showMoment()
 {
     const Moment &end = m_playback.timeline().latest();
     const bool isPresenting = m_playback.isPresenting(), isInRun = isInLecture() && !showsText();
-    const bool hasActions = m_playback.hasRun() && end.hasEnded() && !isPresenting;
+    const bool hasActions = m_playback.isOfRun() && end.hasEnded() && !isPresenting;
     Q_EMIT runActionsChanged(hasActions && !isInLecture(),
                              hasActions && !end.experiment().isTraffic() && m_comparisons.previousRun());
     if (isInRun && m_liveRow != LiveRow::Starting)
@@ -291,6 +325,7 @@ void LectureController::showMoment()
     const bool isCrowded = m_playback.position() > 1 && end.experiment().plannedRequests() > 3;
     const bool isAtStart = m_playback.position() <= 1 || m_liveRow == LiveRow::Starting;
     const View view = showsText()                                  ? View::Text
+                      : m_comparisons.showsStep()                  ? View::Comparison
                       : !isPresenting || (!m_isOpen && !isCrowded) ? View::None
                       : isAtStart                                  ? View::Question
                                                                    : View::Run;
@@ -317,7 +352,7 @@ void LectureController::showCaption(const Slide &slide)
     m_caption->setTitle(markedTitle(slide.title, slide.options));
     m_caption->setSettings(showsSettings ? std::optional(m_playback.timeline().experiment()) : std::nullopt);
     m_caption->setPlace(isInLecture() ? m_list->currentRow() : -1, count);
-    m_caption->setVisible(!m_caption->isEmpty() && !comparison());
+    m_caption->setVisible(!m_caption->isEmpty() && (!comparison() || m_comparisons.showsStep()));
 }
 
 bool LectureController::isInLecture() const
@@ -337,6 +372,8 @@ bool LectureController::isPresentingStep() const
 
 bool LectureController::go(int by)
 {
+    if (isInLecture() && by > 0 && showKeptView())
+        return true;
     return isInLecture() && m_list->go(by, m_caption && m_caption->skipsOptionalSteps());
 }
 

@@ -11,6 +11,7 @@ class PredictionController;
 class RunList;
 class ScenarioController;
 class TextSlideView;
+class TimelineView;
 
 /// The lecture on the lab page: its list of steps, which of them is shown, the caption and the question. A presentation executes
 /// a run again, live, or reveals it from its recording, as the step's options say. The widgets are created on first use.
@@ -19,11 +20,12 @@ class LectureController : public QObject
     Q_OBJECT
 public:
     LectureController(const LabSession &session, ExperimentModel &experiment, PlaybackModel &playback,
-                      PredictionController &predictions, ScenarioController &scenarios, LectureStage &stage);
+                      PredictionController &predictions, ScenarioController &scenarios, LectureStage &stage,
+                      TimelineView &diagram);
 
     /// Appends the runs to the list, and shows the first of them.
     RunList &open(const QList<SavedRun> &runs);
-    /// The run on the page, with its scenario if it has one.
+    /// The run on the page, with its scenario and its selected request, or the comparison that replaces it.
     SavedRun shownRun() const;
     /// Appends it, to a new lecture if none is open. Returns false if there is no finished run.
     bool addShownRun();
@@ -39,6 +41,7 @@ public:
     /// Whether a presentation shows a step of the lecture, with no setting changed.
     bool isPresentingStep() const;
     /// Starts the next run (1), or shows the end of the previous one (-1). Returns false if there is none.
+    /// A step's selected request or comparison comes between its result and the next run.
     bool go(int by);
     /// Whether the user has left the lecture for another run and can return to it.
     bool canReturn() const;
@@ -69,6 +72,7 @@ private:
     void openList();
     void close();
     void showRun(const SavedRun &run, bool fromStart);
+    bool showKeptView();
     void leaveLecture();
     void readSlide();
     const Slide &slideOfRow(const SavedRun &row);
@@ -84,6 +88,7 @@ private:
     PredictionController &m_predictions;
     ScenarioController &m_scenarios;
     LectureStage &m_stage;
+    TimelineView &m_diagram;
     ComparisonController m_comparisons;
     RunList *m_list = nullptr;
     CaptionBar *m_caption = nullptr;

@@ -15,9 +15,10 @@ public:
     /// A presented lecture shows only what the class needs at the moment.
     enum class View {
         None,
-        Question, ///< The step diagram.
-        Run,      ///< The panels that the slide's options select.
-        Text,     ///< The text slide.
+        Question,   ///< The step diagram.
+        Run,        ///< The panels that the slide's options select.
+        Text,       ///< The text slide.
+        Comparison, ///< The two runs of a step. The list of steps stays beside them.
     };
 
     virtual ~LectureStage() = default;

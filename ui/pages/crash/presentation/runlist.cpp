@@ -13,6 +13,7 @@
 #include <QPushButton>
 #include <QShortcut>
 #include <QSignalBlocker>
+#include <QStyledItemDelegate>
 #include <QToolButton>
 
 #include <algorithm>
@@ -20,6 +21,20 @@
 namespace retrylab {
 
 namespace {
+
+/// Puts the number of each step before its name, as the presentation counts them.
+class StepNumberDelegate : public QStyledItemDelegate
+{
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+protected:
+    void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
+    {
+        QStyledItemDelegate::initStyleOption(option, index);
+        option->text.prepend(QStringLiteral("%1. ").arg(index.row() + 1));
+    }
+};
 
 /// A list without a current row normally takes its first one when it gets the focus, which would show that run.
 class PassiveList : public QListWidget
@@ -50,6 +65,7 @@ RunList::RunList(QWidget *parent)
     m_close->setObjectName(QStringLiteral("closeRuns"));
     m_list->setObjectName(QStringLiteral("runs"));
     m_list->setWordWrap(true);
+    m_list->setItemDelegate(new StepNumberDelegate(m_list));
     m_list->setAlternatingRowColors(true); // Instead of spacing: a run dropped into a gap between rows would move to the end.
     m_list->setDragDropMode(QAbstractItemView::InternalMove);
     m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
@@ -136,7 +152,12 @@ void RunList::insert(int row, const SavedRun &run)
 QString RunList::uniqueName(const SavedRun &run) const
 {
     const bool hasTitle = run.isText() || !run.scenario.isEmpty() || !run.name.isEmpty();
-    const QString label = markedTitle(hasTitle ? slideTitle(run).left(200) : labelOf(run.recording), slideOptions(run));
+    const SlideOptions options = slideOptions(run);
+    QString label = markedTitle(hasTitle ? slideTitle(run).left(200) : labelOf(run.recording), options);
+    if (run.comparedRun)
+        label = tr("%1 (comparison)").arg(label);
+    else if (options.request >= 0)
+        label = tr("%1 (selected request)").arg(label);
     QString name = label;
     for (int number = 2; !m_list->findItems(name, Qt::MatchExactly).isEmpty(); ++number)
         name = QStringLiteral("%1 (%2)").arg(label).arg(number);

@@ -23,12 +23,13 @@ namespace {
 constexpr qreal kTables = 7;                       ///< Title, header and three rows, so that a third job is visible.
 constexpr qreal kLanes = 10.6;                     ///< One timeline.
 constexpr qreal kRest = 13, kRestPresenting = 5.5; ///< The rest of the window: menus, tabs and slider.
+constexpr qreal kStepTexts = 8;                    ///< The title and caption of a lecture's step.
 } // namespace
 
 SideBySide::SideBySide(QWidget *parent)
     : QWidget(parent), m_timelines(new ComparisonView),
-      m_rewind(new RunSlider("rewindBoth", [this](int moment) { return describeColumn(moment); })), m_back(new QPushButton),
-      m_tables(new QWidget), m_escape(new QShortcut(Qt::Key_Escape, this))
+      m_rewind(new RunSlider("rewindBoth", [this](int moment) { return describeColumn(moment); })), m_add(new QPushButton),
+      m_back(new QPushButton), m_tables(new QWidget), m_escape(new QShortcut(Qt::Key_Escape, this))
 {
     setObjectName(QStringLiteral("sideBySide"));
     auto &[upper, lower] = m_sides;
@@ -41,6 +42,7 @@ SideBySide::SideBySide(QWidget *parent)
     layout->addWidget(makeHead(lower));
     auto *rewind = new QHBoxLayout;
     rewind->addWidget(m_rewind, 1);
+    rewind->addWidget(m_add);
     rewind->addWidget(m_back);
     layout->addLayout(rewind);
     auto *tables = new QHBoxLayout(m_tables);
@@ -62,11 +64,13 @@ SideBySide::SideBySide(QWidget *parent)
 
     for (int run : {0, 1})
         m_sides[std::size_t(run)].headline->setPrefix(TraceAlignment::nameOf(run) + QStringLiteral(": "));
+    m_add->setObjectName(QStringLiteral("addComparison"));
     m_back->setObjectName(QStringLiteral("endSideBySide"));
     connect(m_timelines, &ComparisonView::attemptPicked, this,
             [this](int run, int client, int tryNo) { m_sides[std::size_t(run)].viewer.selectAttempt(client, tryNo); });
     connect(m_rewind, &QSlider::valueChanged, this, [this](int moment) { showMoment(moment + 1); });
     connect(m_timelines, &ComparisonView::columnPicked, this, [this](int column) { showMoment(column + 1); });
+    connect(m_add, &QPushButton::clicked, this, &SideBySide::addWanted);
     connect(m_back, &QPushButton::clicked, this, &SideBySide::closed);
     connect(m_escape, &QShortcut::activated, this, &SideBySide::closed);
     retranslate();
@@ -84,8 +88,9 @@ QWidget *SideBySide::makeHead(Side &side)
     return head;
 }
 
-void SideBySide::setRuns(const SavedRun &a, const SavedRun &b)
+void SideBySide::setRuns(const SavedRun &a, const SavedRun &b, bool isStep)
 {
+    m_isStep = isStep;
     m_alignment = TraceAlignment(a.recording, b.recording);
     for (int run : {0, 1}) {
         const SavedRun &kept = run == 0 ? a : b;
@@ -95,10 +100,11 @@ void SideBySide::setRuns(const SavedRun &a, const SavedRun &b)
         m_timelines->setHighlightedAttempt(run, -1, 0);
     }
     tabThrough(*layout());
-    m_columns = m_presenting ? 1 : m_alignment.columnCount();
+    m_columns = m_presenting && !isStep ? 1 : m_alignment.columnCount();
     fit();
     showMoment(m_columns);
-    m_rewind->setFocus();
+    if (!isStep)
+        m_rewind->setFocus();
 }
 
 void SideBySide::setPresenting(bool presenting)
@@ -107,13 +113,16 @@ void SideBySide::setPresenting(bool presenting)
     m_escape->setEnabled(!presenting); // In a presentation, Escape exits the presentation.
     m_timelines->setPointing(presenting);
     fit();
-    if (presenting && m_alignment.columnCount() > 0)
+    if (presenting && !m_isStep && m_alignment.columnCount() > 0)
         showMoment(1);
 }
 
 void SideBySide::step(int by)
 {
-    showMoment(m_columns + by);
+    if (m_isStep && m_presenting)
+        Q_EMIT moveWanted(by);
+    else
+        showMoment(m_columns + by);
 }
 
 void SideBySide::showMoment(int columns)
@@ -174,7 +183,11 @@ QList<std::pair<QString, Sheet>> SideBySide::sheets() const
 void SideBySide::fit()
 {
     const int em = fontMetrics().height(), head = std::clamp(window()->height() / 15, 44, 110);
-    const qreal room = window()->height() - 2 * head - em * (m_presenting ? kRestPresenting : kRest);
+    const qreal room = window()->height() - 2 * head -
+                       em * ((m_presenting ? kRestPresenting : kRest) + (m_isStep ? kStepTexts : 0));
+    m_add->setVisible(!m_isStep && !m_presenting);
+    m_back->setVisible(!m_isStep || !m_presenting);
+    m_rewind->setVisible(!m_isStep || !m_presenting);
     m_tables->setVisible(room >= em * (kTables + 2 * kLanes));
     m_tables->setMinimumHeight(int(em * kTables));
     for (Side &side : m_sides) {
@@ -191,6 +204,8 @@ void SideBySide::resizeEvent(QResizeEvent *event)
 
 void SideBySide::retranslate()
 {
+    m_add->setText(tr("Add to lecture"));
+    m_add->setToolTip(tr("Add this comparison to the lecture as one step"));
     m_back->setText(tr("Back"));
     m_back->setToolTip(tr("Return to viewing one run at a time"));
     if (m_alignment.columnCount() > 0)

@@ -25,8 +25,9 @@ class SideBySide : public QWidget, public Exportable
 public:
     explicit SideBySide(QWidget *parent = nullptr);
 
-    /// Shows their end, or their start in a presentation.
-    void setRuns(const SavedRun &a, const SavedRun &b);
+    /// Shows their end, or their start in a presentation. A step of a lecture always shows their end.
+    void setRuns(const SavedRun &a, const SavedRun &b, bool isStep = false);
+    bool isStep() const { return m_isStep; }
     void setPresenting(bool presenting);
     /// Moves one column forward (1) or back (-1), stopping at either end.
     void step(int by);
@@ -36,6 +37,9 @@ public:
 
 Q_SIGNALS:
     void closed();
+    void addWanted();
+    /// A presented step is a single picture, so step() asks to leave it.
+    void moveWanted(int by);
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -61,10 +65,11 @@ private:
     std::array<Side, 2> m_sides;
     ComparisonView *m_timelines;
     RunSlider *m_rewind;
-    QPushButton *m_back;
+    QPushButton *m_add, *m_back;
     QWidget *m_tables;
     QShortcut *m_escape;
     bool m_presenting = false;
+    bool m_isStep = false;
 };
 
 } // namespace retrylab

@@ -101,7 +101,8 @@ SavedRun SlideOptionsDialog::step() const
                                 .showsTables = m_tables->isChecked(),
                                 .showsStorage = m_storage->isChecked(),
                                 .isOptional = m_optional->isChecked(),
-                                .runsLive = m_live->isChecked()};
+                                .runsLive = m_live->isChecked(),
+                                .request = slideOptions(m_step).request};
     return step;
 }
 
