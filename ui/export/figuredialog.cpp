@@ -15,6 +15,7 @@
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QSettings>
+#include <QShortcut>
 #include <QTimer>
 #include <QVBoxLayout>
 
@@ -85,6 +86,7 @@ FigureDialog::FigureDialog(const FigureContent &content, Scheme scheme, QWidget 
     connect(m_width, &QDoubleSpinBox::valueChanged, this, drawSoon);
     connect(m_scheme, &QComboBox::currentIndexChanged, this, drawSoon);
     connect(m_masked, &QCheckBox::toggled, this, drawSoon);
+    connect(new QShortcut(QKeySequence::Copy, this), &QShortcut::activated, this, &FigureDialog::copy);
     resize(fontMetrics().height() * 60, fontMetrics().height() * 40);
     drawSoon();
 }

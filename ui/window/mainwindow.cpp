@@ -1,6 +1,7 @@
 #include "window/mainwindow.h"
 
 #include "classroom/results/classfiles.h"
+#include "export/copycontroller.h"
 #include "export/figuredialog.h"
 #include "export/sheetdialog.h"
 #include "pages/classroom/classwindow.h"
@@ -253,7 +254,7 @@ void MainWindow::makeMenus()
     m_files->addTo(*m_fileMenu);
     m_fileMenu->addSeparator();
     m_runFiles->addTo(*m_fileMenu);
-    m_fileMenu->addActions({figure, tables});
+    m_fileMenu->addActions({(new CopyController(this))->action(), figure, tables});
     m_fileMenu->addSeparator();
     m_keeper->offer().addTo(*m_fileMenu);
     m_fileMenu->addSeparator();
@@ -382,6 +383,7 @@ void MainWindow::dropEvent(QDropEvent *event)
 void MainWindow::showClass(const QString &folder)
 {
     auto *window = new ClassWindow(folder, m_lessonsMenu->ownLessons(), this);
+    new CopyController(window);
     connect(window, &ClassWindow::tablesWanted, window, [window](const QList<std::pair<QString, Sheet>> &sheets, bool areGrades) {
         auto *dialog = new SheetDialog(sheets, window);
         dialog->setInputs(window->inputPaths());

@@ -1,0 +1,74 @@
+#include "export/shownpart.h"
+
+#include "pages/break/chaosplot.h"
+#include "pages/break/coveragelist.h"
+#include "pages/crash/railrow.h"
+#include "pages/lessons/courselist.h"
+#include "pages/lessons/skillmap.h"
+#include "pages/puzzles/puzzleboard.h"
+#include "pages/retention/retentionband.h"
+#include "views/durability/cutoutcomelist.h"
+#include "views/durability/layersview.h"
+#include "views/durability/levelgridview.h"
+#include "views/explanation/interleavingview.h"
+#include "views/search/sharelist.h"
+#include "views/steps/fileoptrack.h"
+#include "views/steps/railview.h"
+#include "views/tables/tablepanel.h"
+#include "views/timeline/comparisonview.h"
+#include "views/timeline/timelineview.h"
+
+#include <QTableView>
+#include <QTreeView>
+
+namespace retrylab {
+
+namespace {
+
+template<typename... Kinds>
+bool isWidgetOf(const QWidget *widget)
+{
+    return (dynamic_cast<const Kinds *>(widget) || ...);
+}
+
+bool isCopyablePart(const QWidget *widget)
+{
+    if (isWidgetOf<TablePanel, RailRow>(widget->parentWidget()) || isWidgetOf<CourseList>(widget))
+        return false;
+    return isWidgetOf<TablePanel, QTableView, QTreeView, ShareList, CutOutcomeList, LevelGridView>(widget) ||
+           isWidgetOf<TimelineView, ComparisonView, RailRow, RailView, FileOpTrack, LayersView, InterleavingView, RetentionBand,
+                      ChaosPlot, CoverageList, PuzzleBoard, SkillMap>(widget);
+}
+
+} // namespace
+
+QWidget *partContaining(QWidget *widget)
+{
+    for (; widget && !widget->isWindow(); widget = widget->parentWidget()) {
+        if (isCopyablePart(widget))
+            return widget;
+    }
+    return nullptr;
+}
+
+QList<QWidget *> shownPartsOf(const QWidget &window)
+{
+    QList<QWidget *> parts = window.findChildren<QWidget *>();
+    parts.removeIf([&window](const QWidget *widget) {
+        return !widget->isVisible() || widget->size().isEmpty() || widget->window() != &window || !isCopyablePart(widget) ||
+               partContaining(widget->parentWidget());
+    });
+    std::ranges::sort(parts, {}, [&window](const QWidget *part) {
+        const QPoint corner = part->mapTo(&window, QPoint());
+        return std::tuple(isWidgetOf<TablePanel>(part), corner.y(), corner.x());
+    });
+    return parts;
+}
+
+QAbstractItemView *itemViewOf(QWidget &part)
+{
+    return isWidgetOf<TablePanel, CutOutcomeList>(&part) ? part.findChild<QAbstractItemView *>()
+                                                         : qobject_cast<QAbstractItemView *>(&part);
+}
+
+} // namespace retrylab
