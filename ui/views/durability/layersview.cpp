@@ -154,9 +154,13 @@ LayersView::Geometry LayersView::layOut(qreal width, qreal height) const
         const QList<Chip> all = flowChips(LayerLevel(level), inner, std::numeric_limits<int>::max(), widths);
         lines[level] = all.isEmpty() ? 1 : qRound(all.constLast().rect.top() / (em * kChipPitch)) + 1;
     }
+    const auto arrowHeight = [&](const QString &text, bool isBold) {
+        return std::max(em * kLayerArrow, wrappedHeight(isBold ? boldLayerFont(font()) : font(), text, width - em * 1.5));
+    };
+    const std::array arrows{arrowHeight(m_layers.writeText, false), arrowHeight(m_layers.syncText, m_layers.isSyncMissing)};
     const auto boxHeight = [em](int count) { return em * (kLayerHeader + count * kChipPitch + 0.15); };
     const auto total = [&] {
-        return geometry.title.height() + noteHeight + 2 * em * kLayerArrow + boxHeight(lines[0]) + boxHeight(lines[1]) +
+        return geometry.title.height() + noteHeight + arrows[0] + arrows[1] + boxHeight(lines[0]) + boxHeight(lines[1]) +
                boxHeight(lines[2]);
     };
     geometry.height = total();
@@ -174,8 +178,8 @@ LayersView::Geometry LayersView::layOut(qreal width, qreal height) const
         }
         y = geometry.boxes[level].bottom();
         if (level < 2) {
-            geometry.arrows[level] = {0, y, width, em * kLayerArrow};
-            y += em * kLayerArrow;
+            geometry.arrows[level] = {0, y, width, arrows[level]};
+            y += arrows[level];
         }
     }
     geometry.note = {0, y, width, noteHeight};
@@ -191,7 +195,7 @@ qreal LayersView::fullWidth(const QFont &font) const
 {
     const QFontMetricsF plain(font, this), bold(boldLayerFont(font), this);
     const qreal em = plain.height();
-    qreal width = em * 1.5 + (m_layers.isSyncMissing ? bold : plain).horizontalAdvance(m_layers.syncText);
+    qreal width = em * 1.6 + (m_layers.isSyncMissing ? bold : plain).horizontalAdvance(m_layers.syncText);
     for (const StorageLayers::Layer &layer : m_layers.layers)
         width = std::max(width, bold.horizontalAdvance(layer.name) + plain.horizontalAdvance(layer.subtitle) + em * 2.5);
     return width;
@@ -204,7 +208,7 @@ QSize LayersView::sizeHint() const
 
 QSize LayersView::minimumSizeHint() const
 {
-    return {fontMetrics().height() * 14, fontMetrics().height() * 29 / 2};
+    return {fontMetrics().height() * 14, fontMetrics().height() * 31 / 2};
 }
 
 void LayersView::paintEvent(QPaintEvent *event)
@@ -319,8 +323,7 @@ void LayersView::paintArrow(QPainter &painter, const QRectF &strip, const QStrin
     const QRectF label = strip.adjusted(em * 1.5, 0, 0, 0);
     painter.setPen(ink);
     painter.setFont(isMissing ? boldLayerFont(font()) : font());
-    painter.drawText(label, Qt::AlignVCenter,
-                     QFontMetricsF(painter.font(), this).elidedText(text, Qt::ElideRight, label.width() + 2));
+    painter.drawText(label, Qt::AlignVCenter | Qt::TextWordWrap, text);
 }
 
 } // namespace retrylab

@@ -162,7 +162,8 @@ private:
             Experiment run = killedWhere(m_model.experiment(), std::max(0, kill.step), -1, kill.relay);
             run.design = m_model.experiment().designOfTry(kill.relay ? 1 : kill.tryNo);
             const QString place = kill.tryNo > 0 ? killLabel(run) : TimelineText::tr("while idle");
-            QStringList texts{TimelineText::tr("✕ killed %1").arg(place), QStringLiteral("✕ ") + place};
+            QStringList texts{TimelineText::tr("✕ killed %1").arg(place), QStringLiteral("✕ ") + place,
+                              QStringLiteral("✕ ") + TimelineText::tr("killed")};
             if (!kill.relay)
                 texts.prepend(TimelineText::tr("✕ %1 killed %2").arg(nameOfProcess(kill.worker), place));
             addBox(rect, Tone::Bad, texts).toolTip = texts.constFirst();
@@ -226,12 +227,18 @@ private:
         m_scene.shapes << SceneShape{.tone = tone, .rect = rect};
         const QString kill = TimelineText::tr("Kill");
         const qreal left = rect.left() + m_em * 0.4, y = rect.center().y();
-        const QRectF button(rect.right() - m_font.boxWidth(kill) - m_em * 0.15, y - m_em * 0.05, m_font.boxWidth(kill),
-                            m_em * 1.05);
-        if (target.worker >= 0)
+        QRectF button(rect.right() - m_font.boxWidth(kill) - m_em * 0.15, y - m_em * 0.05, m_font.boxWidth(kill), m_em * 1.05);
+        qreal titleEnd = rect.right(), statusEnd = rect.right();
+        if (target.worker >= 0) {
+            // Judged by a long status and not by the current one, so that the button does not move.
+            const bool isNarrow = !isRelay && left + m_font.width(QStringLiteral("BEGIN IMMEDIATE")) > button.left();
+            if (isNarrow)
+                button.moveBottom(y);
+            (isNarrow ? titleEnd : statusEnd) = button.left();
             addBox(button, Tone::Plain, {kill}, target).toolTip = tip;
-        addText(left + m_font.width(title) < rect.right() ? title : name, Tone::Dim, left, rect.right(), y - m_em * 0.55);
-        addText(status, tone, left, target.worker >= 0 ? button.left() : rect.right(), y + m_em * 0.48);
+        }
+        addText(left + m_font.width(title) < titleEnd ? title : name, Tone::Dim, left, titleEnd, y - m_em * 0.55);
+        addText(status, tone, left, statusEnd, y + m_em * 0.48);
     }
 
     /// The worker's lock on the database, its commit or its call to the service.
