@@ -23,6 +23,8 @@ public:
         OnPage,   ///< The page has its own primary button, so the toolbar hides Run. Its key still works.
     };
 
+    enum class ToolbarPlace { Top, Bottom, Hidden };
+
     /// Copies the lab settings that have changed since the last call. `shown` differs from `own` while the lab has
     /// borrowed an experiment.
     virtual void follow([[maybe_unused]] const Experiment &shown, [[maybe_unused]] const Experiment &own) {}
@@ -32,6 +34,7 @@ public:
     virtual StartAction startAction() const { return StartAction::Run; }
     /// The page's settings, which a presentation hides on a narrow screen.
     virtual QWidget *choices() const { return nullptr; }
+    virtual ToolbarPlace toolbarPlace() const { return ToolbarPlace::Top; }
     /// Moves a presentation forward (1) or back (-1).
     virtual void step(int by) { Q_UNUSED(by) }
     /// Runs an example when the page is created, so that it does not start empty.
@@ -50,6 +53,7 @@ public:
 
 Q_SIGNALS:
     void startActionChanged();
+    void toolbarPlaceChanged();
     void failed(const retrylab::Error &error);
     /// Asks to replay the experiment step by step on the lab page.
     void replayRequested(const retrylab::Experiment &experiment);

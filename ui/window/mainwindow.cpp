@@ -195,6 +195,7 @@ void MainWindow::connectPages()
         });
         connect(&lab->playback(), &PlaybackModel::momentChanged, this, &MainWindow::updateStatus);
         connect(lab, &LabView::continueWanted, m_controls, &RunControls::goOn);
+        connect(lab, &LabView::exitWanted, this, [this] { setPresenting(false); });
         connect(lab, &LabView::chapterWanted, this, [this] { m_lectureMenu->openChapter(true); });
         connect(&lab->lecture(), &LectureController::created, this, [this](RunList &list) { adoptLecture(list); });
         lab->setAsks(m_asks->isChecked());

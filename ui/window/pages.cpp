@@ -34,13 +34,16 @@ Pages::Pages(QWidget *messages, QWidget *parent)
     m_header->setContentsMargins(0, 3, kPageSpacing, 0);
     m_header->addWidget(m_tabs);
     m_header->addWidget(m_name);
-    layout->addLayout(m_header);
+    auto *toolbar = new QWidget;
+    toolbar->setLayout(m_header);
+    layout->addWidget(toolbar);
     layout->addWidget(m_stack, 1);
     layout->addWidget(messages);
     connect(m_tabs, &QTabBar::currentChanged, this, [this](int page) {
         need(page);
         m_stack->setCurrentWidget(m_pages[page].area);
         showName();
+        placeToolbar();
         Q_EMIT turned(page);
     });
 }
@@ -102,6 +105,19 @@ void Pages::setPresenting(bool presenting)
     makeRoom();
 }
 
+void Pages::placeToolbar()
+{
+    using enum PageView::ToolbarPlace;
+    const PageView::ToolbarPlace place = current() ? current()->toolbarPlace() : Top;
+    auto *rows = static_cast<QVBoxLayout *>(layout());
+    QWidget *toolbar = m_header->parentWidget();
+    if (const int row = place == Bottom ? 1 : 0; rows->indexOf(toolbar) != row) {
+        rows->removeWidget(toolbar);
+        rows->insertWidget(row, toolbar);
+    }
+    toolbar->setVisible(place != Hidden);
+}
+
 void Pages::makeRoom()
 {
     constexpr int kWide = 56; // In lines of text, so that it holds for letters of every size.
@@ -130,7 +146,8 @@ void Pages::need(int page)
 {
     if (m_pages[page].area)
         return;
-    QWidget *content = m_pages[page].make(); // This may need another page.
+    PageView *content = m_pages[page].make(); // This may need another page.
+    connect(content, &PageView::toolbarPlaceChanged, this, &Pages::placeToolbar);
     auto *area = new QScrollArea;
     area->setWidget(content);
     area->setWidgetResizable(true);

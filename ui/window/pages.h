@@ -47,6 +47,7 @@ protected:
 private:
     void showName();
     void makeRoom();
+    void placeToolbar();
     static PageView *pageIn(const QWidget *area);
 
     struct Page

@@ -33,8 +33,11 @@ namespace retrylab {
 namespace {
 
 // In line heights.
-constexpr int kSidebarWidth = 15, kMinCentreWidth = 28, kStepDiagramWidth = 36;
-constexpr qreal kMaxStepDiagramScale = 1.5;
+constexpr int kSidebarWidth = 15, kMinCentreWidth = 28;
+constexpr int kWhatIfHeight = 6;
+
+constexpr qreal kMinStepDiagramScale = 0.7, kMaxStepDiagramScale = 1.5, kRequestedPanelScale = 0.85;
+constexpr int kHeaderPercent = 30; ///< Of a presentation's height.
 
 QVBoxLayout *makeColumnLayout(QWidget &column)
 {
@@ -61,7 +64,7 @@ public:
 
 LabLayout::LabLayout(QWidget &page, const LabPanels &panels, PanelToggles &toggles)
     : m_panels(panels), m_toggles(toggles), m_outer(makePageLayout(page)), m_body(new QHBoxLayout), m_content(new QVBoxLayout),
-      m_sidebar(new Sidebar), m_columns(new QSplitter(Qt::Horizontal))
+      m_sidebar(new Sidebar), m_columns(new QSplitter(Qt::Horizontal)), m_aside(new QWidget)
 {
     m_outer->addWidget(panels.headline);
     m_outer->addWidget(panels.choices);
@@ -69,6 +72,9 @@ LabLayout::LabLayout(QWidget &page, const LabPanels &panels, PanelToggles &toggl
     m_body->addWidget(m_sidebar);
     m_body->addLayout(m_content, 1);
     m_content->addWidget(m_columns, 1);
+    m_body->addWidget(m_aside, 1);
+    makeColumnLayout(*m_aside);
+    panels.headline->installEventFilter(this);
     m_sidebar->layout()->addWidget(panels.drawer);
     m_columns->addWidget(makeCentre());
     m_columns->addWidget(panels.tables);
@@ -82,6 +88,7 @@ LabLayout::LabLayout(QWidget &page, const LabPanels &panels, PanelToggles &toggl
         placePanels();
         fitColumns();
     });
+    connect(panels.rails, &RailDeck::designChanged, this, &LabLayout::fitStepDiagram);
     connect(panels.choices, &ChoiceBar::moreToggled, this, &LabLayout::updateVisibility);
     connect(&toggles, &PanelToggles::changed, this, &LabLayout::updateVisibility);
     LabLayout::updateVisibility();
@@ -116,11 +123,30 @@ QWidget *LabLayout::makeCentre()
 
 bool LabLayout::eventFilter(QObject *watched, QEvent *event)
 {
-    if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange) {
+    if (watched == m_caption) {
+        if (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent)
+            updateVisibility();
+    } else if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange) {
+        fitHeader();
         fitColumns();
         fitStepDiagram();
+        fitRequestedPanels();
     }
     return QObject::eventFilter(watched, event);
+}
+
+void LabLayout::fitHeader()
+{
+    if (!m_caption || !m_isPresenting)
+        return;
+    const QWidget *window = m_caption->window();
+    const QMargins margins = m_outer->contentsMargins();
+    int room = window->height() * kHeaderPercent / 100 - margins.top() - margins.bottom() - m_panels.headline->height() -
+               2 * kPageSpacing;
+    if (!presentsLecture()) // The toolbar and the set-up are above the picture too.
+        room -= m_outer->parentWidget()->parentWidget()->mapTo(window, QPoint()).y() + m_panels.choices->sizeHint().height() +
+                kPageSpacing;
+    m_caption->setPresentedHeight(m_panels.headline->isHidden() ? 0 : std::max(1, room));
 }
 
 void LabLayout::fitColumns()
@@ -136,30 +162,77 @@ void LabLayout::fitColumns()
 void LabLayout::placePanels()
 {
     TableColumn &tables = *m_panels.tables;
-    const auto place = [&](QWidget *panel, bool isBelowTables, int stretch, int lines) {
-        panel->setMinimumHeight(isBelowTables ? lines * panel->fontMetrics().height() : 0);
-        if (isBelowTables == tables.isAncestorOf(panel))
+    const auto place = [&](QWidget *panel, QWidget *column, int stretch, int lines) {
+        panel->setMinimumHeight(column == &tables ? lines * panel->fontMetrics().height() : 0);
+        if (column->isAncestorOf(panel))
             return;
         const bool isHidden = panel->isHidden();
-        if (isBelowTables)
+        if (column == &tables)
             tables.addPanel(panel);
         else
-            static_cast<QVBoxLayout *>(m_happened->layout())->addWidget(panel, stretch);
+            static_cast<QVBoxLayout *>(column->layout())->addWidget(panel, stretch);
         panel->setHidden(isHidden);
     };
-    place(m_panels.why, tables.hasSpareRoom() || tables.hasTallDiagram(), 3, 10);
-    place(m_panels.matrix, tables.hasTallDiagram(), 8, 18);
+    place(m_panels.why,
+          m_isPresenting                                     ? m_aside
+          : tables.hasSpareRoom() || tables.hasTallDiagram() ? &tables
+                                                             : m_happened,
+          3, 10);
+    place(m_panels.code, m_isPresenting ? m_aside : m_happened, 5, 0);
+    place(m_panels.matrix, tables.hasTallDiagram() ? &tables : m_happened, 8, 18);
 }
 
-/// With a lecture's question, the diagram is all that the page shows, so it grows with the width.
+/// A lecture opens the set-up below the picture, where it moves neither the title nor its buttons.
+void LabLayout::placeControls(bool showsRun)
+{
+    const bool isLecture = presentsLecture();
+    m_panels.choices->setVisible(showsRun && (!isLecture || m_toggles.isWhatIfOpen()));
+    m_panels.timeline->setInLecture(isLecture);
+    if (!m_caption)
+        return;
+    if (isLecture != (m_outer->indexOf(m_caption) == 0)) {
+        (isLecture ? m_content : m_outer)->removeWidget(m_caption);
+        m_outer->removeWidget(m_panels.choices);
+        m_outer->insertWidget(isLecture ? -1 : 1, m_panels.choices);
+        (isLecture ? m_outer : m_content)->insertWidget(0, m_caption);
+    }
+    m_caption->setTogglesShown(showsRun);
+    m_panels.headline->setCompact(m_isPresenting && !m_caption->isHidden());
+    fitHeader();
+    Q_EMIT controlsMoved();
+}
+
+/// With a lecture's question, the diagram is all that the page shows, so it grows to fill it.
 void LabLayout::fitStepDiagram()
 {
     QFont font;
-    if (m_lectureView == View::Question) {
-        const qreal room = qreal(m_columns->width()) / (kStepDiagramWidth * m_columns->fontMetrics().height());
-        font.setPixelSize(qRound(m_columns->fontInfo().pixelSize() * std::clamp(room, 1.0, kMaxStepDiagramScale)));
+    const bool isAlone = m_lectureView == View::Question && !m_showsGrid;
+    if (isAlone) {
+        const qreal line = m_columns->fontMetrics().height();
+        const QSizeF needed = m_panels.rails->linesNeededAlone() * line;
+        // Not the height of the columns, which a diagram that is too large would stretch.
+        const qreal height = m_columns->window()->height() * (100.0 - kHeaderPercent) / 100 -
+                             (m_toggles.isWhatIfOpen() ? kWhatIfHeight * line : 0);
+        const qreal scale = std::min(m_columns->width() / needed.width(), height / needed.height());
+        font.setPixelSize(
+            qRound(m_columns->fontInfo().pixelSize() * std::clamp(scale, kMinStepDiagramScale, kMaxStepDiagramScale)));
     }
+    m_panels.rails->setAlone(isAlone);
     m_panels.rails->setFont(font);
+}
+
+/// In a presentation's font, a small screen has no room for a line of code or the row of settings.
+void LabLayout::fitRequestedPanels()
+{
+    QFont smaller;
+    smaller.setPixelSize(qRound(m_columns->fontInfo().pixelSize() * kRequestedPanelScale));
+    m_panels.choices->setFont(presentsLecture() ? smaller : QFont());
+    m_panels.code->setFont(m_isPresenting ? smaller : QFont());
+}
+
+bool LabLayout::presentsLecture() const
+{
+    return m_isPresenting && m_isRunListOpen && m_caption && !m_caption->isHidden();
 }
 
 void LabLayout::setPresenting(bool presenting)
@@ -174,7 +247,6 @@ void LabLayout::setLectureView(View view, const std::optional<SlideOptions> &opt
         return;
     m_lectureView = view;
     m_slideOptions = options;
-    fitStepDiagram();
     m_panels.rails->setButtonShown(view == View::None);
     m_panels.timeline->setControlsShown(view == View::None);
     updateVisibility();
@@ -196,6 +268,11 @@ void LabLayout::addCaption(CaptionBar *caption)
 {
     m_caption = caption;
     connect(caption, &CaptionBar::gridToggled, this, &LabLayout::gridToggled);
+    connect(caption, &CaptionBar::exitWanted, this, &LabLayout::exitWanted);
+    connect(caption, &CaptionBar::stepEntered, &m_toggles, &PanelToggles::closeLecturePanels);
+    for (QAction *toggle : m_toggles.lectureActions())
+        caption->addToggle(toggle);
+    caption->installEventFilter(this);
     m_content->insertWidget(0, caption);
     updateVisibility();
 }
@@ -222,8 +299,12 @@ void LabLayout::addFullPageView(QWidget *view)
 void LabLayout::updateVisibility()
 {
     const bool showsPanels = !m_fullPageView || m_fullPageView->isHidden();
-    for (QWidget *part : std::initializer_list<QWidget *>{m_panels.headline, m_panels.choices, m_columns})
-        part->setVisible(showsPanels && m_lectureView != View::Text);
+    const bool showsRun = showsPanels && m_lectureView != View::Text;
+    m_panels.headline->setVisible(showsRun);
+    m_columns->setVisible(showsRun);
+    placeControls(showsRun);
+    fitStepDiagram();
+    fitRequestedPanels();
     if (m_textSlide)
         m_textSlide->setVisible(showsPanels && m_lectureView == View::Text);
 
@@ -240,8 +321,10 @@ void LabLayout::updateVisibility()
     reservePlace(*m_panels.choices, showsList);
 
     const auto isOpen = [this](PanelToggles::Panel panel) { return !m_isPresenting && m_toggles.isOpen(panel); };
-    m_panels.why->setOpen(isOpen(PanelToggles::Explanation));
-    m_panels.code->setVisible(isOpen(PanelToggles::Code));
+    m_panels.why->setOpen(m_toggles.isOpen(PanelToggles::Explanation));
+    m_panels.code->setVisible(m_toggles.isOpen(PanelToggles::Code));
+    const bool showsAside = m_isPresenting && !(m_panels.why->isHidden() && m_panels.code->isHidden());
+    m_aside->setVisible(showsAside && showsRun && !m_showsGrid);
     m_panels.matrix->setVisible(isOpen(PanelToggles::Outcomes));
     m_panels.fileOps->setVisible(isOpen(PanelToggles::Details) && !m_showsGrid);
     const bool showsStorage = m_toggles.isOpen(PanelToggles::Storage);
@@ -253,7 +336,7 @@ void LabLayout::updateVisibility()
     m_railCard->setVisible(m_lectureView != View::Run);
     m_happened->setVisible(!m_showsGrid && m_lectureView != View::Question);
     m_gridArea->setVisible(m_showsGrid);
-    const bool showsColumn = m_lectureView != View::Question && (shown.showsTables || showsStorage);
+    const bool showsColumn = !showsAside && m_lectureView != View::Question && (shown.showsTables || showsStorage);
     m_panels.tables->setVisible(!m_showsGrid && showsColumn);
     m_columns->widget(0)->setVisible(shown.showsTimeline || m_showsGrid || !showsColumn);
     if (m_caption) // A lecture hides the button beside the step diagram.

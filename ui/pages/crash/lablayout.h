@@ -52,6 +52,9 @@ struct LabPanels
 ///   lecture, More | steps             | tables
 ///                 | what happened     | explanation
 ///                 | code              | storage layers, files
+///
+/// A presented lecture has its title, caption and result in the top 30%. On request, the set-up opens at the bottom, and the code
+/// or the explanation replaces the tables.
 class LabLayout : public QObject, public LectureStage
 {
     Q_OBJECT
@@ -60,6 +63,9 @@ public:
     LabLayout(QWidget &page, const LabPanels &panels, PanelToggles &toggles);
 
     void setPresenting(bool presenting);
+    bool presentsLecture() const;
+    /// Gives the caption the height that the other parts above the picture leave.
+    void fitHeader();
     /// The level grid replaces every panel that is about a single run.
     void setGridShown(bool shown);
 
@@ -77,6 +83,9 @@ public:
 Q_SIGNALS:
     /// The button in a lecture's caption was clicked.
     void gridToggled(bool shown);
+    void exitWanted();
+    /// presentsLecture() or PanelToggles::isWhatIfOpen() may have changed.
+    void controlsMoved();
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -85,7 +94,9 @@ private:
     QWidget *makeCentre();
     void fitColumns();
     void placePanels();
+    void placeControls(bool showsRun);
     void fitStepDiagram();
+    void fitRequestedPanels();
 
     LabPanels m_panels;
     PanelToggles &m_toggles;
@@ -94,6 +105,7 @@ private:
     QVBoxLayout *m_content; ///< Beside the sidebar.
     QWidget *m_sidebar;
     QSplitter *m_columns;
+    QWidget *m_aside; ///< Holds the code or the explanation in a presentation.
     CaptionBar *m_caption = nullptr;
     QWidget *m_railCard = nullptr, *m_gridArea = nullptr, *m_happened = nullptr;
     QWidget *m_runList = nullptr, *m_fullPageView = nullptr, *m_textSlide = nullptr;

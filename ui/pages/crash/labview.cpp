@@ -281,6 +281,9 @@ void LabView::connectPanels()
 {
     // Closed panels are not updated. Queued, because a panel may open while the models are announcing a change.
     connect(&m_toggles, &PanelToggles::changed, &m_playback, &PlaybackModel::refresh, Qt::QueuedConnection);
+    connect(&m_layout, &LabLayout::controlsMoved, this, &PageView::toolbarPlaceChanged);
+    connect(&m_layout, &LabLayout::exitWanted, this, &LabView::exitWanted);
+    addActions(m_toggles.lectureActions()); // Their keys work while the menus are hidden.
     connect(m_panels.choices, &ChoiceBar::levelPicked, &m_toggles, &PanelToggles::openStorage);
     connect(&m_settings, &ExperimentModel::originChanged, &m_toggles, &PanelToggles::forgetSettings);
     connect(&m_settings, &ExperimentModel::changed, this, &LabView::updateStorageToggle);
@@ -404,12 +407,14 @@ void LabView::updateRails(const Moment &moment, int activeWorker)
 
 // ---- moving through a run ----
 
-/// The markers on the rail would give the answer away.
+/// The markers on the rail and the explanation would give the answer away.
 void LabView::coverResults()
 {
     const bool isAsking = m_predictions.hasLiveQuestion() && m_playback.isLive();
     const bool isUnderWay = m_playback.isPresenting() && !m_playback.timeline().latest().hasEnded();
     m_panels.rails->setCovered(isAsking || isUnderWay);
+    const bool hasResult = m_playback.isOfRun() && !isUnderWay && !m_playback.hasUnrevealed() && !m_scenarios.isStarting();
+    m_toggles.setExplanationOffered(!m_playback.isPresenting() || hasResult);
     if (m_panels.matrix->isCovered() != isAsking) {
         m_panels.matrix->setCovered(isAsking);
         m_panels.rails->setKillPointResults(m_cases.fates());
@@ -501,6 +506,7 @@ void LabView::setHidesOutcomes(bool hides)
 
 void LabView::setPresenting(bool presenting)
 {
+    m_toggles.setPresenting(presenting); // First, while the user's own panel is still open.
     m_playback.setPresenting(presenting);
     m_panels.choices->setPresenting(presenting);
     m_panels.rails->setPresenting(presenting);
@@ -510,6 +516,13 @@ void LabView::setPresenting(bool presenting)
     updateHeading();
     updateRaceBar();
     m_playback.refresh();
+}
+
+PageView::ToolbarPlace LabView::toolbarPlace() const
+{
+    if (!m_layout.presentsLecture())
+        return ToolbarPlace::Top;
+    return m_toggles.isWhatIfOpen() ? ToolbarPlace::Bottom : ToolbarPlace::Hidden;
 }
 
 void LabView::setAnimated(bool animated)
@@ -523,6 +536,7 @@ void LabView::setAnimated(bool animated)
 void LabView::resizeEvent(QResizeEvent *event)
 {
     m_panels.headline->fitToWindow();
+    m_layout.fitHeader();
     PageView::resizeEvent(event);
 }
 

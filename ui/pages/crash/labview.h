@@ -83,6 +83,7 @@ public:
     QByteArray saveLayout() const { return m_layout.save(); }
     void restoreLayout(const QByteArray &state) { m_layout.restore(state); }
 
+    ToolbarPlace toolbarPlace() const override;
     QList<Recording> runs() const override;
     FigureContent figureContent() const override;
     QList<std::pair<QString, Sheet>> sheets() const override;
@@ -91,6 +92,8 @@ Q_SIGNALS:
     void subjectChanged();
     void lessonsWanted();
     void chapterWanted();
+    /// Asks the window to end the presentation.
+    void exitWanted();
     /// Asks the window to borrow and run this experiment.
     void caseWanted(const retrylab::Experiment &experiment, const retrylab::ExperimentModel::Origin &origin);
     /// Asks the window to run the current settings.

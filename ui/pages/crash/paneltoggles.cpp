@@ -14,8 +14,11 @@ bool storageMattersIn(const Experiment &experiment)
 }
 } // namespace
 
-PanelToggles::PanelToggles(QObject *parent) : QObject(parent)
+PanelToggles::PanelToggles(QObject *parent) : QObject(parent), m_whatIf(new QAction(this))
 {
+    m_whatIf->setObjectName(QStringLiteral("whatIf"));
+    m_whatIf->setCheckable(true);
+    connect(m_whatIf, &QAction::toggled, this, &PanelToggles::changed);
     auto *sharedPlace = new QActionGroup(this);
     sharedPlace->setExclusionPolicy(QActionGroup::ExclusionPolicy::ExclusiveOptional);
     const std::array names{"showExplanation", "showCode", "outcomeTable", "showStorage", "details"};
@@ -70,6 +73,39 @@ void PanelToggles::openStorage()
     setOpen(Storage, true);
 }
 
+void PanelToggles::setPresenting(bool presenting)
+{
+    QAction *before = std::exchange(m_openBeforePresenting, presenting ? action(Code)->actionGroup()->checkedAction() : nullptr);
+    closeLecturePanels();
+    setExplanationOffered(true);
+    if (before)
+        before->setChecked(true);
+    for (const auto &[toggle, key] :
+         {std::pair(m_whatIf, Qt::Key_W), std::pair(action(Code), Qt::Key_C), std::pair(action(Explanation), Qt::Key_Y)}) {
+        toggle->setShortcut(presenting ? QKeySequence(key) : QKeySequence());
+        toggle->setAutoRepeat(false);
+    }
+    retranslate();
+}
+
+void PanelToggles::setExplanationOffered(bool offered)
+{
+    if (!offered)
+        setOpen(Explanation, false);
+    action(Explanation)->setEnabled(offered);
+}
+
+bool PanelToggles::isWhatIfOpen() const
+{
+    return m_whatIf->isChecked();
+}
+
+void PanelToggles::closeLecturePanels()
+{
+    for (QAction *toggle : {m_whatIf, action(Code), action(Explanation)})
+        toggle->setChecked(false);
+}
+
 void PanelToggles::retranslate()
 {
     const auto name = [this](Panel panel, const QString &inMenu, const QString &onButton, const QString &tip) {
@@ -86,6 +122,12 @@ void PanelToggles::retranslate()
          tr("Show where each row is: in memory, in the operating system’s cache or on disk"));
     name(Details, tr("Details"), tr("Details"),
          tr("Show process IDs, the files on disk and SQLite’s file operations within each step"));
+    m_whatIf->setText(tr("What if?"));
+    m_whatIf->setToolTip(tr("Show the settings and the run controls"));
+    for (QAction *toggle : lectureActions()) {
+        if (!toggle->shortcut().isEmpty())
+            toggle->setToolTip(QStringLiteral("%1 (%2)").arg(toggle->toolTip(), toggle->shortcut().toString()));
+    }
 }
 
 } // namespace retrylab

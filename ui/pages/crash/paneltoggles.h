@@ -36,6 +36,17 @@ public:
     void openStorage();
     /// Makes the next follow() decide again, even if the user has closed the storage layers.
     void forgetSettings() { m_followed.reset(); }
+
+    /// A presentation starts with the explanation and the code closed, and gives them single keys.
+    void setPresenting(bool presenting);
+    /// While it is not offered, the explanation is closed and cannot be opened.
+    void setExplanationOffered(bool offered);
+    /// Whether a presented lecture shows the settings and the toolbar.
+    bool isWhatIfOpen() const;
+    /// What a lecturer can open on request.
+    QList<QAction *> lectureActions() const { return {m_whatIf, action(Code), action(Explanation), action(Storage)}; }
+    /// Closes the what-if controls, the code and the explanation.
+    void closeLecturePanels();
     void retranslate();
 
 Q_SIGNALS:
@@ -51,6 +62,8 @@ private:
     };
 
     std::array<QAction *, 5> m_actions{};
+    QAction *m_whatIf;
+    QAction *m_openBeforePresenting = nullptr;
     std::optional<StorageSettings> m_followed;
     std::optional<bool> m_isStorageWanted;
     bool m_isStorageAutomatic = false;

@@ -7,6 +7,7 @@
 
 #include <QEvent>
 #include <QGridLayout>
+#include <QLabel>
 #include <QMenu>
 #include <QToolButton>
 #include <QVBoxLayout>
@@ -16,8 +17,8 @@
 namespace retrylab {
 
 RailDeck::RailDeck(QAction *outcomeTable, QWidget *parent)
-    : QWidget(parent), m_present(new RailRow), m_second(new RailRow), m_button(new QToolButton), m_target(new TargetButton),
-      m_menu(new QMenu(this)), m_compare(new QMenu(m_menu)), m_every(m_menu->addAction(QString())),
+    : QWidget(parent), m_present(new RailRow), m_second(new RailRow), m_service(new QLabel), m_button(new QToolButton),
+      m_target(new TargetButton), m_menu(new QMenu(this)), m_compare(new QMenu(m_menu)), m_every(m_menu->addAction(QString())),
       m_grid(m_menu->addAction(QString())), m_race(m_menu->addAction(QString()))
 {
     m_every->setObjectName(QStringLiteral("everyGap"));
@@ -34,12 +35,21 @@ RailDeck::RailDeck(QAction *outcomeTable, QWidget *parent)
     m_button->setFocusPolicy(Qt::TabFocus);
     m_second->rail().setObjectName(QStringLiteral("otherRail"));
     m_second->setTitleShown(true);
+    QFont bold;
+    bold.setBold(true);
+    m_service->setFont(bold);
+    m_service->setObjectName(QStringLiteral("emailService"));
+    m_service->setFrameShape(QFrame::Box);
+    m_service->setAlignment(Qt::AlignCenter);
+    m_service->setMargin(4);
+    m_service->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
 
     auto *grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setVerticalSpacing(2);
     grid->addWidget(m_present, 0, 0);
-    grid->addWidget(m_second, 1, 0);
+    grid->addWidget(m_service, 1, 0);
+    grid->addWidget(m_second, 2, 0);
     auto *buttons = new QVBoxLayout;
     buttons->addWidget(m_button);
     buttons->addWidget(m_target);
@@ -67,9 +77,14 @@ RailDeck::RailDeck(QAction *outcomeTable, QWidget *parent)
 
 void RailDeck::setExperiment(const Experiment &experiment)
 {
+    const bool isOtherDesign = experiment.design != m_present->design();
     m_present->setDesign(experiment.design);
     m_present->setKill(experiment);
     m_target->setExperiment(experiment);
+    m_serviceDeduplicates = experiment.receiverRecognises;
+    updateService();
+    if (isOtherDesign)
+        Q_EMIT designChanged();
 }
 
 void RailDeck::setOwnDesigns(const QList<Design> &own)
@@ -168,6 +183,29 @@ void RailDeck::setPresenting(bool presenting)
         row->setPresenting(presenting);
 }
 
+void RailDeck::setAlone(bool alone)
+{
+    m_isAlone = alone;
+    m_present->setStacked(alone);
+    updateService();
+}
+
+QSizeF RailDeck::linesNeededAlone() const
+{
+    constexpr qreal stepWidth = 5.5, margins = 3, leastWidth = 36, railHeight = 8.5, serviceHeight = 2;
+    const Design &design = m_present->design();
+    return {std::max(leastWidth, qreal(design.steps.size()) * stepWidth + margins),
+            design.relay.isEmpty() ? railHeight : 2 * railHeight + serviceHeight};
+}
+
+void RailDeck::updateService()
+{
+    const Design &design = m_present->design();
+    m_service->setVisible(m_isAlone && design.hasOutbox() && design.sendsMail());
+    m_service->setText(m_serviceDeduplicates ? tr("The email service deduplicates by message ID.")
+                                             : tr("The email service does not deduplicate."));
+}
+
 void RailDeck::fillMenu()
 {
     m_compare->clear();
@@ -189,6 +227,7 @@ void RailDeck::retranslate()
     m_compare->setTitle(tr("Compare with"));
     m_compare->menuAction()->setToolTip(tr("Show a second design below this one and kill it in the same way"));
     updateButton();
+    updateService();
     for (RailRow *row : {m_present, m_second})
         row->retranslate();
     fillMenu();

@@ -4,6 +4,7 @@
 
 #include <QWidget>
 
+class QLabel;
 class QMenu;
 class QToolButton;
 
@@ -43,8 +44,13 @@ public:
     void setGridShown(bool shown);
     void setButtonShown(bool shown);
     void setPresenting(bool presenting);
+    /// When the diagram has the page to itself, the relay gets a row of its own, followed by the service that it calls.
+    void setAlone(bool alone);
+    /// The size that it then needs, in line heights.
+    QSizeF linesNeededAlone() const;
 
 Q_SIGNALS:
+    void designChanged();
     void killGapPicked(std::optional<int> gap);
     void relayKillGapPicked(std::optional<int> gap);
     void anywherePicked();
@@ -66,9 +72,11 @@ private:
     void retranslate();
     void fillMenu();
     void updateButton();
+    void updateService();
     void showKillPointResults();
 
     RailRow *m_present, *m_second;
+    QLabel *m_service;
     QToolButton *m_button;
     TargetButton *m_target;
     QMenu *m_menu, *m_compare;
@@ -78,6 +86,8 @@ private:
     QList<KillPointResults> m_killPointResults;
     bool m_hidesResults = false; ///< The run on screen has other settings or other faults than the results.
     bool m_running = false;
+    bool m_isAlone = false;
+    bool m_serviceDeduplicates = false;
 };
 
 } // namespace retrylab

@@ -41,7 +41,14 @@ void RailRow::arrange()
 {
     constexpr int widthForBoth = 35; // In line heights.
     const bool isNarrow = width() < widthForBoth * fontMetrics().height();
-    static_cast<QBoxLayout *>(layout())->setDirection(isNarrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    static_cast<QBoxLayout *>(layout())->setDirection(isNarrow || m_isStacked ? QBoxLayout::TopToBottom
+                                                                              : QBoxLayout::LeftToRight);
+}
+
+void RailRow::setStacked(bool stacked)
+{
+    if (std::exchange(m_isStacked, stacked) != stacked)
+        arrange();
 }
 
 void RailRow::resizeEvent(QResizeEvent *event)

@@ -27,6 +27,8 @@ public:
     void setCovered(bool covered);
     void setMoment(const Moment &moment, int activeWorker);
     void setPresenting(bool presenting);
+    /// Puts the relay below the worker at any width.
+    void setStacked(bool stacked);
     void retranslate();
     RailView &rail() { return *m_rail; }
     QSize minimumSizeHint() const override;
@@ -48,6 +50,7 @@ private:
     Design m_design;
     bool m_hasTitle = false;
     bool m_isPending = false;
+    bool m_isStacked = false;
 };
 
 } // namespace retrylab

@@ -89,6 +89,7 @@ void TableColumn::setExtras(bool showsLayers, bool showsFiles)
 {
     m_layers->setVisible(showsLayers);
     m_files->setOpen(showsFiles);
+    fitFont();
     Q_EMIT needsChanged();
 }
 
@@ -110,6 +111,8 @@ void TableColumn::showMoment(const Moment &moment)
                          !(moment.records().isEmpty() && moment.numbers().isEmpty()));
     m_reconcile->showMoment(m_tables->isHidden() ? Moment() : moment, isEditable && m_playback.isAtEnd());
     m_subject->setSubject(subjectAt(m_playback.timeline(), m_playback.position(), moment));
+    m_tableCount = 2 + ShownTable::outsideOf(moment).size();
+    fitFont();
     const Experiment &run = moment.experiment();
     const auto before = std::pair(m_requestCount, m_hasTallDiagram);
     m_requestCount = run.plannedRequests();
@@ -126,9 +129,34 @@ void TableColumn::showMoment(const Moment &moment)
     }
 }
 
+/// An audience cannot scroll, so a presentation shrinks a full column instead.
+void TableColumn::fitFont()
+{
+    constexpr qreal tableHeight = 5.6, layersHeight = 16.5; // In line heights.
+    constexpr qreal minScale = 0.7;
+    const qreal lines = (m_tables->isHidden() ? 0 : qreal(m_tableCount) * tableHeight) +
+                        (m_layers->isHidden() ? 0 : layersHeight);
+    const qreal scale = height() / std::max(1.0, lines * fontMetrics().height());
+    const int pixels = m_playback.isPresenting() && scale < 1 ? int(fontInfo().pixelSize() * std::max(scale, minScale)) : 0;
+    if (std::exchange(m_shrunkPixels, pixels) == pixels)
+        return;
+    QFont shrunk;
+    if (pixels > 0)
+        shrunk.setPixelSize(pixels);
+    widget()->setFont(shrunk);
+    QMetaObject::invokeMethod(this, &TableColumn::needsChanged, Qt::QueuedConnection); // It may be being resized.
+}
+
+void TableColumn::resizeEvent(QResizeEvent *event)
+{
+    fitFont();
+    QScrollArea::resizeEvent(event);
+}
+
 int TableColumn::wantedWidth(int total) const
 {
-    const int needed = std::max(m_layers->isHidden() ? 0 : m_layers->sizeHint().width(),
+    const int spare = m_playback.isPresenting() ? 2 * fontMetrics().height() : 0; // For the longest labels and rows.
+    const int needed = std::max(m_layers->isHidden() ? 0 : m_layers->sizeHint().width() + spare,
                                 m_tables->isHidden() ? 0 : m_tables->sizeHint().width() + 2 * kPageSpacing);
     return std::max({needed, widget()->minimumSizeHint().width(),
                      total * (m_requestCount > kManyRequests && !m_isTraffic ? kManyRequestsPercent : kUsualPercent) / 100});

@@ -46,9 +46,11 @@ Q_SIGNALS:
 
 protected:
     void changeEvent(QEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void showMoment(const Moment &moment);
+    void fitFont();
     void retranslate();
 
     LabSession &m_session;
@@ -61,6 +63,8 @@ private:
     QWidget *m_layers = nullptr;
     LazyPanel<FilesPanel> *m_files;
     QAction *m_delete;
+    qsizetype m_tableCount = 0;
+    int m_shrunkPixels = 0; ///< The font size of the contents, or 0 if it is inherited.
     bool m_isTraffic = false;
     bool m_hasTallDiagram = false;
     int m_requestCount = 0; ///< Of the run that is shown.

@@ -8,6 +8,7 @@
 #include "pages/crash/state/playbackmodel.h"
 #include "views/run/runviewer.h"
 #include "widgets/elidedlabel.h"
+#include "widgets/fittedlabel.h"
 #include "widgets/reservedplace.h"
 
 #include <QAction>
@@ -63,7 +64,7 @@ TimelinePanel::TimelinePanel(PlaybackModel &playback, const PanelToggles &toggle
     for (const auto panel :
          {PanelToggles::Details, PanelToggles::Outcomes, PanelToggles::Explanation, PanelToggles::Code, PanelToggles::Storage})
         heading->addWidget(m_toggles[panel]);
-    reservePlace(*m_toggles[PanelToggles::Explanation]);
+
     auto *footer = new QHBoxLayout(m_footer);
     footer->setContentsMargins(0, 0, 0, 0);
     footer->addWidget(m_rewind, 1);
@@ -79,6 +80,9 @@ TimelinePanel::TimelinePanel(PlaybackModel &playback, const PanelToggles &toggle
     layout->addWidget(m_messages, 0, Qt::AlignLeft);
     layout->addWidget(m_timeline, 1);
     layout->addWidget(m_what);
+    m_presentedEvent = new FittedLabel;
+    m_presentedEvent->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    layout->addWidget(m_presentedEvent);
     layout->addWidget(m_footer);
 
     connect(&toggles, &PanelToggles::changed, this, &TimelinePanel::updateButtons);
@@ -102,6 +106,7 @@ void TimelinePanel::showPosition(const Moment &moment)
     const bool isOver = last && last->kind == EventKind::RunEnded && (moment.clients().isEmpty() || position == count);
     const bool isPresentedTraffic = m_playback.isPresenting() && timeline.experiment().isTraffic(); // Its picture says more.
     const QString what = last && !isOver && !isPresentedTraffic ? describe(*last, timeline.experiment()) : QString();
+    m_presentedEvent->setText(what);
     m_forward->setEnabled(position < count);
     const PageSubject subject = m_playback.subject();
     m_replay->setEnabled((subject == PageSubject::LiveRun || subject == PageSubject::Recording) && timeline.latest().hasEnded() &&
@@ -131,9 +136,19 @@ void TimelinePanel::updateButtons()
         button->setVisible(isTraffic);
     for (int panel = 0; panel < m_toggles.size(); ++panel) {
         const bool isOffered = panel == PanelToggles::Code || (panel == PanelToggles::Explanation && hasRun);
-        m_toggles[panel]->setVisible(panel == PanelToggles::Storage ||
-                                     (!isPresenting && (isOffered || m_toggles[panel]->defaultAction()->isChecked())));
+        m_toggles[panel]->setVisible(!m_isInLecture && (panel == PanelToggles::Storage || isOffered ||
+                                                        (!isPresenting && m_toggles[panel]->defaultAction()->isChecked())));
     }
+    reservePlace(*m_toggles[PanelToggles::Explanation], !m_isInLecture);
+    m_heading->setVisible(!m_isInLecture || !m_backToLecture->isHidden() || !m_backToLive->isHidden());
+    m_what->setVisible(!m_isInLecture);
+    m_presentedEvent->setVisible(m_isInLecture && !m_presentedEvent->text().isEmpty());
+}
+
+void TimelinePanel::setInLecture(bool inLecture)
+{
+    m_isInLecture = inLecture;
+    updateButtons();
 }
 
 void TimelinePanel::setHeading(const QString &heading, bool offersLiveRun)
@@ -146,6 +161,7 @@ void TimelinePanel::setHeading(const QString &heading, bool offersLiveRun)
 void TimelinePanel::setLeftLecture(bool left)
 {
     m_backToLecture->setVisible(left);
+    updateButtons();
 }
 
 void TimelinePanel::setControlsShown(bool shown)
@@ -179,6 +195,8 @@ void TimelinePanel::retranslate()
     m_resume->setToolTip(tr(
         "Re-execute the run up to this point with real workers. You can then step, kill a worker or send a different request."));
     m_heading->setToolTip(tr("The messages and steps of the run, in order from left to right"));
+    m_presentedEvent->setFixedHeight(fontMetrics().height() * 4 / 3);
+    m_presentedEvent->setPixelRange(fontInfo().pixelSize() / 2, fontInfo().pixelSize());
     m_forward->setText(tr("Step forward"));
     m_forward->setToolTip(tr("After rewinding, show the next event"));
     m_replay->setText(tr("Replay the crash"));

@@ -13,6 +13,7 @@ namespace retrylab {
 
 class ElidedLabel;
 class DeliveryBar;
+class FittedLabel;
 class PanelToggles;
 class PlaybackModel;
 class RaceBar;
@@ -38,6 +39,8 @@ public:
     void setLeftLecture(bool left);
     /// The slider and the buttons, which a presented lecture hides.
     void setControlsShown(bool shown);
+    /// A presented lecture has its own title and panel buttons.
+    void setInLecture(bool inLecture);
     /// The actions that move through the run, for the menu.
     QList<QAction *> playbackActions() const { return {m_forward, m_replay}; }
     /// Shows the buttons that act on a finished run.
@@ -73,6 +76,8 @@ private:
     QList<QToolButton *> m_toggles; ///< In the order of PanelToggles::Panel.
     QAction *m_forward, *m_replay;
     bool m_canAdd = false, m_canCompare = false;
+    bool m_isInLecture = false;
+    FittedLabel *m_presentedEvent = nullptr; ///< Replaces m_what in a lecture, where text must not be shortened.
 };
 
 } // namespace retrylab

@@ -19,8 +19,8 @@ namespace retrylab {
 
 HeadlineBar::HeadlineBar(QWidget *parent)
     : QWidget(parent), m_sign(new QLabel), m_text(new FittedLabel), m_detail(new FittedLabel), m_class(new QCheckBox),
-      m_continue(new QPushButton), m_next(new QPushButton), m_words(new QVBoxLayout), m_choicesBeside(new QHBoxLayout),
-      m_choicesBelow(new QHBoxLayout)
+      m_continue(new QPushButton), m_next(new QPushButton), m_words(new QVBoxLayout), m_pollControls(new QVBoxLayout),
+      m_choicesBeside(new QHBoxLayout), m_choicesBelow(new QHBoxLayout)
 {
     setObjectName(QStringLiteral("headline"));
     QFont bold = font();
@@ -60,11 +60,10 @@ HeadlineBar::HeadlineBar(QWidget *parent)
     m_next->setObjectName(QStringLiteral("nextStep"));
     m_next->setFont(bold);
     m_next->setAutoDefault(true);
-    auto *others = new QVBoxLayout;
-    others->setSpacing(2);
-    others->addWidget(m_continue);
-    others->addWidget(m_class);
-    layout->addLayout(others);
+    m_pollControls->setSpacing(2);
+    m_pollControls->addWidget(m_continue);
+    m_pollControls->addWidget(m_class);
+    layout->addLayout(m_pollControls);
     layout->addWidget(m_next);
     connect(m_next, &QPushButton::clicked, this, &HeadlineBar::nextStepWanted);
     connect(m_class, &QCheckBox::toggled, this, &HeadlineBar::showVotes);
@@ -110,14 +109,26 @@ void HeadlineBar::setNextStep(const QString &text, const QString &toolTip)
 void HeadlineBar::fitToWindow()
 {
     const int row = std::clamp(window()->height() * 2 / 19, 56, 220);
-    setFixedHeight(m_hasChoicesBelow ? (row * 3 + 1) / 2 : row);
+    setFixedHeight(!m_hasChoicesBelow ? row : m_isCompact ? row * 6 / 5 : (row * 3 + 1) / 2);
 }
 
-/// Three short choices fit beside the question. More get a row of their own.
+void HeadlineBar::setCompact(bool compact)
+{
+    if (std::exchange(m_isCompact, compact) == compact)
+        return;
+    placeChoices();
+    fitToWindow();
+}
+
+/// Three short choices fit beside the question. More get a row of their own, except for four in a wide, compact bar.
 void HeadlineBar::placeChoices()
 {
-    const qsizetype count = m_question ? choicesOf(*m_question).size() : 0;
-    if (const bool below = count > 3; std::exchange(m_hasChoicesBelow, below) != below) {
+    constexpr int widthForFour = 56, charactersBeside = 24; // The width is in line heights.
+    const QStringList choices = m_question ? choicesOf(*m_question) : QStringList();
+    const qsizetype count = choices.size();
+    const bool fitsFour = m_isCompact && window()->width() >= widthForFour * fontMetrics().height() &&
+                          choices.join(QString()).size() <= charactersBeside;
+    if (const bool below = count > (fitsFour ? 4 : 3); std::exchange(m_hasChoicesBelow, below) != below) {
         for (QPushButton *button : m_choices) {
             (below ? m_choicesBeside : m_choicesBelow)->removeWidget(button);
             (below ? m_choicesBelow : m_choicesBeside)->addWidget(button);
@@ -126,6 +137,7 @@ void HeadlineBar::placeChoices()
         static_cast<QVBoxLayout *>(layout())->setStretchFactor(m_choicesBelow, below ? 1 : 0);
         fitToWindow();
     }
+    m_pollControls->setDirection(m_isCompact && m_hasChoicesBelow ? QBoxLayout::RightToLeft : QBoxLayout::TopToBottom);
     for (int place = 0; place < maxChoices; ++place)
         m_choices[std::size_t(place)]->setVisible(place < count);
 }
@@ -211,10 +223,11 @@ void HeadlineBar::speakText()
     const bool isTurningPoint = m_question || m_headline.kind == Headline::Kind::Verdict ||
                                 m_headline.kind == Headline::Kind::KillPointResults || (m_headline.isDeath() && !m_wasAsking);
     QStringList parts{m_question ? QString() : m_spokenContext, text, detail};
-    if (m_question && !m_hasChoicesBelow)
+    const QStringList choices = m_question ? choicesOf(*m_question) : QStringList();
+    const bool listsChoices = choices.size() > 3;
+    if (m_question && !listsChoices)
         parts << tr("Press 0, 1 or 2 to answer.");
-    const QStringList choices = m_question && m_hasChoicesBelow ? choicesOf(*m_question) : QStringList();
-    for (int place = 0; place < choices.size(); ++place)
+    for (int place = 0; listsChoices && place < choices.size(); ++place)
         parts << tr("Press %1 for %2.").arg(place).arg(choices[place]);
     parts.removeAll(QString());
     speak(*this, parts.join(u' '), isTurningPoint ? Speak::AtOnce : Speak::Debounced);
@@ -248,10 +261,11 @@ void HeadlineBar::fitFont()
 {
     const bool isVote = !m_question && !m_votes.isEmpty();
     const int least = std::min(fontInfo().pixelSize(), std::max(8, rowHeight() * 4 / 25)); // Smaller only with very large text.
-    m_words->setStretch(0, isVote ? 6 : m_question ? 10 : 7);                              // A question may need two lines.
+    const bool mayWrap = m_question && !(m_isCompact && m_hasChoicesBelow);
+    m_words->setStretch(0, isVote ? 6 : mayWrap ? 10 : 7);
     m_words->setStretch(1, 5);
     m_text->setPixelRange(least, rowHeight() * 2 / 5);
-    m_detail->setPixelRange(least, isVote ? rowHeight() / 3 : rowHeight() * 2 / 9);
+    m_detail->setPixelRange(least, isVote || (m_question && !mayWrap) ? rowHeight() / 3 : rowHeight() * 2 / 9);
 }
 
 void HeadlineBar::resizeEvent(QResizeEvent *event)
@@ -263,7 +277,7 @@ void HeadlineBar::resizeEvent(QResizeEvent *event)
     m_sign->setFont(sign);
     for (QPushButton *choice : m_choices) {
         QFont letters = choice->font();
-        letters.setPixelSize(std::max(10, rowHeight() / 4));
+        letters.setPixelSize(std::max(10, m_isCompact && m_hasChoicesBelow ? height() / 5 : rowHeight() / 4));
         choice->setFont(letters);
     }
 }

@@ -37,6 +37,8 @@ public:
     void setSpokenContext(const QString &context) { m_spokenContext = context; }
     /// Takes a share of the window's height that can be read from the back of a room.
     void fitToWindow();
+    /// A compact bar grows only a little for a row of choices.
+    void setCompact(bool compact);
     /// Whether the text fits without being cut off.
     bool isWhole() const;
 
@@ -66,9 +68,10 @@ private:
     std::array<QPushButton *, maxChoices> m_choices;
     QCheckBox *m_class;
     QPushButton *m_continue, *m_next;
-    QVBoxLayout *m_words;
+    QVBoxLayout *m_words, *m_pollControls;
     QHBoxLayout *m_choicesBeside, *m_choicesBelow;
     bool m_hasChoicesBelow = false;
+    bool m_isCompact = false;
     Headline m_headline;
     QString m_votes, m_prefix, m_spokenContext;
     std::optional<CrashQuestion> m_question;

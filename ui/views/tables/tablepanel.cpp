@@ -130,6 +130,9 @@ TablePanel::TablePanel(RowsModel::Table table, QWidget *parent)
 
 void TablePanel::show(const Moment &moment)
 {
+    const bool deduplicates = m_table == RowsModel::Table::Mails && moment.experiment().receiverRecognises;
+    if (std::exchange(m_deduplicates, deduplicates) != deduplicates)
+        retranslate();
     const bool atEnd = isAtEnd() || !m_harm.isEmpty();
     const bool wasBeforeRun = std::exchange(m_isBeforeRun, moment.experiment().clients == 0 || moment.eventCount() == 0);
     const bool hasJustEnded = (!std::exchange(m_hasEnded, moment.hasEnded()) || m_fold != moment.fold()) && m_hasEnded;
@@ -418,7 +421,7 @@ void TablePanel::retranslate()
                                                  {Charges, tr("Each row is a payment that was taken.")},
                                                  {Numbers, tr("Each row is a cached request ID.")}}.value(m_table);
     const bool isExternal = m_table == Mails || m_table == Charges || m_table == Numbers;
-    m_note->setText(isExternal ? tr("(external)") : m_problem);
+    m_note->setText(m_deduplicates ? tr("(external, deduplicates)") : isExternal ? tr("(external)") : m_problem);
     m_note->setToolTip(isExternal ? tr("These rows belong to external services. Neither a rollback nor a power cut undoes them.") : m_problem);
     QPalette ink;
     ink.setColor(QPalette::WindowText, isExternal ? colorsOf(palette()).dim : colorsOf(palette()).bad);

@@ -85,6 +85,7 @@ private:
     QToolButton *m_showAll;
     QTableView *m_view;
     QString m_meaning; ///< What a row stands for.
+    bool m_deduplicates = false; ///< The table belongs to an email service that does.
     QString m_problem;
     QList<QPersistentModelIndex> m_harm; ///< Harmful rows that stay in view until the user scrolls or selects.
     QList<qint64> m_lookedAt;

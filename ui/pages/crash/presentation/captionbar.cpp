@@ -3,6 +3,7 @@
 #include "export/lecture/settingstext.h"
 #include "export/lecture/slide.h"
 #include "widgets/fittedlabel.h"
+#include "widgets/scaledfont.h"
 #include "widgets/screenreader.h"
 
 #include <QEvent>
@@ -15,10 +16,22 @@
 
 namespace retrylab {
 
+namespace {
+
+constexpr qreal kCaptionButtonScale = 0.75; ///< Only the lecturer has to read them.
+
+void prepareCaptionButton(QToolButton &button)
+{
+    button.setFocusPolicy(Qt::TabFocus); // After a click, the presenter's keys must still reach the window.
+    button.setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
+}
+
+} // namespace
+
 CaptionBar::CaptionBar(std::function<QStringList()> titles, QWidget *parent)
-    : QWidget(parent), m_title(new FittedLabel), m_text(new FittedLabel), m_settings(new FittedLabel), m_grid(new QToolButton),
-      m_previous(new QToolButton), m_place(new QToolButton), m_next(new QToolButton), m_menu(new QMenu(this)),
-      m_skip(new QAction(this))
+    : QWidget(parent), m_title(new FittedLabel), m_text(new FittedLabel), m_settings(new FittedLabel), m_buttons(new QWidget),
+      m_toggles(new QWidget), m_grid(new QToolButton), m_previous(new QToolButton), m_place(new QToolButton),
+      m_next(new QToolButton), m_exit(new QToolButton), m_menu(new QMenu(this)), m_skip(new QAction(this))
 {
     QFont bold;
     bold.setBold(true);
@@ -34,6 +47,7 @@ CaptionBar::CaptionBar(std::function<QStringList()> titles, QWidget *parent)
     m_place->setObjectName(QStringLiteral("lecturePlace"));
     m_place->setMenu(m_menu);
     m_place->setPopupMode(QToolButton::InstantPopup);
+    m_exit->setObjectName(QStringLiteral("exitLecture"));
     m_previous->setArrowType(Qt::LeftArrow);
     m_next->setArrowType(Qt::RightArrow);
     auto *rows = new QVBoxLayout(this);
@@ -46,12 +60,19 @@ CaptionBar::CaptionBar(std::function<QStringList()> titles, QWidget *parent)
     rows->addWidget(m_settings);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     layout->addWidget(m_title, 1);
-    for (QToolButton *button : {m_grid, m_previous, m_place, m_next}) {
-        button->setFocusPolicy(Qt::TabFocus); // After a click, the presenter's keys must still reach the window.
-        layout->addWidget(button);
+    layout->addWidget(m_buttons);
+    for (QWidget *group : {m_buttons, m_toggles}) {
+        auto *row = new QHBoxLayout(group);
+        row->setContentsMargins({});
+        row->setSpacing(3);
     }
+    for (QWidget *part : std::initializer_list<QWidget *>{m_grid, m_toggles, m_previous, m_place, m_next, m_exit})
+        m_buttons->layout()->addWidget(part);
+    for (QToolButton *button : m_buttons->findChildren<QToolButton *>())
+        prepareCaptionButton(*button);
     m_grid->hide();
     connect(m_grid, &QToolButton::clicked, this, &CaptionBar::gridToggled);
+    connect(m_exit, &QToolButton::clicked, this, &CaptionBar::exitWanted);
     connect(m_previous, &QToolButton::clicked, this, [this] { Q_EMIT moveWanted(-1); });
     connect(m_next, &QToolButton::clicked, this, [this] { Q_EMIT moveWanted(1); });
     connect(m_menu, &QMenu::aboutToShow, this, [this, titles = std::move(titles)] { fillMenu(titles()); });
@@ -92,7 +113,7 @@ void CaptionBar::setTitle(const QString &title)
 void CaptionBar::setSettings(const std::optional<Experiment> &experiment)
 {
     if (std::exchange(m_experiment, experiment) != experiment)
-        fitSettings();
+        refresh();
 }
 
 bool CaptionBar::skipsOptionalSteps() const
@@ -107,6 +128,8 @@ void CaptionBar::setPlace(int index, int count)
     m_index = index;
     m_count = count;
     refresh();
+    if (index >= 0 && count > 0)
+        Q_EMIT stepEntered();
 }
 
 void CaptionBar::setPresenting(bool presenting)
@@ -121,6 +144,26 @@ void CaptionBar::setGridButton(bool visible, bool checked)
     m_grid->setChecked(checked);
 }
 
+void CaptionBar::addToggle(QAction *action)
+{
+    auto *button = new QToolButton;
+    button->setDefaultAction(action);
+    button->setObjectName(action->objectName() + QStringLiteral("Button"));
+    prepareCaptionButton(*button);
+    m_toggles->layout()->addWidget(button);
+}
+
+void CaptionBar::setTogglesShown(bool shown)
+{
+    m_toggles->setVisible(shown);
+}
+
+void CaptionBar::setPresentedHeight(int height)
+{
+    if (std::exchange(m_presentedHeight, height) != height)
+        fitText();
+}
+
 bool CaptionBar::isEmpty() const
 {
     return m_text->text().isEmpty() && m_count == 0;
@@ -131,10 +174,17 @@ void CaptionBar::refresh()
     QFont weight = m_text->font();
     weight.setBold(m_isConclusion);
     m_text->setFont(weight);
-    fitText();
+    m_settings->setText(m_experiment ? settingsLine(decidingSettings(*m_experiment)) : QString());
+    for (FittedLabel *label : {m_text, m_settings})
+        label->setVisible(!label->text().isEmpty());
     m_title->setVisible(m_count > 0);
-    for (QToolButton *button : {m_previous, m_place, m_next})
-        button->setVisible(m_count > 0);
+    m_buttons->setVisible(m_count > 0);
+    m_buttons->setFont(scaledFont(font(), kCaptionButtonScale));
+    m_buttons->setFixedHeight(fontMetrics().height() * 3 / 2);
+    fitText();
+    m_exit->setText(QKeySequence(Qt::Key_Escape).toString(QKeySequence::NativeText));
+    m_exit->setToolTip(tr("Exit presentation"));
+    m_exit->setAccessibleName(m_exit->toolTip());
     m_skip->setText(tr("Skip the optional steps"));
     m_grid->setText(tr("Compare levels"));
     m_grid->setToolTip(tr("Show the verdict at every kill point, for a kill and for a power cut at each synchronous level"));
@@ -146,36 +196,28 @@ void CaptionBar::refresh()
     m_next->setToolTip(tr("Continue to the next key moment (Page Down)"));
 }
 
+int CaptionBar::textHeight(const FittedLabel &label, int pixels) const
+{
+    QFont sized = label.font();
+    sized.setPixelSize(pixels);
+    const int room = std::max(width(), 20 * fontMetrics().height()) - layout()->contentsMargins().left();
+    return label.text().isEmpty() ? 0 : QFontMetrics(sized).boundingRect(0, 0, room, 0, Qt::TextWordWrap, label.text()).height();
+}
+
 /// The bar keeps its height, so that the panels below do not move, unless the text would not fit in the smallest font.
 void CaptionBar::fitText()
 {
-    const int line = fontMetrics().height(), smallest = fontInfo().pixelSize() * (m_isPresenting ? 2 : 3) / 3;
-    QFont small = m_text->font();
-    small.setPixelSize(smallest);
-    const int needed = QFontMetrics(small)
-                           .boundingRect(0, 0, std::max(width(), 20 * line) - 14, 0, Qt::TextWordWrap, m_text->text())
-                           .height();
-    m_text->setFixedHeight(std::clamp(needed, m_isPresenting ? line * 9 / 4 : line * 2, line * 8));
-    m_text->setPixelRange(smallest, m_isPresenting ? line : line * 6 / 5);
-    m_text->setVisible(!m_text->text().isEmpty());
-    m_title->setPixelRange(smallest, line);
-    fitSettings();
-}
-
-/// On a narrow screen, the page's controls lose their titles and shorten their values, so those settings are listed too.
-void CaptionBar::fitSettings()
-{
-    constexpr int kWidthForControls = 54; // In line heights.
-    const int line = fontMetrics().height(), pixels = fontInfo().pixelSize();
-    const QStringList settings = !m_experiment                        ? QStringList()
-                                 : width() < kWidthForControls * line ? decidingSettings(*m_experiment)
-                                                                      : settingsWithoutControls(*m_experiment);
-    const QString text = settingsLine(settings);
-    const int needed = fontMetrics().boundingRect(0, 0, std::max(width(), 20 * line) - 14, 0, Qt::TextWordWrap, text).height();
-    m_settings->setFixedHeight(std::min(needed, line * 3));
-    m_settings->setPixelRange(pixels / 2, pixels);
-    m_settings->setText(text);
-    m_settings->setVisible(!text.isEmpty());
+    const int line = fontMetrics().height(), usual = fontInfo().pixelSize(), smallest = m_isPresenting ? usual * 2 / 3 : usual;
+    const int room = m_isPresenting && m_presentedHeight > 0 ? m_presentedHeight - (m_count > 0 ? m_buttons->height() : 0)
+                                                             : line * 2;
+    int pixels = std::max(smallest, usual * 9 / 10);
+    while (pixels > smallest && textHeight(*m_text, pixels + 1) + textHeight(*m_settings, pixels) > room)
+        --pixels;
+    m_settings->setFixedHeight(std::min(textHeight(*m_settings, pixels), line * 3));
+    m_settings->setPixelRange(usual / 2, pixels);
+    m_text->setFixedHeight(std::max(room - m_settings->height(), std::min(textHeight(*m_text, smallest), line * 8)));
+    m_text->setPixelRange(smallest, m_isPresenting ? usual * 10 / 9 : line * 6 / 5);
+    m_title->setPixelRange(smallest, line * 6 / 5);
 }
 
 void CaptionBar::resizeEvent(QResizeEvent *event)

@@ -15,7 +15,7 @@ namespace retrylab {
 class FittedLabel;
 
 /// The caption or conclusion of a scenario or saved run. In a presentation it also shows the title, the place in the lecture, and
-/// the settings that have no control on the page.
+/// the settings that decide the result.
 class CaptionBar : public QWidget
 {
     Q_OBJECT
@@ -31,6 +31,11 @@ public:
     void setPresenting(bool presenting);
     /// The button that shows the verdicts at every synchronous level.
     void setGridButton(bool visible, bool checked);
+    /// Adds a button beside the lecture's navigation.
+    void addToggle(QAction *action);
+    void setTogglesShown(bool shown);
+    /// In a presentation, the bar has this height, unless its text would not fit in the smallest font. 0: two lines.
+    void setPresentedHeight(int height);
     bool isEmpty() const;
     bool skipsOptionalSteps() const;
 
@@ -39,6 +44,9 @@ Q_SIGNALS:
     /// -1 or 1.
     void moveWanted(int by);
     void gridToggled(bool shown);
+    void exitWanted();
+    /// Another step is shown, or the user has returned to the lecture.
+    void stepEntered();
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -48,14 +56,15 @@ private:
     void fillMenu(const QStringList &titles);
     void refresh();
     void fitText();
-    void fitSettings();
+    int textHeight(const FittedLabel &label, int pixels) const;
 
     FittedLabel *m_title, *m_text, *m_settings;
     std::optional<Experiment> m_experiment;
-    QToolButton *m_grid, *m_previous, *m_place, *m_next;
+    QWidget *m_buttons, *m_toggles;
+    QToolButton *m_grid, *m_previous, *m_place, *m_next, *m_exit;
     QMenu *m_menu;
     QAction *m_skip;
-    int m_index = -1, m_count = 0;
+    int m_index = -1, m_count = 0, m_presentedHeight = 0;
     bool m_isConclusion = false, m_isPresenting = false;
 };
 

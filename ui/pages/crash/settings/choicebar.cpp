@@ -8,6 +8,7 @@
 #include "widgets/plaincombo.h"
 #include "widgets/reservedplace.h"
 
+#include <QCheckBox>
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -26,7 +27,7 @@ ChoiceBar::ChoiceBar(QWidget *parent)
       m_synchronousTitle(new QLabel(QStringLiteral("synchronous"))), m_journalTitle(new QLabel(QStringLiteral("journal"))),
       m_borrowed(new QLabel), m_scenarioButton(new QToolButton), m_design(new ChoiceButton), m_more(new QToolButton),
       m_giveBack(new QToolButton), m_menu(new QMenu(this)), m_scenarioMenu(new ScenarioMenu(this)), m_clients(new ClientsButton),
-      m_failure(new PlainCombo), m_synchronous(new PlainCombo), m_journal(new PlainCombo)
+      m_failure(new PlainCombo), m_synchronous(new PlainCombo), m_journal(new PlainCombo), m_deduplicates(new QCheckBox)
 {
     m_scenarioButton->setObjectName(QStringLiteral("scenarios"));
     m_scenarioButton->setMenu(m_scenarioMenu);
@@ -57,6 +58,8 @@ ChoiceBar::ChoiceBar(QWidget *parent)
         combo->setMinimumContentsLength(1);
         combo->showWhole();
     }
+    m_deduplicates->setObjectName(QStringLiteral("deduplicates"));
+    m_deduplicates->setFocusPolicy(Qt::TabFocus);
     m_more->setObjectName(QStringLiteral("moreSettings"));
     m_more->setCheckable(true);
     m_giveBack->setObjectName(QStringLiteral("ownSettings"));
@@ -90,6 +93,7 @@ ChoiceBar::ChoiceBar(QWidget *parent)
     rows->setSpacing(3);
     rows->addLayout(row);
     rows->addLayout(borrowed);
+    rows->addWidget(m_deduplicates, 0, Qt::AlignLeft);
 
     connect(m_clients, &ClientsButton::picked, this, [this](int count, ClientMode mode) {
         Q_EMIT edited([count, mode](Experiment &experiment) { setClientsWithDefaults(experiment, count, mode); });
@@ -104,6 +108,8 @@ ChoiceBar::ChoiceBar(QWidget *parent)
     });
     connect(m_journal, &QComboBox::activated, this,
             [this] { Q_EMIT edited([this](Experiment &e) { e.file.journal = Journal(m_journal->currentData().toInt()); }); });
+    connect(m_deduplicates, &QCheckBox::clicked, this,
+            [this](bool isOn) { Q_EMIT edited([isOn](Experiment &e) { e.receiverRecognises = isOn; }); });
     connect(m_more, &QToolButton::clicked, this, [this](bool shown) {
         setMoreShown(shown);
         Q_EMIT moreToggled();
@@ -120,6 +126,7 @@ void ChoiceBar::setExperiment(const Experiment &experiment)
 {
     m_experiment = experiment;
     m_clients->setExperiment(experiment);
+    m_deduplicates->setChecked(experiment.receiverRecognises);
     m_synchronous->setCurrentIndex(m_synchronous->findData(int(experiment.file.synchronous)));
     m_journal->setCurrentIndex(m_journal->findData(int(experiment.file.journal)));
     updateVisibility();
@@ -175,6 +182,7 @@ void ChoiceBar::updateVisibility()
     m_journal->setVisible(showsJournal);
     m_scenarioButton->setVisible(!m_presenting);
     m_more->setVisible(!m_presenting);
+    m_deduplicates->setVisible(m_presenting && m_experiment.design.hasOutbox() && m_experiment.design.sendsMail());
 }
 
 void ChoiceBar::setMoreShown(bool shown)
@@ -252,6 +260,8 @@ void ChoiceBar::retranslate()
     describe(m_journalTitle, tr("PRAGMA journal_mode: how SQLite makes a commit atomic"));
     m_scenarioButton->setText(tr("Scenarios"));
     m_scenarioButton->setToolTip(tr("Choose a question to set up a whole experiment and run it"));
+    m_deduplicates->setText(tr("The email service deduplicates"));
+    m_deduplicates->setToolTip(tr("The service ignores a message whose ID it has already seen"));
     m_more->setText(tr("More"));
     m_more->setToolTip(tr("Other settings: request, attempts, backoff and services"));
     setMoreShown(m_more->isChecked());

@@ -6,6 +6,7 @@
 
 #include <functional>
 
+class QCheckBox;
 class QLabel;
 class QMenu;
 class QToolButton;
@@ -39,7 +40,7 @@ public:
     void setJournalShown(bool shown);
     void setMoreShown(bool shown);
     bool isMoreShown() const;
-    /// A presentation shows only the design, the failure, the synchronous level and the clients.
+    /// A presentation has no scenarios and no other settings, except whether the email service deduplicates.
     void setPresenting(bool presenting);
 
 Q_SIGNALS:
@@ -71,6 +72,7 @@ private:
     ScenarioMenu *m_scenarioMenu;
     ClientsButton *m_clients;
     PlainCombo *m_failure, *m_synchronous, *m_journal;
+    QCheckBox *m_deduplicates;
     Experiment m_experiment;
     QList<Design> m_own;
     QString m_place;
