@@ -11,13 +11,11 @@
 #include "views/explanation/headlinebar.h"
 #include "views/timeline/timelineview.h"
 #include "widgets/elidedlabel.h"
-#include "widgets/fittedlabel.h"
 #include "window/appearance.h"
 #include "window/files/lectureexporter.h"
 
 #include <QCheckBox>
 #include <QFileDialog>
-#include <QHeaderView>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QPlainTextEdit>
@@ -38,6 +36,7 @@ class TestPresenting : public QObject, private WindowTest
 
     void key(Qt::Key which, Qt::KeyboardModifiers modifiers = {}) { QTest::keyClick(m_window.get(), which, modifiers); }
     QString caption() const { return find<QLabel>("caption")->isVisible() ? label("caption") : QString(); }
+    static QString placeOf(int step) { return QStringLiteral("%1 of %2").arg(step).arg(chapterScenarios().size()); }
     QString place() const { return find<QToolButton>("lecturePlace")->text(); }
     bool isAsking() const { return m_window->view().findChild<HeadlineBar *>()->isAsking(); }
     QString headline() const { return m_window->view().findChild<QLabel *>("headlineText")->text(); }
@@ -132,18 +131,6 @@ class TestPresenting : public QObject, private WindowTest
             QTest::keyClick(dialog->findChild<QLineEdit *>(), Qt::Key_Return);
         });
     }
-    /// The tables in which a row is out of sight.
-    QString hiddenRows() const
-    {
-        QStringList names;
-        for (const QTableView *table : m_window->view().findChildren<QTableView *>()) {
-            const int rowsHeight = table->verticalHeader()->length();
-            if (table->isVisible() && table->viewport()->visibleRegion().boundingRect().height() < rowsHeight)
-                names << table->objectName();
-        }
-        return names.join(' ');
-    }
-
 private Q_SLOTS:
     void initTestCase() { nameTheTest(); }
     void init() { prepare(); }
@@ -204,62 +191,6 @@ private Q_SLOTS:
         QVERIFY(caption().isEmpty());
     }
 
-    void theWholeChapterWithARemoteControl_data()
-    {
-        QTest::addColumn<QString>("language");
-        QTest::addColumn<QSize>("size");
-        Sample sample = Sample::of({"Korean"});
-        sample.newRow("English") << "en" << QSize(1366, 768);
-        sample.newRow("Korean") << "ko" << QSize(1024, 768);
-    }
-    SAMPLED void theWholeChapterWithARemoteControl()
-    {
-        QFETCH(const QString, language);
-        QFETCH(const QSize, size);
-        Language::use(language);
-        openForClass(size);
-        presentChapter();
-        m_window->showNormal(); // The offscreen screen is smaller than any projector.
-        m_window->resize(size);
-        int number = 0;
-        for (const Scenario &scenario : chapterScenarios()) {
-            QVERIFY(place().contains(QString::number(++number)));
-            const QString picture = QStringLiteral("%1-%2").arg(language).arg(number, 2, 10, QChar('0'));
-            if (scenario.isText()) {
-                QCOMPARE(textSlide(), scenario.title());
-                savePicture(picture);
-                key(Qt::Key_Right);
-                continue;
-            }
-            QTRY_VERIFY2(scenario.isSetUpIn(now().experiment()) && now().eventCount() == 1 && isResting(),
-                         qPrintable(scenario.id()));
-            if (scenario.options().askedAt != SlideOptions::AskedAt::Start)
-                key(Qt::Key_PageDown);
-            QTRY_VERIFY2(isAsking() && !now().kill(), qPrintable(scenario.id()));
-            savePicture(picture + "-question");
-            QCOMPARE(label("slideTitle"), markedTitle(scenario.title(), scenario.options()));
-            QVERIFY2(find<FittedLabel>("slideSettings")->isWhole(), qPrintable(scenario.id()));
-            for (const char *control : {"failure", "synchronous", "journal", "clientMode"})
-                QTRY_COMPARE(find<QWidget>(control)->visibleRegion().boundingRect(), find<QWidget>(control)->rect());
-            QCOMPARE(caption(), scenario.caption());
-            QTRY_VERIFY2(find<FittedLabel>("caption")->isWhole(), qPrintable(scenario.id()));
-            const int presses = pressThroughRun(scenario.conclusion());
-            QVERIFY2(presses >= 2 && presses < 8, qPrintable(scenario.id() + ": " + QString::number(presses)));
-            QCOMPARE(caption(), scenario.conclusion());
-            QVERIFY2(find<FittedLabel>("caption")->isWhole(), qPrintable(scenario.id()));
-            savePicture(picture);
-            QTRY_VERIFY2(hiddenRows().isEmpty() || scenario.experiment().isTraffic(),
-                         qPrintable(scenario.id() + ": " + hiddenRows()));
-            QCOMPARE(find<LayersView>() && find<LayersView>()->isVisible(), scenario.options().showsStorage);
-            if (const auto &kill = now().kill())
-                QVERIFY(!processExists(kill->pid));
-            key(Qt::Key_Right);
-        }
-        QCOMPARE(number, 27);
-        QCOMPARE(textSlide(), findScenario(u"summary")->title()); // The last slide stays.
-        QVERIFY(isResting());
-    }
-
     void aRemoteBlanksLeavesAndResumes()
     {
         openForClass();
@@ -281,7 +212,7 @@ private Q_SLOTS:
             key(Qt::Key_F5, modifier);
             QTRY_VERIFY(m_window->isFullScreen());
         }
-        QCOMPARE(place(), "6 of 27");
+        QCOMPARE(place(), placeOf(6));
         QVERIFY(now().eventCount() == events && isResting());
     }
 
@@ -296,6 +227,7 @@ private Q_SLOTS:
         key(Qt::Key_F5);
         QVERIFY(isAsking() && now().eventCount() == 1);
 
+        key(Qt::Key_W);
         chooseIn("synchronous", "OFF");
         QComboBox *level = find<QComboBox>("synchronous");
         level->setFocus();
@@ -317,15 +249,16 @@ private Q_SLOTS:
         key(Qt::Key_Escape);
         QTRY_VERIFY(!m_window->isFullScreen());
         click<QPushButton>("presentLecture");
-        QTRY_COMPARE(place(), "6 of 27");
+        QTRY_COMPARE(place(), placeOf(6));
         QVERIFY(!find<QAction>("showStorage")->isChecked()); // Choosing a level had opened the storage layers.
 
         QTRY_VERIFY(isAsking());
+        key(Qt::Key_W);
         chooseIn("synchronous", "OFF");
         QTRY_COMPARE(label("slideTitle"), "What if?");
         QTRY_VERIFY(isAsking());
         key(Qt::Key_PageUp);
-        QTRY_COMPARE(place(), "6 of 27");
+        QTRY_COMPARE(place(), placeOf(6));
     }
 
     /// No events are processed between the actions, as if the disk were slow.
@@ -337,7 +270,7 @@ private Q_SLOTS:
         for (const int row : {5, 4, 5})
             find<RunList>()->start(row);
         QTRY_VERIFY(hasStarted());
-        QCOMPARE(place(), "6 of 27");
+        QCOMPARE(place(), placeOf(6));
 
         for (const bool finishesEarlierRun : {false, true}) {
             if (finishesEarlierRun)
@@ -362,7 +295,7 @@ private Q_SLOTS:
         key(Qt::Key_PageUp);
         QCOMPARE(caption(), findScenario(u"effect-only")->conclusion());
         key(Qt::Key_PageDown);
-        QCOMPARE(place(), "9 of 27");
+        QCOMPARE(place(), placeOf(9));
     }
 
     void aTeachersLectureDoesWhatTheChapterDoes()
@@ -453,7 +386,7 @@ private Q_SLOTS:
         presentChapter();
         const Scenario &cut = *findScenario(u"power-cut");
         jumpTo(cut.id());
-        QCOMPARE(place(), "13 of 27");
+        QCOMPARE(place(), placeOf(13));
         QVERIFY(pressThroughRun(cut.conclusion()) > 0);
         key(Qt::Key_PageUp);
         QCOMPARE(caption(), cut.caption());
@@ -461,6 +394,7 @@ private Q_SLOTS:
         QCOMPARE(caption(), cut.conclusion());
 
         m_window->view().setAsks(false);
+        key(Qt::Key_W);
         chooseIn("synchronous", "EXTRA");
         fullSpeed();
         press("run");
@@ -470,10 +404,10 @@ private Q_SLOTS:
         QCOMPARE(caption(), "Changed: synchronous: NORMAL → EXTRA. After this run, Page Down returns to the lecture.");
         QVERIFY(find<QPushButton>("backToLecture")->isVisible());
         key(Qt::Key_PageDown);
-        QCOMPARE(place(), "13 of 27");
+        QCOMPARE(place(), placeOf(13));
         QCOMPARE(caption(), cut.conclusion()); // The moment at which the lecture was left.
         key(Qt::Key_PageDown);
-        QCOMPARE(place(), "14 of 27");
+        QCOMPARE(place(), placeOf(14));
     }
 
     void levelsCanBeComparedDuringALecture()
@@ -491,7 +425,7 @@ private Q_SLOTS:
         savePicture("lecture-levels");
         click<QToolButton>("compareLevelsInLecture");
         QVERIFY(!grid->isVisible() && find<TableColumn>()->isVisible());
-        QCOMPARE(place(), "13 of 27");
+        QCOMPARE(place(), placeOf(13));
     }
 
     void manyClientsLeaveRoomForTheTables()
@@ -518,7 +452,7 @@ private Q_SLOTS:
         presentChapter();
         jumpTo("power-cut-full");
         key(Qt::Key_PageUp);
-        QCOMPARE(place(), "13 of 27");
+        QCOMPARE(place(), placeOf(13));
         const QString result = headline();
         QVERIFY(result != kOutdated);
         QCOMPARE(find<QAction>("run")->iconText(), "Run");
@@ -534,6 +468,7 @@ private Q_SLOTS:
             m_window->view().settings().edit([&shown](Experiment &e) { e = shown; });
             QCOMPARE(headline(), result);
         }
+        key(Qt::Key_W);
         chooseIn("synchronous", "EXTRA");
         QCOMPARE(headline(), kOutdated);
         QCOMPARE(find<QAction>("run")->iconText(), "Run");
@@ -577,7 +512,7 @@ private Q_SLOTS:
         QCOMPARE(headline(), "1 request, 2 jobs: done twice.");
         key(Qt::Key_PageDown);
         QCOMPARE(headline(), leftAt);
-        QCOMPARE(place(), "3 of 27");
+        QCOMPARE(place(), placeOf(3));
     }
 
     FULL_ONLY void presentingKeepsAFinishedSearch()
@@ -618,7 +553,14 @@ private Q_SLOTS:
         QVERIFY(!m_window->isFullScreen());
     }
 
-    void theListShowsWholeTextsAndPresentsFromItsSelection_data() { theWholeChapterWithARemoteControl_data(); }
+    void theListShowsWholeTextsAndPresentsFromItsSelection_data()
+    {
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<QSize>("size");
+        Sample sample = Sample::of({"Korean"});
+        sample.newRow("English") << "en" << QSize(1366, 768);
+        sample.newRow("Korean") << "ko" << QSize(1024, 768);
+    }
     SAMPLED void theListShowsWholeTextsAndPresentsFromItsSelection()
     {
         QFETCH(const QString, language);
@@ -720,10 +662,10 @@ private Q_SLOTS:
         QCOMPARE(caption(), findScenario(u"race")->conclusion()); // The focus alone picks no run.
         QTest::keyClick(find<QListWidget>("runs"), Qt::Key_Down);
         click<QPushButton>("removeRun");
-        QCOMPARE(find<RunList>()->count(), 26);
+        QCOMPARE(find<RunList>()->count(), chapterScenarios().size() - 1);
         find<QAction>("editChapter")->trigger();
         answer("Discard");
-        QTRY_COMPARE(find<RunList>()->count(), 27);
+        QTRY_COMPARE(find<RunList>()->count(), chapterScenarios().size());
     }
 };
 

@@ -1,0 +1,242 @@
+#include "export/lecture/scenario.h"
+#include "export/lecture/slide.h"
+#include "pages/crash/presentation/runlist.h"
+#include "ui/window/legibility.h"
+#include "ui/window/windowtest.h"
+#include "views/explanation/headlinebar.h"
+#include "views/steps/raillayout.h"
+#include "window/appearance.h"
+
+#include <QCheckBox>
+#include <QSplitter>
+
+using namespace retrylab;
+
+/// The supplied lecture as a class sees it.
+class TestProjector : public QObject, private WindowTest
+{
+    Q_OBJECT
+
+    QStringList m_problems;
+
+    void key(Qt::Key which) { QTest::keyClick(m_window.get(), which); }
+    bool isAsking() const { return find<HeadlineBar>()->isAsking(); }
+    bool isResting() const { return m_window->session().state() != LabSession::State::Running; }
+    bool isShown(const char *name) const
+    {
+        return std::ranges::any_of(m_window->findChildren<QWidget *>(name), &QWidget::isVisible);
+    }
+
+    void present(const QString &language, QSize size)
+    {
+        Language::use(language);
+        QSettings().setValue("asksAtDeath", true);
+        QSettings().setValue("presentationTextSize", size.height() == 1080 ? 210 : 150); // The default for such a screen.
+        openWindow(size);
+        m_window->appearance().setAnimated(false);
+        openPanel("showExplanation"); // It must not stay open for the class.
+        find<QAction>("presentChapter")->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(m_window->isFullScreen() && isShown("textSlideTitle"), 60'000);
+        m_window->showNormal(); // The offscreen screen is smaller than any projector.
+        m_window->resize(size);
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+    }
+
+    bool waitForStart(const Scenario &scenario)
+    {
+        return QTest::qWaitFor(
+            [&] {
+                return m_window->session().pendingStarts() == 0 && scenario.isSetUpIn(now().experiment()) &&
+                       now().eventCount() == 1 && isResting();
+            },
+            30'000);
+    }
+
+    void startStep(const QString &id)
+    {
+        const QList<Scenario> steps = chapterScenarios();
+        find<RunList>()->start(int(std::ranges::find(steps, id, &Scenario::id) - steps.begin()));
+        QVERIFY(waitForStart(*findScenario(id)));
+    }
+
+    bool goToNextStop()
+    {
+        const int events = now().eventCount();
+        key(Qt::Key_PageDown);
+        return QTest::qWaitFor([&] { return now().eventCount() > events && isResting(); }, 30'000);
+    }
+
+    void finishRun()
+    {
+        while (!now().hasEnded())
+            QVERIFY(goToNextStop());
+    }
+
+    QStringList layoutProblems() const
+    {
+        QStringList problems;
+        const auto *picture = m_window->view().findChild<QSplitter *>();
+        // The what-if controls take their room from the picture.
+        const int room = isShown("designs") ? m_window->height() - picture->mapTo(m_window.get(), QPoint()).y()
+                                            : picture->visibleRegion().boundingRect().height();
+        if (picture->isVisible() && room * 100 < m_window->height() * 70)
+            problems << QStringLiteral("the picture has only %1% of the height").arg(room * 100 / m_window->height());
+        for (const RailView *rail : picture->findChildren<RailView *>()) {
+            Design design = now().experiment().design;
+            if (rail->objectName() == "labRelayRail")
+                design.steps = design.relay;
+            if (rail->isVisible() && RailLayout(design, rail->font(), rail->width(), true).labelRows > 1)
+                problems << "a label is wider than its step";
+        }
+        return problems;
+    }
+
+    void savePicture(const QString &stop) const
+    {
+        for (int pass = 0; pass < 8; ++pass) // Each level of nested layouts takes one pass.
+            QCoreApplication::sendPostedEvents();
+        if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty())
+            m_window->grab().save(
+                QStringLiteral("%1/%2-%3-%4.png").arg(folder, Language::current()).arg(m_window->width()).arg(stop));
+    }
+
+    void inspect(const QString &stop)
+    {
+        savePicture(stop);
+        for (const QString &problem : layoutProblems() + LegibilityCheck::problemsIn(*m_window, now().experiment().isTraffic()))
+            m_problems << stop + ": " + problem;
+    }
+
+    void visitRun(const Scenario &scenario, const QString &step)
+    {
+        QVERIFY2(waitForStart(scenario), qPrintable(scenario.id()));
+        if (scenario.options().askedAt != SlideOptions::AskedAt::Start) {
+            inspect(step + "-start");
+            key(Qt::Key_Y);
+            QVERIFY(!isShown("why"));
+            QVERIFY(goToNextStop());
+        }
+        QTRY_VERIFY2(isAsking() && !now().kill(), qPrintable(scenario.id()));
+        QCOMPARE(label("slideTitle"), markedTitle(scenario.title(), scenario.options()));
+        int presses = 0;
+        for (; !now().hasEnded(); ++presses) {
+            key(Qt::Key_Y);
+            QVERIFY(!isShown("why") && isShown("caption"));
+            QCOMPARE(label("caption"), scenario.caption());
+            QVERIFY(isShown("slideSettings") && !isShown("designs"));
+            inspect(step + '-' + QString::number(presses));
+            QVERIFY(goToNextStop());
+        }
+        QVERIFY2(presses >= 2 && presses < 8, qPrintable(scenario.id() + ": " + QString::number(presses)));
+        QVERIFY(QTest::qWaitFor([this] { return !m_window->view().awaitsResults(); }, 30'000)); // The headline may get a button.
+        inspect(step + "-end");
+        QCOMPARE(label("caption"), scenario.conclusion());
+        QCOMPARE(isShown("layers"), scenario.options().showsStorage);
+        if (scenario.experiment().design.hasOutbox() && !isShown("outbox"))
+            m_problems << step + ": no outbox table";
+        if (const auto &kill = now().kill())
+            QVERIFY(!processExists(kill->pid));
+    }
+
+private Q_SLOTS:
+    void initTestCase() { nameTheTest(); }
+    void init() { prepare(); }
+    void cleanup()
+    {
+        m_window->appearance().setPresenting(false); // Its large font belongs to the application.
+        tidyUp();
+        for (const QString &problem : std::as_const(m_problems))
+            qInfo().noquote() << problem;
+        QCOMPARE(std::exchange(m_problems, {}).size(), 0);
+    }
+
+    void everyStopIsLegible_data()
+    {
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<QSize>("size");
+        Sample sample = Sample::of({"ko-1280"});
+        for (const char *language : {"en", "ko"}) {
+            for (const QSize size : {QSize(1024, 768), QSize(1280, 720), QSize(1920, 1080)})
+                sample.newRow(QString::asprintf("%s-%d", language, size.width())) << language << size;
+        }
+    }
+    SAMPLED void everyStopIsLegible()
+    {
+        QFETCH(const QString, language);
+        QFETCH(const QSize, size);
+        present(language, size);
+        const QList<Scenario> steps = chapterScenarios();
+        int number = 0;
+        for (const Scenario &scenario : steps) {
+            if (QTest::currentTestFailed())
+                return;
+            QVERIFY(find<QToolButton>("lecturePlace")->text().startsWith(QString::number(++number)));
+            const QString step = QString::asprintf("%02d", number);
+            if (scenario.isText()) {
+                QCOMPARE(label("textSlideTitle"), scenario.title());
+                inspect(step);
+            } else {
+                visitRun(scenario, step);
+            }
+            key(Qt::Key_Right);
+        }
+        QVERIFY(isShown("textSlideTitle") && isResting()); // The last slide stays.
+        QCOMPARE(label("textSlideTitle"), steps.constLast().title());
+        QCOMPARE(m_window->size(), size);
+    }
+
+    void panelsOpenOnRequest()
+    {
+        present("en", {1024, 768});
+        startStep("exercise-3-outbox");
+        QTRY_VERIFY(isAsking());
+        QVERIFY(!isShown("designs") && !isShown("tools") && !isShown("code"));
+        QVERIFY(!find<QToolButton>("showExplanationButton")->isEnabled());
+        QVERIFY(isShown("emailService"));
+        QCOMPARE(label("emailService"), "The email service deduplicates by message ID.");
+        click<QToolButton>("showCodeButton");
+        QVERIFY(isShown("code") && isAsking());
+        savePicture("code");
+        key(Qt::Key_C);
+        QVERIFY(!isShown("code"));
+        finishRun();
+        QCOMPARE(column("mails", 1).size(), 1);
+        key(Qt::Key_Y);
+        QVERIFY(isShown("why"));
+        QTRY_VERIFY(!label("why").isEmpty());
+        savePicture("why");
+
+        click<QToolButton>("whatIfButton");
+        QVERIFY(isShown("designs") && isShown("tools"));
+        savePicture("controls");
+        click<QCheckBox>("deduplicates");
+        key(Qt::Key_PageDown);
+        QTRY_VERIFY(!now().experiment().receiverRecognises && isAsking());
+        QVERIFY(!isShown("why"));
+        QCOMPARE(label("emailService"), "The email service does not deduplicate.");
+        inspect("what-if-question");
+        finishRun();
+        QCOMPARE(column("mails", 1).size(), 2);
+        savePicture("what-if-result");
+        key(Qt::Key_PageDown);
+        QVERIFY(m_window->view().lecture().isInLecture() && !isShown("designs"));
+
+        startStep("power-cut");
+        finishRun();
+        key(Qt::Key_W);
+        QVERIFY(isShown("synchronous"));
+        inspect("what-if-storage");
+        key(Qt::Key_W);
+        m_window->showPage(MainWindow::Page::Retention);
+        QVERIFY(isShown("tools"));
+        m_window->showPage(MainWindow::Page::Lab);
+        click<QToolButton>("exitLecture");
+        QVERIFY(isShown("tools") && isShown("designs"));
+        QVERIFY(isShown("why"));
+        key(Qt::Key_C);
+        QVERIFY(!isShown("code"));
+    }
+};
+
+RETRYLAB_TEST(TestProjector)
+#include "tst_projector.moc"
