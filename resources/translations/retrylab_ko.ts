@@ -3650,7 +3650,7 @@ email</source>
     </message>
     <message>
         <source>Verdict</source>
-        <translation type="unfinished"></translation>
+        <translation>판정</translation>
     </message>
 </context>
 <context>
@@ -11427,6 +11427,10 @@ in progress</source>
         <source>Changed: %1. After this run, Page Down returns to the lecture.</source>
         <translation>바꾼 설정: %1. 이 실행이 끝난 뒤 Page Down을 누르면 강의로 돌아갑니다.</translation>
     </message>
+    <message>
+        <source>Exit presentation</source>
+        <translation>발표 끝내기</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::ChaosPlot</name>
@@ -11555,6 +11559,14 @@ in progress</source>
     <message>
         <source>no crash</source>
         <translation>장애 없음</translation>
+    </message>
+    <message>
+        <source>The email service deduplicates</source>
+        <translation>메일 서비스의 중복 제거</translation>
+    </message>
+    <message>
+        <source>The service ignores a message whose ID it has already seen</source>
+        <translation>이미 받은 번호의 메시지는 서비스가 무시합니다</translation>
     </message>
 </context>
 <context>
@@ -12124,12 +12136,43 @@ in progress</source>
 <context>
     <name>retrylab::ComparisonController</name>
     <message>
-        <source>There is no recent run to compare with. Select two runs in the list.</source>
-        <translation>비교할 최근 실행이 없습니다. 목록에서 실행 두 개를 선택하세요.</translation>
-    </message>
-    <message>
         <source>Traffic can only be compared with other traffic.</source>
         <translation>트래픽은 다른 트래픽 실행과만 비교할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>There is no other recent run to compare with. Select two runs in the list.</source>
+        <translation>비교할 다른 최근 실행이 없습니다. 목록에서 실행을 두 개 선택하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::CopyController</name>
+    <message>
+        <source>Copy</source>
+        <translation>복사</translation>
+    </message>
+    <message>
+        <source>Copy the selected text or table, or else a picture of this page’s diagrams and tables</source>
+        <translation>선택한 텍스트나 표를 복사합니다. 선택한 것이 없으면 이 화면의 다이어그램과 표를 그림으로 복사합니다</translation>
+    </message>
+    <message>
+        <source>Copy as picture</source>
+        <translation>그림으로 복사</translation>
+    </message>
+    <message>
+        <source>Copy as text</source>
+        <translation>텍스트로 복사</translation>
+    </message>
+    <message>
+        <source>There is no diagram or table to copy.</source>
+        <translation>복사할 다이어그램이나 표가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Picture copied.</source>
+        <translation>그림을 복사했습니다.</translation>
+    </message>
+    <message>
+        <source>Table copied.</source>
+        <translation>표를 복사했습니다.</translation>
     </message>
 </context>
 <context>
@@ -13455,10 +13498,6 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>편집할 수 있는 노트(Markdown)…</translation>
     </message>
     <message>
-        <source>A folder with notes.md and its figures, which Pandoc converts to PowerPoint, Word or Beamer</source>
-        <translation>notes.md와 그림이 든 폴더입니다. Pandoc으로 PowerPoint, Word, Beamer 문서로 바꿀 수 있습니다</translation>
-    </message>
-    <message>
         <source>Figures for a printed column…</source>
         <translation>인쇄물 한 단 너비의 그림…</translation>
     </message>
@@ -13471,8 +13510,12 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>노트를 저장할 폴더</translation>
     </message>
     <message>
-        <source>Exported to %1. For PowerPoint, run “pandoc notes.md -o notes.pptx” there.</source>
-        <translation>내보낸 위치: %1. PowerPoint 파일이 필요하면 그 폴더에서 ‘pandoc notes.md -o notes.pptx’를 실행하세요.</translation>
+        <source>A folder of Markdown and figures, which Pandoc converts to PowerPoint, Word or Beamer</source>
+        <translation>Markdown 파일과 그림이 든 폴더입니다. Pandoc으로 PowerPoint, Word, Beamer 문서로 바꿀 수 있습니다</translation>
+    </message>
+    <message>
+        <source>Exported to %1. There, run “pandoc notes.md -o notes.pptx” or “pandoc handout.md -o handout.docx”.</source>
+        <translation>내보낸 위치: %1. 그 폴더에서 ‘pandoc notes.md -o notes.pptx’ 또는 ‘pandoc handout.md -o handout.docx’를 실행하세요.</translation>
     </message>
 </context>
 <context>
@@ -14486,6 +14529,14 @@ the retry</source>
         <source>Show process IDs, the files on disk and SQLite’s file operations within each step</source>
         <translation>프로세스 ID, 디스크의 파일, 각 단계 안에서 일어나는 SQLite의 파일 연산을 표시합니다</translation>
     </message>
+    <message>
+        <source>What if?</source>
+        <translation>조건을 바꾸면?</translation>
+    </message>
+    <message>
+        <source>Show the settings and the run controls</source>
+        <translation>설정과 실행 버튼을 표시합니다</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::PhaseTree</name>
@@ -15174,6 +15225,14 @@ the retry</source>
     <message>
         <source>Search the interleavings of two identical requests, and show a failing one if there is one</source>
         <translation>동일한 요청 두 개의 실행 순서를 탐색하고, 실패하는 순서가 있으면 보여 줍니다</translation>
+    </message>
+    <message>
+        <source>The email service deduplicates by message ID.</source>
+        <translation>메일 서비스가 메시지 번호로 중복을 제거합니다.</translation>
+    </message>
+    <message>
+        <source>The email service does not deduplicate.</source>
+        <translation>메일 서비스가 중복을 제거하지 않습니다.</translation>
     </message>
 </context>
 <context>
@@ -16333,6 +16392,14 @@ the retry</source>
         <source>Export the lecture as slides, notes, a worksheet, figures or a web page</source>
         <translation>강의를 슬라이드, 노트, 학습지, 그림 또는 웹 페이지로 내보냅니다</translation>
     </message>
+    <message>
+        <source>%1 (comparison)</source>
+        <translation>%1 (비교)</translation>
+    </message>
+    <message>
+        <source>%1 (selected request)</source>
+        <translation>%1 (선택한 요청)</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::RunSlider</name>
@@ -16472,6 +16539,14 @@ the retry</source>
     <message>
         <source>Back</source>
         <translation>돌아가기</translation>
+    </message>
+    <message>
+        <source>Add to lecture</source>
+        <translation>강의에 추가</translation>
+    </message>
+    <message>
+        <source>Add this comparison to the lecture as one step</source>
+        <translation>이 비교를 강의에 한 항목으로 추가합니다</translation>
     </message>
 </context>
 <context>
@@ -16970,6 +17045,10 @@ the retry</source>
     <message>
         <source>These rows belong to external services. Neither a rollback nor a power cut undoes them.</source>
         <translation>외부 서비스의 행입니다. 롤백이나 전원 차단으로도 취소되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>(external, deduplicates)</source>
+        <translation>(외부, 중복 제거)</translation>
     </message>
 </context>
 <context>

@@ -1,7 +1,7 @@
 #include "export/figure.h"
 
 #include "export/durabilityblocks.h"
-#include "export/rowchoice.h"
+#include "export/runtableblock.h"
 #include "export/runfile/runfile.h"
 #include "export/tableblock.h"
 #include "export/timelineblock.h"
@@ -283,7 +283,7 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
         add(std::make_unique<PanelBlock>(m_look, std::move(track)));
     }
     if (parts.contains(FigurePart::Timeline) && !content.showsComparison())
-        add(std::make_unique<TimelineBlock>(m_look, run, content, options.timelinePage));
+        add(std::make_unique<TimelineBlock>(m_look, run, content));
     if (parts.contains(FigurePart::Tables) && !content.showsComparison())
         addTables(moment, run.experiment.isTraffic() ? content.request : -1);
     if (parts.contains(FigurePart::Matrix))
@@ -370,14 +370,8 @@ void Figure::addTables(const Moment &moment, int request)
     using Table = RowsModel::Table;
     for (const auto &row : {QList{Table::Jobs, Table::Requests}, ShownTable::outsideOf(moment)}) {
         std::vector<std::unique_ptr<FigureBlock>> tables;
-        for (Table which : row) {
-            auto panel = std::make_unique<TablePanel>(which);
-            m_look.dress(*panel);
-            panel->show(moment);
-            const QTableView *view = panel->view();
-            const QList<int> rows = chooseRows(*static_cast<const RowsModel *>(view->model()), moment, maxRows, request);
-            tables.push_back(std::make_unique<TableBlock>(m_look, std::move(panel), view, view->objectName(), rows));
-        }
+        for (Table which : row)
+            tables.push_back(makeRunTableBlock(m_look, which, moment, {maxRows, request}));
         if (!tables.empty())
             add(std::make_unique<RowBlock>(m_look, std::move(tables)));
     }
@@ -420,14 +414,6 @@ void Figure::addLevels(const QList<LevelCell> &cells, bool isMasked)
     table->setItemDelegate(new LevelsDelegate(table.get()));
     const QTableView *view = table.get();
     add(std::make_unique<TableBlock>(m_look, std::move(table), view, QString()));
-}
-
-int Figure::timelinePageCount() const
-{
-    int count = 1;
-    for (const Placed &one : m_blocks)
-        count = std::max(count, one.block->pageCount());
-    return count;
 }
 
 void Figure::paint(QPainter &painter) const

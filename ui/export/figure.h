@@ -40,8 +40,6 @@ struct FigureOptions
     Scheme scheme = Scheme::Light;
     bool listsCutOutcomes = true; ///< Beside the storage layers.
     bool masked = true;           ///< Omits process IDs and measured times, which differ between runs.
-    /// Draws only this page, counted from 0, of a sequence diagram that is divided into legible pages in the shape of a slide.
-    std::optional<int> timelinePage;
     static constexpr double leastWidthMm = 80, mostWidthMm = 400;
 };
 
@@ -58,8 +56,6 @@ public:
     Figure &operator=(Figure &&) = default;
 
     QSizeF size() const { return m_size; }
-    /// See FigureOptions::timelinePage.
-    int timelinePageCount() const;
     const QString &title() const { return m_title; }
     const QString &caption() const { return m_caption; }
     void paint(QPainter &painter) const;

@@ -39,8 +39,6 @@ public:
     virtual qreal wantedWidth() const { return 0; }
     /// A block that scales its own text wraps instead of going below this.
     virtual void setMinTextScale(qreal) {}
-    /// After heightFor(): above 1 if the block shows only one page of its content.
-    virtual int pageCount() const { return 1; }
     virtual void paint(QPainter &painter, const QRectF &area) = 0;
 };
 

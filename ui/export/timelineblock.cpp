@@ -14,17 +14,13 @@ namespace retrylab {
 
 namespace {
 constexpr qreal kMinTimelineWidth = 28; ///< In lines of text.
-constexpr qreal kPageAspect = 0.52;     ///< Height by width of a slide without its heading.
-constexpr qreal kMinPageScale = 0.8;
 } // namespace
 
-TimelineBlock::TimelineBlock(const FigureLook &look, const Recording &recording, const FigureContent &content,
-                             std::optional<int> page)
+TimelineBlock::TimelineBlock(const FigureLook &look, const Recording &recording, const FigureContent &content)
     : m_look(look), m_font(look.font), m_timeline(false), m_model(&m_timeline),
       m_position(content.position == kNoPosition || content.position >= recording.events.size() ? SceneState::end
                                                                                                 : content.position),
-      m_request(content.request), m_fileName(content.fileName), m_traffic{recording.baseline, content.showsHistogram},
-      m_page(page)
+      m_request(content.request), m_fileName(content.fileName), m_traffic{recording.baseline, content.showsHistogram}
 {
     m_timeline.start(recording.experiment);
     for (const Event &event : recording.events)
@@ -40,15 +36,13 @@ qreal TimelineBlock::wantedWidth() const
 qreal TimelineBlock::heightFor(qreal width)
 {
     m_scene = layOutTimeline(m_model, m_font,
-                             {.size = QSizeF(width, m_page ? width * kPageAspect : 0),
+                             {.size = QSizeF(width, 0),
                               .position = m_position,
                               .fileName = m_fileName,
                               .showsProcessIds = true,
-                              .minScale = m_page ? kMinPageScale : m_minTextScale,
+                              .minScale = m_minTextScale,
                               .traffic = m_traffic,
-                              .keepsTransactionsWhole = true,
-                              .overflow = Overflow::Pages,
-                              .page = m_page.value_or(0)},
+                              .keepsTransactionsWhole = true},
                              m_request);
     return std::max(0.0, std::ceil(m_scene.pixelSize().height()));
 }

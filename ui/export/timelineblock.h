@@ -9,19 +9,18 @@ namespace retrylab {
 
 struct FigureContent;
 
-/// The diagram of a whole run. A long run wraps or is summarised, unless one page of it is wanted.
+/// The diagram of a whole run. A long run wraps or is summarised.
 class TimelineBlock : public FigureBlock
 {
 public:
-    /// `recording` is the run of `content`, which may have been masked. For `page`, see FigureOptions::timelinePage.
-    TimelineBlock(const FigureLook &look, const Recording &recording, const FigureContent &content, std::optional<int> page);
+    /// `recording` is the run of `content`, which may have been masked.
+    TimelineBlock(const FigureLook &look, const Recording &recording, const FigureContent &content);
     Q_DISABLE_COPY_MOVE(TimelineBlock) // The model points to the timeline.
     ~TimelineBlock() override = default;
 
     qreal heightFor(qreal width) override;
     qreal wantedWidth() const override;
     void setMinTextScale(qreal scale) override { m_minTextScale = scale; }
-    int pageCount() const override { return m_scene.pageCount; }
     void paint(QPainter &painter, const QRectF &area) override;
 
 private:
@@ -34,7 +33,6 @@ private:
     int m_request;
     QString m_fileName;
     TrafficOptions m_traffic;
-    std::optional<int> m_page;
     Scene m_scene;
 };
 

@@ -44,7 +44,7 @@ LectureMenu::LectureMenu(QWidget *window, RunFiles &files, QString workerProgram
     add(*m_export, u"exportSlides"_s, {}, QT_TR_NOOP("Slides (PDF)…"),
         QT_TR_NOOP("16:9 slides, with a question and an answer for each run"), [this] { exportAs(u"slides"_s); });
     add(*m_export, u"exportNotes"_s, {}, QT_TR_NOOP("Editable notes (Markdown)…"),
-        QT_TR_NOOP("A folder with notes.md and its figures, which Pandoc converts to PowerPoint, Word or Beamer"),
+        QT_TR_NOOP("A folder of Markdown and figures, which Pandoc converts to PowerPoint, Word or Beamer"),
         [this] { exportAs(u"notes"_s); });
     add(*m_export, u"exportWorksheet"_s, {}, QT_TR_NOOP("Worksheet and answer key (PDF)…"), QT_TR_NOOP("Two files for printing"),
         [this] { exportAs(u"worksheet"_s); });
@@ -113,9 +113,11 @@ void LectureMenu::exportAs(const QString &kind, const QString &preset)
     const auto report = [this, kind, shown = QDir::toNativeSeparators(path)](const Result<QDateTime> &done) {
         if (!done)
             return Q_EMIT m_files.failed(done.error());
-        const QString text = kind == u"worksheet" ? tr("Exported to %1. The answer key is beside it.")
-                             : kind == u"notes" ? tr("Exported to %1. For PowerPoint, run “pandoc notes.md -o notes.pptx” there.")
-                                                : tr("Exported to %1");
+        const QString
+            text = kind == u"worksheet" ? tr("Exported to %1. The answer key is beside it.")
+                   : kind == u"notes"
+                       ? tr("Exported to %1. There, run “pandoc notes.md -o notes.pptx” or “pandoc handout.md -o handout.docx”.")
+                       : tr("Exported to %1");
         Q_EMIT m_files.hintWanted(text.arg(shown));
     };
     const auto *exporter = LectureExporter::start(*this, parentWidget(), {runs, kind, path, m_files.lecture().path(), preset},

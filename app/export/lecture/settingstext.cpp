@@ -140,11 +140,6 @@ QStringList decidingSettings(const Experiment &experiment)
     return settingLines(settingsWithControls(experiment) + otherSettings(experiment));
 }
 
-QStringList settingsWithoutControls(const Experiment &experiment)
-{
-    return settingLines(otherSettings(experiment));
-}
-
 QString settingsLine(QStringList settings)
 {
     return settings.replaceInStrings(u" "_s, u"\u00a0"_s).join(u"\u00a0 ·  "_s);

@@ -7,8 +7,6 @@ namespace retrylab {
 
 /// "Design: …", "Clients: …" and so on. A setting that has no effect on this experiment is left out.
 QStringList decidingSettings(const Experiment &experiment);
-/// The same without the design, the clients, the failure and the two pragmas, for which the page has its own controls.
-QStringList settingsWithoutControls(const Experiment &experiment);
 /// The settings of `own` that `other` does not share, apart from the design, its receiver, the fault and the length of the run.
 QStringList differingSettings(const Experiment &own, const Experiment &other);
 /// One entry for each difference, such as "journal: WAL → DELETE".

@@ -72,7 +72,6 @@ struct Scene
     QSizeF size;
     qreal scale = 1;
     qreal minHeight = 0; ///< What one band needs, if the run does not fit. With less, the scale is below the minimum.
-    int pageCount = 1;   ///< With Overflow::Pages.
     QRectF scrollArea;   ///< With Overflow::Scroll, if the scene is too wide: everything but the lane titles and the heading.
     int causeEvent = -1; ///< Where a finished run that scrolls should open. -1: at its end.
     bool followsPosition = false; ///< It must be laid out again when the position changes.
@@ -125,7 +124,6 @@ enum class Overflow : quint8 {
     Scroll,       ///< One band, as wide as it needs to be.
     FoldOrScroll, ///< Folds the steps that matter least. Scrolls if even the essential ones do not fit.
     Fold,         ///< Folds whatever it has to.
-    Pages,        ///< Only the bands of SceneOptions::page.
 };
 
 struct TrafficOptions
@@ -150,7 +148,6 @@ struct SceneOptions
     TrafficOptions traffic = {};
     bool keepsTransactionsWhole = false; ///< See SequenceFrame.
     Overflow overflow = Overflow::Fold;
-    int page = 0;
 
     bool hasHeight() const { return size.height() > 0; }
 };

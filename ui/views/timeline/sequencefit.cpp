@@ -122,37 +122,6 @@ SequenceChoice bestScale(const SequenceSet &set, qreal weight, qreal scoreToBeat
     }
 }
 
-/// For a run that does not fit: the level of detail that needs the fewest pages, or else the lowest band.
-SequenceSet setForPages(const SequenceFactory &build, const SceneFont &font, const SceneOptions &options, qreal scale)
-{
-    QList<SequenceSet> sets;
-    qreal lowestCost = 0;
-    for (const auto &[detail, weight] : kDetailWeights) {
-        SequenceSet set(build(detail), font, options);
-        const QList<SequenceLayout> layouts = set.layOut(options.size.width() / scale);
-        const qreal bandHeight = largestOf(layouts, &SequenceLayout::bandHeight);
-        const int bands = int(options.size.height() / scale / bandHeight);
-        const qreal cost = bands > 0 ? largestOf(layouts, &SequenceLayout::bandCount) / bands : kUnlimited + bandHeight;
-        if (sets.isEmpty() || cost <= lowestCost) {
-            sets << std::move(set);
-            lowestCost = cost;
-        }
-    }
-    return sets.constLast();
-}
-
-void keepPage(SequenceLayout &layout, qreal height, int page)
-{
-    Scene &scene = layout.scene;
-    const int bands = std::max(1, int(height / layout.bandHeight));
-    const qreal pageHeight = bands * layout.bandHeight;
-    scene.pageCount = (layout.bandCount + bands - 1) / bands;
-    scene.shapes.removeIf([&](const SceneShape &shape) { return int(shape.bounds().center().y() / pageHeight) != page; });
-    scene.anchors.removeIf([&](const SceneAnchor &one) { return int(one.point.y() / pageHeight) != page; });
-    scene.translate(-page * pageHeight);
-    scene.size.setHeight(std::min(bands, layout.bandCount - page * bands) * layout.bandHeight);
-}
-
 /// The most detailed set of which one band fits the height, or else the lowest.
 SequenceSet setForScrolling(const SequenceFactory &build, const SceneFont &font, const SceneOptions &options, qreal scale)
 {
@@ -212,17 +181,17 @@ QList<SequenceLayout> layOutAt(const SequenceSet &set, qreal scale, QSizeF size,
 QList<SequenceLayout> layOutOverflow(const SequenceFactory &build, const SceneFont &font, const SceneOptions &options)
 {
     qreal scale = std::max(kOverflowScale, options.minScale);
-    const bool hasPages = options.overflow == Overflow::Pages, mayFold = !hasPages && options.overflow != Overflow::Scroll;
+    const bool mayFold = options.overflow != Overflow::Scroll;
     if (const auto folded = options.overflow == Overflow::FoldOrScroll ? foldedSet(build, font, options, scale) : std::nullopt)
         return layOutAt(*folded, scale, options.size, font);
 
-    const SequenceSet set = (hasPages ? setForPages : setForScrolling)(build, font, options, scale);
+    const SequenceSet set = setForScrolling(build, font, options, scale);
     const QList<SequenceLayout> natural = set.layOut(kUnlimited);
     const qreal bandHeight = largestOf(natural, &SequenceLayout::bandHeight);
     scale = std::min(scale, options.size.height() / bandHeight);
     const auto folded = mayFold ? foldedSet(build, font, options, scale) : std::nullopt;
     QSizeF size = options.size;
-    if (!folded && !hasPages) { // The distance after the band holds the scroll bar.
+    if (!folded) { // The distance after the band holds the scroll bar.
         size.setWidth(std::max(size.width(), (largestOf(natural, &SequenceLayout::usedWidth) + 2 * font.em()) * scale));
         size.rheight() -= font.em() * 0.6 * scale;
     }
@@ -233,8 +202,6 @@ QList<SequenceLayout> layOutOverflow(const SequenceFactory &build, const SceneFo
         scene.causeEvent = set.causeEvent();
         if (size.width() > options.size.width())
             scene.scrollArea = QRectF({}, scene.size).adjusted(set.titleWidth(), 0, 0, font.em());
-        if (hasPages && scene.size.height() > size.height() / scale)
-            keepPage(layout, size.height() / scale, options.page);
     }
     return layouts;
 }

@@ -263,10 +263,8 @@ Scene TimelineView::printedScene() const
 {
     SceneOptions options = sceneOptions();
     options.isInteractive = options.traffic.canKill = false;
-    if (!scene().scrollArea.isEmpty()) {
+    if (!scene().scrollArea.isEmpty())
         options.size.setHeight(0);
-        options.overflow = Overflow::Pages;
-    }
     return layOut(options);
 }
 
