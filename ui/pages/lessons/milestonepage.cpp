@@ -2,6 +2,7 @@
 
 #include "course/lessons/course.h"
 #include "course/lessons/markdown.h"
+#include "export/lecture/scenario.h"
 #include "views/questions/questionbox.h"
 #include "widgets/fieldcolumn.h"
 #include "widgets/scaledfont.h"
@@ -22,6 +23,13 @@ namespace {
 QString bulletSection(const QString &title, const QStringList &lines)
 {
     return lines.isEmpty() ? QString() : QStringLiteral("\n\n### %1\n- %2").arg(title, lines.join(QStringLiteral("\n- ")));
+}
+
+/// The last slide of the supplied lecture. Its bullets are valid Markdown.
+QString realSystemsSection()
+{
+    const Scenario *slide = findScenario(u"real-systems");
+    return slide ? QStringLiteral("\n\n### %1\n%2").arg(slide->title(), slide->caption()) : QString();
 }
 
 } // namespace
@@ -153,7 +161,8 @@ QString MilestonePage::summaryText() const
                          {tr("Hand in your work. The file contains your answers, your code and the stages passed."),
                           tr("Optional practice adds leases, payments, queues and harder puzzles (%1 of %2 done).")
                               .arg(m_status.practiceDone)
-                              .arg(m_status.practiceItems)});
+                              .arg(m_status.practiceItems)}) +
+           realSystemsSection();
 }
 
 void MilestonePage::refresh()

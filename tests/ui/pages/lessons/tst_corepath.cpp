@@ -209,6 +209,7 @@ private Q_SLOTS:
         openItem("summary");
         QTRY_COMPARE(textOf("milestoneTitle"), "You have finished the core path");
         QVERIFY(textOf("milestoneText").contains("What you have shown") && !textOf("milestoneText").contains("Still to do"));
+        QVERIFY(textOf("milestoneText").contains("Idempotency-Key") && textOf("milestoneText").contains("READ COMMITTED"));
         QVERIFY(find<QPushButton>("summaryHandIn")->property(kPrimaryProperty).toBool());
         int counted = 0;
         for (const SkillState &skill : skillsOf(readLessons(builtInLessons()).lessons, progress)) {
