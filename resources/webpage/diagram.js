@@ -13,6 +13,23 @@ function lanesOf(run, words) {
     return lanes;
 }
 
+/// With a selected request, only the clients and workers that took part in it.
+function lanesOfRequest(number, words, request) {
+    const run = recordings[number], own = run.events.filter((_, i) => states.runs[number].requestOf[i] === request);
+    return lanesOf(run, words).filter(lane => request < 0 || lane.number === undefined || own.some(event => event[lane.is] === lane.number));
+}
+
+/// The label of an event and its row counts, which are those of the selected request. A damaged table has no count.
+function labelsOf(number, event, [label, counts], words, request) {
+    if (request >= 0 && counts && !counts.includes('?')) {
+        const tables = tablesAt(number, event + 1, request);
+        const countOf = name => tables.flatMap(table => table.name === name ? table.rows : []).filter(row => row.committed).length;
+        counts = fill(words.counts, countOf('jobs'), countOf('requests'));
+    }
+    const isChange = ['records-deleted', 'records-purged', 'file-changed'].includes(recordings[number].events[event].kind);
+    return [isChange && counts ? fill(words.change, label, counts) : label, counts];
+}
+
 /// The marks and arrows in the row of an event. Empty if the diagram does not show the event.
 function marksOf(event, before, label, counts, lanes) {
     const lane = (is, number) => lanes.findIndex(one => one.is === is && (number === undefined || one.number === number));
@@ -37,7 +54,7 @@ function marksOf(event, before, label, counts, lanes) {
         return [arrow(worker, client, tone + (event.lost ? ' lost' : ''), label)];
     }
     case 'killed': // A power cut stops every worker.
-        return [{from: event.powerCut ? lane('worker') : worker, to: event.powerCut ? file : worker, tone: 'bad dead', text: '✕ ' + label}];
+        return [{from: event.powerCut ? lanes.findIndex(one => one.is !== 'client') : worker, to: event.powerCut ? file : worker, tone: 'bad dead', text: '✕ ' + label}];
     case 'worker-ended': return [mark(worker, 'bad')];
     case 'request-queued': return [mark(client, 'warn')];
     case 'request-lost': return [mark(client, 'bad')];
@@ -59,29 +76,35 @@ function marksOf(event, before, label, counts, lanes) {
     }
 }
 
-/// Builds the diagram of a whole run once. show(count) reveals the first count events. A click on a row calls pick(count).
-function diagram(number, told, texts, words, pick) {
-    const run = runs[number], lanes = lanesOf(run, words), workers = [];
+/// Builds the diagram of a whole run, or of one request, once. show(count) reveals the first count events.
+/// A click on a row calls pick(count).
+function diagram(number, told, texts, words, pick, request = -1) {
+    const run = recordings[number], lanes = lanesOfRequest(number, words, request), workers = [];
     const began = new Map(), rows = []; // began: the event count at which each worker started.
+    const latest = []; // The latest event of each worker.
     run.events.forEach((event, i) => {
         const before = workers[event.worker] || {};
-        if (event.worker !== undefined)
+        if (event.worker !== undefined) {
             workers[event.worker] = workerAfter(number, i);
+            latest[event.worker] = i;
+        }
         if (event.powerCut)
             workers.forEach((worker, at) => { workers[at] = {...worker, phase: 'dead'}; });
         if (event.kind === 'worker-started')
             began.set(event.worker, i + 1);
-        const marks = marksOf(event, before, texts[told.marks[i][0]], texts[told.marks[i][1]], lanes);
+        if (!concerns(number, i, request))
+            return;
+        const marks = marksOf(event, before, ...labelsOf(number, i, told.marks[i].map(text => texts[text]), words, request), lanes);
         if (marks.length === 0)
             return;
         const isDuplicate = row => row.isNew && row.copies > 1;
-        if ((event.changes || event.outside) && tablesAt(number, i + 1).some(table => table.rows.some(isDuplicate)))
+        if ((event.changes || event.outside) && tablesAt(number, i + 1, request).some(table => table.rows.some(isDuplicate)))
             marks.forEach(mark => { mark.tone = mark.tone.replace(/good|plain|^(?=boxed)/, 'bad '); });
         const row = el('li', {hidden: true, onclick: () => pick(i + 1)}, el('span', {className: 'heard'}, texts[told.moments[i + 1].event]));
         lanes.forEach((lane, at) => {
             const worker = lane.is === 'worker' ? workers[lane.number] : undefined;
             if (lane.is !== 'worker' || worker && began.has(lane.number) && worker.phase !== 'dead')
-                row.append(placed(el('i', {className: worker && worker.inTransaction ? 'life busy' : 'life'}), at, at));
+                row.append(placed(el('i', {className: worker && worker.inTransaction && concerns(number, latest[lane.number], request) ? 'life busy' : 'life'}), at, at));
         });
         for (const mark of marks) {
             const kind = !mark.isArrow ? 'mark' : `arrow${mark.to < mark.from ? ' back' : ''}${mark.text ? '' : ' bare'}`;
@@ -92,7 +115,7 @@ function diagram(number, told, texts, words, pick) {
         rows.push({row, count: i + 1});
     });
     const heads = lanes.map((lane, at) => placed(el('span', {className: 'lane'}, lane.name), at, at));
-    const drawing = el('div', {className: 'diagram', id: 'diagram', tabIndex: 0, role: 'group', 'aria-label': words.happened},
+    const drawing = el('div', {className: 'diagram', id: `diagram${number}`, tabIndex: 0, role: 'group', 'aria-label': words.happened},
                        el('div', {className: 'lanes', 'aria-hidden': 'true'}, ...heads), el('ol', {}, ...rows.map(({row}) => row)));
     drawing.style.setProperty('--lanes', lanes.length);
 

@@ -16,7 +16,7 @@ function el(tag, properties, ...children) {
 }
 
 // Restore the fields that a moment shares with the previous one (see app/export/webpage/pagedata.h).
-for (const run of Object.values(languages).flatMap(language => language.runs)) {
+for (const run of Object.values(languages).flatMap(language => language.runs).flatMap(one => one.compared ? [one, one.compared] : [one])) {
     const fields = [];
     run.moments = run.moments.map(changed => {
         const [event, headline, detail, why, whyTitle, tone] = Object.assign(fields, changed);
@@ -26,14 +26,21 @@ for (const run of Object.values(languages).flatMap(language => language.runs)) {
 
 const prefersDark = window.matchMedia('(prefers-color-scheme: dark)');
 const shown = {run: 0, at: 0, language: document.documentElement.lang, isDark: prefersDark.matches, timer: 0,
-               seen: new Set(), said: new Map()}; // By run: whether its end was viewed, and the reader's prediction.
+               seen: new Set(), said: new Map(), // By run: whether its end was viewed, and the reader's prediction.
+               requests: new Map()}; // By run: the request that the reader selected.
 
 const spoken = () => languages[shown.language];
 const told = () => spoken().runs[shown.run];
 const last = () => runs[shown.run].events.length;
 const isAsking = () => told().ask !== undefined && told().ask.at === shown.at && !shown.said.has(shown.run);
 
-const isAuthored = run => run.scenario || run.isText || run.name || run.options;
+const isAuthored = run => run.scenario || run.isText || run.name || run.options || run.compared;
+
+/// The request that the reader or else the author selected, once it has been sent. Otherwise -1.
+function selectedRequest() {
+    const request = shown.requests.has(shown.run) ? shown.requests.get(shown.run) : told().request;
+    return request >= 0 && states.runs[shown.run].requestOf.slice(0, shown.at).includes(request) ? request : -1;
+}
 
 /// Each run's experiment without its kill point.
 const settings = runs.map(({experiment: {killGap, killOp, relayKillGap, ...others}}) => JSON.stringify(others));
@@ -105,6 +112,18 @@ function choose(run) {
     go(0);
 }
 
+function seek(at) {
+    pause();
+    go(at);
+}
+
+function selectRequest(request) {
+    shown.requests.set(shown.run, request);
+    seek(shown.at);
+    if (request >= 0)
+        parts.happened.firstChild.scrollIntoView({block: 'nearest'});
+}
+
 function answer(place) {
     shown.said.set(shown.run, place);
     play();
@@ -114,11 +133,12 @@ function answer(place) {
 
 function headline(texts, words) {
     const {headline: text, detail, tone} = told().moments[shown.at];
+    const side = told().compared ? 'B: ' : '';
     if (isAsking()) {
         const {ask} = told();
         const choices = ask.choices.map((choice, i) => el('button', {type: 'button', className: 'answer', onclick: () => answer(i)}, texts[choice]));
         const box = el('section', {className: 'headline ask', 'aria-labelledby': 'question'},
-                       el('div', {}, el('p', {className: 'said', id: 'question'}, texts[ask.text]), el('p', {}, texts[ask.detail])),
+                       el('div', {}, el('p', {className: 'said', id: 'question'}, side + texts[ask.text]), el('p', {}, texts[ask.detail])),
                        el('div', {className: 'answers'}, ...choices,
                           el('button', {type: 'button', onclick: () => answer(null)}, words.goOn)));
         box.addEventListener('keydown', event => {
@@ -132,7 +152,7 @@ function headline(texts, words) {
     const beside = isOver && typeof said === 'number' ? texts[told().ask.said[said]] : '';
     const sign = isOver ? el('span', {className: 'sign'}, told().end.sign) : null;
     return el('section', {className: `headline ${tone}`}, sign,
-              el('div', {}, el('p', {className: 'said'}, texts[text]), el('p', {}, beside + texts[detail])));
+              el('div', {}, el('p', {className: 'said'}, side + texts[text]), el('p', {}, beside + texts[detail])));
 }
 
 /// The summary of all kill points, or a button that reveals it until every run has been viewed.
@@ -163,7 +183,9 @@ function stateOf(worker, at, groups) {
 
 /// The step diagram. The marker at each kill point shows the verdict of the run that was killed there.
 function rail(texts, words, isRelay) {
-    const worker = Array.from({length: shown.at}, (_, i) => workerAfter(shown.run, shown.at - 1 - i)) // The latest first.
+    const request = selectedRequest();
+    const worker = Array.from({length: shown.at}, (_, i) => shown.at - 1 - i) // The latest first.
+        .map(event => concerns(shown.run, event, request) && workerAfter(shown.run, event))
         .find(state => state && state.relay === isRelay);
     const isOther = !isRelay && worker && worker.isRetry && told().retryTitle !== undefined;
     const [names, groups] = isRelay ? [told().relay, told().relayGroups]
@@ -199,7 +221,7 @@ function rail(texts, words, isRelay) {
     return el('section', {}, el('p', {className: 'whose'}, whose), el('ol', {className: 'rail', 'aria-label': whose || words.rail}, ...items));
 }
 
-function table({name, columns, rows}, words) {
+function table({name, columns, rows}, words, id = name) {
     const heads = ['', ...columns, words.worker, words.try];
     const isIn = rows.map(row => !row.committed ? ['…', words.uncommitted, 'ghost'] : row.copies > 1
         ? [`×${row.copies}`, fill(words.times, row.copies), 'twice'] : row.isNew ? ['+', words.isNew, 'new'] : ['', '', '']);
@@ -210,33 +232,14 @@ function table({name, columns, rows}, words) {
                   ...cells.map(cell => el('td', {}, String(cell))));
     });
     const none = el('tr', {}, el('td', {colSpan: heads.length, className: 'none'}, words.noRows));
-    return el('div', {className: 'table', id: name, tabIndex: 0, role: 'group', 'aria-label': name}, el('table', {}, el('caption', {}, name),
+    return el('div', {className: 'table', id, tabIndex: 0, role: 'group', 'aria-label': name}, el('table', {}, el('caption', {}, name),
         el('thead', {}, el('tr', {}, ...heads.map(head => head ? el('th', {scope: 'col'}, head) : el('td', {})))),
         el('tbody', {}, ...lines.length > 0 ? lines : [none])));
 }
 
-const TONES = ['neutral', 'good', 'warn', 'bad']; // By VerdictTone.
-
-/// One cell for each request of finished traffic, beside those of the run that it is compared with.
-function trafficGrids(texts) {
-    if (!told().traffic || shown.at < last())
-        return null;
-    const {grids, looks, legend} = told().traffic;
-    const cell = code => {
-        const [sign, tone, name] = looks[code];
-        return el('span', {className: `cell-${/\d/.test(code) ? 'duplicate' : TONES[tone]}`, title: texts[name]}, sign);
-    };
-    const grid = ([[title, faults, result, totals], cells]) => el('div', {},
-        el('h2', {}, texts[title]), el('p', {}, texts[faults]), el('p', {}, el('b', {}, texts[result]), ` · ${texts[totals]}`),
-        el('div', {className: 'cells', role: 'img', 'aria-label': texts[result]}, ...[...cells].map(cell)));
-    return el('section', {}, el('div', {className: 'grids'}, ...grids.map(grid)),
-              el('p', {className: 'legend'}, ...[...legend].map(code => el('span', {}, cell(code), ` ${texts[looks[code][2]]}`))));
-}
-
 const ITEM_STATES = ['', 'uncommitted', 'at-risk', 'gone', 'gone']; // By StorageLayers::Item::State.
 
-function storage(texts, words) {
-    const picture = storageAt(told(), shown.at);
+function storage(picture, texts, words) {
     if (!picture)
         return null;
     const [title, sync, note, layers] = picture;
@@ -253,7 +256,7 @@ const controls = {
     back: el('button', {type: 'button', id: 'back', onclick: () => { pause(); step(-1); }}, '‹'),
     play: el('button', {type: 'button', id: 'play', onclick: () => { shown.timer ? pause() : play(); draw(); }}),
     next: el('button', {type: 'button', id: 'next', onclick: () => { pause(); step(1); }}, '›'),
-    slider: el('input', {type: 'range', id: 'slider', min: 0, oninput: () => { pause(); go(Number(controls.slider.value)); }}),
+    slider: el('input', {type: 'range', id: 'slider', min: 0, oninput: () => seek(Number(controls.slider.value))}),
     now: el('p', {className: 'now'}),
 
     show(texts, words) {
@@ -302,13 +305,70 @@ function foot(words) {
                                   onfocus: () => line.select()});
         lines.unshift(el('label', {}, words.embed + ' ', line));
     }
-    return lines;
+    return [el('summary', {id: 'teachers'}, words.teachers), ...lines];
 }
 
 const part = className => el('div', {className});
 const parts = {head: part('head'), rails: part('rails'), happened: el('section', {className: 'happened'}), beside: part('beside'),
-               traffic: part('traffic'), foot: el('footer', {})};
-const drawn = {}; // The cached diagram, with its run and language.
+               traffic: part('traffic'), comparison: part('comparison'), foot: el('details', {})};
+const show = (where, ...what) => where.replaceChildren(...what.filter(one => one !== null));
+const drawn = {}; // The cached diagrams, with the key that identifies them.
+
+function cachedDiagrams(build) {
+    const key = [shown.run, shown.language, selectedRequest()].join();
+    if (drawn.key !== key)
+        Object.assign(drawn, {key, diagrams: build()});
+    return drawn.diagrams;
+}
+
+const explanation = ({whyTitle, why}, texts, words) =>
+    el('section', {className: 'why'}, el('h2', {}, words.why), el('h3', {}, texts[whyTitle]), ...why.map(i => el('p', {}, texts[i])));
+
+/// Traffic has a diagram only for the selected request.
+function drawRun(texts, words) {
+    const {traffic, requests, moments, relay, panels: [hasTimeline, hasTables]} = told(), request = selectedRequest();
+    show(parts.rails, rail(texts, words, false), relay.length > 0 ? rail(texts, words, true) : null, sum(texts, words));
+    show(parts.traffic, traffic ? trafficGrids(told(), shown.at, texts, words, request, selectRequest) : null);
+    const tables = hasTables ? tablesAt(shown.run, shown.at, request).map(one => table(one, words)) : [];
+    show(parts.beside, storage(storageAt(told(), shown.at), texts, words), el('div', {className: 'tables'}, ...tables),
+         explanation(request >= 0 && shown.at === last() ? requests[request] : moments[shown.at], texts, words));
+    parts.happened.hidden = request < 0 && (!hasTimeline || !!traffic);
+    if (traffic)
+        tables.forEach(scrollToNotableRow);
+    if (parts.happened.hidden)
+        return;
+    const [view] = cachedDiagrams(() => {
+        const built = diagram(shown.run, told(), texts, words, seek, request);
+        const heading = request < 0 ? el('h2', {}, words.happened)
+            : el('header', {}, el('h2', {}, `${words.happened}: ${texts[requests[request].name]}`),
+                 el('button', {type: 'button', id: 'allRequests', onclick: () => selectRequest(-1)}, words.allRequests));
+        show(parts.happened, heading, built.drawing);
+        return [built];
+    });
+    view.show(shown.at);
+}
+
+/// The first duplicate, or else the newest row.
+function scrollToNotableRow(box) {
+    box.scrollTop = (box.querySelector('.twice') || box.querySelector('tbody tr:last-child')).offsetTop - box.clientHeight / 2;
+}
+
+/// Both runs on one clock. The controls and the question belong to the second.
+function drawComparison(texts, words) {
+    const {compared, panels: [hasTimeline, hasTables]} = told(), [otherAt, difference] = compared.clock[shown.at];
+    const sides = [{number: runs[shown.run].compared, own: compared, at: otherAt, pick: at => seek(compared.clock.findIndex(([count]) => count >= at))},
+                   {number: shown.run, own: told(), at: shown.at, pick: seek}];
+    const views = cachedDiagrams(() => sides.map(({number, own, pick}) => diagram(number, own, texts, words, pick)));
+    const column = ({number, own, at}, i) => {
+        const moment = own.moments[at], tables = hasTables ? tablesAt(number, at).map(one => table(one, words, one.name + i)) : [];
+        const evidence = at === 0 ? [] : [
+            el('p', {className: `outcome ${moment.tone}`}, texts[moment.headline]), hasTimeline ? views[i].drawing : null,
+            storage(storageAt(told().storage ? own : {}, at), texts, words), el('div', {className: 'tables'}, ...tables), explanation(moment, texts, words)];
+        return el('section', {}, el('h2', {}, texts[compared.headings[i]]), ...evidence);
+    };
+    show(parts.comparison, shown.at > 0 ? el('p', {}, texts[difference]) : null, ...sides.map(column));
+    views.forEach((view, i) => view.show(sides[i].at));
+}
 
 function draw() {
     const {texts, page: words} = spoken(), run = runs[shown.run];
@@ -316,35 +376,24 @@ function draw() {
     document.documentElement.lang = shown.language;
     document.documentElement.dataset.theme = shown.isDark ? 'dark' : 'light';
     document.title = texts[told().name];
-    const show = (where, ...what) => where.replaceChildren(...what.filter(one => one !== null));
     const caption = shown.at === last() && texts[told().conclusion] || texts[told().caption];
-    const [hasTimeline, hasTables] = told().panels || [];
     const settingsLine = !run.isText && (shown.at === 0 || isAsking()) && texts[told().settings];
-    Object.assign(document.documentElement.dataset, {started: shown.at > 0, text: !!run.isText, lecture: !areOnRail()});
+    Object.assign(document.documentElement.dataset, {started: shown.at > 0, text: !!run.isText, lecture: !areOnRail(), traffic: !!told().traffic});
     show(parts.head, el('header', {}, el('h1', {}, texts[told().title]), chooser(texts, words), tools(words)),
          caption ? el('p', {className: 'words'}, caption) : null, settingsLine ? el('p', {className: 'settings'}, settingsLine) : null,
          run.isText ? null : headline(texts, words));
     controls.show(texts, words);
     show(parts.foot, ...foot(words));
-    if (run.isText) {
+    if (!run.compared)
+        show(parts.comparison);
+    if (run.isText || run.compared) {
         [parts.traffic, parts.rails, parts.beside].forEach(one => show(one));
         parts.happened.hidden = true;
+    }
+    if (run.isText)
         return hear(`${texts[told().title]}. ${caption}`);
-    }
-    const {headline: sentence, whyTitle, why} = told().moments[shown.at];
-    parts.happened.hidden = !hasTimeline;
-    show(parts.rails, rail(texts, words, false), told().relay.length > 0 ? rail(texts, words, true) : null,
-         sum(texts, words));
-    show(parts.traffic, trafficGrids(texts));
-    if (drawn.run !== run || drawn.language !== shown.language) {
-        Object.assign(drawn, {run, language: shown.language}, diagram(shown.run, told(), texts, words, at => { pause(); go(at); }));
-        show(parts.happened, el('h2', {}, words.happened), drawn.drawing);
-    }
-    drawn.show(shown.at);
-    const tables = hasTables ? tablesAt(shown.run, shown.at).map(one => table(one, words)) : [];
-    show(parts.beside, storage(texts, words), el('div', {className: 'tables'}, ...tables),
-         el('section', {className: 'why'}, el('h2', {}, words.why), el('h3', {}, texts[whyTitle]), ...why.map(i => el('p', {}, texts[i]))));
-    hear(isAsking() ? `${texts[told().ask.text]} ${texts[told().ask.detail]}` : texts[sentence]);
+    (run.compared ? drawComparison : drawRun)(texts, words);
+    hear(isAsking() ? `${texts[told().ask.text]} ${texts[told().ask.detail]}` : texts[told().moments[shown.at].headline]);
     const wanted = isAsking() ? document.querySelector('.answer') : focus && document.getElementById(focus);
     if (wanted && wanted !== document.activeElement)
         wanted.focus({preventScroll: true});
@@ -358,7 +407,7 @@ function hear(sentence) {
 }
 
 document.addEventListener('keydown', event => {
-    const isTyping = event.target.matches('input, select, .diagram, .table') || event.altKey || event.ctrlKey || event.metaKey;
+    const isTyping = event.target.matches('input, select, .diagram, .table, .cells button') || event.altKey || event.ctrlKey || event.metaKey;
     const by = {PageDown: 1, PageUp: -1, ArrowRight: 1, ArrowLeft: -1}[event.key];
     if (!by || isTyping && !event.key.startsWith('Page'))
         return;
@@ -366,9 +415,10 @@ document.addEventListener('keydown', event => {
     pause();
     step(by);
 });
-/// Print a run that has not been started in its final state.
+/// Print a run that has not been started in its final state. A lecture and traffic print their question until it is answered.
 window.addEventListener('beforeprint', () => {
-    if (shown.at > 0)
+    const keepsQuestion = told().ask && !shown.said.has(shown.run) && (isAuthored(runs[shown.run]) || told().traffic);
+    if (shown.at > 0 || keepsQuestion)
         return;
     const {seen} = shown;
     shown.seen = new Set(seen);
@@ -380,8 +430,8 @@ prefersDark.addEventListener('change', () => { shown.isDark = prefersDark.matche
 // Remove the text version or, in a copy saved by a browser, the elements that this script created last time.
 document.querySelectorAll('body > main, #live').forEach(element => element.remove());
 const buttons = el('nav', {className: 'controls'}, controls.back, controls.play, controls.next, controls.slider, controls.now);
-document.body.prepend(el('main', {}, parts.head, buttons, parts.traffic, parts.rails,
-                         el('div', {className: 'columns'}, parts.happened, parts.beside), parts.foot),
+document.body.prepend(el('main', {}, parts.head, buttons, parts.rails, parts.traffic, parts.comparison,
+                         el('div', {className: 'columns'}, parts.happened, parts.beside), el('footer', {}, parts.foot)),
                       el('div', {id: 'live', className: 'heard', 'aria-live': 'polite'}));
 if (areOnRail()) { // Start with the most instructive kill point.
     const {runs: all} = spoken();

@@ -2,9 +2,20 @@
 // Looks up the state of a run after some of its events. app/export/webpage/pagestates.h describes the data.
 
 const {languages, states} = JSON.parse(document.getElementById('display').textContent);
-const runs = JSON.parse(document.querySelector('[id^=retrylab-runs-]').textContent).runs
-    .filter(run => !run.comparedWithNext)
+const entries = JSON.parse(document.querySelector('[id^=retrylab-runs-]').textContent).runs
     .map(run => run.text ? {isText: true, events: [], experiment: {}} : run);
+const runs = entries.filter(run => !run.comparedWithNext);
+/// The steps, and then the runs that they are compared with. The functions below take an index into this list.
+const recordings = [...runs];
+entries.forEach((run, i) => {
+    if (run.comparedWithNext)
+        entries[i + 1].compared = recordings.push(run) - 1;
+});
+
+const EVERY_REQUEST = -2;
+
+/// Whether an event is shown while a request is selected. With -1, all are.
+const concerns = (run, event, request) => request < 0 || [request, EVERY_REQUEST].includes(states.runs[run].requestOf[event]);
 
 /// The state of the worker of an event, after that event. Undefined if the event has no worker.
 const workerAfter = (run, event) => states.workerStates[states.runs[run].workerAfter[event]];
@@ -12,10 +23,10 @@ const workerAfter = (run, event) => states.workerStates[states.runs[run].workerA
 /// The storage layers after the first count events, if the run shows them. app/export/webpage/pagedata.h describes them.
 const storageAt = ({storage = []}, count) => (storage.filter(([at]) => at <= count).pop() || [])[1];
 
-/// The tables after the first count events. Uncommitted rows come last, by worker.
-function tablesAt(run, count) {
+/// The tables after the first count events, with the rows of one request or of all. Uncommitted rows come last, by worker.
+function tablesAt(run, count, request = -1) {
     return states.runs[run].tables.map(({name, columns, rows}) => {
-        const present = rows.flatMap(([id, worker, tryNo, cells, history]) => {
+        const present = rows.filter(([, , , , , owner]) => request < 0 || owner === request).flatMap(([id, worker, tryNo, cells, history]) => {
             const [, mark] = history.filter(([at]) => at <= count).pop() || [];
             return mark ? [{id, worker, tryNo, cells, committed: mark !== -1, isNew: mark === -2, copies: Math.max(1, mark)}] : [];
         });

@@ -46,6 +46,10 @@ const tests = {
 
     async embedsItsFullAddress() {
         const page = await openHosted();
+        const showsCode = () => page.run(`document.getElementById('frame').checkVisibility()`);
+        assert.ok(!await showsCode());
+        await page.click('#teachers');
+        assert.ok(await showsCode());
         const line = await page.run(`document.getElementById('frame').value`);
         assert.ok(line.startsWith(`<iframe src="${page.url.replace('&', '&amp;')}" `), line);
         assert.strictEqual(await page.run(`document.querySelector('[role=note]')`), null);

@@ -24,12 +24,12 @@ async function checkLecture(file, screen, evidence) {
                 await page.run('go(told().ask.at)');
                 assert(await page.run('isAsking()'), where);
                 const isAtStart = await page.run('shown.at === 0');
-                assert(await page.run(isInView(`.words, .settings, .answer${isAtStart ? ', .flag' : ''}`)), where);
+                assert(await page.run(isInView(`.words, .head .settings, .answer${isAtStart ? ', .flag' : ''}`)), where);
                 const caption = await page.run(`document.querySelector('.words').textContent`);
                 await page.run('go(last())');
                 assert.notStrictEqual(await page.run(`document.querySelector('.words').textContent`), caption, where);
                 const isTraffic = await page.run(`document.querySelectorAll('.table tr').length > 25`);
-                assert(await page.run(isInView(isTraffic ? '.words, .headline' : evidence)), where);
+                assert(await page.run(isInView(isTraffic ? '.words, .headline, .cells, .legend' : evidence)), where);
                 grids += await page.run(`[...document.querySelectorAll('.cells')].filter(grid => grid.offsetHeight > 0).length`);
                 storageRuns += await page.run(`document.querySelectorAll('.layer').length === 3`);
             }

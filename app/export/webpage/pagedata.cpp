@@ -2,8 +2,8 @@
 
 #include "export/lecture/settingstext.h"
 #include "export/lecture/slide.h"
-#include "export/lecture/trafficcaption.h"
 #include "export/webpage/jsonpool.h"
+#include "export/webpage/pagetraffic.h"
 #include "model/experiment/tellinggap.h"
 #include "model/history/runfacts.h"
 #include "model/history/safety.h"
@@ -12,10 +12,10 @@
 #include "narration/keymoments.h"
 #include "narration/killpointresults.h"
 #include "narration/prediction.h"
-#include "narration/requeststatetext.h"
 #include "narration/scoretext.h"
 #include "narration/shortlabels.h"
 #include "narration/storagelayers.h"
+#include "narration/tracealignment.h"
 #include "narration/why.h"
 #include "support/i18n/contexts.h"
 
@@ -132,23 +132,16 @@ QJsonArray storageHistory(const Timeline &timeline, Texts &texts)
     return history;
 }
 
-/// The grids of finished traffic. `looks` has the sign, tone and name for each character of their cells.
-QJsonObject gridsJson(const QList<TrafficSummary> &runs, Texts &texts)
+QJsonArray requestTextsJson(const Moment &end, Texts &texts)
 {
-    const QList<TrafficCaption> captions = trafficCaptions(runs);
-    const QList<RequestCell> legend = legendCells(runs);
-    QJsonArray grids;
-    QJsonObject looks;
-    for (qsizetype i = 0; i < runs.size(); ++i) {
-        const TrafficCaption &caption = captions[i];
-        grids.append(QJsonArray{texts(QStringList{caption.title, caption.settings, caption.result, caption.totals}),
-                                encodeCells(runs[i].cells)});
-        for (const RequestCell &cell : runs[i].cells + legend) {
-            if (const QString code = encodeCells({cell}); !looks.contains(code))
-                looks[code] = QJsonArray{cellSign(cell), int(stateTone(cell.state)), texts(stateName(cell.state))};
-        }
+    QJsonArray requests;
+    for (int request = 0; request < end.assessment().requestCount(); ++request) {
+        const Why why = explainTraffic(end, request);
+        requests.append(QJsonObject{{QStringLiteral("name"), texts(inOneLine(end.assessment().at(request).request.rid))},
+                                    {QStringLiteral("whyTitle"), texts(why.title)},
+                                    {QStringLiteral("why"), texts(why.lines())}});
     }
-    return {{QStringLiteral("grids"), grids}, {QStringLiteral("looks"), looks}, {QStringLiteral("legend"), encodeCells(legend)}};
+    return requests;
 }
 
 QJsonObject textsOfTextSlide(const SavedRun &saved, Texts &texts)
@@ -202,9 +195,7 @@ QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
         if (last) {
             now.apply(*last);
             const QString label = shortLabels(*last, run.experiment).value(0), counts = countLabels(*last).value(0);
-            const bool isChange = last->kind == EventKind::RecordsDeleted || last->kind == EventKind::RecordsPurged ||
-                                  last->kind == EventKind::FileChanged;
-            marks.append(QJsonArray{texts(isChange ? changeLabel(label, counts) : label), texts(counts)});
+            marks.append(QJsonArray{texts(label), texts(counts)});
         }
         Headline headline = headlineAt(timeline, count, now);
         Why why = explain(now, run.events);
@@ -233,8 +224,12 @@ QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
     }
     words[u"moments"] = moments;
     words[u"marks"] = marks;
+    if (run.experiment.isTraffic() || slide.options.request >= 0) {
+        words[u"requests"] = requestTextsJson(end, texts);
+        words[u"request"] = slide.options.request;
+    }
     if (const FaultPlace &place = run.experiment.fault.place; run.experiment.isTraffic()) { // It has crashes at other places too.
-        words[u"traffic"] = gridsJson(withBaseline(run.baseline, summarizeTraffic(end)), texts);
+        words[u"traffic"] = pageTraffic(run, texts);
         QJsonArray stops;
         for (const qsizetype position : keyMomentsOf(run.experiment, run.events))
             stops.append(position);
@@ -255,6 +250,25 @@ QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
     return words;
 }
 
+QJsonObject textsOfComparison(const Recording &first, const Recording &second, Texts &texts)
+{
+    const TraceAlignment alignment(first, second);
+    QJsonArray clock;
+    int columns = 0;
+    for (qsizetype count = 0; count <= second.events.size(); ++count) {
+        while (columns < alignment.columnCount() && (alignment.eventsIn(1, columns) < count || count == second.events.size()))
+            ++columns;
+        clock.append(QJsonArray{alignment.eventsIn(0, columns), texts(alignment.sentenceIn(columns))});
+    }
+    const auto heading = [](int side, const Recording &run) -> QString {
+        return TraceAlignment::nameOf(side) + QStringLiteral(": ") + slideTitle({.recording = run});
+    };
+    QJsonObject words = textsOfRun({.recording = first}, false, texts);
+    words[u"clock"] = clock;
+    words[u"headings"] = texts(QStringList{heading(0, first), heading(1, second)});
+    return words;
+}
+
 /// The summary, if the runs are one design killed at each of its kill points.
 std::optional<Headline> summaryOf(const QList<SavedRun> &runs)
 {
@@ -265,7 +279,7 @@ std::optional<Headline> summaryOf(const QList<SavedRun> &runs)
     const Experiment base = alive(runs.constFirst().recording.experiment);
     KillPointResults results{killPointCases(base)};
     for (const SavedRun &run : runs) {
-        if (run.isText() || run.options || !run.name.isEmpty())
+        if (run.isText() || run.options || run.comparedRun || !run.name.isEmpty())
             return std::nullopt;
         const Moment end = endOf(run.recording);
         const auto &kill = end.kill();
@@ -283,8 +297,12 @@ QJsonObject pageData(const QList<SavedRun> &runs)
     Texts texts;
     const std::optional<Headline> sum = runs.constFirst().isText() ? std::nullopt : summaryOf(runs);
     QJsonArray runTexts;
-    for (const SavedRun &run : runs)
-        runTexts.append(run.isText() ? textsOfTextSlide(run, texts) : textsOfRun(run, sum.has_value(), texts));
+    for (const SavedRun &run : runs) {
+        QJsonObject step = run.isText() ? textsOfTextSlide(run, texts) : textsOfRun(run, sum.has_value(), texts);
+        if (run.comparedRun)
+            step[u"compared"] = textsOfComparison(*run.comparedRun, run.recording, texts);
+        runTexts.append(step);
+    }
     const QJsonObject page{
         {QStringLiteral("language"), WebPageText::tr("English", "the name of this language")},
         {QStringLiteral("every"), WebPageText::tr("Try every kill point")},
@@ -323,6 +341,14 @@ QJsonObject pageData(const QList<SavedRun> &runs)
         {QStringLiteral("noReply"), WebPageText::tr("no reply")},
         {QStringLiteral("dark"), WebPageText::tr("Dark")},
         {QStringLiteral("light"), WebPageText::tr("Light")},
+        {QStringLiteral("selectRequest"), TimelineText::tr("Select a request to see its steps")},
+        {QStringLiteral("allRequests"), TimelineText::tr("‹ All requests")},
+        {QStringLiteral("counts"), TimelineText::tr("jobs %1 · records %2")},
+        {QStringLiteral("change"), TimelineText::tr("%1; now %2")},
+        {QStringLiteral("firstAttempts"), TimelineText::tr("first attempts: %1")},
+        {QStringLiteral("retries"), TimelineText::tr("retries: %1")},
+        {QStringLiteral("overTime"), TimelineText::tr("attempts sent over time")},
+        {QStringLiteral("teachers"), WebPageText::tr("For teachers")},
         {QStringLiteral("embed"), WebPageText::tr("Embed this page")},
         {QStringLiteral("again"), WebPageText::tr("Drop this file onto the Retry Lab window to open the run.")},
     };

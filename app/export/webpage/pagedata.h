@@ -26,6 +26,12 @@ namespace retrylab {
 ///                       trailing fields that equal those of the previous moment are omitted
 ///     marks             for each event: [label in the diagram, row counts]
 ///     ask               {at, text, detail, choices, said}: the prediction, and the feedback for each answer
+///     traffic, stops    the grids (see pagetraffic.h) and the key moments of traffic
+///     requests          {name, whyTitle, why} for each request at the end, if one can be selected
+///     request           the one that the author selected, or -1
+///     compared          the same texts for the other run of a comparison, with the `headings` of both runs, and a `clock` that
+///     has
+///                       [its number of events, the first difference] for each moment of this run
 QJsonObject pageData(const QList<SavedRun> &runs);
 
 } // namespace retrylab

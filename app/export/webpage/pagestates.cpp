@@ -2,6 +2,7 @@
 
 #include "export/sheet/labsheets.h"
 #include "export/webpage/jsonpool.h"
+#include "export/webpage/pagerequests.h"
 #include "model/history/moment.h"
 
 #include <QHash>
@@ -25,6 +26,7 @@ struct RowStatus
     int worker = -1;
     int tryNo = 0;
     int mark = kAbsentMark;
+    int request = -1;
 };
 
 /// In the order of the rows in tableSheets(): the committed rows, then each worker's uncommitted ones.
@@ -33,13 +35,18 @@ QList<RowStatus> rowStatuses(const Moment &moment, const QString &table)
     QList<RowStatus> rows;
     const auto add = [&](const auto &entry, qint64 id, qint64 copies) {
         const bool isNew = entry.seenAt > 1 && entry.seenAt == moment.lastChange();
-        rows.append({id, entry.origin.worker, entry.origin.tryNo, copies > 1 ? int(copies) : isNew ? kNewMark : kCommittedMark});
+        const int request = entry.origin.hasKey() ? moment.assessment().indexOf({entry.origin.scope, entry.origin.rid, {}}) : -1;
+        rows.append({id, entry.origin.worker, entry.origin.tryNo,
+                     copies > 1 ? int(copies)
+                     : isNew    ? kNewMark
+                                : kCommittedMark,
+                     request});
     };
     const auto addUncommitted = [&](auto list) {
         for (int number = 0; number < moment.workers().size(); ++number) {
             const WorkerStatus &worker = moment.workers()[number];
             for (const auto &row : worker.*list)
-                rows.append({keyOf(row), number, worker.tryNo, kUncommittedMark});
+                rows.append({keyOf(row), number, worker.tryNo, kUncommittedMark, moment.assessment().indexOfWorker(number)});
         }
     };
     if (table == u"jobs") {
@@ -85,6 +92,7 @@ public:
         for (qsizetype i = 0; i < statuses.size(); ++i) {
             Row &row = findOrAdd(statuses[i], sheet.rows[i]);
             row.presentAt = eventCount;
+            row.status.request = statuses[i].request;
             row.setMark(eventCount, statuses[i].mark);
         }
         for (Row &row : m_rows) {
@@ -98,7 +106,7 @@ public:
         QJsonArray rows;
         for (const Row &row : m_rows)
             rows.append(QJsonArray{row.status.id, row.status.worker, row.status.tryNo, QJsonArray::fromVariantList(row.cells),
-                                   row.history});
+                                   row.history, row.status.request});
         return {{QStringLiteral("name"), m_name},
                 {QStringLiteral("columns"), QJsonArray::fromStringList(m_columns)},
                 {QStringLiteral("rows"), rows}};
@@ -184,7 +192,12 @@ QJsonObject runStates(const Recording &run, JsonPool<QJsonObject> &workerStates)
     QJsonArray tables;
     for (const TableHistory &history : std::as_const(histories))
         tables.append(history.toJson());
-    return {{QStringLiteral("workerAfter"), workerAfter}, {QStringLiteral("tables"), tables}};
+    QJsonArray requests;
+    for (const int request : requestOfEachEvent(run))
+        requests.append(request);
+    return {{QStringLiteral("workerAfter"), workerAfter},
+            {QStringLiteral("requestOf"), requests},
+            {QStringLiteral("tables"), tables}};
 }
 
 } // namespace
@@ -195,6 +208,10 @@ QJsonObject pageStates(const QList<SavedRun> &runs)
     QJsonArray states;
     for (const SavedRun &run : runs)
         states.append(runStates(run.recording, workerStates));
+    for (const SavedRun &run : runs) {
+        if (run.comparedRun)
+            states.append(runStates(*run.comparedRun, workerStates));
+    }
     return {{QStringLiteral("workerStates"), workerStates.all()}, {QStringLiteral("runs"), states}};
 }
 

@@ -10,9 +10,10 @@ namespace retrylab {
 /// Each distinct worker state and row is stored once:
 ///
 ///   workerStates  [{phase, step, failed, done, inTransaction, isRetry, relay}]
-///   runs          for each run:
+///   runs          for each run, and then for each run that one of them is compared with:
 ///     workerAfter   for each event, the state of its worker afterwards, as an index into workerStates; -1 if it has no worker
-///     tables        [{name, columns, rows}]; a row is [id, worker, attempt, cells, history], with worker -1 if unknown
+///     requestOf     see requestOfEachEvent()
+///     tables        [{name, columns, rows}]; a row is [id, worker, attempt, cells, history, request], with -1 for unknown
 ///
 /// A history is a list of [number of events, mark], one for each change of the row's mark:
 /// 0 absent, 1 committed, n > 1 one of n duplicates, -1 uncommitted, -2 just committed.

@@ -1,10 +1,13 @@
 // Runs as a web page: the same as in the app, in a browser.
+#include "export/lecture/scenario.h"
 #include "export/runfile/runfile.h"
 #include "export/sheet/labsheets.h"
 #include "export/webpage/webpage.h"
 #include "model/history/timeline.h"
+#include "narration/requeststatetext.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"
+#include "support/samplelecture.h"
 #include "support/terminal.h"
 
 #include <QJsonArray>
@@ -173,6 +176,24 @@ private Q_SLOTS:
         const QString page = m_folder.filePath("chapter.html");
         QCOMPARE(retrylabRun({"lecture", "-o", page}).code, 0);
         node({kScripts + "phone.js", page});
+    }
+
+    void showsGridsRequestsAndComparisons()
+    {
+        const auto stepOf = [](const QString &id) { return recordedStep(findScenario(id)->experiment(), id); };
+        const auto signsOf = [](const SavedRun &step) {
+            QStringList signs;
+            for (const RequestCell &cell : requestCells(endOf(step.recording)))
+                signs << cellSign(cell);
+            return signs;
+        };
+        SavedRun before = stepOf("traffic-duplicates"), after = stepOf("traffic-fixed"), comparison = stepOf("before-commit");
+        after.recording.baseline = asBaseline(before.recording);
+        after.options = SlideOptions{.question = SlideOptions::Question::Outcome};
+        before.options = SlideOptions{.question = SlideOptions::Question::Outcome, .request = int(signsOf(before).indexOf("2"))};
+        comparison.comparedRun = stepOf("effect-first").recording;
+        node({kScripts + "evidence.js", write("evidence.html", pageOf({after, before, comparison})), signsOf(before).join(u','),
+              signsOf(after).join(u',')});
     }
 
     /// Markup, scripts, quotes and every plane of Unicode.

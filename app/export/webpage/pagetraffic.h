@@ -1,0 +1,26 @@
+#pragma once
+
+#include "export/webpage/jsonpool.h"
+#include "model/history/event.h"
+
+#include <QJsonObject>
+
+namespace retrylab {
+
+struct RequestCell;
+
+/// The grids of a traffic run at every moment, for resources/webpage/traffic.js. Cells are the characters of encodeCells().
+///
+///   before    the cells of the baseline, if there is one
+///   frames    for each change: [number of events, {request: its new cell}, legend, captions]; a caption is
+///             [title, settings, result, totals, tone], and the baseline's comes first
+///   looks     for each cell: [sign, CSS class, name]
+///   note      shown after the legend
+///   times     if the runs are about retry timing: {lastMs, end, runs: [[first attempts], [retries]]…}
+QJsonObject pageTraffic(const Recording &run, JsonPool<QString> &texts);
+
+QString cssClassOf(const RequestCell &cell);
+/// The text that follows the legend.
+QString trafficGridNote(const Experiment &experiment);
+
+} // namespace retrylab
