@@ -97,9 +97,11 @@ function diagram(number, told, texts, words, pick, request = -1) {
         const marks = marksOf(event, before, ...labelsOf(number, i, told.marks[i].map(text => texts[text]), words, request), lanes);
         if (marks.length === 0)
             return;
-        const isDuplicate = row => row.isNew && row.copies > 1;
-        if ((event.changes || event.outside) && tablesAt(number, i + 1, request).some(table => table.rows.some(isDuplicate)))
-            marks.forEach(mark => { mark.tone = mark.tone.replace(/good|plain|^(?=boxed)/, 'bad '); });
+        const duplicatesAt = count => tablesAt(number, count, request).flatMap(table => table.rows).filter(row => row.copies > 1).length;
+        if ((event.changes || event.outside) && duplicatesAt(i + 1) > 0) { // Counts that include a duplicate are never green.
+            const tone = duplicatesAt(i + 1) > duplicatesAt(i) ? 'bad ' : 'plain ';
+            marks.forEach(mark => { mark.tone = mark.tone.replace(/good|plain|^(?=boxed)/, tone); });
+        }
         const row = el('li', {hidden: true, onclick: () => pick(i + 1)}, el('span', {className: 'heard'}, texts[told.moments[i + 1].event]));
         lanes.forEach((lane, at) => {
             const worker = lane.is === 'worker' ? workers[lane.number] : undefined;

@@ -324,13 +324,18 @@ function cachedDiagrams(build) {
 const explanation = ({whyTitle, why}, texts, words) =>
     el('section', {className: 'why'}, el('h2', {}, words.why), el('h3', {}, texts[whyTitle]), ...why.map(i => el('p', {}, texts[i])));
 
+function drawRails(texts, words) {
+    show(parts.rails, rail(texts, words, false), told().relay.length > 0 ? rail(texts, words, true) : null, sum(texts, words));
+}
+
 /// Traffic has a diagram only for the selected request.
 function drawRun(texts, words) {
-    const {traffic, requests, moments, relay, panels: [hasTimeline, hasTables]} = told(), request = selectedRequest();
-    show(parts.rails, rail(texts, words, false), relay.length > 0 ? rail(texts, words, true) : null, sum(texts, words));
+    const {traffic, requests, moments, panels: [hasTimeline, hasTables]} = told(), request = selectedRequest();
+    drawRails(texts, words);
     show(parts.traffic, traffic ? trafficGrids(told(), shown.at, texts, words, request, selectRequest) : null);
     const tables = hasTables ? tablesAt(shown.run, shown.at, request).map(one => table(one, words)) : [];
-    show(parts.beside, storage(storageAt(told(), shown.at), texts, words), el('div', {className: 'tables'}, ...tables),
+    const [, after] = traffic ? trafficAt(traffic, shown.at).captions : []; // Of a pair, only the later run has rows.
+    show(parts.beside, after ? el('h2', {}, texts[after[0]]) : null, storage(storageAt(told(), shown.at), texts, words), el('div', {className: 'tables'}, ...tables),
          explanation(request >= 0 && shown.at === last() ? requests[request] : moments[shown.at], texts, words));
     parts.happened.hidden = request < 0 && (!hasTimeline || !!traffic);
     if (traffic)
@@ -366,6 +371,8 @@ function drawComparison(texts, words) {
             storage(storageAt(told().storage ? own : {}, at), texts, words), el('div', {className: 'tables'}, ...tables), explanation(moment, texts, words)];
         return el('section', {}, el('h2', {}, texts[compared.headings[i]]), ...evidence);
     };
+    if (shown.at === 0)
+        drawRails(texts, words);
     show(parts.comparison, shown.at > 0 ? el('p', {}, texts[difference]) : null, ...sides.map(column));
     views.forEach((view, i) => view.show(sides[i].at));
 }

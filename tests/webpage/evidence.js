@@ -40,6 +40,8 @@ async function checkSelectedRequest(page) {
     assert.strictEqual(await countOf(page, '.lane'), 4); // Its client, two workers and the file.
     assert.strictEqual(await countOf(page, '.dead'), 1);
     assert.strictEqual((await textsOf(page, '.boxed')).pop(), 'jobs 2 · records 1');
+    assert.deepStrictEqual(await textsOf(page, '.boxed.bad'), ['jobs 2 · records 0']);
+    assert.deepStrictEqual(await textsOf(page, '.boxed.good'), ['jobs 1 · records 0']);
     assert.strictEqual(await countOf(page, '#jobs tbody tr'), 2);
 }
 

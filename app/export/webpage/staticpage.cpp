@@ -88,7 +88,8 @@ QByteArray staticStep(const SavedRun &run)
     if (!slide.prediction)
         return html + answer;
     const auto [question, detail] = wordsOf(*slide.prediction);
-    return html + textElement("h3", question) + textElement("p", choicesOf(*slide.prediction).join(u" / ")) + "<details>" +
+    return html + textElement("h3", question) + textElement("p", detail) +
+           textElement("p", choicesOf(*slide.prediction).join(u" / ")) + "<details>" +
            textElement("summary", WebPageText::tr("Show the answer")) + answer + "</details>\n";
 }
 
