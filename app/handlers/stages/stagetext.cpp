@@ -114,8 +114,8 @@ StageText powerCutStage()
              u' ' + Stages::tr("SQLite’s default settings are not enough.")},
         {Stages::tr("A COMMIT is durable only if SQLite calls fsync before it returns. One line of the starter turns that off."),
          Stages::tr("`PRAGMA synchronous` controls fsync, and must be set before the transaction begins. With the default, "
-                    "`FULL`, the deleted journal can reappear and roll back the last commit. `EXTRA` also syncs the directory, "
-                    "which prevents that. With `PRAGMA journal_mode=WAL`, `FULL` is enough."),
+                    "`FULL`, the deleted journal can reappear and roll back the last commit. `EXTRA` syncs the directory "
+                    "after the deletion, which prevents that. With `PRAGMA journal_mode=WAL`, `FULL` is enough."),
          Stages::tr("Change the line that sets `synchronous=OFF`, and keep its indentation:")},
         QStringLiteral(R"py(    db.execute("PRAGMA synchronous=EXTRA"))py")};
 }

@@ -296,6 +296,17 @@ private Q_SLOTS:
         QCOMPARE(caption(), findScenario(u"effect-only")->conclusion());
         key(Qt::Key_PageDown);
         QCOMPARE(place(), placeOf(9));
+        QTRY_VERIFY(isAsking());
+
+        clickEntry("lecturePlace", [](QMenu &menu) { return menu.actions().value(26); }); // Only an optional step follows.
+        QTRY_COMPARE(QGuiApplication::focusWindow(), m_window->windowHandle());
+        key(Qt::Key_PageDown);
+        QCOMPARE(place(), placeOf(27));
+        QCOMPARE(textSlide(), findScenario(u"summary")->title());
+        QVERIFY(isResting());
+        find<QAction>("skipOptional")->trigger();
+        key(Qt::Key_PageDown);
+        QCOMPARE(place(), placeOf(28));
     }
 
     void aTeachersLectureDoesWhatTheChapterDoes()
