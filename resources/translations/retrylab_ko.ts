@@ -9035,10 +9035,6 @@ email</source>
         <translation>SQLite의 기본 설정만으로는 부족합니다.</translation>
     </message>
     <message>
-        <source>`PRAGMA synchronous` controls fsync, and must be set before the transaction begins. With the default, `FULL`, the deleted journal can reappear and roll back the last commit. `EXTRA` also syncs the directory, which prevents that. With `PRAGMA journal_mode=WAL`, `FULL` is enough.</source>
-        <translation>fsync는 `PRAGMA synchronous`로 제어하며, 트랜잭션을 시작하기 전에 설정해야 합니다. 기본값인 `FULL`에서는 삭제된 저널이 다시 나타나 마지막 커밋이 롤백될 수 있습니다. `EXTRA`는 디렉터리까지 fsync하여 이를 막습니다. `PRAGMA journal_mode=WAL`에서는 `FULL`로 충분합니다.</translation>
-    </message>
-    <message>
         <source>Change the line that sets `synchronous=OFF`, and keep its indentation:</source>
         <translation>`synchronous=OFF`를 설정하는 행을 들여쓰기는 그대로 두고 다음과 같이 고치세요.</translation>
     </message>
@@ -9049,6 +9045,10 @@ email</source>
     <message>
         <source>First do the race exercise on the tab “Try it”: step two processes of a supplied handler so that both insert a job. Then open your own handler and test it.</source>
         <translation>먼저 ‘직접 실행’ 탭에서 경쟁 실습을 하세요. 예제 핸들러의 두 프로세스를 한 단계씩 진행해 둘 다 작업을 삽입하게 만들면 됩니다. 그런 다음 내 핸들러를 열어 테스트하세요.</translation>
+    </message>
+    <message>
+        <source>`PRAGMA synchronous` controls fsync, and must be set before the transaction begins. With the default, `FULL`, the deleted journal can reappear and roll back the last commit. `EXTRA` syncs the directory after the deletion, which prevents that. With `PRAGMA journal_mode=WAL`, `FULL` is enough.</source>
+        <translation>fsync는 `PRAGMA synchronous`로 제어하며, 트랜잭션을 시작하기 전에 설정해야 합니다. 기본값인 `FULL`에서는 삭제된 저널이 다시 나타나 마지막 커밋이 롤백될 수 있습니다. `EXTRA`는 삭제한 뒤에도 디렉터리를 fsync하여 이를 막습니다. `PRAGMA journal_mode=WAL`에서는 `FULL`로 충분합니다.</translation>
     </message>
 </context>
 <context>
@@ -10490,10 +10490,6 @@ in progress</source>
         <translation>× 여기서 종료</translation>
     </message>
     <message>
-        <source>Scripts are blocked here, so this page shows only text, including the answers. To step through the runs, download the file and open it in a browser.</source>
-        <translation>여기서는 스크립트가 차단되어 정답을 포함한 글만 표시됩니다. 실행을 한 단계씩 보려면 파일을 내려받아 브라우저에서 여세요.</translation>
-    </message>
-    <message>
         <source>Press ▶ to start.</source>
         <translation>▶를 눌러 시작하세요.</translation>
     </message>
@@ -10568,6 +10564,18 @@ in progress</source>
     <message>
         <source>sent</source>
         <translation>발송</translation>
+    </message>
+    <message>
+        <source>For teachers</source>
+        <translation>교사용</translation>
+    </message>
+    <message>
+        <source>Show the answer</source>
+        <translation>정답 보기</translation>
+    </message>
+    <message>
+        <source>Scripts are blocked here. To step through the runs, download the file and open it in a browser.</source>
+        <translation>여기서는 스크립트가 차단되어 있습니다. 실행을 한 단계씩 보려면 파일을 내려받아 브라우저에서 여세요.</translation>
     </message>
 </context>
 <context>

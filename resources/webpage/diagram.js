@@ -50,7 +50,7 @@ function marksOf(event, before, label, counts, lanes) {
     }
     case 'replied': {
         const {kind = 'NEW'} = event.reply || {};
-        const tone = event.lost || kind === 'FAILED' ? 'bad' : kind === 'NEW' || kind === 'REPLAY' ? 'good' : 'warn';
+        const tone = event.lost || kind === 'FAILED' ? 'bad' : kind === 'NEW' || kind === 'REPLAY' ? 'plain' : 'warn'; // NEW may confirm a duplicate.
         return [arrow(worker, client, tone + (event.lost ? ' lost' : ''), label)];
     }
     case 'killed': // A power cut stops every worker.

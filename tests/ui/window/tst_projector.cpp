@@ -173,7 +173,7 @@ private Q_SLOTS:
             QVERIFY(find<QToolButton>("lecturePlace")->text().startsWith(QString::number(++number)));
             const QString step = QString::asprintf("%02d", number);
             if (scenario.isText()) {
-                QCOMPARE(label("textSlideTitle"), scenario.title());
+                QCOMPARE(label("textSlideTitle"), markedTitle(scenario.title(), scenario.options()));
                 inspect(step);
             } else {
                 visitRun(scenario, step);
@@ -181,7 +181,7 @@ private Q_SLOTS:
             key(Qt::Key_Right);
         }
         QVERIFY(isShown("textSlideTitle") && isResting()); // The last slide stays.
-        QCOMPARE(label("textSlideTitle"), steps.constLast().title());
+        QCOMPARE(label("textSlideTitle"), markedTitle(steps.constLast().title(), steps.constLast().options()));
         QCOMPARE(m_window->size(), size);
     }
 

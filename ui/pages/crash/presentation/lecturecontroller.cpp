@@ -319,7 +319,7 @@ void LectureController::showMoment()
         m_stage.addTextSlide(m_textSlide);
     }
     if (showsText())
-        m_textSlide->setSlide(slide.title, slide.caption, m_list->currentRow() == 0);
+        m_textSlide->setSlide(markedTitle(slide.title, slide.options), slide.caption, m_list->currentRow() == 0);
     using View = LectureStage::View;
     // On a projector, the rows of many requests and their tables need the room of the step diagram.
     const bool isCrowded = m_playback.position() > 1 && end.experiment().plannedRequests() > 3;
