@@ -111,8 +111,8 @@ function counts() {
 [outside]  outside.close();
 [outside]}
 [outside]
-[mail]function sendEmail(recipient, text) {
-[mail]  callService("INSERT INTO mails(recipient, text) VALUES(?, ?)", recipient, text);
+[mail]function sendEmail(recipient, text, messageId = null) {
+[mail]  callService("INSERT OR IGNORE INTO mails VALUES(?, ?, ?)", messageId, recipient, text);
 [mail]}
 [mail]
 [charge]function charge(text, key = null) {
@@ -153,7 +153,7 @@ function work() {
 async function experiment() {
   const db = connect("lab.sqlite");
   db.exec(TABLES);
-[mail]  callService("CREATE TABLE mails(recipient TEXT, text TEXT)");
+[mail]  callService("CREATE TABLE mails(message_id @messageid@, recipient TEXT, text TEXT)");
 [charge]  callService("CREATE TABLE charges(key TEXT UNIQUE, text TEXT)");
 [cache]  callService("CREATE TABLE cache(key TEXT UNIQUE, result INTEGER)");
 [memory]  memory.clear(); // @memory@

@@ -121,9 +121,9 @@ def counts():
 
 
 [outside]# @outside@
-[mail]def send_email(recipient, text):
+[mail]def send_email(recipient, text, message_id=None):
 [mail]    with closing(connect("outside.sqlite")) as outside:
-[mail]        outside.execute("INSERT INTO mails(recipient, text) VALUES(?, ?)", (recipient, text))
+[mail]        outside.execute("INSERT OR IGNORE INTO mails VALUES(?, ?, ?)", (message_id, recipient, text))
 [mail]
 [mail]
 [charge]def charge(text, key=None):
@@ -168,7 +168,7 @@ def experiment():
     with closing(connect("lab.sqlite")) as db:
         db.executescript(TABLES)
 [outside]        with closing(connect("outside.sqlite")) as outside:
-[mail]            outside.execute("CREATE TABLE mails(recipient TEXT, text TEXT)")
+[mail]            outside.execute("CREATE TABLE mails(message_id @messageid@, recipient TEXT, text TEXT)")
 [charge]            outside.execute("CREATE TABLE charges(key TEXT UNIQUE, text TEXT)")
 [cache]            outside.execute("CREATE TABLE cache(key TEXT UNIQUE, result INTEGER)")
 [memory]        memory.clear()  # @memory@

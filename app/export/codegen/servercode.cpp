@@ -354,7 +354,7 @@ void ServerWriter::writeStep(Step step)
         return open(either("if message:", "if (message) {"));
     case Step::SendMessage:
         return addStatement(
-            either("send_email(message[\"recipient\"], message[\"text\"])", "sendEmail(message.recipient, message.text)"));
+            either("send_email(message[\"recipient\"], message[\"text\"], message_id=message[\"id\"])", "sendEmail(message.recipient, message.text, message.id)"));
     case Step::MarkSent:
         return query("", "UPDATE outbox SET sent_at=CURRENT_TIMESTAMP WHERE id=?", either("message[\"id\"]", "message.id"));
     }
@@ -382,6 +382,15 @@ void ServerWriter::writeRelay()
 QList<CodeLine> serverCode(const Design &design, CodeLanguage language, const QStringList &killPoints)
 {
     return ServerWriter(design, language, killPoints).generate();
+}
+
+QList<CodeLine> durabilityCode(const Experiment &experiment, CodeLanguage language)
+{
+    const auto &file = experiment.file, usual = Experiment().file;
+    if (!experiment.fault.cutsPower() && file.journal == usual.journal && file.synchronous == usual.synchronous)
+        return {};
+    const QString pragma = language == CodeLanguage::Python ? QStringLiteral("db.execute(\"PRAGMA %1=%2\")") : QStringLiteral("db.exec(\"PRAGMA %1=%2\");");
+    return {{pragma.arg(u"journal_mode", journalWord(file.journal))}, {pragma.arg(u"synchronous", synchronousWord(file.synchronous))}, {}};
 }
 
 } // namespace retrylab

@@ -2,6 +2,7 @@
 
 #include "export/codegen/codelanguage.h"
 #include "model/design/design.h"
+#include "model/experiment/experiment.h"
 
 namespace retrylab {
 
@@ -16,5 +17,7 @@ struct CodeLine
 
 /// The code of the request handler and of the relay. It calls kill_point() at each kill point whose ID is in killPoints.
 QList<CodeLine> serverCode(const Design &design, CodeLanguage language, const QStringList &killPoints = {});
+/// The pragmas of the connection. Empty with the default ones, unless the power is cut.
+QList<CodeLine> durabilityCode(const Experiment &experiment, CodeLanguage language);
 
 } // namespace retrylab

@@ -1,5 +1,6 @@
 #include "export/codegen/savedprogram.h"
 #include "export/codegen/servercode.h"
+#include "export/lecture/scenario.h"
 #include "model/design/designfile.h"
 #include "support/answerfirst.h"
 #include "support/files/atomicwrite.h"
@@ -245,6 +246,22 @@ private Q_SLOTS:
             jobs.append({m_node, {save(folder, QString::number(jobs.size()), everywhere, CodeLanguage::JavaScript)}});
         }
         compareWithLab(jobs);
+    }
+
+    void theEmailServiceDeduplicatesAsInTheLab()
+    {
+        const QTemporaryDir folder;
+        Experiment experiment = findScenario(u"exercise-3-outbox")->experiment();
+        for (const bool deduplicates : {false, true}) {
+            experiment.receiverRecognises = deduplicates;
+            const qsizetype emails = LabTest().run(experiment).latest().mails().size();
+            QCOMPARE(emails, deduplicates ? 1 : 2);
+            QList<Job> jobs{{m_python, {save(folder, "relay", experiment, CodeLanguage::Python)}},
+                            {m_node, {save(folder, "relay", experiment, CodeLanguage::JavaScript)}}};
+            runAll(jobs);
+            for (const Job &job : std::as_const(jobs))
+                QVERIFY2(job.printed.contains(QString("mails %1 ").arg(emails)), qPrintable(job.printed));
+        }
     }
 
     /// Request "a" is killed after its record. Request "c" runs between the record and the job of request "b".

@@ -57,11 +57,12 @@ void CodePanel::make()
 void CodePanel::setExperiment(const Experiment &experiment)
 {
     const bool isOther = experiment.design != m_experiment.design;
-    m_experiment = experiment;
-    if (!isOther)
-        return;
-    m_now = m_crash = {}; // They referred to the previous design.
-    write();
+    const bool hasOtherPragmas = durabilityCode(experiment, m_language) != durabilityCode(m_experiment, m_language);
+m_experiment = experiment;
+if (isOther)
+m_now = m_crash = {}; // They referred to the previous design.
+if (isOther || hasOtherPragmas)
+write();
 }
 
 void CodePanel::setLanguage(CodeLanguage language)
@@ -102,7 +103,7 @@ void CodePanel::write()
 {
     if (!m_code)
         return;
-    m_lines = serverCode(m_experiment.design, m_language);
+    m_lines = durabilityCode(m_experiment, m_language) + serverCode(m_experiment.design, m_language);
     QStringList texts;
     for (const CodeLine &line : std::as_const(m_lines))
         texts << line.text;

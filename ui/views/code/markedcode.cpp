@@ -55,11 +55,24 @@ void MarkedCode::mark(const Lines &now, const Lines &crash)
     m_now = now;
     m_crash = crash;
     colour();
-    const int shown = now.first >= 0 ? now.first : crash.first;
-    if (shown < 0 || hasFocus()) // Do not scroll while the user is reading.
+    scrollToMark();
+}
+
+void MarkedCode::scrollToMark()
+{
+    const Lines &shown = m_now.first >= 0 ? m_now : m_crash;
+    if (shown.first < 0 || hasFocus()) // Do not scroll while the user is reading.
         return;
-    setTextCursor(QTextCursor(document()->findBlockByNumber(shown)));
-    ensureCursorVisible();
+    for (const int line : {std::min(shown.last + 1, document()->blockCount() - 1), shown.first}) {
+        setTextCursor(QTextCursor(document()->findBlockByNumber(line)));
+        ensureCursorVisible();
+    }
+}
+
+void MarkedCode::resizeEvent(QResizeEvent *event)
+{
+    QTextEdit::resizeEvent(event);
+    scrollToMark();
 }
 
 QSize MarkedCode::minimumSizeHint() const
@@ -112,6 +125,7 @@ void MarkedCode::showEvent(QShowEvent *event)
     QTextEdit::showEvent(event);
     if (textCursor().position() == 0)
         verticalScrollBar()->setValue(0);
+scrollToMark();
 }
 
 void MarkedCode::paintEvent(QPaintEvent *event)

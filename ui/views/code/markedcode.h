@@ -26,10 +26,12 @@ public:
 protected:
     void changeEvent(QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
-    void showEvent(QShowEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
+void showEvent(QShowEvent *event) override;
 
 private:
-    void colour();
+    void scrollToMark();
+void colour();
     void indent();
     void fit();
 

@@ -58,6 +58,28 @@ private Q_SLOTS:
         QVERIFY2(marked().isEmpty(), qPrintable(heard()));
     }
 
+    void showsThePragmasOnlyIfTheyMatter()
+    {
+        beginKilled();
+        QVERIFY(!find<MarkedCode>("code")->toPlainText().contains("PRAGMA"));
+        Experiment extra = LabTest::experiment(u"effect-first");
+        extra.file.synchronous = Synchronous::Extra;
+        m_window->view().setExperiment(extra);
+        QVERIFY(find<MarkedCode>("code")->toPlainText().contains("PRAGMA synchronous=EXTRA"));
+    }
+
+    void theKilledLineStaysInViewWhenThePanelShrinks()
+    {
+        MarkedCode code;
+        code.resize(500, 700);
+        code.setCode(QString("line\n").repeated(40));
+        code.mark({}, {24, 25});
+        code.resize(500, 200);
+        code.setFocusPolicy(Qt::NoFocus);
+        code.show();
+        QVERIFY(code.viewport()->rect().contains(code.cursorRect(QTextCursor(code.document()->findBlockByNumber(25)))));
+    }
+
     /// Another design, another language of either kind: the same place in other code.
     void isWrittenAnew()
     {
