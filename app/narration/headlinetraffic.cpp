@@ -66,7 +66,7 @@ QString killCoverageText(const Moment &now)
     if (!run.fault.place)
         return HeadlineText::tr("Only your own kills were tested. Other kill points may fail.");
     if (!run.fault.place.isAnywhere())
-        return HeadlineText::tr("Only one kill point is tested: %1. Others may fail.").arg(killLabel(run));
+        return HeadlineText::tr("Only one kill point is tested: %1. The others are untested.").arg(killLabel(run));
     const int all = run.design.killPointCount() + run.design.relayKillPointCount();
     return now.totals().killPointsHit.size() < all
                ? HeadlineText::tr("Only %1 of %2 kill points have been hit. The others may fail.")

@@ -47,7 +47,7 @@ Text once(const Moment &now, const RequestAssessment &request)
     if (e.wantsMail && e.mails == 0)
         return {HeadlineText::tr("1 request, 1 job. The email is still in the outbox."), {}};
     if (e.wantsMail)
-        return {HeadlineText::tr("1 request, 1 email: sent once."), detail};
+        return {HeadlineText::tr("1 request, 1 email: delivered once."), detail};
     if (!e.wantsCharge && e.items > 1)
         return {HeadlineText::tr("1 request, %1 items: each done once.").arg(e.items), detail};
     if (!e.wantsCharge && now.experiment().design.steps.contains(Step::SetValue))

@@ -3155,7 +3155,7 @@ email</source>
     </message>
     <message>
         <source>processed, ID %1</source>
-        <translation>처리됨(%1번)</translation>
+        <translation>처리됨(번호 %1)</translation>
     </message>
     <message>
         <source>%1; outcome unknown</source>
@@ -4265,10 +4265,6 @@ email</source>
         <translation>요청 1개에 작업 1개, 메일은 아직 아웃박스에 있습니다.</translation>
     </message>
     <message>
-        <source>1 request, 1 email: sent once.</source>
-        <translation>요청 1개에 메일 1통, 한 번만 발송됐습니다.</translation>
-    </message>
-    <message>
         <source>1 request, 1 charge: charged once.</source>
         <translation>요청 1개에 결제 1건, 한 번만 결제됐습니다.</translation>
     </message>
@@ -4670,7 +4666,7 @@ email</source>
     </message>
     <message>
         <source>What is the worst outcome for a request?</source>
-        <translation>요청 가운데 가장 나쁜 결과는 무엇일까요?</translation>
+        <translation>요청에 생기는 최악의 결과는 무엇일까요?</translation>
     </message>
     <message>
         <source>Count only the first request of client %1.</source>
@@ -4841,10 +4837,6 @@ email</source>
         <translation>직접 종료한 경우만 테스트했습니다. 다른 종료 지점에서는 실패할 수 있습니다.</translation>
     </message>
     <message>
-        <source>Only one kill point is tested: %1. Others may fail.</source>
-        <translation>테스트한 종료 지점은 하나뿐입니다(%1). 다른 지점에서는 실패할 수 있습니다.</translation>
-    </message>
-    <message>
         <source>Only %1 of %2 kill points have been hit. The others may fail.</source>
         <translation>종료 지점 %2곳 중 %1곳만 테스트했습니다. 나머지에서는 실패할 수 있습니다.</translation>
     </message>
@@ -4915,6 +4907,14 @@ email</source>
     <message>
         <source>Repeated emails that the receiver discarded: %L1.</source>
         <translation>받는 쪽이 중복 메일 %L1통을 걸러 냈습니다.</translation>
+    </message>
+    <message>
+        <source>Only one kill point is tested: %1. The others are untested.</source>
+        <translation>테스트한 종료 지점은 하나뿐입니다(%1). 다른 지점은 테스트하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>1 request, 1 email: delivered once.</source>
+        <translation>요청 1개에 메일 1통, 한 번만 전달됐습니다.</translation>
     </message>
 </context>
 <context>
@@ -5027,7 +5027,7 @@ email</source>
     </message>
     <message>
         <source>Step %1 of the lecture</source>
-        <translation>강의 %1단계</translation>
+        <translation>강의의 %1번 항목</translation>
     </message>
     <message>
         <source>The tables %1:</source>
@@ -6076,10 +6076,6 @@ email</source>
         <translation>%1, %2</translation>
     </message>
     <message>
-        <source>A power cut is unsafe at %1.</source>
-        <translation>%1에서는 전원 차단에 안전하지 않습니다.</translation>
-    </message>
-    <message>
         <source>The lowest level with no unsafe kill point is %1.</source>
         <translation>모든 종료 지점에서 안전한 가장 낮은 수준은 %1입니다.</translation>
     </message>
@@ -6098,6 +6094,10 @@ email</source>
     <message>
         <source>A kill is unsafe too, and no synchronous level changes that.</source>
         <translation>강제 종료에도 안전하지 않으며, 이는 synchronous 수준과 무관합니다.</translation>
+    </message>
+    <message>
+        <source>In %1 mode, a power cut is unsafe at %2.</source>
+        <translation>%1 모드의 %2에서는 전원 차단에 안전하지 않습니다.</translation>
     </message>
 </context>
 <context>
@@ -8755,7 +8755,7 @@ email</source>
     </message>
     <message>
         <source>The crash leaves %1 and %2.</source>
-        <translation>강제 종료 직후 %1, %2입니다.</translation>
+        <translation>종료 직후 %1, %2입니다.</translation>
     </message>
     <message>
         <source>The database is corrupt.</source>
@@ -9962,6 +9962,10 @@ in progress</source>
     <message>
         <source>The earlier run keeps only its results. To see its steps, run its settings again.</source>
         <translation>이전 실행은 결과만 남아 있습니다. 처리 단계를 보려면 그 설정으로 다시 실행하세요.</translation>
+    </message>
+    <message>
+        <source>Select a request under “After” to see its steps</source>
+        <translation>‘변경 후’의 요청을 선택하면 단계가 보입니다</translation>
     </message>
 </context>
 <context>
@@ -11433,7 +11437,7 @@ in progress</source>
     </message>
     <message>
         <source>Changed: %1. After this run, Page Down returns to the lecture.</source>
-        <translation>바꾼 설정: %1. 이 실행이 끝난 뒤 Page Down을 누르면 강의로 돌아갑니다.</translation>
+        <translation>설정을 바꿨습니다(%1). 이 실행이 끝난 뒤 Page Down을 누르면 강의로 돌아갑니다.</translation>
     </message>
     <message>
         <source>Exit presentation</source>

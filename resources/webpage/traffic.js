@@ -55,5 +55,5 @@ function trafficGrids({traffic, requests, moments}, count, texts, words, selecte
         return null;
     return el('section', {}, el('div', {className: 'grids'}, ...captions.map(grid)),
               el('p', {className: 'legend'}, ...[...texts[legend]].map(code => el('span', {}, cell(code), ` ${nameOf(code)}`)),
-                 el('span', {}, texts[note]), cells.length > 0 && selected < 0 ? el('b', {className: 'hint'}, words.selectRequest) : null));
+                 el('span', {}, texts[note]), cells.length > 0 && selected < 0 ? el('b', {className: 'hint'}, before === undefined ? words.selectRequest : words.selectLaterRequest) : null));
 }

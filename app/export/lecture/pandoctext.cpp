@@ -77,7 +77,7 @@ QString pollOf(const CrashQuestion &question)
     QStringList choices;
     for (const QString &choice : choicesOf(question))
         choices << plainLine(u"○ "_s + choice).replace(u' ', QChar::Nbsp);
-    return (u"**%1** "_s.arg(plainLine(text)) + plainLine(detail)).trimmed() + u"\n\n"_s + choices.join(u' ') + u"\n\n"_s;
+    return (u"**%1** "_s.arg(plainLine(text)) + plainLine(detail)).trimmed() + u"\n\n"_s + choices.join(u" \u00a0\u00a0"_s) + u"\n\n"_s;
 }
 
 } // namespace retrylab

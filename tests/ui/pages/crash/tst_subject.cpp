@@ -280,7 +280,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("detail");
         QTest::newRow("wal") << "one-commit"
-                             << "A power cut is unsafe at OFF and NORMAL."
+                             << "In WAL mode, a power cut is unsafe at OFF and NORMAL."
                              << "The lowest level with no unsafe kill point is FULL.";
         QTest::newRow("kill") << "effect-first"
                               << "A kill is unsafe at 1 of 5 kill points."

@@ -30,7 +30,7 @@ const QList<Phrase> &sentencePhrases()
 {
     using enum Ending;
     static const QList<Phrase> phrases{
-        {R"(^(?!So far).*1 request.*(: (each )?(done|sent|charged) once|still in the outbox))", {Kind::Verdict, Once}},
+        {R"(^(?!So far).*1 request.*(: (each )?(done|delivered|charged) once|still in the outbox))", {Kind::Verdict, Once}},
         {R"(^(Processed once|No effect was duplicated|No duplicate, but|Done once in this|Done once, )(?!.*kill points))",
          {Kind::Verdict, Once}},
         {R"((The|This|Its|'s) (request|message) took effect exactly once)", {Kind::Verdict, Once}},
@@ -85,7 +85,7 @@ const QList<Phrase> &sentencePhrases()
         {R"([Dd]one once at each of the (?<n>\d+) kill points)", {Kind::AllKillPoints}},
 
         {R"(A kill is unsafe at (?<n>\d+) of (?<total>\d+) kill points)", {Kind::GridKills}},
-        {R"(A power cut is unsafe at (?<name>[^.]+)|No kill point is unsafe at any level)", {Kind::GridLevels}},
+        {R"(In \w+ mode, a power cut is unsafe at (?<name>[^.]+)|No kill point is unsafe at any level)", {Kind::GridLevels}},
 
         {R"(even the highest level|A kill is unsafe too|not every case is shown|at \d+ of \d+ (kill )?points|unsafe kill point|kill points tested|is it safe to)",
          {}},
