@@ -4990,6 +4990,10 @@ email</source>
         <source>Two timelines. A: %1. B: %2.</source>
         <translation>타임라인 두 개입니다. A: %1. B: %2.</translation>
     </message>
+    <message>
+        <source>this request</source>
+        <translation>이 요청</translation>
+    </message>
 </context>
 <context>
     <name>LecturePages</name>
@@ -8714,6 +8718,14 @@ email</source>
         <source>When is it safe to retry?</source>
         <translation>언제 재시도해도 안전할까요?</translation>
     </message>
+    <message>
+        <source>Run A: %1</source>
+        <translation>실행 A: %1</translation>
+    </message>
+    <message>
+        <source>The question is about run B</source>
+        <translation>실행 B에 대한 질문입니다</translation>
+    </message>
 </context>
 <context>
     <name>SlideAnswer</name>
@@ -8771,7 +8783,7 @@ email</source>
     </message>
     <message>
         <source>Each request took effect once.</source>
-        <translation>모든 요청이 한 번씩 반영되었습니다.</translation>
+        <translation>요청마다 한 번 반영됐습니다.</translation>
     </message>
     <message>
         <source>At least one request was duplicated.</source>
@@ -8800,6 +8812,14 @@ email</source>
     <message>
         <source>right after the crash</source>
         <translation>강제 종료 직후</translation>
+    </message>
+    <message>
+        <source>Run B: %1</source>
+        <translation>실행 B: %1</translation>
+    </message>
+    <message>
+        <source>After: %1</source>
+        <translation>변경 후: %1</translation>
     </message>
 </context>
 <context>
@@ -13506,10 +13526,6 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>내보내기를 취소했습니다. 바뀐 파일은 없습니다.</translation>
     </message>
     <message>
-        <source>Editable notes (Markdown)…</source>
-        <translation>편집할 수 있는 노트(Markdown)…</translation>
-    </message>
-    <message>
         <source>Figures for a printed column…</source>
         <translation>인쇄물 한 단 너비의 그림…</translation>
     </message>
@@ -13528,6 +13544,10 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>Exported to %1. There, run “pandoc notes.md -o notes.pptx” or “pandoc handout.md -o handout.docx”.</source>
         <translation>내보낸 위치: %1. 그 폴더에서 ‘pandoc notes.md -o notes.pptx’ 또는 ‘pandoc handout.md -o handout.docx’를 실행하세요.</translation>
+    </message>
+    <message>
+        <source>Notes for PowerPoint and Word (Markdown)…</source>
+        <translation>PowerPoint·Word용 노트(Markdown)…</translation>
     </message>
 </context>
 <context>

@@ -133,7 +133,7 @@ function answer(place) {
 
 function headline(texts, words) {
     const {headline: text, detail, tone} = told().moments[shown.at];
-    const side = told().compared ? 'B: ' : '';
+    const side = told().compared && shown.at > 0 ? 'B: ' : '';
     if (isAsking()) {
         const {ask} = told();
         const choices = ask.choices.map((choice, i) => el('button', {type: 'button', className: 'answer', onclick: () => answer(i)}, texts[choice]));
@@ -335,7 +335,8 @@ function drawRun(texts, words) {
     show(parts.traffic, traffic ? trafficGrids(told(), shown.at, texts, words, request, selectRequest) : null);
     const tables = hasTables ? tablesAt(shown.run, shown.at, request).map(one => table(one, words)) : [];
     const [, after] = traffic ? trafficAt(traffic, shown.at).captions : []; // Of a pair, only the later run has rows.
-    show(parts.beside, after ? el('h2', {}, texts[after[0]]) : null, storage(storageAt(told(), shown.at), texts, words), el('div', {className: 'tables'}, ...tables),
+    show(parts.beside, after ? el('h2', {className: 'later-run'}, texts[after[0]]) : null,
+         storage(storageAt(told(), shown.at), texts, words), el('div', {className: 'tables'}, ...tables),
          explanation(request >= 0 && shown.at === last() ? requests[request] : moments[shown.at], texts, words));
     parts.happened.hidden = request < 0 && (!hasTimeline || !!traffic);
     if (traffic)
@@ -373,7 +374,7 @@ function drawComparison(texts, words) {
     };
     if (shown.at === 0)
         drawRails(texts, words);
-    show(parts.comparison, shown.at > 0 ? el('p', {}, texts[difference]) : null, ...sides.map(column));
+    show(parts.comparison, ...shown.at > 0 ? [el('p', {}, texts[difference]), ...sides.map(column)] : []);
     views.forEach((view, i) => view.show(sides[i].at));
 }
 

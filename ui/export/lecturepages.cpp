@@ -47,7 +47,7 @@ QString answerText(const Slide &slide, const SavedRun &run)
 
 QString settingsText(const SavedRun &run)
 {
-    return settingsLine(decidingSettings(run.recording.experiment));
+    return settingsLine(stepSettings(run));
 }
 
 /// The timeline and the tables, as far as the step shows them.
@@ -57,7 +57,8 @@ QList<FigurePart> panelsOf(const SlideOptions &options, const Recording &run)
     if (options.showsTimeline)
         parts << FigurePart::Timeline;
     // The storage layers show the same rows, and the scoreboard of traffic counts them.
-    if (options.showsTables && !(options.showsTimeline && (options.showsStorage || run.experiment.isTraffic())))
+    if (options.showsTables &&
+        !(options.showsTimeline && (options.showsStorage || (run.experiment.isTraffic() && options.request < 0))))
         parts << FigurePart::Tables;
     return parts;
 }
@@ -179,10 +180,9 @@ Figure withOrigin(Figure figure, const SavedRun &run, qsizetype number)
     return figure;
 }
 
-Figure paperFigure(const Recording &run, FigurePart part, qsizetype position)
+Figure paperFigure(const SavedRun &run, FigurePart part, qsizetype position)
 {
-    FigureContent content;
-    content.run = run;
+    FigureContent content = figureContentOf(run);
     content.position = position;
     FigureOptions options = optionsFor({part}, Scheme::Print, FigurePreset::Page);
     options.widthMm = kPaperWidth * 25.4 / 96;
@@ -220,7 +220,7 @@ Document lectureWorksheet(const QList<SavedRun> &runs)
     return paginate(heading, runs, [](PageColumn &item, const Slide &slide, const SavedRun &run) {
         item.addText(slide.caption, {13, 10});
         item.addText(settingsText(run), {11, 4});
-        item.addFigure(paperFigure(run.recording, FigurePart::Rail, 1));
+        item.addFigure(paperFigure(run, FigurePart::Rail, 1));
         item.addText(questionText(slide), {13, 4});
         item.addText(choicesText(slide), {13, 1});
         item.addWritingLine(LecturePagesText::tr("Explain why."));
@@ -240,9 +240,12 @@ Document lectureAnswerKey(const QList<SavedRun> &runs)
         item.addText(slide.conclusion, {13, 10});
         const bool isTraffic = run.recording.experiment.isTraffic(); // Its tables would fill a page.
         const SlideAnswer answer = slideAnswerOf(run);
+        if (run.comparedRun)
+            item.addFigure(figureOfPicture(SlidePicture::ofAnswer(run, answer, Scheme::Print, {kPaperWidth, 380}), kPaperWidth,
+                                           Scheme::Print));
         if (!answer.momentName.isEmpty())
             item.addText(LecturePagesText::tr("The tables %1:").arg(answer.momentName), {11, 1});
-        item.addFigure(paperFigure(run.recording, isTraffic ? FigurePart::Timeline : FigurePart::Tables, answer.position));
+        item.addFigure(paperFigure(run, isTraffic ? FigurePart::Timeline : FigurePart::Tables, answer.position));
     });
 }
 
@@ -261,15 +264,17 @@ Figure notesFigure(const SavedRun &run, qsizetype number, NotesFigure which, Sch
 {
     if (which == NotesFigure::Question || which == NotesFigure::Answer) {
         SlidePicture picture = which == NotesFigure::Question
-                                   ? SlidePicture::ofQuestion(run, scheme, kHalfSlideSize,
-                                                              decidingSettings(run.recording.experiment))
+                                   ? SlidePicture::ofQuestion(run, scheme, kHalfSlideSize, stepSettings(run))
                                    : SlidePicture::ofAnswer(run, slideAnswerOf(run), scheme, kHalfSlideSize);
         return withOrigin(figureOfPicture(std::move(picture), kHalfSlideSize.width(), scheme), run, number);
     }
     const FigurePart part = which == NotesFigure::Steps      ? FigurePart::Rail
                             : which == NotesFigure::Timeline ? FigurePart::Timeline
                                                              : FigurePart::Layers;
-    return withOrigin({figureContentOf(run), optionsFor({part}, scheme, preset)}, run, number);
+    FigureOptions options = optionsFor({part}, scheme, preset);
+    if (run.comparedRun && part == FigurePart::Timeline && preset == FigurePreset::Page)
+        options.widthMm = 220; // Two usual runs then do not wrap. Pandoc scales the picture to the page.
+    return withOrigin({figureContentOf(run), options}, run, number);
 }
 
 } // namespace retrylab

@@ -64,9 +64,10 @@ SlidePicture SlidePicture::ofAnswer(const SavedRun &run, const SlideAnswer &answ
 void SlidePicture::addEvidence(const SavedRun &run, const Slide &slide, const Moment &moment, const QString &momentName)
 {
     const SlideOptions &options = slide.options;
+    const bool isTraffic = moment.experiment().isTraffic();
     // The storage layers show the same rows, and the grids of traffic count them.
     const bool hasTables = options.showsTables &&
-                           !(options.showsTimeline && (options.showsStorage || moment.experiment().isTraffic()));
+                           !(options.showsTimeline && (options.showsStorage || (isTraffic && options.request < 0)));
     if (options.showsStorage || !(options.showsTimeline || hasTables)) {
         const bool isAlone = isNarrow() || !(options.showsTimeline || hasTables);
         const QRectF whole = m_free;
@@ -79,10 +80,11 @@ void SlidePicture::addEvidence(const SavedRun &run, const Slide &slide, const Mo
     }
     if (hasTables) {
         constexpr int maxRows = 4;
+        const int request = isTraffic ? options.request : -1;
         std::vector<std::unique_ptr<FigureBlock>> tables;
         for (const ShownTable::Which which : tablesAskedAbout(slide, moment))
-            tables.push_back(makeRunTableBlock(m_look, which, moment, {maxRows, -1, momentName, !isNarrow()}));
-        const bool isLow = isNarrow() && tables.size() == 2 && moment.counts().jobs <= 2; // They fit side by side.
+            tables.push_back(makeRunTableBlock(m_look, which, moment, {maxRows, request, momentName, !isNarrow()}));
+        const bool isLow = isNarrow() && tables.size() == 2 && (isTraffic || moment.counts().jobs <= 2); // They fit side by side.
         addBlock(std::make_shared<RowBlock>(m_look, std::move(tables)), options.showsTimeline ? Qt::BottomEdge : Qt::TopEdge,
                  !options.showsTimeline ? 1
                  : isLow                ? 0.25
@@ -111,7 +113,8 @@ void SlidePicture::addBlock(const std::shared_ptr<FigureBlock> &block, Qt::Edge 
 
 void SlidePicture::addLabel(const QString &text, Qt::Edge edge, TextBlock::Rank rank, qreal share)
 {
-    addBlock(std::make_shared<TextBlock>(m_look, text, rank), edge, share, kSlideLabelScale);
+    addBlock(std::make_shared<TextBlock>(m_look, text, rank), edge, share,
+             isNarrow() && rank == TextBlock::Rank::Heading ? 1 : kSlideLabelScale);
 }
 
 void SlidePicture::addSteps(const Recording &run)

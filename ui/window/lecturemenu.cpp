@@ -43,7 +43,7 @@ LectureMenu::LectureMenu(QWidget *window, RunFiles &files, QString workerProgram
     addMenu(m_export);
     add(*m_export, u"exportSlides"_s, {}, QT_TR_NOOP("Slides (PDF)…"),
         QT_TR_NOOP("16:9 slides, with a question and an answer for each run"), [this] { exportAs(u"slides"_s); });
-    add(*m_export, u"exportNotes"_s, {}, QT_TR_NOOP("Editable notes (Markdown)…"),
+    add(*m_export, u"exportNotes"_s, {}, QT_TR_NOOP("Notes for PowerPoint and Word (Markdown)…"),
         QT_TR_NOOP("A folder of Markdown and figures, which Pandoc converts to PowerPoint, Word or Beamer"),
         [this] { exportAs(u"notes"_s); });
     add(*m_export, u"exportWorksheet"_s, {}, QT_TR_NOOP("Worksheet and answer key (PDF)…"), QT_TR_NOOP("Two files for printing"),

@@ -1,7 +1,6 @@
 #include "export/lecture/lecturehandout.h"
 
 #include "export/lecture/pandoctext.h"
-#include "export/lecture/settingstext.h"
 #include "export/lecture/slideanswer.h"
 #include "export/lecture/trafficcaption.h"
 #include "export/sheet/labsheets.h"
@@ -52,13 +51,13 @@ QString scoreTable(const QList<TrafficSummary> &runs)
 
 QString handoutTables(const SavedRun &run, const SlideOptions &options, const SlideAnswer &answer)
 {
-    if (run.recording.experiment.isTraffic())
-        return scoreTable(withBaseline(run.recording.baseline, summarizeTraffic(answer.moment)));
-    if (!options.showsTables || answer.moment.verdict() == Verdict::Corrupt)
-        return {};
-    QString markdown;
-    for (const Sheet &sheet : tableSheets(answer.moment)) {
-        const QString name = answer.momentName.isEmpty() ? sheet.name : u"%1 (%2)"_s.arg(sheet.name, answer.momentName);
+    const bool isTraffic = run.recording.experiment.isTraffic();
+    QString markdown = isTraffic ? scoreTable(withBaseline(run.recording.baseline, summarizeTraffic(answer.moment))) : QString();
+    if (!options.showsTables || answer.moment.verdict() == Verdict::Corrupt || (isTraffic && options.request < 0))
+        return markdown;
+    const QString scope = isTraffic ? HandoutText::tr("this request") : answer.momentName;
+    for (const Sheet &sheet : tableSheets(answer.moment, isTraffic ? options.request : -1)) {
+        const QString name = scope.isEmpty() ? sheet.name : u"%1 (%2)"_s.arg(sheet.name, scope);
         const QString count = plainLine(HandoutText::tr("Rows in %1: %2").arg(name).arg(sheet.rows.size()));
         // A caption before its table would be taken for that of the previous table.
         markdown += sheet.rows.isEmpty() ? u"*%1*\n\n"_s.arg(count) : tableOf(sheet) + u"Table: %1\n\n"_s.arg(count);
@@ -68,7 +67,7 @@ QString handoutTables(const SavedRun &run, const SlideOptions &options, const Sl
 
 QString handoutRun(const SavedRun &run, const Slide &slide, const std::function<QString(NotesFigure)> &image)
 {
-    QString markdown = paragraphsOf(decidingSettings(run.recording.experiment).join(u" · "_s)) + image(NotesFigure::Steps);
+    QString markdown = paragraphsOf(stepSettings(run).join(u" · "_s)) + image(NotesFigure::Steps);
     if (slide.prediction)
         markdown += pollOf(*slide.prediction);
     const SlideAnswer answer = slideAnswerOf(run);
@@ -80,7 +79,7 @@ QString handoutRun(const SavedRun &run, const Slide &slide, const std::function<
     if (run.comparedRun && slide.options.showsTables) {
         const SavedRun first{.recording = *run.comparedRun, .options = slide.options};
         const auto label = [](int side, const Recording &of) {
-            return u"**%1: %2**\n\n"_s.arg(TraceAlignment::nameOf(side), plainLine(nameOf(of)));
+            return u"### %1: %2\n\n"_s.arg(TraceAlignment::nameOf(side), plainLine(nameOf(of)));
         };
         markdown += label(0, first.recording) + handoutTables(first, slide.options, slideAnswerOf(first)) +
                     label(1, run.recording);

@@ -4,7 +4,7 @@
 
 namespace retrylab {
 
-/// A lecture as a Markdown document for Word, in the current language: one section for each step, with every table as text.
+/// A lecture as a Markdown document for Word, in the current language: one section for each step, with its tables as text.
 QString lectureHandout(const QList<SavedRun> &runs, const NotesFigureSource &figureFile);
 
 } // namespace retrylab

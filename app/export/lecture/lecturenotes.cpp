@@ -71,10 +71,10 @@ QString textSlides(qsizetype index, const QString &title, const QString &text)
     return markdown + paragraphsOf(page);
 }
 
-QString textBesidePicture(const QString &text, const QString &picture)
+QString textBesidePicture(const QString &text, const QString &picture, bool needsRoom = false)
 {
-    if (text.isEmpty() || !kHalfSlideBox.holds(QString(text).remove(u'*').remove(u'\\')))
-        return text + picture; // Pandoc then chooses a layout with smaller text.
+    if (needsRoom || text.isEmpty() || !kHalfSlideBox.holds(QString(text).remove(u'*').remove(u'\\')))
+        return text + picture; // Pandoc then chooses a layout with smaller text and a larger picture.
     return u":::: columns\n::: {.column width=40%}\n\n"_s + text + u":::\n::: {.column width=58%}\n\n"_s + picture +
            u":::\n::::\n\n"_s;
 }
@@ -97,8 +97,9 @@ QString lectureNotes(const QList<SavedRun> &runs, const NotesFigureSource &figur
         const QString question = paragraphsOf(slide.caption) + (slide.prediction ? pollOf(*slide.prediction) : QString());
         markdown += stepHeading(i, title) + textBesidePicture(question, picture(NotesFigure::Question));
         const SlideAnswer answer = slideAnswerOf(runs[i]);
-        markdown += stepHeading(i, answer.title) +
-                    textBesidePicture(paragraphsOf(answer.explanation), picture(NotesFigure::Answer));
+        markdown += stepHeading(i, answer.title) + textBesidePicture(paragraphsOf(answer.explanation),
+                                                                     picture(NotesFigure::Answer),
+                                                                     runs[i].comparedRun.has_value());
     }
     return markdown;
 }

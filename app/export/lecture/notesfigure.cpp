@@ -1,6 +1,5 @@
 #include "export/lecture/notesfigure.h"
 
-#include "export/lecture/settingstext.h"
 #include "export/lecture/slideanswer.h"
 #include "narration/keymoments.h"
 #include "narration/storagelayers.h"
@@ -63,7 +62,7 @@ QString alternativeTextOf(const SavedRun &run, NotesFigure which)
     if (which == NotesFigure::Steps)
         return stepsDescription(experiment);
     if (which == NotesFigure::Question)
-        return stepsDescription(experiment) + u' ' + decidingSettings(experiment).join(u"; "_s);
+        return stepsDescription(experiment) + u' ' + stepSettings(run).join(u"; "_s);
     if (run.comparedRun && which != NotesFigure::Storage)
         return NotesFigureText::tr("Two timelines. A: %1. B: %2.").arg(labelOf(*run.comparedRun), labelOf(run.recording));
     const bool isStorage = which == NotesFigure::Storage || (which == NotesFigure::Answer && slideOptions(run).showsStorage);

@@ -74,10 +74,14 @@ QString stepHeading(qsizetype index, const QString &title)
 QString pollOf(const CrashQuestion &question)
 {
     const auto [text, detail] = wordsOf(question);
-    QStringList choices;
-    for (const QString &choice : choicesOf(question))
-        choices << plainLine(u"○ "_s + choice).replace(u' ', QChar::Nbsp);
-    return (u"**%1** "_s.arg(plainLine(text)) + plainLine(detail)).trimmed() + u"\n\n"_s + choices.join(u" \u00a0\u00a0"_s) + u"\n\n"_s;
+    QString markdown = (u"**%1** "_s.arg(plainLine(text)) + plainLine(detail)).trimmed() + u"\n\n"_s;
+    const QStringList choices = choicesOf(question);
+    const qsizetype perLine = choices.size() == 4 ? 2 : 3; // More would wrap in a column of a slide.
+    for (qsizetype i = 0; i < choices.size(); ++i) {
+        markdown += plainLine(u"○ "_s + choices[i]);
+        markdown += i + 1 == choices.size() ? u"\n\n"_s : (i + 1) % perLine == 0 ? u"\\\n"_s : u" \u00a0\u00a0"_s;
+    }
+    return markdown;
 }
 
 } // namespace retrylab

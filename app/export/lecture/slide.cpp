@@ -1,6 +1,7 @@
 #include "export/lecture/slide.h"
 
 #include "export/lecture/scenario.h"
+#include "export/lecture/settingstext.h"
 #include "model/history/runfacts.h"
 #include "model/history/timeline.h"
 #include "narration/keymoments.h"
@@ -173,6 +174,21 @@ Slide printedSlideOf(const SavedRun &run)
         timeline.append(event);
     slide.conclusion = headlineAt(timeline, timeline.events().size(), timeline.latest()).whole();
     return slide;
+}
+
+QStringList stepSettings(const SavedRun &run)
+{
+    QStringList lines;
+    if (const auto &other = run.comparedRun) {
+        lines << SlideText::tr("Run A: %1").arg(inOneLine(other->experiment.design.title()));
+        const QStringList own = decidingSettings(run.recording.experiment);
+        for (const QString &setting : decidingSettings(other->experiment).sliced(1)) {
+            if (!own.contains(setting))
+                lines << setting;
+        }
+        lines << SlideText::tr("The question is about run B");
+    }
+    return lines + decidingSettings(run.recording.experiment);
 }
 
 QString markedTitle(const QString &title, const SlideOptions &options)

@@ -2,7 +2,6 @@
 
 #include "model/history/masked.h"
 #include "narration/prediction.h"
-#include "narration/tracealignment.h"
 
 #include <QCoreApplication>
 
@@ -98,7 +97,9 @@ SlideAnswer slideAnswerOf(const SavedRun &run)
     if (answer.explanation.startsWith(answer.title))
         answer.explanation = answer.explanation.sliced(answer.title.size()).trimmed();
     if (run.comparedRun)
-        answer.title = u"%1: %2"_s.arg(TraceAlignment::nameOf(1), answer.title);
+        answer.title = SlideAnswerText::tr("Run B: %1").arg(answer.title);
+    else if (run.recording.baseline)
+        answer.title = SlideAnswerText::tr("After: %1").arg(answer.title);
     const bool isAboutCrash = slide.prediction && slide.prediction->topic == CrashQuestion::Topic::RowsAfterCrash;
     if (const qsizetype crash = isAboutCrash ? positionAfterCrash(timeline) : 0; crash > 0) {
         answer.position = crash;

@@ -95,21 +95,25 @@ QString countsText(const std::optional<Counts> &counts)
     return counts ? QStringLiteral("(%1, %2)").arg(counts->jobs).arg(counts->records) : QStringLiteral("–");
 }
 
-QList<Sheet> tableSheets(const Moment &moment)
+QList<Sheet> tableSheets(const Moment &moment, int request)
 {
+    const auto add = [&](Sheet &sheet, const Origin &origin, const QVariantList &row) {
+        if (request < 0 || (origin.hasKey() && moment.assessment().indexOf({origin.scope, origin.rid, {}}) == request))
+            sheet.rows.append(row);
+    };
     const bool haveKeys = moment.hasKeyedJobs();
     Sheet jobs = haveKeys ? fileSheet("jobs", {"id", "payload", "scope", "rid"}) : fileSheet("jobs", {"id", "payload"});
     Sheet requests = fileSheet("requests", {"scope", "rid", "payload", "result"});
     Sheet outbox = fileSheet("outbox", {"id", "recipient", "text", "sent_at"});
     const auto addJob = [&](const JobRow &row, const Origin &origin, bool isCommitted) {
-        jobs.rows.append(QVariantList{row.id, row.payload} + (haveKeys ? QVariantList{row.scope, row.rid} : QVariantList())
+        add(jobs, origin, QVariantList{row.id, row.payload} + (haveKeys ? QVariantList{row.scope, row.rid} : QVariantList())
                          + fileCells(origin, isCommitted));
     };
     const auto addRecord = [&](const RecordRow &row, const Origin &origin, bool isCommitted) {
-        requests.rows.append(QVariantList{row.scope, row.rid, row.payload, number(row.result)} + fileCells(origin, isCommitted));
+        add(requests, origin, QVariantList{row.scope, row.rid, row.payload, number(row.result)} + fileCells(origin, isCommitted));
     };
     const auto addMessage = [&](const OutboxRow &row, const Origin &origin, bool isCommitted) {
-        outbox.rows.append(QVariantList{row.id, row.recipient, row.text, number(row.sentAt)} + fileCells(origin, isCommitted));
+        add(outbox, origin, QVariantList{row.id, row.recipient, row.text, number(row.sentAt)} + fileCells(origin, isCommitted));
     };
     for (const Moment::Job &job : moment.jobs())
         addJob(job.row, job.origin, true);
@@ -133,14 +137,14 @@ QList<Sheet> tableSheets(const Moment &moment)
     if (moment.wantsMail()) {
         sheets << tableSheet("mails", {"id", "number", "recipient", "text"});
         for (const Moment::Mail &mail : moment.mails()) {
-            sheets.last().rows.append(QVariantList{mail.row.id, mail.row.number, mail.row.recipient, mail.row.text}
+            add(sheets.last(), mail.origin, QVariantList{mail.row.id, mail.row.number, mail.row.recipient, mail.row.text}
                                       + originCells(mail.origin));
         }
     }
     if (moment.wantsCharge()) {
         sheets << tableSheet("charges", {"id", "key", "reference", "refunded"});
         for (const Moment::Charge &charge : moment.charges()) {
-            sheets.last().rows.append(QVariantList{charge.row.id, charge.row.key, charge.row.reference, int(charge.row.refunded)}
+            add(sheets.last(), charge.origin, QVariantList{charge.row.id, charge.row.key, charge.row.reference, int(charge.row.refunded)}
                                       + originCells(charge.origin));
         }
     }

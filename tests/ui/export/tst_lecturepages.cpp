@@ -1,4 +1,5 @@
 #include "export/lecture/chapterlecture.h"
+#include "export/lecture/lecturehandout.h"
 #include "export/lecture/slide.h"
 #include "export/lecture/slideanswer.h"
 #include "export/lecturepages.h"
@@ -181,6 +182,7 @@ private Q_SLOTS:
         QList<OfficePart> slides;
         for (int i = 1; QFile::exists(m_folder.filePath(QString("all/pptx/ppt/slides/slide%1.xml").arg(i))); ++i)
             slides << OfficePart(read(QString("all/pptx/ppt/slides/slide%1.xml").arg(i)));
+        QCOMPARE(slides.size(), 2 * steps.size() - std::ranges::count_if(steps, &SavedRun::isText));
         QVERIFY(slides.size() <= 65);
         const OfficePart word(read("all/docx/word/document.xml"));
         for (qsizetype i = 1; i < steps.size(); ++i) {
@@ -216,6 +218,20 @@ private Q_SLOTS:
         const Document key = lectureAnswerKey({*traffic});
         QCOMPARE(key.pages.size(), 1);
         QVERIFY2(textOf(key).contains("3duplicated") && !textOf(key).contains("payload"), qPrintable(textOf(key)));
+    }
+
+    void everyHandoutKeepsTheComparisonAndTheSelectedRequest()
+    {
+        SavedRun pair = m_own[2], traffic = *std::ranges::find(m_chapter, QString("traffic-duplicates"), &SavedRun::scenario);
+        pair.comparedRun = m_own[1].recording;
+        traffic.options = SlideOptions{.request = 12};
+        QVERIFY(textOf(lectureWorksheet({pair})).contains("RunA:effectfirst"));
+        for (const QString &text :
+             {textOf(lectureSlides({pair, traffic}, Scheme::Light)), textOf(lectureAnswerKey({pair, traffic}))})
+            QVERIFY2(text.contains("Firstdifference") && text.contains("order-13"), qPrintable(text));
+        const QString handout = lectureHandout({pair, traffic}, [](qsizetype, NotesFigure) { return QString("a.png"); });
+        for (const char *table : {"Rows in jobs: 2", "Rows in jobs: 1", "Rows in jobs (this request): 3"})
+            QVERIFY2(handout.contains(table), table);
     }
 
     void theAnswersOfTheChapterVary()

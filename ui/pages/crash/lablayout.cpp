@@ -16,7 +16,6 @@
 #include "views/steps/fileopstrip.h"
 #include "views/tables/matrixpanel.h"
 #include "widgets/card.h"
-#include "widgets/reservedplace.h"
 
 #include <QBoxLayout>
 #include <QDataStream>
@@ -45,6 +44,14 @@ QVBoxLayout *makeColumnLayout(QWidget &column)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(kPageSpacing);
     return layout;
+}
+
+/// What the widget takes in the layout when it is shown.
+int rowHeight(const QWidget &widget, const QVBoxLayout &layout)
+{
+    const int wanted = widget.hasHeightForWidth() ? widget.heightForWidth(layout.contentsRect().width())
+                                                  : widget.sizeHint().height();
+    return std::clamp(wanted, widget.minimumHeight(), widget.maximumHeight()) + layout.spacing();
 }
 
 /// The lecture and the other settings share it, so that opening both takes no more width than opening one.
@@ -316,9 +323,8 @@ void LabLayout::updateVisibility()
                           (showsMore || m_isRunListOpen));
 
     // The list of steps must not move when another step is selected.
-    const bool showsList = m_isRunListOpen && !m_sidebar->isHidden();
-    reservePlace(*m_panels.headline, showsList);
-    reservePlace(*m_panels.choices, showsList);
+    const int header = rowHeight(*m_panels.headline, *m_outer) + rowHeight(*m_panels.choices, *m_outer);
+    m_sidebar->layout()->setContentsMargins(0, showsRun ? 0 : header, 0, 0);
 
     const auto isOpen = [this](PanelToggles::Panel panel) { return !m_isPresenting && m_toggles.isOpen(panel); };
     m_panels.why->setOpen(m_toggles.isOpen(PanelToggles::Explanation));

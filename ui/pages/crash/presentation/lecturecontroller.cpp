@@ -347,7 +347,7 @@ void LectureController::showCaption(const Slide &slide)
         connect(m_caption, &CaptionBar::moveWanted, this, &LectureController::moveWanted);
         connect(m_caption, &CaptionBar::jumpWanted, this, [this](int index) { m_list->start(index); });
     }
-    const bool showsSettings = count > 0 && !showsText();
+    const bool showsSettings = count > 0 && !showsText() && !m_comparisons.showsStep();
     m_caption->setText(text, isConcluded);
     m_caption->setTitle(markedTitle(slide.title, slide.options));
     m_caption->setSettings(showsSettings ? std::optional(m_playback.timeline().experiment()) : std::nullopt);

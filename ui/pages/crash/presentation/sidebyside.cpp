@@ -20,10 +20,10 @@ namespace retrylab {
 
 namespace {
 // Heights in lines of text.
-constexpr qreal kTables = 7;                       ///< Title, header and three rows, so that a third job is visible.
-constexpr qreal kLanes = 10.6;                     ///< One timeline.
-constexpr qreal kRest = 13, kRestPresenting = 5.5; ///< The rest of the window: menus, tabs and slider.
-constexpr qreal kStepTexts = 8;                    ///< The title and caption of a lecture's step.
+constexpr qreal kTables = 7;                              ///< Title, header and three rows, so that a third job is visible.
+constexpr qreal kLanes = 10.6;                            ///< One timeline.
+constexpr qreal kRest = 13, kRestPresenting = 5.5;        ///< The rest of the window: menus, tabs and slider.
+constexpr qreal kStepTexts = 3, kStepTextsPresenting = 8; ///< The title and caption of a lecture's step.
 } // namespace
 
 SideBySide::SideBySide(QWidget *parent)
@@ -184,7 +184,9 @@ void SideBySide::fit()
 {
     const int em = fontMetrics().height(), head = std::clamp(window()->height() / 15, 44, 110);
     const qreal room = window()->height() - 2 * head -
-                       em * ((m_presenting ? kRestPresenting : kRest) + (m_isStep ? kStepTexts : 0));
+                       em * ((m_presenting ? kRestPresenting : kRest) + (!m_isStep      ? 0
+                                                                         : m_presenting ? kStepTextsPresenting
+                                                                                        : kStepTexts));
     m_add->setVisible(!m_isStep && !m_presenting);
     m_back->setVisible(!m_isStep || !m_presenting);
     m_rewind->setVisible(!m_isStep || !m_presenting);
