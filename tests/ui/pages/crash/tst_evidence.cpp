@@ -81,7 +81,7 @@ private Q_SLOTS:
         run();
         QTRY_COMPARE_WITH_TIMEOUT(nextStep(), "Try the fix", 120'000);
         trigger("compareLevels");
-        QTRY_VERIFY_WITH_TIMEOUT(label("headlineText").startsWith("A power cut is unsafe"), 120'000);
+        QTRY_VERIFY_WITH_TIMEOUT(label("headlineText").contains("mode, a power cut is unsafe"), 120'000);
     }
 
     void aSweepOfTrafficSaysThatItIsReduced()
