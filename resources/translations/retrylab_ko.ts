@@ -5037,6 +5037,10 @@ email</source>
         <source>The tables %1:</source>
         <translation>%1의 테이블:</translation>
     </message>
+    <message>
+        <source>%1 (run B)</source>
+        <translation>%1 (실행 B)</translation>
+    </message>
 </context>
 <context>
     <name>Lesson</name>

@@ -10,6 +10,7 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QContextMenuEvent>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -31,7 +32,7 @@ template<typename Editor>
 bool copyFromEditor(QWidget *widget)
 {
     auto *editor = qobject_cast<Editor *>(widget);
-    if (!editor || (editor->isReadOnly() && !editor->textCursor().hasSelection()))
+    if (!editor || !editor->textCursor().hasSelection())
         return false;
     editor->copy();
     return true;
@@ -63,11 +64,17 @@ CopyController::CopyController(QWidget *window)
     m_copy->setAutoRepeat(false);
     window->addAction(m_copy);
     window->installEventFilter(this);
+    connect(qApp, &QApplication::focusChanged, this, [this](QWidget *, QWidget *now) {
+        if (qobject_cast<QPlainTextEdit *>(now) && now->window() == m_window)
+            now->installEventFilter(this);
+    });
 }
 
 /// The window receives the context menu events that its widgets ignore.
 bool CopyController::eventFilter(QObject *watched, QEvent *event)
 {
+    if (watched != m_window) // An editor would take the shortcut even with nothing selected.
+        return event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent *>(event)->matches(QKeySequence::Copy);
     if (event->type() == QEvent::LanguageChange)
         m_actions.retranslate();
     if (event->type() == QEvent::ContextMenu && showMenu(*static_cast<QContextMenuEvent *>(event))) {

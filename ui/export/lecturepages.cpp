@@ -42,7 +42,8 @@ QString choicesText(const Slide &slide)
 
 QString answerText(const Slide &slide, const SavedRun &run)
 {
-    return LecturePagesText::tr("Answer: %1").arg(resultText(*slide.prediction, endOf(run.recording)));
+    const QString text = LecturePagesText::tr("Answer: %1").arg(resultText(*slide.prediction, endOf(run.recording)));
+    return run.comparedRun ? LecturePagesText::tr("%1 (run B)").arg(text) : text;
 }
 
 QString settingsText(const SavedRun &run)

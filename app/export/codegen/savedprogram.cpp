@@ -91,7 +91,7 @@ Result<QString> savedProgram(const Experiment &experiment, CodeLanguage language
                  (hasAge ? QStringLiteral(", 0") : QString()) + (code.needs("version") ? QStringLiteral(", \"\"") : QString()));
     code.set("start", code.needs("clock") ? QStringLiteral(", 0") : QString());
     code.set("requests", requestsTable(code));
-code.set("messageid", experiment.receiverRecognises ? QStringLiteral("INTEGER UNIQUE") : QStringLiteral("INTEGER"));
+    code.set("messageid", experiment.receiverRecognises ? QStringLiteral("INTEGER UNIQUE") : QStringLiteral("INTEGER"));
     code.set("experiment", CodeText::tr("The experiment"));
     code.set("outside", CodeText::tr("External services: a ROLLBACK on the server cannot undo their effects."));
     code.set("gap", CodeText::tr("Kill point: if selected, the worker reports it and waits to be killed."));

@@ -353,8 +353,8 @@ void ServerWriter::writeStep(Step step)
               {}, QueryResult::Row);
         return open(either("if message:", "if (message) {"));
     case Step::SendMessage:
-        return addStatement(
-            either("send_email(message[\"recipient\"], message[\"text\"], message_id=message[\"id\"])", "sendEmail(message.recipient, message.text, message.id)"));
+        return addStatement(either("send_email(message[\"recipient\"], message[\"text\"], message_id=message[\"id\"])",
+                                   "sendEmail(message.recipient, message.text, message.id)"));
     case Step::MarkSent:
         return query("", "UPDATE outbox SET sent_at=CURRENT_TIMESTAMP WHERE id=?", either("message[\"id\"]", "message.id"));
     }
@@ -389,8 +389,11 @@ QList<CodeLine> durabilityCode(const Experiment &experiment, CodeLanguage langua
     const auto &file = experiment.file, usual = Experiment().file;
     if (!experiment.fault.cutsPower() && file.journal == usual.journal && file.synchronous == usual.synchronous)
         return {};
-    const QString pragma = language == CodeLanguage::Python ? QStringLiteral("db.execute(\"PRAGMA %1=%2\")") : QStringLiteral("db.exec(\"PRAGMA %1=%2\");");
-    return {{pragma.arg(u"journal_mode", journalWord(file.journal))}, {pragma.arg(u"synchronous", synchronousWord(file.synchronous))}, {}};
+    const QString pragma = language == CodeLanguage::Python ? QStringLiteral("db.execute(\"PRAGMA %1=%2\")")
+                                                            : QStringLiteral("db.exec(\"PRAGMA %1=%2\");");
+    return {{pragma.arg(u"journal_mode", journalWord(file.journal))},
+            {pragma.arg(u"synchronous", synchronousWord(file.synchronous))},
+            {}};
 }
 
 } // namespace retrylab

@@ -178,17 +178,12 @@ Slide printedSlideOf(const SavedRun &run)
 
 QStringList stepSettings(const SavedRun &run)
 {
-    QStringList lines;
+    QStringList lines = decidingSettings(run.recording.experiment);
     if (const auto &other = run.comparedRun) {
-        lines << SlideText::tr("Run A: %1").arg(inOneLine(other->experiment.design.title()));
-        const QStringList own = decidingSettings(run.recording.experiment);
-        for (const QString &setting : decidingSettings(other->experiment).sliced(1)) {
-            if (!own.contains(setting))
-                lines << setting;
-        }
-        lines << SlideText::tr("The question is about run B");
+        lines.prepend(SlideText::tr("The question is about run B"));
+        lines << SlideText::tr("Run A: %1").arg(nameOf(*other));
     }
-    return lines + decidingSettings(run.recording.experiment);
+    return lines;
 }
 
 QString markedTitle(const QString &title, const SlideOptions &options)

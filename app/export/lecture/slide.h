@@ -28,7 +28,7 @@ Slide printedSlideOf(const SavedRun &run);
 /// The same as slideOf(run).title and slideOf(run).options, but faster.
 QString slideTitle(const SavedRun &run);
 SlideOptions slideOptions(const SavedRun &run);
-/// decidingSettings(), after the names of both runs if the step is a comparison.
+/// decidingSettings(), with the names of both runs if the step is a comparison.
 QStringList stepSettings(const SavedRun &run);
 /// The title with a note if the step is optional.
 QString markedTitle(const QString &title, const SlideOptions &options);

@@ -342,7 +342,7 @@ QJsonObject pageData(const QList<SavedRun> &runs)
         {QStringLiteral("dark"), WebPageText::tr("Dark")},
         {QStringLiteral("light"), WebPageText::tr("Light")},
         {QStringLiteral("selectRequest"), TimelineText::tr("Select a request to see its steps")},
-{QStringLiteral("selectLaterRequest"), TimelineText::tr("Select a request under “After” to see its steps")},
+        {QStringLiteral("selectLaterRequest"), TimelineText::tr("Select a request under “After” to see its steps")},
         {QStringLiteral("allRequests"), TimelineText::tr("‹ All requests")},
         {QStringLiteral("counts"), TimelineText::tr("jobs %1 · records %2")},
         {QStringLiteral("change"), TimelineText::tr("%1; now %2")},

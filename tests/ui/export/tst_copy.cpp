@@ -13,6 +13,8 @@
 #include <QClipboard>
 #include <QListWidget>
 #include <QMimeData>
+#include <QPlainTextEdit>
+#include <QPushButton>
 #include <QStatusBar>
 #include <QTableWidget>
 
@@ -124,6 +126,14 @@ private Q_SLOTS:
         find<QTextEdit>("why")->selectAll();
         QVERIFY(pressCopy(find<QTextEdit>("why")).isNull());
         QCOMPARE(copied().text(), label("why"));
+        {
+            QPlainTextEdit editor("code", &m_window->view());
+            editor.show();
+            QVERIFY(!pressCopy(&editor).isNull());
+            editor.selectAll();
+            QVERIFY(pressCopy(&editor).isNull());
+            QCOMPARE(copied().text(), "code");
+        }
 
         QVERIFY(rightClick(find<QTableView>("requests")->viewport(), 1).contains(find<QAction>("deleteRecords")));
         QVERIFY(copied().text().contains("\trid\t") && !copied().hasImage());

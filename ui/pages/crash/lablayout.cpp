@@ -323,6 +323,7 @@ void LabLayout::updateVisibility()
                           (showsMore || m_isRunListOpen));
 
     // The list of steps must not move when another step is selected.
+    m_panels.choices->reserveNoticeRow(m_isRunListOpen && !m_isPresenting);
     const int header = rowHeight(*m_panels.headline, *m_outer) + rowHeight(*m_panels.choices, *m_outer);
     m_sidebar->layout()->setContentsMargins(0, showsRun ? 0 : header, 0, 0);
 

@@ -58,11 +58,11 @@ void CodePanel::setExperiment(const Experiment &experiment)
 {
     const bool isOther = experiment.design != m_experiment.design;
     const bool hasOtherPragmas = durabilityCode(experiment, m_language) != durabilityCode(m_experiment, m_language);
-m_experiment = experiment;
-if (isOther)
-m_now = m_crash = {}; // They referred to the previous design.
-if (isOther || hasOtherPragmas)
-write();
+    m_experiment = experiment;
+    if (isOther)
+        m_now = m_crash = {}; // They referred to the previous design.
+    if (isOther || hasOtherPragmas)
+        write();
 }
 
 void CodePanel::setLanguage(CodeLanguage language)
@@ -129,7 +129,9 @@ void CodePanel::mark()
         return lines;
     };
     const auto now = linesOf(m_now), crash = linesOf(m_crash);
-    m_code->mark(now, crash);
+    const auto &steps = m_crash.relay ? m_experiment.design.relay : m_experiment.design.steps;
+    const bool isAfterLastStep = crash.first >= 0 && m_crash.step >= steps.size() && crash.last + 1 < m_lines.size();
+    m_code->mark(now, isAfterLastStep ? MarkedCode::Lines{crash.last + 1, crash.last + 1} : crash);
     QStringList heard{tr("The design in %1.").arg(codeLanguageName(m_language))};
     if (now.first >= 0)
         heard << tr("Executing line %1: %2").arg(now.first + 1).arg(m_lines[now.first].text.trimmed());

@@ -125,7 +125,7 @@ void MarkedCode::showEvent(QShowEvent *event)
     QTextEdit::showEvent(event);
     if (textCursor().position() == 0)
         verticalScrollBar()->setValue(0);
-scrollToMark();
+    scrollToMark();
 }
 
 void MarkedCode::paintEvent(QPaintEvent *event)

@@ -89,7 +89,9 @@ Headline headlineOf(const LevelGrid &grid, bool cutsPower)
     QString levels = unsafeLevels.takeLast();
     if (!unsafeLevels.isEmpty())
         levels = GridHeadlineText::tr("%1 and %2").arg(unsafeLevels.join(QStringLiteral(", ")), levels);
-    return {kind, GridHeadlineText::tr("In %1 mode, a power cut is unsafe at %2.").arg(journalWord(grid.columns.constFirst().experiment.file.journal), levels),
+    return {kind,
+            GridHeadlineText::tr("In %1 mode, a power cut is unsafe at %2.")
+                .arg(journalWord(grid.columns.constFirst().experiment.file.journal), levels),
             unsafeKills > 0 && !caveat.isEmpty() ? caveat
             : unsafeKills > 0 ? GridHeadlineText::tr("A kill is unsafe too, and no synchronous level changes that.")
             : lowestSafe

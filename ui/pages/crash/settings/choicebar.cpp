@@ -149,6 +149,15 @@ void ChoiceBar::setOwnDesigns(const QList<Design> &own)
     fillMenu();
 }
 
+void ChoiceBar::reserveNoticeRow(bool reserves)
+{
+    if (m_giveBack->sizePolicy().retainSizeWhenHidden() == reserves)
+        return;
+    reservePlace(*m_giveBack, reserves);
+    layout()->invalidate();
+    layout()->activate();
+}
+
 void ChoiceBar::setBorrowedFrom(const QString &place)
 {
     m_place = place;

@@ -33,6 +33,8 @@ public:
     void setScenario(const Scenario *scenario, bool isModified);
     /// Names the origin of borrowed settings. Empty if they are the user's own.
     void setBorrowedFrom(const QString &place);
+    /// Keeps the room for that notice, so that nothing below moves when it appears.
+    void reserveNoticeRow(bool reserves);
     /// Set if the settings came from a test in the design guide. The return button then reopens the guide.
     void setLeadsToAdvice(bool leads);
     bool leadsToAdvice() const { return m_leadsToAdvice; }
