@@ -4,7 +4,8 @@ const js = require('@eslint/js');
 const globals = require('globals');
 
 // The web page's scripts are concatenated into one, and share these names.
-const shared = ['diagram', 'el', 'fill', 'languages', 'runs', 'storageAt', 'tablesAt', 'workerAfter'];
+const shared = ['concerns', 'diagram', 'el', 'fill', 'languages', 'recordings', 'runs', 'states', 'storageAt', 'tablesAt',
+                'trafficAt', 'trafficGrids', 'workerAfter'];
 
 module.exports = [
     js.configs.recommended,
