@@ -1,5 +1,6 @@
 cmake_minimum_required(VERSION 3.25)
-project(RetryLab VERSION 0.1.0 LANGUAGES CXX)
+project(RetryLab VERSION 1.0.0 LANGUAGES CXX)
+set(RETRYLAB_RELEASE_DATE 2026-12-30)
 
 if(CMAKE_SOURCE_DIR STREQUAL CMAKE_BINARY_DIR)
     message(FATAL_ERROR "Build in a folder of its own: cmake --preset release. (Remove CMakeCache.txt and CMakeFiles here.)")
@@ -31,21 +32,7 @@ set(RETRYLAB_ID org.retrylab.RetryLab)
 # Installing takes what is built, as app/run.sh does it, without the tests.
 set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)
 
-include(CheckCXXSourceCompiles)
-check_cxx_source_compiles("#include <stop_token>\nint main() { return std::stop_token().stop_requested(); }" HAVE_STOP_TOKEN)
-if(NOT HAVE_STOP_TOKEN)
-    unset(HAVE_STOP_TOKEN CACHE)
-    message(FATAL_ERROR "The standard library has no std::stop_token. Use libstdc++ 12 or libc++ 20, or a later version.")
-endif()
-
-find_package(Qt6 6.4 REQUIRED COMPONENTS Core Sql Gui Widgets LinguistTools)
-find_package(SQLite3 3.35 REQUIRED) # For RETURNING.
-find_package(ZLIB REQUIRED)
-# Debian's CMake files for these two also require libmd4c-html and libzip's command-line tools.
-find_path(LIBZIP_INCLUDE_DIR zip.h REQUIRED)
-find_library(LIBZIP_LIBRARY zip REQUIRED)
-find_path(MD4C_INCLUDE_DIR md4c.h REQUIRED)
-find_library(MD4C_LIBRARY md4c REQUIRED)
+include(resources/cmake/dependencies.cmake)
 
 add_compile_definitions(
     QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_FOREACH QT_NO_KEYWORDS

@@ -10,7 +10,7 @@ retrylab_hot_sources(model/history/momentrows.cpp)
 target_precompile_headers(retrylab-core PRIVATE ${RETRYLAB_COMMON_HEADERS})
 target_compile_options(retrylab-core PRIVATE ${RETRYLAB_CORE_FLAGS} -ffunction-sections -fdata-sections)
 target_include_directories(retrylab-core PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(retrylab-core PUBLIC Qt6::Core Qt6::Sql SQLite::SQLite3)
+target_link_libraries(retrylab-core PUBLIC Qt6::Core Qt6::Sql SQLite3::SQLite3)
 target_compile_definitions(retrylab-core PUBLIC RETRYLAB_VERSION="${PROJECT_VERSION}")
 
 # The features that the command line and the window share. The window also parses its arguments with the command table.

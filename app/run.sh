@@ -14,14 +14,15 @@ fi
 
 preset=release
 targets='retrylab retrylab-worker retrylab-window'
+conda_files=app/environment.yml
 . app/setup.sh
 
 if [ $# -gt 0 ]; then
-    exec build/release/bin/retrylab "$@"
+    exec "$build/bin/retrylab" "$@"
 fi
 if [ -n "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ]; then
-    exec build/release/bin/retrylab
+    exec "$build/bin/retrylab"
 fi
 say "no display found; running the main experiment in the terminal"
-build/release/bin/retrylab run kill-points
+"$build/bin/retrylab" run kill-points
 say "to open the window, run this script in a desktop session (DISPLAY or WAYLAND_DISPLAY set), or: xvfb-run sh app/run.sh"

@@ -1,6 +1,7 @@
 # Sourced by app/run.sh and tests/run.sh: installs what is missing and builds. POSIX sh.
 # Called with the preset (see CMakePresets.json) in $preset and the CMake targets in $targets. A function
-# before_build, where there is one, is called when the packages are there.
+# before_build, where there is one, is called when the packages are there. A caller that can also use conda-forge lists
+# its environment files in $conda_files. Afterwards, $preset and $build name the preset and the folder that were used.
 
 say() { printf '%s\n' "retry-lab: $*" >&2; }
 
@@ -10,6 +11,8 @@ cmake: configures the build
 ninja-build: runs the build
 qt6-base-dev: Qt 6 (Core, Sql, Widgets, Test)
 libqt6sql6-sqlite: Qt SQLite driver
+qt6-wayland: Wayland support
+fcitx5-frontend-qt6: typing Korean with fcitx5
 qt6-tools-dev: Qt Linguist for CMake
 qt6-tools-dev-tools: Qt Linguist for CMake
 qt6-l10n-tools: compiling the translations
@@ -38,12 +41,14 @@ install_packages() {
     done
     IFS=$old_ifs
     [ -n "$missing" ] || return 0
+    # Do not ask for a password at every start once conda-forge has been used.
+    if can_use_conda && [ -d build/conda ]; then return 1; fi
     say "installing missing Debian packages:$reasons"
     as_root=''
     if [ "$(id -u)" != 0 ]; then
         if ! command -v sudo >/dev/null 2>&1; then
             say "installing packages requires root, and sudo was not found. Run as root: apt-get install$missing"
-            exit 1
+            return 1
         fi
         as_root=sudo
     fi
@@ -52,7 +57,7 @@ install_packages() {
            apt-get -o DPkg::Lock::Timeout=300 install -y --no-install-recommends $missing; } >"$log" 2>&1; then
         tail -n 15 "$log" >&2
         say "the packages could not be installed (full log: $log)"
-        exit 1
+        return 1
     fi
     rm -f "$log"
 }
@@ -61,16 +66,30 @@ name_packages() {
     say "apt-get was not found. Install the equivalents of these Debian packages, then run this script again with"
     say "RETRYLAB_NO_INSTALL=1 set:"
     printf '%s\n' "$packages" ${more_packages:+"$more_packages"} | sed 's/^/  /' >&2
-    exit 1
 }
 
-if [ -z "${RETRYLAB_NO_INSTALL:-}" ]; then
-    if command -v apt-get >/dev/null 2>&1 && command -v dpkg-query >/dev/null 2>&1; then
-        install_packages
-    else
-        name_packages
+. app/conda.sh
+has_apt() { command -v apt-get >/dev/null && command -v dpkg-query >/dev/null; }
+can_use_conda() { [ -n "${conda_files:-}" ] && { [ -d "$conda_prefix" ] || find_conda >/dev/null; }; }
+
+if [ "${RETRYLAB_CONDA:-}" = 1 ]; then
+    if [ -z "${conda_files:-}" ]; then
+        say "RETRYLAB_CONDA=1 applies only to app/run.sh, and to tests/run.sh with the default preset"
+        exit 2
     fi
+    preset=conda
+elif [ -n "${RETRYLAB_NO_INSTALL:-}" ] || { has_apt && install_packages; }; then
+    :
+elif can_use_conda; then
+    [ -d build/conda ] || say "using conda-forge instead of Debian's packages"
+    preset=conda
+else
+    has_apt || name_packages
+    [ -z "${conda_files:-}" ] || say "or install Miniforge or micromamba, which need no root, and run this script again"
+    exit 1
 fi
+# shellcheck disable=SC2086 # conda_files is a list
+[ "$preset" != conda ] || use_conda $conda_files
 
 if command -v before_build >/dev/null; then before_build; fi
 

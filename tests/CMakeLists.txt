@@ -86,7 +86,8 @@ if(NOT RETRYLAB_LINUX_SOURCES) # The window tests depend on Linux fonts, and the
     return()
 endif()
 target_compile_definitions(retrylab-tests PRIVATE
-    RETRYLAB_LUPDATE="$<TARGET_FILE:Qt6::lupdate>" RETRYLAB_QT_DIR="${Qt6_DIR}"
+    RETRYLAB_LUPDATE="$<TARGET_FILE:Qt6::lupdate>" RETRYLAB_QT_DIR="${Qt6_DIR}" RETRYLAB_SQLITE_LIBRARY="${SQLite3_LIBRARY}"
+    RETRYLAB_MD4C_DIR="${md4c_SOURCE_DIR}"
     RETRYLAB_ID="${RETRYLAB_ID}" RETRYLAB_CMAKE="${CMAKE_COMMAND}" RETRYLAB_BUILD_DIR="${PROJECT_BINARY_DIR}")
 foreach(trouble jumpingclock slowdisk)
     add_library(retrylab-${trouble} MODULE support/${trouble}.cpp)

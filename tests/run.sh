@@ -51,9 +51,14 @@ clang: compiles with the sanitizers
 libclang-rt-dev: the sanitizers' run-time libraries
 lld: links the large instrumented programs quickly
 llvm: function names in the sanitizers' reports"
+# CI must not fall back to conda-forge, where some tests lack their tools.
+if [ "$preset" = release ] && { [ -z "${CI:-}" ] || [ "${RETRYLAB_CONDA:-}" = 1 ]; }; then
+    conda_files='app/environment.yml tests/environment.yml'
+fi
 . app/setup.sh
 
 if [ "$preset" = windows ]; then run_in_wine; fi
+[ "$preset" != conda ] || export RETRYLAB_PYTHON="${RETRYLAB_PYTHON:-$conda_prefix/bin/python3}"
 sh tests/nodesqlite.sh
 
 # Tests discard the error output of workers and expect some commands to fail, so sanitizers report to files instead.

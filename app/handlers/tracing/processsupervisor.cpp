@@ -28,6 +28,10 @@
 
 extern char **environ;
 
+#ifndef SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV // The headers may be older than Linux 5.19.
+#define SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV (1UL << 5)
+#endif
+
 namespace retrylab {
 
 namespace {
