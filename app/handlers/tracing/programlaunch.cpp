@@ -131,7 +131,7 @@ Result<ProgramLaunch> ProgramLaunch::prepare(const ProgramCommand &command)
     const QString name = QFileInfo(argv.constFirst()).fileName(), onPath = QStandardPaths::findExecutable(name);
     const bool isBareName = name == argv.constFirst() || onPath == argv.constFirst();
     QStringList interpreter{name == argv.constFirst() ? onPath : argv.constFirst()};
-    if (argv.value(1).startsWith(u"-3")) // For the py launcher.
+    if (argv.value(1).startsWith(u"-3") || argv.value(1).startsWith(u"-V:")) // For the py launcher.
         interpreter << argv.takeAt(1);
     if (isBareName && isAnyPython(name)) {
         const auto found = findPython(interpreter.constFirst().isEmpty() ? QStringList() : interpreter);
@@ -169,7 +169,11 @@ Result<> ProgramLaunch::installRunner(const QString &folder, const std::stop_tok
     if (!end)
         return end.error();
     if (const QString broken = brokenHookIn(*end); !broken.isEmpty() && !stop.stop_requested())
-        return cannotFollow(ProgramText::tr("Retry Lab’s hooks do not work with this build of Python (%1).").arg(broken));
+        return cannotFollow(
+            ProgramText::tr("Retry Lab’s hooks do not work with this build of Python (%1).").arg(broken) +
+            (m_python->isFromStore()
+                 ? u' ' + ProgramText::tr("It is from the Microsoft Store. Install Python from python.org instead.")
+                 : QString()));
     const bool isModule = m_argv[target] == u"-m";
     m_runnerRequest = QStringList{isModule ? u"module"_s : u"script"_s} + m_argv.mid(target + isModule);
     return Done{};

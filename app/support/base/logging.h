@@ -1,0 +1,12 @@
+#pragma once
+
+#include <QLoggingCategory>
+
+namespace retrylab {
+
+// Silent unless enabled, for example with QT_LOGGING_RULES="retrylab.*=true". Never log answers, code or payloads.
+const QLoggingCategory &workerLog();
+const QLoggingCategory &fileLog();
+const QLoggingCategory &checkerLog();
+
+} // namespace retrylab
