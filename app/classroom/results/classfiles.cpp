@@ -200,7 +200,7 @@ private:
         std::ifstream stream(path, std::ios::binary);
         if (!stream)
             return unreadableClassFile();
-        if (ZipArchive::isZip(stream))
+        if (ZipArchive::isZip(stream, path.extension() == ".zip" || path.extension() == ".ZIP"))
             return readZip(stream, name, 1);
         const qint64 size = streamSize(stream);
         if (size > kHandInSizeLimit)
@@ -309,7 +309,7 @@ private:
         if (!bytes)
             return bytes.error();
         std::istringstream stream(bytes->toStdString());
-        if (!ZipArchive::isZip(stream))
+        if (!ZipArchive::isZip(stream, name.endsWith(u".zip", Qt::CaseInsensitive)))
             return bytes->size() > kHandInSizeLimit ? oversizedClassFile() : addFile(*bytes, name);
         bytes->clear();
         return readZip(stream, name, depth + 1);
@@ -348,7 +348,7 @@ bool isFolderOrZip(const QString &path)
     if (!info.isFile())
         return info.isDir();
     std::ifstream stream(nativeClassPath(path), std::ios::binary);
-    return ZipArchive::isZip(stream);
+    return ZipArchive::isZip(stream, path.endsWith(u".zip", Qt::CaseInsensitive));
 }
 
 QString incompleteZipText()

@@ -87,14 +87,14 @@ struct ZipArchive::Source
     }
 };
 
-bool ZipArchive::isZip(std::istream &stream)
+bool ZipArchive::isZip(std::istream &stream, bool hasZipExtension)
 {
-    return startsWithZipSignature(bytesAt(stream, 0, 4)) || findZipEnd(stream);
+    return startsWithZipSignature(bytesAt(stream, 0, 4)) || findZipEnd(stream, hasZipExtension);
 }
 
 ZipArchive::ZipArchive(std::istream &stream, quint16 entryLimit) : m_source(new Source{stream})
 {
-    const std::optional<ZipEnd> end = findZipEnd(stream);
+    const std::optional<ZipEnd> end = findZipEnd(stream, true);
     m_exceedsEntryLimit = end && end->entries > entryLimit;
     if (m_exceedsEntryLimit)
         return;

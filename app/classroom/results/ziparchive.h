@@ -33,7 +33,7 @@ public:
     };
 
     /// Judges by content. Also true for a damaged zip file, and for one behind other data, such as a self-extracting program.
-    static bool isZip(std::istream &stream);
+    static bool isZip(std::istream &stream, bool hasZipExtension);
 
     /// The stream must be seekable and outlive the archive.
     ZipArchive(std::istream &stream, quint16 entryLimit);

@@ -21,6 +21,7 @@ constexpr qint64 kZipEndSize = 22;
 constexpr qint64 kZip64EndSize = 56;
 constexpr qint64 kZip64LocatorSize = 20;
 constexpr qint64 kZipTailSize = kZip64LocatorSize + kZipEndSize + 0xffff; ///< With the longest comment.
+constexpr qint64 kZipLargestStub = 1 << 20;
 constexpr quint32 kZip64Marker = 0xffffffff;
 constexpr quint16 kZipEncryptedFlag = 1, kZipDescriptorFlag = 8;
 constexpr quint16 kZip64FieldId = 1, kZipUnicodePathFieldId = 0x7075;
@@ -169,7 +170,7 @@ bool startsWithZipSignature(const QByteArray &bytes)
     return bytes.startsWith(kZipLocalSignature) || bytes.startsWith(kZipEndSignature);
 }
 
-std::optional<ZipEnd> findZipEnd(std::istream &stream)
+std::optional<ZipEnd> findZipEnd(std::istream &stream, bool isKnownZip)
 {
     const qint64 size = streamSize(stream), start = std::max<qint64>(0, size - kZipTailSize);
     const QByteArray tail = bytesAt(stream, start, size - start);
@@ -177,6 +178,13 @@ std::optional<ZipEnd> findZipEnd(std::istream &stream)
         const qsizetype next = at + kZipEndSize + zipField<quint16>(tail, at + 20);
         if (const auto end = zipEndAt(stream, start + at, next == tail.size()))
             return tail.mid(next, 4) == kZipLocalSignature ? std::nullopt : end; // More entries follow.
+    }
+    if (const qsizetype last = tail.lastIndexOf(kZipEndSignature);
+        isKnownZip && last >= 0 && !startsWithZipSignature(bytesAt(stream, 0, 4))) {
+        const auto end = zipEndAt(stream, start + last, true);
+        // After another entry's header, it would be a zip file inside a truncated one.
+        if (end && end->prefix <= kZipLargestStub && !bytesAt(stream, 0, end->prefix).contains(kZipLocalSignature))
+            return end;
     }
     return {};
 }

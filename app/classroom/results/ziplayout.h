@@ -23,7 +23,8 @@ struct ZipEnd
 
 bool startsWithZipSignature(const QByteArray &bytes);
 /// Ignores the end records of stored zip files inside this one, and anything in a comment that resembles one.
-std::optional<ZipEnd> findZipEnd(std::istream &stream);
+/// Data on both sides is accepted only if `isKnownZip`, because a tar or PDF file that contains a zip file looks the same.
+std::optional<ZipEnd> findZipEnd(std::istream &stream, bool isKnownZip);
 
 /// A new central directory, made from the local headers.
 struct RebuiltZipDirectory

@@ -117,6 +117,21 @@ private Q_SLOTS:
         QVERIFY(read(zipOf(named({"a"})) + zipOf(named({"b"}))).contains("incomplete"));
     }
 
+    void readsAZipWithDataOnBothSides()
+    {
+        const auto readNamed = [this](const QByteArray &bytes) {
+            const QString path = m_folder.filePath("download.zip");
+            std::ofstream(path.toStdString()).write(bytes.constData(), bytes.size());
+            return contentsOf(list(path));
+        };
+        const Contents expected{{"a", "x"}, {"z/b", "x"}};
+        for (const ZipStyle &style : stylesWith({0, ZipStyle::AllZip64Fields})) {
+            const QByteArray zip = "<p>Warning</p>" + zipOf({{"a", "x"}, {"z", zipOf(named({"b"}), style)}}, style) + "</html>";
+            QCOMPARE(readNamed(zip), expected);
+            QVERIFY(!readNamed(zip.chopped(40)).contains("b")); // The inner file must not pass for the whole.
+        }
+    }
+
     void readsZip64WithoutItsEndRecord()
     {
         QByteArray zip = zipOf(named({"a"}), {.zip64 = ZipStyle::Size | ZipStyle::LocalSizes, .descriptor = Descriptor::Signed});
