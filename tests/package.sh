@@ -60,4 +60,6 @@ done <"$folder/files"
 [ -n "$(ls "$root/home/reader/kept")" ] || fail "removing the package deleted the user's files"
 mkdir -p build/packages
 cp "$folder"/retrylab_*.deb build/packages/
-say "passed: build/packages/$(basename "$folder"/retrylab_*.deb) installs, runs and uninstalls without deleting the user's files"
+name=$(basename "$folder"/retrylab_*.deb)
+(cd build/packages && sha256sum "$name" >"$name.sha256")
+say "passed: build/packages/$name installs, runs and uninstalls without deleting the user's files"

@@ -1,9 +1,12 @@
 #!/bin/sh
 # sh tests/portable.sh: compiles every source with Clang and libc++, with and without the Linux-only code. Warnings are errors.
+# It first compiles the macOS branches for macOS.
 # The programs do not run, because a distribution's Qt is built with libstdc++. Too slow for CI; run it before a release.
 # RETRYLAB_CLANG: the version of Clang and libc++ to install and use, 20 or later.
 set -eu
 cd "$(dirname "$0")/.."
+
+sh tests/macos.sh
 
 version=${RETRYLAB_CLANG:-22}
 export CXX="clang++-$version"

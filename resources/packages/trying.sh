@@ -30,6 +30,8 @@ ends_with() { # EXIT-CODE ARGUMENT…
 
 try_exit_codes() {
     ends_with 0 --version
+    ends_with 0 run traffic one-commit --requests 10 --kill after-commit --expect 10,10
+    ends_with 0 run traffic effect-first --requests 10 --kill before-insert-record --expect 20,10
     ends_with 1 run kill-points --expect 9,9
     ends_with 2 run kill-points --case nonsense
 }

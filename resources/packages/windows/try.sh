@@ -46,8 +46,10 @@ if [ -n "${RETRYLAB_WINDOWS_PYTHON:-}" ]; then
     misjudged=''
     cp -r /usr/lib/python3/dist-packages/sqlalchemy /usr/lib/python3/dist-packages/peewee.py "$folder/modules"
     echo "raise ImportError" >"$folder/modules/_wmi.py" # SQLAlchemy makes Python 3.12 query WMI, which aborts under Wine 8.
-    export CONDA_PREFIX="Z:$RETRYLAB_WINDOWS_PYTHON" PYTHONPATH="Z:$folder/modules"
-    for sample in resources/program-template/submit.py tests/programs/samples/*.py; do
+    # Only the registry names it, as after an installation that leaves PATH unchanged.
+    wine reg add 'HKCU\Software\Python\PythonCore\3.12\InstallPath' /ve /d "Z:$RETRYLAB_WINDOWS_PYTHON" /f >/dev/null
+    export PYTHONPATH="Z:$folder/modules"
+    for sample in ${RETRYLAB_WINDOWS_SAMPLES:-resources/program-template/submit.py tests/programs/samples/*.py}; do
         ! grep -q 'import.*fcntl' "$sample" || continue
         case $sample in */wrong-*) verdict=1 ;; *) verdict=0 ;; esac
         case $sample in *json*) payload='{"a":1}' ;; *) payload=report ;; esac
