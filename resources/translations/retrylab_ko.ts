@@ -2095,6 +2095,10 @@
         <source>%1: %2</source>
         <translation>%1: %2</translation>
     </message>
+    <message>
+        <source>no failure with two clients, but a kill alone is unsafe</source>
+        <translation>클라이언트가 둘일 때는 실패가 없지만, 강제 종료만으로도 안전하지 않음</translation>
+    </message>
 </context>
 <context>
     <name>Design</name>
@@ -5165,10 +5169,6 @@ email</source>
         <translation>답한 문제</translation>
     </message>
     <message>
-        <source>not finished</source>
-        <translation>끝내지 않은 수업</translation>
-    </message>
-    <message>
         <source>hints</source>
         <translation>힌트</translation>
     </message>
@@ -6056,6 +6056,10 @@ email</source>
         <source>Score: %1 of %2 (first predictions: %3 of %4; puzzles solved: %5)</source>
         <translation>점수: %1/%2 (첫 예측 정답 %3/%4, 푼 퍼즐 %5개)</translation>
     </message>
+    <message>
+        <source>not finished (of those half the class started)</source>
+        <translation>끝내지 않은 수업(절반 이상이 시작한 수업 중)</translation>
+    </message>
 </context>
 <context>
     <name>LevelGridHeadline</name>
@@ -6576,10 +6580,6 @@ email</source>
     <message>
         <source>The program was stopped.</source>
         <translation>프로그램이 중단되었습니다.</translation>
-    </message>
-    <message>
-        <source>The program never calls fsync, so its changes are not durable. SQLite skips fsync with PRAGMA synchronous=OFF.</source>
-        <translation>프로그램이 fsync를 한 번도 호출하지 않아 변경의 지속성이 보장되지 않습니다. PRAGMA synchronous=OFF이면 SQLite는 fsync를 생략합니다.</translation>
     </message>
     <message>
         <source>The program replies before its last changes are durable. In WAL mode, PRAGMA synchronous=NORMAL defers the fsync.</source>
@@ -7785,6 +7785,30 @@ email</source>
         <source>In WAL mode, power cuts must also be tested with another connection open. The program then gives no reply, or uses FILE in a way that the disk model does not support.</source>
         <translation>WAL 모드에서는 다른 연결이 열린 상태에서도 전원 차단을 테스트해야 합니다. 이 프로그램은 그 상태에서 응답하지 않거나, 디스크 모델이 지원하지 않는 방식으로 FILE을 사용합니다.</translation>
     </message>
+    <message>
+        <source>This request never calls fsync, so its changes are not durable. SQLite skips fsync with PRAGMA synchronous=OFF.</source>
+        <translation>이 요청은 fsync를 호출하지 않으므로 변경 내용의 지속성이 보장되지 않습니다. PRAGMA synchronous=OFF에서는 SQLite가 fsync를 생략합니다.</translation>
+    </message>
+    <message>
+        <source>undetected payload conflict</source>
+        <translation>요청 내용 충돌을 감지하지 못함</translation>
+    </message>
+    <message>
+        <source>It is from the Microsoft Store. Install Python from python.org instead.</source>
+        <translation>Microsoft Store에서 설치한 Python입니다. 대신 python.org에서 Python을 받아 설치하세요.</translation>
+    </message>
+    <message>
+        <source>%1 is the latest of several hand-ins with this name.</source>
+        <translation>같은 이름의 제출물 중 가장 최근 파일입니다: %1.</translation>
+    </message>
+    <message>
+        <source>%1 is not the latest hand-in with this name.</source>
+        <translation>같은 이름으로 나중에 낸 제출물이 있습니다. 이 행의 파일: %1.</translation>
+    </message>
+    <message>
+        <source>A power cut can still undo the last commit; --strict-durability would fail this program.</source>
+        <translation>전원이 차단되면 마지막 커밋이 취소될 수 있습니다. --strict-durability에서는 실패하는 프로그램입니다.</translation>
+    </message>
 </context>
 <context>
     <name>Queue</name>
@@ -8729,6 +8753,14 @@ email</source>
     <message>
         <source>The question is about run B</source>
         <translation>실행 B에 대한 질문입니다</translation>
+    </message>
+    <message>
+        <source>No ack: redelivery</source>
+        <translation>ack가 없으면: 재전달</translation>
+    </message>
+    <message>
+        <source>No reply: the client retries</source>
+        <translation>응답이 없으면: 클라이언트가 재시도</translation>
     </message>
 </context>
 <context>
@@ -13158,6 +13190,18 @@ Released under the MIT licence.</source>
 
 MIT 라이선스로 배포합니다.</translation>
     </message>
+    <message>
+        <source>Copy diagnostics</source>
+        <translation>진단 정보 복사</translation>
+    </message>
+    <message>
+        <source>Copy versions, folders and recent errors for a bug report</source>
+        <translation>버그 보고에 필요한 버전, 폴더, 최근 오류를 복사합니다</translation>
+    </message>
+    <message>
+        <source>Diagnostics copied. Paste them into your bug report. They contain none of your answers or code.</source>
+        <translation>진단 정보를 복사했습니다. 버그 보고에 붙여 넣으세요. 답안이나 코드는 들어 있지 않습니다.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::HelpWindow</name>
@@ -13372,6 +13416,10 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>Scoreboard</source>
         <translation>집계표</translation>
+    </message>
+    <message>
+        <source>Compare levels</source>
+        <translation>수준 비교</translation>
     </message>
 </context>
 <context>
@@ -13865,6 +13913,10 @@ MIT 라이선스로 배포합니다.</translation>
         <source>Your name, for the hand-in</source>
         <translation>제출물에 넣을 이름</translation>
     </message>
+    <message>
+        <source>A written answer is empty in: %1. You can write it and hand in again.</source>
+        <translation>서술형 답이 비어 있습니다: %1. 답을 쓴 뒤 다시 제출할 수 있습니다.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::LevelGridView</name>
@@ -14168,6 +14220,10 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>Retry Lab will quit when the export has finished.</source>
         <translation>내보내기가 끝나면 Retry Lab이 종료됩니다.</translation>
+    </message>
+    <message>
+        <source>This grid cannot be a lecture step. Add a power-cut run instead: “Compare levels” opens the grid while you present it.</source>
+        <translation>이 표는 강의 항목으로 추가할 수 없습니다. 전원 차단 실행을 추가하면 발표 중에 ‘수준 비교’로 이 표를 열 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -15861,6 +15917,10 @@ the retry</source>
         <source>Step through it</source>
         <translation>단계별로 실행</translation>
     </message>
+    <message>
+        <source>A later retry is unsafe: the record expires after %1.</source>
+        <translation>더 늦은 재시도는 안전하지 않습니다. 완료 기록은 %1 뒤에 만료됩니다.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::RowsModel</name>
@@ -16864,6 +16924,18 @@ the retry</source>
     <message>
         <source>%1: passed</source>
         <translation>%1: 통과</translation>
+    </message>
+    <message>
+        <source>%1: passed by earlier code</source>
+        <translation>%1: 이전 코드로 통과</translation>
+    </message>
+    <message>
+        <source>An earlier version passed this stage. Your hand-in keeps the version that passed the most stages.</source>
+        <translation>이전 버전이 이 단계를 통과했습니다. 제출물에는 가장 많은 단계를 통과한 버전이 들어갑니다.</translation>
+    </message>
+    <message>
+        <source>○ passed by an earlier version only</source>
+        <translation>○ 이전 버전만 통과</translation>
     </message>
 </context>
 <context>

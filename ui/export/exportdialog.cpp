@@ -2,6 +2,7 @@
 
 #include "session/backgroundtask.h"
 #include "session/savedialog.h"
+#include "support/base/errorhistory.h"
 #include "support/files/atomicwrite.h"
 
 #include <QDir>
@@ -82,7 +83,7 @@ void ExportDialog::write(const QString &path, const QByteArray &bytes)
         return Error{ErrorCode::BadArgument, refusal.arg(QDir::toNativeSeparators(path)), {}};
     };
     BackgroundTask::run(*this, save, [this, path](const Result<> &result) {
-        tell(result ? tr("Saved: %1").arg(QDir::toNativeSeparators(path)) : result.error().text());
+        tell(result ? tr("Saved: %1").arg(QDir::toNativeSeparators(path)) : recordError(result.error()));
         if (result)
             Q_EMIT exported();
     });

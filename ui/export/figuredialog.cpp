@@ -1,6 +1,7 @@
 #include "export/figuredialog.h"
 
 #include "export/figurefile.h"
+#include "support/base/errorhistory.h"
 
 #include <QCheckBox>
 #include <QClipboard>
@@ -145,7 +146,7 @@ void FigureDialog::draw()
     label->setPixmap(QPixmap::fromImage(image));
     label->adjustSize();
     const auto drawable = checkCharacters(figure);
-    tell(drawable ? QString() : drawable.error().text());
+    tell(drawable ? QString() : recordError(drawable.error()));
 }
 
 void FigureDialog::resizeEvent(QResizeEvent *event)
@@ -173,7 +174,7 @@ void FigureDialog::saveAs(const QString &path)
     if (file)
         write(path, *file);
     else
-        tell(file.error().text());
+        tell(recordError(file.error()));
 }
 
 /// As pixels for every program, and as SVG for those that take it.
@@ -182,7 +183,7 @@ void FigureDialog::copy()
     const Figure figure(m_content, options());
     const auto svg = figureData(figure, u"svg", 1);
     if (!svg)
-        return tell(svg.error().text());
+        return tell(recordError(svg.error()));
     auto *copied = new QMimeData;
     copied->setImageData(figureImage(figure, m_scale->currentData().toInt()));
     copied->setData(QStringLiteral("image/svg+xml"), *svg);

@@ -61,13 +61,15 @@ QStringList subjectStatus(const LabView &lab)
 
 QString fileStatus(const LabSession &session, const LabView *lab)
 {
-    switch (lab ? lab->subject() : PageSubject::LiveRun) {
+    if (!lab) // The other pages work in temporary files.
+        return {};
+    switch (lab->subject()) {
     case PageSubject::Recording:
     case PageSubject::Sweep: return LabStatusText::tr("recording, not the lab file");
     case PageSubject::Grid: return LabStatusText::tr("temporary files, not the lab file");
     case PageSubject::LiveRun: break;
     }
-    const bool usesCopy = lab && !session.copy().isEmpty();
+    const bool usesCopy = !session.copy().isEmpty();
     QString path = usesCopy ? session.copy() : session.file();
     if (path.isEmpty())
         return LabStatusText::tr("no lab file is open");

@@ -93,10 +93,12 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
     connect(&m_session, &LabSession::failed, m_messages, &MessageBar::show);
     connect(&m_session, &LabSession::failed, m_files, &LabFiles::noteFailure);
     connect(&m_session, &LabSession::opened, this, [this](const QString &path) {
-        if (!m_files->setCurrent(path))
-            m_messages->hint(tr("This lab file is also open in another Retry Lab window, so changes appear in both. To work "
-                                "independently, create a new lab file."));
+        m_files->setCurrent(path);
         refresh();
+    });
+    connect(m_files, &LabFiles::openElsewhere, this, [this] {
+        m_messages->hint(tr("This lab file is also open in another Retry Lab window, so changes appear in both. To work "
+                            "independently, create a new lab file."));
     });
     connect(&m_session, &LabSession::stateChanged, this, &MainWindow::refresh);
     connect(&m_session, &LabSession::timelineGrew, this, [this] {
@@ -139,7 +141,10 @@ void MainWindow::connectLecture()
             setPresenting(true);
     });
     connect(m_lectureMenu, &LectureMenu::addWanted, this, [this] {
-        if (!m_router.isLabShown() || !view().lecture().addShownRun())
+        if (m_router.isLabShown() && view().subject() == PageSubject::Grid)
+            m_messages->hint(tr("This grid cannot be a lecture step. Add a power-cut run instead: “Compare levels” opens the "
+                                "grid while you present it."));
+        else if (!m_router.isLabShown() || !view().lecture().addShownRun())
             m_messages->hint(tr("First finish a run on the “Crash and retry” page."));
     });
 }
@@ -299,6 +304,7 @@ void MainWindow::makeMenus()
         showPage(Page::Lab);
         view().showDesignGuide();
     });
+    connect(m_helpMenu, &HelpMenu::hintWanted, m_messages, &MessageBar::hint);
     menuBar()->addMenu(m_helpMenu);
 
     m_tools = new RunBar;

@@ -1,5 +1,6 @@
 #include "window/messagebar.h"
 
+#include "support/base/errorhistory.h"
 #include "widgets/screenreader.h"
 
 #include <QAbstractButton>
@@ -66,6 +67,7 @@ void MessageBar::show(const Error &error)
         m_seenErrors -= known < m_seenErrors ? 1 : 0;
     }
     m_errors.append(error);
+    recordError(error);
     m_hint.clear();
     speak(*this, {}); // An error that recurs is announced again.
     refresh();
@@ -73,6 +75,7 @@ void MessageBar::show(const Error &error)
 
 void MessageBar::showUntilClosed(const Error &error)
 {
+    recordError(error);
     if (!m_lasting.contains(error))
         m_lasting.append(error);
     refresh();
@@ -92,6 +95,12 @@ void MessageBar::clear()
         return;
     m_errors.clear();
     m_seenErrors = 0;
+    m_hint.clear();
+    refresh();
+}
+
+void MessageBar::clearHint()
+{
     m_hint.clear();
     refresh();
 }

@@ -26,6 +26,7 @@ public:
     /// Replaces the previous hint, and the errors from before the user's last input. A change of language removes it.
     void hint(const QString &text);
     void clear();
+    void clearHint();
 
 protected:
     void changeEvent(QEvent *event) override;

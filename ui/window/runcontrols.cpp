@@ -313,6 +313,7 @@ void RunControls::setPresenting(bool presenting)
 {
     if (presenting == m_everydaySpeed.has_value())
         return;
+    m_messages.clearHint(); // It may name a key of the other mode.
     if (presenting) {
         m_everydaySpeed = m_speed->speed();
         m_step->setShortcuts({Qt::Key_F10, Qt::Key_PageDown});

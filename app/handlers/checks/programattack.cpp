@@ -1,6 +1,7 @@
 #include "handlers/checks/programattack.h"
 
 #include "handlers/checks/checkrunner.h"
+#include "support/base/logging.h"
 
 #include <QElapsedTimer>
 #include <QThread>
@@ -190,6 +191,11 @@ Result<> ProgramChecker::runChecks()
 
 void ProgramChecker::publish(const CheckResult &result)
 {
+    qCDebug(checkerLog) << programCheckId(result.check)
+                        << (result.status == Status::Passed   ? "passed"
+                            : result.status == Status::Failed ? "failed"
+                                                              : "not run")
+                        << "after" << result.histories << "histories";
     m_report.checks[int(result.check)] = result;
     m_report.interleavings = m_report.resultOf(ProgramCheck::Race).histories;
     if (m_options.checked)
@@ -344,6 +350,10 @@ ProgramReport testUnderFirstSuitableTracer(const ProgramAttackOptions &options, 
     for (const TracerKind tracer : options.tracers) {
         if (tracer == TracerKind::Python && !launch.python())
             continue;
+        qCDebug(checkerLog) << "testing with"
+                            << (tracer == TracerKind::Python    ? "the Python runner"
+                                : tracer == TracerKind::Seccomp ? "seccomp"
+                                                                : "no tracer");
         const auto ready = tracer == TracerKind::Python ? launch.installRunner(runnerFolder, options.stop) : Done{};
         if (ready)
             report = ProgramChecker(options, launch, tracer, tracer == TracerKind::None ? reasons.join(u' ') : QString()).run();

@@ -1,6 +1,8 @@
 #include "simulation/worker/workerprocess.h"
 
 #include "simulation/worker/forkedprocess.h"
+#include "support/base/errorhistory.h"
+#include "support/base/logging.h"
 #include "support/platform/death.h"
 #include "support/platform/pipes.h"
 
@@ -47,6 +49,8 @@ WorkerProcess::WorkerProcess(const QString &program, QObject *parent) : QObject(
         // Qt gives the signal's number, or on Windows the exit code, as the code of a crash.
         Q_EMIT ended(status == QProcess::CrashExit ? code : 0);
     });
+    connect(this, &WorkerProcess::ended, this, [this](int signal) { qCDebug(workerLog) << "process" << m_hello.pid << "ended, signal" << signal; });
+    connect(this, &WorkerProcess::failed, this, [](const Error &error) { qCDebug(workerLog).noquote() << shareableText(error); });
     m_again.setSingleShot(true);
     connect(&m_again, &QTimer::timeout, this, &WorkerProcess::startProgram);
     // Queued: without a process or a file to spare it fails inside start(), before anybody could listen.
@@ -84,6 +88,7 @@ void WorkerProcess::start(const std::shared_ptr<WorkerTemplate> &parentTemplate)
 void WorkerProcess::startProgram()
 {
     ++m_starts;
+    qCDebug(workerLog) << "starting" << m_process.program() << "attempt" << m_starts;
     keepPipeNotifiersActive();
     bindToThisProcess(m_process);
     errno = 0; // QProcess does not always report why pipe() or fork() failed.
@@ -115,6 +120,7 @@ void WorkerProcess::send(const protocol::Command &command)
 
 void WorkerProcess::kill()
 {
+    qCDebug(workerLog) << "killing process" << m_hello.pid;
     if (m_forked)
         m_forked->kill();
     else
@@ -140,6 +146,7 @@ void WorkerProcess::hear(const QByteArray &bytes)
         if (hello) {
             m_hello = *hello;
             m_ready = true;
+            qCDebug(workerLog) << "process" << m_hello.pid << (m_forked ? "forked" : "started");
             Q_EMIT ready();
         } else {
             Q_EMIT this->message(*message);

@@ -1,6 +1,7 @@
 #include "storage/labfile/sqlitefile.h"
 
 #include "storage/labfile/diskfiles.h"
+#include "support/base/logging.h"
 #include "support/files/sqliteheader.h"
 #include "support/files/writeerror.h"
 #include "support/platform/nativepath.h"
@@ -89,6 +90,7 @@ Error errorFromSql(const QSqlQuery &query, const QString &path)
 Error errorFromSql(const QSqlError &error, const QString &path)
 {
     const QString detail = error.databaseText().isEmpty() ? error.driverText() : error.databaseText();
+    qCDebug(fileLog) << "SQLite error" << error.nativeErrorCode() << "in" << path;
     switch (sqliteCode(error)) {
     case SQLITE_BUSY:
     case SQLITE_LOCKED: return {ErrorCode::Locked, path, detail};
@@ -136,6 +138,7 @@ Result<QSqlDatabase> openUnread(const QString &name, const QString &path, int lo
         + QStringLiteral("?mode=rw");
     if (!uriQuery.isEmpty())
         uri += u'&' + uriQuery;
+    qCDebug(fileLog) << "opening database" << path;
     db.setDatabaseName(uri);
     db.setConnectOptions(QStringLiteral("QSQLITE_OPEN_URI;QSQLITE_BUSY_TIMEOUT=%1").arg(lockWaitMs));
     if (!db.open())

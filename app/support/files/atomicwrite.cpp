@@ -1,5 +1,6 @@
 #include "support/files/atomicwrite.h"
 
+#include "support/base/logging.h"
 #include "support/files/filekind.h"
 #include "support/files/writeerror.h"
 #include "support/platform/fileoperations.h"
@@ -55,6 +56,7 @@ Result<> writeWhole(const QString &path, const QByteArray &data)
 {
     if (auto allowed = checkReplaceable(path, data); !allowed)
         return allowed;
+    qCDebug(fileLog) << "writing" << data.size() << "bytes to" << path;
     QSaveFile file(path);
     // Unbuffered, because commit() ignores a failure to flush the last bytes.
     if (!file.open(QIODevice::WriteOnly | QIODevice::Unbuffered))

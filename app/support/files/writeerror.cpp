@@ -1,5 +1,6 @@
 #include "support/files/writeerror.h"
 
+#include "support/base/logging.h"
 #include "support/platform/fileoperations.h"
 
 #include <QCoreApplication>
@@ -41,6 +42,7 @@ QString explanationOf(const QString &path, const QString &systemMessage)
 
 Error writeError(const QString &path, const QString &systemMessage)
 {
+    qCDebug(fileLog) << "cannot write" << path << systemMessage;
     const QString explanation = explanationOf(path, systemMessage);
     return {ErrorCode::CannotCreate, path,
             explanation.isEmpty() ? systemMessage : QStringLiteral("%1: %2").arg(explanation, systemMessage)};

@@ -1,7 +1,10 @@
 #include "support/terminal.h"
+#include "support/tools.h"
 #include "ui/window/windowtest.h"
 #include "window/messagebar.h"
 
+#include <QLockFile>
+#include <QProcess>
 #include <QToolButton>
 
 #include <cstdio>
@@ -153,6 +156,26 @@ private Q_SLOTS:
             QTRY_VERIFY(now().fold() != before && now().hasEnded());
             QCOMPARE(now().counts(), Counts());
         }
+    }
+
+    void removesOnlyTheLocksOfKilledWindows()
+    {
+        const auto variables = withVariables({{"TMPDIR", m_folder->path()},
+                                              {"XDG_CONFIG_HOME", m_folder->filePath("other")},
+                                              {"XDG_DATA_HOME", m_folder->filePath("other")}});
+        const auto locks = [this] { return QDir(m_folder->path()).entryInfoList({"retrylab-open-*"}); };
+        QProcess killed;
+        killed.start(QCoreApplication::applicationDirPath() + "/retrylab-window", {});
+        QTRY_VERIFY(!locks().isEmpty() && locks().constFirst().size() > 0);
+        const QString stale = locks().constFirst().filePath();
+        killed.kill();
+        QVERIFY(killed.waitForFinished());
+        QLockFile held(m_folder->filePath("retrylab-open-" + QString(64, u'0')));
+        QVERIFY(held.lock());
+        open();
+        QTRY_VERIFY(!QFile::exists(stale));
+        tidyUp();
+        QCOMPARE(locks(), QFileInfoList{QFileInfo(held.fileName())});
     }
 
     void secondWindowOfAFileSaysSo()

@@ -1,6 +1,7 @@
 #include "pages/break/designform.h"
 
 #include "model/design/designfile.h"
+#include "session/backgroundtask.h"
 
 #include <QCheckBox>
 #include <QFileDialog>
@@ -121,17 +122,20 @@ void DesignForm::rename()
 
 void DesignForm::openFile(const QString &path)
 {
-    const auto design = loadDesign(path);
-    if (design)
-        m_shelf.add(*design);
-    else
-        Q_EMIT failed(design.error());
+    BackgroundTask::run(*this, [path] { return loadDesign(path); }, [this](const Result<Design> &design) {
+        if (design)
+            m_shelf.add(*design);
+        else
+            Q_EMIT failed(design.error());
+    });
 }
 
 void DesignForm::saveFile(const QString &path)
 {
-    if (const auto saved = saveDesign(m_shelf.current(), path); !saved)
-        Q_EMIT failed(saved.error());
+    BackgroundTask::run(*this, [design = m_shelf.current(), path] { return saveDesign(design, path); }, [this](const Result<> &saved) {
+        if (!saved)
+            Q_EMIT failed(saved.error());
+    });
 }
 
 void DesignForm::chooseFile(bool open)

@@ -10,6 +10,7 @@
 #include "model/experiment/experiment.h"
 #include "pages/classroom/classlists.h"
 #include "pages/classroom/classtexts.h"
+#include "support/base/errorhistory.h"
 #include "widgets/quietview.h"
 #include "widgets/theme.h"
 
@@ -337,7 +338,7 @@ void ClassProgramsView::showDetails()
 QString ClassProgramsView::statusText() const
 {
     if (m_error)
-        return m_error->text();
+        return recordError(*m_error);
     if (!m_isGrading && !m_savedFolder.isEmpty())
         return savedFeedbackText(m_savedFolder, m_savedZip);
     if (!m_isGrading && m_grades.isEmpty())

@@ -7,6 +7,7 @@
 #include "pages/classroom/classprograms.h"
 #include "pages/classroom/classtexts.h"
 #include "session/backgroundtask.h"
+#include "support/base/errorhistory.h"
 #include "widgets/quietview.h"
 #include "widgets/scaledfont.h"
 
@@ -274,7 +275,7 @@ QString ClassWindow::summary() const
     if (!m_isRead)
         return tr("Loading…");
     if (m_error)
-        return m_error->text();
+        return recordError(*m_error);
     QString text = hasOnlyPrograms() ? tr("Students: %1").arg(m_students)
                    : m_read.learners.isEmpty()
                        ? tr("No hand-ins found in this folder.")

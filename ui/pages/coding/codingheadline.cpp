@@ -5,6 +5,7 @@
 #include "handlers/report/failuretext.h"
 #include "handlers/report/programtext.h"
 #include "handlers/stages/stagetext.h"
+#include "support/base/errorhistory.h"
 
 #include <QCoreApplication>
 
@@ -32,7 +33,7 @@ std::optional<CodingHeadline> problemHeadline(const HandlerTest &test)
     if (const auto failure = test.firstFailure())
         return CodingHeadline{failureHeadline(*failure), failureExplanation(*failure), Tone::Bad};
     if (test.report.error)
-        return CodingHeadline{CodingHeadlineText::tr("The test could not run."), test.report.error->text(), Tone::Warning};
+        return CodingHeadline{CodingHeadlineText::tr("The test could not run."), recordError(*test.report.error), Tone::Warning};
     if (test.report.trouble && test.report.trouble->kind == ProgramError::Kind::Ended)
         return CodingHeadline{CodingHeadlineText::tr("The program did not finish."), programErrorText(*test.report.trouble),
                               Tone::Bad};

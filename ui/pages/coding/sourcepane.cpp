@@ -6,6 +6,7 @@
 #include "pages/coding/editor/codeeditor.h"
 #include "pages/coding/noticebar.h"
 #include "pages/coding/editor/versiondialog.h"
+#include "support/base/errorhistory.h"
 #include "widgets/codefont.h"
 #include "widgets/elidedlabel.h"
 
@@ -58,7 +59,7 @@ SourcePane::SourcePane()
     connect(m_editor, &CodeEditor::focusChanged, this, &SourcePane::statusChanged);
     connect(&m_sync, &SourceSync::stateChanged, this, &SourcePane::showState);
     connect(&m_sync, &SourceSync::versionFailed, this, [this](const Error &error) {
-        m_notice->showNotice({error.text(), true});
+        m_notice->showNotice({recordError(error), true});
     });
     connect(&m_sync, &SourceSync::conflicted, this, [this] {
         m_notice->showNotice(
@@ -113,7 +114,7 @@ void SourcePane::showState()
         m_editor->setReadOnly(isReadOnly);
     if (const std::optional<Error> error = m_sync.error(); std::exchange(m_shownError, error) != error) {
         if (error)
-            m_notice->showNotice({error->text(), true});
+            m_notice->showNotice({recordError(*error), true});
         else
             m_notice->hide();
     }

@@ -3,6 +3,7 @@
 #include "course/lessons/grading.h"
 #include "course/lessons/markdown.h"
 #include "course/lessons/tasks.h"
+#include "support/base/errorhistory.h"
 #include "support/i18n/language.h"
 #include "views/questions/questionbox.h"
 #include "widgets/screenreader.h"
@@ -84,7 +85,7 @@ void PuzzleBanner::setState(const Lesson &lesson, const Question &question, cons
                     : matchesBestKnown(question, effort) ? QStringLiteral("★ ") + tr("Solved with the fewest decisions!")
                                                          : QStringLiteral("✓ ") + tr("Solved!"));
     const QString progress = progressText(question, state);
-    m_status->setText(state.error       ? state.error->text()
+    m_status->setText(state.error       ? recordError(*state.error)
                       : isSolved        ? progress
                       : state.isWon     ? tr("That was one solution. Restart to solve it yourself.")
                       : isLost          ? tr("The run ended without reaching the goal. Undo or restart.") + u' ' + progress

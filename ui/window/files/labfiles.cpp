@@ -5,7 +5,6 @@
 #include "widgets/theme.h"
 
 #include <QAction>
-#include <QCryptographicHash>
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
@@ -21,14 +20,6 @@ namespace retrylab {
 namespace {
 
 constexpr qsizetype kMostRecent = 9; // As many as have a digit to press.
-
-/// Not beside the lab file, where it would be one more that nobody has asked for.
-QString lockOf(const QString &labFile)
-{
-    const QByteArray name = QFileInfo(labFile).canonicalFilePath().toUtf8();
-    return QDir::temp().filePath(QStringLiteral("retrylab-open-")
-                                 + QString::fromLatin1(QCryptographicHash::hash(name, QCryptographicHash::Sha256).toHex()));
-}
 
 } // namespace
 
@@ -86,16 +77,14 @@ void LabFiles::addTo(QMenu &menu)
     menu.addMenu(m_recentMenu);
 }
 
-bool LabFiles::setCurrent(const QString &path)
+void LabFiles::setCurrent(const QString &path)
 {
     m_current = path;
     m_recent.removeAll(path);
     m_recent.prepend(path);
     m_recent = m_recent.mid(0, kMostRecent);
     fillRecent();
-    m_lock = std::make_unique<QLockFile>(lockOf(path));
-    m_lock->setStaleLockTime(0); // It may be open for days.
-    return m_lock->tryLock(0) || m_lock->error() != QLockFile::LockFailedError;
+    m_lock.acquire(path, [this] { Q_EMIT openElsewhere(); });
 }
 
 void LabFiles::noteFailure(const Error &error)

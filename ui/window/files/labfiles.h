@@ -1,11 +1,9 @@
 #pragma once
 
 #include "widgets/actions.h"
+#include "window/files/labfilelock.h"
 
-#include <QLockFile>
 #include <QObject>
-
-#include <memory>
 
 class QMenu;
 class QMimeData;
@@ -32,8 +30,8 @@ public:
     static QString dragged(const QMimeData &data);
 
     void addTo(QMenu &menu);
-    /// The file that is open now. False: another window of Retry Lab has it open, too.
-    bool setCurrent(const QString &path);
+    /// The file that is open now.
+    void setCurrent(const QString &path);
     /// A recent file that is gone leaves the list.
     void noteFailure(const Error &error);
 
@@ -44,6 +42,8 @@ public:
 Q_SIGNALS:
     /// mayMake: where there is no such file, an empty one is wanted.
     void chosen(const QString &path, bool mayMake);
+    /// Another window also has the current file open.
+    void openElsewhere();
 
 private:
     void choose(bool make);
@@ -55,7 +55,7 @@ private:
     QMenu *m_recentMenu;
     QStringList m_recent; ///< The latest first.
     QString m_current;
-    std::unique_ptr<QLockFile> m_lock; ///< As long as that is open.
+    LabFileLock m_lock;
 };
 
 } // namespace retrylab

@@ -4,6 +4,7 @@
 #include "cli/saverun.h"
 #include "export/lecturefiles.h"
 #include "session/backgroundtask.h"
+#include "support/base/errorhistory.h"
 #include "support/files/atomicwrite.h"
 #include "support/i18n/language.h"
 #include "window/files/replacequestion.h"
@@ -39,7 +40,7 @@ Error combinedError(const QList<Error> &errors)
     constexpr qsizetype maxLines = 5; // The message bar does not scroll.
     QStringList lines;
     for (const Error &error : errors.mid(0, maxLines))
-        lines << error.text();
+        lines << recordError(error);
     if (errors.size() > maxLines)
         lines << LectureExporter::tr("Other files that cannot be written: %1").arg(errors.size() - maxLines);
     return errors.size() == 1 ? errors.constFirst() : badArgument(lines.join(u'\n'));

@@ -2,6 +2,7 @@
 
 #include "pages/crash/presentation/runlist.h"
 #include "session/backgroundtask.h"
+#include "support/base/errorhistory.h"
 #include "window/files/runfiles.h"
 
 #include <QDir>
@@ -104,7 +105,7 @@ LectureFile::Choice LectureFile::askAboutChanges()
 {
     QString text = tr("The lecture has unsaved changes.");
     if (m_saveError)
-        text += QStringLiteral("\n\n") + m_saveError->text();
+        text += QStringLiteral("\n\n") + recordError(*m_saveError);
     QMessageBox box(m_saveError ? QMessageBox::Warning : QMessageBox::Question, tr("Save lecture"), text,
                     QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, m_window);
     box.setTextFormat(Qt::PlainText);

@@ -2,9 +2,12 @@
 
 #include "storage/labfile/sqlitefile.h"
 #include "support/platform/death.h"
+#include "window/help/diagnostics.h"
 
 #include <QAction>
+#include <QClipboard>
 #include <QEvent>
+#include <QGuiApplication>
 #include <QMessageBox>
 #include <QWhatsThis>
 
@@ -25,6 +28,12 @@ HelpMenu::HelpMenu(QWidget *window) : QMenu(window), m_texts(window, &HelpMenu::
     page(Qt::CTRL | Qt::Key_F1, QT_TR_NOOP("Keyboard shortcuts"), nullptr, HelpWindow::kShortcuts.toString());
     page({}, QT_TR_NOOP("The failure model"), QT_TR_NOOP("What is real and what is simulated"),
          QStringLiteral("failure-model.md"));
+    QAction *diagnostics = m_texts.add({}, QT_TR_NOOP("Copy diagnostics"),
+                                       QT_TR_NOOP("Copy versions, folders and recent errors for a bug report"),
+                                       [this] { copyDiagnostics(); });
+    diagnostics->setObjectName(QStringLiteral("copyDiagnostics"));
+    addSeparator();
+    addAction(diagnostics);
     addAction(m_texts.add({}, QT_TR_NOOP("About Retry Lab"), nullptr, [this] { about(); }));
     setTitle(tr("&Help"));
 }
@@ -36,6 +45,14 @@ void HelpMenu::showPage(const QString &link)
         m_help->setActions(parentWidget()->findChildren<QAction *>(Qt::FindDirectChildrenOnly));
     }
     m_help->showPage(link);
+}
+
+void HelpMenu::copyDiagnostics()
+{
+    collectDiagnostics(*this, [this](const QString &text) {
+        QGuiApplication::clipboard()->setText(text);
+        Q_EMIT hintWanted(tr("Diagnostics copied. Paste them into your bug report. They contain none of your answers or code."));
+    });
 }
 
 void HelpMenu::about()

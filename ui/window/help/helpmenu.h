@@ -7,7 +7,7 @@
 
 namespace retrylab {
 
-/// The Help menu: the manual, "What is this?" and the About box.
+/// The Help menu: the manual, "What is this?", diagnostics and the About box.
 class HelpMenu : public QMenu
 {
     Q_OBJECT
@@ -20,11 +20,13 @@ public:
 Q_SIGNALS:
     /// The user asks for the design guide.
     void adviceWanted();
+    void hintWanted(const QString &text);
 
 protected:
     void changeEvent(QEvent *event) override;
 
 private:
+    void copyDiagnostics();
     void about();
 
     Actions m_texts;

@@ -2,6 +2,7 @@
 
 #include "pages/lessons/progressstore.h"
 #include "session/backgroundtask.h"
+#include "support/base/errorhistory.h"
 #include "support/files/settingsfile.h"
 #include "window/recovery/opensources.h"
 
@@ -62,16 +63,16 @@ bool QuitPrompt::ask(const QList<Error> &copyErrors)
     for (const SourceSync::Edits &edits : m_sources.unsavedEdits()) {
         if (edits.error)
             text << tr("Your code in %1 has not been saved.").arg(QFileInfo(edits.file.path).fileName()) + u' ' +
-                        edits.error->text();
+                        recordError(*edits.error);
     }
     if (const auto error = m_answers() ? m_answers()->saveError() : std::nullopt)
-        text << tr("Your latest answers have not been saved.") + u' ' + error->text();
+        text << tr("Your latest answers have not been saved.") + u' ' + recordError(*error);
     if (const auto saved = flushSettings(); !saved)
-        text << saved.error().text();
+        text << recordError(saved.error());
     if (text.isEmpty())
         return true;
     for (const Error &error : copyErrors)
-        text << tr("The copy was not saved.") + u' ' + error.text();
+        text << tr("The copy was not saved.") + u' ' + recordError(error);
     text << tr("You can save a copy to another folder, and load it later with File › Restore a saved copy.");
 
     QMessageBox box(QMessageBox::Warning, tr("Work not saved"), text.join(u"\n\n"), QMessageBox::Retry | QMessageBox::Cancel,

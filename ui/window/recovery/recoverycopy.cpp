@@ -1,5 +1,7 @@
 #include "window/recovery/recoverycopy.h"
 
+#include "support/base/errorhistory.h"
+
 #include <QDir>
 #include <QFileInfo>
 #include <QRandomGenerator>
@@ -68,7 +70,7 @@ BackgroundTask::Job RecoveryCopy::jobFor(const UnsavedWork &work, const std::fun
             if (!errors.isEmpty() && !std::exchange(m_hasFailed, true)) {
                 QStringList text{tr("The recovery copy cannot be written, so a crash would lose your unsaved work.")};
                 for (const Error &error : errors)
-                    text << error.text();
+                    text << recordError(error);
                 Q_EMIT failed({ErrorCode::BadArgument, text.join(u' '), {}});
             }
             done(errors.isEmpty());

@@ -361,9 +361,10 @@ private Q_SLOTS:
         QTest::keyClick(title, Qt::Key_Return);
         const QString path = m_folder->filePath("queue.json");
         find<DesignForm>()->saveFile(path);
+        QTRY_VERIFY(QFile::exists(path));
         start(u"one-commit");
         find<DesignForm>()->openFile(path);
-        QVERIFY(title->text().startsWith("My queue"));
+        QTRY_VERIFY(title->text().startsWith("My queue"));
         QVERIFY(find<QComboBox>("builtDesign")->toolTip().endsWith("COMMIT → ack"));
     }
 
@@ -374,6 +375,7 @@ private Q_SLOTS:
         auto *form = find<DesignForm>();
         const QString path = m_folder->filePath("shared.json");
         form->saveFile(path);
+        QTRY_VERIFY(QFile::exists(path));
         const auto saved = loadDesign(path);
         QVERIFY(saved);
         QCOMPARE(saved->steps, findDesign(u"record-first")->steps);
@@ -386,7 +388,7 @@ private Q_SLOTS:
             QTest::keyClick(dialog->findChild<QLineEdit *>(), Qt::Key_Return);
         });
         click<QPushButton>("openDesign");
-        QCOMPARE(steps(), saved->steps);
+        QTRY_COMPARE(steps(), saved->steps);
         QCOMPARE(find<QLineEdit>("designTitle")->text(), saved->ownTitle);
         QFile broken(path);
         QVERIFY(broken.open(QIODevice::WriteOnly) && broken.write("{\n\n<script>") > 0);
@@ -394,7 +396,7 @@ private Q_SLOTS:
         std::optional<Error> error;
         connect(form, &DesignForm::failed, this, [&](const Error &e) { error = e; });
         form->openFile(path);
-        QVERIFY(error && error->text().contains("line 3"));
+        QTRY_VERIFY(error && error->text().contains("line 3"));
         QCOMPARE(steps(), saved->steps);
     }
 
