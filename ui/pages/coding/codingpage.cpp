@@ -15,6 +15,7 @@
 #include "pages/coding/taskview.h"
 #include "pages/coding/testrunner.h"
 #include "pages/coding/trypane.h"
+#include "support/base/errorhistory.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/style.h"
 
@@ -35,7 +36,8 @@ struct CodingPage::State
 {
     std::optional<ProgramStage> stage; ///< Empty for a program outside the course.
     QList<ProgramStage> passed, failed;
-    std::optional<Result<PythonInterpreter>> python; ///< Empty until the first search ends.
+    QHash<QString, QList<ProgramStage>> passedByCode; ///< `passed` covers every version of the code.
+    std::optional<Result<PythonInterpreter>> python;  ///< Empty until the first search ends.
     Result<ProgramCommand> command = ProgramCommand{};
     QString ownPath; ///< The command's source file, if it has one.
 
@@ -129,6 +131,7 @@ void CodingPage::connectParts()
         connect(&pane->editor(), &CodeEditor::codeChanged, this, &CodingPage::takeEdit);
     }
 
+    connect(m_courseSource, &SourcePane::statusChanged, this, &CodingPage::refreshStages);
     connect(m_command, &CommandBar::testRequested, this, [this] {
         m_runner->stop();
         test();
@@ -192,6 +195,7 @@ void CodingPage::showSupplied(bool showsSupplied)
 /// A running test is now about other code, so it ends, and F5 starts a new one.
 void CodingPage::takeEdit()
 {
+    refreshStages();
     if (!m_state->testedCode || !source() || m_state->isEdited == (source()->editor().code() != m_state->testedCode))
         return;
     m_runner->stop();
@@ -211,9 +215,10 @@ CodeEditor *CodingPage::shownEditor() const
     return m_state->showsSupplied && isTrying() ? &m_supplied->editor() : source() ? &source()->editor() : nullptr;
 }
 
-void CodingPage::setPassedStages(const QList<ProgramStage> &passed)
+void CodingPage::setPassedStages(const QList<ProgramStage> &passed, const QString &code)
 {
     m_state->passed = passed;
+    m_state->passedByCode[code] = passed;
     refresh();
 }
 
@@ -369,6 +374,7 @@ void CodingPage::finishTest(const HandlerTest &outcome)
             if (!m_state->passed.contains(one))
                 m_state->passed << one;
         }
+        m_state->passedByCode[m_state->testedCode.value_or(QString())] += passed;
     }
     refresh();
     if (!source() || outcome.report.error)
@@ -415,7 +421,7 @@ CodingHeadline CodingPage::headline() const
     if (isTrying() && !state.lacksPython())
         return m_report->tryPane().headline();
     if (state.error)
-        return {tr("The test could not run."), state.error->text(), CodingHeadline::Tone::Warning};
+        return {tr("The test could not run."), recordError(*state.error), CodingHeadline::Tone::Warning};
     if (state.lacksPython())
         return {tr("Install Python to test your code."), tr("Until then, you can edit your code and go on with the course."),
                 CodingHeadline::Tone::Warning};
@@ -450,11 +456,18 @@ void CodingPage::refresh()
     refreshSource();
     refreshBanner();
     m_course->setText(QStringLiteral("☰ ") + tr("Course"));
-    if (state.stage)
-        m_stages->showStages(*state.stage, state.passed, state.failed);
+    refreshStages();
     m_report->setOutdated(state.isEdited);
     m_report->task().setWarning(state.python && !*state.python ? state.python->error().text() : QString());
     refreshStatus();
+}
+
+void CodingPage::refreshStages()
+{
+    const State &state = *m_state;
+    if (state.stage)
+        m_stages->showStages(*state.stage,
+                             {state.failed, state.passedByCode.value(m_courseSource->editor().code()), state.passed});
 }
 
 void CodingPage::refreshSource()

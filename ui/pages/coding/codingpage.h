@@ -39,7 +39,8 @@ public:
     void showStage(ProgramStage stage);
     /// Shows a program in any language, outside the course.
     void showOwnProgram();
-    void setPassedStages(const QList<ProgramStage> &passed);
+    /// The stored progress, and the version of the code that achieved it.
+    void setPassedStages(const QList<ProgramStage> &passed, const QString &code);
     /// Code from stored or imported progress. It is used if the student has no file yet.
     void offerCode(const QString &code);
     /// Starts a test, or cancels the running one. An edit also cancels it.
@@ -89,6 +90,7 @@ private:
     void refresh();
     void refreshBanner();
     void refreshSource();
+    void refreshStages();
     void refreshStatus();
 
     std::unique_ptr<State> m_state;

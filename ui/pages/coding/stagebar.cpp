@@ -2,12 +2,13 @@
 
 #include "pages/coding/chipbutton.h"
 #include "widgets/card.h"
+#include "widgets/elidedlabel.h"
 
 #include <QHBoxLayout>
 
 namespace retrylab {
 
-StageBar::StageBar()
+StageBar::StageBar() : m_legend(new ElidedLabel)
 {
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins({});
@@ -19,20 +20,31 @@ StageBar::StageBar()
         row->addWidget(chip);
         m_chips << chip;
     }
-    row->addStretch();
+    m_legend->setObjectName(QStringLiteral("stageLegend"));
+    row->addWidget(m_legend, 1);
 }
 
-void StageBar::showStages(ProgramStage current, const QList<ProgramStage> &passed, const QList<ProgramStage> &failed)
+void StageBar::showStages(ProgramStage current, const Results &results)
 {
+    QString legend;
     for (const ProgramStage stage : programStages()) {
         ChipButton &chip = *m_chips[int(stage)];
         const QString name = QStringLiteral("%1 %2").arg(int(stage) + 1).arg(programStageTitle(stage));
-        const bool hasFailed = failed.contains(stage), hasPassed = passed.contains(stage);
+        const bool hasFailed = results.failed.contains(stage), hasPassed = results.passedByShownCode.contains(stage);
         chip.setText(hasFailed ? QStringLiteral("✕ ") + name : hasPassed ? QStringLiteral("✓ ") + name : name);
         chip.setAccessibleName(hasFailed ? tr("%1: failed").arg(name) : hasPassed ? tr("%1: passed").arg(name) : name);
         chip.setLook(hasFailed ? ChipButton::Look::Bad : hasPassed ? ChipButton::Look::Good : ChipButton::Look::Plain);
         chip.setChecked(stage == current);
+        chip.setToolTip({});
+        if (!hasFailed && !hasPassed && results.passedEarlier.contains(stage)) {
+            chip.setText(QStringLiteral("○ ") + name);
+            chip.setAccessibleName(tr("%1: passed by earlier code").arg(name));
+            chip.setToolTip(
+                tr("An earlier version passed this stage. Your hand-in keeps the version that passed the most stages."));
+            legend = tr("○ passed by an earlier version only");
+        }
     }
+    m_legend->setText(legend);
 }
 
 } // namespace retrylab

@@ -7,6 +7,7 @@
 namespace retrylab {
 
 class ChipButton;
+class ElidedLabel;
 
 /// One chip for each stage, showing whether it has passed or failed.
 class StageBar : public QWidget
@@ -15,14 +16,19 @@ class StageBar : public QWidget
 public:
     StageBar();
 
-    /// A stage in both lists is shown as failed.
-    void showStages(ProgramStage current, const QList<ProgramStage> &passed, const QList<ProgramStage> &failed);
+    /// The first list that has a stage decides how it is shown.
+    struct Results
+    {
+        QList<ProgramStage> failed, passedByShownCode, passedEarlier;
+    };
+    void showStages(ProgramStage current, const Results &results);
 
 Q_SIGNALS:
     void stageRequested(retrylab::ProgramStage stage);
 
 private:
     QList<ChipButton *> m_chips;
+    ElidedLabel *m_legend;
 };
 
 } // namespace retrylab

@@ -60,7 +60,8 @@ void CodingPanel::showOwnProgram()
 
 void CodingPanel::showProgress()
 {
-    m_page->setPassedStages(programStagesWith(m_store.progress().passedStages()));
+    m_page->setPassedStages(programStagesWith(m_store.progress().passedStages()),
+                            m_store.progress().handler.value_or(SavedHandler()).code);
 }
 
 void CodingPanel::test()

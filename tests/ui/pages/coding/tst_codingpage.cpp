@@ -434,6 +434,24 @@ private Q_SLOTS:
         QVERIFY2(detail().startsWith("Stage 1 (Replay) no longer passes."), qPrintable(detail()));
     }
 
+    void onlyTheCodeThatPassedHasGreenStages()
+    {
+        m_page->offerCode("passed\n");
+        m_page->setPassedStages(programStages(), "passed\n");
+        openStage(ProgramStage::Replay);
+        const auto *last = find<QPushButton>("stage5");
+        QTRY_COMPARE(last->text(), "✓ 5 Power cut");
+        QTest::keyClicks(&editor(), "#");
+        QCOMPARE(last->text(), "○ 5 Power cut");
+        QVERIFY(find<QLabel>("stageLegend")->accessibleName().contains("earlier version"));
+        editor().undo();
+        QCOMPARE(last->text(), "✓ 5 Power cut");
+        testCode(codeAfterHints(1));
+        QCOMPARE(find<QPushButton>("stage1")->text(), "✓ 1 Replay");
+        QCOMPARE(last->text(), "○ 5 Power cut");
+        keepPicture("earlier-version");
+    }
+
     FULL_ONLY void showsTheCrashAndThenItsSurvival()
     {
         m_page->resize(1366, 700);
