@@ -113,6 +113,7 @@ Grade untestedGrade(const Submission &submission, const QString &mainFile)
             .mainFile = mainFile,
             .code = file.data,
             .unreadable = submission.unreadable,
+            .ambiguous = submission.ambiguous,
             .claimedStages = file.claimedStages};
 }
 

@@ -53,6 +53,7 @@ struct Grade
     bool hasUntestableProgram = false; ///< One of them could not be tested.
     bool isFromEarlierAttempt = false; ///< The latest upload could not be tested.
     QList<Submission::UnreadableFile> unreadable = {};
+    std::optional<Submission::AmbiguousHandIn> ambiguous = {};
     QStringList claimedStages = {}; ///< See SubmittedFile.
     Obstacle obstacle = Obstacle::None;
     BuildResult build = {};

@@ -15,7 +15,8 @@ bool needsReview(const Grade &grade)
                                    (!grade.unreadable.isEmpty() || std::ranges::any_of(grade.ignoredFiles, isNotebook) ||
                                     grade.hasUntestableProgram);
     return grade.obstacle != Grade::Obstacle::None || report.error || report.trouble || grade.hasOtherSolution ||
-           grade.isFromEarlierAttempt || mayHaveBetterFile || likelySlipIn(report) || unexplainedOmissionIn(report);
+           grade.isFromEarlierAttempt || (grade.ambiguous && !grade.ambiguous->isLatest) || mayHaveBetterFile ||
+           likelySlipIn(report) || unexplainedOmissionIn(report);
 }
 
 std::optional<ProgramFailure> likelySlipIn(const ProgramReport &report)

@@ -122,6 +122,10 @@ QString failedCheckText(const ProgramFailure &failure)
 QStringList otherFileLines(const Grade &grade)
 {
     QStringList lines, ignored = grade.ignoredFiles;
+    if (const auto &handIn = grade.ambiguous)
+        lines << (handIn->isLatest ? ProgramText::tr("%1 is the latest of several hand-ins with this name.")
+                                   : ProgramText::tr("%1 is not the latest hand-in with this name."))
+                     .arg(inOneLine(handIn->file));
     if (grade.obstacle == Grade::Obstacle::NoProgram)
         ignored.removeIf([named = noProgramText(grade)](const QString &path) { return named.startsWith(path); });
     if (!ignored.isEmpty())
@@ -216,6 +220,9 @@ QString gradeNote(const Grade &grade)
     if (const auto slip = likelySlipIn(grade.report))
         parts << failedCheckText(*slip);
     parts << (untested.isEmpty() ? omissionText(grade.report) : untested);
+    if (const CheckResult &cut = grade.report.resultOf(ProgramCheck::PowerCut);
+        cut.status == CheckResult::Status::Passed && cut.mayUndo)
+        parts << ProgramText::tr("A power cut can still undo the last commit; --strict-durability would fail this program.");
     if (grade.wasMainChosen)
         parts << ProgramText::tr("Main file: %1.").arg(grade.mainFile);
     parts += otherFileLines(grade).mid(0, kMaxFileLines);

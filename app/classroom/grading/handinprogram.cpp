@@ -43,8 +43,9 @@ std::optional<HandInClaim> unpackHandIn(ClassFile &file)
     file.data = handIn->progress.handler->code.toUtf8();
     if (Submitter &submitter = file.submitter; submitter.isKnown() && submitter.depth == file.path.count(u'/'))
         submitter.fileName = withPythonExtension(submitter.fileName);
+    const QString name = file.path.section(u'/', -1);
     file.path = withPythonExtension(file.path);
-    return HandInClaim{handIn->name.simplified(), handIn->progress.passedStages()};
+    return HandInClaim{handIn->name.simplified(), handIn->progress.passedStages(), name, handIn->at};
 }
 
 } // namespace retrylab

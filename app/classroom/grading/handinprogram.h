@@ -2,6 +2,7 @@
 
 #include "classroom/results/classfiles.h"
 
+#include <QDateTime>
 #include <QStringList>
 
 #include <optional>
@@ -13,6 +14,8 @@ struct HandInClaim
 {
     QString name;       ///< As typed; may be empty.
     QStringList stages; ///< The IDs of the stages that the student's app recorded as passed.
+    QString file = {};  ///< The name of the hand-in.
+    QDateTime saved = {};
 };
 
 /// Reduces the content of a hand-in to its name and code, for unpackHandIn(). Nothing if it is not a hand-in, and an

@@ -4,6 +4,8 @@
 #include <QList>
 #include <QStringList>
 
+#include <optional>
+
 namespace retrylab {
 
 struct SubmittedFile
@@ -23,12 +25,20 @@ struct Submission
         QString reason;
     };
 
+    /// One of several hand-ins with the same typed name: a resubmission, or a namesake's.
+    struct AmbiguousHandIn
+    {
+        QString file;
+        bool isLatest;
+    };
+
     QString student;
     QList<SubmittedFile> files = {}; ///< Oldest upload first.
     QString mainFile = {};           ///< The path of one of the files. If empty, gradeSubmission() chooses it.
     QList<UnreadableFile> unreadable = {};
     QString id = {};           ///< The student's ID on the learning platform, if there is one.
     QString moodleFolder = {}; ///< See Submitter.
+    std::optional<AmbiguousHandIn> ambiguous = {};
 };
 
 } // namespace retrylab

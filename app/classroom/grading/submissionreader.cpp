@@ -191,6 +191,7 @@ struct StudentUploads
     QString id;
     QString moodleFolder;
     QMap<QString, Upload> uploads; ///< By time.
+    HandInClaim handIn;            ///< Set if the name was taken from it.
 
     void add(const QString &time, DownloadEntry entry, const QStringList &ownParts)
     {
@@ -273,8 +274,10 @@ QMap<QString, StudentUploads> groupByStudent(DownloadEntries entries, const QStr
         StudentUploads &student = students[u'/' + name];
         if (student.name.isEmpty())
             student.name = name;
-        if (!entry.isInFolder() && !entry.claim.name.isEmpty()) // As in the class results.
+        if (!entry.isInFolder() && !entry.claim.name.isEmpty()) { // As in the class results.
             student.name = entry.claim.name;
+            student.handIn = entry.claim;
+        }
         student.add(entry.parts.size() > 1 ? u"/"_s : QString(), entry, entry.parts.sliced(1));
     }
     return students;
@@ -285,8 +288,12 @@ QList<Submission> withUniqueNames(const QMap<QString, StudentUploads> &students)
 {
     constexpr qsizetype kLongestName = 100;
     QMap<QString, int> counts;
-    for (const StudentUploads &student : students)
+    QMap<QString, QList<QDateTime>> handInTimes;
+    for (const StudentUploads &student : students) {
         ++counts[student.name];
+        if (!student.handIn.name.isEmpty())
+            handInTimes[student.name] << student.handIn.saved;
+    }
     QList<Submission> submissions;
     QSet<QString> used;
     for (const StudentUploads &student : students) {
@@ -297,6 +304,9 @@ QList<Submission> withUniqueNames(const QMap<QString, StudentUploads> &students)
         used << unique;
         submissions << submissionOf(student);
         submissions.last().student = unique;
+        if (const QList<QDateTime> times = handInTimes.value(student.handIn.name); times.size() > 1)
+            submissions.last().ambiguous = Submission::AmbiguousHandIn{student.handIn.file,
+                                                                       student.handIn.saved == std::ranges::max(times)};
     }
     std::sort(submissions.begin(), submissions.end(), [](const Submission &a, const Submission &b) {
         return std::tuple(a.student.toCaseFolded(), a.student) < std::tuple(b.student.toCaseFolded(), b.student);

@@ -72,13 +72,14 @@ Sheet questionsSheet(const Classroom &classroom, const QList<Lesson> &lessons)
 
 Sheet learnersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
 {
-    Sheet sheet = sheetOf(QStringLiteral("class-learners"), {{QStringLiteral("learner"), LessonText::tr("learner")},
-                                                             {QStringLiteral("file"), LessonText::tr("file")},
-                                                             {QStringLiteral("answered"), LessonText::tr("answered")},
-                                                             {QStringLiteral("right"), LessonText::tr("correct answers")},
-                                                             {QStringLiteral("unfinished"), LessonText::tr("not finished")},
-                                                             {QStringLiteral("stages_claimed"), LessonText::tr("stages claimed")},
-                                                             {QStringLiteral("stage_names"), LessonText::tr("which stages")}});
+    Sheet sheet = sheetOf(QStringLiteral("class-learners"),
+                          {{QStringLiteral("learner"), LessonText::tr("learner")},
+                           {QStringLiteral("file"), LessonText::tr("file")},
+                           {QStringLiteral("answered"), LessonText::tr("answered")},
+                           {QStringLiteral("right"), LessonText::tr("correct answers")},
+                           {QStringLiteral("unfinished"), LessonText::tr("not finished (of those half the class started)")},
+                           {QStringLiteral("stages_claimed"), LessonText::tr("stages claimed")},
+                           {QStringLiteral("stage_names"), LessonText::tr("which stages")}});
     const QList<Lesson> started = startedByHalfTheClass(classroom, lessons);
     for (const Classroom::Learner &learner : classroom.learners) {
         const Score score = totalScore(lessons, learner.handIn.progress);

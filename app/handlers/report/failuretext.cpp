@@ -74,7 +74,7 @@ QStringList powerCutLines(const PowerCutFinding &cut)
             "The deleted journal reappears and rolls back the last commit. Use PRAGMA synchronous=EXTRA, or WAL mode with FULL.");
     } else if (!isSynced) {
         lines << ProgramText::tr(
-            "The program never calls fsync, so its changes are not durable. SQLite skips fsync with PRAGMA synchronous=OFF.");
+            "This request never calls fsync, so its changes are not durable. SQLite skips fsync with PRAGMA synchronous=OFF.");
     } else if (cut.reply && usesWal) {
         lines << ProgramText::tr(
             "The program replies before its last changes are durable. In WAL mode, PRAGMA synchronous=NORMAL defers the fsync.");
@@ -347,6 +347,8 @@ QString failureWords(const ProgramFailure &failure)
     const Violation &violation = failure.violation;
     if (const QString printed = misspeltReply(failure); violation.exchange && !printed.isEmpty())
         return ProgramText::tr("invalid reply %1").arg(quotedText(printed));
+    if (violation.fault == ProgramFault::Lost && violation.expected == Violation::Expected::Conflict)
+        return ProgramText::tr("undetected payload conflict");
     const bool isRejected = violation.fault == ProgramFault::NotApplied && violation.exchange && violation.exchange->reply;
     switch (isRejected ? ProgramFault::WrongAnswer : violation.fault) {
     case ProgramFault::Duplicate: return ProgramText::tr("duplicate job");
