@@ -92,7 +92,10 @@ LessonPage::LessonPage(QWidget *parent)
     m_after->installEventFilter(this);
     m_column->viewport()->installEventFilter(this);
     connect(m_nextQuestion, &QAction::triggered, this, [this] {
-        focusQuestion(m_boxes[m_revealed]);
+        QuestionBox *box = m_boxes[m_revealed];
+        if (box->question().kind == Question::Kind::Explain) // An empty draft records that the predictions are locked.
+            Q_EMIT entered(box->question(), {box->field().draft(), box->hintsSeen(), QDateTime::currentDateTimeUtc()});
+        focusQuestion(box);
         reveal(m_revealed); // A field is not locked while it has the focus.
     });
     connect(qApp, &QApplication::focusChanged, this, [this](const QWidget *, const QWidget *now) {
@@ -134,6 +137,10 @@ void LessonPage::setLesson(std::shared_ptr<const Lesson> lesson, const Progress 
     m_revealed = 0;
     m_hasNewAnswers = false;
     revealAnswered();
+    for (qsizetype i = 0; i < m_boxes.size(); ++i) {
+        if (progress.written.value(m_lesson->id).contains(m_boxes[i]->question().id) && !progress.first.contains(m_lesson->id))
+            reveal(i + 1);
+    }
     tabThrough(*layout(), tabThrough(*m_layout));
     m_column->verticalScrollBar()->setValue(0);
     retranslate();

@@ -151,7 +151,7 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     connect(&m_session, &LessonSession::failed, this, &LessonsView::failed);
     connect(&m_session, &LessonSession::made, this, &LessonsView::lessonMade);
     connect(&m_session, &LessonSession::wrote, this, [this](const QString &path, const QString &notice) {
-        QStringList unfinished;
+        QStringList unfinished, unexplained;
         for (const Lesson &lesson : allLessons()) {
             const auto isOnlyDraft = [&](const Question &question) {
                 return !progress().drafts.value(lesson.id).value(question.id).text.isEmpty() &&
@@ -159,8 +159,17 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
             };
             if (std::ranges::any_of(lesson.questions, isOnlyDraft))
                 unfinished << lesson.proseIn(Language::current()).title;
+            const auto isBlankText = [&](const Question &question) {
+                return question.kind == Question::Kind::Explain &&
+                       progress().entered(lesson.id, question).text.trimmed().isEmpty();
+            };
+            if (!progress().firstAnswers(lesson.id).isEmpty() && std::ranges::any_of(lesson.questions, isBlankText))
+                unexplained << lesson.proseIn(Language::current()).title;
         }
-        Q_EMIT handedIn(path, unfinished, notice);
+        const QString blank = unexplained.isEmpty() ? QString()
+                                                    : tr("A written answer is empty in: %1. You can write it and hand in again.")
+                                                          .arg(unexplained.join(u"; "));
+        Q_EMIT handedIn(path, unfinished, QStringList{blank, notice}.join(u'\n').trimmed());
     });
     connect(&m_session, &LessonSession::progressed, this, [this](int done, int total) {
         if (!m_isPreview)

@@ -206,7 +206,9 @@ bool QuestionBox::showContradiction()
 {
     const bool wasAttacked = m_question.isTask() &&
                              foundFor(m_question, m_findings); // Then show that result, not the original server.
-    if (!mistake() && !wasAttacked)
+    const auto found = m_question.isGraded() ? foundFor(m_question, m_findings) : std::nullopt;
+    const bool isWrong = found && !m_compared.isEmpty() && !isRight(m_question, m_compared, *found);
+    if (!mistake() && !wasAttacked && !isWrong)
         return false;
     showMoment();
     return true;

@@ -39,7 +39,7 @@ public:
     std::optional<QString> savedSolution() const { return m_effort ? std::optional(m_solution) : std::nullopt; }
     /// Task: whether the box shows a solution.
     bool isSolved() const;
-    /// Shows the moment that contradicts the answer, if it is a mistake that the lesson knows.
+    /// Shows the moment that contradicts the answer, if it is wrong.
     bool showContradiction();
     /// Right or wrong, in words; empty before a run.
     QString resultText() const;

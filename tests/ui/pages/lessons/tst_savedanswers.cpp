@@ -126,6 +126,34 @@ private Q_SLOTS:
         QCOMPARE(page().lesson()->id, m_counts);
     }
 
+    void predictionsStayLockedWithoutAWrittenAnswer()
+    {
+        const QString lesson = "21-commit-then-cleared";
+        choose(lesson);
+        for (QSpinBox *number : find<AnswerField>()->findChildren<QSpinBox *>())
+            QTest::keyClick(number, Qt::Key_Up);
+        while (!essay()->isVisible() && !QTest::currentTestFailed())
+            trigger("nextQuestion");
+        QTRY_VERIFY(onDisk().written.contains(lesson));
+        restart();
+        choose(lesson);
+        QTRY_VERIFY(essay()->isVisible());
+        QVERIFY(!page().findChild<QSpinBox *>()->isEnabled());
+        QVERIFY(handedIn().lessons.isEmpty());
+    }
+
+    void handInNamesAnEmptyWrittenAnswer()
+    {
+        choose(m_essay);
+        runAnyway();
+        const QSignalSpy saved(find<LessonsView>(), &LessonsView::handedIn);
+        handIn();
+        QVERIFY(saved[0][2].toString().contains(page().lesson()->proseIn("en").title));
+        QTest::keyClicks(essay(), "because");
+        handIn();
+        QCOMPARE(saved[1][2].toString(), QString());
+    }
+
     void handInHasFirstAndLastText()
     {
         choose(m_essay);
