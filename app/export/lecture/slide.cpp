@@ -178,7 +178,11 @@ Slide printedSlideOf(const SavedRun &run)
 
 QStringList stepSettings(const SavedRun &run)
 {
-    QStringList lines = decidingSettings(run.recording.experiment);
+    const Experiment &experiment = run.recording.experiment;
+    QStringList lines = decidingSettings(experiment);
+    if (experiment.fault.place && experiment.policy.tries > 1)
+        lines << (experiment.design.isQueue() ? SlideText::tr("No ack: redelivery")
+                                              : SlideText::tr("No reply: the client retries"));
     if (const auto &other = run.comparedRun) {
         lines.prepend(SlideText::tr("The question is about run B"));
         lines << SlideText::tr("Run A: %1").arg(nameOf(*other));

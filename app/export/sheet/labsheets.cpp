@@ -199,6 +199,12 @@ Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int,
                    {QStringLiteral("synchronous"), synchronousWord(file.synchronous)},
                    {QStringLiteral("sqlite"), sqliteVersion()},
                    {QStringLiteral("fault"), cutsPower ? QStringLiteral("simulated-power-cut") : killWord()}};
+    // CSV has no facts, and its other column names suggest a kill. The settings matter only for a power cut.
+    for (const QString &key : {QStringLiteral("fault"), QStringLiteral("journal"), QStringLiteral("synchronous")}) {
+        sheet.columns.append({key, {}, For::Machines});
+        for (QVariantList &row : sheet.rows)
+            row << (cutsPower || key == u"fault" ? QVariant(sheet.facts.value(key).toString()) : QVariant());
+    }
     sheet.notes << (cutsPower ? CommandLineText::tr("(jobs, records); journal %1, synchronous %2, SQLite %3. The power cut is simulated with a "
                                                     "disk model. These are possible outcomes, not probabilities. A client that got its reply "
                                                     "before the cut does not retry.")

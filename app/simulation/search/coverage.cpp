@@ -48,6 +48,10 @@ CoverageLine statusOfPart(const AttackReport &report, const AttackPart &part)
         return {CoverageState::Failed,
                 CoverageText::tr("no result at %1 of %2 points").arg(report.unanswered.size()).arg(part.attacks)};
     }
+    const auto failsOnAKill = [](const AttackPart &one) { return one.kind == AttackKind::Kill && one.broken > 0; };
+    if (part.kind == AttackKind::RaceAndKill &&
+        std::ranges::any_of(report.parts, failsOnAKill)) // The second client can hide the loss.
+        return {CoverageState::Incomplete, CoverageText::tr("no failure with two clients, but a kill alone is unsafe")};
     return {CoverageState::Passed,
             isKill ? CoverageText::tr("passed at all %1 points").arg(part.attacks) : CoverageText::tr("passed")};
 }

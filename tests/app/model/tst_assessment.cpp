@@ -300,7 +300,7 @@ private Q_SLOTS:
         QCOMPARE(table.count("once, no record"), 5 - unsafe);
         QVERIFY(!table.contains("half"));
         const QStringList csv = retrylabRun({"check", design, "--format", "csv"}).out.split(u'\n', Qt::SkipEmptyParts);
-        QVERIFY(csv.constFirst().trimmed().endsWith(",verdict,qualifier"));
+        QVERIFY(csv.constFirst().trimmed().endsWith(",verdict,qualifier,fault,journal,synchronous"));
         QCOMPARE(csv.filter(",half,no-record").size(), 5 - unsafe);
         QVERIFY(!retrylabRun({"attack", design}).out.contains("half"));
     }

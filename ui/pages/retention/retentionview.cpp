@@ -233,6 +233,8 @@ void RetentionView::retranslate()
                           .arg(durationText(m_recording->experiment.retryAfterSeconds.value_or(0) * 1000),
                                reply ? replyWord(reply->kind) : tr("no reply"))
                           .arg(moment.counts().jobs).arg(moment.counts().records);
+    if (m_retention.dangerSeconds() > 0 && m_retention.policy != Retention::Policy::Refuse && moment.counts().jobs == 1)
+        headline.detail += u' ' + tr("A later retry is unsafe: the record expires after %1.").arg(durationText(m_retention.keepSeconds * 1000));
     m_headline->showHeadline(headline);
     m_why->show(explain(moment, timeline.events()));
 }

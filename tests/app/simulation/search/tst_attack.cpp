@@ -1,5 +1,6 @@
 #include "simulation/search/attack.h"
 #include "simulation/search/coverage.h"
+#include "support/answerfirst.h"
 #include "support/labtest.h"
 
 #include <QDir>
@@ -108,6 +109,15 @@ private Q_SLOTS:
         QVERIFY(!report.error);
         QCOMPARE(report.parts.size(), 1);
         QCOMPARE(report.weaknesses.size(), 0);
+    }
+
+    void aSecondClientDoesNotMakeAKillLookSafe()
+    {
+        Experiment base = LabTest::experiment();
+        base.design = anyDesign("answer-before-commit");
+        const QList<CoverageLine> lines = coverageChecklist(attack(base, {.last = AttackKind::RaceAndKill}));
+        QCOMPARE(lines[0].state, CoverageLine::State::Failed);
+        QCOMPARE(lines[2].state, CoverageLine::State::Incomplete);
     }
 
     /// What was not tried is not said to be.
