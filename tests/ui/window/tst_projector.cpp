@@ -227,6 +227,12 @@ private Q_SLOTS:
         QVERIFY(isShown("synchronous"));
         inspect("what-if-storage");
         key(Qt::Key_W);
+        for (const Qt::Key panel : {Qt::Key_C, Qt::Key_Y}) {
+            key(panel);
+            savePicture(QKeySequence(panel).toString());
+            QVERIFY(m_window->view().width() <= m_window->width() && !find<QAction>("showStorage")->isEnabled());
+        }
+        key(Qt::Key_Y);
         m_window->showPage(MainWindow::Page::Retention);
         QVERIFY(isShown("tools"));
         m_window->showPage(MainWindow::Page::Lab);

@@ -17,7 +17,9 @@
 #include "views/tables/matrixpanel.h"
 #include "widgets/card.h"
 
+#include <QAction>
 #include <QBoxLayout>
+#include <QCoreApplication>
 #include <QDataStream>
 #include <QEvent>
 #include <QIODevice>
@@ -52,6 +54,15 @@ int rowHeight(const QWidget &widget, const QVBoxLayout &layout)
     const int wanted = widget.hasHeightForWidth() ? widget.heightForWidth(layout.contentsRect().width())
                                                   : widget.sizeHint().height();
     return std::clamp(wanted, widget.minimumHeight(), widget.maximumHeight()) + layout.spacing();
+}
+
+void scrollIntoView(QWidget &panel)
+{
+    for (QWidget *parent = panel.parentWidget(); parent && panel.isVisible(); parent = parent->parentWidget()) {
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest); // Each pass settles one level of nested layouts.
+        if (auto *area = qobject_cast<QScrollArea *>(parent))
+            area->ensureWidgetVisible(&panel, 0, 0);
+    }
 }
 
 /// The lecture and the other settings share it, so that opening both takes no more width than opening one.
@@ -98,6 +109,10 @@ LabLayout::LabLayout(QWidget &page, const LabPanels &panels, PanelToggles &toggl
     connect(panels.rails, &RailDeck::designChanged, this, &LabLayout::fitStepDiagram);
     connect(panels.choices, &ChoiceBar::moreToggled, this, &LabLayout::updateVisibility);
     connect(&toggles, &PanelToggles::changed, this, &LabLayout::updateVisibility);
+    // On a low screen, the table opens below the visible part of the page.
+    connect(
+        toggles.action(PanelToggles::Outcomes), &QAction::triggered, this, [this] { scrollIntoView(*m_panels.matrix); },
+        Qt::QueuedConnection);
     LabLayout::updateVisibility();
 }
 
@@ -331,6 +346,7 @@ void LabLayout::updateVisibility()
     m_panels.why->setOpen(m_toggles.isOpen(PanelToggles::Explanation));
     m_panels.code->setVisible(m_toggles.isOpen(PanelToggles::Code));
     const bool showsAside = m_isPresenting && !(m_panels.why->isHidden() && m_panels.code->isHidden());
+    m_toggles.action(PanelToggles::Storage)->setEnabled(!showsAside); // They share one place.
     m_aside->setVisible(showsAside && showsRun && !m_showsGrid);
     m_panels.matrix->setVisible(isOpen(PanelToggles::Outcomes));
     m_panels.fileOps->setVisible(isOpen(PanelToggles::Details) && !m_showsGrid);

@@ -604,6 +604,8 @@ QList<std::pair<QString, Sheet>> LabView::sheets() const
 {
     if (const SideBySide *comparison = m_lecture.comparison())
         return comparison->sheets();
+    if (const auto *grid = findChild<LevelGridView *>(); grid && subject() == PageSubject::Grid)
+        return {{tr("Compare levels"), grid->sheet()}};
     QList<std::pair<QString, Sheet>> sheets;
     if (m_playback.timeline().experiment().isTraffic())
         sheets.append({tr("Scoreboard"), scoreboardSheet(m_traffic.scoreboard())});

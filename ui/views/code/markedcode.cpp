@@ -14,7 +14,7 @@
 namespace retrylab {
 
 namespace {
-constexpr int kMinCodeColumns = 50; ///< Visible without scrolling.
+constexpr int kMinCodeColumns = 40; ///< Visible without scrolling.
 constexpr int kHangingIndent = 4;   ///< Extra indentation of a wrapped line, in columns.
 }
 
@@ -78,7 +78,7 @@ void MarkedCode::resizeEvent(QResizeEvent *event)
 QSize MarkedCode::minimumSizeHint() const
 {
     const int margins = int(document()->documentMargin() * 2) + verticalScrollBar()->sizeHint().width();
-    return {fontMetrics().averageCharWidth() * kMinCodeColumns + margins, fontMetrics().lineSpacing() * 7};
+    return {fontMetrics().horizontalAdvance(u'0') * kMinCodeColumns + margins, fontMetrics().lineSpacing() * 7};
 }
 
 void MarkedCode::colour()

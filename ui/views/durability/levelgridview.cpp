@@ -317,4 +317,17 @@ void LevelGridView::paintCell(QPainter &painter, const LevelGrid::Cell &cell, co
         painter.drawText(rect.translated(0, em * 0.45), Qt::AlignCenter, others);
 }
 
+Sheet LevelGridView::sheet() const
+{
+    Sheet table;
+    table.name = QStringLiteral("level-grid");
+    const QList<QStringList> texts = cellTexts();
+    for (const QString &title : texts.value(0))
+        table.columns.append({title.isEmpty() ? QStringLiteral("fault") : title, title});
+    for (const QStringList &row : texts.mid(1))
+        table.rows.append(QVariantList(row.begin(), row.end()));
+    table.notes << footnote();
+    return table;
+}
+
 } // namespace retrylab

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "export/sheet/sheet.h"
 #include "simulation/search/levelgrid.h"
 #include "widgets/accessibleitemlist.h"
 
@@ -19,6 +20,7 @@ public:
     QRectF cellRect(int row, int column) const;
     /// The titles of the columns, then each row with its title.
     QList<QStringList> cellTexts() const;
+    Sheet sheet() const;
     /// What the cells cover, and what they leave out.
     QString footnote() const;
 

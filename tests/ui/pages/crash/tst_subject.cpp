@@ -6,6 +6,7 @@
 #include "views/explanation/headlinebar.h"
 #include "views/timeline/timelineview.h"
 #include "widgets/elidedlabel.h"
+#include "window/messagebar.h"
 
 #include <QListWidget>
 #include <QPushButton>
@@ -304,6 +305,11 @@ private Q_SLOTS:
         QVERIFY(!find<TableColumn>()->isVisible() && !find<QTextEdit>("why")->isVisible() && !isEnabled("retry"));
         QVERIFY(!status().contains("synchronous"));
         QCOMPARE(rail()->caption(), QString());
+        const Sheet exported = m_window->view().sheets().constFirst().second;
+        QCOMPARE(exported.rows.size(), 5);
+        QCOMPARE(QVariant(exported.rows.constLast()).toStringList(), find<LevelGridView>()->cellTexts().constLast());
+        trigger("addToLecture");
+        QVERIFY(!m_window->view().lecture().isInLecture() && find<MessageBar>()->isVisible());
         const QString footnote = find<LevelGridView>()->footnote();
         QVERIFY2(footnote.contains("OFF") && !footnote.contains("NORMAL"), qPrintable(footnote));
         trigger("compareLevels");
