@@ -37,6 +37,7 @@ appstream: validates the AppStream metadata
 fonts-noto-color-emoji: a colour font for the export tests
 poppler-utils: renders exported PDFs in tests
 pandoc: converts the editable notes in tests
+fontconfig: locates a font in tests
 nodejs: runs the JavaScript tests
 chromium: runs the browser tests'
 if [ "$preset" = windows ]; then

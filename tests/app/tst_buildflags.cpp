@@ -1,5 +1,6 @@
 #include "support/terminal.h"
 #include "support/testprogram.h"
+#include "support/tools.h"
 
 #include <QFile>
 #include <QFileInfo>
@@ -34,7 +35,8 @@ private Q_SLOTS:
         const QTemporaryDir build;
         const Ended cmake = runProgram(RETRYLAB_CMAKE,
                                        arguments + QStringList{"-S", RETRYLAB_SOURCE_DIR, "-B", build.path(), "-GNinja",
-                                                               "-DRETRYLAB_TESTS=OFF", "-DCMAKE_UNITY_BUILD=OFF", QString("-DFETCHCONTENT_SOURCE_DIR_MD4C=") + RETRYLAB_MD4C_DIR,
+                                                               "-DRETRYLAB_TESTS=OFF", "-DCMAKE_UNITY_BUILD=OFF",
+                                                               QString("-DFETCHCONTENT_SOURCE_DIR_MD4C=") + RETRYLAB_MD4C_DIR,
                                                                QString("-DQt6_DIR=") + RETRYLAB_QT_DIR});
         QVERIFY2(cmake.code == 0, qPrintable(cmake.err));
         QFile commands(build.filePath("compile_commands.json"));
@@ -51,16 +53,17 @@ private Q_SLOTS:
             QVERIFY2(levels.contains(level) || source.endsWith("/md4c.c"), qPrintable(source + u' ' + level));
     }
 
-/// Linking a static SQLite gives the app and Qt's driver a copy each, as Qt's default build does.
-FULL_ONLY void rejectsADriverWithItsOwnSqlite()
-{
-    const QString archive = QFileInfo(RETRYLAB_SQLITE_LIBRARY).path() + "/libsqlite3.a";
-    if (!QFile::exists(archive))
-        QSKIP("a static SQLite library is not installed");
-    const QTemporaryDir build;
-    const Ended cmake = runProgram(RETRYLAB_CMAKE, {"-S", RETRYLAB_SOURCE_DIR, "-B", build.path(), "-GNinja", "-DSQLite3_LIBRARY=" + archive, QString("-DQt6_DIR=") + RETRYLAB_QT_DIR});
-    QVERIFY2(cmake.code != 0 && cmake.err.contains("-system-sqlite") && cmake.err.contains("RETRYLAB_CONDA=1"), qPrintable(cmake.err));
-}
+    /// Linking a static SQLite gives the app and Qt's driver a copy each, as Qt's default build does.
+    FULL_ONLY void rejectsADriverWithItsOwnSqlite()
+    {
+        const QString archive = QFileInfo(RETRYLAB_SQLITE_LIBRARY).path() + "/libsqlite3.a";
+        SKIP_WITHOUT_STATIC_SQLITE();
+        const QTemporaryDir build;
+        const Ended cmake = runProgram(RETRYLAB_CMAKE, {"-S", RETRYLAB_SOURCE_DIR, "-B", build.path(), "-GNinja",
+                                                        "-DSQLite3_LIBRARY=" + archive, QString("-DQt6_DIR=") + RETRYLAB_QT_DIR});
+        QVERIFY2(cmake.code != 0 && cmake.err.contains("-system-sqlite") && cmake.err.contains("RETRYLAB_CONDA=1"),
+                 qPrintable(cmake.err));
+    }
 };
 
 RETRYLAB_TEST(TestBuildFlags)

@@ -1,5 +1,6 @@
 #include "cli/commandtable.h"
 #include "support/labtest.h"
+#include "support/tools.h"
 
 #include <QDirIterator>
 #include <QProcess>
@@ -100,6 +101,8 @@ private Q_SLOTS:
 
     void desktopsKnowIt()
     {
+        SKIP_WITHOUT("desktop-file-validate");
+        SKIP_WITHOUT("appstreamcli");
         const QString id = RETRYLAB_ID;
         const QString entry = "share/applications/" + id + ".desktop", metainfo = "share/metainfo/" + id + ".metainfo.xml";
         QVERIFY2(run("desktop-file-validate", {installed(entry)}) && m_output.isEmpty(), qPrintable(m_output));

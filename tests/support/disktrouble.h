@@ -3,6 +3,8 @@
 #include "support/terminal.h"
 
 #include <QCoreApplication>
+#include <QTemporaryDir>
+#include <QTest>
 
 #include <unistd.h>
 
@@ -23,5 +25,10 @@ inline QHash<QString, QString> preloading(const QString &library)
     // AddressSanitizer refuses to start after a preloaded library unless it is told to.
     return {{"LD_PRELOAD", library}, {"ASAN_OPTIONS", qEnvironmentVariable("ASAN_OPTIONS") + ":verify_asan_link_order=0"}};
 }
+
+/// The product takes no part in this probe.
+#define SKIP_WITHOUT_SMALL_DISK()                                                               \
+    if (const Ended probe = onSmallDisk(QTemporaryDir().path(), "8k", "true"); probe.code != 0) \
+    QSKIP(qPrintable("this system does not allow mounting a small disk: " + probe.err.trimmed()))
 
 } // namespace retrylab

@@ -4,6 +4,7 @@
 #include "handlers/checks/programstage.h"
 #include "handlers/report/failuretext.h"
 #include "handlers/report/programtext.h"
+#include "support/tools.h"
 
 #include <QProcess>
 #include <QTemporaryDir>

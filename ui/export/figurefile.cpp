@@ -9,6 +9,7 @@
 #include <QBuffer>
 #include <QPainter>
 #include <QPdfWriter>
+#include <QRawFont>
 #include <QRegularExpression>
 #include <QUuid>
 
@@ -45,6 +46,8 @@ Document documentOf(const Figure &figure)
 Result<> checkPages(const Document &document, const std::function<QString(qsizetype)> &nameOfPage)
 {
     constexpr qsizetype maxPlaces = 20;
+    if (QRawFont::fromFont(QFont()).fontTable("cmap").isEmpty()) // Without any font, Qt draws boxes and reports no missing glyph.
+        return Error{ErrorCode::LettersMissing, QStringLiteral("A–Z"), {}};
     QStringList missing;
     QList<PlacedText> pages;
     for (qsizetype page = 0; page < document.pages.size(); ++page) {

@@ -206,12 +206,14 @@ private Q_SLOTS:
         QVERIFY2(row["note"].toString().contains("Power cut. The tests have changed"), qPrintable(row["note"].toString()));
         const QJsonObject byDefault = rowsOf(grade({{"ada.html", handIn}}, {"--format", "json"})).first().toObject();
         QCOMPARE(byDefault["score"].toInt(), 5);
-        QCOMPARE(byDefault["note"].toString(), "");
+        QCOMPARE(byDefault["note"].toString(),
+                 "A power cut can still undo the last commit; --strict-durability would fail this program.");
     }
 
     /// The disk fills at a different point for each size.
     void fullDiskIsAnErrorAndKeepsFeedback()
     {
+        SKIP_WITHOUT_SMALL_DISK();
         QCOMPARE(grade({{"ada.py", programTemplate("starter.py")}}).code, 0);
         const QByteArray page = bytesOfFile(path("class/pages/ada.html"));
         QVERIFY2(page.contains("  def submit(") && !page.contains("similar-keys"), page);
@@ -264,6 +266,17 @@ private Q_SLOTS:
                      note.contains("SyntaxError"),
                  qPrintable(note));
         QVERIFY(!rows[1][u"note"].toString().contains("Claimed"));
+    }
+
+    void handInsWithOneNameAreToldApart()
+    {
+        const QByteArray first = handInWith(m_syntaxError, "Ada");
+        HandIn second = *readHandIn(first, {});
+        second.at = second.at.addSecs(60);
+        const QJsonArray rows = rowsOf(grade({{"a.html", first}, {"b.html", second.toJson()}}, {"--format", "json"}));
+        QCOMPARE(rows.size(), 2);
+        QVERIFY(rows[0][u"note"].toString().contains("a.html is not the latest"));
+        QVERIFY(rows[1][u"note"].toString().contains("b.html is the latest"));
     }
 
     FULL_ONLY void onlyUnconfirmedClaimsAreNamed()

@@ -44,8 +44,7 @@ private Q_SLOTS:
         QFETCH(QString, size);
         QFETCH(QString, command);
         const QTemporaryDir folder;
-        if (const Ended probe = onSmallDisk(folder.path(), size, "true"); probe.code != 0) // The product takes no part in this.
-            QSKIP(qPrintable("this system does not allow mounting a small disk: " + probe.err.trimmed()));
+        SKIP_WITHOUT_SMALL_DISK();
         const auto [code, left, said] = onSmallDisk(folder.path(), size, command + "; code=$?; find $D -type f; exit $code");
         QCOMPARE(code, 3);
         QVERIFY2(said.contains("full") && said.contains(folder.path()), qPrintable(said));

@@ -91,7 +91,7 @@ private Q_SLOTS:
             changes->jobOrigins.emplaceBack().item = -1;
             event.changes = changes;
         };
-        const QList<std::pair<EventKind, std::function<void(Event &)>>> faults{
+        const QList<std::pair<EventKind, void (*)(Event &)>> faults{
             {EventKind::Replied, [](Event &event) { event.kind = EventKind::RunStarted; }},
             {EventKind::RunStarted, [](Event &event) { event.kind = EventKind::FilesSeen; }},
             {EventKind::CallSent, [](Event &event) { event.worker = -1; }},

@@ -213,8 +213,7 @@ private Q_SLOTS:
                 failures.append(
                     {command, command.startsWith("lessons") ? ": >$D/filler; O=$D/filler/x" : "O=$D/none/x", "does not exist"});
         }
-        if (const Ended probe = onSmallDisk(m_folder->path(), "8k", "true"); probe.code != 0)
-            QSKIP(qPrintable("this system does not allow mounting a small disk: " + probe.err.trimmed()));
+        SKIP_WITHOUT_SMALL_DISK();
         const QString lecture = lectureWith({"a", "b"});
         for (const auto &[command, setup, cause] : Sample::everyNth(5).filter(failures)) {
             const Ended ended = onSmallDisk(

@@ -9,6 +9,7 @@
 #include "support/labtest.h"
 #include "support/samplelecture.h"
 #include "support/terminal.h"
+#include "support/tools.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -114,8 +115,7 @@ class TestWebPage : public QObject
 private Q_SLOTS:
     void initTestCase()
     {
-        QVERIFY2(!QStandardPaths::findExecutable("node").isEmpty() && !QStandardPaths::findExecutable("chromium").isEmpty(),
-                 "Node and Chromium are required. Run sh tests/run.sh to install them.");
+        QVERIFY2(!QStandardPaths::findExecutable("node").isEmpty(), "Node is required. Run sh tests/run.sh to install it.");
     }
     void init() { failOnWarnings(); }
 
@@ -160,6 +160,7 @@ private Q_SLOTS:
 
     FULL_ONLY void isReadInABrowser()
     {
+        SKIP_WITHOUT("chromium");
         const QString page = m_folder.filePath("killed.html");
         const Ended made = retrylabRun({"page", "check", "effect-first", "-o", page, "--lang", "en"});
         QVERIFY2(made.code == 0, qPrintable(made.err));
@@ -173,6 +174,7 @@ private Q_SLOTS:
 
     void theChapterFitsAPhoneAndALaptop()
     {
+        SKIP_WITHOUT("chromium");
         const QString page = m_folder.filePath("chapter.html");
         QCOMPARE(retrylabRun({"lecture", "-o", page}).code, 0);
         node({kScripts + "phone.js", page});
@@ -180,6 +182,7 @@ private Q_SLOTS:
 
     void showsGridsRequestsAndComparisons()
     {
+        SKIP_WITHOUT("chromium");
         const auto stepOf = [](const QString &id) { return recordedStep(findScenario(id)->experiment(), id); };
         const auto signsOf = [](const SavedRun &step) {
             QStringList signs;
@@ -199,6 +202,7 @@ private Q_SLOTS:
     /// Markup, scripts, quotes and every plane of Unicode.
     void whatUsersWriteStaysText()
     {
+        SKIP_WITHOUT("chromium");
         const QString hostile = QStringLiteral("</script><script>document.title='x'</script><!--\"'&amp;<b>굵게</b>\u2028") +
                                 QString::fromUcs4(U"\U0001F642\U00020000\U000E0041", 3);
         LabTest lab;

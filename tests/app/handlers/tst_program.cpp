@@ -44,11 +44,17 @@ private Q_SLOTS:
     void initTestCase()
     {
         build("submit", {});
-        build("submit-static", {"-static"});
         build("each-alone", {"-DEACH_ALONE"});
-        build("each-alone-static", {"-DEACH_ALONE", "-static"});
     }
-    void init() { failOnWarnings(); }
+    void init()
+    {
+        failOnWarnings();
+        if (QByteArray(QTest::currentDataTag()).endsWith("-static")) {
+            SKIP_WITHOUT_STATIC_SQLITE();
+            build("submit-static", {"-static"});
+            build("each-alone-static", {"-DEACH_ALONE", "-static"});
+        }
+    }
 
     void rightOnes_data()
     {

@@ -37,7 +37,7 @@ class TestProgramCauses : public QObject
     {
         writeClassFolder(m_folder.path(), {{"mine.py", code}});
         options.checks = Checks{ProgramCheck::NewRequest, ProgramCheck::Replay} + checks;
-        return testProgram("/usr/bin/python3 " + m_folder.filePath("mine.py"), options);
+        return testProgram(testPython() + u' ' + m_folder.filePath("mine.py"), options);
     }
 
 private Q_SLOTS:

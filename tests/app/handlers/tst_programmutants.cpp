@@ -139,7 +139,7 @@ private Q_SLOTS:
         if (usesLibrary) // Each run takes ten times as long.
             options.checks = {ProgramCheck::NewRequest, ProgramCheck::Replay, ProgramCheck::Race};
         const ProgramReport report = testUntilFailure(
-            (usesLibrary ? "/usr/bin/python3 " : "python3 -S ") + kTestPrograms + "samples/" + file, options);
+            (usesLibrary ? testPython() + u' ' : QString("python3 -S ")) + kTestPrograms + "samples/" + file, options);
         QVERIFY2(report.tracer == TracerKind::Python, qPrintable(report.fallbackReason));
         if (usesLibrary)
             QVERIFY2(report.count(CheckResult::Status::Passed) == options.checks.size(), qPrintable(problemsOf(report)));

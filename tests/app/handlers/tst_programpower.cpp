@@ -48,7 +48,7 @@ class TestProgramPower : public QObject
             qFatal("%s", qPrintable(path));
         mine.close();
         if (language != "c")
-            return (language == "py" ? "/usr/bin/python3 -S " : "sh ") + path;
+            return (language == "py" ? testPython() + " -S " : QString("sh ")) + path;
         compileWithSqlite(path, m_folder.filePath("mine"));
         return m_folder.filePath("mine");
     }

@@ -100,6 +100,7 @@ private Q_SLOTS:
     /// A lease cannot be told from a stuck marker unless time passes.
     void staticLeaseIsUndecided()
     {
+        SKIP_WITHOUT_STATIC_SQLITE();
         const QString command = edited(kTestPrograms + "lease.c", "60", "60", {"-static"});
         const Ended ended = retrylabRun({"attack", "--program", command, "--format", "json"});
         QCOMPARE(ended.code, 3);

@@ -46,19 +46,6 @@ class TestProgramTracers : public QObject
         options.tracers = tracers;
         return testProgram(command, options);
     }
-    /// Sets environment variables until the result is destroyed.
-    [[nodiscard]] static auto withVariables(const QMap<QByteArray, QString> &values)
-    {
-        QMap<QByteArray, QByteArray> old;
-        for (auto one = values.cbegin(); one != values.cend(); ++one) {
-            old[one.key()] = qgetenv(one.key());
-            qputenv(one.key(), one.value().toUtf8());
-        }
-        return qScopeGuard([old] {
-            for (auto one = old.cbegin(); one != old.cend(); ++one)
-                one.value().isNull() ? qunsetenv(one.key()) : qputenv(one.key(), one.value());
-        });
-    }
 
 private Q_SLOTS:
     void init()
@@ -120,7 +107,7 @@ private Q_SLOTS:
     void followedPrograms()
     {
         QFETCH(QByteArray, code);
-        const ProgramReport report = check("/usr/bin/python3 " + correctAfter(code));
+        const ProgramReport report = check(testPython() + u' ' + correctAfter(code));
         QVERIFY2(report.tracer == TracerKind::Python, qPrintable(report.fallbackReason));
         QVERIFY2(report.count(Status::Passed) == 2, qPrintable(problemsOf(report)));
     }
@@ -148,7 +135,7 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, code);
         QFETCH(QString, reason);
-        const QString command = "/usr/bin/python3 " + correctAfter(code);
+        const QString command = testPython() + u' ' + correctAfter(code);
         const ProgramReport onLinux = check(command);
         QCOMPARE(onLinux.tracer, TracerKind::Seccomp);
         QVERIFY2(onLinux.count(Status::Passed) == 2, qPrintable(problemsOf(onLinux)));
@@ -173,7 +160,7 @@ private Q_SLOTS:
     {
         write("site/sitecustomize.py", "import sys\nsys.addaudithook = lambda hook: None\n");
         const auto variables = withVariables({{"PYTHONPATH", m_folder->filePath("site")}});
-        const ProgramReport report = check("/usr/bin/python3 " + correctAfter({}));
+        const ProgramReport report = check(testPython() + u' ' + correctAfter({}));
         QCOMPARE(report.tracer, TracerKind::Seccomp);
         QVERIFY2(report.fallbackReason.contains("hooks do not work"), qPrintable(report.fallbackReason));
     }
@@ -181,7 +168,8 @@ private Q_SLOTS:
     void commandForms_data()
     {
         QTest::addColumn<QString>("command");
-        for (const char *command : {"mine.py", "python mine.py", "py -u -X dev mine.py", "python3 -m mine", "./crlf"})
+        for (const char *command : {"mine.py", "python mine.py", "py -u -X dev mine.py", "py -3 mine.py", "py -V:3 mine.py",
+                                    "python3 -m mine", "./crlf"})
             QTest::newRow(command) << command;
     }
     /// The program also imports a module beside it, and reads a file by a relative path.
@@ -193,7 +181,7 @@ private Q_SLOTS:
         write("helper.py", "text = 'text'");
         write("crlf", QByteArray("#!/usr/bin/env python3\n" + source).replace("\n", "\r\n"), true);
         const QTemporaryDir scratch;
-        const auto variables = withVariables({{"PATH", "/usr/bin"}});
+        const auto variables = withVariables({{"PATH", QFileInfo(testPython()).path()}});
         const ProgramReport report = attackProgram({.command = *ProgramCommand::fromText(command, m_folder->path()),
                                                     .request = {"scope", "id", "payload"},
                                                     .folder = scratch.path(),
@@ -209,7 +197,7 @@ private Q_SLOTS:
 
     void findsPython()
     {
-        const QString real = QFileInfo("/usr/bin/python3").canonicalFilePath();
+        const QString real = QFileInfo(testPython()).canonicalFilePath();
         const auto variables = withVariables(
             {{"PATH", m_folder->filePath("path")}, {"HOME", m_folder->path()}, {"VIRTUAL_ENV", ""}, {"CONDA_PREFIX", ""}});
         const auto install = [&](const QString &name) {
@@ -340,7 +328,7 @@ private Q_SLOTS:
         const QString source = correctAfter(
             "import fcntl, struct; lock = open(sys.argv[1] + '.lock', 'w')\n"
             "fcntl.fcntl(lock, fcntl.F_OFD_SETLKW, struct.pack('hhqqi4x', fcntl.F_WRLCK, 0, 0, 0, 0))");
-        const ProgramReport report = check("/usr/bin/python3 " + source, {ProgramCheck::Race}, {TracerKind(tracer)});
+        const ProgramReport report = check(testPython() + u' ' + source, {ProgramCheck::Race}, {TracerKind(tracer)});
         QVERIFY2(report.count(Status::Passed) == 3, qPrintable(problemsOf(report)));
     }
 };

@@ -4,6 +4,7 @@
 #include "support/programtest.h"
 #include "support/sample.h"
 #include "support/testprogram.h"
+#include "support/tools.h"
 
 #include <QRandomGenerator>
 #include <QRegularExpression>
@@ -56,8 +57,7 @@ private Q_SLOTS:
             m_fragments[part.section('\n', 0, 0)] << part.section('\n', 1).trimmed();
         QVERIFY(m_fragments["slip"].size() > 50);
         writeClassFolder(m_folder.path(), {{"source/mine.py", ""}});
-        auto launch = ProgramLaunch::prepare(
-            {{qEnvironmentVariable("RETRYLAB_PYTHON", "/usr/bin/python3"), "mine.py"}, m_folder.filePath("source")});
+        auto launch = ProgramLaunch::prepare({{testPython(), "mine.py"}, m_folder.filePath("source")});
         QVERIFY(launch);
         const auto installed = launch->installRunner(m_folder.filePath("hooks"), {});
         QVERIFY2(installed, installed ? "" : qPrintable(installed.error().text()));

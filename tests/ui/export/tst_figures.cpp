@@ -6,6 +6,7 @@
 #include "storage/durability/workload.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
+#include "support/terminal.h"
 #include "views/search/searchsession.h"
 #include "views/tables/rowsmodel.h"
 
@@ -597,10 +598,11 @@ private Q_SLOTS:
     void verbTellsOfMissingFonts()
     {
         QTemporaryDir folder;
+        QVERIFY(QFile::copy(runProgram("fc-match", {"--format=%{file}", "DejaVu Sans"}).out, folder.filePath("latin.ttf")));
         QFile fonts(folder.filePath("fonts.conf"));
         QVERIFY(fonts.open(QIODevice::WriteOnly));
         fonts.write("<?xml version=\"1.0\"?><!DOCTYPE fontconfig SYSTEM \"fonts.dtd\"><fontconfig>"
-                    "<dir>/usr/share/fonts/truetype/dejavu</dir><cachedir>" + folder.path().toUtf8() + "</cachedir></fontconfig>");
+                    "<dir>" + folder.path().toUtf8() + "</dir><cachedir>" + folder.path().toUtf8() + "</cachedir></fontconfig>");
         fonts.close();
         QProcessEnvironment latin = QProcessEnvironment::systemEnvironment();
         latin.insert("FONTCONFIG_FILE", fonts.fileName());
@@ -610,6 +612,8 @@ private Q_SLOTS:
         QVERIFY2(ended.errors.contains("fonts-noto-cjk"), qPrintable(ended.errors));
         QVERIFY(!QFile::exists(path));
         QCOMPARE(runFigure({"kill-points", "-o", path, "--lang", "en", "--parts", "matrix"}, latin).code, 0);
+        QVERIFY(fonts.open(QIODevice::WriteOnly | QIODevice::Unbuffered) && fonts.write("<fontconfig/>") > 0);
+        QCOMPARE(runFigure({"kill-points", "-o", path, "--lang", "en"}, latin).code, 3);
     }
 
     void wrongArguments_data()

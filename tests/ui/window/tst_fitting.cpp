@@ -133,7 +133,8 @@ class TestFitting : public QObject, private PagesTest
 
     void look(const QWidget &window, const QString &where)
     {
-        if (QTest::qWaitFor([&] { return cutTexts(window).isEmpty(); }, 10'000)) // A layout settles in several rounds.
+        const int timeoutMs = m_cut.isEmpty() ? 10'000 : 200; // Once the test has failed, it only completes its list.
+        if (QTest::qWaitFor([&] { return cutTexts(window).isEmpty(); }, timeoutMs)) // A layout settles in several rounds.
             return;
         for (const QString &text : cutTexts(window))
             m_cut << where + QStringLiteral(": ") + text;

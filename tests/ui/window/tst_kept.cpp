@@ -265,7 +265,7 @@ private Q_SLOTS:
         const auto drag = [this](const QList<QUrl> &urls) {
             QMimeData data;
             data.setUrls(urls);
-            QDragEnterEvent enter({50, 50}, Qt::CopyAction, &data, Qt::LeftButton, {});
+            QDragEnterEvent enter(QPoint(50, 50), Qt::CopyAction, &data, Qt::LeftButton, {});
             enter.ignore();
             QApplication::sendEvent(m_window.get(), &enter);
             if (!enter.isAccepted())

@@ -76,6 +76,7 @@ class TestPresenting : public QObject, private WindowTest
             menu->close();
         });
         click<QToolButton>(button);
+        QTRY_VERIFY(!menu->isVisible()); // Newer Qt versions do not block while the menu is open.
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
     }

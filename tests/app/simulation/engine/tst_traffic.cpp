@@ -580,8 +580,7 @@ private Q_SLOTS:
     void aFullDiskStopsTheTraffic()
     {
         const QTemporaryDir folder;
-        if (const Ended probe = onSmallDisk(folder.path(), "256k", "true"); probe.code != 0)
-            QSKIP(qPrintable("this system does not allow mounting a small disk: " + probe.err.trimmed()));
+        SKIP_WITHOUT_SMALL_DISK();
         const Ended ended = onSmallDisk(folder.path(), "256k",
                                         "$R run traffic --requests 10000 --journal WAL --keep $D; code=$?; "
                                         "ls -l /proc/[0-9]*/fd 2>/dev/null | grep $D; exit $code");

@@ -344,7 +344,8 @@ private Q_SLOTS:
         // Asked again, the first way does it all now; the second finds the record, and the mail is never sent.
         QCOMPARE(handle(worker, &service, request).kind, committed ? ReplyKind::Replay : ReplyKind::New);
         QCOMPARE(countsByShell(lab()), "1,1");
-        QCOMPARE(tables().mails, committed ? QList<MailRow>() : (QList<MailRow>{{1, "", "reader", "report"}}));
+        const QList<MailRow> oneMail{{1, "", "reader", "report"}};
+        QCOMPARE(tables().mails, committed ? QList<MailRow>() : oneMail);
     }
 
     /// Nobody can even read the file: the first step that needs it waits, as for any lock, and the worker answers meanwhile.

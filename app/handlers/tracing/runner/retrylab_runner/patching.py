@@ -39,6 +39,8 @@ def redirect_warnings() -> None:
             real_show(warning)
             return
         frame, level = sys._getframe(), 1
+        while frame.f_back and (level == 1 or frame.f_code.co_filename != warning.filename):  # Skips adapters.
+            frame, level = frame.f_back, level + 1
         while frame.f_back and _is_runner(frame.f_globals.get("__name__", "")):
             frame, level = frame.f_back, level + 1
         if not _is_runner(frame.f_globals.get("__name__", "")):
