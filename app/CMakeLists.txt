@@ -37,10 +37,14 @@ target_link_libraries(retrylab-app PUBLIC retrylab-core
     PRIVATE retrylab-app-resources retrylab-runner ${MD4C_LIBRARY} ${LIBZIP_LIBRARY} PUBLIC ZLIB::ZLIB)
 target_include_directories(retrylab-app SYSTEM PRIVATE ${MD4C_INCLUDE_DIR} ${LIBZIP_INCLUDE_DIR})
 
-if(WIN32) # These include <windows.h>, whose macros collide with names in other files.
-    retrylab_separate_sources(cli/textlayout.cpp handlers/tracing/watchedprocess.cpp storage/labfile/scratchfolder.cpp
-        support/platform/codepage.cpp support/platform/console.cpp support/platform/death.cpp
-        support/platform/fileoperations.cpp support/platform/pipes.cpp handlers/tracing/processtree.cpp)
+if(WIN32) # The macros of <windows.h> collide with names in other files.
+    file(GLOB_RECURSE sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cpp)
+    foreach(source IN LISTS sources)
+        file(STRINGS ${source} includes REGEX "^#include <(qt_)?windows\\.h>")
+        if(includes)
+            retrylab_separate_sources(${source})
+        endif()
+    endforeach()
 endif()
 
 # The process that is killed. Kept small: it starts in half the time of a program with widgets.
