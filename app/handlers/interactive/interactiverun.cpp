@@ -37,7 +37,10 @@ public:
             addAttemptsBefore(failure->firstAttempt);
             const qsizetype firstEvent = m_playback.events.size();
             addAttemptsBefore(failure->lastAttempt + 1);
-            m_playback.blame(failure->violation, failure->contents.jobs, firstEvent);
+            QList<Exchange> exchanges;
+            for (qsizetype i = 0; i <= failure->lastAttempt; ++i)
+                exchanges << m_run.attempts[i].exchange;
+            m_playback.blame(failure->violation, failure->contents.jobs, exchanges, firstEvent);
             if (!m_run.hasCurrentFailure()) // A missing job may exist by now.
                 m_playback.violation.reset();
         }

@@ -169,7 +169,10 @@ public:
         if (steps.isEmpty())
             return m_playback;
         showTables(steps.constFirst().before.files);
+        QList<Exchange> exchanges;
         for (const ExecutedStep &step : steps) {
+            for (const ProgramRun &run : step.result.runs)
+                exchanges << run.exchange;
             m_lastStepStart = m_playback.events.size();
             for (const auto &[key, pending] : eventsOf(step))
                 add(pending);
@@ -181,7 +184,7 @@ public:
                                                              : QString()}});
         }
         if (violation && !m_error)
-            m_playback.blame(*violation, steps.constLast().result.contents.jobs, m_lastStepStart);
+            m_playback.blame(*violation, steps.constLast().result.contents.jobs, exchanges, m_lastStepStart);
         return m_error ? Result<Playback>(*m_error) : m_playback;
     }
 
@@ -234,9 +237,14 @@ void Playback::append(const Event &event)
         events << event;
 }
 
-void Playback::blame(const Violation &found, const QMap<qint64, QString> &jobs, qsizetype firstEvent)
+void Playback::blame(const Violation &found, QMap<qint64, QString> jobs, const QList<Exchange> &exchanges, qsizetype firstEvent)
 {
     violation = found;
+    for (const Exchange &other : exchanges) { // Another key's job is no duplicate, even with the same payload.
+        if (other.reply && other.reply->result &&
+            !other.request.hasSameKey(found.exchange.value_or(exchanges.constLast()).request))
+            jobs.remove(*other.reply->result);
+    }
     const bool isDuplicate = found.fault == ProgramFault::Duplicate;
     for (auto job = jobs.cbegin(); isDuplicate && job != jobs.cend(); ++job) {
         if (job.value() == jobs.last() && std::ranges::count(jobs, job.value()) > 1)

@@ -47,7 +47,8 @@ struct Playback
     /// A commit that directly follows its statement becomes part of it.
     void append(const Event &event);
     /// Marks what went wrong from this event on: a change of the jobs, a reply, or else the last event.
-    void blame(const Violation &found, const QMap<qint64, QString> &jobs, qsizetype firstEvent);
+    /// `exchanges` ends with the failing request.
+    void blame(const Violation &found, QMap<qint64, QString> jobs, const QList<Exchange> &exchanges, qsizetype firstEvent);
 
     bool changesTables(qsizetype event) const { return events[event].tables != (event > 0 ? events[event - 1].tables : 0); }
 };

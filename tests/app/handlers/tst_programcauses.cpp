@@ -43,6 +43,17 @@ class TestProgramCauses : public QObject
 private Q_SLOTS:
     void init() { failOnWarnings(); }
 
+    void onlyTheRepeatedRequestsJobsAreDuplicates()
+    {
+        using enum ProgramCheck;
+        const QByteArray
+            prunes = "db.execute('DELETE FROM requests WHERE result < (SELECT max(id) FROM jobs)'); db.execute(\"COMMIT\")  #";
+        const QList<ProgramFailure> failures = check(edited({"db.execute(\"COMMIT\")  #", prunes}), {OtherId}).failures();
+        QVERIFY(!failures.isEmpty());
+        const auto playback = Playback::of(failures.constFirst().steps, failures.constFirst().violation);
+        QCOMPARE(playback->duplicateJobs, (QList<qint64>{1, 3}));
+    }
+
     void explanations_data()
     {
         QTest::addColumn<QByteArray>("code");
