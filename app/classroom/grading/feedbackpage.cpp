@@ -1,5 +1,6 @@
 #include "classroom/grading/feedbackpage.h"
 
+#include "classroom/grading/gradestatus.h"
 #include "classroom/grading/gradetext.h"
 #include "export/sheet/sheet.h"
 #include "handlers/checks/programstage.h"
@@ -56,7 +57,8 @@ QByteArray feedbackPage(const Grade &grade)
     for (const ProgramStage stage : programStages()) {
         const CheckResult::Status status = stageStatus(grade.report, stage);
         stages += u"<tr><th scope=\"row\">%1</th><td class=\"%2\">%3</td></tr>\n"_s.arg(
-            feedbackText(programStageTitle(stage)), checkStatusId(status), feedbackText(checkStatusText(status)));
+            feedbackText(programStageTitle(stage)), passesWithRisk(grade.report, stage) ? u"risk"_s : checkStatusId(status),
+            feedbackText(stageResultText(grade.report, stage)));
     }
     for (const GradeSection &section : gradeDetails(grade))
         sections += u"<h2>%1</h2>\n<pre>%2</pre>\n"_s.arg(feedbackText(section.heading), feedbackText(section.text));

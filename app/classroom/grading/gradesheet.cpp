@@ -28,7 +28,7 @@ Sheet gradeSheet(const QList<Grade> &grades, bool showsNotes)
         QVariantList row{grade.student};
         for (const ProgramStage stage : programStages()) {
             const CheckResult::Status status = stageStatus(grade.report, stage);
-            row << checkStatusId(status) << checkStatusText(status);
+            row << checkStatusId(status) << stageResultText(grade.report, stage);
         }
         sheet.rows.append(row << stagesPassed(grade.report) << gradeStatusText(grade.status)
                               << (showsNotes ? gradeNote(grade) : QString()) << gradeStatusId(grade.status) << grade.id);

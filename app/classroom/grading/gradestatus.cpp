@@ -2,6 +2,7 @@
 
 #include "handlers/checks/programstage.h"
 #include "handlers/report/failureadvice.h"
+#include "handlers/report/programtext.h"
 #include "support/i18n/contexts.h"
 
 #include <algorithm>
@@ -42,6 +43,17 @@ const CheckResult *unexplainedOmissionIn(const ProgramReport &report)
 bool isNotebook(const QString &path)
 {
     return path.endsWith(u".ipynb", Qt::CaseInsensitive);
+}
+
+bool passesWithRisk(const ProgramReport &report, ProgramStage stage)
+{
+    return stage == ProgramStage::PowerCut && stageStatus(report, stage) == CheckResult::Status::Passed &&
+           report.resultOf(ProgramCheck::PowerCut).mayUndo;
+}
+
+QString stageResultText(const ProgramReport &report, ProgramStage stage)
+{
+    return passesWithRisk(report, stage) ? ProgramText::tr("△ at risk") : checkStatusText(stageStatus(report, stage));
 }
 
 QString gradeStatusId(Grade::Status status)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "classroom/grading/grader.h"
+#include "handlers/checks/programstage.h"
 
 namespace retrylab {
 
@@ -11,6 +12,10 @@ std::optional<ProgramFailure> likelySlipIn(const ProgramReport &report);
 /// The first check that leaves its stage undecided although no failure explains that. Null if there is none.
 const CheckResult *unexplainedOmissionIn(const ProgramReport &report);
 bool isNotebook(const QString &path);
+
+/// Whether the stage passed only because the last commit need not survive a power cut.
+bool passesWithRisk(const ProgramReport &report, ProgramStage stage);
+QString stageResultText(const ProgramReport &report, ProgramStage stage);
 
 QString gradeStatusId(Grade::Status status);   ///< Not translated: "graded", "review" or "error".
 QString gradeStatusText(Grade::Status status); ///< Translated.

@@ -220,8 +220,7 @@ QString gradeNote(const Grade &grade)
     if (const auto slip = likelySlipIn(grade.report))
         parts << failedCheckText(*slip);
     parts << (untested.isEmpty() ? omissionText(grade.report) : untested);
-    if (const CheckResult &cut = grade.report.resultOf(ProgramCheck::PowerCut);
-        cut.status == CheckResult::Status::Passed && cut.mayUndo)
+    if (passesWithRisk(grade.report, ProgramStage::PowerCut))
         parts << ProgramText::tr("A power cut can still undo the last commit; --strict-durability would fail this program.");
     if (grade.wasMainChosen)
         parts << ProgramText::tr("Main file: %1.").arg(grade.mainFile);

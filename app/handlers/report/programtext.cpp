@@ -202,8 +202,8 @@ QStringList programSummary(const ProgramReport &report)
         lines << lastCommitWarning()
               << ProgramText::tr("This program has that risk. The command-line option --strict-durability tests it.");
     if (report.afterRecords.jobs > 1)
-        lines << ProgramText::tr("As with any design, a retry repeats the job once its record is deleted, so keep records for as "
-                                 "long as clients may retry.");
+        lines << ProgramText::tr("As with any design, a retry repeats the job once its record is deleted, so keep records for "
+                                 "longer than clients may retry.");
     if (!report.logs.isEmpty())
         lines << ProgramText::tr("The program also appends to these files, which were not restored: %1")
                      .arg(report.logs.join(QStringLiteral(", ")));

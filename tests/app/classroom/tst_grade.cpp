@@ -206,6 +206,7 @@ private Q_SLOTS:
         QVERIFY2(row["note"].toString().contains("Power cut. The tests have changed"), qPrintable(row["note"].toString()));
         const QJsonObject byDefault = rowsOf(grade({{"ada.html", handIn}}, {"--format", "json"})).first().toObject();
         QCOMPARE(byDefault["score"].toInt(), 5);
+        QVERIFY(bytesOfFile(path("class/pages/Ada.html")).contains("△ at risk"));
         QCOMPARE(byDefault["note"].toString(),
                  "A power cut can still undo the last commit; --strict-durability would fail this program.");
     }

@@ -269,10 +269,11 @@ void ClassProgramsView::fillRow(QTreeWidgetItem &item) const
     item.setText(column++, shownName(index));
     for (const ProgramStage stage : programStages()) {
         const auto status = grade ? stageStatus(grade->report, stage) : CheckResult::Status::NotRun;
-        item.setText(column, grade ? checkStatusText(status) : QString());
-        item.setForeground(column++, status == CheckResult::Status::Passed   ? colors.good
-                                     : status == CheckResult::Status::Failed ? colors.bad
-                                                                             : colors.dim);
+        item.setText(column, grade ? stageResultText(grade->report, stage) : QString());
+        item.setForeground(column++, grade && passesWithRisk(grade->report, stage) ? colors.warn
+                                     : status == CheckResult::Status::Passed       ? colors.good
+                                     : status == CheckResult::Status::Failed       ? colors.bad
+                                                                                   : colors.dim);
     }
     item.setText(column++,
                  grade && grade->status != Grade::Status::Error ? QString::number(stagesPassed(grade->report)) : QString());
