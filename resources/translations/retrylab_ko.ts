@@ -6930,10 +6930,6 @@ email</source>
         <translation>이 검사는 선택하지 않았습니다.</translation>
     </message>
     <message>
-        <source>As with any design, a retry repeats the job once its record is deleted, so keep records for as long as clients may retry.</source>
-        <translation>어떤 설계든 완료 기록이 삭제되면 재시도할 때 작업이 중복되므로, 클라이언트가 재시도할 수 있는 동안은 기록을 보관하세요.</translation>
-    </message>
-    <message>
         <source>Reply: none</source>
         <translation>응답: 없음</translation>
     </message>
@@ -7808,6 +7804,14 @@ email</source>
     <message>
         <source>A power cut can still undo the last commit; --strict-durability would fail this program.</source>
         <translation>전원이 차단되면 마지막 커밋이 취소될 수 있습니다. --strict-durability에서는 실패하는 프로그램입니다.</translation>
+    </message>
+    <message>
+        <source>△ at risk</source>
+        <translation>△ 위험</translation>
+    </message>
+    <message>
+        <source>As with any design, a retry repeats the job once its record is deleted, so keep records for longer than clients may retry.</source>
+        <translation>어떤 설계든 완료 기록이 삭제되면 재시도할 때 작업이 중복되므로, 클라이언트가 재시도할 수 있는 기간보다 오래 기록을 보관하세요.</translation>
     </message>
 </context>
 <context>
@@ -8755,12 +8759,12 @@ email</source>
         <translation>실행 B에 대한 질문입니다</translation>
     </message>
     <message>
-        <source>No ack: redelivery</source>
-        <translation>ack가 없으면: 재전달</translation>
+        <source>Redelivery: only if there is no ack</source>
+        <translation>재전달: ack가 없을 때만</translation>
     </message>
     <message>
-        <source>No reply: the client retries</source>
-        <translation>응답이 없으면: 클라이언트가 재시도</translation>
+        <source>Retry: only if no reply arrives</source>
+        <translation>재시도: 응답이 없을 때만</translation>
     </message>
 </context>
 <context>
@@ -12189,16 +12193,16 @@ in progress</source>
         <translation>모든 저널 모드와 synchronous 수준의 비용과 위험을 비교합니다</translation>
     </message>
     <message>
-        <source>About the model</source>
-        <translation>모델 설명</translation>
-    </message>
-    <message>
         <source>Read what the simulation assumes about the disk</source>
         <translation>시뮬레이션이 디스크에 대해 가정하는 내용을 읽습니다</translation>
     </message>
     <message>
         <source>Open in “Crash and retry”</source>
         <translation>“장애와 재시도”에서 열기</translation>
+    </message>
+    <message>
+        <source>The model</source>
+        <translation>모델 설명</translation>
     </message>
 </context>
 <context>
@@ -14118,6 +14122,10 @@ MIT 라이선스로 배포합니다.</translation>
         <source>Press Run to time real commits and simulate power cuts.</source>
         <translation>실행을 누르면 실제 커밋 시간을 재고 전원 차단을 시뮬레이션합니다.</translation>
     </message>
+    <message>
+        <source>In %1 of %2 cells, only a sample of the disk states was tested.</source>
+        <translation>%2칸 중 %1칸은 디스크 상태를 표본으로만 검사했습니다.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::MainWindow</name>
@@ -14214,16 +14222,16 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>%1에 있는 행은 실험을 실행하면 삭제됩니다. 새 파일을 지정하거나 파일 인수를 생략하세요.</translation>
     </message>
     <message>
-        <source>First finish a run on the “Crash and retry” page.</source>
-        <translation>먼저 “장애와 재시도” 화면에서 실행을 끝까지 진행하세요.</translation>
-    </message>
-    <message>
         <source>Retry Lab will quit when the export has finished.</source>
         <translation>내보내기가 끝나면 Retry Lab이 종료됩니다.</translation>
     </message>
     <message>
         <source>This grid cannot be a lecture step. Add a power-cut run instead: “Compare levels” opens the grid while you present it.</source>
         <translation>이 표는 강의 항목으로 추가할 수 없습니다. 전원 차단 실행을 추가하면 발표 중에 ‘수준 비교’로 이 표를 열 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Finish a run on the “Crash and retry” page, and add it from there.</source>
+        <translation>“장애와 재시도” 화면에서 실행을 끝낸 뒤 그 화면에서 추가하세요.</translation>
     </message>
 </context>
 <context>
@@ -14351,18 +14359,6 @@ the retry</source>
         <translation>✓ 이 단계를 통과했습니다. 통과한 코드는 제출용 문서에 들어갑니다.</translation>
     </message>
     <message>
-        <source>Your handler passed all five stages. It replays retries, rejects conflicts, and keeps exactly one job through the crashes, races and power cuts that were tested.</source>
-        <translation>직접 작성한 핸들러가 다섯 단계를 모두 통과했습니다. 재시도에는 저장된 결과를 돌려주고, 충돌은 거절하며, 테스트한 강제 종료와 경쟁과 전원 차단에서 작업을 정확히 하나만 남깁니다.</translation>
-    </message>
-    <message>
-        <source>Your handler has passed %1 of %2 stages.</source>
-        <translation>핸들러가 %2개 단계 중 %1개를 통과했습니다.</translation>
-    </message>
-    <message>
-        <source>What you have shown</source>
-        <translation>직접 확인한 것</translation>
-    </message>
-    <message>
         <source>Still to do (about %1 min)</source>
         <translation>남은 항목(약 %1분)</translation>
     </message>
@@ -14405,6 +14401,22 @@ the retry</source>
     <message>
         <source>Optional practice</source>
         <translation>선택 연습</translation>
+    </message>
+    <message>
+        <source>What you have covered</source>
+        <translation>배운 내용</translation>
+    </message>
+    <message>
+        <source>The best version of your handler passed all five stages. It replays retries, rejects conflicts, and keeps exactly one job through the crashes, races and power cuts that were tested.</source>
+        <translation>직접 작성한 핸들러의 가장 좋은 버전이 다섯 단계를 모두 통과했습니다. 재시도에는 저장된 결과를 돌려주고, 충돌은 거절하며, 테스트한 강제 종료와 경쟁과 전원 차단에서 작업을 정확히 하나만 남깁니다.</translation>
+    </message>
+    <message>
+        <source>The best version of your handler passed %1 of %2 stages.</source>
+        <translation>직접 작성한 핸들러의 가장 좋은 버전이 %2단계 중 %1단계를 통과했습니다.</translation>
+    </message>
+    <message>
+        <source>That version is handed in, even if you have changed the code since.</source>
+        <translation>그 뒤에 코드를 고쳤더라도 이 버전이 제출됩니다.</translation>
     </message>
 </context>
 <context>
@@ -16934,8 +16946,8 @@ the retry</source>
         <translation>이전 버전이 이 단계를 통과했습니다. 제출물에는 가장 많은 단계를 통과한 버전이 들어갑니다.</translation>
     </message>
     <message>
-        <source>○ passed by an earlier version only</source>
-        <translation>○ 이전 버전만 통과</translation>
+        <source>○ passed by an earlier version</source>
+        <translation>○ 이전 버전으로 통과</translation>
     </message>
 </context>
 <context>

@@ -218,7 +218,8 @@ CodeEditor *CodingPage::shownEditor() const
 void CodingPage::setPassedStages(const QList<ProgramStage> &passed, const QString &code)
 {
     m_state->passed = passed;
-    m_state->passedByCode[code] = passed;
+    if (!m_state->passedByCode.contains(code))
+        m_state->passedByCode[code] = passed;
     refresh();
 }
 
@@ -374,7 +375,9 @@ void CodingPage::finishTest(const HandlerTest &outcome)
             if (!m_state->passed.contains(one))
                 m_state->passed << one;
         }
-        m_state->passedByCode[m_state->testedCode.value_or(QString())] += passed;
+        QList<ProgramStage> &known = m_state->passedByCode[m_state->testedCode.value_or(QString())];
+        known += passed;
+        known.removeIf([this](ProgramStage one) { return m_state->failed.contains(one); });
     }
     refresh();
     if (!source() || outcome.report.error)
@@ -467,7 +470,7 @@ void CodingPage::refreshStages()
     const State &state = *m_state;
     if (state.stage)
         m_stages->showStages(*state.stage,
-                             {state.failed, state.passedByCode.value(m_courseSource->editor().code()), state.passed});
+                             {state.passedByCode.value(m_courseSource->editor().code()), state.failed, state.passed});
 }
 
 void CodingPage::refreshSource()

@@ -30,7 +30,8 @@ void StageBar::showStages(ProgramStage current, const Results &results)
     for (const ProgramStage stage : programStages()) {
         ChipButton &chip = *m_chips[int(stage)];
         const QString name = QStringLiteral("%1 %2").arg(int(stage) + 1).arg(programStageTitle(stage));
-        const bool hasFailed = results.failed.contains(stage), hasPassed = results.passedByShownCode.contains(stage);
+        const bool hasPassed = results.passedByShownCode.contains(stage),
+                   hasFailed = !hasPassed && results.failed.contains(stage);
         chip.setText(hasFailed ? QStringLiteral("✕ ") + name : hasPassed ? QStringLiteral("✓ ") + name : name);
         chip.setAccessibleName(hasFailed ? tr("%1: failed").arg(name) : hasPassed ? tr("%1: passed").arg(name) : name);
         chip.setLook(hasFailed ? ChipButton::Look::Bad : hasPassed ? ChipButton::Look::Good : ChipButton::Look::Plain);
@@ -41,7 +42,7 @@ void StageBar::showStages(ProgramStage current, const Results &results)
             chip.setAccessibleName(tr("%1: passed by earlier code").arg(name));
             chip.setToolTip(
                 tr("An earlier version passed this stage. Your hand-in keeps the version that passed the most stages."));
-            legend = tr("○ passed by an earlier version only");
+            legend = tr("○ passed by an earlier version");
         }
     }
     m_legend->setText(legend);

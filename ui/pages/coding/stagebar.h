@@ -19,7 +19,7 @@ public:
     /// The first list that has a stage decides how it is shown.
     struct Results
     {
-        QList<ProgramStage> failed, passedByShownCode, passedEarlier;
+        QList<ProgramStage> passedByShownCode, failed, passedEarlier;
     };
     void showStages(ProgramStage current, const Results &results);
 

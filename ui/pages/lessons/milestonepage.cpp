@@ -144,7 +144,7 @@ QString MilestonePage::progressText() const
         else
             left << line + titles.join(QStringLiteral(" · "));
     }
-    return bulletSection(tr("What you have shown"), shown) +
+    return bulletSection(tr("What you have covered"), shown) +
            bulletSection(tr("Still to do (about %1 min)").arg(m_status.minutesLeft), left);
 }
 
@@ -153,9 +153,11 @@ QString MilestonePage::summaryText() const
     const Course &course = builtInCourse();
     const auto passed = std::ranges::count_if(course.stages, [this](const CourseStage &one) { return !m_status.isLeft(one.id); });
     return (passed == course.stages.size()
-                ? tr("Your handler passed all five stages. It replays retries, rejects conflicts, and keeps exactly one job "
+                ? tr("The best version of your handler passed all five stages. It replays retries, rejects conflicts, and keeps "
+                     "exactly one job "
                      "through the crashes, races and power cuts that were tested.")
-                : tr("Your handler has passed %1 of %2 stages.").arg(passed).arg(course.stages.size())) +
+                : tr("The best version of your handler passed %1 of %2 stages.").arg(passed).arg(course.stages.size())) +
+           (passed > 0 ? u' ' + tr("That version is handed in, even if you have changed the code since.") : QString()) +
            progressText() +
            bulletSection(tr("What comes next"),
                          {tr("Hand in your work. The file contains your answers, your code and the stages passed."),

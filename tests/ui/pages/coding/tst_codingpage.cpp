@@ -450,6 +450,11 @@ private Q_SLOTS:
         QCOMPARE(find<QPushButton>("stage1")->text(), "✓ 1 Replay");
         QCOMPARE(last->text(), "○ 5 Power cut");
         keepPicture("earlier-version");
+        testCode("if\n");
+        QCOMPARE(find<QPushButton>("stage1")->text(), "✕ 1 Replay");
+        editor().selectAll();
+        editor().insertPlainText("passed\n");
+        QCOMPARE(find<QPushButton>("stage1")->text(), "✓ 1 Replay");
     }
 
     FULL_ONLY void showsTheCrashAndThenItsSurvival()

@@ -80,7 +80,7 @@ private Q_SLOTS:
         }
         QCOMPARE(current(), "summary");
         QVERIFY(!showsEditor());
-        QVERIFY(textOf("milestoneText").contains("Stage 4: Race") && !textOf("milestoneText").contains("What you have shown"));
+        QVERIFY(textOf("milestoneText").contains("Stage 4: Race") && !textOf("milestoneText").contains("What you have covered"));
         picture("nothing-done");
         click<QPushButton>("startPractice");
         QCOMPARE(current(), "03-records-deleted");
@@ -208,7 +208,7 @@ private Q_SLOTS:
         QVERIFY(progress.save(progressPath()));
         openItem("summary");
         QTRY_COMPARE(textOf("milestoneTitle"), "You have finished the core path");
-        QVERIFY(textOf("milestoneText").contains("What you have shown") && !textOf("milestoneText").contains("Still to do"));
+        QVERIFY(textOf("milestoneText").contains("What you have covered") && !textOf("milestoneText").contains("Still to do"));
         QVERIFY(textOf("milestoneText").contains("Idempotency-Key") && textOf("milestoneText").contains("READ COMMITTED"));
         QVERIFY(find<QPushButton>("summaryHandIn")->property(kPrimaryProperty).toBool());
         int counted = 0;
