@@ -44,7 +44,7 @@ PartText textOfItemView(const QAbstractItemView &view)
     const auto *tree = qobject_cast<const QTreeView *>(&view);
     const QHeaderView *header = table ? table->horizontalHeader() : tree ? tree->header() : nullptr;
     const QAbstractItemModel &model = *view.model();
-    PartText text{.hasHeader = header && !header->isHidden()};
+    PartText text{.hasHeader = header && !header->isHidden(), .note = view.property("copyNote").toString()};
     const auto addRow = [&](const QVariant &title, const auto &cellAt) {
         QStringList &cells = text.rows.emplaceBack();
         if (table && !table->verticalHeader()->isHidden())

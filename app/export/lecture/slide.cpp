@@ -181,8 +181,8 @@ QStringList stepSettings(const SavedRun &run)
     const Experiment &experiment = run.recording.experiment;
     QStringList lines = decidingSettings(experiment);
     if (experiment.fault.place && experiment.policy.tries > 1)
-        lines << (experiment.design.isQueue() ? SlideText::tr("No ack: redelivery")
-                                              : SlideText::tr("No reply: the client retries"));
+        lines << (experiment.design.isQueue() ? SlideText::tr("Redelivery: only if there is no ack")
+                                              : SlideText::tr("Retry: only if no reply arrives"));
     if (const auto &other = run.comparedRun) {
         lines.prepend(SlideText::tr("The question is about run B"));
         lines << SlideText::tr("Run A: %1").arg(nameOf(*other));

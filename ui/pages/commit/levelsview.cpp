@@ -196,6 +196,7 @@ void LevelsView::showState()
     m_progress->setValue(m_model->measuredCount());
     m_summary->setText(summary());
     m_facts->setText(facts());
+    m_table->setProperty("copyNote", m_facts->text());
 }
 
 QString LevelsView::summary() const
@@ -233,8 +234,11 @@ QString LevelsView::facts() const
                    "times; where two overlap, the difference may be noise.")
                     .arg(commits, folder, QLocale().toString(m_timedAt.time(), QLocale::ShortFormat));
     }
-    return QStringLiteral("SQLite %1. %2 %3")
-        .arg(sqliteVersion(), times, tr("Power cuts: at any point during two transactions. %1").arg(powerCutDisclaimer()));
+    const QList<LevelCell> cells = m_model->cells();
+    QString cuts = tr("Power cuts: at any point during two transactions. %1").arg(powerCutDisclaimer());
+    if (const auto sampled = std::ranges::count(cells, false, &LevelCell::exhaustive))
+        cuts += u' ' + tr("In %1 of %2 cells, only a sample of the disk states was tested.").arg(sampled).arg(cells.size());
+    return QStringLiteral("SQLite %1. %2 %3").arg(sqliteVersion(), times, cuts);
 }
 
 void LevelsView::resizeEvent(QResizeEvent *event)

@@ -380,6 +380,7 @@ void MatrixPanel::retranslate()
     m_table->horizontalHeaderItem(2)->setToolTip(tr("jobs · records after the retry"));
     drawMarkers();
     m_table->setAccessibleName(tr("Outcomes: jobs and records at each kill point"));
+    m_table->setProperty("copyNote", m_table->accessibleName());
     m_table->setWhatsThis(tr("The state after a kill at each point, and after the retry. Press Enter to view the run for the "
                              "selected row."));
     fitCells();

@@ -221,6 +221,7 @@ private Q_SLOTS:
         QCOMPARE(view.model().measuredCount(), 16);
         QCOMPARE(view.findChild<QProgressBar *>()->value(), 16);
         QVERIFY(view.findChild<QLabel *>("facts")->text().contains(m_folder.path()));
+        QVERIFY(view.findChild<QLabel *>("facts")->text().contains("of 16 cells, only a sample"));
         QCOMPARE(failed.size(), 0);
 
         view.measure(); // Anew: the old results are gone at once.
