@@ -27,8 +27,9 @@ ErrorHistory &errorHistory()
 QString shareableText(const Error &error)
 {
     static const QRegularExpression quotation(u"[“‘\"].*"_s, QRegularExpression::DotMatchesEverythingOption);
+    static const QRegularExpression explanation(u"(: |[(\n“‘\"']).*"_s, QRegularExpression::DotMatchesEverythingOption);
     switch (error.code) {
-    case ErrorCode::BadArgument: return u"Invalid input or file. The message is omitted, because it may quote the input."_s;
+    case ErrorCode::BadArgument: return QString(error.subject).replace(explanation, u" …"_s);
     case ErrorCode::LettersMissing: return Error{error.code, u"…"_s, {}}.text();
     case ErrorCode::CannotHold:
     case ErrorCode::Protocol: return Error{error.code, error.subject, {}}.text();

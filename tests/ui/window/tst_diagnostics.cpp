@@ -26,16 +26,17 @@ private Q_SLOTS:
         auto *messages = find<MessageBar>();
         QTRY_VERIFY(messages->isVisible());
         for (const Error &error :
-             {Error{ErrorCode::BadArgument, "secret", "secret"}, Error{ErrorCode::LettersMissing, "secret", {}},
-              Error{ErrorCode::CannotHold, {}, "secret"}, Error{ErrorCode::Protocol, "1", "secret"},
-              Error{ErrorCode::Sql, "lab", "near \"secret\": syntax error"}})
+             {Error{ErrorCode::BadArgument, "Cannot load a.json: secret", "secret"},
+              Error{ErrorCode::BadArgument, "The answer “secret” is too long.", {}},
+              Error{ErrorCode::LettersMissing, "secret", {}}, Error{ErrorCode::CannotHold, {}, "secret"},
+              Error{ErrorCode::Protocol, "1", "secret"}, Error{ErrorCode::Sql, "lab", "near \"secret\": syntax error"}})
             messages->show(error);
         trigger("copyDiagnostics");
         QTRY_VERIFY(messages->findChild<QLabel *>()->text().contains("Diagnostics copied"));
         const QString text = QGuiApplication::clipboard()->text();
         for (const QString &part :
              QStringList{QString("Retry Lab: ") + RETRYLAB_VERSION, QString("Qt: ") + qVersion(), "SQLite: " + sqliteVersion(),
-                         "Python: " + findPython()->version + " with SQLite 3.", "Data folder: ~/data/",
+                         "Python: " + findPython()->version + " with SQLite 3.", "Data folder: ~/data/", "Cannot load a.json",
                          "~/missing.sqlite does not exist"})
             QVERIFY2(text.contains(part), qPrintable(part + " in " + text));
         QVERIFY2(!text.contains("secret") && !text.contains(m_folder->path()), qPrintable(text));
