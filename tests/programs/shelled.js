@@ -4,7 +4,8 @@
 const { execFileSync } = require('node:child_process');
 const [how, file, ...request] = process.argv.slice(2);
 const [scope, rid, payload] = request.map(text => `'${text.replaceAll("'", "''")}'`);
-const sqlite = sql => execFileSync('sqlite3', ['-bail', '-cmd', '.timeout 10000', file, sql], { encoding: 'utf8' }).trim();
+// Newer shells bail out only between the lines of their input.
+const sqlite = sql => execFileSync('sqlite3', ['-bail', '-cmd', '.timeout 10000', file], { input: sql, encoding: 'utf8' }).trim();
 const old = `SELECT result, payload=${payload} FROM requests WHERE scope=${scope} AND rid=${rid}`;
 const job = `INSERT INTO jobs(payload) VALUES(${payload})`;
 const record = id => `INSERT INTO requests VALUES(${scope}, ${rid}, ${payload}, ${id})`;
@@ -18,14 +19,17 @@ const known = sqlite(old);
 if (known) {
     answered(known);
 } else if (how === 'each') {
-    const id = sqlite(`${job}; SELECT last_insert_rowid()`);
+    const id = sqlite(`${job};\nSELECT last_insert_rowid()`);
     sqlite(record(id));
     console.log(`NEW ${id}`);
 } else {
     try {
         // Whoever comes second fails at the record, and its job is rolled back.
-        console.log(`NEW ${sqlite(`BEGIN IMMEDIATE; ${job}; ${record('last_insert_rowid()')};
-            COMMIT; SELECT result FROM requests WHERE scope=${scope} AND rid=${rid}`)}`);
+        console.log(`NEW ${sqlite(`BEGIN IMMEDIATE;
+            ${job};
+            ${record('last_insert_rowid()')};
+            COMMIT;
+            SELECT result FROM requests WHERE scope=${scope} AND rid=${rid}`)}`);
     } catch (error) {
         if (!String(error.stderr).includes('UNIQUE'))
             throw error;

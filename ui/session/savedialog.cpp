@@ -40,7 +40,9 @@ QString askForSavePath(QWidget *parent, const QString &title, const QString &sug
 {
     for (QString path = suggestion;;) {
         path = QFileDialog::getSaveFileName(parent, title, path, filter);
-        if (path.isEmpty() || !QFileInfo(path).suffix().isEmpty())
+        const QString suffix = QFileInfo(path).suffix().toLower();
+        const bool isFalsePdf = suffix == u"pdf" && suggestion.endsWith(u".retrylab"); // Saving is easily mistaken for exporting.
+        if (path.isEmpty() || (!suffix.isEmpty() && !isFalsePdf))
             return path;
         path += (path.endsWith(u'.') ? QString() : QStringLiteral(".")) + QFileInfo(suggestion).suffix();
         if (mayWriteTo(path, parent, title))

@@ -145,7 +145,7 @@ void MainWindow::connectLecture()
             m_messages->hint(tr("This grid cannot be a lecture step. Add a power-cut run instead: “Compare levels” opens the "
                                 "grid while you present it."));
         else if (!m_router.isLabShown() || !view().lecture().addShownRun())
-            m_messages->hint(tr("First finish a run on the “Crash and retry” page."));
+            m_messages->hint(tr("Finish a run on the “Crash and retry” page, and add it from there."));
     });
 }
 
@@ -460,6 +460,9 @@ void MainWindow::restoreSettings()
     m_controls->restore(settings);
     m_files->restore(settings);
     restoreGeometry(settings.value(QStringLiteral("geometry")).toByteArray());
+    if (const QSize room = screen()->availableSize(); !isMaximized() && size() != size().boundedTo(room))
+        resize(size().boundedTo(room)); // The last screen was larger.
+
     m_router.restore(settings);
 }
 

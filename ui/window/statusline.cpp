@@ -23,6 +23,7 @@ void StatusLine::setTexts(const QString &status, const QString &file)
         return;
     m_status->setText(status);
     m_fileText = file;
+    m_file->setVisible(!file.isEmpty());
     m_file->setAccessibleName(file);
     m_file->setToolTip(QStringLiteral("<p>%1</p>").arg(file.toHtmlEscaped()));
     arrange();

@@ -59,7 +59,7 @@ class TestCopy : public QObject, private WindowTest
         if (!menu)
             return {};
         QList<QAction *> actions = menu->actions();
-        QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(actions.value(entry)).center());
+        clickInMenu(*menu, actions.value(entry));
         return actions;
     }
 

@@ -66,13 +66,7 @@ class TestPresenting : public QObject, private WindowTest
     {
         QMenu *menu = find<QToolButton>(button)->menu();
         QTimer::singleShot(0, menu, [menu, entry] {
-            const QPoint target = menu->actionGeometry(entry(*menu)).center();
-            for (int distance = 8; distance >= 0; --distance) { // Qt 6.8 ignores a click until the mouse has moved.
-                const QPoint at = target - QPoint(distance, 0);
-                QMouseEvent move(QEvent::MouseMove, at, menu->mapToGlobal(at), Qt::NoButton, {}, {});
-                QCoreApplication::sendEvent(menu, &move);
-            }
-            QTest::mouseClick(menu, Qt::LeftButton, {}, target);
+            clickInMenu(*menu, entry(*menu));
             menu->close();
         });
         click<QToolButton>(button);

@@ -186,6 +186,17 @@ protected:
         timer.start(10);
         QTRY_VERIFY(isAnswered);
     }
+    static void clickInMenu(QMenu &menu, QAction *entry)
+    {
+        const QPoint target = menu.actionGeometry(entry).center();
+        for (int distance = 8; distance >= 0; --distance) { // Qt 6.8 ignores a click until the mouse has moved.
+            const QPoint at = target - QPoint(distance, 0);
+            QMouseEvent move(QEvent::MouseMove, at, menu.mapToGlobal(at), Qt::NoButton, {}, {});
+            QCoreApplication::sendEvent(&menu, &move);
+        }
+        QTest::mouseClick(&menu, Qt::LeftButton, {}, target);
+    }
+
     void clickGap(int gap)
     {
         auto *rail = m_window->view().findChild<RailView *>(); // Another page has some, too.

@@ -163,7 +163,7 @@ void CommitView::retranslate()
     m_open->setToolTip(tr("Run this power cut in “Crash and retry”, with the timeline and the tables"));
     m_all->setText(tr("All 16 settings"));
     m_all->setToolTip(tr("Compare the cost and the risk of every journal mode and synchronous level"));
-    m_about->setText(tr("About the model"));
+    m_about->setText(tr("The model"));
     m_about->setToolTip(tr("Read what the simulation assumes about the disk"));
     showRun();
 }

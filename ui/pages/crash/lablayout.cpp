@@ -19,7 +19,6 @@
 
 #include <QAction>
 #include <QBoxLayout>
-#include <QCoreApplication>
 #include <QDataStream>
 #include <QEvent>
 #include <QIODevice>
@@ -36,6 +35,7 @@ namespace {
 // In line heights.
 constexpr int kSidebarWidth = 15, kMinCentreWidth = 28;
 constexpr int kWhatIfHeight = 6;
+constexpr int kMinHeightForOutcomes = 42; ///< In a lower window, their table does not fit below the diagram.
 
 constexpr qreal kMinStepDiagramScale = 0.7, kMaxStepDiagramScale = 1.5, kRequestedPanelScale = 0.85;
 constexpr int kHeaderPercent = 30; ///< Of a presentation's height.
@@ -54,15 +54,6 @@ int rowHeight(const QWidget &widget, const QVBoxLayout &layout)
     const int wanted = widget.hasHeightForWidth() ? widget.heightForWidth(layout.contentsRect().width())
                                                   : widget.sizeHint().height();
     return std::clamp(wanted, widget.minimumHeight(), widget.maximumHeight()) + layout.spacing();
-}
-
-void scrollIntoView(QWidget &panel)
-{
-    for (QWidget *parent = panel.parentWidget(); parent && panel.isVisible(); parent = parent->parentWidget()) {
-        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest); // Each pass settles one level of nested layouts.
-        if (auto *area = qobject_cast<QScrollArea *>(parent))
-            area->ensureWidgetVisible(&panel, 0, 0);
-    }
 }
 
 /// The lecture and the other settings share it, so that opening both takes no more width than opening one.
@@ -109,10 +100,7 @@ LabLayout::LabLayout(QWidget &page, const LabPanels &panels, PanelToggles &toggl
     connect(panels.rails, &RailDeck::designChanged, this, &LabLayout::fitStepDiagram);
     connect(panels.choices, &ChoiceBar::moreToggled, this, &LabLayout::updateVisibility);
     connect(&toggles, &PanelToggles::changed, this, &LabLayout::updateVisibility);
-    // On a low screen, the table opens below the visible part of the page.
-    connect(
-        toggles.action(PanelToggles::Outcomes), &QAction::triggered, this, [this] { scrollIntoView(*m_panels.matrix); },
-        Qt::QueuedConnection);
+
     LabLayout::updateVisibility();
 }
 
@@ -149,6 +137,7 @@ bool LabLayout::eventFilter(QObject *watched, QEvent *event)
         if (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent)
             updateVisibility();
     } else if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange) {
+        placePanels();
         fitHeader();
         fitColumns();
         fitStepDiagram();
@@ -201,7 +190,9 @@ void LabLayout::placePanels()
                                                              : m_happened,
           3, 10);
     place(m_panels.code, m_isPresenting ? m_aside : m_happened, 5, 0);
-    place(m_panels.matrix, tables.hasTallDiagram() ? &tables : m_happened, 8, 18);
+    const bool isLow = tables.window()->height() < kMinHeightForOutcomes * tables.fontMetrics().height();
+    place(m_panels.matrix, tables.hasTallDiagram() || (isLow && tables.hasSpareRoom()) ? &tables : m_happened, 8,
+          isLow ? 12 : 18);
 }
 
 /// A lecture opens the set-up below the picture, where it moves neither the title nor its buttons.

@@ -114,6 +114,7 @@ void WhyPanel::update()
                                   .arg(ink.name(), paper.name());
         if (m_badge->styleSheet() != sheet)
             m_badge->setStyleSheet(sheet);
+        m_badge->updateGeometry(); // The border needs room.
     }
 }
 
