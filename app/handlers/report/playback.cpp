@@ -247,7 +247,7 @@ void Playback::blame(const Violation &found, QMap<qint64, QString> jobs, const Q
     }
     const bool isDuplicate = found.fault == ProgramFault::Duplicate;
     for (auto job = jobs.cbegin(); isDuplicate && job != jobs.cend(); ++job) {
-        if (job.value() == jobs.last() && std::ranges::count(jobs, job.value()) > 1)
+        if (job.value() == std::as_const(jobs).last() && std::ranges::count(std::as_const(jobs), job.value()) > 1)
             duplicateJobs << job.key();
     }
     const QString wrongReply = found.exchange && found.exchange->reply ? replyText(found.exchange->reply) : QString();
