@@ -23,7 +23,6 @@ void StatusLine::setTexts(const QString &status, const QString &file)
         return;
     m_status->setText(status);
     m_fileText = file;
-    m_file->setVisible(!file.isEmpty());
     m_file->setAccessibleName(file);
     m_file->setToolTip(QStringLiteral("<p>%1</p>").arg(file.toHtmlEscaped()));
     arrange();
@@ -40,7 +39,7 @@ void StatusLine::arrange()
     const int gap = metrics.height(), margin = 4;
     const int room = std::max(width() / 5, width() - metrics.horizontalAdvance(m_status->text()) - 2 * gap);
     m_file->setText(metrics.elidedText(m_fileText, Qt::ElideMiddle, room));
-    const int fileWidth = m_file->sizeHint().width(), left = width() - fileWidth - margin;
+    const int fileWidth = std::max(1, m_file->sizeHint().width()), left = width() - fileWidth - margin;
     m_file->setGeometry(left, 0, fileWidth, height());
     m_status->setGeometry(0, 0, std::max(0, left - gap / 2), height());
 }

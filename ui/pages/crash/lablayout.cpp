@@ -191,8 +191,9 @@ void LabLayout::placePanels()
           3, 10);
     place(m_panels.code, m_isPresenting ? m_aside : m_happened, 5, 0);
     const bool isLow = tables.window()->height() < kMinHeightForOutcomes * tables.fontMetrics().height();
-    place(m_panels.matrix, tables.hasTallDiagram() || (isLow && tables.hasSpareRoom()) ? &tables : m_happened, 8,
-          isLow ? 12 : 18);
+    place(m_panels.matrix, tables.hasTallDiagram() || (isLow && tables.hasSpareRoom()) ? &tables : m_happened, 8, 18);
+    if (isLow) // The page scrolls rather than show less than a row.
+        m_panels.matrix->setMinimumHeight(12 * tables.fontMetrics().height());
 }
 
 /// A lecture opens the set-up below the picture, where it moves neither the title nor its buttons.

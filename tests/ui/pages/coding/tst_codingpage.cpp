@@ -12,6 +12,7 @@
 #include "support/platform/termination.h"
 #include "support/sample.h"
 #include "support/stagesolution.h"
+#include "support/tools.h"
 #include "views/timeline/timelineview.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/theme.h"
@@ -565,8 +566,8 @@ private Q_SLOTS:
     {
         const QSignalSpy next(m_page.get(), &CodingPage::nextRequested);
         {
-            const auto restorePath = qScopeGuard([old = qgetenv("PATH")] { qputenv("PATH", old); });
-            qputenv("PATH", m_folder->path().toUtf8());
+            const auto variables = withVariables(
+                {{"PATH", m_folder->path()}, {"HOME", m_folder->path()}, {"VIRTUAL_ENV", ""}, {"CONDA_PREFIX", ""}});
             openStage();
             testCode("edited\n");
             QCOMPARE(title(), "Install Python to test your code.");
