@@ -62,7 +62,7 @@ QStringList subjectStatus(const LabView &lab)
 QString fileStatus(const LabSession &session, const LabView *lab)
 {
     if (!lab) // The other pages work in temporary files.
-        return {};
+        return session.file().isEmpty() ? LabStatusText::tr("no lab file is open") : QString();
     switch (lab->subject()) {
     case PageSubject::Recording:
     case PageSubject::Sweep: return LabStatusText::tr("recording, not the lab file");
