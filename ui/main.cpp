@@ -12,6 +12,7 @@
 #include "support/i18n/language.h"
 #include "support/platform/datafolder.h"
 #include "support/platform/death.h"
+#include "widgets/textshaping.h"
 #include "widgets/theme.h"
 #include "window/appearance.h"
 #include "window/files/labfiles.h"
@@ -194,6 +195,8 @@ int runWindow(int argc, char *argv[])
                                                         : new QCoreApplication(argc, argv));
     if (fonts.joinable())
         fonts.join();
+    if (display)
+        useNeutralTextShaping();
     keepSettingsWithData();
     useCheckedSettingsFile(&DesignStore::isIntact);
     Language::use(QSettings().value(QStringLiteral("language"), Language::fromLocale()).toString());

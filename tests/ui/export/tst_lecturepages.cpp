@@ -7,6 +7,7 @@
 #include "narration/prediction.h"
 #include "support/i18n/language.h"
 #include "support/samplelecture.h"
+#include "support/tools.h"
 
 #include <QDir>
 #include <QPainter>
@@ -279,8 +280,17 @@ private Q_SLOTS:
         QVERIFY(textOf(lectureAnswerKey({run})).contains("longwords"));
     }
 
+    void copiedTextKeepsItsLettersAndPunctuation_data()
+    {
+        QTest::addColumn<QByteArray>("locale");
+        QTest::newRow("neutral") << QByteArray("C.utf8");
+        QTest::newRow("Korean") << QByteArray("ko_KR.utf8");
+    }
     void copiedTextKeepsItsLettersAndPunctuation()
     {
+        QFETCH(const QByteArray, locale);
+        QVERIFY(QFile::link("/usr/lib/locale/C.utf8", m_folder.filePath(locale))); // Only its name matters.
+        const auto variables = withVariables({{"LOCPATH", m_folder.path().toUtf8()}, {"LC_ALL", locale}});
         const QString text = "작업은 몇 개일까요? 답: (1, 0), effect.";
         QVERIFY(saveRuns({{.recording = {}, .words = text, .name = "제목"}}, m_folder.filePath("text.retrylab")));
         QCOMPARE(lecture({"text.retrylab", "--lang", "ko", "-o", "text.pdf"}), 0);
