@@ -24,9 +24,7 @@ namespace retrylab {
 
 namespace {
 constexpr int kEventsPerPage = 10;
-constexpr int kRefreshMs = 250; ///< Numbers that change more often cannot be read.
-constexpr int kTravelMs = 240;
-constexpr int kMaxEventsPerStep = 8;  ///< A longer jump is not animated.
+constexpr int kRefreshMs = 250;       ///< Numbers that change more often cannot be read.
 constexpr qreal kUsualViewWidth = 44; ///< In lines of text. A wider view enlarges the diagram.
 constexpr qreal kMaxViewScale = 1.4;
 constexpr qreal kMinPresentedScale = 0.7; ///< A presentation's text is at least half as large again as the usual one.
@@ -48,11 +46,6 @@ TimelineView::TimelineView(QWidget *parent)
     m_refresh.setSingleShot(true);
     m_refresh.setInterval(kRefreshMs);
     connect(&m_refresh, &QTimer::timeout, this, &TimelineView::invalidate);
-    m_travel.setStartValue(0.0);
-    m_travel.setEndValue(1.0);
-    m_travel.setDuration(kTravelMs);
-    connect(&m_travel, &QVariantAnimation::valueChanged, this, qOverload<>(&QWidget::update));
-    connect(&m_travel, &QVariantAnimation::stateChanged, this, qOverload<>(&QWidget::update));
     retranslate();
 }
 
@@ -64,7 +57,7 @@ void TimelineView::setTimeline(const Timeline *timeline)
     m_eventCount = m_position = timeline ? timeline->events().size() : 0;
     m_state = {};
     m_isRowOpen = m_isRowFocused = m_isUnfolded = false;
-    m_travel.stop();
+    m_animation.stop();
     setNeededHeight(0);
     invalidate();
 }
@@ -94,7 +87,7 @@ void TimelineView::eventsAppended()
         return;
     }
     invalidate();
-    startTravel(before);
+    m_animation.follow(before, m_position);
 }
 
 void TimelineView::setPosition(qsizetype count)
@@ -110,7 +103,7 @@ void TimelineView::setPosition(qsizetype count)
     m_scrollsToPosition = true;
     setAccessibleDescription(itemText(int(m_position)));
     update();
-    startTravel(before);
+    m_animation.follow(before, m_position);
 }
 
 void TimelineView::setHighlightedAttempt(int client, int tryNo)
@@ -151,12 +144,6 @@ void TimelineView::setTrafficOptions(const TrafficOptions &options)
 {
     if (std::exchange(m_traffic, options) != options)
         invalidate();
-}
-
-void TimelineView::setAnimated(bool animated)
-{
-    m_isAnimated = animated;
-    m_travel.stop();
 }
 
 void TimelineView::setPointing(bool pointing)
@@ -253,7 +240,6 @@ SceneState TimelineView::sceneState() const
 {
     SceneState state = m_state;
     state.position = m_position == m_eventCount ? SceneState::end : m_position;
-    state.travelFrom = SceneState::end;
     if (m_isRowOpen && state.highlightedTry == 0) // That would highlight the whole diagram.
         state.highlightedClient = -1;
     return state;
@@ -315,23 +301,6 @@ void TimelineView::invalidate()
     update();
 }
 
-void TimelineView::startTravel(qsizetype from)
-{
-    const bool isStep = m_position > from && m_position - from <= kMaxEventsPerStep;
-    if (!m_isAnimated || !isVisible() || m_position == from)
-        return;
-    const auto travels = [&](const SceneShape &shape) {
-        return shape.kind == SceneShape::Kind::Arrow && shape.source.event >= from && shape.source.event < m_position;
-    };
-    if (!isStep) {
-        m_travel.stop();
-    } else if (std::ranges::any_of(scene().shapes, travels)) {
-        m_travel.stop();
-        m_state.travelFrom = from;
-        m_travel.start();
-    }
-}
-
 void TimelineView::paintEvent(QPaintEvent *)
 {
     if (const qreal missing = scene().minHeight - diagramRect().height(); missing > 0)
@@ -347,8 +316,7 @@ void TimelineView::paintEvent(QPaintEvent *)
     }
     SceneState state = sceneState();
     state.showsPointer = m_isPointing && (m_position < m_eventCount || !hasEnded());
-    state.travelFrom = isAnimating() ? m_state.travelFrom : SceneState::end;
-    state.travelled = m_travel.currentValue().toReal();
+    m_animation.applyTo(state);
     painter.translate(diagramRect().topLeft());
     m_scroller->paint(painter, [&] { paintScene(painter, scene(), m_font, colors, state); });
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "model/history/timeline.h"
+#include "views/timeline/messageanimation.h"
 #include "views/timeline/model/timelinemodel.h"
 #include "views/timeline/scene.h"
 #include "views/timeline/scenepainter.h"
@@ -8,7 +9,6 @@
 
 #include <QFrame>
 #include <QTimer>
-#include <QVariantAnimation>
 
 #include <optional>
 
@@ -45,8 +45,8 @@ public:
     bool pickRequest(int request);
     void setTrafficOptions(const TrafficOptions &options);
     /// Whether messages visibly travel along their arrows when the position advances by a step.
-    void setAnimated(bool animated);
-    bool isAnimating() const { return m_travel.state() == QAbstractAnimation::Running; }
+    void setAnimated(bool animated) { m_animation.setEnabled(animated); }
+    bool isAnimating() const { return m_animation.isRunning(); }
     /// Points out the latest event to an audience.
     void setPointing(bool pointing);
     /// Makes tooltips say that a message can be dropped, duplicated or delayed.
@@ -102,7 +102,6 @@ private:
     void unfold(int event);
     void invalidate();
     void setNeededHeight(int height);
-    void startTravel(qsizetype from);
     void pickPosition(qsizetype count);
     void pickAttempt(int client, int tryNo);
     void pickRow(int row, bool opens);
@@ -135,8 +134,7 @@ private:
     bool m_isDragging = false;
     bool m_hasFile = true;
     bool m_isPointing = false;
-    bool m_isAnimated = false;
-    QVariantAnimation m_travel;
+    MessageAnimation m_animation{*this, [this]() -> const Scene & { return scene(); }};
     QTimer m_refresh; ///< Limits repainting while another program keeps changing the file.
 };
 
