@@ -5,6 +5,7 @@
 #include "pages/retention/retentionband.h"
 #include "pages/retention/retentionview.h"
 #include "ui/window/windowtest.h"
+#include "views/explanation/headlinebar.h"
 
 #include <QCheckBox>
 #include <QLineEdit>
@@ -134,6 +135,15 @@ private Q_SLOTS:
         QVERIFY(!headlineDetail().contains(QStringLiteral("NEW")));
         ask(3);
         QCOMPARE(band->results().value(3 * 3600).verdict, Verdict::Once);
+        const HeadlineBar *banner = retention()->findChild<HeadlineBar *>();
+        QVERIFY(!banner->headline().verdict && headlineDetail().contains(verdictWord(Verdict::Duplicate)));
+        find<QLineEdit>("retryWindow")->setText(QStringLiteral("4h")); // The last allowed retry just misses its record.
+        ask(3);
+        QVERIFY(!banner->headline().verdict);
+        find<QLineEdit>("retryWindow")->setText(QStringLiteral("239m"));
+        ask(3);
+        QVERIFY(banner->headline().verdict == Verdict::Once);
+        find<QLineEdit>("retryWindow")->setText(QStringLiteral("1d"));
         find<QComboBox>("policy")->setCurrentIndex(1);
         ask(5);
         QCOMPARE(band->results().value(5 * 3600).verdict, Verdict::Once);

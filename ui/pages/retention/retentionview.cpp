@@ -41,8 +41,10 @@ RetentionView::RetentionView(const QString &workerProgram, QWidget *parent)
     connect(m_band, &RetentionBand::retryMoved, this, [this](qint64 seconds) { m_at->setText(textFromSeconds(seconds)); });
 
     connect(&m_session, &LabSession::failed, this, &RetentionView::failed);
-    connect(&m_session, &LabSession::caseEnded, this, [this](int set, int, const Recording &recording, const Outcome &outcome) {
-        if (set == m_set)
+    connect(&m_session, &LabSession::caseEnded, this, [this](int set, int index, const Recording &recording, const Outcome &outcome) {
+        if (set == m_set && index == 0)
+            m_lastAllowed = {recording.experiment.retryAfterSeconds.value_or(0), outcome.judgement()};
+        else if (set == m_set)
             take(recording, outcome);
     });
     connect(&m_session, &LabSession::caseFailed, this, [this](int, int, const Error &error) { Q_EMIT failed(error); });
@@ -150,7 +152,8 @@ void RetentionView::start()
         return;
     }
     speak(*m_headline, {});
-    m_set = m_session.runCases({{QStringLiteral("retention"), experiment()}});
+    m_set = m_session.runCases({{QStringLiteral("last-allowed"), retentionExperiment({}, m_retention, m_retention.windowSeconds)},
+                                {QStringLiteral("retention"), experiment()}});
     setCursor(Qt::BusyCursor);
 }
 
@@ -158,7 +161,8 @@ void RetentionView::take(const Recording &recording, const Outcome &outcome)
 {
     const qint64 at = recording.experiment.retryAfterSeconds.value_or(0);
     const Experiment now = retentionExperiment({}, m_retention, at);
-    if (now.design != recording.experiment.design || now.keepSeconds != recording.experiment.keepSeconds)
+    if (now.design != recording.experiment.design || now.keepSeconds != recording.experiment.keepSeconds
+        || m_lastAllowed.first != m_retention.windowSeconds)
         return; // The periods have been changed since it was begun.
     m_recording = recording;
     m_viewer.showRecording(recording);
@@ -233,8 +237,11 @@ void RetentionView::retranslate()
                           .arg(durationText(m_recording->experiment.retryAfterSeconds.value_or(0) * 1000),
                                reply ? replyWord(reply->kind) : tr("no reply"))
                           .arg(moment.counts().jobs).arg(moment.counts().records);
-    if (m_retention.dangerSeconds() > 0 && m_retention.policy != Retention::Policy::Refuse && moment.counts().jobs == 1)
-        headline.detail += u' ' + tr("A later retry is unsafe: the record expires after %1.").arg(durationText(m_retention.keepSeconds * 1000));
+    const auto &[lastSeconds, last] = m_lastAllowed;
+    if (last && isBad(last->verdict) && headline.verdict && !isBad(headline.verdict->verdict)) {
+        headline = {Headline::Kind::Ask, tr("This retry was safe, but a later one is not."),
+                    headline.detail + u' ' + tr("A second run, with the retry after %1: %2.").arg(durationText(lastSeconds * 1000), verdictWord(*last))};
+    }
     m_headline->showHeadline(headline);
     m_why->show(explain(moment, timeline.events()));
 }

@@ -63,6 +63,7 @@ private:
     bool m_runsAgain = false; ///< Asked for while one was running.
     int m_set = -1;
     bool m_filling = false;
+    std::pair<qint64, std::optional<Judgement>> m_lastAllowed; ///< The time and result of a retry at the end of the retry window.
 };
 
 } // namespace retrylab
