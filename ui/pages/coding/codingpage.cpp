@@ -44,12 +44,17 @@ struct CodingPage::State
     std::optional<HandlerTest> test;
     std::optional<QString> testedCode;         ///< Set once a test has started, even if it was cancelled.
     bool isEdited = false;                     ///< The code differs from `testedCode`.
+    bool isPassingVersion = false;             ///< The edits have restored code that passed this stage.
     bool showsSupplied = false;                ///< Try it runs the handler of the race exercise.
     std::optional<ProgramFailure> lastFailure; ///< After a fix, the same fault is shown again.
     QList<ProgramStage> passedBeforeTest;
     std::optional<Error> error; ///< Why there is no test.
     QString message;            ///< About a program that was just created.
 
+    bool passedEarlier(const QString &code) const
+    {
+        return stage && testedCode && code != testedCode && passedByCode.value(code).contains(*stage);
+    }
     bool lacksPython() const { return stage && python && !*python; }
 };
 
@@ -160,7 +165,16 @@ void CodingPage::connectParts()
 
 void CodingPage::showStage(ProgramStage stage)
 {
-    m_courseSource->load();
+    if (m_courseSource->load()) {
+        m_courseSource->findFailedStages([this](const QList<ProgramStage> &failed) {
+            if (m_state->testedCode || failed.isEmpty())
+                return;
+            m_state->failed = failed;
+            m_state->passedByCode[m_courseSource->editor().code()].removeIf(
+                [&](ProgramStage one) { return failed.contains(one); });
+            refresh();
+        });
+    }
     if (m_state->stage != stage)
         switchTo(stage);
     if (!m_state->python || m_state->lacksPython())
@@ -196,7 +210,10 @@ void CodingPage::showSupplied(bool showsSupplied)
 void CodingPage::takeEdit()
 {
     refreshStages();
-    if (!m_state->testedCode || !source() || m_state->isEdited == (source()->editor().code() != m_state->testedCode))
+    if (!m_state->testedCode || !source())
+        return;
+    const QString code = source()->editor().code();
+    if (m_state->isEdited == (code != m_state->testedCode) && m_state->isPassingVersion == m_state->passedEarlier(code))
         return;
     m_runner->stop();
     refresh();
@@ -385,8 +402,11 @@ void CodingPage::finishTest(const HandlerTest &outcome)
     showMarks();
     const std::optional<ProgramStage> open = stage ? outcome.firstOpenStage(*stage) : std::nullopt;
     const QString code = m_state->testedCode.value_or(QString());
-    source()->file().addVersion({hasFailed || open ? SourceVersion::Kind::Failed : SourceVersion::Kind::Passed, code.toUtf8(),
-                                 open && !outcome.report.trouble ? open : stage});
+    if (hasFailed)
+        source()->file().addVersion(
+            {SourceVersion::Kind::Failed, code.toUtf8(), stage ? std::optional(m_state->failed.value(0, *stage)) : stage});
+    else if (open != programStages().constFirst()) // A stage that could not be decided has neither passed nor failed.
+        source()->file().addVersion({SourceVersion::Kind::Passed, code.toUtf8(), open ? ProgramStage(int(*open) - 1) : stage});
     if (stage)
         Q_EMIT tested(code, passed);
 }
@@ -428,6 +448,8 @@ CodingHeadline CodingPage::headline() const
     if (state.lacksPython())
         return {tr("Install Python to test your code."), tr("Until then, you can edit your code and go on with the course."),
                 CodingHeadline::Tone::Warning};
+    if (state.isPassingVersion)
+        return {tr("This version has already passed the stage."), tr("Press F5 to test it again.")};
     if (state.test) {
         CodingHeadline result = state.stage ? stageHeadline(*state.test, *state.stage, state.passedBeforeTest)
                                             : ownProgramHeadline(*state.test);
@@ -455,6 +477,7 @@ QString CodingPage::trustWarning()
 void CodingPage::refresh()
 {
     m_state->isEdited = m_state->testedCode && source() && source()->editor().code() != m_state->testedCode;
+    m_state->isPassingVersion = m_state->passedEarlier(m_courseSource->editor().code());
     const State &state = *m_state;
     refreshSource();
     refreshBanner();
@@ -497,9 +520,9 @@ void CodingPage::refreshBanner()
     const bool showsSupplied = shownEditor() == &m_supplied->editor();
     const State &state = *m_state;
     const bool isIdle = state.stage && !isTesting();
-    const bool hasPassed = state.stage &&
-                           (state.test ? !state.test->firstOpenStage(*state.stage)
-                                       : state.passed.contains(*state.stage) && !state.failed.contains(*state.stage));
+    const bool hasPassed = state.stage && (state.isPassingVersion || (state.test ? !state.test->firstOpenStage(*state.stage)
+                                                                                 : state.passed.contains(*state.stage) &&
+                                                                                       !state.failed.contains(*state.stage)));
     const bool hasHint = m_report->task().hasMoreHints() || m_report->currentTab() != ReportTabs::Tab::Task;
     const bool hadFocus = m_banner->isAncestorOf(QApplication::focusWidget());
     m_banner->setProgress(isTesting() ? (m_runner->checksDone() + 0.5) / (m_runner->checkCount() + 0.5) : 0);

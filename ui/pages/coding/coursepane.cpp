@@ -10,13 +10,34 @@
 
 namespace retrylab {
 
-void CoursePane::load()
+bool CoursePane::load()
 {
     if (!file().path().isEmpty())
-        return;
+        return false;
     m_starter = starterCode();
     open(SourceFile::ofCourse(), m_offered.isEmpty() ? m_starter : m_offered);
     offerCode(std::exchange(m_offered, {}));
+    return true;
+}
+
+void CoursePane::findFailedStages(const std::function<void(const QList<ProgramStage> &)> &done)
+{
+    file().sync([this, done] {
+        file().listVersions([this, done](const QList<SourceVersion> &versions) {
+            const QByteArray code = editor().code().toUtf8();
+            QList<ProgramStage> failed;
+            std::optional<ProgramStage> passedSince;
+            for (const SourceVersion &version : versions) {
+                if (version.bytes != code || !version.stage || version.stage <= passedSince)
+                    continue;
+                if (version.kind == SourceVersion::Kind::Passed)
+                    passedSince = version.stage;
+                else
+                    failed << *version.stage;
+            }
+            done(failed);
+        });
+    });
 }
 
 void CoursePane::offerCode(const QString &code)

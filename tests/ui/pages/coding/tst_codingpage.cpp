@@ -456,6 +456,23 @@ private Q_SLOTS:
         editor().selectAll();
         editor().insertPlainText("passed\n");
         QCOMPARE(find<QPushButton>("stage1")->text(), "✓ 1 Replay");
+        QCOMPARE(title(), "This version has already passed the stage.");
+        QVERIFY(find<QPushButton>("codingNext")->isVisible() && !find<QPushButton>("codingHint")->isVisible());
+        QTest::keyClicks(&editor(), "#");
+        QCOMPARE(title(), "The code has changed. Press F5 to test it.");
+        QVERIFY(!find<QPushButton>("codingNext")->isVisible());
+    }
+
+    void aFailedStageSurvivesARestart()
+    {
+        openStage(ProgramStage::Conflict);
+        testCode(codeAfterHints(1));
+        QTRY_COMPARE(SourceFile::ofCourse().versions.list().value(0).description(), "✕ Failed: Conflict");
+        m_page = std::make_unique<CodingPage>();
+        m_page->setPassedStages({ProgramStage::Replay}, codeAfterHints(1));
+        m_page->showStage(ProgramStage::Conflict);
+        QTRY_COMPARE(find<QPushButton>("stage2")->text(), "✕ 2 Conflict");
+        QCOMPARE(find<QPushButton>("stage1")->text(), "✓ 1 Replay");
     }
 
     FULL_ONLY void showsTheCrashAndThenItsSurvival()
