@@ -135,6 +135,13 @@ Result<ProgramLaunch> ProgramLaunch::prepare(const ProgramCommand &command)
         interpreter << argv.takeAt(1);
     if (isBareName && isAnyPython(name)) {
         const auto found = findPython(interpreter.constFirst().isEmpty() ? QStringList() : interpreter);
+        static const QRegularExpression minorVersion(QStringLiteral(R"(\d+\.\d+)"));
+        const QString wanted = minorVersion.match(interpreter.value(1)).captured();
+        if (!wanted.isEmpty() && (!found || (interpreter.constFirst().isEmpty() && !found->version.startsWith(wanted + u'.')))) {
+            const QString text = ProgramText::tr(
+                "The py launcher is missing or has no Python %1. Use the path of that Python, or remove “%2”.");
+            return Error{ErrorCode::BadArgument, text.arg(wanted, interpreter.value(1)), {}};
+        }
         if (!found)
             return found.error();
         launch.m_python = *found;

@@ -75,6 +75,18 @@ private Q_SLOTS:
         QVERIFY(!ProgramLaunch::prepare(*ProgramCommand::fromText("py -V:3.12 mine.py")));
     }
 
+    void aVersionIsNotIgnoredWithoutTheLauncher()
+    {
+        const auto variables = emptyComputer();
+        install("path/python3", "exec " + testPython() + " \"$@\"");
+        const auto prepare = [](const QString &version) {
+            return ProgramLaunch::prepare(*ProgramCommand::fromText("py -" + version + " mine.py"));
+        };
+        QVERIFY(prepare(findPython()->version.section(u'.', 0, 1)));
+        const auto other = prepare("3.1");
+        QVERIFY(!other && other.error().text().contains("no Python 3.1."));
+    }
+
     void theStoresPythonIsTheLastResort()
     {
         const auto variables = emptyComputer();
