@@ -3,6 +3,7 @@
 #include "session/backgroundtask.h"
 
 #include <QCoreApplication>
+#include <QDir>
 #include <QEventLoop>
 #include <QFileDialog>
 #include <QFileInfo>
@@ -16,6 +17,14 @@ struct SaveDialogText
 {
     Q_DECLARE_TR_FUNCTIONS(SaveDialog)
 };
+
+/// Saving is easily mistaken for exporting, and another program would then be given a file that it cannot open.
+bool needsExtension(const QFileInfo &file, const QString &filter)
+{
+    const QString documents = QStringLiteral("*.csv *.docx *.html *.pdf *.png *.pptx *.retrylab *.svg *.xlsx");
+    const QString allowed = filter.section(u'(', -1).remove(u')');
+    return file.suffix().isEmpty() || (QDir::match(documents, file.fileName()) && !QDir::match(allowed, file.fileName()));
+}
 
 bool mayWriteTo(const QString &path, QWidget *parent, const QString &title)
 {
@@ -40,9 +49,7 @@ QString askForSavePath(QWidget *parent, const QString &title, const QString &sug
 {
     for (QString path = suggestion;;) {
         path = QFileDialog::getSaveFileName(parent, title, path, filter);
-        const QString suffix = QFileInfo(path).suffix().toLower();
-        const bool isFalsePdf = suffix == u"pdf" && suggestion.endsWith(u".retrylab"); // Saving is easily mistaken for exporting.
-        if (path.isEmpty() || (!suffix.isEmpty() && !isFalsePdf))
+        if (path.isEmpty() || !needsExtension(QFileInfo(path), filter))
             return path;
         path += (path.endsWith(u'.') ? QString() : QStringLiteral(".")) + QFileInfo(suggestion).suffix();
         if (mayWriteTo(path, parent, title))

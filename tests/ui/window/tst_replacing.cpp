@@ -135,6 +135,30 @@ private Q_SLOTS:
         QCOMPARE(replies, QStringList());
     }
 
+    void aNameGetsTheExtensionOfItsFormat_data()
+    {
+        QTest::addColumn<QString>("typed");
+        QTest::addColumn<QString>("saved");
+        QTest::newRow("another format") << "week.pdf"
+                                        << "week.pdf.png";
+        QTest::newRow("none") << "week"
+                              << "week.png";
+        QTest::newRow("allowed") << "week.SVG"
+                                 << "week.SVG";
+    }
+    void aNameGetsTheExtensionOfItsFormat()
+    {
+        QFETCH(const QString, typed);
+        QFETCH(const QString, saved);
+        QTimer user;
+        connect(&user, &QTimer::timeout, this, [&] {
+            if (const QWidget *dialog = QApplication::activeModalWidget(); dialog && dialog->findChild<QLineEdit *>()->hasFocus())
+                typePath(out(typed));
+        });
+        user.start(10);
+        QCOMPARE(askForSavePath(m_window.get(), "Save", out("figure.png"), "Images (*.png *.svg)"), out(saved));
+    }
+
     void newLessonIsOpenedOnlyIfItWasWritten()
     {
         choose("newLesson", stored::write(out("file"), "mine"));
