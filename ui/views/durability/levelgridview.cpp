@@ -1,5 +1,6 @@
 #include "views/durability/levelgridview.h"
 
+#include "export/sheet/levelgridsheet.h"
 #include "widgets/theme.h"
 #include "widgets/verdictpainting.h"
 
@@ -319,14 +320,13 @@ void LevelGridView::paintCell(QPainter &painter, const LevelGrid::Cell &cell, co
 
 Sheet LevelGridView::sheet() const
 {
-    Sheet table;
-    table.name = QStringLiteral("level-grid");
+    Sheet table = levelGridSheet(m_grid);
     const QList<QStringList> texts = cellTexts();
     for (const QString &title : texts.value(0))
-        table.columns.append({title.isEmpty() ? QStringLiteral("fault") : title, title});
-    for (const QStringList &row : texts.mid(1))
-        table.rows.append(QVariantList(row.begin(), row.end()));
-    table.notes << footnote();
+        table.columns.append({{}, title, Sheet::For::People});
+    for (qsizetype row = 1; row < texts.size(); ++row)
+        table.rows[row - 1] += QVariantList(texts[row].begin(), texts[row].end());
+    table.notes << QStringLiteral("journal ") + journalWord(m_grid.columns.value(0).experiment.file.journal) << footnote();
     return table;
 }
 

@@ -127,11 +127,8 @@ void MatrixPanel::setCases(const QList<Case> &cases)
     if (!m_table)
         return;
     m_table->setRowCount(int(cases.size()));
-    for (int i = 0; i < cases.size(); ++i)
-        fillRow(i);
     m_table->clearSelection();
-    fitCells();
-    tellPredictions();
+    retranslate();
 }
 
 void MatrixPanel::setOutcome(int index, const Outcome &outcome)
@@ -228,8 +225,8 @@ void MatrixPanel::tellPredictions()
         known += m_outcomes.value(row).verdict.has_value();
         right += m_outcomes.value(row).verdict.has_value() && !isWrong(row);
     }
-    m_predictions->setVisible(m_hides);
-    m_predictions->setText(known == 0 ? tr("Click a “?” to predict.") : tr("Correct predictions: %1 of %2").arg(right).arg(known));
+    m_predictions->setText(!m_hides ? tr("Counts: jobs · records")
+                           : known == 0 ? tr("Click a “?” to predict.") : tr("Correct predictions: %1 of %2").arg(right).arg(known));
 }
 
 /// The counts' columns are as wide as their widest possible content, and all rows as high as the highest label, so that
@@ -370,18 +367,20 @@ void MatrixPanel::retranslate()
     m_tabs->setTabText(0, tr("This design"));
     m_tabs->setTabToolTip(0, tr("Every kill point of the design"));
     m_tabs->setTabText(1, tr("The three basic cases"));
-    m_tabs->setTabToolTip(1, tr("Killed before COMMIT, after COMMIT, and after committing only the effect"));
-    QStringList titles{tr("killed"), tr("just after\nthe kill"), tr("after\nthe retry")};
+    m_tabs->setTabToolTip(1, tr("A crash before COMMIT, after COMMIT, and after committing only the effect"));
+    const bool cutsPower = !m_cases.isEmpty() && m_cases.constFirst().experiment.fault.cutsPower();
+    QStringList titles{cutsPower ? tr("power cut") : tr("killed"), cutsPower ? tr("after the\nrestart") : tr("just after\nthe kill"),
+                       tr("after\nthe retry")};
     if (m_wide)
         titles.replaceInStrings(QStringLiteral("\n"), QStringLiteral(" "));
     m_table->setHorizontalHeaderLabels(titles);
-    m_table->horizontalHeaderItem(0)->setToolTip(tr("Where the worker is killed"));
+    m_table->horizontalHeaderItem(0)->setToolTip(cutsPower ? tr("Where the power is cut") : tr("Where the worker is killed"));
     m_table->horizontalHeaderItem(1)->setToolTip(tr("jobs · records before the retry"));
     m_table->horizontalHeaderItem(2)->setToolTip(tr("jobs · records after the retry"));
     drawMarkers();
     m_table->setAccessibleName(tr("Outcomes: jobs and records at each kill point"));
     m_table->setProperty("copyNote", m_table->accessibleName());
-    m_table->setWhatsThis(tr("The state after a kill at each point, and after the retry. Press Enter to view the run for the "
+    m_table->setWhatsThis(tr("The state after a crash at each point, and after the retry. Press Enter to view the run for the "
                              "selected row."));
     fitCells();
     for (int i = 0; i < m_cases.size(); ++i)

@@ -70,7 +70,7 @@ private:
 
     QTabBar *m_tabs = nullptr;
     QTableWidget *m_table = nullptr;
-    QLabel *m_predictions = nullptr; ///< How many were right.
+    QLabel *m_predictions = nullptr; ///< How many were right, or else the legend.
     QProgressBar *m_progress = nullptr;
     int m_set = 0;
     QList<Case> m_cases;
