@@ -4920,6 +4920,18 @@ email</source>
         <source>1 request, 1 email: delivered once.</source>
         <translation>요청 1개에 메일 1통, 한 번만 전달됐습니다.</translation>
     </message>
+    <message>
+        <source>Stopped with results for %1 of %2 kill points.</source>
+        <translation>중지했습니다. 종료 지점 %2개 중 %1개만 결과가 있습니다.</translation>
+    </message>
+    <message>
+        <source>Unsafe so far: %1.</source>
+        <translation>지금까지 안전하지 않은 지점: %1개.</translation>
+    </message>
+    <message>
+        <source>The others may be unsafe.</source>
+        <translation>나머지는 안전하지 않을 수 있습니다.</translation>
+    </message>
 </context>
 <context>
     <name>LabStatus</name>
@@ -7812,6 +7824,10 @@ email</source>
     <message>
         <source>As with any design, a retry repeats the job once its record is deleted, so keep records for longer than clients may retry.</source>
         <translation>어떤 설계든 완료 기록이 삭제되면 재시도할 때 작업이 중복되므로, 클라이언트가 재시도할 수 있는 기간보다 오래 기록을 보관하세요.</translation>
+    </message>
+    <message>
+        <source>The py launcher is missing or has no Python %1. Use the path of that Python, or remove “%2”.</source>
+        <translation>py 런처가 없거나 Python %1 버전을 찾지 못했습니다. 해당 Python의 경로를 쓰거나 ‘%2’ 옵션을 지우세요.</translation>
     </message>
 </context>
 <context>
@@ -12091,6 +12107,14 @@ in progress</source>
         <source>Race exercise</source>
         <translation>경쟁 실습</translation>
     </message>
+    <message>
+        <source>This version has already passed the stage.</source>
+        <translation>이 버전은 이미 이 단계를 통과했습니다.</translation>
+    </message>
+    <message>
+        <source>Press F5 to test it again.</source>
+        <translation>다시 테스트하려면 F5를 누르세요.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::CodingPanel</name>
@@ -12420,7 +12444,7 @@ in progress</source>
     </message>
     <message>
         <source>Duplicate</source>
-        <translation>중복</translation>
+        <translation>복제</translation>
     </message>
     <message>
         <source>The message arrives twice, as can happen on a real network.</source>
@@ -14313,10 +14337,6 @@ the retry</source>
         <translation>표시 범위</translation>
     </message>
     <message>
-        <source>Killed before COMMIT, after COMMIT, and after committing only the effect</source>
-        <translation>COMMIT 전, COMMIT 뒤, 효과만 커밋한 뒤에 종료</translation>
-    </message>
-    <message>
         <source>Where the worker is killed</source>
         <translation>worker 종료 지점</translation>
     </message>
@@ -14329,16 +14349,38 @@ the retry</source>
         <translation>재시도 후의 작업 · 완료 기록</translation>
     </message>
     <message>
-        <source>The state after a kill at each point, and after the retry. Press Enter to view the run for the selected row.</source>
-        <translation>각 지점에서 강제 종료한 직후와 재시도한 뒤의 상태입니다. Enter를 누르면 선택한 행의 실행을 볼 수 있습니다.</translation>
-    </message>
-    <message>
         <source>no crash</source>
         <translation>장애 없음</translation>
     </message>
     <message>
         <source>running…</source>
         <translation>실행 중…</translation>
+    </message>
+    <message>
+        <source>Counts: jobs · records</source>
+        <translation>개수: 작업 · 완료 기록</translation>
+    </message>
+    <message>
+        <source>A crash before COMMIT, after COMMIT, and after committing only the effect</source>
+        <translation>COMMIT 전, COMMIT 뒤, 효과만 커밋한 뒤에 종료</translation>
+    </message>
+    <message>
+        <source>power cut</source>
+        <translation>전원 차단</translation>
+    </message>
+    <message>
+        <source>after the
+restart</source>
+        <translation>재시작
+직후</translation>
+    </message>
+    <message>
+        <source>Where the power is cut</source>
+        <translation>전원 차단 지점</translation>
+    </message>
+    <message>
+        <source>The state after a crash at each point, and after the retry. Press Enter to view the run for the selected row.</source>
+        <translation>각 지점에서 비정상 종료한 직후와 재시도한 뒤의 상태입니다. Enter를 누르면 선택한 행의 실행을 볼 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -15930,8 +15972,12 @@ the retry</source>
         <translation>단계별로 실행</translation>
     </message>
     <message>
-        <source>A later retry is unsafe: the record expires after %1.</source>
-        <translation>더 늦은 재시도는 안전하지 않습니다. 완료 기록은 %1 뒤에 만료됩니다.</translation>
+        <source>This retry was safe, but a later one is not.</source>
+        <translation>이 재시도는 안전했지만, 더 늦으면 안전하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>A second run, with the retry after %1: %2.</source>
+        <translation>%1 뒤의 재시도를 따로 실행한 결과: %2.</translation>
     </message>
 </context>
 <context>

@@ -208,6 +208,14 @@ void CaseRunner::stop()
     fillTable();
 }
 
+void CaseRunner::cancelSweep()
+{
+    if (!isSweeping())
+        return;
+    stop();
+    Q_EMIT sweepCancelled();
+}
+
 void CaseRunner::setActivity(Activity activity)
 {
     const Activity before = std::exchange(m_activity, activity);

@@ -42,6 +42,8 @@ public:
     void watchAll();
     /// Ends watchAll().
     void stop();
+    /// The same at the user's request.
+    void cancelSweep();
     /// Shows the run behind a row again.
     void showCase(int row, bool ofOther);
     /// If this finished run of one request crashed at a kill point without a result, runs that case in the background.
@@ -54,6 +56,7 @@ Q_SIGNALS:
     void watchingChanged(bool watching);
     /// watchAll() has shown its last case.
     void sweepFinished();
+    void sweepCancelled();
     void caseShown(const retrylab::Case &one, const retrylab::Recording &recording);
     /// The user has selected the kill point of this experiment.
     void killPointPicked(const retrylab::Experiment &one);

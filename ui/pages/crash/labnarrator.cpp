@@ -28,7 +28,18 @@ void LabNarrator::subscribe()
         showExplanation(moment);
         showHeadline(moment);
     });
-    connect(&m_playback, &PlaybackModel::timelineReplaced, this, [this] { m_pickedPosition = -1; });
+    connect(&m_playback, &PlaybackModel::timelineReplaced, this, [this] {
+        m_pickedPosition = -1;
+        m_showsStoppedSweep = false;
+    });
+    connect(&m_cases, &CaseRunner::sweepCancelled, this, [this] {
+        m_showsStoppedSweep = true;
+        showHeadline(m_playback.moment());
+    });
+    connect(&m_cases, &CaseRunner::fatesChanged, this, [this] {
+        if (m_showsStoppedSweep) // An open outcome table runs the rest.
+            showHeadline(m_playback.moment());
+    });
     connect(
         &m_race, &RaceSearch::runningChanged, this, [this] { showHeadline(m_playback.moment()); }, Qt::QueuedConnection);
     connect(&m_session, &LabSession::casesEnded, this, [this] { showExplanation(m_playback.moment()); });
@@ -65,6 +76,8 @@ Headline LabNarrator::headlineFor(const Moment &moment) const
     case PageSubject::Recording: break;
     }
     const bool isCase = m_playback.source() == PlaybackModel::Source::Case && !m_tracker.differFromShownRun();
+    if (isCase && m_showsStoppedSweep && m_playback.isAtEnd() && !m_cases.isSweeping())
+        return withCaveat(stoppedHeadline(m_cases.fates()));
     return isCase ? withCaveat(runHeadline(moment)) : runHeadline(moment);
 }
 
@@ -115,7 +128,9 @@ void LabNarrator::showHeadline(const Moment &moment)
     const bool isFinal = m_playback.isAtEnd() && headline.kind == Headline::Kind::Verdict;
     const Prediction *prediction = isFinal ? m_predictions.predictionFor(moment) : nullptr;
     const bool isCase = m_playback.source() == PlaybackModel::Source::Case && m_playback.subject() == PageSubject::Recording;
-    m_headline.setSpokenContext(isCase ? tr("Kill point %1:").arg(m_playback.shownCase().label()) : QString());
+    m_headline.setSpokenContext(isCase && headline.kind != Headline::Kind::KillPointResults
+                                    ? tr("Kill point %1:").arg(m_playback.shownCase().label())
+                                    : QString());
     m_headline.showHeadline(headline, prediction ? prediction->votes(moment) : QString());
 }
 

@@ -52,7 +52,8 @@ private:
     HeadlineBar &m_headline;
     LazyPanel<WhyPanel> &m_why;
     qsizetype m_explainedPosition = 0;
-    qsizetype m_pickedPosition = -1; ///< While the slider is at an event that it cites, the explanation stays.
+    qsizetype m_pickedPosition = -1;  ///< While the slider is at an event that it cites, the explanation stays.
+    bool m_showsStoppedSweep = false; ///< Until another run is shown.
 };
 
 } // namespace retrylab

@@ -268,7 +268,7 @@ void LabView::connectCases()
     });
     connect(&m_cases, &CaseRunner::watchingChanged, rails, &RailDeck::setRunning);
     connect(rails, &RailDeck::everyKillPointRequested, &m_cases, &CaseRunner::watchAll);
-    connect(rails, &RailDeck::stopWanted, &m_cases, &CaseRunner::stop);
+    connect(rails, &RailDeck::stopWanted, &m_cases, &CaseRunner::cancelSweep);
     connect(rails, &RailDeck::otherPicked, this, &LabView::compareWith);
     connect(rails, &RailDeck::resultPicked, this, [this](int row, bool isOther) {
         m_cases.showCase(row, isOther);

@@ -1,9 +1,11 @@
 #include "export/runfile/runfile.h"
 #include "pages/crash/presentation/sidebyside.h"
+#include "pages/crash/raildeck.h"
 #include "pages/crash/tablecolumn.h"
 #include "ui/window/windowtest.h"
 #include "views/durability/levelgridview.h"
 #include "views/explanation/headlinebar.h"
+#include "views/tables/matrixpanel.h"
 #include "views/timeline/timelineview.h"
 #include "widgets/elidedlabel.h"
 #include "window/messagebar.h"
@@ -11,6 +13,7 @@
 #include <QListWidget>
 #include <QPushButton>
 #include <QSpinBox>
+#include <QTableWidget>
 
 using namespace retrylab;
 
@@ -307,7 +310,9 @@ private Q_SLOTS:
         QCOMPARE(rail()->caption(), QString());
         const Sheet exported = m_window->view().sheets().constFirst().second;
         QCOMPARE(exported.rows.size(), 5);
-        QCOMPARE(QVariant(exported.rows.constLast()).toStringList(), find<LevelGridView>()->cellTexts().constLast());
+        const auto forMachines = std::ranges::count(exported.columns, Sheet::For::Machines, &Sheet::Column::audience);
+        QCOMPARE(QVariant(exported.rows.constLast().mid(forMachines)).toStringList(),
+                 find<LevelGridView>()->cellTexts().constLast());
         trigger("addToLecture");
         QVERIFY(!m_window->view().lecture().isInLecture() && find<MessageBar>()->isVisible());
         const QString footnote = find<LevelGridView>()->footnote();
@@ -441,6 +446,40 @@ private Q_SLOTS:
         press("reset");
         QTRY_VERIFY(now().clients().isEmpty() && now().hasEnded());
         QVERIFY2(status().endsWith("journal WAL  ·  synchronous OFF"), qPrintable(status()));
+    }
+
+    void aStoppedSweepIsNotAPass()
+    {
+        openWith(LabTest::experiment(u"effect-first", "before-insert-record"));
+        find<QTimer>("sweepPause")->setInterval(std::chrono::hours(1));
+        trigger("everyGap");
+        const auto *banner = lab().findChild<HeadlineBar *>();
+        QTRY_VERIFY_WITH_TIMEOUT(banner->headline().verdict == Verdict::Once, 30'000);
+        Q_EMIT find<RailDeck>()->stopWanted();
+        QVERIFY2(headline().startsWith("Stopped with results for 1 of"), qPrintable(headline()));
+        QVERIFY(!banner->headline().verdict);
+        find<MatrixPanel>()->show(); // It runs the other kill points.
+        QTRY_VERIFY_WITH_TIMEOUT(headline().endsWith("unsafe."), 60'000);
+        QVERIFY(banner->headline().verdict == Verdict::Duplicate);
+    }
+
+    void tablesOfPowerCutsNameTheirFault()
+    {
+        openWith(powerCut(Journal::Wal, Synchronous::Normal));
+        find<MatrixPanel>()->make();
+        QCOMPARE(find<QTableWidget>("matrix")->horizontalHeaderItem(0)->text(), "power cut");
+        showGrid();
+        QString csv;
+        QTextStream out(&csv);
+        print(lab().sheets().value(0).second, Format::Csv, out);
+        const QStringList lines = csv.remove(u'\r').split(u'\n');
+        QVERIFY2(lines.value(0).startsWith("design,fault,journal,synchronous,") && lines[0].endsWith("after-reply"),
+                 qPrintable(csv));
+        QVERIFY2(lines.value(3).startsWith("one-commit,simulated-power-cut,WAL,NORMAL,") && lines[3].contains("lost"),
+                 qPrintable(csv));
+        QVERIFY2(lines.value(4).contains(",FULL,") && lines[4].endsWith(",once"), qPrintable(csv));
+        lab().setExperiment(LabTest::experiment(u"one-commit", "before-commit"));
+        QCOMPARE(find<QTableWidget>("matrix")->horizontalHeaderItem(0)->text(), "killed");
     }
 };
 

@@ -83,6 +83,9 @@ const QList<Phrase> &sentencePhrases()
         {R"((?<n>\d+) of (?<total>\d+) kill points (is|are) unsafe)", {Kind::KillPoints}},
         {R"(^Killed (?<name>.*: .*)\.$)", {Kind::UnsafeKillPoint}},
         {R"([Dd]one once at each of the (?<n>\d+) kill points)", {Kind::AllKillPoints}},
+        {R"(Stopped with results for (?<n>\d+) of)", {Kind::TestedSoFar}},
+        {R"(Unsafe so far: (?<n>\d+))", {Kind::UnsafeSoFar}},
+        {R"(The others may be unsafe)", {.kind = Kind::UnsafeSoFar, .number = 0}},
 
         {R"(A kill is unsafe at (?<n>\d+) of (?<total>\d+) kill points)", {Kind::GridKills}},
         {R"(In \w+ mode, a power cut is unsafe at (?<name>[^.]+)|No kill point is unsafe at any level)", {Kind::GridLevels}},

@@ -21,6 +21,8 @@ struct Assertion
         KillPoints,      ///< `number` of `total` kill points are unsafe.
         UnsafeKillPoint, ///< The only unsafe kill point has the verdict after the colon in `name`.
         AllKillPoints,   ///< Each of `number` kill points ends in "once".
+        TestedSoFar,     ///< `number` kill points of the shown designs have a result.
+        UnsafeSoFar,     ///< `number` of those are unsafe.
         GridKills,       ///< In the grid, a kill is unsafe at `number` of `total` kill points.
         GridLevels,      ///< In the grid, a power cut is unsafe at exactly the levels in `name`.
         None,            ///< It sounds like a verdict, but is a general remark.

@@ -153,6 +153,8 @@ void PageCheck::checkAssertion(const VisiblePage::Statement &statement, const As
     case KillPoints:
     case UnsafeKillPoint:
     case AllKillPoints:
+    case TestedSoFar:
+    case UnsafeSoFar:
     case GridKills:
     case GridLevels: checkSummary(quoted(statement), assertion); break;
     case None: break;
@@ -226,6 +228,13 @@ void PageCheck::checkSummary(const QString &text, const Assertion &assertion)
     const bool isOfGrid = assertion.kind == GridKills || assertion.kind == GridLevels;
     expect(Rule::Subject, m_page.showsGrid == isOfGrid, text,
            isOfGrid ? "there is no grid" : "the page shows the grid of levels");
+    if (assertion.kind == TestedSoFar || assertion.kind == UnsafeSoFar) {
+        const auto marks = std::ranges::count_if(m_page.marks, [&](const VisiblePage::KillPointMark &mark) {
+            return !mark.isInTable && (assertion.kind == TestedSoFar || isUnsafe(mark.text));
+        });
+        expect(Rule::Agreement, m_page.marks.isEmpty() || assertion.number == marks, text,
+               QString("the markers show %1").arg(marks));
+    }
     QStringList results, unsafeLevels;
     for (const VisiblePage::KillPointMark &mark : m_page.marks) {
         if (!isOfGrid && !mark.isInTable && mark.design == m_page.settings.design)
