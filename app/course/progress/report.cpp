@@ -66,7 +66,8 @@ QList<ReportRow> reportRows(const Lesson &lesson, const Progress &progress)
         const QString answer = answerText(lesson, question, record->answer);
         const QString hints = activity.isEmpty() && record->hints > 0 ? hintsText(*record) : activity;
         if (question.kind != Question::Kind::Explain) {
-            rows.append({asked, answer, hints, foundText(lesson, question, record->found),
+            const QString subject = question.kind == Question::Kind::KillPoint ? factText(question.wanted.fact) + QStringLiteral(": ") : QString();
+            rows.append({asked, answer, hints, subject + foundText(lesson, question, record->found),
                          record->right ? QStringLiteral("✓") : QStringLiteral("✗")});
             continue;
         }

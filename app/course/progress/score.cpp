@@ -10,6 +10,8 @@ namespace retrylab {
 
 QString Score::text() const
 {
+    if (answered() == 0)
+        return LessonText::tr("No graded answers");
     return LessonText::tr("Score: %1 of %2 (first predictions: %3 of %4; puzzles solved: %5)")
         .arg(right())
         .arg(answered())
