@@ -460,7 +460,7 @@ void MainWindow::restoreSettings()
     m_controls->restore(settings);
     m_files->restore(settings);
     restoreGeometry(settings.value(QStringLiteral("geometry")).toByteArray());
-    if (const QSize room = screen()->availableSize(); !isMaximized() && size() != size().boundedTo(room))
+    if (const QSize room = screen()->availableSize(); size() != size().boundedTo(room))
         resize(size().boundedTo(room)); // The last screen was larger.
 
     m_router.restore(settings);

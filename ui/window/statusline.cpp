@@ -30,7 +30,8 @@ void StatusLine::setTexts(const QString &status, const QString &file)
 
 QSize StatusLine::minimumSizeHint() const
 {
-    return {0, std::max(m_status->sizeHint().height(), m_file->sizeHint().height())};
+    // The texts change too often to decide the height, but the language may need a taller fallback font.
+    return {0, fontMetrics().size(0, QLocale().nativeLanguageName() + u'x').height()};
 }
 
 void StatusLine::arrange()
@@ -54,6 +55,8 @@ void StatusLine::changeEvent(QEvent *event)
     QWidget::changeEvent(event);
     if (event->type() == QEvent::FontChange)
         arrange();
+    else if (event->type() == QEvent::LanguageChange)
+        updateGeometry();
 }
 
 } // namespace retrylab
