@@ -102,8 +102,10 @@ private Q_SLOTS:
             Recording run = m_runs[1];
             fault.second(
                 *std::find_if(run.events.begin(), run.events.end(), [&](const Event &e) { return e.kind == fault.first; }));
-            QVERIFY(!readRuns(writeRuns({{run}}), {}));
-            QVERIFY(!saveRuns({{run}}, m_folder.filePath("never")) && !QFile::exists(m_folder.filePath("never")));
+            QList<SavedRun> saved(1);
+            saved.first().recording = run;
+            QVERIFY(!readRuns(writeRuns(saved), {}));
+            QVERIFY(!saveRuns(saved, m_folder.filePath("never")) && !QFile::exists(m_folder.filePath("never")));
         }
     }
 
