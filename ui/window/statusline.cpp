@@ -3,6 +3,7 @@
 #include "widgets/elidedlabel.h"
 
 #include <QEvent>
+#include <QLocale>
 
 #include <algorithm>
 

@@ -1,5 +1,7 @@
 #include "views/timeline/messageanimation.h"
 
+#include "views/timeline/scene.h"
+
 #include <QWidget>
 
 #include <algorithm>
