@@ -12,7 +12,6 @@
 #include "support/i18n/language.h"
 #include "support/platform/datafolder.h"
 #include "support/platform/death.h"
-#include "widgets/textshaping.h"
 #include "widgets/theme.h"
 #include "window/appearance.h"
 #include "window/files/labfiles.h"
@@ -195,8 +194,6 @@ int runWindow(int argc, char *argv[])
                                                         : new QCoreApplication(argc, argv));
     if (fonts.joinable())
         fonts.join();
-    if (display)
-        useNeutralTextShaping();
     keepSettingsWithData();
     useCheckedSettingsFile(&DesignStore::isIntact);
     Language::use(QSettings().value(QStringLiteral("language"), Language::fromLocale()).toString());

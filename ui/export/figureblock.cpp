@@ -1,5 +1,7 @@
 #include "export/figureblock.h"
 
+#include "widgets/documentfont.h"
+
 #include <QApplication>
 #include <QFontMetricsF>
 #include <QPainter>
@@ -9,15 +11,11 @@
 
 namespace retrylab {
 
-FigureLook::FigureLook(Scheme scheme, int fontPixels) : font(QApplication::font()), palette(schemePalette(scheme))
+FigureLook::FigureLook(Scheme scheme, int fontPixels) : font(documentFont(QApplication::font())), palette(schemePalette(scheme))
 {
     font.setPixelSize(fontPixels);
     font.setHintingPreference(QFont::PreferNoHinting);
     font.setStyleStrategy(QFont::NoSubpixelAntialias); // Its fringes have colours, which paper does not want.
-    font.setLetterSpacing(QFont::PercentageSpacing, 100); // Turns off ligatures, which spoil text that is copied from a PDF.
-#if QT_VERSION >= QT_VERSION_CHECK(6, 7, 0)
-    font.setFeature("locl", 0); // Korean variants of punctuation marks have no code point, so copied text would lose them.
-#endif
     palette.setColor(QPalette::Window, palette.color(QPalette::Base));
 }
 

@@ -291,7 +291,7 @@ private Q_SLOTS:
         QFETCH(const QByteArray, locale);
         QVERIFY(QFile::link("/usr/lib/locale/C.utf8", m_folder.filePath(locale))); // Only its name matters.
         const auto variables = withVariables({{"LOCPATH", m_folder.path().toUtf8()}, {"LC_ALL", locale}});
-        const QString text = "작업은 몇 개일까요? 답: (1, 0), effect.";
+        const QString text = "작업은 몇 개일까요? 답: (1, 0), effect, request-7.";
         QVERIFY(saveRuns({{.recording = {}, .words = text, .name = "제목"}}, m_folder.filePath("text.retrylab")));
         QCOMPARE(lecture({"text.retrylab", "--lang", "ko", "-o", "text.pdf"}), 0);
         QProcess reader;

@@ -5,6 +5,7 @@
 #include "support/files/atomicwrite.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
+#include "widgets/documentfont.h"
 #include "widgets/glyphs.h"
 
 #include <QAbstractTextDocumentLayout>
@@ -101,6 +102,7 @@ QByteArray pdfOf(const QString &html, const HandIn &handIn, QStringList &missing
     writer.setCreator(QStringLiteral("Retry Lab"));
     writer.addFileAttachment(QString::fromLatin1(kHandInAttachment), handIn.toJson(), QStringLiteral("application/json"));
     QTextDocument document;
+    document.setDefaultFont(documentFont(document.defaultFont()));
     document.setDefaultStyleSheet(QStringLiteral("body, td, th, p { color: black }")); // Independent of the theme.
     document.setHtml(html);
     missing = substituteCharacters(document);
