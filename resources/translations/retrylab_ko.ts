@@ -7829,6 +7829,18 @@ email</source>
         <source>The py launcher is missing or has no Python %1. Use the path of that Python, or remove “%2”.</source>
         <translation>py 런처가 없거나 Python %1 버전을 찾지 못했습니다. 해당 Python의 경로를 쓰거나 ‘%2’ 옵션을 지우세요.</translation>
     </message>
+    <message>
+        <source>%1, but Power cut is at risk and would fail the course’s stricter test</source>
+        <translation>%1. 단, 전원 차단은 위험이 남아 학습 과정의 더 엄격한 테스트에서는 실패합니다</translation>
+    </message>
+    <message>
+        <source>This file was extracted from the student’s hand-in.</source>
+        <translation>학생의 제출물에서 추출한 파일입니다.</translation>
+    </message>
+    <message>
+        <source>at risk: %1</source>
+        <translation>위험 %1명</translation>
+    </message>
 </context>
 <context>
     <name>Queue</name>
@@ -11876,6 +11888,10 @@ in progress</source>
         <source>Cancel</source>
         <translation>취소</translation>
     </message>
+    <message>
+        <source>Students: %1 · with answers to lessons: %2</source>
+        <translation>학생 %1명 · 수업 답안을 낸 학생 %2명</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::ClassWrittenView</name>
@@ -12114,6 +12130,14 @@ in progress</source>
     <message>
         <source>Press F5 to test it again.</source>
         <translation>다시 테스트하려면 F5를 누르세요.</translation>
+    </message>
+    <message>
+        <source>This version failed an earlier test.</source>
+        <translation>이 버전은 이전 테스트에서 실패했습니다.</translation>
+    </message>
+    <message>
+        <source>Press F5 to see the failure again.</source>
+        <translation>실패를 다시 보려면 F5를 누르세요.</translation>
     </message>
 </context>
 <context>
@@ -15883,6 +15907,10 @@ restart</source>
     <message>
         <source>unsafe: no record for %1</source>
         <translation>위험: %1 동안 완료 기록 없음</translation>
+    </message>
+    <message>
+        <source>no record at the last moment</source>
+        <translation>마지막 순간에는 완료 기록 없음</translation>
     </message>
 </context>
 <context>

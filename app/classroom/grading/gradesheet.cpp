@@ -24,6 +24,7 @@ Sheet gradeSheet(const QList<Grade> &grades, bool showsNotes)
     sheet.columns.append({u"note"_s, ProgramText::tr("Note")});
     sheet.columns.append({u"status"_s, {}, Sheet::For::Machines});
     sheet.columns.append({u"student_id"_s, {}, Sheet::For::Machines});
+    sheet.columns.append({u"at_risk"_s, {}, Sheet::For::Machines});
     for (const Grade &grade : grades) {
         QVariantList row{grade.student};
         for (const ProgramStage stage : programStages()) {
@@ -31,7 +32,8 @@ Sheet gradeSheet(const QList<Grade> &grades, bool showsNotes)
             row << checkStatusId(status) << stageResultText(grade.report, stage);
         }
         sheet.rows.append(row << stagesPassed(grade.report) << gradeStatusText(grade.status)
-                              << (showsNotes ? gradeNote(grade) : QString()) << gradeStatusId(grade.status) << grade.id);
+                              << (showsNotes ? gradeNote(grade) : QString()) << gradeStatusId(grade.status) << grade.id
+                              << passesWithRisk(grade.report, ProgramStage::PowerCut));
     }
     return sheet;
 }

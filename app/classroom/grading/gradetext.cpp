@@ -190,8 +190,7 @@ QList<GradeSection> checkSections(const ProgramReport &report)
             sections.append({u"✗ %1 (%2): %3"_s.arg(programStageTitle(stageOf(result.check)), programCheckId(result.check),
                                                     checkResultTitle(result)),
                              details});
-        } else if (result.status == CheckResult::Status::NotRun &&
-                   stageStatus(report, stageOf(result.check)) == CheckResult::Status::NotRun) {
+        } else if (result.status == CheckResult::Status::NotRun) {
             reasons << programStageTitle(stageOf(result.check)) + u": "_s + details;
         }
     }
@@ -234,7 +233,9 @@ QString gradeNote(const Grade &grade)
 
 QString scoreText(const Grade &grade)
 {
-    const QString score = ProgramText::tr("Stages passed: %1 of %2").arg(stagesPassed(grade.report)).arg(programStages().size());
+    QString score = ProgramText::tr("Stages passed: %1 of %2").arg(stagesPassed(grade.report)).arg(programStages().size());
+    if (passesWithRisk(grade.report, ProgramStage::PowerCut))
+        score = ProgramText::tr("%1, but Power cut is at risk and would fail the course’s stricter test").arg(score);
     return grade.status == Grade::Status::Error ? ProgramText::tr("Not graded")
            : grade.status == Grade::Status::Review
                ? ProgramText::tr("%1 (provisional: the teacher sets the final score)").arg(score)
@@ -247,6 +248,8 @@ QList<GradeSection> gradeDetails(const Grade &grade)
     QStringList summary;
     if (!grade.mainFile.isEmpty() && grade.obstacle != Grade::Obstacle::MainFileMissing)
         summary << ProgramText::tr("Main file: %1.").arg(inOneLine(grade.mainFile));
+    if (!grade.claimedStages.isEmpty())
+        summary << ProgramText::tr("This file was extracted from the student’s hand-in.");
     if (const QString untested = untestedText(grade); !untested.isEmpty())
         summary << untested;
     if (const QString unconfirmed = unconfirmedStagesText(grade); !unconfirmed.isEmpty())
@@ -278,6 +281,9 @@ QString gradingTotalsText(const QList<Grade> &grades, qsizetype students)
     QStringList parts{ProgramText::tr("Graded: %1 of %2").arg(count(Grade::Status::Graded)).arg(students)};
     if (count(Grade::Status::Review) > 0)
         parts << ProgramText::tr("to review: %1").arg(count(Grade::Status::Review));
+    const auto isAtRisk = [](const Grade &grade) { return passesWithRisk(grade.report, ProgramStage::PowerCut); };
+    if (const auto atRisk = std::ranges::count_if(grades, isAtRisk); atRisk > 0)
+        parts << ProgramText::tr("at risk: %1").arg(atRisk);
     if (count(Grade::Status::Error) > 0)
         parts << ProgramText::tr("errors on this computer: %1").arg(count(Grade::Status::Error));
     if (grades.size() < students)

@@ -206,6 +206,8 @@ private Q_SLOTS:
         QVERIFY2(row["note"].toString().contains("Power cut. The tests have changed"), qPrintable(row["note"].toString()));
         const QJsonObject byDefault = rowsOf(grade({{"ada.html", handIn}}, {"--format", "json"})).first().toObject();
         QCOMPARE(byDefault["score"].toInt(), 5);
+        QVERIFY(byDefault["at_risk"].toBool() && !row["at_risk"].toBool(true));
+        QVERIFY(bytesOfFile(path("class/pages/Ada.html")).contains("5 of 5, but Power cut is at risk"));
         QVERIFY(bytesOfFile(path("class/pages/Ada.html")).contains("△ at risk"));
         QCOMPARE(byDefault["note"].toString(),
                  "A power cut can still undo the last commit; --strict-durability would fail this program.");
@@ -322,13 +324,14 @@ private Q_SLOTS:
         QVERIFY2(ended.err.section('\n', 0, 0).contains("without a sandbox"), qPrintable(ended.err));
         const QStringList lines = ended.out.trimmed().remove('\r').split('\n');
         QCOMPARE(lines.size(), 5);
-        QCOMPARE(lines[0], "student,replay,conflict,crash,race,power_cut,score,note,status,student_id");
-        QCOMPARE(lines[1], "'=ada,passed,passed,passed,passed,passed,5,Main file: hw.py.,graded,");
+        QCOMPARE(lines[0], "student,replay,conflict,crash,race,power_cut,score,note,status,student_id,at_risk");
+        QCOMPARE(lines[1], "'=ada,passed,passed,passed,passed,passed,5,Main file: hw.py.,graded,,false");
         QVERIFY2(lines[2].startsWith("ben,failed,") && lines[2].contains("Check “replay” failed"), qPrintable(lines[2]));
         QVERIFY2(lines[3].startsWith("cho&<b>,not-run,not-run,not-run,not-run,not-run,0,") && lines[3].contains("SyntaxError") &&
                      lines[3].contains(".py:2)"),
                  qPrintable(lines[3]));
-        QCOMPARE(lines[4], "dan,not-run,not-run,not-run,not-run,not-run,0,No program was found. Ignored: report.txt.,review,");
+        QCOMPARE(lines[4],
+                 "dan,not-run,not-run,not-run,not-run,not-run,0,No program was found. Ignored: report.txt.,review,,false");
         QVERIFY(isTemporaryFolderEmpty());
 
         QCOMPARE(QDir(path("class/pages")).entryList(QDir::Files).join(' '), "=ada.html ben.html cho&_b_.html dan.html");

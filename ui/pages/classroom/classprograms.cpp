@@ -237,7 +237,6 @@ void ClassProgramsView::savePages(const QString &folder)
     BackgroundTask::run(*this, write, [this, folder](const Result<QString> &written) {
         m_savedZip = written ? *written : QString();
         m_error = written ? std::nullopt : std::optional(written.error());
-        m_hasUnsavedGrades = m_hasUnsavedGrades && !written;
         m_savedFolder = written ? folder : QString();
         updateControls();
     });

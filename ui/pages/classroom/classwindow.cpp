@@ -280,6 +280,8 @@ QString ClassWindow::summary() const
                    : m_read.learners.isEmpty()
                        ? tr("No hand-ins found in this folder.")
                        : tr("Learners: %1 · first answers and best task solutions").arg(m_read.learners.size());
+    if (!m_read.learners.isEmpty() && m_students > m_read.learners.size())
+        text = tr("Students: %1 · with answers to lessons: %2").arg(m_students).arg(m_read.learners.size());
     if (m_read.skipped > 0)
         text += u'\n' + tr("Skipped files: %1").arg(m_read.skipped);
     if (m_read.damage)

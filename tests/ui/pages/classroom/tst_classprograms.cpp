@@ -100,6 +100,7 @@ private Q_SLOTS:
         static_cast<QDialog *>(dialog)->accept();
         QTRY_VERIFY2(status().startsWith("Feedback pages were saved"), qPrintable(status()));
         QVERIFY(isFeedbackPage(bytesOfFile(m_folder->filePath("ben.html"))));
+        QVERIFY(m_window->hasUnsavedGrades()); // The pages are no substitute for the table.
 
         Language::use("ko");
         QTRY_COMPARE(table->headerItem()->text(0), "학생");
