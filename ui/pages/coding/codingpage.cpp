@@ -11,6 +11,7 @@
 #include "pages/coding/reporttabs.h"
 #include "pages/coding/resultpane.h"
 #include "pages/coding/stagebar.h"
+#include "pages/coding/stagehistory.h"
 #include "pages/coding/suppliedpane.h"
 #include "pages/coding/taskview.h"
 #include "pages/coding/testrunner.h"
@@ -36,24 +37,29 @@ struct CodingPage::State
 {
     std::optional<ProgramStage> stage; ///< Empty for a program outside the course.
     QList<ProgramStage> passed, failed;
-    QHash<QString, QList<ProgramStage>> passedByCode; ///< `passed` covers every version of the code.
-    std::optional<Result<PythonInterpreter>> python;  ///< Empty until the first search ends.
+    StageHistory history;                            ///< `passed` covers every version of the code.
+    std::optional<Result<PythonInterpreter>> python; ///< Empty until the first search ends.
     Result<ProgramCommand> command = ProgramCommand{};
     QString ownPath; ///< The command's source file, if it has one.
 
     std::optional<HandlerTest> test;
     std::optional<QString> testedCode;         ///< Set once a test has started, even if it was cancelled.
     bool isEdited = false;                     ///< The code differs from `testedCode`.
-    bool isPassingVersion = false;             ///< The edits have restored code that passed this stage.
+    std::optional<bool> earlierPass;           ///< passedEarlier() for the editor's code.
     bool showsSupplied = false;                ///< Try it runs the handler of the race exercise.
     std::optional<ProgramFailure> lastFailure; ///< After a fix, the same fault is shown again.
     QList<ProgramStage> passedBeforeTest;
     std::optional<Error> error; ///< Why there is no test.
     QString message;            ///< About a program that was just created.
 
-    bool passedEarlier(const QString &code) const
+    /// Whether this code passed the stages up to the current one, if a test other than the shown one has decided that.
+    std::optional<bool> passedEarlier(const QString &code) const
     {
-        return stage && testedCode && code != testedCode && passedByCode.value(code).contains(*stage);
+        if (!stage || code == testedCode)
+            return std::nullopt;
+        if (const auto failures = history.failedBy(code); !failures.isEmpty() && failures.constFirst() <= *stage)
+            return false;
+        return testedCode && history.passedBy(code).contains(*stage) ? std::optional(true) : std::nullopt;
     }
     bool lacksPython() const { return stage && python && !*python; }
 };
@@ -165,20 +171,28 @@ void CodingPage::connectParts()
 
 void CodingPage::showStage(ProgramStage stage)
 {
-    if (m_courseSource->load()) {
-        m_courseSource->findFailedStages([this](const QList<ProgramStage> &failed) {
-            if (m_state->testedCode || failed.isEmpty())
-                return;
-            m_state->failed = failed;
-            m_state->passedByCode[m_courseSource->editor().code()].removeIf(
-                [&](ProgramStage one) { return failed.contains(one); });
-            refresh();
-        });
-    }
+    if (m_courseSource->load())
+        loadFailures();
     if (m_state->stage != stage)
         switchTo(stage);
     if (!m_state->python || m_state->lacksPython())
         lookForPython();
+}
+
+void CodingPage::loadFailures()
+{
+    m_courseSource->file().listVersions([this](const QList<SourceVersion> &versions) {
+        m_state->history.addStoredFailures(versions);
+        if (m_state->showsSupplied && hasShownCodeFailed())
+            showSupplied(false);
+        refresh();
+    });
+}
+
+bool CodingPage::hasShownCodeFailed() const
+{
+    const auto stage = m_state->stage;
+    return stage && m_state->history.failedBy(m_courseSource->editor().code()).contains(*stage);
 }
 
 void CodingPage::showOwnProgram()
@@ -197,7 +211,8 @@ void CodingPage::switchTo(std::optional<ProgramStage> stage)
     m_report->task().setStage(stage);
     m_report->tryPane().endProcesses();
     clearResult();
-    showSupplied(stage == ProgramStage::Race && !m_state->passed.contains(ProgramStage::Race) && !m_state->lacksPython());
+    showSupplied(stage == ProgramStage::Race && !m_state->passed.contains(ProgramStage::Race) && !hasShownCodeFailed() &&
+                 !m_state->lacksPython());
 }
 
 void CodingPage::showSupplied(bool showsSupplied)
@@ -210,12 +225,14 @@ void CodingPage::showSupplied(bool showsSupplied)
 void CodingPage::takeEdit()
 {
     refreshStages();
-    if (!m_state->testedCode || !source())
+    if (!source())
         return;
     const QString code = source()->editor().code();
-    if (m_state->isEdited == (code != m_state->testedCode) && m_state->isPassingVersion == m_state->passedEarlier(code))
+    const bool isEdited = m_state->testedCode && code != m_state->testedCode;
+    if (m_state->isEdited == isEdited && m_state->earlierPass == m_state->passedEarlier(code))
         return;
-    m_runner->stop();
+    if (isEdited)
+        m_runner->stop();
     refresh();
 }
 
@@ -235,8 +252,7 @@ CodeEditor *CodingPage::shownEditor() const
 void CodingPage::setPassedStages(const QList<ProgramStage> &passed, const QString &code)
 {
     m_state->passed = passed;
-    if (!m_state->passedByCode.contains(code))
-        m_state->passedByCode[code] = passed;
+    m_state->history.addStoredPasses(code, passed);
     refresh();
 }
 
@@ -392,9 +408,7 @@ void CodingPage::finishTest(const HandlerTest &outcome)
             if (!m_state->passed.contains(one))
                 m_state->passed << one;
         }
-        QList<ProgramStage> &known = m_state->passedByCode[m_state->testedCode.value_or(QString())];
-        known += passed;
-        known.removeIf([this](ProgramStage one) { return m_state->failed.contains(one); });
+        m_state->history.record(m_state->testedCode.value_or(QString()), passed, m_state->failed);
     }
     refresh();
     if (!source() || outcome.report.error)
@@ -448,8 +462,10 @@ CodingHeadline CodingPage::headline() const
     if (state.lacksPython())
         return {tr("Install Python to test your code."), tr("Until then, you can edit your code and go on with the course."),
                 CodingHeadline::Tone::Warning};
-    if (state.isPassingVersion)
+    if (state.earlierPass == true)
         return {tr("This version has already passed the stage."), tr("Press F5 to test it again.")};
+    if (state.earlierPass == false)
+        return {tr("This version failed an earlier test."), tr("Press F5 to see the failure again.")};
     if (state.test) {
         CodingHeadline result = state.stage ? stageHeadline(*state.test, *state.stage, state.passedBeforeTest)
                                             : ownProgramHeadline(*state.test);
@@ -477,7 +493,7 @@ QString CodingPage::trustWarning()
 void CodingPage::refresh()
 {
     m_state->isEdited = m_state->testedCode && source() && source()->editor().code() != m_state->testedCode;
-    m_state->isPassingVersion = m_state->passedEarlier(m_courseSource->editor().code());
+    m_state->earlierPass = m_state->passedEarlier(m_courseSource->editor().code());
     const State &state = *m_state;
     refreshSource();
     refreshBanner();
@@ -491,9 +507,10 @@ void CodingPage::refresh()
 void CodingPage::refreshStages()
 {
     const State &state = *m_state;
+    const QString code = m_courseSource->editor().code();
     if (state.stage)
         m_stages->showStages(*state.stage,
-                             {state.passedByCode.value(m_courseSource->editor().code()), state.failed, state.passed});
+                             {state.history.passedBy(code), state.failed + state.history.failedBy(code), state.passed});
 }
 
 void CodingPage::refreshSource()
@@ -520,9 +537,9 @@ void CodingPage::refreshBanner()
     const bool showsSupplied = shownEditor() == &m_supplied->editor();
     const State &state = *m_state;
     const bool isIdle = state.stage && !isTesting();
-    const bool hasPassed = state.stage && (state.isPassingVersion || (state.test ? !state.test->firstOpenStage(*state.stage)
-                                                                                 : state.passed.contains(*state.stage) &&
-                                                                                       !state.failed.contains(*state.stage)));
+    const bool hasPassed = state.stage && state.earlierPass.value_or(state.test ? !state.test->firstOpenStage(*state.stage)
+                                                                                : state.passed.contains(*state.stage) &&
+                                                                                      !state.failed.contains(*state.stage));
     const bool hasHint = m_report->task().hasMoreHints() || m_report->currentTab() != ReportTabs::Tab::Task;
     const bool hadFocus = m_banner->isAncestorOf(QApplication::focusWidget());
     m_banner->setProgress(isTesting() ? (m_runner->checksDone() + 0.5) / (m_runner->checkCount() + 0.5) : 0);

@@ -71,6 +71,8 @@ private:
     void connectParts();
     void switchTo(std::optional<ProgramStage> stage);
     void clearResult();
+    void loadFailures();
+    bool hasShownCodeFailed() const;
     SourcePane *source() const;
     CodeEditor *shownEditor() const;
     bool isTrying() const;

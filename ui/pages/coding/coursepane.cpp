@@ -20,26 +20,6 @@ bool CoursePane::load()
     return true;
 }
 
-void CoursePane::findFailedStages(const std::function<void(const QList<ProgramStage> &)> &done)
-{
-    file().sync([this, done] {
-        file().listVersions([this, done](const QList<SourceVersion> &versions) {
-            const QByteArray code = editor().code().toUtf8();
-            QList<ProgramStage> failed;
-            std::optional<ProgramStage> passedSince;
-            for (const SourceVersion &version : versions) {
-                if (version.bytes != code || !version.stage || version.stage <= passedSince)
-                    continue;
-                if (version.kind == SourceVersion::Kind::Passed)
-                    passedSince = version.stage;
-                else
-                    failed << *version.stage;
-            }
-            done(failed);
-        });
-    });
-}
-
 void CoursePane::offerCode(const QString &code)
 {
     if (code.trimmed().isEmpty())

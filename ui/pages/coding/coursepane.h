@@ -11,8 +11,7 @@ public:
     /// Opens the file, and creates it if necessary. Does nothing the second time.
     /// Returns false if it was already open.
     bool load();
-    /// The stages that the editor's code failed when they were last tested, according to its stored versions.
-    void findFailedStages(const std::function<void(const QList<ProgramStage> &)> &done);
+
     /// The code replaces a starter that was never edited or tested. Otherwise it becomes a version.
     void offerCode(const QString &code);
 

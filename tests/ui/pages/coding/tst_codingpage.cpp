@@ -475,6 +475,21 @@ private Q_SLOTS:
         QCOMPARE(find<QPushButton>("stage1")->text(), "✓ 1 Replay");
     }
 
+    void aFailedVersionIsRecognised()
+    {
+        m_page->offerCode("racy\n");
+        QVERIFY(SourceFile::ofCourse().versions.add({SourceVersion::Kind::Failed, "racy\n", ProgramStage::Race}));
+        m_page->showStage(ProgramStage::Race);
+        QTRY_COMPARE(title(), "This version failed an earlier test."); // Instead of the race exercise.
+        m_page->setPassedStages(programStages(), "correct\n");
+        QCOMPARE(find<QPushButton>("stage4")->text(), "✕ 4 Race");
+        QVERIFY(find<QPushButton>("codingNext")->isHidden());
+        editor().selectAll();
+        editor().insertPlainText("correct\n");
+        QCOMPARE(find<QPushButton>("stage4")->text(), "✓ 4 Race");
+        QVERIFY(!find<QPushButton>("codingNext")->isHidden());
+    }
+
     FULL_ONLY void showsTheCrashAndThenItsSurvival()
     {
         m_page->resize(1366, 700);

@@ -1,0 +1,29 @@
+#include "pages/coding/stagehistory.h"
+
+namespace retrylab {
+
+void StageHistory::record(const QString &code, const QList<ProgramStage> &passed, const QList<ProgramStage> &failed)
+{
+    for (const ProgramStage stage : passed + failed)
+        m_hasPassed[code][stage] = !failed.contains(stage);
+}
+
+void StageHistory::addStoredPasses(const QString &code, const QList<ProgramStage> &passed)
+{
+    record(code, passed, failedBy(code));
+}
+
+void StageHistory::addStoredFailures(const QList<SourceVersion> &versions)
+{
+    QHash<QByteArray, std::optional<ProgramStage>> passedSince;
+    for (const SourceVersion &version : versions) {
+        if (!version.stage || version.stage <= passedSince.value(version.bytes))
+            continue;
+        if (version.kind == SourceVersion::Kind::Passed)
+            passedSince[version.bytes] = version.stage;
+        else
+            record(QString::fromUtf8(version.bytes), {}, {*version.stage});
+    }
+}
+
+} // namespace retrylab
