@@ -124,8 +124,11 @@ Sheet levelsSheet(const QList<LevelCell> &cells, const QString &folder)
     sheet.notes << CommandLineText::tr("SQLite %1; two transactions, with a power cut at any point. Commit times were just "
                                        "measured on the disk that holds %2. %3")
                        .arg(sqliteVersion(), QDir::toNativeSeparators(folder), powerCutDisclaimer());
-    if (const QString warning = timingNoiseWarning(cells); !warning.isEmpty())
+    const QString warning = timingNoiseWarning(cells);
+    if (!warning.isEmpty())
         sheet.notes << warning;
+    sheet.facts.insert(QStringLiteral("timing_noisy"), !warning.isEmpty());
+    appendFactColumn(sheet, QStringLiteral("timing_noisy"));
     return sheet;
 }
 

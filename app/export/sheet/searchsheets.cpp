@@ -72,6 +72,7 @@ Sheet attackSheet(const AttackReport &report, const Experiment &base)
                    {QStringLiteral("journal"), journalWord(base.file.journal)},
                    {QStringLiteral("synchronous"), synchronousWord(base.file.synchronous)},
                    {QStringLiteral("sqlite"), sqliteVersion()}};
+    appendFactColumn(sheet, QStringLiteral("complete"));
     if (report.cutLevel)
         sheet.facts.insert(QStringLiteral("sampled"), report.isCutSampled);
     return sheet;
@@ -159,6 +160,7 @@ Sheet schedulesSheet(const ScheduleReport &report, const Experiment &race)
     sheet.facts[QStringLiteral("runs")] = report.runs;
     sheet.facts[QStringLiteral("states")] = report.states;
     sheet.facts[QStringLiteral("complete")] = report.complete;
+    appendFactColumn(sheet, QStringLiteral("complete"));
     if (!report.complete)
         sheet.notes << incompleteSearchText();
     return sheet;

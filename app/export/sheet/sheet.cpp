@@ -263,4 +263,11 @@ void print(const Sheet &sheet, Format format, QTextStream &out)
     }
 }
 
+void appendFactColumn(Sheet &sheet, const QString &key)
+{
+    sheet.columns.append({key, {}, Sheet::For::Machines});
+    for (QVariantList &row : sheet.rows)
+        row << sheet.facts.value(key);
+}
+
 } // namespace retrylab

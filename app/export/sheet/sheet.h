@@ -30,6 +30,9 @@ struct Sheet
     QStringList notes;        ///< Below the table, for people.
 };
 
+/// Repeats a fact in a new last column for machines, because CSV has no facts.
+void appendFactColumn(Sheet &sheet, const QString &key);
+
 /// LaTeX is for the package booktabs; its notes are comments, to take into a caption.
 void print(const Sheet &sheet, Format format, QTextStream &out);
 
