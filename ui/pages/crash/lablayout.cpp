@@ -35,7 +35,7 @@ namespace {
 // In line heights.
 constexpr int kSidebarWidth = 15, kMinCentreWidth = 28;
 constexpr int kWhatIfHeight = 6;
-constexpr int kMinHeightForOutcomes = 42; ///< In a lower window, their table does not fit below the diagram.
+constexpr int kMinHeightForOutcomes = 60; ///< In a lower window, their table does not fit below the diagram.
 
 constexpr qreal kMinStepDiagramScale = 0.7, kMaxStepDiagramScale = 1.5, kRequestedPanelScale = 0.85;
 constexpr int kHeaderPercent = 30; ///< Of a presentation's height.
@@ -191,9 +191,7 @@ void LabLayout::placePanels()
           3, 10);
     place(m_panels.code, m_isPresenting ? m_aside : m_happened, 5, 0);
     const bool isLow = tables.window()->height() < kMinHeightForOutcomes * tables.fontMetrics().height();
-    place(m_panels.matrix, tables.hasTallDiagram() || (isLow && tables.hasSpareRoom()) ? &tables : m_happened, 8, 18);
-    if (isLow) // The page scrolls rather than show less than a row.
-        m_panels.matrix->setMinimumHeight(12 * tables.fontMetrics().height());
+    place(m_panels.matrix, tables.hasTallDiagram() || isLow ? &tables : m_happened, 8, 19);
 }
 
 /// A lecture opens the set-up below the picture, where it moves neither the title nor its buttons.

@@ -34,6 +34,7 @@ public:
     Headline headlineFor(const Moment &moment) const;
     /// The explanation of a finished run is then about this client's request. -1: the worst request.
     void selectClient(int client);
+    bool showsStoppedSweep() const { return m_showsStoppedSweep; }
 
 private:
     Headline runHeadline(const Moment &moment) const;

@@ -265,6 +265,8 @@ void LabView::connectCases()
         rails->setKillPointResults(m_cases.fates());
         if (!m_cases.isComplete())
             m_playback.setSweepShown(false);
+        else if (m_narrator.showsStoppedSweep() && subject() == PageSubject::Recording)
+            showSweep();
     });
     connect(&m_cases, &CaseRunner::watchingChanged, rails, &RailDeck::setRunning);
     connect(rails, &RailDeck::everyKillPointRequested, &m_cases, &CaseRunner::watchAll);

@@ -461,6 +461,18 @@ private Q_SLOTS:
         find<MatrixPanel>()->show(); // It runs the other kill points.
         QTRY_VERIFY_WITH_TIMEOUT(headline().endsWith("unsafe."), 60'000);
         QVERIFY(banner->headline().verdict == Verdict::Duplicate);
+        QCOMPARE(lab().playback().moment().verdict(), Verdict::Duplicate);
+    }
+
+    void theOutcomeTableFitsAProjector()
+    {
+        openWith(LabTest::experiment(u"effect-first", "before-insert-record"));
+        m_window->resize(1280, 720);
+        sweep();
+        find<MatrixPanel>()->show();
+        const auto *table = find<QTableWidget>("matrix");
+        QTRY_VERIFY(
+            table->viewport()->visibleRegion().contains(table->visualItemRect(table->item(table->rowCount() - 1, 2)).center()));
     }
 
     void tablesOfPowerCutsNameTheirFault()
