@@ -24,6 +24,12 @@ int writtenLaneOf(const FoldItem &item)
     return item.kind == FoldItem::Kind::State ? item.lane : item.kind == FoldItem::Kind::Step ? item.target : -1;
 }
 
+/// The clients' lanes come before the workers'.
+bool isRequestArrow(const FoldItem &item)
+{
+    return item.kind == FoldItem::Kind::Message && item.lane < item.target;
+}
+
 Importance importanceOf(const FoldItem &item, const FoldItem &next)
 {
     using enum Importance;
@@ -67,9 +73,11 @@ QList<Importance> importancesOf(const QList<FoldItem> &items)
     }
     for (const int i : firstOnLane.values() + lastOnLane.values())
         importances[i] = std::min(importances[i], Importance::Evidence);
-    for (int i = 0; i < firstHarm; ++i) { // Without its request, a late attempt would look like part of an earlier retry.
+    // Without its request, a late attempt would look like part of an earlier retry.
+    for (int i = 0; firstHarm >= 0 && i < items.size(); ++i) {
         const ShapeSource &own = items[i].source, &harm = items[firstHarm].source;
-        if (items[i].kind == FoldItem::Kind::Message && own.tryNo > 2 && own.tryNo == harm.tryNo && own.client == harm.client)
+        const bool isShownAttempt = own.tryNo == harm.tryNo || own.tryNo == items.value(lastReply).source.tryNo;
+        if (isRequestArrow(items[i]) && harm.tryNo > 2 && isShownAttempt && own.client == harm.client)
             importances[i] = std::min(importances[i], Importance::Harm);
     }
     const QList<int> decisive = firstHarm >= 0                        ? QList{firstHarm}
@@ -199,6 +207,18 @@ SequenceFolder::SequenceFolder(Sequence sequence) : m_sequence(std::move(sequenc
     std::ranges::sort(m_order, {},
                       [&](int i) { return std::pair(importances[i], importances[i] == Importance::Essential ? -i : i); });
     m_essentialCount = int(importances.count(Importance::Essential));
+
+    // A client's requests appear from the last one backwards. Otherwise a reply would seem to answer an earlier attempt.
+    QHash<int, QList<qsizetype>> ranksByClient;
+    for (qsizetype rank = 0; rank < m_order.size(); ++rank) {
+        const FoldItem &item = m_sequence.items[m_order[rank]];
+        if (importances[m_order[rank]] == Importance::Message && isRequestArrow(item))
+            ranksByClient[item.lane] << rank;
+    }
+    for (const QList<qsizetype> &ranks : std::as_const(ranksByClient)) {
+        for (qsizetype i = 0; i < ranks.size() / 2; ++i)
+            m_order.swapItemsAt(ranks[i], ranks[ranks.size() - 1 - i]);
+    }
 }
 
 Sequence SequenceFolder::folded(int count) const

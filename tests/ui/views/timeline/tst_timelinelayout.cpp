@@ -4,6 +4,7 @@
 #include "ui/views/timeline/writtenrun.h"
 #include "views/timeline/model/timelinemodel.h"
 #include "views/timeline/sequence.h"
+#include "views/timeline/sequencefold.h"
 #include "views/timeline/timelinescene.h"
 #include "widgets/scaledfont.h"
 
@@ -43,6 +44,29 @@ class TestTimelineLayout : public QObject
 
 private Q_SLOTS:
     void init() { failOnWarnings(); }
+
+    void aFoldedReplyFollowsItsOwnRequest()
+    {
+        using Item = Sequence::Item;
+        Sequence whole{{{Sequence::Lane::Role::Client, "client"}, {Sequence::Lane::Role::Worker, "worker"}}, {}, {}};
+        for (const char *attempt : {"1", "2", "3"}) {
+            whole.items.append({.kind = Item::Kind::Message, .lane = 0, .target = 1, .text = attempt});
+            whole.items.append(Item{.lane = 1});
+            whole.items.append(
+                {.kind = Item::Kind::Message, .lane = 1, .target = 0, .text = attempt, .role = Item::Role::Result});
+        }
+        const SequenceFolder folder(whole);
+        for (int count = 1; count <= folder.itemCount(); ++count) {
+            const Sequence folded = folder.folded(count);
+            QString request;
+            for (const Item &item : folded.items) {
+                if (item.target == 1)
+                    request = item.text;
+                else if (item.target == 0 && !request.isEmpty())
+                    QCOMPARE(item.text, request);
+            }
+        }
+    }
 
     void everyKillWriteAndLossHasItsMark_data()
     {
