@@ -28,6 +28,7 @@ void SentenceField::setText(const QString &text)
     const QScopedValueRollback guard(m_isSettingText, true);
     setPlainText(text);
     moveCursor(QTextCursor::End);
+    verticalScrollBar()->setValue(0);
 }
 
 QSize SentenceField::sizeFor(int textHeight) const

@@ -235,7 +235,7 @@ QString CourseList::groupTitle(const QTreeWidgetItem &group) const
 
 void CourseList::showProgress(const Progress &progress)
 {
-    const Colors &c = colorsOf(palette());
+    const Colors &c = colors();
     for (int i = 0; i < topLevelItemCount(); ++i) {
         QTreeWidgetItem &group = *topLevelItem(i);
         group.setText(0, groupTitle(group));
@@ -262,7 +262,7 @@ void CourseList::showProgress(const Progress &progress)
 /// Returns whether the item is finished; nothing if there is nothing to do in it.
 std::optional<bool> CourseList::showItem(QTreeWidgetItem &item, const Progress &progress)
 {
-    const Colors &c = colorsOf(palette());
+    const Colors &c = colors();
     std::optional<bool> isFinished;
     if (const auto one = lesson(idOf(&item))) {
         item.setText(0, titleOf(*one));
@@ -290,7 +290,7 @@ std::optional<bool> CourseList::showItem(QTreeWidgetItem &item, const Progress &
 /// For a task, shows the best solution so far.
 void CourseList::showResult(QTreeWidgetItem &item, const Lesson &lesson, const Progress &progress)
 {
-    const Colors &c = colorsOf(palette());
+    const Colors &c = colors();
     if (const Question *task = lesson.task()) {
         const AnswerRecord record = progress.lessons.value(lesson.id).value(task->id);
         const auto effort = effortOf(lesson, *task, record);
@@ -328,6 +328,12 @@ void CourseList::fitRows(int width)
                                fontMetrics().horizontalAdvance(tr("%1 min").arg(10))) +
                       margins;
     setMinimumWidth(longest + 2 * kIndent + margins + score + verticalScrollBar()->sizeHint().width() + 2 * frameWidth());
+}
+
+/// The page redraws the list when its own palette changes, which is before the list's does.
+const Colors &CourseList::colors() const
+{
+    return colorsOf(window()->palette());
 }
 
 } // namespace retrylab

@@ -3,6 +3,7 @@
 #include "course/lessons/lessonreader.h"
 #include "course/progress/progress.h"
 #include "widgets/quietview.h"
+#include "widgets/theme.h"
 
 #include <QCoreApplication>
 #include <QHash>
@@ -49,6 +50,7 @@ private:
     std::optional<bool> showItem(QTreeWidgetItem &item, const Progress &progress);
     void showResult(QTreeWidgetItem &item, const Lesson &lesson, const Progress &progress);
     void fitRows(int width);
+    const Colors &colors() const;
 
     QString m_ownName;
     QHash<QString, std::shared_ptr<const Lesson>> m_lessons; ///< By ID.

@@ -262,9 +262,11 @@ void RetentionBand::paintEvent(QPaintEvent *)
     p.drawLine(QPointF(x(m_at), (kPill + 1) * em()), QPointF(x(m_at), kAxis * em()));
     paintBand(p, kWindow, m_retention.windowSeconds, windowLabel(), c.transaction, c.transactionFill);
     paintBand(p, kKeep, m_retention.keepSeconds, keepLabel(), c.good, c.goodFill);
-    if (const qint64 danger = m_retention.dangerSeconds(); danger > 0) {
+    if (const qint64 danger = m_retention.dangerSeconds(); !m_retention.coversAllRetries()) {
         const bool refuses = m_retention.policy == Retention::Policy::Refuse;
-        const QString text = refuses ? tr("rejected as old: %1").arg(shortText(danger)) : tr("unsafe: no record for %1").arg(shortText(danger));
+        const QString text = danger == 0 ? tr("no record at the last moment")
+                           : refuses     ? tr("rejected as old: %1").arg(shortText(danger))
+                                         : tr("unsafe: no record for %1").arg(shortText(danger));
         const qreal wide = fontMetrics().horizontalAdvance(text) + em();
         const qreal right = x(m_retention.windowSeconds);
         const QRectF words(std::max(0.0, right - wide - 2), kDanger * em(), wide, em() * 1.15);
