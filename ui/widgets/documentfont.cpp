@@ -15,7 +15,9 @@ QFont documentFont(QFont font)
     const QString family = QFontInfo(font).family();
     if (!family.contains(u"CJK") && !family.startsWith(u"Source Han"))
         return font;
-    for (const QString &latin : {QStringLiteral("DejaVu Sans"), QStringLiteral("Noto Sans"), QStringLiteral("Liberation Sans")}) {
+    const QString candidates = family.contains(u"Mono") ? QStringLiteral("DejaVu Sans Mono,Noto Sans Mono,Liberation Mono")
+                                                        : QStringLiteral("DejaVu Sans,Noto Sans,Liberation Sans");
+    for (const QString &latin : candidates.split(u',')) {
         if (QFontDatabase::hasFamily(latin)) {
             font.setFamilies({latin, family});
             break;

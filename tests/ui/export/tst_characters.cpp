@@ -100,6 +100,25 @@ private Q_SLOTS:
         QCOMPARE(errorOf(pdfData(lectureSlides({run}, Scheme::Light))), "page 2: U+F0456");
     }
 
+    void handInKeepsItsCodeAndItsSectionsWhole()
+    {
+        const Lesson lesson = *readLesson(":/lesson-template");
+        const QDateTime at = QDateTime::fromSecsSinceEpoch(1'800'000'000).toUTC();
+        const QString code = "rows[0]={'a':f(1,2)}";
+        Progress progress;
+        progress.note(lesson.id, "why", {"MyAnswer", {}, false, 0, at});
+        QSet<qsizetype> pageCounts;
+        for (int lines = 5; lines < 70; lines += 4) {
+            progress.handler = SavedHandler{"# 과제 " + (code + '\n').repeated(lines), {"replay"}, at};
+            QVERIFY(!firstPageOf(reportFile({lesson}, handInOf({lesson}, progress, "Ada", at), ReportFormat::Pdf)).isNull());
+            const QString text = runProgram("pdftotext", {m_folder.filePath("a.pdf"), "-"}).out;
+            QCOMPARE(text.count(code), lines);
+            QVERIFY2(text.split('\f').filter("MyAnswer").value(0).contains(lesson.proseIn("en").title), qPrintable(text));
+            pageCounts << text.count('\f');
+        }
+        QVERIFY(pageCounts.contains(1) && pageCounts.contains(2)); // The lesson has crossed a page break.
+    }
+
     void handInKeepsEveryCharacter_data()
     {
         QTest::addColumn<QString>("answer");

@@ -2,9 +2,11 @@
 
 #include "course/progress/handinfile.h"
 #include "course/progress/report.h"
+#include "pages/lessons/reportpages.h"
 #include "support/files/atomicwrite.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
+#include "widgets/codefont.h"
 #include "widgets/documentfont.h"
 #include "widgets/glyphs.h"
 
@@ -98,15 +100,17 @@ QByteArray pdfOf(const QString &html, const HandIn &handIn, QStringList &missing
     buffer.open(QIODevice::WriteOnly);
     QPdfWriter writer(&buffer);
     writer.setPageSize(QPageSize(QPageSize::A4));
-    writer.setPageMargins({15, 15, 15, 15}, QPageLayout::Millimeter);
+    writer.setPageMargins({20, 20, 20, 15}, QPageLayout::Millimeter);
     writer.setCreator(QStringLiteral("Retry Lab"));
     writer.addFileAttachment(QString::fromLatin1(kHandInAttachment), handIn.toJson(), QStringLiteral("application/json"));
     QTextDocument document;
     document.setDefaultFont(documentFont(document.defaultFont()));
-    document.setDefaultStyleSheet(QStringLiteral("body, td, th, p { color: black }")); // Independent of the theme.
+    // Black, whatever the theme.
+    document.setDefaultStyleSheet(QStringLiteral("body, td, th, p { color: black } pre, code { font-family: '%1' }")
+                                      .arg(documentFont(codeFont()).families().join(u"','")));
     document.setHtml(html);
     missing = substituteCharacters(document);
-    document.print(&writer);
+    printReportPages(document, writer);
     return buffer.data();
 }
 
