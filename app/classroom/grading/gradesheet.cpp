@@ -31,9 +31,10 @@ Sheet gradeSheet(const QList<Grade> &grades, bool showsNotes)
             const CheckResult::Status status = stageStatus(grade.report, stage);
             row << checkStatusId(status) << stageResultText(grade.report, stage);
         }
+        const bool hasPassedCut = stageStatus(grade.report, ProgramStage::PowerCut) == CheckResult::Status::Passed;
         sheet.rows.append(row << stagesPassed(grade.report) << gradeStatusText(grade.status)
                               << (showsNotes ? gradeNote(grade) : QString()) << gradeStatusId(grade.status) << grade.id
-                              << passesWithRisk(grade.report, ProgramStage::PowerCut));
+                              << (hasPassedCut ? QVariant(passesWithRisk(grade.report, ProgramStage::PowerCut)) : QVariant()));
     }
     return sheet;
 }

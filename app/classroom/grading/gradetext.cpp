@@ -220,7 +220,8 @@ QString gradeNote(const Grade &grade)
         parts << failedCheckText(*slip);
     parts << (untested.isEmpty() ? omissionText(grade.report) : untested);
     if (passesWithRisk(grade.report, ProgramStage::PowerCut))
-        parts << ProgramText::tr("A power cut can still undo the last commit; --strict-durability would fail this program.");
+        parts << ProgramText::tr(
+            "A power cut can still undo the last commit; “retrylab grade --strict-durability” would fail this program.");
     if (grade.wasMainChosen)
         parts << ProgramText::tr("Main file: %1.").arg(grade.mainFile);
     parts += otherFileLines(grade).mid(0, kMaxFileLines);

@@ -206,11 +206,11 @@ private Q_SLOTS:
         QVERIFY2(row["note"].toString().contains("Power cut. The tests have changed"), qPrintable(row["note"].toString()));
         const QJsonObject byDefault = rowsOf(grade({{"ada.html", handIn}}, {"--format", "json"})).first().toObject();
         QCOMPARE(byDefault["score"].toInt(), 5);
-        QVERIFY(byDefault["at_risk"].toBool() && !row["at_risk"].toBool(true));
+        QVERIFY(byDefault["at_risk"].toBool() && row["at_risk"].isNull());
         QVERIFY(bytesOfFile(path("class/pages/Ada.html")).contains("5 of 5, but Power cut is at risk"));
         QVERIFY(bytesOfFile(path("class/pages/Ada.html")).contains("△ at risk"));
         QCOMPARE(byDefault["note"].toString(),
-                 "A power cut can still undo the last commit; --strict-durability would fail this program.");
+                 "A power cut can still undo the last commit; “retrylab grade --strict-durability” would fail this program.");
     }
 
     /// The disk fills at a different point for each size.
@@ -330,8 +330,7 @@ private Q_SLOTS:
         QVERIFY2(lines[3].startsWith("cho&<b>,not-run,not-run,not-run,not-run,not-run,0,") && lines[3].contains("SyntaxError") &&
                      lines[3].contains(".py:2)"),
                  qPrintable(lines[3]));
-        QCOMPARE(lines[4],
-                 "dan,not-run,not-run,not-run,not-run,not-run,0,No program was found. Ignored: report.txt.,review,,false");
+        QCOMPARE(lines[4], "dan,not-run,not-run,not-run,not-run,not-run,0,No program was found. Ignored: report.txt.,review,,");
         QVERIFY(isTemporaryFolderEmpty());
 
         QCOMPARE(QDir(path("class/pages")).entryList(QDir::Files).join(' '), "=ada.html ben.html cho&_b_.html dan.html");
