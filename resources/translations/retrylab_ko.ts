@@ -4934,6 +4934,57 @@ email</source>
     </message>
 </context>
 <context>
+    <name>InterventionText</name>
+    <message>
+        <source>Lost acks: %1</source>
+        <translation>유실된 ack: %1개</translation>
+    </message>
+    <message>
+        <source>Lost replies: %1</source>
+        <translation>유실된 응답: %1개</translation>
+    </message>
+    <message>
+        <source>Lost requests: %1</source>
+        <translation>유실된 요청: %1개</translation>
+    </message>
+    <message>
+        <source>Duplicated messages: %1</source>
+        <translation>복제된 메시지: %1개</translation>
+    </message>
+    <message>
+        <source>Delayed messages: %1</source>
+        <translation>지연된 메시지: %1개</translation>
+    </message>
+    <message>
+        <source>Manual kills: %1</source>
+        <translation>수동 강제 종료: %1회</translation>
+    </message>
+    <message>
+        <source>Manual power cuts (simulated): %1</source>
+        <translation>수동 전원 차단(시뮬레이션): %1회</translation>
+    </message>
+    <message>
+        <source>Manual deletions of all records: %1</source>
+        <translation>완료 기록 전체 수동 삭제: %1회</translation>
+    </message>
+    <message>
+        <source>Clock moved forward: %1</source>
+        <translation>시계를 미래로 이동: %1</translation>
+    </message>
+    <message>
+        <source>Clock moved back: %1</source>
+        <translation>시계를 과거로 이동: %1</translation>
+    </message>
+    <message>
+        <source>Manual retries: %1</source>
+        <translation>수동 재시도: %1회</translation>
+    </message>
+    <message>
+        <source>Manual retries with another ID or payload: %1</source>
+        <translation>요청 번호나 내용을 바꾼 수동 재시도: %1회</translation>
+    </message>
+</context>
+<context>
     <name>LabStatus</name>
     <message>
         <source>%1 (next run: %2)</source>
@@ -7814,8 +7865,8 @@ email</source>
         <translation>같은 이름으로 나중에 낸 제출물이 있습니다. 이 행의 파일: %1.</translation>
     </message>
     <message>
-        <source>A power cut can still undo the last commit; --strict-durability would fail this program.</source>
-        <translation>전원이 차단되면 마지막 커밋이 취소될 수 있습니다. --strict-durability에서는 실패하는 프로그램입니다.</translation>
+        <source>A power cut can still undo the last commit; “retrylab grade --strict-durability” would fail this program.</source>
+        <translation>전원이 차단되면 마지막 커밋이 취소될 수 있습니다. ‘retrylab grade --strict-durability’로 채점하면 실패합니다.</translation>
     </message>
     <message>
         <source>△ at risk</source>
@@ -8791,8 +8842,8 @@ email</source>
         <translation>재전달: ack가 없을 때만</translation>
     </message>
     <message>
-        <source>Retry: only if no reply arrives</source>
-        <translation>재시도: 응답이 없을 때만</translation>
+        <source>Automatic retry: only if no reply arrives</source>
+        <translation>자동 재시도: 응답이 없을 때만</translation>
     </message>
 </context>
 <context>
@@ -16357,8 +16408,8 @@ restart</source>
         <translation>중지</translation>
     </message>
     <message>
-        <source>Stop the traffic. The clients finish the requests that they have sent.</source>
-        <translation>트래픽을 중지합니다. 이미 보낸 요청은 클라이언트가 마무리합니다.</translation>
+        <source>Stop the test or the traffic. In traffic, clients finish the requests that they have sent.</source>
+        <translation>테스트나 트래픽을 중지합니다. 트래픽에서 이미 보낸 요청은 클라이언트가 마무리합니다.</translation>
     </message>
     <message>
         <source>Cut power</source>
@@ -16392,12 +16443,12 @@ restart</source>
 <context>
     <name>retrylab::RunFiles</name>
     <message>
-        <source>Open runs…</source>
-        <translation>저장한 실행 열기…</translation>
+        <source>Open lecture or runs…</source>
+        <translation>강의 또는 실행 열기…</translation>
     </message>
     <message>
-        <source>Open runs</source>
-        <translation>저장한 실행 열기</translation>
+        <source>Open lecture or runs</source>
+        <translation>강의 또는 실행 열기</translation>
     </message>
     <message>
         <source>Runs (*.retrylab)</source>
@@ -16710,6 +16761,10 @@ restart</source>
     <message>
         <source>Start the CSV file with a byte-order mark, so that Excel reads it as UTF-8</source>
         <translation>Excel이 UTF-8로 읽도록 CSV 파일 앞에 BOM을 붙입니다</translation>
+    </message>
+    <message>
+        <source>The search did not finish, so this table may omit failures.</source>
+        <translation>탐색이 끝나지 않았으므로 이 표에 없는 실패가 있을 수 있습니다.</translation>
     </message>
 </context>
 <context>

@@ -1,5 +1,6 @@
 #include "export/lecture/slide.h"
 
+#include "export/lecture/interventions.h"
 #include "export/lecture/scenario.h"
 #include "export/lecture/settingstext.h"
 #include "model/history/runfacts.h"
@@ -149,6 +150,7 @@ Slide slideOf(const SavedRun &run)
         slide.caption = scenario->caption();
     if (run.isText())
         return slide;
+    slide.interventions = interventionsIn(run.recording);
     const Moment end = endOf(run.recording);
     if (scenario && slide.conclusion.isEmpty() && scenario->holdsFor(end))
         slide.conclusion = scenario->conclusion();
@@ -182,7 +184,8 @@ QStringList stepSettings(const SavedRun &run)
     QStringList lines = decidingSettings(experiment);
     if (experiment.fault.place && experiment.policy.tries > 1)
         lines << (experiment.design.isQueue() ? SlideText::tr("Redelivery: only if there is no ack")
-                                              : SlideText::tr("Retry: only if no reply arrives"));
+                                              : SlideText::tr("Automatic retry: only if no reply arrives"));
+    lines += interventionsIn(run.recording);
     if (const auto &other = run.comparedRun) {
         lines.prepend(SlideText::tr("The question is about run B"));
         lines << SlideText::tr("Run A: %1").arg(nameOf(*other));

@@ -19,7 +19,8 @@ struct Slide
     QString conclusion; ///< Shown only at the end. May be empty.
     SlideOptions options = {};
     std::optional<CrashQuestion> prediction = {};
-    qsizetype askedAt = 1; ///< The number of events before the question. It is 1 or a key moment.
+    qsizetype askedAt = 1;          ///< The number of events before the question. It is 1 or a key moment.
+    QStringList interventions = {}; ///< Shown with the settings.
 };
 
 Slide slideOf(const SavedRun &run);
@@ -28,7 +29,7 @@ Slide printedSlideOf(const SavedRun &run);
 /// The same as slideOf(run).title and slideOf(run).options, but faster.
 QString slideTitle(const SavedRun &run);
 SlideOptions slideOptions(const SavedRun &run);
-/// decidingSettings(), with the names of both runs if the step is a comparison.
+/// decidingSettings() and interventionsIn(), with the names of both runs if the step is a comparison.
 QStringList stepSettings(const SavedRun &run);
 /// The title with a note if the step is optional.
 QString markedTitle(const QString &title, const SlideOptions &options);

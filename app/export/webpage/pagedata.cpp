@@ -164,7 +164,8 @@ QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
     QJsonObject words{
         {QStringLiteral("name"), texts(title)},
         {QStringLiteral("title"), texts(saved.scenario.isEmpty() && saved.name.isEmpty() ? design.title() : title)},
-        {QStringLiteral("settings"), texts(isSweep ? QString() : decidingSettings(run.experiment).join(QStringLiteral(" · ")))},
+        {QStringLiteral("settings"),
+         texts(isSweep ? QString() : (decidingSettings(run.experiment) + slide.interventions).join(QStringLiteral(" · ")))},
         {QStringLiteral("panels"), QJsonArray{slide.options.showsTimeline, slide.options.showsTables}},
         {QStringLiteral("caption"), texts(slide.caption)},
         {QStringLiteral("conclusion"), texts(slide.conclusion)},

@@ -76,7 +76,8 @@ QByteArray staticStep(const SavedRun &run)
     QByteArray html = textElement("h2", markedTitle(slide.title, slide.options));
     if (run.isText())
         return html + textElement("p", withBullets(slide.caption));
-    html += textElement("p", slide.caption) + textElement("p", decidingSettings(run.recording.experiment).join(u" · "));
+    html += textElement("p", slide.caption) +
+            textElement("p", (decidingSettings(run.recording.experiment) + slide.interventions).join(u" · "));
     QByteArray answer = textElement("p", slide.conclusion);
     if (run.comparedRun) {
         const auto heading = [](int side, const Recording &one) {

@@ -7,6 +7,7 @@
 #include "export/webpage/webpage.h"
 #include "model/history/timeline.h"
 #include "narration/prediction.h"
+#include "simulation/engine/run.h"
 #include "support/i18n/language.h"
 #include "support/samplelecture.h"
 
@@ -90,6 +91,25 @@ private Q_SLOTS:
         QVERIFY(slideOf(step).askedAt > crash && slideOf(step).askedAt < events.size());
         step.options->question = SlideOptions::Question::RowsAfterCrash; // The tables would show the answer.
         QVERIFY(slideOf(step).askedAt <= crash);
+    }
+
+    void aQuestionNamesWhatWasDoneByHand()
+    {
+        LabTest lab;
+        const Experiment experiment = LabTest::experiment(u"one-commit", "after-reply");
+        Run run(experiment, lab.file(), lab.pool());
+        const auto step = [&] { return SavedRun{.recording = {experiment, {}, run.timeline().events()}}; };
+        run.start();
+        LabTest::settle(run);
+        QCOMPARE(slideOf(step()).interventions, QStringList{"Lost replies: 1"});
+        run.deleteRecords();
+        for (const QString &payload : {experiment.request.payload, experiment.request.payload, QString("other")}) {
+            run.askAgain({experiment.request.scope, experiment.request.rid, payload});
+            LabTest::settle(run);
+        }
+        QCOMPARE(stepSettings(step()).last(4),
+                 (QStringList{"Lost replies: 1", "Manual deletions of all records: 1", "Manual retries: 2",
+                              "Manual retries with another ID or payload: 1"}));
     }
 
     void theSettingsThatDecideAreNamed()

@@ -301,6 +301,12 @@ private Q_SLOTS:
         QVERIFY2(squeezed(copied).contains(squeezed(text)), qPrintable(copied));
     }
 
+    void scriptedActionsAreNotCalledManual()
+    {
+        for (const SavedRun &step : std::as_const(m_chapter))
+            QCOMPARE(slideOf(step).interventions.filter("Manual"), QStringList());
+    }
+
     void theSuppliedLectureGivesTheSameBytes()
     {
         for (const char *name : {"a.pdf", "b.pdf", "a.retrylab", "b.retrylab"})

@@ -110,10 +110,13 @@ void CaptionBar::setTitle(const QString &title)
     m_title->setText(shortenedForSlide(title));
 }
 
-void CaptionBar::setSettings(const std::optional<Experiment> &experiment)
+void CaptionBar::setSettings(const std::optional<Experiment> &experiment, const QStringList &interventions)
 {
-    if (std::exchange(m_experiment, experiment) != experiment)
-        refresh();
+    if (m_experiment == experiment && m_interventions == interventions)
+        return;
+    m_experiment = experiment;
+    m_interventions = interventions;
+    refresh();
 }
 
 bool CaptionBar::skipsOptionalSteps() const
@@ -174,7 +177,7 @@ void CaptionBar::refresh()
     QFont weight = m_text->font();
     weight.setBold(m_isConclusion);
     m_text->setFont(weight);
-    m_settings->setText(m_experiment ? settingsLine(decidingSettings(*m_experiment)) : QString());
+    m_settings->setText(m_experiment ? settingsLine(decidingSettings(*m_experiment) + m_interventions) : QString());
     for (FittedLabel *label : {m_text, m_settings})
         label->setVisible(!label->text().isEmpty());
     m_title->setVisible(m_count > 0);

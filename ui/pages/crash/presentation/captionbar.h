@@ -25,7 +25,7 @@ public:
 
     void setText(const QString &text, bool isConclusion);
     void setTitle(const QString &title);
-    void setSettings(const std::optional<Experiment> &experiment);
+    void setSettings(const std::optional<Experiment> &experiment, const QStringList &interventions);
     /// index counts from 0, and is -1 while the user is outside the lecture. A count of 0 hides the navigation.
     void setPlace(int index, int count);
     void setPresenting(bool presenting);
@@ -60,6 +60,7 @@ private:
 
     FittedLabel *m_title, *m_text, *m_settings;
     std::optional<Experiment> m_experiment;
+    QStringList m_interventions;
     QWidget *m_buttons, *m_toggles;
     QToolButton *m_grid, *m_previous, *m_place, *m_next, *m_exit;
     QMenu *m_menu;

@@ -350,7 +350,7 @@ void LectureController::showCaption(const Slide &slide)
     const bool showsSettings = count > 0 && !showsText() && !m_comparisons.showsStep();
     m_caption->setText(text, isConcluded);
     m_caption->setTitle(markedTitle(slide.title, slide.options));
-    m_caption->setSettings(showsSettings ? std::optional(m_playback.timeline().experiment()) : std::nullopt);
+    m_caption->setSettings(showsSettings ? std::optional(m_playback.timeline().experiment()) : std::nullopt, slide.interventions);
     m_caption->setPlace(isInLecture() ? m_list->currentRow() : -1, count);
     m_caption->setVisible(!m_caption->isEmpty() && (!comparison() || m_comparisons.showsStep()));
 }

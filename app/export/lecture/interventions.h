@@ -1,0 +1,13 @@
+#pragma once
+
+#include <QStringList>
+
+namespace retrylab {
+
+struct Recording;
+
+/// The faults and manual actions of a run that its settings do not mention, such as "Manual retries: 3". A class needs them to
+/// predict the result.
+QStringList interventionsIn(const Recording &run);
+
+} // namespace retrylab
