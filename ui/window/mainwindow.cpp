@@ -199,6 +199,7 @@ void MainWindow::connectPages()
             updateStatus();
         });
         connect(&lab->playback(), &PlaybackModel::momentChanged, this, &MainWindow::updateStatus);
+        connect(&lab->cases(), &CaseRunner::watchingChanged, m_controls, &RunControls::setSweeping);
         connect(lab, &LabView::continueWanted, m_controls, &RunControls::goOn);
         connect(lab, &LabView::exitWanted, this, [this] { setPresenting(false); });
         connect(lab, &LabView::chapterWanted, this, [this] { m_lectureMenu->openChapter(true); });

@@ -36,8 +36,8 @@ RunControls::RunControls(LabSession &session, MessageBar &messages, std::functio
                             QT_TR_NOOP("Resend each client’s request with the current payload"),
                             [this] { retry(); });
     m_stop = m_actions.add(Qt::SHIFT | Qt::Key_F5, QT_TR_NOOP("Stop"),
-                           QT_TR_NOOP("Stop the traffic. The clients finish the requests that they have sent."),
-                           [this] { m_page ? m_page->start() : m_session.stopTraffic(); });
+                           QT_TR_NOOP("Stop the test or the traffic. In traffic, clients finish the requests that they have sent."),
+                           [this] { m_page ? m_page->start() : m_isSweeping ? m_lab().cases().cancelSweep() : m_session.stopTraffic(); });
     m_cut = m_actions.add(Qt::SHIFT | Qt::Key_F8, QT_TR_NOOP("Cut power"),
                           QT_TR_NOOP("Simulate a power cut now. The run continues on a copy of the lab file."), [this] {
                               m_lab().showLive();
@@ -176,7 +176,7 @@ void RunControls::updateEnabled()
     const bool canExtend = isLive && !now.clients().isEmpty() && !isDown, isTraffic = now.experiment().isTraffic();
     const bool isUnderWay = shownState() != LabSession::State::Idle;
     m_retry->setEnabled(canExtend && !isTraffic);
-    m_stop->setEnabled(m_page ? m_page->startAction() == PageView::StartAction::Stop : isTraffic && isUnderWay);
+    m_stop->setEnabled(m_page ? m_page->startAction() == PageView::StartAction::Stop : m_isSweeping || (isTraffic && isUnderWay));
     m_cut->setEnabled(isLive && isTraffic && !now.workers().isEmpty() && !now.hasLostPower() && !now.error());
     for (QAction *clock : m_clock)
         clock->setEnabled(canExtend);
@@ -195,6 +195,12 @@ void RunControls::updateEnabled()
             m_window->setFocus();
         button->setVisible(isShown);
     }
+}
+
+void RunControls::setSweeping(bool isSweeping)
+{
+    m_isSweeping = isSweeping;
+    updateEnabled();
 }
 
 void RunControls::setPage(PageView *page)

@@ -41,6 +41,8 @@ public:
     void setPage(PageView *page);
     /// While the lab page has another subject, the actions that extend the live run are disabled, and Run starts a new one.
     void setShowsLiveRun(bool shows);
+    /// While every kill point is being tried, Stop cancels that.
+    void setSweeping(bool isSweeping);
     /// Slow motion, and what a presenter's remote control sends is a step.
     void setPresenting(bool presenting);
     /// Next (1) or Back (-1) on a remote control. Unlike Step, it never replaces a result with a new run.
@@ -84,6 +86,7 @@ private:
     QAction *m_speedButton; ///< Named after the current speed.
     quint64 m_warnedRun = 0; ///< The Moment::fold() of the run whose end F5 has pointed out.
     bool m_showsLiveRun = true;
+    bool m_isSweeping = false;
     bool m_cutsPower = false; ///< m_kill is worded for a power cut.
     std::optional<int> m_everydaySpeed; ///< While presenting.
 };

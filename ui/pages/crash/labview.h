@@ -65,6 +65,7 @@ public:
     bool showsTwoRuns() const { return m_lecture.comparison() != nullptr; }
     /// A background run has yet to deliver a marker or the next step.
     bool awaitsResults() const { return m_cases.isRunningInBackground() || m_durability.levels().isLookingForFix(); }
+    CaseRunner &cases() { return m_cases; }
     const PlaybackModel &playback() const { return m_playback; }
     LectureController &lecture() { return m_lecture; }
     Presenter &presenter() { return m_presenter; }

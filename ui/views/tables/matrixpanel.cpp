@@ -139,6 +139,16 @@ void MatrixPanel::setOutcome(int index, const Outcome &outcome)
     fillRow(index);
     tellPredictions();
     tellProgress();
+    scrollToFailure();
+}
+
+/// A table that is too long for its place must not show only safe rows.
+void MatrixPanel::scrollToFailure()
+{
+    for (int row = 0; row < m_cases.size() && !m_hides; ++row) {
+        if (const auto verdict = m_outcomes.value(row).verdict; verdict && isBad(*verdict) && !isHidden(row))
+            return m_table->scrollToItem(m_table->item(row, 0));
+    }
 }
 
 void MatrixPanel::setCurrent(int index)
@@ -275,6 +285,7 @@ void MatrixPanel::resizeEvent(QResizeEvent *event)
         return;
     layout()->activate(); // The table has its new width, too.
     fitCells();
+    scrollToFailure();
 }
 
 /// The sign of the present row has a gutter of its own, so that labels neither shift nor wrap anew.

@@ -67,6 +67,7 @@ private:
     void tellProgress();
     void drawMarkers();
     void fitCells();
+    void scrollToFailure();
 
     QTabBar *m_tabs = nullptr;
     QTableWidget *m_table = nullptr;

@@ -475,6 +475,31 @@ private Q_SLOTS:
             table->viewport()->visibleRegion().contains(table->visualItemRect(table->item(table->rowCount() - 1, 2)).center()));
     }
 
+    void theOutcomeTableScrollsToItsFailure()
+    {
+        Experiment experiment = powerCut(Journal::Wal, Synchronous::Normal);
+        experiment.fault.place = FaultPlace::beforeStep(0);
+        openWith(experiment);
+        m_window->resize(1280, 720);
+        sweep();
+        find<MatrixPanel>()->show();
+        const auto *table = find<QTableWidget>("matrix");
+        const QTableWidgetItem *last = table->item(table->rowCount() - 1, 2);
+        QVERIFY(last->text().contains("lost"));
+        QTRY_VERIFY(table->viewport()->visibleRegion().contains(table->visualItemRect(last).center()));
+    }
+
+    void theStopKeyEndsASweep()
+    {
+        openWith(LabTest::experiment(u"effect-first", "before-insert-record"));
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        trigger("everyGap");
+        QVERIFY(lab().cases().isSweeping());
+        QTest::keyClick(m_window.get(), Qt::Key_F5, Qt::ShiftModifier);
+        QVERIFY(!lab().cases().isSweeping());
+    }
+
     void tablesOfPowerCutsNameTheirFault()
     {
         openWith(powerCut(Journal::Wal, Synchronous::Normal));
