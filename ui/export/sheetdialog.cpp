@@ -19,6 +19,11 @@ struct SheetFileType { Format format; const char *name; const char *suffix; };
 constexpr std::array kKinds{SheetFileType{Format::Csv, "CSV", "csv"}, SheetFileType{Format::Markdown, "Markdown", "md"},
                             SheetFileType{Format::Latex, "LaTeX (booktabs)", "tex"}, SheetFileType{Format::Json, "JSON", "json"}};
 
+bool isComplete(const Sheet &sheet)
+{
+    return sheet.facts.value(QStringLiteral("complete"), true).toBool();
+}
+
 }
 
 SheetDialog::SheetDialog(const QList<std::pair<QString, Sheet>> &sheets, QWidget *parent)
@@ -45,7 +50,7 @@ SheetDialog::SheetDialog(const QList<std::pair<QString, Sheet>> &sheets, QWidget
     const auto show = [this] {
         m_bom->setEnabled(kKinds[std::size_t(m_format->currentIndex())].format == Format::Csv);
         m_preview->setPlainText(text());
-        tell({});
+        tell(isComplete(m_sheets[m_which->currentIndex()].second) ? QString() : tr("The search did not finish, so this table may omit failures."));
     };
     connect(m_which, &QComboBox::currentIndexChanged, this, show);
     connect(m_format, &QComboBox::currentIndexChanged, this, show);
@@ -65,7 +70,8 @@ QString SheetDialog::text() const
 
 QString SheetDialog::suggestedName() const
 {
-    return QStringLiteral("%1.%2").arg(m_sheets[m_which->currentIndex()].second.name,
+    const Sheet &sheet = m_sheets[m_which->currentIndex()].second;
+    return QStringLiteral("%1.%2").arg(isComplete(sheet) ? sheet.name : sheet.name + QStringLiteral("-incomplete"),
                                        QString::fromLatin1(kKinds[std::size_t(m_format->currentIndex())].suffix));
 }
 

@@ -21,7 +21,7 @@ QVariant gridCellValue(const LevelGrid::Cell &cell)
         ids << verdictId(verdict);
     if (const QString qualifier = qualifierId({cell.verdicts.constFirst(), cell.qualifier}); !qualifier.isEmpty())
         ids.first() += u':' + qualifier;
-    return ids.join(u' ');
+    return ids.join(u'|');
 }
 
 } // namespace
@@ -30,7 +30,8 @@ Sheet levelGridSheet(const LevelGrid &grid)
 {
     Sheet sheet;
     sheet.name = u"level-grid"_s;
-    for (const QString &key : {u"design"_s, u"fault"_s, u"journal"_s, u"synchronous"_s, u"syncs_per_commit"_s, u"sampled"_s})
+    for (const QString &key :
+         {u"design"_s, u"fault"_s, u"journal"_s, u"synchronous"_s, u"total_syncs_per_commit"_s, u"sampled"_s})
         sheet.columns.append({key, {}, Sheet::For::Machines});
     for (const Case &column : grid.columns)
         sheet.columns.append({column.id, {}, Sheet::For::Machines});

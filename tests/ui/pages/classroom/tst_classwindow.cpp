@@ -190,6 +190,16 @@ private Q_SLOTS:
         QTRY_VERIFY(height(1) > wide);
     }
 
+    void exportWarnsOfAnIncompleteSearch()
+    {
+        for (const bool isComplete : {false, true}) {
+            Sheet sheet;
+            sheet.facts["complete"] = isComplete;
+            const SheetDialog dialog({{"attack", sheet}});
+            QCOMPARE(dialog.findChild<QLabel *>("note")->text().contains("did not finish"), !isComplete);
+        }
+    }
+
     void csvCanHaveAByteOrderMark()
     {
         SheetDialog dialog({{"learners", learnersSheet({}, {})}});
