@@ -90,6 +90,15 @@ private Q_SLOTS:
         QCOMPARE(current(), "01-first-request");
     }
 
+    void theListFollowsTheTheme()
+    {
+        openItem("01-first-request");
+        for (const Scheme scheme : {Scheme::Dark, Scheme::Light}) {
+            applyScheme(scheme);
+            QTRY_COMPARE(list().currentItem()->parent()->foreground(1).color(), colorsOf(schemePalette(scheme)).dim);
+        }
+    }
+
     void aTeacherRacesAFileByKeyboardAndPresentsIt()
     {
         openItem("02-other-payload");
