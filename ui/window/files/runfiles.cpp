@@ -29,14 +29,15 @@ RunFiles::RunFiles(QWidget *window, std::function<QList<Recording>()> shown)
     : QObject(window), m_window(window), m_shown(std::move(shown)), m_actions(window, &RunFiles::tr),
       m_lecture(new LectureFile(window, *this))
 {
-    m_open = m_actions.add(
-        Qt::CTRL | Qt::SHIFT | Qt::Key_O, QT_TR_NOOP("Open runs…"), QT_TR_NOOP("Open saved runs to replay them"), [this] {
-            const QString path = QFileDialog::getOpenFileName(m_window, tr("Open runs"), m_folder,
-                                                              tr("Saved runs and web pages (*.retrylab *.html)") +
-                                                                  QStringLiteral(";;") + tr("All files (*)"));
-            if (!path.isEmpty())
-                openRuns(path);
-        });
+    m_open = m_actions.add(Qt::CTRL | Qt::SHIFT | Qt::Key_O, QT_TR_NOOP("Open lecture or runs…"),
+                           QT_TR_NOOP("Open saved runs to replay them"), [this] {
+                               const QString path = QFileDialog::getOpenFileName(
+                                   m_window, tr("Open lecture or runs"), m_folder,
+                                   tr("Saved runs and web pages (*.retrylab *.html)") + QStringLiteral(";;") +
+                                       tr("All files (*)"));
+                               if (!path.isEmpty())
+                                   openRuns(path);
+                           });
     m_saveLecture = m_actions.add({}, QT_TR_NOOP("Save lecture"), QT_TR_NOOP("Save all runs in the list, with their captions"),
                                   [this] { m_lecture->save(); });
     m_save = m_actions.add({}, QT_TR_NOOP("Save run…"), QT_TR_NOOP("Save the run on this page, including all its events"),
