@@ -4956,32 +4956,40 @@ email</source>
         <translation>지연된 메시지: %1개</translation>
     </message>
     <message>
-        <source>Manual kills: %1</source>
-        <translation>수동 강제 종료: %1회</translation>
+        <source>simulated power cut</source>
+        <translation>전원 차단(시뮬레이션)</translation>
     </message>
     <message>
-        <source>Manual power cuts (simulated): %1</source>
-        <translation>수동 전원 차단(시뮬레이션): %1회</translation>
+        <source>kill</source>
+        <translation>강제 종료</translation>
     </message>
     <message>
-        <source>Manual deletions of all records: %1</source>
-        <translation>완료 기록 전체 수동 삭제: %1회</translation>
+        <source>delete records</source>
+        <translation>완료 기록 삭제</translation>
     </message>
     <message>
-        <source>Clock moved forward: %1</source>
-        <translation>시계를 미래로 이동: %1</translation>
+        <source>clock %1</source>
+        <translation>시계 %1</translation>
     </message>
     <message>
-        <source>Clock moved back: %1</source>
-        <translation>시계를 과거로 이동: %1</translation>
+        <source>retry with another ID</source>
+        <translation>다른 요청 번호로 재시도</translation>
     </message>
     <message>
-        <source>Manual retries: %1</source>
-        <translation>수동 재시도: %1회</translation>
+        <source>retry with another payload</source>
+        <translation>다른 내용으로 재시도</translation>
     </message>
     <message>
-        <source>Manual retries with another ID or payload: %1</source>
-        <translation>요청 번호나 내용을 바꾼 수동 재시도: %1회</translation>
+        <source>retry</source>
+        <translation>재시도</translation>
+    </message>
+    <message>
+        <source>Manually, during the run: %1</source>
+        <translation>실행 중 수동 조작: %1</translation>
+    </message>
+    <message>
+        <source>Manually, after the run: %1</source>
+        <translation>실행이 끝난 뒤 수동 조작: %1</translation>
     </message>
 </context>
 <context>
@@ -8380,6 +8388,10 @@ email</source>
     <message>
         <source>it exceeds the limit of %L1 requests</source>
         <translation>요청 수 한도인 %L1건을 초과합니다</translation>
+    </message>
+    <message>
+        <source>records deleted, %1</source>
+        <translation>완료 기록 삭제, %1</translation>
     </message>
 </context>
 <context>
@@ -14420,10 +14432,6 @@ the retry</source>
         <translation>재시도 전의 작업 · 완료 기록</translation>
     </message>
     <message>
-        <source>jobs · records after the retry</source>
-        <translation>재시도 후의 작업 · 완료 기록</translation>
-    </message>
-    <message>
         <source>no crash</source>
         <translation>장애 없음</translation>
     </message>
@@ -14456,6 +14464,16 @@ restart</source>
     <message>
         <source>The state after a crash at each point, and after the retry. Press Enter to view the run for the selected row.</source>
         <translation>각 지점에서 비정상 종료한 직후와 재시도한 뒤의 상태입니다. Enter를 누르면 선택한 행의 실행을 볼 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>at the
+end</source>
+        <translation>최종
+상태</translation>
+    </message>
+    <message>
+        <source>jobs · records after the retry, if there is one</source>
+        <translation>마지막의 작업 · 완료 기록(재시도가 있었다면 그 뒤)</translation>
     </message>
 </context>
 <context>

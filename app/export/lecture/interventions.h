@@ -6,7 +6,7 @@ namespace retrylab {
 
 struct Recording;
 
-/// The faults and manual actions of a run that its settings do not mention, such as "Manual retries: 3". A class needs them to
+/// The faults and manual actions of a run that its settings do not mention, such as "Lost replies: 1". A class needs them to
 /// predict the result.
 QStringList interventionsIn(const Recording &run);
 

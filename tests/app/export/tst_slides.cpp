@@ -107,9 +107,10 @@ private Q_SLOTS:
             run.askAgain({experiment.request.scope, experiment.request.rid, payload});
             LabTest::settle(run);
         }
-        QCOMPARE(stepSettings(step()).last(4),
-                 (QStringList{"Lost replies: 1", "Manual deletions of all records: 1", "Manual retries: 2",
-                              "Manual retries with another ID or payload: 1"}));
+        QCOMPARE(
+            stepSettings(step()).last(2),
+            (QStringList{"Lost replies: 1", "Manually, after the run: delete records → retry ×2 → retry with another payload"}));
+        QVERIFY(labelOf(step().recording).contains("records deleted"));
     }
 
     void theSettingsThatDecideAreNamed()
