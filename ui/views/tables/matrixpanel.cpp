@@ -381,13 +381,13 @@ void MatrixPanel::retranslate()
     m_tabs->setTabToolTip(1, tr("A crash before COMMIT, after COMMIT, and after committing only the effect"));
     const bool cutsPower = !m_cases.isEmpty() && m_cases.constFirst().experiment.fault.cutsPower();
     QStringList titles{cutsPower ? tr("power cut") : tr("killed"), cutsPower ? tr("after the\nrestart") : tr("just after\nthe kill"),
-                       tr("after\nthe retry")};
+                       cutsPower ? tr("at the\nend") : tr("after\nthe retry")};
     if (m_wide)
         titles.replaceInStrings(QStringLiteral("\n"), QStringLiteral(" "));
     m_table->setHorizontalHeaderLabels(titles);
     m_table->horizontalHeaderItem(0)->setToolTip(cutsPower ? tr("Where the power is cut") : tr("Where the worker is killed"));
     m_table->horizontalHeaderItem(1)->setToolTip(tr("jobs · records before the retry"));
-    m_table->horizontalHeaderItem(2)->setToolTip(tr("jobs · records after the retry"));
+    m_table->horizontalHeaderItem(2)->setToolTip(tr("jobs · records after the retry, if there is one"));
     drawMarkers();
     m_table->setAccessibleName(tr("Outcomes: jobs and records at each kill point"));
     m_table->setProperty("copyNote", m_table->accessibleName());

@@ -505,6 +505,7 @@ private Q_SLOTS:
         openWith(powerCut(Journal::Wal, Synchronous::Normal));
         find<MatrixPanel>()->make();
         QCOMPARE(find<QTableWidget>("matrix")->horizontalHeaderItem(0)->text(), "power cut");
+        QVERIFY(!find<QTableWidget>("matrix")->horizontalHeaderItem(2)->text().contains("retry")); // Not every row has one.
         showGrid();
         QString csv;
         QTextStream out(&csv);
