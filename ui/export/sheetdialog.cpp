@@ -62,8 +62,13 @@ QString SheetDialog::text() const
 {
     QString text;
     QTextStream out(&text);
-    const Sheet &sheet = m_sheets[m_which->currentIndex()].second;
+    Sheet sheet = m_sheets[m_which->currentIndex()].second;
     const Format format = kKinds[std::size_t(m_format->currentIndex())].format;
+    if (format == Format::Csv && sheet.rows.isEmpty() && !isComplete(sheet)) { // A header alone would read as a pass.
+        QVariantList &row = sheet.rows.emplace_back();
+        for (const Sheet::Column &column : std::as_const(sheet.columns))
+            row << (column.key == u"complete" ? QVariant(false) : QVariant());
+    }
     print(format == Format::Csv ? forSpreadsheet(sheet) : sheet, format, out);
     return text;
 }

@@ -195,8 +195,10 @@ private Q_SLOTS:
         for (const bool isComplete : {false, true}) {
             Sheet sheet;
             sheet.facts["complete"] = isComplete;
+            appendFactColumn(sheet, "complete");
             const SheetDialog dialog({{"attack", sheet}});
             QCOMPARE(dialog.findChild<QLabel *>("note")->text().contains("did not finish"), !isComplete);
+            QCOMPARE(dialog.findChild<QWidget *>("preview")->property("plainText").toString().contains("false"), !isComplete);
         }
     }
 
