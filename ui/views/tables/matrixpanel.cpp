@@ -235,7 +235,8 @@ void MatrixPanel::tellPredictions()
         known += m_outcomes.value(row).verdict.has_value();
         right += m_outcomes.value(row).verdict.has_value() && !isWrong(row);
     }
-    m_predictions->setText(!m_hides ? tr("Counts: jobs · records")
+    const bool cutsPower = !m_cases.isEmpty() && m_cases.constFirst().experiment.fault.cutsPower();
+    m_predictions->setText(!m_hides ? (cutsPower ? tr("Worst simulated case: jobs · records") : tr("Counts: jobs · records"))
                            : known == 0 ? tr("Click a “?” to predict.") : tr("Correct predictions: %1 of %2").arg(right).arg(known));
 }
 
