@@ -4070,7 +4070,7 @@ email</source>
     </message>
     <message>
         <source>The server crashed and its reply was lost.</source>
-        <translation>서버가 강제 종료되어 응답이 유실됐습니다.</translation>
+        <translation>서버가 강제 종료됐고 응답은 유실됐습니다.</translation>
     </message>
     <message>
         <source>The server replied, then crashed before finishing.</source>
@@ -4990,6 +4990,14 @@ email</source>
     <message>
         <source>Manually, after the run: %1</source>
         <translation>실행이 끝난 뒤 수동 조작: %1</translation>
+    </message>
+    <message>
+        <source>This is not the end of the recording.</source>
+        <translation>아직 실행 기록의 끝이 아닙니다.</translation>
+    </message>
+    <message>
+        <source>So far: %1</source>
+        <translation>지금까지: %1</translation>
     </message>
 </context>
 <context>
@@ -14474,6 +14482,10 @@ end</source>
     <message>
         <source>jobs · records after the retry, if there is one</source>
         <translation>마지막의 작업 · 완료 기록(재시도가 있었다면 그 뒤)</translation>
+    </message>
+    <message>
+        <source>Worst simulated case: jobs · records</source>
+        <translation>시뮬레이션의 최악 결과: 작업 · 완료 기록</translation>
     </message>
 </context>
 <context>

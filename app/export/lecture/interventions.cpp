@@ -1,6 +1,7 @@
 #include "export/lecture/interventions.h"
 
 #include "model/history/event.h"
+#include "narration/headline.h"
 #include "support/i18n/duration.h"
 
 #include <QCoreApplication>
@@ -125,6 +126,12 @@ QStringList interventionsIn(const Recording &run)
     if (!after.isEmpty())
         lines << InterventionText::tr("Manually, after the run: %1").arg(actionSequenceText(after));
     return lines;
+}
+
+Headline interimHeadline(const Headline &verdict)
+{
+    return {Headline::Kind::Ask, InterventionText::tr("This is not the end of the recording."),
+            InterventionText::tr("So far: %1").arg(verdict.text)};
 }
 
 } // namespace retrylab

@@ -1,5 +1,6 @@
 #include "export/webpage/pagedata.h"
 
+#include "export/lecture/interventions.h"
 #include "export/lecture/settingstext.h"
 #include "export/lecture/slide.h"
 #include "export/webpage/jsonpool.h"
@@ -202,6 +203,8 @@ QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
         Why why = explain(now, run.events);
         if (headline.kind == Headline::Kind::Ask && !isSweep)
             headline.text = WebPageText::tr("What will happen?");
+        if (headline.kind == Headline::Kind::Verdict && count < run.events.size())
+            headline = interimHeadline(headline);
         if (!last) { // The app's texts for this moment ask the user to start a run.
             headline.detail = WebPageText::tr("Press ▶ to start.");
             why = {WebPageText::tr("A recording of a real run"),

@@ -673,6 +673,36 @@ private Q_SLOTS:
         answer("Discard");
         QTRY_COMPARE(find<RunList>()->count(), chapterScenarios().size());
     }
+
+    void aPredictionIsJudgedAfterTheManualActions()
+    {
+        openWindow({1280, 720});
+        fullSpeed();
+        m_window->view().setAsks(false);
+        m_window->view().setExperiment(LabTest::experiment(u"one-commit", "after-reply"));
+        press("run");
+        settle();
+        trigger("deleteRecords");
+        QTRY_COMPARE(now().counts().records, 0);
+        press("retry");
+        QTRY_VERIFY(now().counts().jobs == 2 && now().hasEnded());
+        trigger("addToLecture");
+        m_window->view().setAsks(true);
+        m_window->setPresenting(true);
+        find<RunList>()->start(0);
+        QTRY_VERIFY(isAsking());
+        click<QPushButton>("predict2");
+        bool hasShownInterim = false;
+        for (int presses = 0; presses < 30 && m_window->view().playback().hasUnrevealed(); ++presses) {
+            QVERIFY2(!headlineDetail().contains("predicted") && !headline().contains("done once"), qPrintable(headline()));
+            if (headlineDetail().startsWith("So far") && !std::exchange(hasShownInterim, true))
+                savePicture("interim");
+            key(Qt::Key_PageDown);
+        }
+        QVERIFY(hasShownInterim);
+        QVERIFY2(headlineDetail().contains("You predicted 2"), qPrintable(headlineDetail()));
+        savePicture("judged");
+    }
 };
 
 RETRYLAB_TEST(TestPresenting)

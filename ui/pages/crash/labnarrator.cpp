@@ -1,5 +1,6 @@
 #include "pages/crash/labnarrator.h"
 
+#include "export/lecture/interventions.h"
 #include "pages/crash/caserunner.h"
 #include "pages/crash/durabilitycontroller.h"
 #include "pages/crash/racesearch.h"
@@ -87,6 +88,8 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
     Headline headline = headlineAt(m_playback.timeline(), m_playback.position(), moment);
     m_race.addCoverage(headline, moment);
     const Kind kind = headline.kind;
+    if (kind == Kind::Verdict && m_playback.source() == PlaybackModel::Source::Saved && m_playback.hasUnrevealed())
+        return interimHeadline(headline);
     if (kind == Kind::Verdict && m_predictions.awaitsTablePrediction(moment))
         return {Kind::Ask, tr("What will happen?"), tr("Click the “?” next to this kill point to make a prediction.")};
     const bool hasPendingSettings = m_tracker.differFromShownRun();

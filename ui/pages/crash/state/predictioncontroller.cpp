@@ -88,6 +88,8 @@ const Prediction *PredictionController::predictionFor(const Moment &moment) cons
     if (!m_answer || m_answer->run != moment.fold())
         return nullptr;
     const Prediction &prediction = m_answer->prediction;
+    if (!m_playback.isLive() && prediction.question.isBeforeRun) // A slide asks about the whole recording.
+        return &prediction;
     const Timeline &timeline = m_playback.timeline();
     for (qsizetype i = m_answer->position; i < timeline.events().size(); ++i) {
         if (timeline.events()[i].kind == EventKind::RunEnded)
