@@ -674,8 +674,15 @@ private Q_SLOTS:
         QTRY_COMPARE(find<RunList>()->count(), chapterScenarios().size());
     }
 
+    void aPredictionIsJudgedAfterTheManualActions_data()
+    {
+        QTest::addColumn<bool>("retries");
+        QTest::newRow("ends with a deletion") << false;
+        QTest::newRow("ends with a retry") << true;
+    }
     void aPredictionIsJudgedAfterTheManualActions()
     {
+        QFETCH(const bool, retries);
         openWindow({1280, 720});
         fullSpeed();
         m_window->view().setAsks(false);
@@ -684,8 +691,10 @@ private Q_SLOTS:
         settle();
         trigger("deleteRecords");
         QTRY_COMPARE(now().counts().records, 0);
-        press("retry");
-        QTRY_VERIFY(now().counts().jobs == 2 && now().hasEnded());
+        if (retries) {
+            press("retry");
+            QTRY_VERIFY(now().counts().jobs == 2 && now().hasEnded());
+        }
         trigger("addToLecture");
         m_window->view().setAsks(true);
         m_window->setPresenting(true);
@@ -700,7 +709,7 @@ private Q_SLOTS:
             key(Qt::Key_PageDown);
         }
         QVERIFY(hasShownInterim);
-        QVERIFY2(headlineDetail().contains("You predicted 2"), qPrintable(headlineDetail()));
+        QVERIFY2(headlineDetail().contains(retries ? "Correct!" : "the result is 1"), qPrintable(headlineDetail()));
         savePicture("judged");
     }
 };

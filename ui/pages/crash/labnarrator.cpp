@@ -14,6 +14,19 @@
 
 namespace retrylab {
 
+namespace {
+
+/// A saved run can end with a deletion of the records, whose headline is no verdict.
+bool showsFinalResult(const PlaybackModel &playback, const Headline &headline)
+{
+    const bool isEndOfSavedRun = playback.source() == PlaybackModel::Source::Saved && !playback.hasUnrevealed() &&
+                                 playback.timeline().latest().hasEnded();
+    return playback.isAtEnd() &&
+           (headline.kind == Headline::Kind::Verdict || (isEndOfSavedRun && headline.kind == Headline::Kind::RecordsGone));
+}
+
+} // namespace
+
 LabNarrator::LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
                          PlaybackModel &playback, const PredictionController &predictions, CaseRunner &cases,
                          const DurabilityController &durability, const RaceSearch &race, HeadlineBar &headline,
@@ -118,7 +131,8 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
                                                     : tr("Paused. Click Step to advance one step, or Resume to continue.");
     else if (kind == Kind::Ask && m_playback.source() == PlaybackModel::Source::Saved)
         headline.detail = m_playback.isPresenting() ? tr("Press Page Down to continue.") : QString();
-    else if (const Prediction *prediction = kind == Kind::Verdict ? m_predictions.predictionFor(moment) : nullptr)
+    else if (const Prediction *prediction = showsFinalResult(m_playback, headline) ? m_predictions.predictionFor(moment)
+                                                                                   : nullptr)
         headline.detail.prepend(prediction->beside(moment));
     return headline;
 }
@@ -128,7 +142,7 @@ void LabNarrator::showHeadline(const Moment &moment)
     if (const auto question = m_predictions.visibleQuestion())
         return m_headline.ask(*question);
     const Headline headline = headlineFor(moment);
-    const bool isFinal = m_playback.isAtEnd() && headline.kind == Headline::Kind::Verdict;
+    const bool isFinal = showsFinalResult(m_playback, headline);
     const Prediction *prediction = isFinal ? m_predictions.predictionFor(moment) : nullptr;
     const bool isCase = m_playback.source() == PlaybackModel::Source::Case && m_playback.subject() == PageSubject::Recording;
     m_headline.setSpokenContext(isCase && headline.kind != Headline::Kind::KillPointResults
