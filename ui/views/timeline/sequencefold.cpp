@@ -78,7 +78,7 @@ QList<Importance> importancesOf(const QList<FoldItem> &items)
         const ShapeSource &own = items[i].source, &harm = items[firstHarm].source;
         const bool isShownAttempt = own.tryNo == harm.tryNo || own.tryNo == items.value(lastReply).source.tryNo;
         if (isRequestArrow(items[i]) && harm.tryNo > 2 && isShownAttempt && own.client == harm.client)
-            importances[i] = std::min(importances[i], Importance::Harm);
+            importances[i] = std::min(importances[i], own.tryNo == harm.tryNo ? Importance::Harm : Importance::Evidence);
     }
     const QList<int> decisive = firstHarm >= 0                        ? QList{firstHarm}
                                 : lastCheck >= 0 || repeatedCall >= 0 ? QList{lastCheck, repeatedCall}
