@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cli/options.h"
-#include "model/history/event.h"
+#include "model/events/event.h"
 
 namespace retrylab {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "model/history/cause.h"
+#include "model/events/cause.h"
 
 namespace retrylab {
 

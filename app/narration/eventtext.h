@@ -1,6 +1,6 @@
 #pragma once
 
-#include "model/history/event.h"
+#include "model/events/event.h"
 
 // Descriptions of single events, in the current language.
 namespace retrylab {

@@ -1,7 +1,7 @@
 #pragma once
 
 // The texts about the outcomes of a simulated power cut, in the current language.
-#include "model/history/event.h"
+#include "model/events/event.h"
 
 namespace retrylab {
 

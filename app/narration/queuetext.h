@@ -1,6 +1,6 @@
 #pragma once
 
-#include "model/history/event.h"
+#include "model/events/event.h"
 #include "narration/claim.h"
 
 // Explanations and event descriptions for the queue designs: the client is a queue, a worker is a consumer, a request is a

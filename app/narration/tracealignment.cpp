@@ -1,6 +1,6 @@
 #include "narration/tracealignment.h"
 
-#include "model/history/eventkinds.h"
+#include "model/events/eventkinds.h"
 #include "model/history/masked.h"
 #include "narration/eventtext.h"
 #include "support/i18n/contexts.h"

@@ -45,7 +45,7 @@ class TestStructure : public QObject
         {"app/course", {{"progress", "puzzles"}, {"lessons"}}},
         {"app/export", {{"webpage"}, {"lecture"}, {"codegen", "runfile", "sheet"}}},
         {"app/simulation", {{"lab"}, {"search"}, {"engine"}, {"worker"}}},
-        {"app/model", {{"history"}, {"experiment"}, {"design"}}},
+        {"app/model", {{"history"}, {"state"}, {"events"}, {"experiment"}, {"design"}}},
         {"app/storage", {{"durability", "services"}, {"labfile"}}},
         {"app/support", {{"files"}, {"platform"}, {"base", "i18n"}}}};
     /// Includes that the layers would allow: from a folder, into a folder.

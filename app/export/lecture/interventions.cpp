@@ -1,6 +1,6 @@
 #include "export/lecture/interventions.h"
 
-#include "model/history/event.h"
+#include "model/events/event.h"
 #include "narration/headline.h"
 #include "support/i18n/duration.h"
 

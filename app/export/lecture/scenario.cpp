@@ -1,9 +1,9 @@
 #include "export/lecture/scenario.h"
 
-#include "export/runfile/jsonserializer.h"
 #include "model/experiment/experimentfields.h"
 #include "model/experiment/savedexperiment.h"
 #include "model/history/trafficscore.h"
+#include "support/files/jsonserializer.h"
 #include "support/i18n/language.h"
 
 #include <QFile>

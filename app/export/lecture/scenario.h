@@ -1,7 +1,7 @@
 #pragma once
 
 #include "export/runfile/slideoptions.h"
-#include "model/history/event.h"
+#include "model/events/event.h"
 
 #include <QJsonObject>
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "export/runfile/jsonserializer.h"
-#include "export/runfile/storednames.h"
-#include "model/history/event.h"
+#include "model/events/event.h"
+#include "model/events/storednames.h"
+#include "support/files/jsonserializer.h"
 
 // The JSON fields of events in run files. A released key never changes.
 namespace retrylab {

@@ -1,6 +1,6 @@
 #include "export/runfile/validation.h"
 
-#include "model/history/eventkinds.h"
+#include "model/events/eventkinds.h"
 #include "model/history/trafficscore.h"
 
 #include <QCoreApplication>

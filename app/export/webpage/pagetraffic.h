@@ -1,7 +1,7 @@
 #pragma once
 
 #include "export/webpage/jsonpool.h"
-#include "model/history/event.h"
+#include "model/events/event.h"
 
 #include <QJsonObject>
 

@@ -1,11 +1,11 @@
 #pragma once
 
 #include "model/design/verdict.h"
+#include "model/events/event.h"
 #include "model/history/assessment.h"
 #include "model/history/cutresults.h"
-#include "model/history/event.h"
-#include "model/history/lostrows.h"
-#include "model/history/workerstatus.h"
+#include "model/state/lostrows.h"
+#include "model/state/workerstatus.h"
 #include "storage/durability/syncstate.h"
 
 #include <QHash>

@@ -1,6 +1,6 @@
 // What a moment makes of the rows that were seen to come and go.
-#include "model/history/eraserun.h"
 #include "model/history/moment.h"
+#include "model/state/eraserun.h"
 
 #include <algorithm>
 #include <utility>

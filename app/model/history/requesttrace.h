@@ -1,7 +1,7 @@
 #pragma once
 
 #include "model/design/step.h"
-#include "model/history/cause.h"
+#include "model/events/cause.h"
 
 #include <algorithm>
 #include <optional>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "model/history/requestledger.h"
 #include "model/history/requesttrace.h"
+#include "model/state/requestledger.h"
 
 namespace retrylab {
 

@@ -1,7 +1,7 @@
 #pragma once
 
 // Facts about a run that limit what its verdict may claim. Shared by the headline and the explanation.
-#include "model/history/event.h"
+#include "model/events/event.h"
 
 namespace retrylab {
 

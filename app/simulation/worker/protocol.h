@@ -2,7 +2,7 @@
 
 #include "model/design/design.h"
 #include "model/design/request.h"
-#include "model/history/stepreport.h"
+#include "model/events/stepreport.h"
 #include "storage/labfile/fileop.h"
 #include "storage/labfile/settings.h"
 

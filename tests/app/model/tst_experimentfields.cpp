@@ -1,6 +1,6 @@
 // The table of experiment fields, and the table of event kinds.
+#include "model/events/eventkinds.h"
 #include "model/experiment/experimentfields.h"
-#include "model/history/eventkinds.h"
 #include "support/labtest.h"
 
 using namespace retrylab;

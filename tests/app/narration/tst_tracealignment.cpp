@@ -1,5 +1,5 @@
 // Two runs side by side: where they part, and what stands beside what.
-#include "model/history/eventkinds.h"
+#include "model/events/eventkinds.h"
 #include "narration/tracealignment.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"

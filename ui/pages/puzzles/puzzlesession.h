@@ -1,7 +1,7 @@
 #pragma once
 
 #include "course/puzzles/puzzle.h"
-#include "model/history/event.h"
+#include "model/events/event.h"
 #include "session/backgroundtask.h"
 
 #include <functional>

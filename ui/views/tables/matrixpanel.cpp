@@ -1,6 +1,6 @@
 #include "views/tables/matrixpanel.h"
 
-#include "model/history/requestledger.h"
+#include "model/state/requestledger.h"
 #include "widgets/theme.h"
 #include "widgets/verdictpainting.h"
 

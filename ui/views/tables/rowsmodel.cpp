@@ -1,7 +1,7 @@
 #include "views/tables/rowsmodel.h"
 
-#include "model/history/eraserun.h"
 #include "model/history/requeststate.h"
+#include "model/state/eraserun.h"
 
 #include <QFont>
 

@@ -1,6 +1,6 @@
 #include "views/timeline/comparison.h"
 
-#include "model/history/eventkinds.h"
+#include "model/events/eventkinds.h"
 #include "views/timeline/sequencefit.h"
 #include "views/timeline/timelinescene.h"
 

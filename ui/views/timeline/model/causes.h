@@ -1,7 +1,7 @@
 #pragma once
 
-#include "model/history/cause.h"
-#include "model/history/event.h"
+#include "model/events/cause.h"
+#include "model/events/event.h"
 #include "views/timeline/model/mark.h"
 
 // Highlights the marks of the events to which a cause points. `event` is the one that revealed the harm.

@@ -1,6 +1,6 @@
 #include "views/timeline/model/timelinemodel.h"
 
-#include "model/history/eventkinds.h"
+#include "model/events/eventkinds.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "model/history/event.h"
+#include "model/events/event.h"
 
 #include <QHash>
 

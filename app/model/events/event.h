@@ -1,13 +1,13 @@
 #pragma once
 
 #include "model/design/request.h"
+#include "model/events/outcome.h"
+#include "model/events/stepreport.h"
 #include "model/experiment/experiment.h"
-#include "model/history/boxed.h"
-#include "model/history/outcome.h"
-#include "model/history/stepreport.h"
 #include "storage/labfile/diskfiles.h"
 #include "storage/labfile/observer.h"
 #include "storage/services/outsidefile.h"
+#include "support/base/boxed.h"
 #include "support/base/error.h"
 
 #include <QList>
@@ -17,7 +17,7 @@
 
 namespace retrylab {
 
-/// Each kind has a row in model/history/eventkinds.h. Failed stays last.
+/// Each kind has a row in model/events/eventkinds.h. Failed stays last.
 enum class EventKind {
     RunStarted,     ///< changes: the rows that were there; ops: what opening did to the files. Or error: it failed.
     RequestSent,    ///< client, tryNo, request; wish, if its client has asked for the same by another key before; ms: so

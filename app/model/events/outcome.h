@@ -2,7 +2,7 @@
 
 #include "model/design/request.h"
 #include "model/design/verdict.h"
-#include "model/history/cause.h"
+#include "model/events/cause.h"
 #include "storage/labfile/rows.h"
 
 namespace retrylab {

@@ -1,4 +1,4 @@
-#include "model/history/eventkinds.h"
+#include "model/events/eventkinds.h"
 
 #include <algorithm>
 #include <iterator>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "model/design/verdict.h"
-#include "model/history/event.h"
+#include "model/events/event.h"
 
 #include <QHash>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "model/history/event.h"
+#include "model/events/event.h"
 
 // The properties of each kind of event. The table in eventkinds.cpp drives run files, their validation and the diagrams.
 namespace retrylab {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "model/history/boxed.h"
+#include "support/base/boxed.h"
 #include "support/base/enumnames.h"
 
 #include <QJsonArray>

@@ -1,4 +1,4 @@
-#include "model/history/requestledger.h"
+#include "model/state/requestledger.h"
 
 namespace retrylab {
 

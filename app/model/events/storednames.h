@@ -1,6 +1,6 @@
 #pragma once
 
-#include "model/history/eventkinds.h"
+#include "model/events/eventkinds.h"
 #include "support/base/enumnames.h"
 
 // The names of the enumerators that occur in stored events.

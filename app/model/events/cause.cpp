@@ -1,4 +1,4 @@
-#include "model/history/cause.h"
+#include "model/events/cause.h"
 
 #include <algorithm>
 #include <functional>

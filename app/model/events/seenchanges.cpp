@@ -1,4 +1,4 @@
-#include "model/history/event.h"
+#include "model/events/event.h"
 
 #include <QSet>
 
