@@ -6,7 +6,7 @@ retrylab_source_group(retrylab-core support storage/labfile storage/services sim
 retrylab_source_group(retrylab-core model narration storage/durability)
 retrylab_source_group(retrylab-core simulation/engine simulation/search simulation/lab)
 retrylab_moc(retrylab-core simulation/engine)
-retrylab_hot_sources(model/history/momentrows.cpp)
+retrylab_hot_sources(model/state/labtables.cpp)
 target_precompile_headers(retrylab-core PRIVATE ${RETRYLAB_COMMON_HEADERS})
 target_compile_options(retrylab-core PRIVATE ${RETRYLAB_CORE_FLAGS} -ffunction-sections -fdata-sections)
 target_include_directories(retrylab-core PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})

@@ -184,7 +184,7 @@ QString labelOf(const Moment &moment)
     if (!moment.hasEnded())
         return killedText(moment);
     QString end = verdictLabel(judgementOf(moment));
-    if (moment.totals().deletedRecords > 0) // Otherwise the kill would seem to be the cause.
+    if (moment.deletedRecords() > 0) // Otherwise the kill would seem to be the cause.
         end = RunFileText::tr("records deleted, %1").arg(end);
     return moment.kill() ? RunFileText::tr("%1, %2").arg(killedText(moment), end)
                          : RunFileText::tr("%1: %2").arg(killedText(moment), end);

@@ -32,8 +32,8 @@ TrafficSummary summarizeTraffic(const Moment &moment, const QList<Event> &events
     const QList<RequestCell> cells = requestCells(moment);
     TrafficScore score{.kills = totals.kills,
                        .retries = totals.retries,
-                       .deletedRecords = totals.deletedRecords,
-                       .fsyncs = totals.fsyncs,
+                       .deletedRecords = moment.deletedRecords(),
+                       .fsyncs = moment.fsyncs(),
                        .hasLostPower = moment.hasLostPower(),
                        .hasEnded = moment.hasEnded()};
     score.countCells(cells);

@@ -30,26 +30,18 @@ public:
             m_eventsLeft = rollbackEvents;
         }
     }
-    void onRetry(int client)
+    /// Forgets the rows that this event makes irrelevant.
+    void apply(const Event &event, const Experiment &experiment)
     {
-        m_rows.removeIf([client](const LostRow &lost) { return lost.origin.client == client; });
+        const bool isSent = event.kind == EventKind::RequestSent;
+        if (experiment.isTraffic()) {
+            if (isSent)
+                onNextAttempt(event.client, event.wish.value_or(*event.request).rid);
+            expireRolledBack(event.kind == EventKind::RunEnded);
+        } else if (isSent && event.tryNo > 1) {
+            m_rows.removeIf([&event](const LostRow &lost) { return lost.origin.client == event.client; });
+        }
     }
-    /// In traffic. The rows that a power cut took from the client's earlier requests stay lost.
-    void onNextAttempt(int client, const QString &rid)
-    {
-        m_rows.removeIf(
-            [&](const LostRow &lost) { return lost.origin.client == client && (!lost.wasCommitted || lost.origin.rid == rid); });
-    }
-    /// Call after each event of traffic. Only the latest rollback is kept, and only briefly.
-    void expireRolledBack(bool hasEnded)
-    {
-        if (m_eventsLeft == 0)
-            return;
-        m_eventsLeft = hasEnded ? 0 : m_eventsLeft - 1;
-        m_rows.removeIf(
-            [this](const LostRow &lost) { return !lost.wasCommitted && (m_eventsLeft == 0 || lost.origin != m_lastRollback); });
-    }
-
     /// Forgets the rows that are in the file after all, or whose IDs have been reused by the same attempt.
     void onRowsAdded(const SeenChanges &changes)
     {
@@ -61,6 +53,22 @@ public:
     }
 
 private:
+    /// In traffic. The rows that a power cut took from the client's earlier requests stay lost.
+    void onNextAttempt(int client, const QString &rid)
+    {
+        m_rows.removeIf(
+            [&](const LostRow &lost) { return lost.origin.client == client && (!lost.wasCommitted || lost.origin.rid == rid); });
+    }
+    /// In traffic, only the latest rollback is kept, and only briefly.
+    void expireRolledBack(bool hasEnded)
+    {
+        if (m_eventsLeft == 0)
+            return;
+        m_eventsLeft = hasEnded ? 0 : m_eventsLeft - 1;
+        m_rows.removeIf(
+            [this](const LostRow &lost) { return !lost.wasCommitted && (m_eventsLeft == 0 || lost.origin != m_lastRollback); });
+    }
+
     template<typename Row>
     void forget(const QList<Row> &added, const QList<Origin> &origins)
     {

@@ -39,10 +39,41 @@ RequestLedger::RequestLedger(const Experiment &experiment)
     m_requirements.items = m_items;
 }
 
-void RequestLedger::addAlias(const RequestKey &key, const RequestKey &original)
+void RequestLedger::apply(const Event &event, int time, const WorkerStatus &worker)
 {
-    if (!m_tallies.contains(originalKey(key)))
-        m_aliases.insert(key, originalKey(original));
+    if (event.kind == EventKind::RequestSent) {
+        const RequestKey key{event.request->scope, event.request->rid};
+        if (event.wish && !m_tallies.contains(originalKey(key))) // Otherwise the key belongs to another request.
+            m_aliases.insert(key, originalKey({event.wish->scope, event.wish->rid}));
+        update(key, [time](Tally &own) { own.sentAt = own.isSent() ? own.sentAt : time; });
+    } else if (event.kind == EventKind::Replied && !event.lost) {
+        update({event.request->scope, event.request->rid}, [time, &reply = *event.reply](Tally &own) {
+            own.sentAt = own.isSent() || !reply.acknowledges() ? own.sentAt : time;
+            own.acknowledged |= reply.acknowledges();
+            own.toldToWait |= reply.kind == ReplyKind::InProgress;
+            own.expired |= reply.kind == ReplyKind::Expired;
+        });
+    } else if (event.kind == EventKind::StepDone && !worker.relay && event.facts->called &&
+               !event.facts->called->error.isEmpty()) {
+        update({worker.request.scope, worker.request.rid}, [](Tally &own) { own.callFailed = true; });
+    }
+}
+
+bool RequestLedger::flag(const RequestKey &key, bool Tally::*which)
+{
+    if (!tally(key).isSent())
+        return false;
+    update(key, [which](Tally &own) { own.*which = true; });
+    return true;
+}
+
+void RequestLedger::replaceValue(const RequestKey &replaced, const RequestKey &by)
+{
+    if (originalKey(replaced) == originalKey(by))
+        return;
+    const int sentAt = tally(by).sentAt;
+    update(replaced,
+           [sentAt](Tally &own) { own.value = sentAt > own.sentAt ? Tally::Value::Superseded : Tally::Value::Overwritten; });
 }
 
 const RequestLedger::Tally &RequestLedger::tally(const RequestKey &key) const

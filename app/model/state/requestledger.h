@@ -1,7 +1,7 @@
 #pragma once
 
 #include "model/design/verdict.h"
-#include "model/events/event.h"
+#include "model/state/workerstatus.h"
 
 #include <QHash>
 
@@ -70,15 +70,18 @@ public:
 
     explicit RequestLedger(const Experiment &experiment);
 
+    /// Enters requests, replies and failed calls. `time` is the event count, and `worker` the event's worker.
+    void apply(const Event &event, int time, const WorkerStatus &worker);
+
     /// The key with which the request was first sent.
     RequestKey originalKey(const RequestKey &key) const { return m_aliases.value(key, key); }
-    /// Does nothing if the key already belongs to another request.
-    void addAlias(const RequestKey &key, const RequestKey &original);
     QList<RequestKey> keys() const { return m_tallies.keys(); }
     /// The reference is valid until the next update().
     const Tally &tally(const RequestKey &key) const;
     /// Leaves `intact` and `abandoned` at their defaults, because they do not follow from the counts.
     Evidence evidence(const Tally &tally) const;
+    /// The fields of the evidence that depend only on the designs.
+    const Evidence &requirements() const { return m_requirements; }
     /// Whether a retry can complete a record that another attempt left in progress.
     bool canResume() const { return m_requirements.leased; }
     int itemsPerRequest() const { return m_items; }
@@ -94,12 +97,23 @@ public:
         else if (own == Tally())
             m_tallies.remove(key);
     }
+    /// Adds to a count of the request that a row belongs to, if that is known.
+    template<typename Count>
+    void add(const Origin &origin, Count Tally::*count, int by)
+    {
+        if (origin.hasKey())
+            update({origin.scope, origin.rid}, [count, by](Tally &own) { own.*count += by; });
+    }
+    /// Sets a flag if the request belongs to this run, and returns whether it does.
+    bool flag(const RequestKey &key, bool Tally::*which);
+    /// One request has replaced the value that another had set.
+    void replaceValue(const RequestKey &replaced, const RequestKey &by);
     /// The requests of this run that were updated since the last call. A key may appear more than once.
     QList<RequestKey> takeChanged() { return std::exchange(m_changed, {}); }
 
 private:
-    Evidence m_requirements; ///< The fields that depend only on the designs.
-    bool m_jobsAreRecords;   ///< A retry finds the job by its key.
+    Evidence m_requirements;
+    bool m_jobsAreRecords; ///< A retry finds the job by its key.
     int m_items;
     QHash<RequestKey, Tally> m_tallies;
     QHash<RequestKey, RequestKey> m_aliases;

@@ -2,6 +2,8 @@
 
 #include "model/events/event.h"
 
+#include <algorithm>
+
 namespace retrylab {
 
 /// The state of a worker or relay, as the events of its run show it. After an attempt or a crash, it still describes that
@@ -33,6 +35,21 @@ struct WorkerStatus
     QStringList remembered = {};        ///< The request IDs in its memory.
 
     bool isWorking() const { return phase == Phase::AtStep || phase == Phase::Blocked; }
+    /// The steps of its current attempt.
+    const QList<Step> &steps(const Experiment &experiment) const
+    {
+        return relay ? experiment.design.relay : experiment.designOfTry(tryNo).steps;
+    }
+    /// Whether this attempt has completed a step for which matches(step) is true.
+    bool hasDone(const Experiment &experiment, const auto &matches) const
+    {
+        const QList<Step> &all = steps(experiment);
+        for (qsizetype i = 0; i < std::min(all.size(), done.size()); ++i) {
+            if (done[i] && matches(all[i]))
+                return true;
+        }
+        return false;
+    }
     bool operator==(const WorkerStatus &) const = default;
 };
 

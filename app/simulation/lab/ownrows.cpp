@@ -56,7 +56,7 @@ OwnRows::OwnRows() : m_known(QSettings().value(kSetting).toStringList()) {}
 bool OwnRows::learn(const QString &file, const Moment &now)
 {
     // What was there at the start is of earlier runs or of others; what came since has its worker, or is of others.
-    const auto isOthers = [](const auto &entry) { return entry.seenAt > 1 && entry.origin.worker < 0; };
+    const auto isOthers = [](const auto &entry) { return entry.isFromOtherProgram(); };
     if (!now.start() || !now.start()->changes || std::any_of(now.jobs().begin(), now.jobs().end(), isOthers) ||
         std::any_of(now.records().begin(), now.records().end(), isOthers) ||
         std::any_of(now.outbox().begin(), now.outbox().end(), isOthers))

@@ -165,9 +165,9 @@ private Q_SLOTS:
         QVERIFY(end.interfered());
         QVERIFY(explain(end).paragraphs.constFirst().endsWith("the result reflects both."));
         const Moment::Job &theirs = end.jobs().constFirst();
-        QVERIFY(Moment::isOthers(theirs));
+        QVERIFY(theirs.isFromOtherProgram());
         QCOMPARE(end.assessment().copiesOf(Counted::Jobs, theirs.origin), reply == ReplyKind::Replay ? 1 : 0);
-        QCOMPARE(Moment::isOthers(end.records().constFirst()), reply == ReplyKind::Replay);
+        QCOMPARE(end.records().constFirst().isFromOtherProgram(), reply == ReplyKind::Replay);
     }
 
     void secondCopy_data()
@@ -193,7 +193,7 @@ private Q_SLOTS:
         LabTest::settle(second);
         const auto seesIt = [&] {
             const Moment &now = first.timeline().latest();
-            return now.records().size() == 1 && Moment::isOthers(now.records()[0]) && now.jobs().size() == 1 &&
+            return now.records().size() == 1 && now.records()[0].isFromOtherProgram() && now.jobs().size() == 1 &&
                    now.jobs()[0].row.payload == theirs.payload;
         };
         QTRY_VERIFY(seesIt());

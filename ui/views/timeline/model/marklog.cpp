@@ -79,7 +79,7 @@ void MarkLog::add(const Input &input)
     case EventKind::Failed: append(Mark::Kind::State, input, -1, Tone::Bad); break;
     default: break;
     }
-    const int deleted = input.moment.totals().deletedRecords;
+    const int deleted = input.moment.deletedRecords();
     if (std::exchange(m_deletedRecords, deleted) < deleted &&
         (event.kind == EventKind::StepDone || event.kind == EventKind::FileRead))
         append(Mark::Kind::State, input, -1, Tone::Warn).isOutsideDeletion = true;

@@ -1,0 +1,90 @@
+#include "model/state/faultlog.h"
+
+namespace retrylab {
+
+namespace {
+
+FaultLog::Kill describeKill(const Event &event, const Experiment &experiment, const WorkerStatus &worker)
+{
+    const auto wrote = [&](StepTarget target) {
+        return worker.hasDone(experiment, [target](Step step) { return writesTo(step, target); });
+    };
+    FaultLog::Kill kill{.worker = event.worker,
+                        .client = worker.client,
+                        .tryNo = worker.tryNo,
+                        .step = event.step,
+                        .op = event.op,
+                        .relay = worker.relay,
+                        .pid = event.pid,
+                        .byHand = event.byHand,
+                        .powerCut = event.powerCut,
+                        .replied = worker.replied,
+                        .replyLost = !worker.replied && worker.hasDone(experiment, [](Step step) { return step == Step::Reply; }),
+                        .inTransaction = worker.inTransaction,
+                        .mailSent = wrote(StepTarget::Email),
+                        .charged = wrote(StepTarget::Payments),
+                        .numberKept = wrote(StepTarget::Cache),
+                        .hadWritten = worker.hasDone(experiment, writesFile) || worker.hasDone(experiment, hasExternalEffect)};
+    const QList<Step> &steps = worker.steps(experiment);
+    for (qsizetype i = std::max(0, event.step); i < steps.size() && !kill.externalEffectAhead; ++i) {
+        if (!worker.done.value(i) && hasExternalEffect(steps[i]))
+            kill.externalEffectAhead = steps[i];
+    }
+    const auto groups = worker.relay ? experiment.design.relayGroups() : experiment.designOfTry(worker.tryNo).commitGroups();
+    for (const CommitGroup &group : groups) {
+        if (std::ranges::none_of(steps.mid(group.first, group.last + 1 - group.first), writesFile))
+            continue;
+        if (worker.done.value(group.last))
+            kill.hadCommitted = true;
+        else if (group.first >= event.step)
+            kill.commitsAhead = true;
+    }
+    return kill;
+}
+
+} // namespace
+
+void FaultLog::apply(const Event &event, const Experiment &experiment, const WorkerStatus &worker)
+{
+    switch (event.kind) {
+    case EventKind::RequestSent:
+        m_totals.retries += event.tryNo > 1 ? 1 : 0;
+        m_wasRetried = m_kill.has_value();
+        break;
+    case EventKind::RequestLost:
+    case EventKind::MessageDoubled: ++m_totals.messageFaults; break;
+    case EventKind::Replied: m_totals.messageFaults += event.lost ? 1 : 0; break;
+    case EventKind::CallAnswered: m_totals.failedCalls += event.callAnswer->error.isEmpty() ? 0 : 1; break;
+    case EventKind::Killed:
+        m_kill = describeKill(event, experiment, worker);
+        m_wasRetried = false;
+        countKill(event, experiment, worker);
+        break;
+    case EventKind::FileRead:
+        if (event.cut)
+            m_cut = event.cut;
+        break;
+    default: break;
+    }
+}
+
+void FaultLog::setStateAfterKill(const Counts &counts, qint64 mails, qint64 charges, const Judgement &judgement)
+{
+    m_kill->counts = counts;
+    m_kill->mails = mails;
+    m_kill->charges = charges;
+    m_kill->judgement = judgement;
+}
+
+void FaultLog::countKill(const Event &event, const Experiment &experiment, const WorkerStatus &worker)
+{
+    m_totals.kills += event.powerCut ? 0 : 1;
+    const Fault &fault = experiment.fault;
+    if (fault.stepFor(worker.relay) == event.step && (worker.relay || fault.place.fileOp().value_or(-1) == event.op))
+        ++(worker.relay ? m_totals.killsAtRelayKillPoint : m_totals.killsAtKillPoint);
+    const bool testsDesign = worker.relay || (worker.found != true && worker.steps(experiment) == experiment.design.steps);
+    if (fault.place.isAnywhere() && event.tryNo > 0 && event.step >= 0 && testsDesign)
+        m_totals.killPointsHit.insert({worker.relay, event.step});
+}
+
+} // namespace retrylab

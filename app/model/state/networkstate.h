@@ -1,0 +1,37 @@
+#pragma once
+
+#include "model/state/workerstatus.h"
+
+namespace retrylab {
+
+/// The requests and replies that have been sent and have not arrived yet.
+class NetworkState
+{
+public:
+    struct Message
+    {
+        int client = -1;
+        int tryNo = 0;
+        Request request;
+        bool isReply = false;
+        WorkerStatus by;     ///< The worker as it was when it sent the reply.
+        bool isHeld = false; ///< It is delayed until someone delivers it.
+    };
+
+    /// `worker` is the event's worker.
+    void apply(const Event &event, const Experiment &experiment, const WorkerStatus &worker);
+    void sendReply(const WorkerStatus &sender) { m_messages.append({sender.client, sender.tryNo, sender.request, true, sender}); }
+
+    /// In the order in which they were sent.
+    const QList<Message> &messages() const { return m_messages; }
+    /// The sender of the reply that this event delivers or loses. Null for other events.
+    const WorkerStatus *senderOf(const Event &event) const;
+
+private:
+    qsizetype indexOf(const Event &event, bool isReply) const;
+    void remove(const Event &event, bool isReply);
+
+    QList<Message> m_messages;
+};
+
+} // namespace retrylab
