@@ -2,6 +2,36 @@
 
 namespace retrylab::statements {
 
+namespace {
+
+/// The ID after those of all jobs and, if :skips is true, after those promised in records.
+constexpr char16_t kNextJobId[] = u"MAX(IFNULL((SELECT MAX(id) FROM jobs), 0), CASE WHEN :skips THEN "
+                                  u"(SELECT IFNULL(MAX(result), 0) FROM requests WHERE typeof(result)='integer') ELSE 0 END) + 1";
+
+/// existingJob is an expression for the ID of the row that the job's step would reuse.
+std::u16string promiseSql(const std::u16string &existingJob)
+{
+    return u"INSERT INTO requests(scope, rid, payload, result, stored_at) VALUES(:scope, :rid, :payload, IFNULL(" + existingJob +
+           u", " + kNextJobId + u"), :now) RETURNING rowid, result";
+}
+
+} // namespace
+
+std::u16string newJobId()
+{
+    return std::u16string(u"IFNULL(:id, CASE WHEN :chooses THEN ") + kNextJobId + u" END)"; // For NULL, SQLite chooses.
+}
+
+const char16_t *insertRecordBeforeJob(const Design &design)
+{
+    static const std::u16string ofNewJob = promiseSql(u"NULL");
+    static const std::u16string ofKeyedJob = promiseSql(u"(SELECT id FROM jobs WHERE scope=:jobScope AND rid=:jobRid)");
+    static const std::u16string ofValue = promiseSql(u"(SELECT id FROM jobs WHERE scope=:jobScope)");
+    if (design.steps.contains(Step::InsertKeyedJob))
+        return ofKeyedJob.c_str();
+    return (design.steps.contains(Step::SetValue) ? ofValue : ofNewJob).c_str();
+}
+
 std::u16string insertJob(const std::u16string &id)
 {
     return u"INSERT INTO jobs(id, payload) VALUES(" + id + u", :payload)";

@@ -10,6 +10,7 @@
 namespace retrylab::statements {
 
 inline constexpr char16_t kBeginImmediate[] = u"BEGIN IMMEDIATE", kBeginDeferred[] = u"BEGIN DEFERRED", kCommit[] = u"COMMIT";
+inline constexpr char16_t kRollBack[] = u"ROLLBACK";
 
 inline constexpr char16_t kLookUp[] = u"SELECT payload, result FROM requests WHERE scope=:scope AND rid=:rid";
 inline constexpr char16_t kLookUpReserved[] = u"SELECT payload, result, rowid, stored_at FROM requests "
@@ -30,6 +31,12 @@ inline constexpr char16_t kFinish[] = u"UPDATE requests SET result=:result "
 inline constexpr char16_t kInsertOutbox[] = u"INSERT INTO outbox(recipient, text) VALUES(:scope, :payload)";
 inline constexpr char16_t kPickMessage[] = u"SELECT id, recipient, text FROM outbox WHERE sent_at IS NULL ORDER BY id LIMIT 1";
 inline constexpr char16_t kMarkSent[] = u"UPDATE outbox SET sent_at=:now WHERE id=:id";
+
+/// An expression that chooses a job's ID within the statement that stores it, so that no other worker can take it.
+/// It is :id if that is set. Otherwise, with :chooses and :skips, it avoids the IDs that records have promised.
+std::u16string newJobId();
+/// Inserts a record with the ID that its job will get, and returns its rowid and that ID.
+const char16_t *insertRecordBeforeJob(const Design &design);
 
 /// `id` is the SQL expression for a new job's ID.
 std::u16string insertJob(const std::u16string &id);
