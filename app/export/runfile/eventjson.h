@@ -1,36 +1,10 @@
 #pragma once
 
 #include "model/events/event.h"
-#include "model/events/storednames.h"
-#include "support/files/jsonserializer.h"
+#include "model/events/reportjson.h"
 
 // The JSON fields of events in run files. A released key never changes.
 namespace retrylab {
-
-template<typename Archive>
-void fields(Archive &archive, Request &r)
-{
-    archive(u"scope", r.scope);
-    archive(u"rid", r.rid);
-    archive(u"payload", r.payload);
-}
-
-template<typename Archive>
-void fields(Archive &archive, Reply &r)
-{
-    archive(u"kind", r.kind, ReplyKind::New);
-    archive(u"result", r.result);
-    archive(u"detail", r.detail);
-    archive(u"retryAfterSeconds", r.retryAfterSeconds);
-}
-
-template<typename Archive>
-void fields(Archive &archive, Error &e)
-{
-    archive(u"code", e.code, ErrorCode::Sql);
-    archive(u"subject", e.subject);
-    archive(u"detail", e.detail);
-}
 
 /// Without the bytes that were written.
 template<typename Archive>
@@ -52,44 +26,6 @@ void fields(Archive &archive, DiskFiles &files)
     archive(u"journal", files.bytes[1], -1);
     archive(u"wal", files.bytes[2], -1);
     archive(u"shm", files.bytes[3], -1);
-}
-
-template<typename Archive>
-void fields(Archive &archive, protocol::Call &call)
-{
-    archive(u"step", call.step);
-    archive(u"kind", call.kind, protocol::Call::Kind::Mail);
-    archive(u"number", call.number);
-    archive(u"recipient", call.recipient);
-    archive(u"text", call.text);
-}
-
-template<typename Archive>
-void fields(Archive &archive, protocol::CallAnswer &answer)
-{
-    archive(u"id", answer.id);
-    archive(u"known", answer.known);
-    archive(u"error", answer.error);
-    archive(u"mayBeDone", answer.mayBeDone);
-}
-
-template<typename Archive>
-void fields(Archive &archive, protocol::StepDone &done)
-{
-    archive(u"step", done.step);
-    archive(u"inTransaction", done.inTransaction);
-    archive(u"txn", done.txn, protocol::TxnState::None);
-    archive(u"job", done.job);
-    archive(u"record", done.record);
-    archive(u"recordResult", done.recordResult);
-    archive(u"tookOver", done.tookOver);
-    archive(u"found", done.found);
-    archive(u"foundResult", done.foundResult);
-    archive(u"message", done.message);
-    archive(u"called", done.called);
-    archive(u"rolledBack", done.rolledBack);
-    archive(u"error", done.error);
-    archive(u"ops", done.ops);
 }
 
 /// A null request ID means that there is no key. An empty one is a key, and is stored.

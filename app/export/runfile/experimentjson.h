@@ -12,12 +12,12 @@ namespace retrylab {
 
 /// The format of design files. It includes the ID, from which a built-in design gets its translated title.
 template<>
-inline QJsonValue jsonOf(const Design &design)
+inline QJsonValue jsonOf<FileJson>(const Design &design)
 {
     return design.toJson();
 }
 template<>
-inline bool readJson(const QJsonValue &json, Design &design)
+inline bool readJson<FileJson>(const QJsonValue &json, Design &design)
 {
     const auto read = Design::draftFromJson(json.toObject());
     if (read)
@@ -26,12 +26,12 @@ inline bool readJson(const QJsonValue &json, Design &design)
 }
 
 template<>
-inline QJsonValue jsonOf(const Schedule &schedule)
+inline QJsonValue jsonOf<FileJson>(const Schedule &schedule)
 {
     return scheduleText(schedule);
 }
 template<>
-inline bool readJson(const QJsonValue &json, Schedule &schedule)
+inline bool readJson<FileJson>(const QJsonValue &json, Schedule &schedule)
 {
     const auto read = scheduleFromText(json.toString());
     schedule = read.value_or(Schedule());

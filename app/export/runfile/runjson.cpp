@@ -15,13 +15,13 @@
 namespace retrylab {
 
 template<>
-QJsonValue jsonOf(const QList<RequestCell> &cells)
+QJsonValue jsonOf<FileJson>(const QList<RequestCell> &cells)
 {
     return encodeCells(cells);
 }
 
 template<>
-bool readJson(const QJsonValue &json, QList<RequestCell> &cells)
+bool readJson<FileJson>(const QJsonValue &json, QList<RequestCell> &cells)
 {
     const auto read = decodeCells(json.toString());
     cells = read.value_or(QList<RequestCell>());

@@ -7,6 +7,7 @@
 #include <QJsonObject>
 #include <QString>
 
+#include <limits>
 #include <memory>
 #include <optional>
 #include <type_traits>
@@ -20,14 +21,41 @@
 //       archive(u"worker", thing.worker, -1); // -1 is the default
 //   }
 //
-// Default values are omitted. Reading rejects unknown fields, wrong types and numbers that overflow.
+// Default values are omitted. Reading rejects wrong types and numbers that overflow. Integers are exact to 64 bits.
 namespace retrylab {
 
-template<typename T>
+/// The default format. Another one can also replace the mapping of a type, with static write(value) and read(json, value).
+struct FileJson
+{
+    static constexpr bool appliesRules = false; ///< A file's values are validated together, after reading.
+    static constexpr bool allowsUnknownFields = false;
+};
+
+/// What a format that applies rules demands of a field. It goes before the field's default value.
+struct FieldRule
+{
+    bool isRequired = false; ///< It is written even if it has its default value.
+    int low = std::numeric_limits<int>::min();
+    int high = std::numeric_limits<int>::max();
+
+    /// Limits an int.
+    constexpr FieldRule within(int from, int to) const { return {isRequired, from, to}; }
+    template<typename T>
+    bool allows(const T &value) const
+    {
+        if constexpr (std::is_same_v<T, int> || std::is_same_v<T, std::optional<int>>)
+            return value >= low && value <= high;
+        return true;
+    }
+};
+inline constexpr FieldRule requiredField{true}, optionalField{false};
+
+template<typename Format = FileJson, typename T>
 QJsonValue jsonOf(const T &value);
-template<typename T>
+template<typename Format = FileJson, typename T>
 bool readJson(const QJsonValue &json, T &value);
 
+template<typename Format>
 class JsonWriter
 {
 public:
@@ -38,20 +66,30 @@ public:
             if (value == defaultValue)
                 return;
         }
-        m_json[QStringView(key)] = jsonOf(value);
+        m_json.insert(QStringView(key), jsonOf<Format>(value));
+    }
+    template<typename T>
+    void operator()(const char16_t *key, const T &value, FieldRule rule, const std::type_identity_t<T> &defaultValue = {})
+    {
+        if (Format::appliesRules && rule.isRequired)
+            m_json.insert(QStringView(key), jsonOf<Format>(value));
+        else
+            (*this)(key, value, defaultValue);
     }
     template<typename T>
     void operator()(const char16_t *key, const Boxed<T> &value)
     {
         if (value)
-            m_json[QStringView(key)] = jsonOf(*value);
+            m_json.insert(QStringView(key), jsonOf<Format>(*value));
     }
+    void check(const char16_t *, bool) {}
     const QJsonObject &json() const { return m_json; }
 
 private:
     QJsonObject m_json;
 };
 
+template<typename Format>
 class JsonReader
 {
 public:
@@ -60,12 +98,17 @@ public:
     template<typename T>
     void operator()(const char16_t *key, T &value, const std::type_identity_t<T> &defaultValue = {})
     {
+        (*this)(key, value, optionalField, defaultValue);
+    }
+    template<typename T>
+    void operator()(const char16_t *key, T &value, FieldRule rule, const std::type_identity_t<T> &defaultValue = {})
+    {
         value = defaultValue;
         const auto at = m_json.constFind(QStringView(key));
         if (at == m_json.constEnd())
-            return;
+            return check(key, !Format::appliesRules || !rule.isRequired);
         ++m_fieldsRead;
-        m_isValid = readJson(*at, value) && m_isValid;
+        check(key, readJson<Format>(*at, value) && (!Format::appliesRules || rule.allows(value)));
     }
     template<typename T>
     void operator()(const char16_t *key, Boxed<T> &value)
@@ -74,13 +117,20 @@ public:
         (*this)(key, read);
         value = read;
     }
-    /// True if all fields were valid and none was unknown.
-    bool succeeded() const { return m_isValid && m_fieldsRead == m_json.size(); }
+    /// For a condition that involves other fields.
+    void check(const char16_t *key, bool isValid)
+    {
+        if (!isValid && !m_invalidField)
+            m_invalidField = key;
+    }
+    bool succeeded() const { return !m_invalidField && (Format::allowsUnknownFields || m_fieldsRead == m_json.size()); }
+    /// The first field that was missing or invalid.
+    QStringView invalidField() const { return m_invalidField; }
 
 private:
     const QJsonObject &m_json;
     qsizetype m_fieldsRead = 0;
-    bool m_isValid = true;
+    const char16_t *m_invalidField = nullptr;
 };
 
 namespace jsonfields {
@@ -98,38 +148,48 @@ inline constexpr bool isList = false;
 template<typename T>
 inline constexpr bool isList<QList<T>> = true;
 
+template<typename Format, typename T>
+concept MapsType = requires(const QJsonValue &json, T &value)
+{
+    Format::read(json, value);
+};
+
 } // namespace jsonfields
 
-template<typename T>
+template<typename Format, typename T>
 QJsonValue jsonOf(const T &value)
 {
     using namespace jsonfields;
-    if constexpr (std::is_same_v<T, bool> || std::is_same_v<T, QString>) {
+    if constexpr (MapsType<Format, T>) {
+        return Format::write(value);
+    } else if constexpr (std::is_same_v<T, bool> || std::is_same_v<T, QString>) {
         return value;
     } else if constexpr (std::is_integral_v<T>) {
         return qint64(value);
     } else if constexpr (std::is_enum_v<T>) {
         return enumNames<T>.of(value);
     } else if constexpr (isOptional<T> || isShared<T>) {
-        return jsonOf(*value);
+        return jsonOf<Format>(*value);
     } else if constexpr (isList<T>) {
         QJsonArray array;
         for (const auto &one : value)
-            array.append(jsonOf(one));
+            array.append(jsonOf<Format>(one));
         return array;
     } else {
-        JsonWriter writer;
+        JsonWriter<Format> writer;
         T copy = value; // One function both reads and writes.
         fields(writer, copy);
         return writer.json();
     }
 }
 
-template<typename T>
+template<typename Format, typename T>
 bool readJson(const QJsonValue &json, T &value)
 {
     using namespace jsonfields;
-    if constexpr (std::is_same_v<T, bool>) {
+    if constexpr (MapsType<Format, T>) {
+        return Format::read(json, value);
+    } else if constexpr (std::is_same_v<T, bool>) {
         value = json.toBool();
         return json.isBool();
     } else if constexpr (std::is_same_v<T, QString>) {
@@ -145,23 +205,23 @@ bool readJson(const QJsonValue &json, T &value)
         return known.has_value();
     } else if constexpr (isOptional<T>) {
         value.emplace();
-        return readJson(json, *value);
+        return readJson<Format>(json, *value);
     } else if constexpr (isShared<T>) {
         auto read = std::make_shared<std::remove_const_t<typename T::element_type>>();
-        const bool isRead = readJson(json, *read);
+        const bool isRead = readJson<Format>(json, *read);
         value = std::move(read);
         return isRead;
     } else if constexpr (isList<T>) {
         const QJsonArray array = json.toArray();
         value.clear();
         for (const auto &entry : array) {
-            if (!readJson(entry, value.emplaceBack()))
+            if (!readJson<Format>(entry, value.emplaceBack()))
                 return false;
         }
         return json.isArray();
     } else {
         const QJsonObject object = json.toObject();
-        JsonReader reader(object);
+        JsonReader<Format> reader(object);
         fields(reader, value);
         return json.isObject() && reader.succeeded();
     }
