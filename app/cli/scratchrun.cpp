@@ -7,7 +7,8 @@ namespace retrylab {
 
 ScratchRun::ScratchRun() : m_pool(WorkerPool::defaultProgram(), 1, true) {}
 
-Result<std::unique_ptr<ScratchRun>> ScratchRun::make(const Experiment &experiment, const QString &name, const Options &options)
+Result<std::unique_ptr<ScratchRun>> ScratchRun::make(const Experiment &experiment, const QString &name, const Options &options,
+                                                     const RunOptions &runOptions)
 {
     std::unique_ptr<ScratchRun> scratch(new ScratchRun);
     scratch->m_pool.forkWorkers();
@@ -17,7 +18,7 @@ Result<std::unique_ptr<ScratchRun>> ScratchRun::make(const Experiment &experimen
         return folder.error();
     scratch->m_folder = *folder;
     const QString file = QDir((*folder)->path()).filePath(name + QStringLiteral(".sqlite"));
-    auto run = makeScratchRun(experiment, file, scratch->m_pool);
+    auto run = makeScratchRun(experiment, file, scratch->m_pool, runOptions);
     if (!run)
         return run.error();
     scratch->m_run = std::move(*run);

@@ -11,7 +11,8 @@ class ScratchRun
 {
 public:
     /// The file is called name.sqlite.
-    static Result<std::unique_ptr<ScratchRun>> make(const Experiment &experiment, const QString &name, const Options &options);
+    static Result<std::unique_ptr<ScratchRun>> make(const Experiment &experiment, const QString &name, const Options &options,
+                                                    const RunOptions &runOptions = {});
 
     Run &run() { return *m_run; }
     const Moment &now() const { return m_run->timeline().latest(); }

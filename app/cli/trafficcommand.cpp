@@ -58,13 +58,11 @@ int trafficCommand(const Invocation &call, const Options &options)
     const auto traffic = trafficOf(call, options);
     if (!traffic)
         return usageError(traffic.error().text());
-    const auto scratch = ScratchRun::make(*traffic, QStringLiteral("traffic"), options);
+    const auto scratch = ScratchRun::make(*traffic, QStringLiteral("traffic"), options, {.skipsSyncs = options.keep.isEmpty()});
     if (!scratch)
         return runError(scratch.error());
     Run &run = (*scratch)->run();
     const Moment &now = (*scratch)->now();
-    if (options.keep.isEmpty())
-        run.skipSyncs();
     {
         ProgressLine progress;
         const QObject listener;

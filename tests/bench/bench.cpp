@@ -105,7 +105,7 @@ double resume()
     const QList<Event> events = lab.run(experiment).events();
     if (events.size() < 1000)
         return -1;
-    Run run(experiment, lab.file(), lab.pool());
+    Run run(experiment, lab.file(), lab.pool(), Replayer::optionsFor({experiment, lab.file(), events}));
     Replayer leader(run, {experiment, lab.file(), events}, events.size() / 2);
     QEventLoop loop;
     double took = -1;

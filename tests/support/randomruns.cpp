@@ -111,8 +111,7 @@ Timeline playRandomRun(int seed)
     if (random.bounded(5) == 0)
         experiment.fault.place = {};
     LabTest lab;
-    Run run(experiment, lab.file(), lab.pool());
-    run.skipSyncs();
+    Run run(experiment, lab.file(), lab.pool(), {.skipsSyncs = true});
     if (intervenes)
         run.setDirector(randomFaults(random));
     run.start();

@@ -79,13 +79,12 @@ void PuzzleRun::startRun(const Experiment &experiment)
     scheduleAdvance();
     m_eventsBeforeMove = 0;
     m_file = QDir(m_folder).filePath(QStringLiteral("puzzle-%1.sqlite").arg(++files));
-    auto made = makeScratchRun(experiment, m_file, m_pool);
+    auto made = makeScratchRun(experiment, m_file, m_pool, {.skipsSyncs = true});
     if (!made) {
         m_state.error = made.error();
         return;
     }
     m_run = std::move(*made);
-    m_run->skipSyncs();
     m_run->useScheduleNotation();
     if (m_keepsKeys)
         m_run->keepDecisions();

@@ -6,41 +6,42 @@ namespace retrylab {
 
 namespace {
 
+constexpr auto kKept = ExperimentField::InSearch::Kept, kReset = ExperimentField::InSearch::Reset;
 constexpr limits::Range kProcessesInLessons{1, 10};
 
 // A lesson reports its first invalid field in this order.
 constexpr ExperimentField kExperimentFields[] = {
-    // member, key, option, lesson key, range, lesson range
-    {&Request::scope, u"scope", u"scope"},
-    {&Request::rid, u"rid", u"rid"},
-    {&Request::payload, u"payload", u"payload"},
-    {&Experiment::clients, u"clients", u"clients", u"clients", limits::clients, kProcessesInLessons},
-    {&Experiment::sharedRequest, u"sharedRequest", nullptr, u"sameRequest"},
-    {&Experiment::requestsEach, u"requestsEach", u"requests-each", nullptr, limits::requestsEach},
-    {&Experiment::workers, u"workers", u"workers", u"workers", limits::workers, kProcessesInLessons},
-    {&Experiment::relays, u"relays", u"relays", nullptr, limits::relays},
-    {&ClientPolicy::tries, u"tries", u"tries", u"tries", limits::tries},
-    {&ClientPolicy::timeoutMs, u"timeoutMs", u"timeout", u"timeoutMs", limits::timeoutMs},
-    {&ClientPolicy::backoffMs, u"backoffMs", u"backoff", u"backoffMs", limits::backoffMs},
-    {&ClientPolicy::jitter, u"jitter", u"jitter", nullptr, limits::jitter},
-    {&ClientPolicy::seed, u"seed", u"seed", nullptr, limits::seed},
-    {&ClientPolicy::retryAs, u"retryAs", u"retry-as"},
-    {&Experiment::firstTryDelayMs, u"firstTryDelayMs", u"first-try-delay", u"firstTryDelayMs", limits::firstTryDelayMs},
-    {&FileSettings::journal, u"journal", u"journal", u"journal"},
-    {&FileSettings::synchronous, u"synchronous", u"synchronous", u"synchronous"},
-    {&FileSettings::lockWaitMs, u"lockWaitMs", u"lock-wait", nullptr, limits::lockWaitMs},
-    {&Fault::kind, u"cutsPower", u"power-cut"},
-    {&Experiment::emptyFirst, u"emptyFirst"},
-    {&Experiment::service, u"service", u"service", u"service"},
-    {&Experiment::receiverRecognises, u"receiverRecognises", u"receiver-recognises", u"receiverRecognises"},
-    {&Experiment::keepSeconds, u"keepSeconds", nullptr, u"keepSeconds"},
-    {&Experiment::retryAfterSeconds, u"retryAfterSeconds", nullptr, u"retryAfterSeconds"},
-    {&Experiment::workload, u"workload"},
-    {&Experiment::trafficRequests, u"trafficRequests", u"requests", nullptr, limits::trafficRequests},
-    {&Experiment::cutAfterRequests, u"cutAfterRequests", u"power-cut-after", nullptr, limits::cutAfterRequests},
-    {&FaultTarget::kind, u"killTarget"},
-    {&FaultTarget::request, u"killRequest", nullptr, nullptr, limits::trafficRequests},
-    {&FaultTarget::perMillion, u"killsPerMillion", nullptr, nullptr, limits::perMillion},
+    // member, key, in a search, option, lesson key, range, lesson range
+    {&Request::scope, u"scope", kKept, u"scope"},
+    {&Request::rid, u"rid", kKept, u"rid"},
+    {&Request::payload, u"payload", kKept, u"payload"},
+    {&Experiment::clients, u"clients", kReset, u"clients", u"clients", limits::clients, kProcessesInLessons},
+    {&Experiment::sharedRequest, u"sharedRequest", kReset, nullptr, u"sameRequest"},
+    {&Experiment::requestsEach, u"requestsEach", kReset, u"requests-each", nullptr, limits::requestsEach},
+    {&Experiment::workers, u"workers", kReset, u"workers", u"workers", limits::workers, kProcessesInLessons},
+    {&Experiment::relays, u"relays", kKept, u"relays", nullptr, limits::relays},
+    {&ClientPolicy::tries, u"tries", kKept, u"tries", u"tries", limits::tries},
+    {&ClientPolicy::timeoutMs, u"timeoutMs", kKept, u"timeout", u"timeoutMs", limits::timeoutMs},
+    {&ClientPolicy::backoffMs, u"backoffMs", kKept, u"backoff", u"backoffMs", limits::backoffMs},
+    {&ClientPolicy::jitter, u"jitter", kKept, u"jitter", nullptr, limits::jitter},
+    {&ClientPolicy::seed, u"seed", kKept, u"seed", nullptr, limits::seed},
+    {&ClientPolicy::retryAs, u"retryAs", kKept, u"retry-as"},
+    {&Experiment::firstTryDelayMs, u"firstTryDelayMs", kKept, u"first-try-delay", u"firstTryDelayMs", limits::firstTryDelayMs},
+    {&FileSettings::journal, u"journal", kKept, u"journal", u"journal"},
+    {&FileSettings::synchronous, u"synchronous", kKept, u"synchronous", u"synchronous"},
+    {&FileSettings::lockWaitMs, u"lockWaitMs", kKept, u"lock-wait", nullptr, limits::lockWaitMs},
+    {&Fault::kind, u"cutsPower", kReset, u"power-cut"},
+    {&Experiment::emptyFirst, u"emptyFirst", kReset},
+    {&Experiment::service, u"service", kKept, u"service", u"service"},
+    {&Experiment::receiverRecognises, u"receiverRecognises", kKept, u"receiver-recognises", u"receiverRecognises"},
+    {&Experiment::keepSeconds, u"keepSeconds", kReset, nullptr, u"keepSeconds"},
+    {&Experiment::retryAfterSeconds, u"retryAfterSeconds", kReset, nullptr, u"retryAfterSeconds"},
+    {&Experiment::workload, u"workload", kReset},
+    {&Experiment::trafficRequests, u"trafficRequests", kReset, u"requests", nullptr, limits::trafficRequests},
+    {&Experiment::cutAfterRequests, u"cutAfterRequests", kReset, u"power-cut-after", nullptr, limits::cutAfterRequests},
+    {&FaultTarget::kind, u"killTarget", kReset},
+    {&FaultTarget::request, u"killRequest", kReset, nullptr, nullptr, limits::trafficRequests},
+    {&FaultTarget::perMillion, u"killsPerMillion", kReset, nullptr, nullptr, limits::perMillion},
 };
 
 } // namespace
@@ -112,6 +113,21 @@ bool ExperimentField::setText(Experiment &experiment, const QString &text) const
 std::span<const ExperimentField> experimentFields()
 {
     return kExperimentFields;
+}
+
+Experiment settingsForSearch(const Experiment &experiment)
+{
+    Experiment kept;
+    kept.design = experiment.design;
+    for (const ExperimentField &field : kExperimentFields) {
+        if (field.inSearch == kReset)
+            continue;
+        const auto copy = [&]<typename T, typename Owner>(T Owner::*member) {
+            partOf<Owner>(kept).*member = partOf<Owner>(experiment).*member;
+        };
+        std::visit(copy, field.member);
+    }
+    return kept;
 }
 
 const ExperimentField *experimentFieldForOption(QStringView option)

@@ -65,8 +65,28 @@ auto visitAsFlag(AnyFault &fault, const Function &function)
     }
 }
 
+/// The experiment's member of this type, or the experiment itself.
+template<typename Owner, typename AnyExperiment>
+auto &partOf(AnyExperiment &experiment)
+{
+    if constexpr (std::is_same_v<Owner, Request>)
+        return experiment.request;
+    else if constexpr (std::is_same_v<Owner, ClientPolicy>)
+        return experiment.policy;
+    else if constexpr (std::is_same_v<Owner, FileSettings>)
+        return experiment.file;
+    else if constexpr (std::is_same_v<Owner, FaultTarget>)
+        return experiment.fault.target;
+    else if constexpr (std::is_same_v<Owner, Fault>)
+        return experiment.fault;
+    else
+        return experiment;
+}
+
 struct ExperimentField
 {
+    /// Whether a search for failures uses the user's value or starts from the default.
+    enum class InSearch { Reset, Kept };
     /// A duration in seconds, up to Design::longestAgeSeconds, that may be unset.
     using Period = std::optional<qint64>;
     using Member = std::variant<bool Experiment::*, int Experiment::*, Period Experiment::*, ServiceFate Experiment::*,
@@ -75,7 +95,8 @@ struct ExperimentField
                                 ClientWorkload Experiment::*, FaultTarget::Kind FaultTarget::*, int FaultTarget::*>;
 
     Member member;
-    const char16_t *key = nullptr;                 ///< In the saved settings and in run files.
+    const char16_t *key = nullptr; ///< In the saved settings and in run files.
+    InSearch inSearch = InSearch::Reset;
     const char16_t *option = nullptr;              ///< On the command line, without "--". Null if there is no such option.
     const char16_t *lessonKey = nullptr;           ///< In lesson.json. Null if a lesson cannot set the field.
     limits::Range range = {};                      ///< For an int.
@@ -86,18 +107,10 @@ struct ExperimentField
     auto visit(AnyExperiment &experiment, const Function &function) const
     {
         const auto call = [&]<typename T, typename Owner>(T Owner::*pointer) {
-            if constexpr (std::is_same_v<Owner, Request>)
-                return function(experiment.request.*pointer);
-            else if constexpr (std::is_same_v<Owner, ClientPolicy>)
-                return function(experiment.policy.*pointer);
-            else if constexpr (std::is_same_v<Owner, FileSettings>)
-                return function(experiment.file.*pointer);
-            else if constexpr (std::is_same_v<Owner, FaultTarget>)
-                return function(experiment.fault.target.*pointer);
-            else if constexpr (std::is_same_v<Owner, Fault>)
+            if constexpr (std::is_same_v<Owner, Fault>)
                 return visitAsFlag(experiment.fault, function);
             else
-                return function(experiment.*pointer);
+                return function(partOf<Owner>(experiment).*pointer);
         };
         return std::visit(call, member);
     }
@@ -117,6 +130,8 @@ struct ExperimentField
 };
 
 std::span<const ExperimentField> experimentFields();
+/// The design and the fields that a search keeps. Everything else has its default value.
+Experiment settingsForSearch(const Experiment &experiment);
 /// Null if no field has this command-line option.
 const ExperimentField *experimentFieldForOption(QStringView option);
 

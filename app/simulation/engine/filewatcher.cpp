@@ -60,8 +60,9 @@ Origin RowOrigins::seen(qint64 key, const Origin &otherwise)
     return m_seen.value(key);
 }
 
-FileWatcher::FileWatcher(const Experiment &experiment, QString path, const LabClock &clock)
-    : m_experiment(experiment), m_path(std::move(path)), m_clock(clock)
+FileWatcher::FileWatcher(const Experiment &experiment, QString path, const LabClock &clock, const RunOptions &options)
+    : m_experiment(experiment), m_atStart(options.initialRows), m_path(std::move(path)), m_cutFolder(options.cutFolder),
+      m_skipsSyncs(options.skipsSyncs), m_clock(clock)
 {
     m_timer.setInterval(kWatchMs);
     connect(&m_timer, &QTimer::timeout, this, &FileWatcher::poll);

@@ -2,6 +2,7 @@
 
 #include "model/history/timeline.h"
 #include "simulation/engine/labclock.h"
+#include "simulation/engine/runoptions.h"
 #include "storage/durability/tracebuilder.h"
 
 #include <QHash>
@@ -51,12 +52,9 @@ public:
     static constexpr int longestLookMs = 1000; ///< Our own reads wait less for a lock than a worker may.
 
     /// The experiment and the clock must outlive it.
-    FileWatcher(const Experiment &experiment, QString path, const LabClock &clock);
+    FileWatcher(const Experiment &experiment, QString path, const LabClock &clock, const RunOptions &options);
 
     const QString &path() const { return m_path; }
-    /// open() replaces the contents of the tables with these rows.
-    void beginWith(Tables rows) { m_atStart = std::move(rows); }
-    void skipSyncs() { m_skipsSyncs = true; }
     bool skipsSyncs() const { return m_skipsSyncs; }
     /// Prepares the file for the experiment. Adds its rows to the event.
     Result<> open(Event &started);
@@ -84,7 +82,6 @@ public:
     /// Call when a process has died in the middle of a step.
     void traceUnreportedWrites();
     /// Where the files after a power cut go. By default, beside the lab file.
-    void setCutFolder(const QString &folder) { m_cutFolder = folder; }
     QString cutFolder() const;
     /// Takes over what another run's watcher knows about the origins of rows.
     void continueFrom(const FileWatcher &other);
@@ -111,7 +108,7 @@ private:
     const Experiment &m_experiment;
     std::optional<Tables> m_atStart;
     QString m_path, m_cutFolder;
-    bool m_skipsSyncs = false;
+    bool m_skipsSyncs;
     const LabClock &m_clock;
     std::unique_ptr<Observer> m_observer;
     std::optional<TraceBuilder> m_trace;

@@ -138,7 +138,7 @@ void PowerCutSimulator::start(const TraceBuilder &trace)
         const Restart restart{m_states[group], {.outcomes = {m_report.outcomes[group]}}};
         m_executor.submit({.experiment = m_run.timeline().experiment(),
                            .finished = [this, group](const RunResult &result) { onContinued(group, result); },
-                           .prepare = [this, restart](Run &copy) { copy.continueFrom(m_run, restart); }});
+                           .continues = RunOptions::Continuation{&m_run, restart}});
     }
 }
 

@@ -71,8 +71,13 @@ Replayer::Replayer(Run &run, Recording earlier, qsizetype after, QObject *parent
     run.pauseAfterCrash({});
     if (!m_earlier.experiment.isTraffic()) // Its times follow from its steps.
         run.replay(m_earlier.events.first(std::max<qsizetype>(0, m_after)));
-    run.beginWith(rowsAtStart(m_earlier));
     connect(&run, &Run::rested, this, &Replayer::rest);
+}
+
+RunOptions Replayer::optionsFor(const Recording &earlier, RunOptions options)
+{
+    options.initialRows = rowsAtStart(earlier);
+    return options;
 }
 
 QString Replayer::problemOf(const Recording &earlier, qsizetype after)

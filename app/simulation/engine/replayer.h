@@ -13,6 +13,8 @@ public:
     /// The run must outlive it, must not have started yet, and is to start paused. after: so many events of the earlier one.
     Replayer(Run &run, Recording earlier, qsizetype after, QObject *parent = nullptr);
 
+    /// Construct the run with these options, so that it starts with the same rows.
+    static RunOptions optionsFor(const Recording &earlier, RunOptions options = {});
     /// Why this moment of it cannot be taken up; empty if it can.
     static QString problemOf(const Recording &earlier, qsizetype after);
 

@@ -15,16 +15,17 @@ int Run::paceDivisor(const Experiment &experiment)
     return experiment.isTraffic() ? std::max(3, experiment.clients / 4) : std::max(1, experiment.clients / 10);
 }
 
-Run::Run(const Experiment &experiment, const QString &file, WorkerPool &pool, QObject *parent)
-    : QObject(parent), m_pool(pool), m_log(experiment,
-                                           [this](const Event &event) {
-                                               m_traffic.observe(event, m_log.latest(), m_watcher.path());
-                                               Q_EMIT happened(event);
-                                           }),
-      m_watcher(m_log.experiment(), file, m_log.clock()),
-      m_services(m_log.experiment(), outsidePathOf(file), pool, m_log.clock()), m_clients(m_log), m_network(m_log),
-      m_workers(m_log, m_decisions, m_watcher, m_services, pool),
-      m_scheduler(m_log, m_clients, m_network, m_workers, [this] { advance(); }), m_watchdog([this] {
+Run::Run(const Experiment &experiment, const QString &file, WorkerPool &pool, const RunOptions &options)
+    : m_pool(pool), m_log(experiment,
+                          [this](const Event &event) {
+                              m_traffic.observe(event, m_log.latest(), m_watcher.path());
+                              Q_EMIT happened(event);
+                          }),
+      m_watcher(m_log.experiment(), file, m_log.clock(), options),
+      m_services(m_log.experiment(), outsidePathOf(file), pool, m_log.clock(), options.skipsSyncs), m_clients(m_log),
+      m_network(m_log), m_workers(m_log, m_decisions, m_watcher, m_services, pool),
+      m_scheduler(m_log, m_clients, m_network, m_workers, [this] { advance(); }), m_traffic(options.staysSavable),
+      m_watchdog([this] {
           m_workers.killHung(m_watchdog.timeoutMs());
           m_services.killIfBusy();
       })
@@ -55,6 +56,8 @@ Run::Run(const Experiment &experiment, const QString &file, WorkerPool &pool, QO
     m_paceTimer.setSingleShot(true);
     m_paceTimer.setTimerType(Qt::PreciseTimer);
     m_paceTimer.callOnTimeout(this, &Run::advance);
+    if (options.continues)
+        continueFrom(*options.continues->run, options.continues->restart);
 }
 
 Run::~Run() = default;
@@ -95,12 +98,6 @@ void Run::start()
         m_log.recordError(outside.error());
     m_clients.start();
     advance();
-}
-
-void Run::skipSyncs()
-{
-    m_watcher.skipSyncs();
-    m_services.skipSyncs();
 }
 
 void Run::setPace(int ms)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "model/history/timeline.h"
+#include "simulation/engine/runoptions.h"
 #include "simulation/engine/scheduler.h"
 #include "simulation/engine/trafficcontrol.h"
 #include "simulation/engine/watchdog.h"
@@ -15,13 +16,6 @@ namespace retrylab {
 
 class PowerCutSimulator;
 
-/// The files from which the server restarts after a power cut.
-struct Restart
-{
-    DiskState files;
-    PowerCutReport report;
-};
-
 /// Runs one experiment on one lab file. It connects the clients, the network and the workers, and executes one transition at
 /// a time, as selected by the Scheduler.
 ///
@@ -33,7 +27,7 @@ public:
     enum Pace { Unlimited = 0, Paused = -1 };
 
     /// The file must exist. The pool must outlive the run.
-    Run(const Experiment &experiment, const QString &file, WorkerPool &pool, QObject *parent = nullptr);
+    Run(const Experiment &experiment, const QString &file, WorkerPool &pool, const RunOptions &options = {});
     ~Run() override;
 
     const Timeline &timeline() const { return m_log.timeline(); }
@@ -43,16 +37,6 @@ public:
 
     /// Opens the file and begins. On failure there is one Failed event, and settled().
     void start();
-    /// Call before start(): replaces the contents of the tables.
-    void beginWith(Tables rows) { m_watcher.beginWith(std::move(rows)); }
-    /// Call before start(): makes this a copy of a run that has just lost its power. The file is overwritten.
-    void continueFrom(const Run &other, const Restart &restart);
-    /// Call before start(), for a file that is discarded: syncs are recorded but not issued. A kill cannot tell the difference.
-    void skipSyncs();
-    /// Call before start(): the files after a power cut go into this folder, and not beside the lab file.
-    void setCutFolder(const QString &folder) { m_watcher.setCutFolder(folder); }
-    /// Call before start(); see TrafficControl.
-    void keepSavable() { m_traffic.keepSavable(); }
     /// Milliseconds between transitions, or Unlimited, or Paused.
     void setPace(int ms);
     /// Traffic and runs with many clients go this many times as fast as their pace.
@@ -125,6 +109,7 @@ Q_SIGNALS:
     void choicesChanged(const QList<retrylab::Choice> &choices);
 
 private:
+    void continueFrom(const Run &other, const Restart &restart);
     void resume();
     void advance();
     void runTransitions();

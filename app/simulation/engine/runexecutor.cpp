@@ -9,12 +9,13 @@
 
 namespace retrylab {
 
-Result<std::unique_ptr<Run>> makeScratchRun(Experiment experiment, const QString &file, WorkerPool &pool)
+Result<std::unique_ptr<Run>> makeScratchRun(Experiment experiment, const QString &file, WorkerPool &pool,
+                                            const RunOptions &options)
 {
     if (const auto made = LabFile::create(file, tableKeysOf(experiment), LabFile::Care::Scratch); !made)
         return made.error();
     experiment.emptyFirst = false;
-    return std::make_unique<Run>(experiment, file, pool);
+    return std::make_unique<Run>(experiment, file, pool, options);
 }
 
 void removeLabFiles(const QString &labFile)
@@ -82,7 +83,8 @@ void RunExecutor::startPending()
         const Job &job = entry->job;
         const QString name = job.keepAs.isEmpty() ? QStringLiteral("run-%1").arg(++files) : job.keepAs;
         entry->file = QDir(m_folder).filePath(name + QStringLiteral(".sqlite"));
-        auto made = makeScratchRun(job.experiment, entry->file, m_pool);
+        auto made = makeScratchRun(job.experiment, entry->file, m_pool,
+                                   {.skipsSyncs = job.keepAs.isEmpty(), .continues = job.continues});
         if (!made) {
             entry->result.emplace().error = made.error();
             QMetaObject::invokeMethod(this, &RunExecutor::deliver, Qt::QueuedConnection);
@@ -90,8 +92,6 @@ void RunExecutor::startPending()
         }
         ++m_running;
         entry->run = std::move(*made);
-        if (job.keepAs.isEmpty())
-            entry->run->skipSyncs();
         if (job.prepare)
             job.prepare(*entry->run);
         const auto settled = [this, weak = std::weak_ptr(entry)] {

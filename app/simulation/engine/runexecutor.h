@@ -11,7 +11,8 @@ namespace retrylab {
 constexpr int runsAtATime = 4;
 
 /// Creates an empty lab file and a run on it, which is not started yet.
-Result<std::unique_ptr<Run>> makeScratchRun(Experiment experiment, const QString &file, WorkerPool &pool);
+Result<std::unique_ptr<Run>> makeScratchRun(Experiment experiment, const QString &file, WorkerPool &pool,
+                                            const RunOptions &options);
 /// Removes a lab file, its services file and their journals.
 void removeLabFiles(const QString &labFile);
 
@@ -41,6 +42,7 @@ public:
         std::function<bool(Run &)> followUp = {};
         /// If set, the file is called keepAs.sqlite and is kept. Otherwise it is never synced, and is removed afterwards.
         QString keepAs = {};
+        std::optional<RunOptions::Continuation> continues = {};
     };
 
     /// The folder must exist. The pool must outlive the executor.

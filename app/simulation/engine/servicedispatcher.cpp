@@ -21,8 +21,9 @@ QString outsidePathOf(const QString &labFile)
     return labFile + QStringLiteral("-outside");
 }
 
-ServiceDispatcher::ServiceDispatcher(const Experiment &experiment, QString path, WorkerPool &pool, const LabClock &clock)
-    : m_experiment(experiment), m_path(std::move(path)), m_pool(pool), m_clock(clock)
+ServiceDispatcher::ServiceDispatcher(const Experiment &experiment, QString path, WorkerPool &pool, const LabClock &clock,
+                                     bool skipsSyncs)
+    : m_experiment(experiment), m_path(std::move(path)), m_skipsSyncs(skipsSyncs), m_pool(pool), m_clock(clock)
 {
 }
 

@@ -25,10 +25,9 @@ public:
     };
 
     /// path is the services' database. The other arguments must outlive the dispatcher.
-    ServiceDispatcher(const Experiment &experiment, QString path, WorkerPool &pool, const LabClock &clock);
+    ServiceDispatcher(const Experiment &experiment, QString path, WorkerPool &pool, const LabClock &clock, bool skipsSyncs);
     ~ServiceDispatcher() override;
 
-    void skipSyncs() { m_skipsSyncs = true; }
     /// Opens the database, and creates it if the experiment uses it.
     Result<> open(bool isUsed);
     /// Instead of open(): starts with a copy of another run's database.
@@ -67,7 +66,7 @@ private:
 
     const Experiment &m_experiment;
     QString m_path;
-    bool m_skipsSyncs = false;
+    bool m_skipsSyncs;
     WorkerPool &m_pool;
     const LabClock &m_clock;
     std::unique_ptr<OutsideFile> m_file; ///< Null if the run uses no service.

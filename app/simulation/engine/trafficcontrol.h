@@ -18,8 +18,9 @@ public:
         std::optional<Error> reason = {}; ///< To report before an automatic stop.
     };
 
-    /// Stops the traffic while a run file can still hold it.
-    void keepSavable() { m_keepsSavable = true; }
+    /// See RunOptions::staysSavable.
+    explicit TrafficControl(bool keepsSavable) : m_keepsSavable(keepsSavable) {}
+
     void request(const Action &action) { m_actions << action; }
     /// `now` already includes the event.
     void observe(const Event &event, const Moment &now, const QString &file);
@@ -32,7 +33,7 @@ private:
     QList<Action> m_actions;
     int m_acknowledged = 0;
     qint64 m_recordingSize = 0;
-    bool m_keepsSavable = false;
+    bool m_keepsSavable;
     bool m_hasStopped = false;
 };
 

@@ -145,7 +145,10 @@ void Lab::begin(const Experiment &wanted, int pace)
         Q_EMIT settled(m_mark);
         return;
     }
-    m_run = std::make_unique<Run>(experiment, *file, m_pool);
+    const auto earlier = std::exchange(m_toTakeUp, std::nullopt);
+    const bool resumes = earlier && earlier->recording.experiment == experiment;
+    const RunOptions options{.staysSavable = true, .cutFolder = m_cutFolder ? m_cutFolder->path() : QString()};
+    m_run = std::make_unique<Run>(experiment, *file, m_pool, resumes ? Replayer::optionsFor(earlier->recording, options) : options);
     connect(m_run.get(), &Run::happened, this, [this](const Event &event) {
         if (event.powerCut)
             leaveFile();
@@ -175,12 +178,9 @@ void Lab::begin(const Experiment &wanted, int pace)
         flush();
         Q_EMIT paused();
     });
-    m_run->keepSavable();
-    if (m_cutFolder)
-        m_run->setCutFolder(m_cutFolder->path());
     m_run->setStepsInto(m_stepsInto);
     setAsks(m_asks);
-    if (const auto earlier = std::exchange(m_toTakeUp, std::nullopt); earlier && earlier->recording.experiment == experiment)
+    if (resumes)
         lead(*m_run, *earlier);
     m_run->setPace(pace);
     m_run->start();

@@ -1,5 +1,7 @@
 #include "simulation/search/attack.h"
 
+#include "model/experiment/experimentfields.h"
+
 #include <QCoreApplication>
 #include <QLocale>
 #include <QMap>
@@ -187,14 +189,7 @@ QString attackSummary(const AttackReport &report)
 Attack::Attack(const Experiment &base, const AttackOptions &options, QString folder, WorkerPool &pool)
     : m_options(options), m_folder(std::move(folder)), m_pool(pool), m_executor(m_folder, pool)
 {
-    m_base.design = base.design;
-    m_base.file = base.file;
-    m_base.request = base.request;
-    m_base.receiverRecognises = base.receiverRecognises;
-    m_base.service = base.service;
-    m_base.relays = base.relays;
-    m_base.policy = base.policy;
-    m_base.firstTryDelayMs = base.firstTryDelayMs;
+    m_base = settingsForSearch(base);
     if (options.powerCuts)
         m_report.cutLevel = base.file.synchronous;
     m_report.attempts = base.policy.tries;

@@ -132,7 +132,7 @@ private Q_SLOTS:
         const Scenario &scenario = *findScenario(id);
         const Recording earlier = recordingOf(scenario.experiment());
         LabTest lab;
-        Run run(earlier.experiment, lab.file(), lab.pool());
+        Run run(earlier.experiment, lab.file(), lab.pool(), Replayer::optionsFor(earlier));
         const Replayer replayer(run, earlier, earlier.events.size() - 5);
         bool hasArrived = false;
         connect(&replayer, &Replayer::arrived, &run, [&] {

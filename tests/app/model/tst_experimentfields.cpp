@@ -1,7 +1,7 @@
 // The table of experiment fields, and the table of event kinds.
 #include "model/events/eventkinds.h"
 #include "model/experiment/experimentfields.h"
-#include "support/labtest.h"
+#include "support/randomruns.h"
 
 using namespace retrylab;
 
@@ -51,6 +51,24 @@ private Q_SLOTS:
         QCOMPARE(experimentFieldForOption(u"retry-as")->choices().join(' '), "same new-number upper-case other-order");
         QVERIFY(!experimentFieldForOption(u"format"));
         QVERIFY(!experimentFieldForOption(u""));
+    }
+
+    void searchKeepsTheServerAndTheClientPolicy()
+    {
+        QRandomGenerator random(1);
+        for (int i = 0; i < 200; ++i) {
+            const Experiment any = generateAnyExperiment(random);
+            Experiment expected;
+            expected.design = any.design;
+            expected.file = any.file;
+            expected.service = any.service;
+            expected.receiverRecognises = any.receiverRecognises;
+            expected.relays = any.relays;
+            expected.request = any.request;
+            expected.policy = any.policy;
+            expected.firstTryDelayMs = any.firstTryDelayMs;
+            QVERIFY2(settingsForSearch(any) == expected, qPrintable(settingsSummary(any)));
+        }
     }
 
     void eventKindsHaveUniqueNames()

@@ -226,7 +226,7 @@ private Q_SLOTS:
                 continue;
             Recording earlier{usual, lab.file(), before.events()};
             earlier.experiment.messages = true;
-            Run run(earlier.experiment, lab.file(), lab.pool());
+            Run run(earlier.experiment, lab.file(), lab.pool(), Replayer::optionsFor(earlier));
             Replayer leader(run, earlier, after);
             QSignalSpy arrived(&leader, &Replayer::arrived), failed(&leader, &Replayer::failed);
             run.setPace(Run::Paused);
@@ -265,7 +265,7 @@ private Q_SLOTS:
             QVERIFY(kept);
             const Recording &earlier = kept->constFirst().recording;
             QCOMPARE(earlier.events.size(), first.timeline().events().size());
-            Run again(experiment, lab.file(), lab.pool());
+            Run again(experiment, lab.file(), lab.pool(), Replayer::optionsFor(earlier));
             Replayer leader(again, earlier, earlier.events.size());
             QSignalSpy arrived(&leader, &Replayer::arrived), failed(&leader, &Replayer::failed);
             again.setPace(Run::Paused);

@@ -195,7 +195,7 @@ private Q_SLOTS:
         const auto isRestart = [](const Event &event) { return event.cut.has_value(); };
         const qsizetype restart = std::ranges::find_if(std::as_const(earlier.events), isRestart) - earlier.events.cbegin();
         LabTest other;
-        Run again(earlier.experiment, other.file(), other.pool());
+        Run again(earlier.experiment, other.file(), other.pool(), Replayer::optionsFor(earlier));
         const Replayer replayer(again, earlier, restart);
         connect(&replayer, &Replayer::arrived, &again, [&again] { again.setPace(Run::Unlimited); });
         again.setPace(Run::Paused);

@@ -76,7 +76,7 @@ private Q_SLOTS:
         const Recording earlier{experiment, lab.file(), before.events()};
         for (const int part : {1, 2}) {
             const qsizetype after = before.events().size() * part / 3;
-            Run run(experiment, lab.file(), lab.pool());
+            Run run(experiment, lab.file(), lab.pool(), Replayer::optionsFor(earlier));
             lead(run, earlier, after);
             QVERIFY(run.timeline().events().size() >= after);
             run.setPace(Run::Unlimited);
@@ -126,8 +126,9 @@ private Q_SLOTS:
             left = leftOf(run.timeline().latest());
             QCOMPARE(countOf(run.timeline(), EventKind::Killed) > 0, isKilled);
         }
-        Run again(experiment, lab.file(), lab.pool());
-        lead(again, {experiment, lab.file(), events}, events.size());
+        const Recording recorded{experiment, lab.file(), events};
+        Run again(experiment, lab.file(), lab.pool(), Replayer::optionsFor(recorded));
+        lead(again, recorded, events.size());
         QCOMPARE(leftOf(again.timeline().latest()), left);
         QCOMPARE(again.timeline().events().size(), events.size());
     }
@@ -141,8 +142,9 @@ private Q_SLOTS:
         QCOMPARE(before.latest().verdict(), Verdict::Duplicate);
         Experiment spared = experiment;
         spared.fault.place = {};
-        Run run(spared, lab.file(), lab.pool());
-        lead(run, {experiment, lab.file(), before.events()}, 7);
+        const Recording recorded{experiment, lab.file(), before.events()};
+        Run run(spared, lab.file(), lab.pool(), Replayer::optionsFor(recorded));
+        lead(run, recorded, 7);
         run.setPace(Run::Unlimited);
         LabTest::settle(run);
         QCOMPARE(run.timeline().latest().verdict(), Verdict::Once);
@@ -161,8 +163,9 @@ private Q_SLOTS:
         QCOMPARE(leftOf(second.latest()), "3 2 0 0 duplicate");
         LabTest other; // Its file holds something else.
         (void)other.run(LabTest::experiment(u"effect-only"));
-        Run run(experiment, other.file(), other.pool());
-        lead(run, {experiment, lab.file(), second.events()}, second.events().size() / 2);
+        const Recording recorded{experiment, lab.file(), second.events()};
+        Run run(experiment, other.file(), other.pool(), Replayer::optionsFor(recorded));
+        lead(run, recorded, second.events().size() / 2);
         run.setPace(Run::Unlimited);
         LabTest::settle(run);
         QCOMPARE(leftOf(run.timeline().latest()), leftOf(second.latest()));
@@ -190,7 +193,7 @@ private Q_SLOTS:
         // Another way than before: it says so, and rests.
         Recording earlier{LabTest::experiment(), lab.file(), lab.run(LabTest::experiment()).events()};
         earlier.events[3].worker = 7;
-        Run run(earlier.experiment, lab.file(), lab.pool());
+        Run run(earlier.experiment, lab.file(), lab.pool(), Replayer::optionsFor(earlier));
         Replayer leader(run, earlier, 10);
         QSignalSpy failed(&leader, &Replayer::failed);
         run.setPace(Run::Paused);

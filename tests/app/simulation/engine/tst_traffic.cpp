@@ -43,8 +43,7 @@ class TestTraffic : public QObject
                             const std::function<void(Run &, const Event &)> &onEvent = {})
     {
         lab.pool().forkWorkers();
-        Run run(experiment, lab.file(), lab.pool());
-        run.skipSyncs();
+        Run run(experiment, lab.file(), lab.pool(), {.skipsSyncs = true});
         run.setPace(pace);
         if (onEvent)
             connect(&run, &Run::happened, &run, [&](const Event &event) { onEvent(run, event); });
@@ -504,7 +503,7 @@ private Q_SLOTS:
         QCOMPARE(saved.experiment, experiment);
         QCOMPARE(scoreOf(endOf(saved)), scoreOf(endOf(run)));
 
-        Run again(saved.experiment, second.file(), second.pool());
+        Run again(saved.experiment, second.file(), second.pool(), Replayer::optionsFor(saved));
         const Replayer replayer(again, saved, saved.events.size() - 5);
         bool hasArrived = false;
         connect(&replayer, &Replayer::arrived, &again, [&] {

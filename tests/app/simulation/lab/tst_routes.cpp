@@ -90,12 +90,11 @@ class TestRoutes : public QObject
     static Recording resume(const Recording &earlier, qsizetype count)
     {
         LabTest lab;
-        Run run(earlier.experiment, lab.file(), lab.pool());
+        Run run(earlier.experiment, lab.file(), lab.pool(), Replayer::optionsFor(earlier, {.skipsSyncs = true}));
         const Replayer replayer(run, earlier, count);
         QEventLoop loop;
         connect(&replayer, &Replayer::arrived, &loop, &QEventLoop::quit);
         connect(&replayer, &Replayer::failed, &loop, [&loop] { loop.exit(1); });
-        run.skipSyncs();
         run.setPace(Run::Paused);
         run.start();
         if (loop.exec() != 0)
