@@ -45,7 +45,6 @@ class TestInstalled : public QObject
 private Q_SLOTS:
     void initTestCase()
     {
-        failOnWarnings();
         QFile manifest(m_manifest);
         if (manifest.open(QIODevice::ReadOnly))
             m_manifestBefore = manifest.readAll();

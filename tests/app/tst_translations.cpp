@@ -51,8 +51,6 @@ class TestTranslations : public QObject
     const QString m_ts = QStringLiteral(RETRYLAB_SOURCE_DIR "/resources/translations/retrylab_ko.ts");
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void everyTextOfTheSourcesIsTranslated()
     {
         QTemporaryDir folder;

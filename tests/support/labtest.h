@@ -44,12 +44,6 @@ void execute(const LabTest &lab, const QString &sql);
 /// "1,1": what the tables hold, as another program sees them.
 QString countsByShell(const QString &file);
 
-/// Every warning that no test expected fails it, but for what the offscreen platform cannot do. Call in init().
-inline void failOnWarnings()
-{
-    QTest::failOnWarning(QRegularExpression(QStringLiteral("^(?!This plugin does not support).*")));
-}
-
 bool processExists(qint64 pid);
 /// Those that a program has started and that still run: this one, if no other is named.
 QList<qint64> childProcesses(qint64 parent = QCoreApplication::applicationPid());

@@ -1,5 +1,7 @@
 #include "support/sample.h"
 
+#include "support/warnings.h"
+
 #include <QMetaMethod>
 
 #include <algorithm>
@@ -58,10 +60,10 @@ int runSuite(QObject &suite, int argc, char *argv[])
         arguments << QString::fromLocal8Bit(argv[i]);
     const auto namesFunction = [&all](const QString &argument) { return all.contains(argument.section(u':', 0, 0)); };
     if (selected == all || std::ranges::any_of(arguments, namesFunction))
-        return QTest::qExec(&suite, argc, argv);
+        return execFailingOnWarnings(suite, arguments);
     if (selected.isEmpty())
         qFatal("%s has no test function in this part", runningSuite->className());
-    return QTest::qExec(&suite, arguments + selected);
+    return execFailingOnWarnings(suite, arguments + selected);
 }
 
 Sample::Sample(int stride, int first, const QStringList &names, bool isInverted)

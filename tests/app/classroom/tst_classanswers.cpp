@@ -68,11 +68,7 @@ class TestClassAnswers : public QObject
     }
 
 private Q_SLOTS:
-    void init()
-    {
-        failOnWarnings();
-        m_folder = std::make_unique<QTemporaryDir>();
-    }
+    void init() { m_folder = std::make_unique<QTemporaryDir>(); }
 
     void commonestMistakeIsSeen()
     {

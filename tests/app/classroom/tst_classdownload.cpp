@@ -95,11 +95,7 @@ class TestClassDownload : public QObject
 
 private Q_SLOTS:
     void initTestCase() { m_lessons = readLessons(builtInLessons()).lessons; }
-    void init()
-    {
-        failOnWarnings();
-        m_folder = std::make_unique<QTemporaryDir>();
-    }
+    void init() { m_folder = std::make_unique<QTemporaryDir>(); }
 
     void identifiesLearners_data()
     {

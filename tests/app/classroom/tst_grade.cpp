@@ -72,7 +72,6 @@ class TestGrade : public QObject
 private Q_SLOTS:
     void init()
     {
-        failOnWarnings();
         Language::use("en");
         m_folder = std::make_unique<QTemporaryDir>();
         QVERIFY(QDir().mkpath(path("tmp")));

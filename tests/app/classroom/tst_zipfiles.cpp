@@ -90,8 +90,6 @@ class TestZipFiles : public QObject
     static constexpr int kFlags = 8, kMethod = 10, kChecksum = 16, kCompressedSize = 20, kSize = 24, kOffset = 42;
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void readsEveryLayout()
     {
         QList<int> everyCombination;

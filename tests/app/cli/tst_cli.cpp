@@ -16,8 +16,6 @@ class TestCli : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     /// What is typed as a path, and what is told to be typed again.
     void pathsAndWords()
     {

@@ -52,8 +52,6 @@ private Q_SLOTS:
         }
     }
 
-    void init() { failOnWarnings(); }
-
     void runsAreKept()
     {
         const QTemporaryDir folder;

@@ -12,8 +12,6 @@ class TestCliOutput : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     /// What TeX takes for commands is escaped. A verdict's sign, which its fonts lack, goes: the word stays.
     void latex()
     {

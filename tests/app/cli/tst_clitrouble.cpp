@@ -17,8 +17,6 @@ class TestCliTrouble : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     /// A small disk that gets full: said in plain words, with the path that the user knows, and nothing half is left.
     void fullDisk_data()
     {

@@ -50,7 +50,6 @@ class TestCommandTable : public QObject
 private Q_SLOTS:
     void init()
     {
-        failOnWarnings();
         qputenv("COLUMNS", "80");
         Language::use("en");
     }

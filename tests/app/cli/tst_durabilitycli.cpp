@@ -35,8 +35,6 @@ class TestDurabilityCli : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { QTest::failOnWarning(QRegularExpression(QStringLiteral(".*"))); }
-
     void tellsWhatCanBeLost()
     {
         const QJsonObject found = json({"--journal", "wal", "--synchronous", "normal", "--transactions", "1", "--cut", "ack1"});

@@ -34,7 +34,6 @@ class TestCourse : public QObject
     HandIn handIn(const Progress &progress, const QString &name = {}) const { return handInOf(m_lessons, progress, name, m_at); }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
     void cleanup() { Language::use("en"); }
 
     void corePathTakesAboutTwoHours()

@@ -73,8 +73,6 @@ class TestFileRoundTrip : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void designs()
     {
         Generator any(1);

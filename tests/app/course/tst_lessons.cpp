@@ -79,7 +79,6 @@ class TestLessons : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
     void cleanup() { Language::use(QStringLiteral("en")); }
 
     void builtInLessons_data()

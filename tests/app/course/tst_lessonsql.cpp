@@ -27,7 +27,6 @@ class TestLessonSql : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
     void cleanup() { QSqlDatabase::removeDatabase(m_connection); }
 
     void schemaIsThatOfTheLabFile_data()

@@ -38,11 +38,7 @@ class TestProgress : public QObject
     }
 
 private Q_SLOTS:
-    void init()
-    {
-        failOnWarnings();
-        m_folder = std::make_unique<QTemporaryDir>();
-    }
+    void init() { m_folder = std::make_unique<QTemporaryDir>(); }
 
     void everyFieldRoundTrips()
     {

@@ -53,11 +53,7 @@ class TestProgressDamage : public QObject
     }
 
 private Q_SLOTS:
-    void init()
-    {
-        failOnWarnings();
-        m_folder = std::make_unique<QTemporaryDir>();
-    }
+    void init() { m_folder = std::make_unique<QTemporaryDir>(); }
 
     void intactAnswersAreRecovered_data()
     {

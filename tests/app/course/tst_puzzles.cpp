@@ -51,8 +51,6 @@ class TestPuzzles : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void builtInPuzzles_data()
     {
         QTest::addColumn<QString>("id");

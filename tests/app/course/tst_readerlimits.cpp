@@ -64,10 +64,6 @@ private Q_SLOTS:
     {
         m_runs = stored::sampleRuns();
     }
-    void init()
-    {
-        failOnWarnings();
-    }
 
     void everyFieldDeletion()
     {

@@ -28,8 +28,6 @@ class TestRepairRules : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     /// Each of these was the stated solution of an earlier release.
     void holdingTheLockStaysSolvedWithoutAStar_data()
     {

@@ -59,8 +59,6 @@ class TestTasks : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void movesAreCounted_data()
     {
         QTest::addColumn<QString>("to");

@@ -48,11 +48,7 @@ private Q_SLOTS:
         const Timeline ran = LabTest().run(LabTest::experiment());
         m_run = {ran.experiment(), {}, ran.events()};
     }
-    void init()
-    {
-        failOnWarnings();
-        m_folder = std::make_unique<QTemporaryDir>();
-    }
+    void init() { m_folder = std::make_unique<QTemporaryDir>(); }
 
     void setReplacesRemovesAndCreates()
     {
@@ -206,7 +202,7 @@ private Q_SLOTS:
         for (const QString command : {"lecture $L --as runs -o $O", "page $L -o $O.html", "code one-commit -o $O.py",
                                       "figure $L -o $O.png", "lecture $L -o $O.pdf", "lecture $L --as worksheet -o $O.pdf",
                                       "attack --new-program python $O.py", "lecture $L -o $O", "lessons new $O"}) {
-            failures.append({command, "mount -o remount,ro $D", "read-only"});
+            failures.append({command, "mount -o remount,bind,ro $D", "read-only"});
             failures.append({command, "cat /dev/zero >$D/filler 2>/dev/null", "the disk is full"});
             failures.append({command, "ulimit -f 1", "larger than the system allows"});
             if (!command.endsWith("-o $O") || command.contains("--as")) // The others create their folder.

@@ -58,8 +58,6 @@ class TestRunFile : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void everyDesignAtEveryMoment_data()
     {
         QTest::addColumn<QString>("design");

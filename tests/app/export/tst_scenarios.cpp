@@ -22,7 +22,6 @@ class TestScenarios : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
     void cleanup() { Language::use("en"); }
 
     void theConclusionHolds_data()

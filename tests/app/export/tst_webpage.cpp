@@ -117,7 +117,6 @@ private Q_SLOTS:
     {
         QVERIFY2(!QStandardPaths::findExecutable("node").isEmpty(), "Node is required. Run sh tests/run.sh to install it.");
     }
-    void init() { failOnWarnings(); }
 
     void matchesTheCoreAtEveryEventOfEveryDesign_data()
     {

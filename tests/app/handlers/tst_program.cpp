@@ -48,7 +48,6 @@ private Q_SLOTS:
     }
     void init()
     {
-        failOnWarnings();
         if (QByteArray(QTest::currentDataTag()).endsWith("-static")) {
             SKIP_WITHOUT_STATIC_SQLITE();
             build("submit-static", {"-static"});

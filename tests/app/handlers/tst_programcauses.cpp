@@ -41,8 +41,6 @@ class TestProgramCauses : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void onlyTheRepeatedRequestsJobsAreDuplicates()
     {
         using enum ProgramCheck;

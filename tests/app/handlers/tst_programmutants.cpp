@@ -65,7 +65,6 @@ class TestProgramMutants : public QObject
 
 private Q_SLOTS:
     void initTestCase() { m_load = busyThreads(qEnvironmentVariableIntValue("RETRYLAB_LOAD")); }
-    void init() { failOnWarnings(); }
 
     void mutants_data()
     {

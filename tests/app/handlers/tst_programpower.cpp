@@ -72,8 +72,6 @@ class TestProgramPower : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void rightOnes_data()
     {
         QTest::addColumn<QString>("language");

@@ -53,8 +53,6 @@ class TestProgramReport : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void failureHasStepsResultsSourceErrorsAndLesson()
     {
         const QString lock = "    open(path + '.lock', 'x').close()\n    try:\n";

@@ -11,8 +11,6 @@ class TestProgramStages : public QObject
     QTemporaryDir m_folder;
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void mutants_data()
     {
         QTest::addColumn<QJsonObject>("mutant");

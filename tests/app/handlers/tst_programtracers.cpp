@@ -48,11 +48,7 @@ class TestProgramTracers : public QObject
     }
 
 private Q_SLOTS:
-    void init()
-    {
-        failOnWarnings();
-        m_folder = std::make_unique<QTemporaryDir>();
-    }
+    void init() { m_folder = std::make_unique<QTemporaryDir>(); }
 
     void traceHasStatementsFileOperationsAndRepliesWithTheirLines()
     {

@@ -68,8 +68,6 @@ private Q_SLOTS:
         m_empty = *m_plain->createDatabase(Journal::Delete);
     }
 
-    void init() { failOnWarnings(); }
-
     void agreesWithPlainPython_data()
     {
         QTest::addColumn<int>("seed");

@@ -32,7 +32,6 @@ class TestSourceFile : public QObject
 private Q_SLOTS:
     void init()
     {
-        failOnWarnings();
         m_folder = std::make_unique<QTemporaryDir>();
         m_file = {m_folder->filePath("submit.py"), VersionStore(m_folder->filePath("versions")), true};
     }

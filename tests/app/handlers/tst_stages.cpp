@@ -21,8 +21,6 @@ class TestStages : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void eachHintIsNeededAndEnough_data()
     {
         QTest::addColumn<int>("hints");

@@ -45,8 +45,6 @@ class TestAssessment : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void everyVerdictHasItsOwnWordAndKeepsItsReleasedId()
     {
         QStringList words, ids;

@@ -12,8 +12,6 @@ class TestDesign : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void builtInDesignsCanRun()
     {
         QSet<QString> ids;

@@ -39,8 +39,6 @@ class TestDesignFile : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void roundTrip()
     {
         for (Design design : builtInDesigns()) {

@@ -53,8 +53,6 @@ private Q_SLOTS:
         QCOMPARE(explain(timeline.at(killed - events.begin() + 1)).title, "The relay was killed");
     }
 
-    void init() { failOnWarnings(); }
-
     void rewindIsTheFoldFromTheStart()
     {
         LabTest lab;

@@ -168,7 +168,6 @@ private Q_SLOTS:
         m_pool->forkWorkers();
     }
     void cleanupTestCase() { m_pool.reset(); }
-    void init() { failOnWarnings(); }
 
     void claimsMatchTheFiles_data()
     {

@@ -31,8 +31,6 @@ class TestVerdicts : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void safeNeedsAFaultAndARetry()
     {
         LabTest lab;

@@ -26,8 +26,6 @@ class TestVocabulary : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void copyOfQueueDesignSaysAck()
     {
         const Experiment experiment = withCopyOf(u"queue-inbox");

@@ -29,8 +29,6 @@ class TestWishes : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     /// Whoever asks again by another number wants the same all the same: two jobs for one wish are never safe.
     void otherNumber_data()
     {

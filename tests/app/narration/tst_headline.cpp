@@ -172,8 +172,6 @@ class TestHeadline : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void isTrueAtEveryMoment_data()
     {
         QTest::addColumn<QString>("design");

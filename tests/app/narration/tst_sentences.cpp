@@ -100,8 +100,6 @@ class TestSentences : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     SAMPLED void generatedResultsHaveTheirEvidence()
     {
         QList<std::pair<int, Timeline>> runs;

@@ -72,8 +72,6 @@ class TestTraceAlignment : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void sameInEveryStep_data()
     {
         QTest::addColumn<QString>("design");

@@ -405,8 +405,6 @@ class TestWhy : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void conclusionComesFirst()
     {
         LabTest lab;

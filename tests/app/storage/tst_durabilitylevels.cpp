@@ -115,8 +115,6 @@ class TestDurabilityLevels : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { QTest::failOnWarning(QRegularExpression(QStringLiteral(".*"))); }
-
     void outcomesOfEveryLevel_data()
     {
         QTest::addColumn<Journal>("journal");

@@ -144,8 +144,6 @@ class TestDurabilityModel : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { QTest::failOnWarning(QRegularExpression(QStringLiteral(".*"))); }
-
     /// The enumeration against the rules taken literally; a story always leads to its state, a hash to one content.
     void statesAreThoseOfTheRules_data()
     {

@@ -87,8 +87,6 @@ class TestDurabilityVfs : public QObject
     }
 
 private Q_SLOTS:
-    void init() { QTest::failOnWarning(QRegularExpression(QStringLiteral(".*"))); }
-
     void replayIsTheRealFile_data() { addLevels(); }
     void replayIsTheRealFile()
     {

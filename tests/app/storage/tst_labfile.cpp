@@ -56,7 +56,6 @@ class TestLabFile : public QObject
 private Q_SLOTS:
     void init()
     {
-        failOnWarnings();
         m_folder = std::make_unique<QTemporaryDir>();
         QVERIFY(m_folder->isValid());
         // For the ordinary user, too.

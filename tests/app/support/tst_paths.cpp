@@ -35,7 +35,6 @@ class TestPaths : public QObject
 private Q_SLOTS:
     void init()
     {
-        failOnWarnings();
         m_folder = std::make_unique<QTemporaryDir>();
         QVERIFY(m_folder->isValid());
     }

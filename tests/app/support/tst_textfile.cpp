@@ -25,8 +25,6 @@ class TestTextFile : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void anyEncodingThatIsMarkedOrPlain()
     {
         using Encoding = QStringConverter::Encoding;

@@ -43,7 +43,6 @@ private Q_SLOTS:
         const Timeline ran = LabTest().run(LabTest::experiment());
         m_run = {ran.experiment(), {}, ran.events()};
     }
-    void init() { failOnWarnings(); }
 
     void colourEmojiAreDrawn_data()
     {

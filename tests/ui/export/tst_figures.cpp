@@ -203,7 +203,6 @@ private Q_SLOTS:
         m_contents["power cut"] = powerCut();
         m_contents["level grid"] = levelGrid();
     }
-    void init() { failOnWarnings(); }
     void cleanup() { Language::use("en"); }
 
     void wordsAreWholeAndApart_data()

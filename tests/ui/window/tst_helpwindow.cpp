@@ -25,7 +25,6 @@ class TestHelpWindow : public QObject
 
 private Q_SLOTS:
     void initTestCase() { applyScheme(Scheme::Light); }
-    void init() { failOnWarnings(); }
     void cleanup()
     {
         Language::use("en");

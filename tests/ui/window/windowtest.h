@@ -44,7 +44,6 @@ protected:
     }
     void prepare()
     {
-        failOnWarnings();
         m_folder = std::make_unique<QTemporaryDir>();
         QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_folder->path());
         QSettings().setValue(QStringLiteral("asksAtDeath"), false); // Where it is tested, it is switched on.

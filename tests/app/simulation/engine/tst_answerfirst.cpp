@@ -9,8 +9,6 @@ class TestAnswerFirst : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void everyKillPoint_data()
     {
         QTest::addColumn<QString>("design");

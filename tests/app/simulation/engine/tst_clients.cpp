@@ -39,8 +39,6 @@ class TestClients : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void pauses()
     {
         ClientPolicy policy;

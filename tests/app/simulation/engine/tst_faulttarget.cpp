@@ -46,8 +46,6 @@ class TestFaultTarget : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void killHitsEveryClientByDefault()
     {
         const Timeline timeline = LabTest().run(threeClients(Fault::Kind::Kill, {}));

@@ -25,8 +25,6 @@ class TestFieldDesigns : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void everyDesignStandsInOneGroup()
     {
         QStringList grouped, all;

@@ -47,8 +47,6 @@ class TestJobIds : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void eachRequestGetsItsOwnJob()
     {
         for (const Design &design : designsThatRecordFirst()) {

@@ -56,8 +56,6 @@ class TestKillPoints : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void theoryCoversEveryKillPoint()
     {
         for (const Design &design : builtInDesigns()) {

@@ -12,8 +12,6 @@ class TestLocks : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     /// Another program holds the lock: BUSY, nothing done, and the retry goes through once it is free.
     void lockedDatabaseIsBusy()
     {

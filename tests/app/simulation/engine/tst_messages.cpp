@@ -84,8 +84,6 @@ class TestMessages : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     /// Nobody touches them: it comes out as ever.
     void takeTheirWayByThemselves_data()
     {

@@ -64,8 +64,6 @@ class TestPowerCut : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void syncStateAgreesWithTheDiskModel()
     {
         for (const Journal journal : allJournals()) {

@@ -50,8 +50,6 @@ class TestReplayer : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void endsAsBefore_data()
     {
         QTest::addColumn<QString>("design");

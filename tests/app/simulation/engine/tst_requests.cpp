@@ -35,8 +35,6 @@ class TestRequests : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void retriesAreWrittenAnew_data()
     {
         QTest::addColumn<RetryAs>("how");

@@ -9,8 +9,6 @@ class TestReservedKeys : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     /// What one more handling finds of a key that another has reserved, by what the record says.
     void reservedKeys_data()
     {

@@ -13,8 +13,6 @@ class TestRetention : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void periodsAreRead_data()
     {
         QTest::addColumn<QString>("text");

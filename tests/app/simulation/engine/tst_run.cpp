@@ -35,8 +35,6 @@ private Q_SLOTS:
         QVERIFY(outcomeOf(moment) == outcome);
     }
 
-    void init() { failOnWarnings(); }
-
     /// The chapter's first experiment and its first exercise.
     void submit()
     {

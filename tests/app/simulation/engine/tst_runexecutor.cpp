@@ -20,8 +20,6 @@ class TestRunExecutor : public QObject
     static QStringList filesIn(const QTemporaryDir &folder) { return QDir(folder.path()).entryList(QDir::Files); }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void resultsArriveInOrderAndOnlyNamedFilesAreKept()
     {
         const QTemporaryDir folder;

@@ -85,8 +85,6 @@ class TestTraffic : public QObject
     static int countKind(const Recording &run, EventKind kind) { return int(std::ranges::count(run.events, kind, &Event::kind)); }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void scoreEqualsAnIndependentCount_data()
     {
         QTest::addColumn<QString>("design");

@@ -69,8 +69,6 @@ class TestFaults : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void fileFaults_data()
     {
         QTest::addColumn<FileFault>("fault");

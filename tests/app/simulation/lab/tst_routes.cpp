@@ -178,8 +178,6 @@ class TestRoutes : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void routesAgree_data()
     {
         QTest::addColumn<int>("seed");

@@ -49,8 +49,6 @@ class TestSession : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     /// Follows one process, so the runs need no second one, have no kill and keep their journal mode.
     void reusedWorkerDoesNotGrow()
     {

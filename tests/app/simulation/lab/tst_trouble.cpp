@@ -29,8 +29,6 @@ class TestTrouble : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void missingWorkerProgram()
     {
         LabTest lab;

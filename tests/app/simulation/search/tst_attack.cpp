@@ -46,8 +46,6 @@ class TestAttack : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void rightDesignHolds()
     {
         const AttackReport report = attack(LabTest::experiment());

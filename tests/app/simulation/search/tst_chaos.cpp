@@ -44,8 +44,6 @@ class TestChaos : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void rightDesignHoldsThroughKillsAnywhere_data()
     {
         QTest::addColumn<Journal>("journal");

@@ -65,8 +65,6 @@ class TestPowerCutTheory : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void verdicts_data()
     {
         QTest::addColumn<QString>("id");

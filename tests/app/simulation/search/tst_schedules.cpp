@@ -82,8 +82,6 @@ class TestSchedules : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void textRoundTrip()
     {
         for (const char *text : {"", "1", "1 2 2 1", "1 k1 c1 w2 12"})

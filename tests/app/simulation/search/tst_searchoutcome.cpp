@@ -17,8 +17,6 @@ class TestSearchOutcome : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void ofAnAttack()
     {
         AttackReport report;

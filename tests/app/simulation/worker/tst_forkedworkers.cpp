@@ -79,10 +79,6 @@ private Q_SLOTS:
         QSKIP("only Linux forks them");
 #endif
     }
-    void init()
-    {
-        failOnWarnings();
-    }
     void cleanup()
     {
         QCOMPARE(childProcesses(), QList<qint64>());

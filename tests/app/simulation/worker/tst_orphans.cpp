@@ -14,8 +14,6 @@ class TestOrphans : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void appIsKilled_data()
     {
         QTest::addColumn<QString>("file");

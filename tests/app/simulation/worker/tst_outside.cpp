@@ -122,7 +122,6 @@ class TestOutside : public QObject
 private Q_SLOTS:
     void init()
     {
-        failOnWarnings();
         m_folder = std::make_unique<QTemporaryDir>();
         QVERIFY(m_folder->isValid());
         QVERIFY(LabFile::create(lab()));

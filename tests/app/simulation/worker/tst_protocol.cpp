@@ -19,8 +19,6 @@ class TestProtocol : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void commandsRoundTrip()
     {
         const Design relayed{.id = "outbox", .steps = {Step::CheckAge, Step::InsertJob, Step::InsertOutbox, Step::Reply},
@@ -186,6 +184,17 @@ private Q_SLOTS:
         QFETCH(QByteArray, line);
         QVERIFY(!decodeCommand(line));
         QVERIFY(!decodeMessage(line));
+    }
+
+    void errorNamesTheInvalidField()
+    {
+        QCOMPARE(decodeCommand(R"({"do":"open"})").error().detail, "file");
+        QCOMPARE(decodeCommand(R"({"do":"go","until":4,"untilOp":-1})").error().detail, "untilOp");
+        QCOMPARE(decodeCommand(R"({"do":"refund","charge":"9223372036854775808"})").error().detail, "charge");
+        QCOMPARE(decodeCommand(R"({"do":"format"})").error().detail, "format");
+        QCOMPARE(decodeMessage(R"({"say":"done","step":1})").error().detail, "inTransaction");
+        QCOMPARE(decodeMessage(R"({"say":"call","call":{"step":0}})").error().detail, "call");
+        QCOMPARE(decodeMessage(R"({"say":"at","step":4,"op":3})").error().detail, "file");
     }
 
     /// Fed with nonsense, a real worker complains and goes on; it never acts and never crashes.

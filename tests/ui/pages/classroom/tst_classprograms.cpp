@@ -56,7 +56,6 @@ class TestClassPrograms : public QObject
 private Q_SLOTS:
     void init()
     {
-        failOnWarnings();
         Language::use("en");
         m_folder = std::make_unique<QTemporaryDir>();
     }

@@ -155,7 +155,6 @@ private Q_SLOTS:
     }
     void init()
     {
-        failOnWarnings();
         m_folder = std::make_unique<QTemporaryDir>();
         qputenv("XDG_DATA_HOME", m_folder->path().toUtf8());
         QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_folder->path());

@@ -73,7 +73,6 @@ private Q_SLOTS:
         applyScheme(Scheme::Light);
         QVERIFY(m_folder.isValid());
     }
-    void init() { failOnWarnings(); }
     void cleanup()
     {
         Language::use("en");

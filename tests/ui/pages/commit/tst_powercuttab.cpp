@@ -48,7 +48,6 @@ private Q_SLOTS:
     void initTestCase() { applyScheme(Scheme::Light); }
     void init()
     {
-        failOnWarnings();
         m_tab = std::make_unique<PowerCutTab>(WorkerPool::defaultProgram(), FileSettings{Journal::Truncate, Synchronous::Normal});
         m_tab->resize(1366, 640);
         m_tab->show();

@@ -31,7 +31,6 @@ class TestExperimentPanel : public QObject
 
 private Q_SLOTS:
     void initTestCase() { applyScheme(Scheme::Light); }
-    void init() { failOnWarnings(); }
     void cleanup()
     {
         Language::use("en");

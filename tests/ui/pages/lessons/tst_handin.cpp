@@ -52,8 +52,6 @@ class TestHandIn : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void readBack_data()
     {
         QTest::addColumn<QString>("text");

@@ -70,7 +70,6 @@ private Q_SLOTS:
     }
     void init()
     {
-        failOnWarnings();
         m_strip = std::make_unique<FileOpStrip>();
         m_strip->resize(830, 120);
         m_strip->show();

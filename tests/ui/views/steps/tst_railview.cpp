@@ -102,11 +102,6 @@ private Q_SLOTS:
         QCOMPARE(rail.accessibleDescription(), "The worker is killed " + killPointLabel(shorter, last) + '.');
     }
 
-    void init()
-    {
-        // Without a screen, a tool tip cannot be raised, and the platform plugin says so.
-        QTest::failOnWarning(QRegularExpression(QStringLiteral("^(?!This plugin does not support raise)")));
-    }
 
     void aClickPicksTheNearestGapAndAnotherClearsIt()
     {

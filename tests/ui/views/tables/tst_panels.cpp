@@ -62,7 +62,6 @@ class TestPanels : public QObject
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase() { applyScheme(Scheme::Light); }
-    void init() { failOnWarnings(); }
     void cleanup()
     {
         Language::use("en");

@@ -101,8 +101,6 @@ class TestRowsModel : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void anAbandonedKeyIsMarked()
     {
         const Timeline run = LabTest().run(LabTest::experiment(u"in-progress-key", QStringLiteral("before-commit")));

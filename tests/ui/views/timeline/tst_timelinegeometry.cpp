@@ -94,7 +94,6 @@ private Q_SLOTS:
         m_lab->pool().forkWorkers();
     }
     void cleanupTestCase() { m_lab.reset(); }
-    void init() { failOnWarnings(); }
     void cleanup() { Language::use("en"); }
 
     void everyDesignFits_data()

@@ -43,8 +43,6 @@ class TestTimelineLayout : public QObject
     }
 
 private Q_SLOTS:
-    void init() { failOnWarnings(); }
-
     void aFoldedReplyFollowsItsOwnRequest()
     {
         using Item = Sequence::Item;

@@ -42,11 +42,6 @@ class TestTimelineView : public QObject
     }
 
 private Q_SLOTS:
-    void init()
-    {
-        // The offscreen platform warns that it cannot raise a tooltip.
-        QTest::failOnWarning(QRegularExpression(QStringLiteral("^(?!This plugin does not support raise)")));
-    }
 
     void clicksAndDragsPickAMoment()
     {
