@@ -95,10 +95,10 @@ struct ExperimentField
                                 ClientWorkload Experiment::*, FaultTarget::Kind FaultTarget::*, int FaultTarget::*>;
 
     Member member;
-    const char16_t *key = nullptr; ///< In the saved settings and in run files.
+    const char16_t *key = nullptr;       ///< In the saved settings and in run files.
+    const char16_t *option = nullptr;    ///< On the command line, without "--". Null if there is no such option.
+    const char16_t *lessonKey = nullptr; ///< In lesson.json. Null if a lesson cannot set the field.
     InSearch inSearch = InSearch::Reset;
-    const char16_t *option = nullptr;              ///< On the command line, without "--". Null if there is no such option.
-    const char16_t *lessonKey = nullptr;           ///< In lesson.json. Null if a lesson cannot set the field.
     limits::Range range = {};                      ///< For an int.
     std::optional<limits::Range> lessonRange = {}; ///< Replaces range in lessons.
 
