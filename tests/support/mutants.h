@@ -2,11 +2,14 @@
 
 #include "support/files/atomicwrite.h"
 #include "support/programtest.h"
+#include "support/testprogram.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QTemporaryDir>
+
+#include <thread>
 
 namespace retrylab {
 
@@ -49,6 +52,72 @@ inline QString buildMutant(const QJsonObject &mutant, const QTemporaryDir &folde
         return "python3 -S " + path;
     compileWithSqlite(path, path + ".out");
     return path + ".out";
+}
+
+/// Adds a data row for each mutant of the programs with this extension, and returns how many of them are wrong.
+inline int addMutantRows(const QString &extension, const QStringList &quickOnes)
+{
+    QTest::addColumn<QJsonObject>("mutant");
+    Sample sample = Sample::of(quickOnes);
+    int wrong = 0;
+    for (const QJsonObject &mutant : allMutants()) {
+        if (mutant["program"].toString().endsWith(extension)) {
+            sample.newRow(mutantName(mutant)) << mutant;
+            wrong += mutant["fails"] != "";
+        }
+    }
+    return wrong;
+}
+
+/// An empty `check` means that the program is correct.
+inline void verifyFirstFailure(const ProgramReport &report, const QString &check)
+{
+    const QList<ProgramFailure> failures = report.failures();
+    const QString first = failures.isEmpty() ? QString() : programCheckId(failures.constFirst().check);
+    QVERIFY2(first == check, qPrintable(first + u'\n' + problemsOf(report)));
+    if (check.isEmpty()) {
+        QVERIFY2(report.complete, qPrintable(problemsOf(report)));
+        QCOMPARE(report.resultOf(ProgramCheck::Random).status, CheckResult::Status::Passed);
+        QVERIFY(report.resultOf(ProgramCheck::Random).limitedBy.isEmpty());
+        QCOMPARE(report.resultOf(ProgramCheck::SlowWorker).status, CheckResult::Status::Passed);
+    }
+}
+
+/// Runs all checks once. "fails" names the first that must fail, or none if the edit preserves correctness. "stages" has a letter
+/// for each stage: P for passed, F for failed, and "-" for no verdict. Returns the report as it was at the first failure.
+inline ProgramReport verifyMutant(const QString &command, const QJsonObject &mutant)
+{
+    ProgramReport atFirstFailure;
+    ProgramAttackOptions options;
+    options.cutsPower = true;
+    options.checked = [&atFirstFailure](const CheckResult &result) {
+        if (atFirstFailure.failures().isEmpty())
+            atFirstFailure.checks[int(result.check)] = result;
+    };
+    ProgramReport report = testProgram(command, options);
+    if (mutant["fails"] != "") {
+        [&] {
+            QVERIFY2(stageLetters(report) == mutant["stages"].toString(),
+                     qPrintable(stageLetters(report) + ' ' + failureIds(report)));
+            QVERIFY(stagesPassed(report) < programStages().size());
+        }();
+        report.checks = atFirstFailure.checks;
+    }
+    verifyFirstFailure(report, mutant["fails"].toString());
+    return report;
+}
+
+/// By default, as many as RETRYLAB_LOAD says.
+inline std::vector<std::jthread> busyThreads(int count = qEnvironmentVariableIntValue("RETRYLAB_LOAD"))
+{
+    std::vector<std::jthread> threads;
+    threads.reserve(count);
+    for (int i = 0; i < count; ++i) {
+        threads.emplace_back([](const std::stop_token &stop) {
+            while (!stop.stop_requested()) {}
+        });
+    }
+    return threads;
 }
 
 } // namespace retrylab

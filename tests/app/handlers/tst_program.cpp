@@ -27,7 +27,7 @@ class TestProgram : public QObject
         options.request = {"reader-1", "request-7", "it's a \"report\""};
         options.journal = journal;
         options.timeoutMs = timeoutMs;
-        // tst_programmutants shows that the other checks fail wrong programs.
+        // tst_pythonmutants shows that the other checks fail wrong programs.
         if (command.contains("wrong.py") || command.contains("EACH_ALONE") || command.contains("shelled.js")) {
             using enum ProgramCheck;
             options.checks = {NewRequest, Replay, OtherId, OtherScope, OtherPayload, Kill, WriteError, Race};
