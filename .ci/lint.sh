@@ -25,4 +25,4 @@ if ! cmp -s "$build/eslint/package-lock.json" "$build/eslint/installed.json"; th
     (cd "$build/eslint" && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error && cp package-lock.json installed.json)
 fi
 
-exec python3 -B .ci/lint/main.py "$@"
+exec env GLIBC_TUNABLES="$compiler_tunables" python3 -B .ci/lint/main.py "$@"

@@ -99,5 +99,7 @@ werror=''
 [ -z "${CI:-}" ] || [ -f "$build/CMakeCache.txt" ] || werror=-DRETRYLAB_WERROR=ON
 [ -n "${RETRYLAB_VERBOSE:-}" ] || quiet='--log-level=WARNING'
 cmake --preset "$preset" ${werror:+"$werror"} ${quiet:-} >&2
+# With huge pages, compilers spend less time on page faults. Other C libraries ignore the variable.
+compiler_tunables=glibc.malloc.hugetlb=1${GLIBC_TUNABLES:+:$GLIBC_TUNABLES}
 # shellcheck disable=SC2086 # targets is a list
-cmake --build "$build" ${targets:+--target $targets} >&2
+GLIBC_TUNABLES=$compiler_tunables cmake --build "$build" ${targets:+--target $targets} >&2

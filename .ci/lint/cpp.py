@@ -19,6 +19,8 @@ from project import BUILD, ROOT, legacy_files, linted_files, output_of, with_inc
 
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "retrylab-lint"
 MAIN_FILE_CHECKS = ["misc-unused-using-decls", "bugprone-suspicious-include"]
+# A using-declaration, or an include of a source file.
+MAIN_FILE_CANDIDATE = re.compile(r'\busing\s+(?!namespace\b)[\w\s]*::|#\s*include\s*["<].*\.c(c|pp|xx)?[">]')
 TIDY = ["clang-tidy", "--quiet", f"--config-file={ROOT / '.clang-tidy'}"]
 
 
@@ -88,7 +90,8 @@ def check_group(group: Group, scratch: Path) -> Check:
 
 
 def check_individually(source: Path, flags: list[str]) -> Check:
-    if source in legacy_files():
+    """Compiles the source. It is only worth starting clang-tidy if one of MAIN_FILE_CHECKS could find something."""
+    if source in legacy_files() or not MAIN_FILE_CANDIDATE.search(source.read_text(encoding="utf-8")):
         tool = ["clang++", "-fsyntax-only", str(source)]
     else:
         tool = [*TIDY, "--checks=-*," + ",".join(MAIN_FILE_CHECKS), "--header-filter=^$", str(source), "--"]

@@ -8,6 +8,7 @@ from pathlib import Path
 
 from check import Check
 from cpp import check_format, check_group, check_individually, unity_groups, without_legacy
+from precompiled import precompile
 from project import BUILD, ROOT, legacy_files, linted_files, recently_changed, with_includes
 from scripts import check_scripts, check_types
 from seededbugs import check_seeded_bugs
@@ -15,8 +16,8 @@ from seededbugs import check_seeded_bugs
 RECENT_SOURCES = 80
 
 
-def plan(selected: set[Path], all_sources: bool, scratch: Path) -> list[Check]:
-    """The checks to run, with the slow ones first."""
+def plan(selected: set[Path], all_sources: bool, scratch: Path) -> list[list[Check]]:
+    """The checks to run in two phases, with the slow ones first."""
     groups = unity_groups()
     flags = {file: group.flags for group in groups for file in group.files}
 
@@ -30,12 +31,14 @@ def plan(selected: set[Path], all_sources: bool, scratch: Path) -> list[Check]:
     else:
         individual = sources_of(recently_changed())[:RECENT_SOURCES]
     linted = [group for group in without_legacy(groups) if not selected or selected & with_includes(group.files)]
-    return [*(check_group(group, scratch) for group in sorted(linted, key=lambda group: -len(group.files))),
-            check_format(sorted(file for file in linted_files() if file.suffix in (".cpp", ".h"))),
-            *check_scripts(linted_files()),
-            *check_types(linted_files()),
-            *check_seeded_bugs(flags[ROOT / "app/cli/main.cpp"], scratch),
-            *(check_individually(source, flags[source]) for source in individual)]
+    compilations = {source: check_individually(source, flags[source]) for source in individual}
+    return [precompile(compilations, flags, scratch),
+            [*(check_group(group, scratch) for group in sorted(linted, key=lambda group: -len(group.files))),
+             check_format(sorted(file for file in linted_files() if file.suffix in (".cpp", ".h"))),
+             *check_scripts(linted_files()),
+             *check_types(linted_files()),
+             *check_seeded_bugs(flags[ROOT / "app/cli/main.cpp"], scratch),
+             *compilations.values()]]
 
 
 def main() -> int:
@@ -49,9 +52,9 @@ def main() -> int:
         if not path.is_file():
             parser.error(f"{path} is not a file" + ("" if path in selected else "; update .ci/legacy-files.txt"))
     with tempfile.TemporaryDirectory(dir=BUILD) as scratch, ThreadPoolExecutor(os.cpu_count()) as pool:
-        checks = plan(selected, arguments.all, Path(scratch))
+        preparations, checks = plan(selected, arguments.all, Path(scratch))
         pending = [check for check in checks if not check.is_cached()]
-        failures = list(pool.map(Check.passes, pending)).count(False)
+        failures = sum(list(pool.map(Check.passes, phase)).count(False) for phase in (preparations, pending))
     print(f"lint: {len(checks)} checks, {len(checks) - len(pending)} cached, {failures} failed")
     return int(failures > 0)
 

@@ -18,6 +18,7 @@ GROUP_BUGS = {
 }
 INDIVIDUAL_BUGS = {
     "misc-unused-using-decls": "namespace n { struct Unused; }\nusing n::Unused;",
+    "bugprone-suspicious-include": '#include "group0.cpp"',
     "unknown type name 'QString'": "QString withoutInclude();",
 }
 SCRIPT_BUGS = {
