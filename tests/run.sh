@@ -2,6 +2,7 @@
 # sh tests/run.sh [--full | --rest] [PRESET]: installs what is missing, builds, and runs the quick tests: every suite, with a
 # sample of each large matrix. --full runs every case, and --rest only those that the quick tests leave out.
 # PRESET: release (the default), dev or asan.
+# With RETRYLAB_TEST_USER=NAME, root installs and builds, and that user runs the tests.
 # sh tests/run.sh windows [--qt FOLDER]: runs every case of the portable suites under Wine; --qt as for app/package.sh.
 set -eu
 cd "$(dirname "$0")/.."
@@ -62,11 +63,14 @@ if [ "$preset" = windows ]; then run_in_wine; fi
 [ "$preset" != conda ] || export RETRYLAB_PYTHON="${RETRYLAB_PYTHON:-$conda_prefix/bin/python3}"
 sh tests/nodesqlite.sh
 
-# Tests discard the error output of workers and expect some commands to fail, so sanitizers report to files instead.
-reports=$(mktemp -d)
-trap 'rm -rf "$reports"' EXIT
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"; [ -z "${RETRYLAB_TEST_USER:-}" ] || chown -R "$(id -u)" "$build"' EXIT
 trap 'exit 1' INT TERM
-chmod 1733 "$reports" # Some tests switch to another user.
+chmod 711 "$scratch" # Some tests switch to another user.
+
+# Tests discard the error output of workers and expect some commands to fail, so sanitizers report to files instead.
+reports=$scratch/reports
+mkdir -m 1733 "$reports"
 if [ "$preset" = asan ]; then
     install -m 644 tests/support/ubsan.supp "$reports" # That user may not be able to read the clone.
     export ASAN_OPTIONS="${ASAN_OPTIONS:-}:log_path=$reports/report"
@@ -79,7 +83,14 @@ case $part in
 *) set -- --exclude-regex '[.]rest$' ;;
 esac
 status=0
-ctest --preset "$preset" "$@" || status=$?
+set -- ctest --preset "$preset" "$@"
+if [ -n "${RETRYLAB_TEST_USER:-}" ]; then
+    install -d -m 700 -o "$RETRYLAB_TEST_USER" "$scratch/home"
+    chown -R "$RETRYLAB_TEST_USER" "$build" # For ctest's logs and the manifest of the installation test.
+    set -- setpriv --reuid="$RETRYLAB_TEST_USER" --regid="$(id -g "$RETRYLAB_TEST_USER")" --clear-groups \
+        env -u XDG_RUNTIME_DIR HOME="$scratch/home" PATH=/usr/local/bin:/usr/bin:/bin "$@"
+fi
+"$@" || status=$?
 # Repeat the failures, which are hard to find in the output of a long suite.
 [ "$status" = 0 ] || grep -a -A3 '^FAIL!' "$build/Testing/Temporary/LastTest.log" >&2 || true
 
