@@ -24,11 +24,17 @@ if(WIN32)
     set(patience 3600)
 endif()
 
+# These start first, so that no core waits for them at the end. In a new build folder, ctest has no earlier times to go by.
+set(long_suites "[a-z]+mutants|program|codingpage|consistency|firstpage|grade|traffic|puzzleview|lecturepages|tryit|runviewer")
+
 # Registers a command that runs one part, quick or rest, of a suite. See support/sample.h.
 function(retrylab_add_test name part)
     add_test(NAME ${name} COMMAND ${ARGN})
     set_tests_properties(${name} PROPERTIES TIMEOUT ${patience} ENVIRONMENT
         "RETRYLAB_PART=${part};QT_QPA_PLATFORM=offscreen;LANG=C.UTF-8;LC_ALL=C.UTF-8;QTEST_FUNCTION_TIMEOUT=${patience}000")
+    if(name MATCHES "^tst_(${long_suites})")
+        set_tests_properties(${name} PROPERTIES COST 1000)
+    endif()
 endfunction()
 
 # One program for many tests, beside the worker, as the app is: PROGRAM tst_NAME [FUNCTION…] runs one.

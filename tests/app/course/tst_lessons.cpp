@@ -59,14 +59,13 @@ Findings run(const QList<LessonRun> &runs)
     LessonRunner runner(WorkerPool::defaultProgram());
     Findings findings;
     std::optional<Error> error;
-    bool ended = false;
+    QSignalSpy ended(&runner, &LessonRunner::finished); // Unlike QTRY_VERIFY, it does not sleep between events.
     QObject::connect(&runner, &LessonRunner::finished, &runner, [&](const Findings &found, const std::optional<Error> &why) {
         findings = found;
         error = why;
-        ended = true;
     });
     runner.start(runs);
-    [&] { QTRY_VERIFY_WITH_TIMEOUT(ended, 240'000); }();
+    [&] { QVERIFY(!ended.isEmpty() || ended.wait(240'000)); }();
     if (error)
         QTest::qFail(qPrintable(error->text()), __FILE__, __LINE__);
     return findings;
