@@ -1,15 +1,16 @@
 #!/usr/bin/env python3
-"""Compares two builds in one run: start-up, processor use at rest, table refresh and the attack command.
+"""Compares two builds in one run: start-up, processor use at rest, table refresh, the attack command and traffic.
 
-usage: compare.py BIN BASELINE_BIN [startup] [rest] [refresh] [attack]
+usage: compare.py BIN BASELINE_BIN [startup] [rest] [refresh] [attack] [traffic]
 
-Both folders need retrylab-window and retrylab-worker; "refresh" also needs retrylab-bench-scale, and "attack" retrylab.
+Both folders need retrylab-window and retrylab-worker; "refresh" also needs retrylab-bench-scale, and the last two retrylab.
 The builds take turns, so that a drift in the machine's speed affects both.
 """
 import contextlib
 import glob
 import os
 import re
+import resource
 import statistics
 import subprocess
 import sys
@@ -69,19 +70,35 @@ def refresh(folder):
     sys.exit(f"{folder}: retrylab-bench-scale reported no refresh")
 
 
+def time_command(folder, name, *arguments):
+    """The processor time includes the workers."""
+    def clocks():
+        usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+        return time.perf_counter(), usage.ru_utime + usage.ru_stime
+
+    before = clocks()
+    with started(folder, "retrylab", *arguments) as process:
+        if not process.communicate()[0]:
+            sys.exit(f"{folder}: {name} could not run")
+    elapsed, processor = ((end - start) * 1000 for start, end in zip(before, clocks()))
+    return {f"{name}, ms": elapsed, f"{name}, processor ms": processor}
+
+
 def attack(folder):
-    times = {}
-    for design in ("one-commit", "outbox"):
-        start = time.perf_counter()
-        with started(folder, "retrylab", "attack", design) as process:
-            if not process.communicate()[0]:
-                sys.exit(f"{folder}: attack {design} could not run")
-        times[f"attack {design}, ms"] = (time.perf_counter() - start) * 1000
-    return times
+    return {**time_command(folder, "attack one-commit", "attack", "one-commit"),
+            **time_command(folder, "attack outbox", "attack", "outbox")}
+
+
+def traffic(folder):
+    size = ("--requests", "1000", "--clients", "5")
+    kills = ("--kill", "anywhere", "--kill-rate", "0.3")
+    return {**time_command(folder, "traffic", "run", "traffic", "one-commit", *size),
+            **time_command(folder, "traffic with kills", "run", "traffic", "effect-first", *size, *kills)}
 
 
 def main():
-    measurements = {"startup": (startup, 21), "rest": (rest, 1), "refresh": (refresh, 3), "attack": (attack, 7)}
+    measurements = {"startup": (startup, 21), "rest": (rest, 1), "refresh": (refresh, 3), "attack": (attack, 11),
+                    "traffic": (traffic, 11)}
     names = sys.argv[3:] or list(measurements)
     if len(sys.argv) < 3 or not set(names) <= set(measurements):
         sys.exit(__doc__)
