@@ -4,10 +4,22 @@
 
 namespace retrylab {
 
+namespace {
+
+/// Another program's trigger can make an INSERT do nothing.
+JobStore::Written requireRow(const JobStore::Written &written)
+{
+    if (written && !written->has_value())
+        return Error{ErrorCode::Sql, {}, QStringLiteral("no job inserted")};
+    return written;
+}
+
+} // namespace
+
 JobStore::Written JobStore::insert(int item)
 {
     static const std::u16string sql = statements::insertJob(statements::newJobId());
-    return write(sql, m_command.design.jobPayload(m_command.request.payload, item), !m_result);
+    return requireRow(write(sql, m_command.design.jobPayload(m_command.request.payload, item), !m_result));
 }
 
 JobStore::Written JobStore::insertWithKey()
@@ -19,7 +31,7 @@ JobStore::Written JobStore::insertWithKey()
 JobStore::Written JobStore::setValue()
 {
     static const std::u16string sql = statements::setValue(statements::newJobId());
-    return write(sql, m_command.request.payload, true);
+    return requireRow(write(sql, m_command.request.payload, true));
 }
 
 JobStore::Written JobStore::write(const std::u16string &sql, const QString &payload, bool becomesResult)

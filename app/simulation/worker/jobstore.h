@@ -15,7 +15,7 @@ public:
         qint64 id = 0;
         QString rid = {}; ///< Only from findValue().
     };
-    /// The ID of the row that was written. Empty if a job already has the request's key.
+    /// The ID of the row that was written. Empty only if insertWithKey() finds the key taken.
     using Written = Result<std::optional<qint64>>;
 
     /// Both arguments must outlive it.

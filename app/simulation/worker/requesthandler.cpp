@@ -147,9 +147,10 @@ Result<> RequestHandler::insertKeyedJob()
     const auto found = m_jobs.findByKey();
     if (!found)
         return found.error();
-    m_done.found = false;
-    if (const std::optional<JobStore::Job> &job = *found)
-        onCompleted(job->payload, job->id);
+    const std::optional<JobStore::Job> &job = *found;
+    if (!job) // Another program has deleted it since, or has prevented the insert.
+        return Error{ErrorCode::Sql, {}, QStringLiteral("no job inserted")};
+    onCompleted(job->payload, job->id);
     return Done{};
 }
 

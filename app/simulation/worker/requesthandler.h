@@ -19,6 +19,8 @@ namespace retrylab {
 ///     insertRecord()
 ///     Transactions::commit()
 ///     reply()
+///
+/// If a step fails, onError() rolls the transaction back.
 class RequestHandler
 {
 public:

@@ -1,3 +1,4 @@
+#include "simulation/worker/interpreter.h"
 #include "simulation/worker/protocol.h"
 #include "simulation/worker/workerprocess.h"
 #include "support/labtest.h"
@@ -195,6 +196,21 @@ private Q_SLOTS:
         QCOMPARE(decodeMessage(R"({"say":"done","step":1})").error().detail, "inTransaction");
         QCOMPARE(decodeMessage(R"({"say":"call","call":{"step":0}})").error().detail, "call");
         QCOMPARE(decodeMessage(R"({"say":"at","step":4,"op":3})").error().detail, "file");
+    }
+
+    void ignoredInsertIsNotAcknowledged()
+    {
+        for (const auto *id : {u"one-commit", u"claim-first", u"job-with-key", u"set-value"}) {
+            const Experiment experiment = LabTest::experiment(id);
+            LabTest lab;
+            lab.run(experiment); // Gives the tables this design's keys.
+            Message last;
+            Interpreter worker([&last](const Message &message) { last = message; }, [] { return Command(Go{}); });
+            worker.obey(Open{lab.file(), {}});
+            execute(lab, "CREATE TRIGGER skip BEFORE INSERT ON jobs BEGIN SELECT RAISE(IGNORE); END");
+            worker.obey(Handle{experiment.design, {"another", "request", "report"}});
+            QVERIFY((last == Message(Answer{{ReplyKind::Failed, std::nullopt, "no job inserted"}})));
+        }
     }
 
     /// Fed with nonsense, a real worker complains and goes on; it never acts and never crashes.
