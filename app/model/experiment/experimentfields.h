@@ -85,7 +85,7 @@ auto &partOf(AnyExperiment &experiment)
 
 struct ExperimentField
 {
-    /// Whether a search for failures uses the user's value or starts from the default.
+    /// Whether Attack, the search for failures, uses the user's value or starts from the default.
     enum class InSearch { Reset, Kept };
     /// A duration in seconds, up to Design::longestAgeSeconds, that may be unset.
     using Period = std::optional<qint64>;
@@ -130,7 +130,7 @@ struct ExperimentField
 };
 
 std::span<const ExperimentField> experimentFields();
-/// The design and the fields that a search keeps. Everything else has its default value.
+/// The design and the fields that Attack keeps. Everything else has its default value.
 Experiment settingsForSearch(const Experiment &experiment);
 /// Null if no field has this command-line option.
 const ExperimentField *experimentFieldForOption(QStringView option);

@@ -15,7 +15,7 @@ struct LostRow
     bool operator==(const LostRow &) const = default;
 };
 
-/// The rows that have disappeared and whose clients have not retried yet.
+/// The rows that have disappeared, for as long as the tables show them: usually until their client retries.
 class LostRows
 {
 public:
