@@ -10,7 +10,7 @@ if(RETRYLAB_SANITIZE MATCHES address)
 endif()
 
 # A library for what tests share.
-file(GLOB support CONFIGURE_DEPENDS support/*.cpp)
+file(GLOB_RECURSE support CONFIGURE_DEPENDS support/*.cpp)
 list(FILTER support EXCLUDE REGEX "/(jumpingclock|slowdisk)\\.cpp$") # Preloaded modules, built below.
 add_library(retrylab-testsupport STATIC ${support})
 target_include_directories(retrylab-testsupport PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})

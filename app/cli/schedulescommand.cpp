@@ -133,8 +133,11 @@ int runRace(const Experiment &race, const Options &options)
         sheet.facts[countedId(Counted::Charges)] = end.chargeCount();
     sheet.facts[QStringLiteral("verdict")] = verdictId(end.verdict());
     sheet.facts[QStringLiteral("qualifier")] = qualifierCell(judgementOf(end));
+    sheet.facts[QStringLiteral("harms")] = harmsCell(judgementOf(end));
     QVariantMap ended, causes;
     for (const Verdict verdict : kAllVerdicts) {
+        if (verdict == Verdict::ReusedId) // The clients of a race send the same payload.
+            continue;
         ended[verdictId(verdict)] = ended.value(verdictId(verdict)).toInt() + end.assessment().count(verdict);
         for (const CauseCount &one : end.assessment().causeCounts(verdict))
             causes[causeId(one.kind)] = causes.value(causeId(one.kind)).toInt() + one.count;

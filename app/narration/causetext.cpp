@@ -1,24 +1,25 @@
 #include "narration/causetext.h"
 
-#include "model/history/moment.h"
-
 #include <QCoreApplication>
 #include <QStringList>
+
+#include <algorithm>
 
 namespace retrylab {
 
 namespace {
+
 struct CauseText
 {
     Q_DECLARE_TR_FUNCTIONS(Cause)
 };
-} // namespace
 
-QString causeLabel(CauseKind kind, bool isQueue)
+QString labelOfKind(CauseKind kind, bool isQueue)
 {
     switch (kind) {
     case CauseKind::NoDeduplication: return CauseText::tr("no check for duplicates before the effect");
-    case CauseKind::NoRecordStored: return CauseText::tr("a lookup in a place where the design stores no key");
+    case CauseKind::NoRecordStored: return CauseText::tr("work committed without its record");
+    case CauseKind::RecordElsewhere: return CauseText::tr("a lookup in a place where the design stores no key");
     case CauseKind::NewRequestId:
         return isQueue ? CauseText::tr("a redelivery with a new message ID") : CauseText::tr("a retry with a new request ID");
     case CauseKind::RecordDeleted: return CauseText::tr("a deleted record");
@@ -37,6 +38,7 @@ QString causeLabel(CauseKind kind, bool isQueue)
     case CauseKind::KeyStuck: return CauseText::tr("a reserved key that was never completed");
     case CauseKind::CommitLost: return CauseText::tr("a commit lost in the power cut");
     case CauseKind::Overwritten: return CauseText::tr("a late write of an older value");
+    case CauseKind::PayloadNotCompared: return CauseText::tr("a lookup that does not compare the payload");
     case CauseKind::ServiceDown: return CauseText::tr("a record stored before the external call had succeeded");
     case CauseKind::SkippedByDesign: return CauseText::tr("steps that skip an effect even without a fault");
     case CauseKind::MessageIdReused:
@@ -49,39 +51,53 @@ QString causeLabel(CauseKind kind, bool isQueue)
     return CauseText::tr("not identified");
 }
 
-QString causeLabel(const Cause &cause, bool isQueue)
+/// Empty if the usual label fits a relay too.
+QString labelForRelay(CauseKind kind)
 {
-    if (cause.byRelay && cause.kind == CauseKind::CrashBeforeRecord)
-        return CauseText::tr("a crash between sending a message and marking it as sent");
-    if (cause.byRelay && cause.kind == CauseKind::FailureBeforeRecord)
-        return CauseText::tr("an error between sending a message and marking it as sent");
-    return causeLabel(cause.kind, isQueue);
+    switch (kind) {
+    case CauseKind::CrashBeforeRecord: return CauseText::tr("a crash between sending a message and marking it as sent");
+    case CauseKind::FailureBeforeRecord: return CauseText::tr("an error between sending a message and marking it as sent");
+    case CauseKind::CrashAfterRecord: return CauseText::tr("a crash between marking a message as sent and sending it");
+    case CauseKind::FailureAfterRecord: return CauseText::tr("a message marked as sent before sending it failed");
+    case CauseKind::RecordLostInPowerCut: return CauseText::tr("a message’s sent status lost in the power cut");
+    default: return {};
+    }
 }
 
-QString causeList(const Moment &moment, Verdict verdict)
+} // namespace
+
+QString causeLabel(const CauseCount &cause, bool isQueue)
 {
-    const QList<CauseCount> counts = moment.assessment().causeCounts(verdict);
-    const bool isQueue = moment.experiment().design.isQueue();
-    if (verdict != Verdict::Duplicate || !(moment.wantsMail() || moment.wantsCharge()))
-        return causeList(counts, isQueue);
-    // Only one kind of effect is counted for each request, so the numbers could be too low.
-    const QList<Cause> examples = moment.assessment().worst().causes;
-    QStringList labels;
-    for (const CauseCount &one : counts) {
-        const auto example = std::ranges::find(examples, one.kind, &Cause::kind);
-        labels << causeLabel(example == examples.end() ? Cause{one.kind} : *example, isQueue);
-    }
-    return labels.join(CauseText::tr("; "));
+    const QString label = cause.byRelay ? labelForRelay(cause.kind) : QString();
+    return label.isEmpty() ? labelOfKind(cause.kind, isQueue) : label;
+}
+
+bool areAlternatives(const QList<CauseCount> &counts)
+{
+    return counts.size() > 1 && std::all_of(counts.begin() + 1, counts.end(), [&counts](const CauseCount &one) {
+               return one.isAlternative && one.count == counts.constFirst().count;
+           });
 }
 
 QString causeList(const QList<CauseCount> &counts, bool isQueue)
 {
-    if (counts.size() == 1)
-        return causeLabel(counts.constFirst().kind, isQueue);
+    const bool needsCounts = counts.size() > 1 && std::ranges::none_of(counts, &CauseCount::isAlternative);
     QStringList parts;
-    for (const CauseCount &one : counts)
-        parts << CauseText::tr("%1 (%2)").arg(causeLabel(one.kind, isQueue), QString::number(one.count));
+    for (const CauseCount &one : counts) {
+        const QString label = causeLabel(one, isQueue);
+        parts << (needsCounts ? CauseText::tr("%1 (%2)").arg(label, QString::number(one.count)) : label);
+    }
     return parts.join(CauseText::tr("; "));
+}
+
+QString causeSentence(const QList<CauseCount> &counts, bool isQueue)
+{
+    if (counts.isEmpty())
+        return {};
+    return (counts.size() == 1        ? CauseText::tr("Cause: %1.")
+            : areAlternatives(counts) ? CauseText::tr("Causes, each enough by itself: %1.")
+                                      : CauseText::tr("Causes: %1."))
+        .arg(causeList(counts, isQueue));
 }
 
 } // namespace retrylab

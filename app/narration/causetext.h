@@ -4,14 +4,13 @@
 
 namespace retrylab {
 
-class Moment;
-
-/// A noun phrase: "a crash before the record was stored".
-QString causeLabel(CauseKind kind, bool isQueue);
-QString causeLabel(const Cause &cause, bool isQueue);
-/// The labels with their counts: "a race condition (2); a deleted record (1)". A single kind needs no count.
+/// A noun phrase: "a crash between an effect and its record".
+QString causeLabel(const CauseCount &cause, bool isQueue);
+/// Whether they all explain the same effects, and each would have been enough.
+bool areAlternatives(const QList<CauseCount> &counts);
+/// The labels with their counts: "a race condition (2); a deleted record (1)". One kind, or alternatives, need no counts.
 QString causeList(const QList<CauseCount> &counts, bool isQueue);
-/// For the requests of a run that have this verdict.
-QString causeList(const Moment &moment, Verdict verdict);
+/// "Cause: …." or its plural. Empty if there is no cause.
+QString causeSentence(const QList<CauseCount> &counts, bool isQueue);
 
 } // namespace retrylab

@@ -67,7 +67,7 @@ Relevance relevanceOf(const Event &event, const Experiment &experiment)
     switch (event.kind) {
     case EventKind::StepDone: return relevanceOfStep(event, experiment);
     case EventKind::Replied: return event.lost ? Relevance::Fault : Relevance::Context;
-    case EventKind::RequestSent: return event.wish || event.ms > 0 ? Relevance::Fault : Relevance::None;
+    case EventKind::RequestSent: return event.ms > 0 ? Relevance::Fault : Relevance::None;
     case EventKind::ClientGaveUp:
     case EventKind::Killed:
     case EventKind::WorkerEnded:
@@ -129,8 +129,9 @@ QMap<int, Relevance> rankEvents(const Moment &moment, const QList<Event> &events
     for (int index = 0; index < end; ++index) {
         const Event &event = events[index];
         if (filter.accepts(event, index)) {
-            const bool changesPayload = event.kind == EventKind::RequestSent && event.request->payload != own.request.payload;
-            rank(index, changesPayload ? Relevance::Fault : relevanceOf(event, moment.experiment()));
+            const bool isChanged = event.kind == EventKind::RequestSent && event.tryNo > 1 &&
+                                   (*event.request != own.request || own.evidence.sharesKey);
+            rank(index, isChanged ? Relevance::Fault : relevanceOf(event, moment.experiment()));
             followsOwnKill = event.kind == EventKind::Killed && !event.relay;
             if ((event.kind == EventKind::Replied && !event.lost) || event.kind == EventKind::ClientGaveUp)
                 lastReply = index;

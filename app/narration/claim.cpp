@@ -29,24 +29,26 @@ QString sentence(SentenceId says)
     case SentenceId::KeyIsStuck: return WhyText::tr("The key is stuck in progress");
     case SentenceId::OthersToo: return WhyText::tr("Another program also changed the file");
     case SentenceId::IsUndone: return WhyText::tr("Nothing was done");
-    case SentenceId::IsSafe: return WhyText::tr("Retrying is safe here");
     case SentenceId::IsPending: return WhyText::tr("Not finished: a message is still pending");
     case SentenceId::IsNotTested: return WhyText::tr("Not tested: the chosen fault did not happen");
     case SentenceId::IsUnanswered: return WhyText::tr("No duplicate, but the sender never got the result");
     case SentenceId::IsOnceInThisOrder: return WhyText::tr("Done once in this interleaving");
-    case SentenceId::IsRepaired: return WhyText::tr("Not safe here: reconciliation had to repair it");
-    case SentenceId::IsRepairedByResending: return WhyText::tr("Not safe here: a later intervention had to repair it");
+    case SentenceId::IsRepaired: return WhyText::tr("Reconciliation had to repair it");
+    case SentenceId::IsRepairedByResending: return WhyText::tr("A later intervention had to repair it");
     case SentenceId::IsOnce: return WhyText::tr("No effect was duplicated or lost");
     case SentenceId::IsOnceWithoutRecord: return WhyText::tr("Processed once, with no record");
     case SentenceId::IsUnrecorded: return WhyText::tr("Processed, but there is no record");
     case SentenceId::IsHalf: return WhyText::tr("Only partly processed");
-    case SentenceId::IsTwice: return WhyText::tr("Not safe here: an effect was duplicated");
-    case SentenceId::IsLost: return WhyText::tr("Not safe here: an effect was lost");
+    case SentenceId::IsTwice: return WhyText::tr("An effect was duplicated");
+    case SentenceId::IsLost: return WhyText::tr("An effect was lost");
+    case SentenceId::IsReused: return WhyText::tr("A reused ID was accepted");
+    case SentenceId::HasSeveralHarms: return WhyText::tr("More than one kind of harm was done");
     case SentenceId::HowToBegin:
         return WhyText::tr("Choose a design, click a kill point in the step diagram, and press Run. A real worker process is "
                            "killed there, and the client retries.");
     case SentenceId::TitleOfClient: return WhyText::tr("Client %1:");
     case SentenceId::OutcomeClient: return WhyText::tr("For client %1's request:");
+    case SentenceId::OutcomeRequest: return WhyText::tr("For %1 with the payload “%2”:");
     case SentenceId::CutLostRows:
     case SentenceId::CutKeptRows:
     case SentenceId::CutCorrupted:
@@ -58,6 +60,7 @@ QString sentence(SentenceId says)
     case SentenceId::OtherPayload:
         return WhyText::tr(
             "%1 reused a request ID with a different payload: PAYLOAD_CONFLICT. The reply did not reveal the stored result.");
+    case SentenceId::RetryRefused: return WhyText::tr("%1 was a retry of the same request, but got PAYLOAD_CONFLICT.");
     case SentenceId::SameAsJson:
         return WhyText::tr(
             "The two payloads are equivalent as JSON, but this design compares them as text, character by character.");
@@ -103,18 +106,17 @@ QString sentence(SentenceId says)
     case SentenceId::OneCharge: return WhyText::tr("One charge was made.");
     case SentenceId::MailStillWaits: return WhyText::tr("Its message is still waiting in the outbox.");
     case SentenceId::DoneOnceWithoutRecord:
-        return WhyText::tr(
-            "The request took effect exactly once. The database has no record of it, so a later retry could repeat it.");
+        return WhyText::tr("The request took effect exactly once. The database has no record of it.");
     case SentenceId::EachOnceWithoutRecord:
-        return WhyText::tr(
-            "Each request took effect exactly once. Requests without a record, which a later retry could repeat: %1.");
+        return WhyText::tr("Each request took effect exactly once. Requests without a record: %1.");
     case SentenceId::ReusedId:
         return WhyText::tr("The client reused the request ID with a different payload. That is another request, not a retry.");
     case SentenceId::RecoveredByResending:
         return WhyText::tr("An effect had been lost, and nothing would have restored it automatically. It exists now only "
                            "because of a later intervention.");
     case SentenceId::CauseIs: return WhyText::tr("Cause: %1.");
-    case SentenceId::CausesAre: return WhyText::tr("Causes, with the number of extra effects: %1.");
+    case SentenceId::CausesAre: return WhyText::tr("Causes: %1.");
+    case SentenceId::CausesEachSuffice: return WhyText::tr("Causes, each enough by itself: %1.");
     case SentenceId::NoFault:
         return WhyText::tr(
             "No process was killed and no message was dropped or duplicated, so this run does not test those faults.");
@@ -128,9 +130,9 @@ QString sentence(SentenceId says)
             "The client received a success reply, but a job, email or charge is missing. The client has no reason to retry.");
     case SentenceId::RefusedByAge:
         return WhyText::tr(
-            "Exactly one job exists. It has no record, but a retry this late is rejected rather than processed again.");
+            "Exactly one job exists. It has no record, but the late retry was rejected rather than processed again.");
     case SentenceId::ItemsMissing: return WhyText::tr("Items without a job: %1 of %2.");
-    case SentenceId::JobWithoutRecord: return WhyText::tr("The job exists but has no record, so a retry could insert it again.");
+    case SentenceId::JobWithoutRecord: return WhyText::tr("The job exists but has no record.");
     case SentenceId::RecordWithoutJob: return WhyText::tr("The key is stored, but its job is missing.");
     case SentenceId::StuckWithJob:
         return WhyText::tr("The job exists, but its record is stuck in progress, so a retry cannot get the result.");
@@ -138,22 +140,24 @@ QString sentence(SentenceId says)
         return WhyText::tr("The record is in progress, but no worker is handling the request and there is no lease to release "
                            "the key. Every retry gets IN_PROGRESS.");
     case SentenceId::LeaseFreesWithJob:
-        return WhyText::tr(
-            "The job exists, but a record is still in progress, so a retry after the lease expires may not recognise the job.");
+        return WhyText::tr("The job exists, but a record is still in progress, and no worker is handling it.");
     case SentenceId::LeaseFrees:
-        return WhyText::tr("The key is in progress, but no worker is handling it and no client is still retrying. A retry after "
-                           "the lease expires could take over the key.");
+        return WhyText::tr("The key is in progress, but no worker is handling it. The client stopped retrying before any attempt "
+                           "could take over the lease and finish.");
     case SentenceId::RetryGoesOn:
-        return WhyText::tr(
-            "The job exists, its record is in progress, and no client is still retrying. A retry would resume where the last "
-            "attempt stopped.");
+        return WhyText::tr("The job exists and its record is in progress. The client stopped retrying before any attempt had "
+                           "finished the remaining steps.");
     case SentenceId::MailWithoutJob: return WhyText::tr("An email was sent for a job that does not exist.");
     case SentenceId::ChargeWithoutRecord:
         return WhyText::tr("The charge was made, but the database has no record of it. Reconciling the service's charges with "
                            "the records would reveal it.");
     case SentenceId::MailIsMissing: return WhyText::tr("The job exists, but no email was sent.");
     case SentenceId::ChargeIsMissing: return WhyText::tr("The job exists, but no charge was made.");
-    case SentenceId::IdUsedAgain: return WhyText::tr("One ID was sent with different payloads, and took effect %1 times.");
+    case SentenceId::ReuseAccepted:
+        return WhyText::tr("This ID already had a job for another payload. The new payload was carried out instead of rejected.");
+    case SentenceId::ToldOtherResult:
+        return WhyText::tr("The success reply was the stored result of another payload with the same ID. This payload was never "
+                           "carried out.");
     case SentenceId::DoneAgain: return WhyText::tr("The same request was processed %1 times.");
     case SentenceId::ItemsDoneAgain: return WhyText::tr("Items processed more than once: %1 of %2.");
     case SentenceId::CameAsAnother:
@@ -165,7 +169,7 @@ QString sentence(SentenceId says)
         return WhyText::tr("%1 checked for a record before the other attempt had stored one: a "
                            "check-then-act race condition.");
     case SentenceId::NoKeyRefused:
-        return WhyText::tr("There was no primary key to reject the second record, so both jobs remained.");
+        return WhyText::tr("There was no primary key to reject a second record, so every job remained.");
     case SentenceId::KeyCameTooLate:
         return WhyText::tr("It committed its job before its record, so the primary key could not prevent the duplicate.");
     case SentenceId::MessageTwice:
@@ -182,8 +186,7 @@ QString sentence(SentenceId says)
     case SentenceId::ToldTooEarly:
         return WhyText::tr("The server reported success before it had finished, and the remaining work was never done. A "
                            "client that got a reply does not retry.");
-    case SentenceId::UndoneByOlder:
-        return WhyText::tr("The client received a success reply, but an older request arrived later and overwrote the value.");
+    case SentenceId::UndoneByOlder: return WhyText::tr("The value was set, but an older request arrived later and overwrote it.");
     case SentenceId::ToldButNoJob:
         return WhyText::tr("The client received a success reply, but the job does not exist. The lookup found the request ID, so "
                            "the job was skipped.");

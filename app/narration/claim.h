@@ -21,7 +21,6 @@ enum class SentenceId {
     KeyIsStuck,
     OthersToo,
     IsUndone,
-    IsSafe,
     IsPending,
     IsNotTested,
     IsUnanswered,
@@ -32,8 +31,10 @@ enum class SentenceId {
     IsOnceWithoutRecord,
     IsUnrecorded,
     IsHalf,
+    IsReused,
     IsTwice,
     IsLost,
+    HasSeveralHarms,
     TitleOfClient, ///< The prefix of a title that is about one of several clients.
     HowToBegin,
     // A simulated power cut.
@@ -46,6 +47,7 @@ enum class SentenceId {
     MessagesHeld,
     // A rejection, explained by the steps of the attempt that sent it.
     OtherPayload,
+    RetryRefused,
     SameAsJson,
     FileWasLocked,
     KeyInProgress,
@@ -57,7 +59,8 @@ enum class SentenceId {
     NewerStands,
     AsHttp, ///< The HTTP status code of a rejection.
     // The outcome.
-    OutcomeClient, ///< Whose request it is about, if there are several clients.
+    OutcomeClient,  ///< Whose request it is about, if there are several clients.
+    OutcomeRequest, ///< Which one, if a client has sent several payloads or scopes.
     OthersWrote,
     OthersDeleted,
     EarlierRowsNotCounted,
@@ -95,7 +98,8 @@ enum class SentenceId {
     ChargeIsMissing,
     CauseIs,
     CausesAre,
-    IdUsedAgain,
+    CausesEachSuffice,
+    ReuseAccepted,
     DoneAgain,
     ItemsDoneAgain,
     CameAsAnother,
@@ -111,6 +115,7 @@ enum class SentenceId {
     ServiceHadNoKey,
     ToldTooEarly,
     UndoneByOlder,
+    ToldOtherResult,
     ToldButIncomplete,
     ToldButNoJob,
     ToldButNotAll,

@@ -127,7 +127,7 @@ QString workerLabel(int worker, qint64 pid)
     return pid == worker + 1 ? number : QStringLiteral("%1 (PID %2)").arg(number).arg(pid); // See masked().
 }
 
-QString describe(const Event &e, const Experiment &experiment)
+static QString sentenceOf(const Event &e, const Experiment &experiment)
 {
     const QString process = processLabel(e);
     if (experiment.design.isQueue()) {
@@ -213,7 +213,10 @@ QString describe(const Event &e, const Experiment &experiment)
     case EventKind::ClientGaveUp:
         return EventText::tr("Client %1 gives up.").arg(client);
     case EventKind::RecordsDeleted:
-        return EventText::tr("The completion records were deleted.");
+        if (!e.outside || !e.outside->rows.forgotten)
+            return EventText::tr("The completion records were deleted.");
+        return e.changes ? EventText::tr("The completion records were deleted, and the cache was cleared.")
+                         : EventText::tr("The cache was cleared.");
     case EventKind::RecordsPurged:
         if (!e.changes)
             return EventText::tr("The completion records were deleted.");
@@ -253,6 +256,15 @@ QString describe(const Event &e, const Experiment &experiment)
         return e.error->text();
     }
     return {};
+}
+
+QString describe(const Event &e, const Experiment &experiment)
+{
+    // The attempts of a client's several requests have the same numbers.
+    const bool isAmbiguous = experiment.requestsEach > 1 && !experiment.isTraffic() && e.request && !e.relay &&
+                             e.kind != EventKind::RequestSent;
+    const QString sentence = sentenceOf(e, experiment);
+    return isAmbiguous ? inOneLine(e.request->rid, kMostLetters) + QStringLiteral(": ") + sentence : sentence;
 }
 
 } // namespace retrylab

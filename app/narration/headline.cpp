@@ -23,7 +23,10 @@ std::optional<Headline> headlineOfReply(const Event &event, const Moment &now)
         switch (event.reply->kind) {
         case ReplyKind::New: return didJob ? HeadlineText::tr("NEW: the request was just processed.") : QString();
         case ReplyKind::Replay: return HeadlineText::tr("REPLAY: the stored result was returned.");
-        case ReplyKind::PayloadConflict: return HeadlineText::tr("PAYLOAD_CONFLICT: same ID, different payload. Rejected.");
+        case ReplyKind::PayloadConflict:
+            return now.assessment().of(*event.request).isRetryRefused()
+                       ? HeadlineText::tr("PAYLOAD_CONFLICT: the same JSON, but different text. Rejected.")
+                       : HeadlineText::tr("PAYLOAD_CONFLICT: same ID, different payload. Rejected.");
         case ReplyKind::Busy:
             return now.hasDone(worker, hasExternalEffect)
                        ? QString()
@@ -69,7 +72,7 @@ std::optional<Headline> headlineOfArrival(const Event &event, const Moment &now)
     }
 }
 
-std::optional<Headline> headlineOfSending(const Timeline &timeline, qsizetype index)
+std::optional<Headline> headlineOfSending(const Timeline &timeline, qsizetype index, const Moment &now)
 {
     const Event &sent = timeline.events()[index];
     const auto before = std::find_if(
@@ -82,8 +85,7 @@ std::optional<Headline> headlineOfSending(const Timeline &timeline, qsizetype in
     if (earlier && *earlier == *sent.request)
         return by(Kind::SentAgain, HeadlineText::tr("The client retried the same request."),
                   HeadlineText::tr("Client %1 retried the same request."));
-    const bool repeatsFirst = sent.request->hasSameKey(timeline.experiment().requestOf(sent.client));
-    if (earlier && sent.wish && !repeatsFirst)
+    if (earlier && now.assessment().of(*sent.request).request.rid != sent.request->rid)
         return by(Kind::SentAgain, HeadlineText::tr("The client retried with a different request ID."),
                   HeadlineText::tr("Client %1 retried with a different request ID."));
     if (earlier && earlier->hasSameKey(*sent.request))
@@ -96,7 +98,7 @@ std::optional<Headline> headlineOfEvent(const Timeline &timeline, qsizetype inde
 {
     const Event &event = timeline.events()[index];
     switch (event.kind) {
-    case EventKind::RequestSent: return headlineOfSending(timeline, index);
+    case EventKind::RequestSent: return headlineOfSending(timeline, index, now);
     case EventKind::ClientBacksOff:
         if (now.clients()[event.client].state != Moment::Client::State::BackingOff || now.clients()[event.client].reply)
             return std::nullopt;
@@ -134,7 +136,8 @@ std::optional<Headline> headlineOfEvent(const Timeline &timeline, qsizetype inde
     case EventKind::RecordsDeleted:
     case EventKind::RecordsPurged:
         if (!event.changes || event.changes->rows.recordsRemoved.isEmpty())
-            return std::nullopt;
+            return event.outside ? std::optional(Headline{Kind::RecordsGone, HeadlineText::tr("The cache was cleared."), {}})
+                                 : std::nullopt;
         return Headline{Kind::RecordsGone, HeadlineText::tr("Completion records were deleted."), {}};
     case EventKind::FileChanged: {
         if (!event.changes)
@@ -157,6 +160,17 @@ QString Headline::said() const
         return HeadlineText::tr("Queue %1: %2").arg(client + 1).arg(text);
     const bool namesClient = kind == Kind::Sent || kind == Kind::SentAgain || kind == Kind::GaveUp;
     return client < 0 || namesClient ? text : HeadlineText::tr("Client %1: %2").arg(client + 1).arg(text);
+}
+
+void Headline::addNote(const QString &note)
+{
+    detail = verdict ? joinedSentences({note, detail}) : note;
+}
+
+QString joinedSentences(QStringList sentences)
+{
+    sentences.removeAll(QString());
+    return sentences.join(u' ');
 }
 
 Headline headlineAt(const Timeline &timeline, qsizetype count, const Moment &now)

@@ -40,7 +40,8 @@ bool offersCorruption(const Experiment &experiment);
 /// worker could give the answer away. After a power cut, the question comes just before that read, even if nobody will retry.
 std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last);
 
-/// The current state in one short sentence, for a projector.
+/// The current state in one short sentence, for a projector, and a second line. If it has a verdict, the second line holds the
+/// caveats without which the first can mislead, so every output must show both.
 struct Headline
 {
     /// headline*.cpp has the condition for each kind, and tst_headline checks it against real runs.
@@ -111,7 +112,10 @@ struct Headline
 
     /// The first line, prefixed with the client's name if needed.
     QString said() const;
-    QString whole() const { return detail.isEmpty() ? text : text + u' ' + detail; }
+    /// Both lines.
+    QString whole() const { return detail.isEmpty() ? said() : said() + u' ' + detail; }
+    /// Puts a note about the page into the second line. It replaces that line only if there is no verdict.
+    void addNote(const QString &note);
     bool isDeath() const { return kind >= Kind::RelayDied && kind <= Kind::Died; }
 };
 

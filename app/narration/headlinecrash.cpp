@@ -114,7 +114,7 @@ std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
     if (kill->relay) {
         const bool isOne = now.outbox().size() == 1;
         const Origin origin = now.outbox().value(0).origin;
-        const int index = now.assessment().indexOf({origin.scope, origin.rid, {}});
+        const int index = now.assessment().indexOf(origin);
         CrashQuestion question{Counted::Mails, now.assessment().at(std::max(0, index)).request, true, {}, kill->powerCut};
         question.client = now.clients().size() > 1 ? origin.client : -1;
         question.mayCorrupt = offersCorruption(now.experiment());

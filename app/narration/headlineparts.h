@@ -33,7 +33,9 @@ std::optional<Headline> headlineOfCrash(const Event &event, const Moment &now);
 Headline inQueueTerms(Headline headline, const Event &event, const Moment &now);
 Headline headlineOfVerdict(const Moment &now);
 Headline headlineOfTraffic(const Moment &now);
-/// "Cause: …" for the requests that have this verdict; empty if they have none.
-QString causesOf(const Moment &now, Verdict verdict);
+/// "Cause: …" for one harm of the run, or for all; empty if there is none.
+QString causesOf(const Moment &now, std::optional<Verdict> harm = {});
+/// Leaves out the empty ones.
+QString joinedSentences(QStringList sentences);
 
 } // namespace retrylab

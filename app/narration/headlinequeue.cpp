@@ -22,7 +22,7 @@ QString deliveryHeadline(Kind kind, const Event &event, const Moment &now)
     switch (kind) {
     case Kind::Sent: return HeadlineText::tr("The queue sent a message.");
     case Kind::SentAgain:
-        if (event.wish && !event.wish->hasSameKey(*event.request))
+        if (now.assessment().of(*event.request).request.rid != event.request->rid)
             return HeadlineText::tr("The queue redelivered the message with a different ID.");
         return event.request->payload == now.experiment().request.payload
                    ? HeadlineText::tr("The queue redelivered the message.")

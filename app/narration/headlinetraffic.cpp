@@ -6,6 +6,8 @@
 #include "narration/powercuttext.h"
 #include "narration/requeststatetext.h"
 
+#include <algorithm>
+
 namespace retrylab {
 
 namespace {
@@ -22,12 +24,6 @@ QString trafficLimitText(const Moment &end)
                : QString();
 }
 
-QString joinedSentences(QStringList sentences)
-{
-    sentences.removeAll(QString());
-    return sentences.join(u' ');
-}
-
 QString sentenceWithCount(const QString &sentence, int count)
 {
     return count > 0 ? sentence.arg(count) : QString();
@@ -35,9 +31,14 @@ QString sentenceWithCount(const QString &sentence, int count)
 
 QString gaveUpText(const Moment &now, const TrafficScore &score)
 {
-    return score.gaveUp > 0
-               ? HeadlineText::tr("%L1 gave up at the attempt limit (%2).").arg(score.gaveUp).arg(now.experiment().policy.tries)
-               : QString();
+    const auto all = std::ranges::count(now.assessment().requests(), true, &RequestAssessment::hasGivenUp);
+    if (all == 0)
+        return {};
+    const int notDone = score.count(RequestState::GaveUp); // The grid shows the others by their effects.
+    const int limit = now.experiment().policy.tries;
+    if (notDone == 0 || notDone == all)
+        return HeadlineText::tr("%L1 gave up at the attempt limit (%2).").arg(all).arg(limit);
+    return HeadlineText::tr("%L1 gave up at the attempt limit (%2); %L3 of them had no effect.").arg(all).arg(limit).arg(notDone);
 }
 
 /// Kills cannot show the risk of a low synchronous level.
@@ -64,14 +65,12 @@ QString killCoverageText(const Moment &now)
     if (now.totals().kills == 0)
         return {};
     if (!run.fault.place)
-        return HeadlineText::tr("Only your own kills were tested. Other kill points may fail.");
+        return HeadlineText::tr("Only your own kills were tested.");
     if (!run.fault.place.isAnywhere())
         return HeadlineText::tr("Only one kill point is tested: %1. The others are untested.").arg(killLabel(run));
     const int all = run.design.killPointCount() + run.design.relayKillPointCount();
     return now.totals().killPointsHit.size() < all
-               ? HeadlineText::tr("Only %1 of %2 kill points have been hit. The others may fail.")
-                     .arg(now.totals().killPointsHit.size())
-                     .arg(all)
+               ? HeadlineText::tr("Only %1 of %2 kill points have been hit.").arg(now.totals().killPointsHit.size()).arg(all)
                : HeadlineText::tr("All %1 kill points have been hit.").arg(all);
 }
 
@@ -84,10 +83,9 @@ Headline headlineOfFinishedTraffic(const Moment &end, const TrafficScore &score)
         headline.detail = end.cut() ? cutSummary(end) : QString();
     }
     const bool needsCoverage = !score.harm() && qualifier != Qualifier::FaultMissed;
-    headline.detail = joinedSentences(
-        {sentenceWithCount(HeadlineText::tr("Also duplicated: %L1."), score.lost > 0 ? score.duplicate : 0), headline.detail,
-         gaveUpText(end, score), needsCoverage ? killCoverageText(end) : QString(),
-         score.harm() ? QString() : joinedSentences({deduplicatedText(end), unsyncedText(end)}), trafficLimitText(end)});
+    headline.detail = joinedSentences({headline.detail, gaveUpText(end, score), needsCoverage ? killCoverageText(end) : QString(),
+                                       score.harm() ? QString() : joinedSentences({deduplicatedText(end), unsyncedText(end)}),
+                                       trafficLimitText(end)});
     return headline;
 }
 

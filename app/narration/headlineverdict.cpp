@@ -5,6 +5,7 @@
 
 #include "model/history/runfacts.h"
 #include "narration/causetext.h"
+#include "narration/harmtext.h"
 #include "narration/powercuttext.h"
 
 #include <algorithm>
@@ -29,11 +30,8 @@ bool wasRejected(const Moment &now, ReplyKind kind)
 
 QString onceDetail(const Moment &now, const RequestAssessment &request)
 {
-    if (request.reusedId)
-        return HeadlineText::tr("The ID was reused with a different payload, and only one of the two took effect.");
-    if (request.verdict() == Verdict::OnceNoRecord)
-        return unlessQueue(now, HeadlineText::tr("The database has no record, so a later retry could create a duplicate."),
-                           HeadlineText::tr("There is no record, so a redelivery could create a duplicate."));
+    if (request.verdict() == Verdict::OnceNoRecord && !request.wasRetried)
+        return HeadlineText::tr("The database has no record of it.");
     if (!request.wasRetried)
         return {};
     return unlessQueue(now, HeadlineText::tr("The client retried without causing a duplicate."),
@@ -66,13 +64,13 @@ Text once(const Moment &now, const RequestAssessment &request)
 QString duplicateDetail(const Moment &now, const RequestAssessment &request)
 {
     if (countCauses(request.causes).size() != 1)
-        return causesOf(now, now.verdict());
+        return causesOf(now);
     const Cause &cause = request.causes.constFirst();
     if (cause.effect != Counted::Jobs) {
         const bool isKill = cause.kind == CauseKind::CrashBeforeRecord && !now.cut();
         if (isKill && cause.byRelay)
             return HeadlineText::tr("The relay sent the email and was killed before marking it as sent.");
-        return isKill ? HeadlineText::tr("The first attempt took effect before the kill.") : causesOf(now, now.verdict());
+        return isKill ? HeadlineText::tr("The first attempt took effect before the kill.") : causesOf(now);
     }
     switch (cause.kind) {
     case CauseKind::RecordDeleted:
@@ -85,7 +83,8 @@ QString duplicateDetail(const Moment &now, const RequestAssessment &request)
     case CauseKind::NoDeduplication:
         return unlessQueue(now, HeadlineText::tr("The server did not check for a record before inserting the job."),
                            HeadlineText::tr("The consumer did not check an inbox before inserting the job."));
-    default: return causesOf(now, now.verdict());
+    case CauseKind::NoRecordStored: return HeadlineText::tr("The first job was committed without its record.");
+    default: return causesOf(now);
     }
 }
 
@@ -124,47 +123,43 @@ Text lost(const Moment &now, const Evidence &e)
     return {HeadlineText::tr("1 request, 0 jobs: lost."), told};
 }
 
-Text half(const Moment &now, const Evidence &e)
+QString half(const Evidence &e)
 {
     if (e.inProgress > 0)
-        return {HeadlineText::tr("Half done: the record still says “in progress”."), {}};
+        return HeadlineText::tr("Half done: the record still says “in progress”.");
     if (e.itemsMissing > 0)
-        return {HeadlineText::tr("Half done: %1 of %2 items.").arg(e.items - e.itemsMissing).arg(e.items), {}};
+        return HeadlineText::tr("Half done: %1 of %2 items.").arg(e.items - e.itemsMissing).arg(e.items);
     if (e.jobs == 0 && e.mails > 0)
-        return {HeadlineText::tr("Half done: an email, but no job."), {}};
+        return HeadlineText::tr("Half done: an email, but no job.");
     if (e.jobs == 0 && e.charges > 0)
-        return {HeadlineText::tr("Half done: a charge, but no job."), {}};
+        return HeadlineText::tr("Half done: a charge, but no job.");
     if (e.jobs > 0 && e.records == 0)
-        return {HeadlineText::tr("Half done: a job, but no record."),
-                unlessQueue(now, HeadlineText::tr("A retry could create a duplicate."),
-                            HeadlineText::tr("A redelivery could create a duplicate."))};
+        return HeadlineText::tr("Half done: a job, but no record.");
     if (e.jobs == 0 && e.elsewhere > 0)
-        return {HeadlineText::tr("Half done: a cached key, but no job."), {}};
+        return HeadlineText::tr("Half done: a cached key, but no job.");
     if (e.jobs == 0)
-        return {HeadlineText::tr("Half done: a record, but no job."), {}};
+        return HeadlineText::tr("Half done: a record, but no job.");
     if (e.records > 1)
-        return {HeadlineText::tr("1 request, 1 job, but %1 records.").arg(e.records), {}};
-    return {e.wantsMail && e.mails + e.unsent == 0 ? HeadlineText::tr("Half done: a job, but no email.")
-                                                   : HeadlineText::tr("Half done: a job, but no charge."),
-            {}};
+        return HeadlineText::tr("1 request, 1 job, but %1 records.").arg(e.records);
+    return missingEffects(e).contains(Counted::Mails) ? HeadlineText::tr("Half done: a job, but no email.")
+                                                      : HeadlineText::tr("Half done: a job, but no charge.");
 }
 
 Text ofOne(const Moment &now, const RequestAssessment &request)
 {
+    if (request.harms().size() > 1)
+        return {HeadlineText::tr("1 request: %1.").arg(harmedEffectsText(request)), causesOf(now)};
     switch (request.verdict()) {
     case Verdict::Once:
     case Verdict::OnceNoRecord: return once(now, request);
-    case Verdict::Duplicate:
-        if (request.hasMixedPayloads)
-            return {HeadlineText::tr("1 request ID took effect %1 times.").arg(request.judgement.copies),
-                    HeadlineText::tr("It was sent with different payloads.") + u' ' + causesOf(now, now.verdict())};
-        return {duplicate(request.evidence), duplicateDetail(now, request)};
+    case Verdict::ReusedId: return {HeadlineText::tr("Reused ID accepted: same ID, different payload."), causesOf(now)};
+    case Verdict::Duplicate: return {duplicate(request.evidence), duplicateDetail(now, request)};
     case Verdict::Lost:
         if (request.causes.value(0).kind == CauseKind::Refunded)
             return {lost(now, request.evidence).first,
                     HeadlineText::tr("Reconciliation found no record for the charge and refunded it.")};
         return lost(now, request.evidence);
-    case Verdict::Half: return half(now, request.evidence);
+    case Verdict::Half: return {half(request.evidence), causesOf(now)};
     case Verdict::Nothing: return {HeadlineText::tr("1 request, 0 jobs: not done."), {}};
     case Verdict::Corrupt: break;
     }
@@ -174,13 +169,18 @@ Text ofOne(const Moment &now, const RequestAssessment &request)
 QString ofMany(const Assessment &run)
 {
     const Verdict verdict = run.verdict();
-    const int count = run.count(verdict), all = run.requestCount();
+    const int all = run.judgedCount();
+    if (const QStringList kinds = outcomeCounts(run); kinds.size() > 1)
+        return HeadlineText::tr("%1 requests: %2.").arg(all).arg(kinds.join(QStringLiteral(", ")));
+    if (run.awaitingRelay() > 0 && verdict != Verdict::Corrupt)
+        return HeadlineText::tr("%1 of %2 requests: email still in the outbox.").arg(run.awaitingRelay()).arg(all);
+    const int count = run.count(verdict);
     const Counted first = decisive(run.worst().evidence).what;
-    bool isMixed = false;
-    for (int index = 0; index < all && !isMixed && isBad(verdict); ++index) {
-        const RequestAssessment one = run.at(index);
-        isMixed = one.verdict() == verdict && decisive(one.evidence).what != first;
-    }
+    const bool isMixed = std::ranges::any_of(run.requests(), [&](const RequestAssessment &one) {
+        return isBad(verdict) && one.verdict() == verdict && decisive(one.evidence).what != first;
+    });
+    const bool areOverwritten = std::ranges::all_of(
+        run.requests(), [](const RequestAssessment &one) { return one.verdict() != Verdict::Lost || one.evidence.undone; });
     const Counted fault = isMixed ? Counted::Jobs : first;
     const auto text = [&]() -> QString {
         switch (verdict) {
@@ -191,10 +191,12 @@ QString ofMany(const Assessment &run)
                    : fault == Counted::Charges ? HeadlineText::tr("%1 of %2 requests: charged more than once.")
                                                : HeadlineText::tr("%1 of %2 requests: done more than once.");
         case Verdict::Lost:
-            return fault == Counted::Mails     ? HeadlineText::tr("%1 of %2 requests: email lost.")
+            return areOverwritten              ? HeadlineText::tr("%1 of %2 requests: value lost to an older write.")
+                   : fault == Counted::Mails   ? HeadlineText::tr("%1 of %2 requests: email lost.")
                    : fault == Counted::Charges ? HeadlineText::tr("%1 of %2 requests: charge lost.")
                    : isMixed                   ? HeadlineText::tr("%1 of %2 requests: an effect was lost.")
                                                : HeadlineText::tr("%1 of %2 requests: job lost.");
+        case Verdict::ReusedId: return HeadlineText::tr("%1 of %2 requests: reused ID accepted.");
         case Verdict::Half: return HeadlineText::tr("%1 of %2 requests: only half done.");
         case Verdict::Nothing: return HeadlineText::tr("%1 of %2 requests: not done.");
         case Verdict::Corrupt: break;
@@ -204,19 +206,38 @@ QString ofMany(const Assessment &run)
     return text().replace(QStringLiteral("%1"), QString::number(count)).replace(QStringLiteral("%2"), QString::number(all));
 }
 
-/// A caveat to the verdict "once"; empty if there is none.
-QString caveatOfOnce(const Moment &now, Qualifier qualifier)
+/// What a client was last told, if it was a final rejection; otherwise empty.
+QString rejectionText(const Moment &now)
 {
-    if (qualifier == Qualifier::Unanswered)
+    for (const Moment::Client &client : now.clients()) {
+        if (client.reply && client.reply->kind == ReplyKind::PayloadConflict)
+            return now.assessment().of(client.by.request).isRetryRefused()
+                       ? HeadlineText::tr("The retry was rejected with PAYLOAD_CONFLICT, although it had the same JSON.")
+                       : HeadlineText::tr("PAYLOAD_CONFLICT: same ID, different payload. Rejected.");
+    }
+    return wasRejected(now, ReplyKind::Expired) ? HeadlineText::tr("EXPIRED: the request is too old. Rejected.") : QString();
+}
+
+/// What the qualifier adds to the first line; empty if nothing.
+QString caveatOf(const Moment &now, Qualifier qualifier)
+{
+    const Assessment &run = now.assessment();
+    const bool wasReconciled = run.refunds() + run.addedCharges() > 0;
+    if (hasDelayedMessage(now))
+        return HeadlineText::tr("A message is still delayed. Deliver it to see the effect.");
+    if (wasReconciled && (qualifier == Qualifier::Repaired || run.verdict() == Verdict::Nothing))
+        return HeadlineText::tr("Reconciliation had to correct the charges.");
+    switch (qualifier) {
+    case Qualifier::Repaired: return HeadlineText::tr("An effect was missing until a later intervention restored it.");
+    case Qualifier::NoFault: return HeadlineText::tr("No process was killed, so this run does not test recovery.");
+    case Qualifier::Pending: return HeadlineText::tr("Not finished: the relay gave up before the outbox was empty.");
+    case Qualifier::Unanswered:
+        if (!rejectionText(now).isEmpty())
+            return HeadlineText::tr("A client never received its result.");
         return unlessQueue(now, HeadlineText::tr("But a client gave up without receiving the result."),
                            HeadlineText::tr("But the queue stopped redelivering without receiving an ack."));
-    if (qualifier == Qualifier::NoFault)
-        return HeadlineText::tr("No process was killed, so this run does not test recovery.");
-    if (qualifier == Qualifier::Pending)
-        return HeadlineText::tr("Not finished: the relay gave up before the outbox was empty.");
-    if (now.verdict() == Verdict::Once && now.experiment().sharedRequest && now.clients().size() > 1)
-        return HeadlineText::tr("This is one interleaving. Another one may fail.");
-    return {};
+    default: return {};
+    }
 }
 
 /// Whether the summary of the power cut explains the verdict. It does not once something else has changed the result.
@@ -224,66 +245,84 @@ bool isResultOfCut(const Moment &now)
 {
     if (!now.cutResults().isRunExtended() || now.verdict() == Verdict::Corrupt)
         return true;
-    const QList<CauseCount> causes = now.assessment().causeCounts(now.verdict());
+    const QList<CauseCount> causes = now.assessment().causeCounts();
     return causes.size() == 1 && causes.constFirst().kind == CauseKind::CommitLost;
+}
+
+/// Why a harmless run has several requests, or what its one request was tested with.
+QString harmlessDetail(const Moment &now)
+{
+    const Experiment &experiment = now.experiment();
+    if (!experiment.sendsOrders() && now.assessment().judgedCount() > 1 &&
+        now.clients().value(0).request.scope != experiment.request.scope)
+        return HeadlineText::tr("Another scope makes it another request.");
+    return experiment.sharedRequest && now.clients().size() > 1 ? HeadlineText::tr("This run tested one interleaving.")
+                                                                : QString();
+}
+
+/// The outcome and its explanation, without caveats.
+Text outcomeText(const Moment &now, const Judgement &judgement)
+{
+    const Assessment &run = now.assessment();
+    const RequestAssessment worst = run.worst();
+    const bool isOne = run.judgedCount() < 2;
+    Text text = isOne ? ofOne(now, worst) : Text{ofMany(run), causesOf(now)};
+    if (const QString detail = tookEffectOnce(judgement.verdict) ? harmlessDetail(now) : QString(); !detail.isEmpty())
+        text.second = detail;
+    if (!now.cut() || !isResultOfCut(now))
+        return text;
+    if (judgement.verdict == Verdict::Corrupt)
+        text.first = HeadlineText::tr("The simulated copy is corrupt after the restart.");
+    else if (isOne && worst.harms() == QList{Verdict::Lost} && worst.causes.size() > 1) // They concern different effects.
+        text.first = HeadlineText::tr("1 request: %1.").arg(harmedEffectsText(worst));
+    else if (isOne && worst.harms() == QList{Verdict::Lost} && worst.evidence.acknowledged && worst.evidence.jobs == 0)
+        text.first = unlessQueue(now, HeadlineText::tr("The client was told “done”, but the job is lost."),
+                                 HeadlineText::tr("The queue received the ack, but the job is lost."));
+    text.second = cutSummary(now);
+    return text;
+}
+
+QString untestedText(const Moment &now)
+{
+    if (!hasMissedKillPoint(now))
+        return HeadlineText::tr("Not tested: the chosen fault did not happen.");
+    return now.totals().killsAfterSkipping > 0 ? HeadlineText::tr("Not tested: the attempt that crashed had skipped the work.")
+                                               : HeadlineText::tr("Not tested: the kill point was not hit.");
 }
 
 } // namespace
 
-QString causesOf(const Moment &now, Verdict verdict)
+QString causesOf(const Moment &now, std::optional<Verdict> harm)
 {
-    const QList<CauseCount> counts = now.assessment().causeCounts(verdict);
-    if (counts.isEmpty())
-        return {};
-    return (counts.size() == 1 ? HeadlineText::tr("Cause: %1.") : HeadlineText::tr("Causes include: %1."))
-        .arg(causeList(now, verdict));
+    return causeSentence(now.assessment().causeCounts(harm), now.experiment().design.isQueue());
 }
 
 Headline headlineOfVerdict(const Moment &now)
 {
-    const Assessment &run = now.assessment();
     const Judgement judgement = judgementOf(now);
+    const auto headline = [&judgement](const QString &text, const QStringList &details) {
+        return Headline{Headline::Kind::Verdict, text, joinedSentences(details), judgement};
+    };
     if (judgement.qualifier == Qualifier::Uncertain) {
-        return {Headline::Kind::Verdict, HeadlineText::tr("No verdict: an earlier run left matching rows."),
-                HeadlineText::tr("They have no request ID, so they may be duplicates. Empty the tables and run again."),
-                judgement};
+        return headline(
+            HeadlineText::tr("No verdict: an earlier run left matching rows."),
+            {HeadlineText::tr("They have no request ID, so they may be duplicates. Empty the tables and run again.")});
     }
-    const RequestAssessment worst = run.worst();
-    const Verdict verdict = judgement.verdict;
-    const int all = run.requestCount();
-    Text text = all < 2 ? ofOne(now, worst) : Text{ofMany(run), causesOf(now, now.verdict())};
-    if (judgement.qualifier == Qualifier::Repaired) {
-        text.second = run.refunds() + run.addedCharges() > 0
-                          ? HeadlineText::tr("Not safe: reconciliation had to correct the charges.")
-                          : HeadlineText::tr("Not safe: an effect was missing until a later intervention restored it.");
-        return {Headline::Kind::Verdict, text.first, text.second, judgement};
-    }
-    if (verdict == Verdict::Nothing && run.refunds() + run.addedCharges() > 0)
-        text.second = HeadlineText::tr("Reconciliation had to correct the charges.");
-    if (const QString caveat = tookEffectOnce(verdict) ? caveatOfOnce(now, judgement.qualifier) : QString(); !caveat.isEmpty())
-        text.second = caveat;
-    if (!isBad(verdict) && wasRejected(now, ReplyKind::Expired))
-        text.second = HeadlineText::tr("EXPIRED: the request is too old. Rejected.");
-    if (!isBad(verdict) && wasRejected(now, ReplyKind::PayloadConflict))
-        text = {HeadlineText::tr("Payload conflict: same ID, different payload. Rejected."), text.first};
-    if (now.cut() && isResultOfCut(now)) {
-        if (verdict == Verdict::Corrupt)
-            text.first = HeadlineText::tr("The simulated copy is corrupt after the restart.");
-        else if (all < 2 && verdict == Verdict::Lost && worst.evidence.acknowledged && worst.evidence.jobs == 0)
-            text.first = unlessQueue(now, HeadlineText::tr("The client was told “done”, but the job is lost."),
-                                     HeadlineText::tr("The queue received the ack, but the job is lost."));
-        if (judgement.qualifier == Qualifier::None) // Otherwise the line says what is missing.
-            text.second = cutSummary(now);
-    }
+    const auto [text, explanation] = outcomeText(now, judgement);
+    const QString caveat = caveatOf(now, judgement.qualifier), rejection = rejectionText(now);
     if (judgement.qualifier == Qualifier::FaultMissed)
-        text = {hasMissedKillPoint(now) ? HeadlineText::tr("Not tested: the kill point was not hit.")
-                                        : HeadlineText::tr("Not tested: the chosen fault did not happen."),
-                text.first};
-    if (judgement.qualifier == Qualifier::Pending && (all > 1 || hasDelayedMessage(now)))
-        text.first = HeadlineText::tr("No duplicate so far.");
-    if (hasDelayedMessage(now))
-        text.second = HeadlineText::tr("A message is still delayed. Deliver it to see the effect.");
-    return {Headline::Kind::Verdict, text.first, text.second, judgement};
+        return headline(untestedText(now), {text, rejection});
+    if (isBad(judgement.verdict))
+        return headline(text, {explanation, now.assessment().correctlyRefused() > 0 ? rejection : QString(), caveat});
+    const auto wasJustRefused = [&now](const Moment::Client &client) {
+        return now.assessment().of(client.request).isCorrectlyRefused();
+    };
+    if (judgement.qualifier != Qualifier::Repaired && std::ranges::any_of(now.clients(), wasJustRefused))
+        return headline(HeadlineText::tr("Payload conflict: same ID, different payload. Rejected."), {text, caveat});
+    if (hasDelayedMessage(now) && judgement.qualifier == Qualifier::Pending)
+        return headline(HeadlineText::tr("No duplicate so far."), {caveat});
+    const bool isExplained = (caveat.isEmpty() && rejection.isEmpty()) || (now.cut() && judgement.qualifier == Qualifier::None);
+    return headline(text, {isExplained ? explanation : QString(), rejection, caveat});
 }
 
 } // namespace retrylab

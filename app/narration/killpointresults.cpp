@@ -30,7 +30,7 @@ QString powerCutsText()
 
 QString killsOnlyText()
 {
-    return HeadlineText::tr("Only kills were tested. A race or a message fault may still cause a failure.");
+    return HeadlineText::tr("Only kills were tested, not races or message faults.");
 }
 
 Headline ofNoFailure(const KillPointResults &fates)
@@ -41,8 +41,8 @@ Headline ofNoFailure(const KillPointResults &fates)
         return {Kind::KillPointResults, HeadlineText::tr("Incomplete: %1 of %2 kill points tested.").arg(tested).arg(all),
                 killsOnlyText()};
     if (const auto missed = count([](const Outcome &one) { return one.detail.qualifier == Qualifier::FaultMissed; }); missed > 0)
-        return {Kind::KillPointResults,
-                HeadlineText::tr("The fault did not happen at %1 of %2 kill points.").arg(missed).arg(all), killsOnlyText()};
+        return {Kind::KillPointResults, HeadlineText::tr("Not tested at %1 of %2 kill points.").arg(missed).arg(all),
+                killsOnlyText()};
     if (const auto pending = count([](const Outcome &one) { return one.detail.qualifier == Qualifier::Pending; }); pending > 0)
         return {Kind::KillPointResults,
                 HeadlineText::tr("An email is still in the outbox at %1 of %2 kill points.").arg(pending).arg(all),
@@ -50,10 +50,7 @@ Headline ofNoFailure(const KillPointResults &fates)
     if (const auto undone = count([](const Outcome &one) { return one.verdict == Verdict::Nothing; }); undone > 0)
         return {Kind::KillPointResults, HeadlineText::tr("Not done at %1 of %2 kill points.").arg(undone).arg(all),
                 killsOnlyText(), Verdict::Nothing};
-    if (const auto refused = count([](const Outcome &one) {
-            return one.detail.qualifier == Qualifier::Unanswered || (one.lastReply && !one.lastReply->acknowledges());
-        });
-        refused > 0)
+    if (const auto refused = count([](const Outcome &one) { return one.detail.qualifier == Qualifier::Unanswered; }); refused > 0)
         return {Kind::KillPointResults,
                 (fates.design().isQueue() ? HeadlineText::tr("Done once, but the queue gets no ack at %1 of %2 kill points.")
                                           : HeadlineText::tr("Done once, but the client gets no result at %1 of %2 kill points."))
@@ -174,7 +171,7 @@ Headline stoppedHeadline(const QList<KillPointResults> &designs)
     if (tested == all)
         return headlineOf(designs);
     return {Kind::KillPointResults, HeadlineText::tr("Stopped with results for %1 of %2 kill points.").arg(tested).arg(all),
-            failure ? HeadlineText::tr("Unsafe so far: %1.").arg(unsafe) : HeadlineText::tr("The others may be unsafe."),
+            failure ? HeadlineText::tr("Unsafe so far: %1.").arg(unsafe) : HeadlineText::tr("The others were not tested."),
             failure};
 }
 

@@ -57,12 +57,12 @@ QString cutEffectSentence(CutEffect effect)
 QString cutOutcomeLabel(const CutOutcome &outcome, bool isQueue)
 {
     const Judgement judgement = outcome.result.judgement().value_or(Verdict::Nothing);
+    const QString verdict = verdictWord(judgement) + QStringLiteral(": ");
     if (!isBad(judgement.verdict) ||
-        (losesRows(outcome.effect) && (outcome.cause.kind == CauseKind::Unknown || isLossInCut(outcome.cause.kind))))
-        return verdictWord(judgement) + QStringLiteral(": ") + cutEffectClause(outcome.effect);
-    return verdictWord(judgement) + QStringLiteral(": ") +
-           (outcome.cause.kind == CauseKind::Unknown ? CutText::tr("even though every committed row survived")
-                                                     : causeLabel(outcome.cause, isQueue));
+        (losesRows(outcome.effect) && std::ranges::all_of(outcome.causes, isLossInCut, &CauseCount::kind)))
+        return verdict + cutEffectClause(outcome.effect);
+    return verdict + (outcome.causes.isEmpty() ? CutText::tr("even though every committed row survived") // An older file.
+                                               : causeList(outcome.causes, isQueue));
 }
 
 QString cutOutcomeDetail(const CutOutcome &outcome)
@@ -119,9 +119,9 @@ QString cutSummary(const Moment &end)
         return say(isQueue                    ? CutText::tr("no committed row was lost, and the queue redelivered")
                    : end.clients().size() > 1 ? CutText::tr("no committed row was lost, and the clients retried")
                                               : CutText::tr("no committed row was lost, and the client retried"));
-    const QList<CauseCount> causes = end.assessment().causeCounts(end.verdict());
-    if (effect != CutEffect::Durable && !causes.isEmpty() && !std::ranges::all_of(causes, isLossInCut, &CauseCount::kind))
-        return CutText::tr("Simulated power cut. The failure came from %1.").arg(causeList(end, end.verdict()));
+    const QList<CauseCount> causes = end.assessment().causeCounts();
+    if (effect != CutEffect::Durable && !std::ranges::all_of(causes, isLossInCut, &CauseCount::kind))
+        return CutText::tr("Simulated power cut.") + u' ' + causeSentence(causes, isQueue);
     if (effect == CutEffect::NotWritten)
         return say(CutText::tr("COMMIT returned without an fsync of its pages"));
     if (effect == CutEffect::Durable && isBad(end.verdict()))

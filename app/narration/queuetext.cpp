@@ -25,7 +25,6 @@ QString queueSentence(SentenceId id)
     case SentenceId::StillWaits: return QueueText::tr("A consumer crashed; the queue is still waiting");
     case SentenceId::WorkerIsDead: return QueueText::tr("A consumer crashed");
     case SentenceId::AsksAgain: return QueueText::tr("The queue redelivers");
-    case SentenceId::IsSafe: return QueueText::tr("Redelivery is safe here");
     case SentenceId::HowToBegin:
         return QueueText::tr("Click a kill point in the step diagram and press Run. A real consumer process is killed there, and "
                              "the queue redelivers the message unless it has received an ack.");
@@ -43,15 +42,12 @@ QString queueSentence(SentenceId id)
     case SentenceId::EachDoneOnce: return QueueText::tr("Each message took effect exactly once, with one job and one record.");
     case SentenceId::TitleOfClient: return QueueText::tr("Queue %1:");
     case SentenceId::DoneOnceWithoutRecord:
-        return QueueText::tr("The message took effect exactly once. There is no record of it, so a redelivery could repeat it.");
+        return QueueText::tr("The message took effect exactly once. There is no record of it.");
     case SentenceId::EachOnceWithoutRecord:
-        return QueueText::tr(
-            "Each message took effect exactly once. Messages without a record, which a redelivery could repeat: %1.");
+        return QueueText::tr("Each message took effect exactly once. Messages without a record: %1.");
     case SentenceId::ReusedId:
         return QueueText::tr(
             "The queue reused the message ID with a different payload. That is another message, not a redelivery.");
-    case SentenceId::JobWithoutRecord:
-        return QueueText::tr("The job exists but has no record, so a redelivery could insert it again.");
     case SentenceId::DoneAgain: return QueueText::tr("The same message was processed %1 times.");
     case SentenceId::CameAsAnother:
         return QueueText::tr("%1 had a different message ID, so the consumer treated it as a new message.");

@@ -34,6 +34,8 @@ StateLook lookOfState(RequestState state)
     case RequestState::GaveUp: return {QT_TRANSLATE_NOOP("RequestState", "gave up"), u"–", Neutral};
     case RequestState::AtRisk: return {QT_TRANSLATE_NOOP("RequestState", "at risk"), u"!", Warning};
     case RequestState::HalfDone: return {QT_TRANSLATE_NOOP("RequestState", "half done"), u"◐", Warning};
+    case RequestState::ReusedId: return {QT_TRANSLATE_NOOP("RequestState", "accepted with a reused ID"), u"≠", Bad};
+    case RequestState::DuplicatedAndLost: return {QT_TRANSLATE_NOOP("RequestState", "duplicated and lost"), u"×∅", Bad};
     case RequestState::Duplicated: return {QT_TRANSLATE_NOOP("RequestState", "duplicated"), u"9+", Bad};
     case RequestState::Lost: return {QT_TRANSLATE_NOOP("RequestState", "lost"), u"∅", Bad};
     case RequestState::Corrupt: break;
@@ -63,9 +65,10 @@ QString exceptionsText(const TrafficScore &score)
 {
     using enum RequestState;
     QStringList parts;
-    for (const RequestState state : {Lost, Duplicated, HalfDone, GaveUp, NotDone, Unsent}) {
-        if (score.count(state) > 0 && (state != Unsent || score.hasEnded))
-            parts << RequestStateText::tr("%L2 %1", "5 duplicated").arg(stateName(state)).arg(score.count(state));
+    for (const RequestState state : {Lost, Duplicated, ReusedId, HalfDone, GaveUp, NotDone, Unsent}) {
+        const int count = state == Lost ? score.lost : state == Duplicated ? score.duplicate : score.count(state);
+        if (count > 0 && (state != Unsent || score.hasEnded))
+            parts << RequestStateText::tr("%L2 %1", "5 duplicated").arg(stateName(state)).arg(count);
     }
     return parts.join(u", ");
 }
@@ -81,7 +84,7 @@ QList<std::pair<QString, qint64>> namedCounts(const TrafficScore &score)
         counts += {{stateName(Once), score.count(Once) + score.count(Survived)},
                    {stateName(Duplicated), score.duplicate},
                    {stateName(Lost), score.lost}};
-    for (const RequestState state : {Corrupt, HalfDone, GaveUp, NotDone, Unsent, AtRisk, AwaitingRetry, InProgress}) {
+    for (const RequestState state : {Corrupt, ReusedId, HalfDone, GaveUp, NotDone, Unsent, AtRisk, AwaitingRetry, InProgress}) {
         if (score.count(state) > 0)
             counts.emplaceBack(stateName(state), score.count(state));
     }

@@ -38,6 +38,8 @@ QStringList wordsOfReply(const Event &e)
 QStringList callLabels(const Event &e)
 {
     const protocol::CallAnswer answer = e.callAnswer.value_or(protocol::CallAnswer());
+    if (answer.error == protocol::keyConflictError)
+        return {TimelineText::tr("key rejected: different payload"), TimelineText::tr("key rejected")};
     if (!answer.error.isEmpty())
         return {TimelineText::tr("no reply")};
     using CallKind = protocol::Call::Kind;
@@ -94,7 +96,8 @@ QStringList shortLabels(const Event &event, const Experiment &experiment)
     case EventKind::CallAnswered:
     case EventKind::Refunded: return callLabels(event);
     case EventKind::ServiceEnded: return {TimelineText::tr("killed")};
-    case EventKind::RecordsDeleted: return {TimelineText::tr("records deleted")};
+    case EventKind::RecordsDeleted:
+        return {event.outside && !event.changes ? TimelineText::tr("cache cleared") : TimelineText::tr("records deleted")};
     case EventKind::RecordsPurged: return {TimelineText::tr("old records deleted")};
     case EventKind::FileChanged: return {TimelineText::tr("changed by another program")};
     case EventKind::Failed: return {shortened(event.error ? event.error->text() : QString()), TimelineText::tr("error")};

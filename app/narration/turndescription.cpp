@@ -2,6 +2,8 @@
 
 #include "narration/eventtext.h"
 
+#include <algorithm>
+
 namespace retrylab {
 
 QString TurnDescription::clientTurn(const Choice &choice, bool timesOut)
@@ -25,6 +27,13 @@ QString TurnDescription::queueTurn(const Choice &choice, bool timesOut)
         return choice.ofReply ? tr("ack to queue %1 is duplicated") : tr("message from queue %1 is duplicated");
     default: return timesOut ? tr("queue %1 times out") : tr("queue %1 redelivers");
     }
+}
+
+QString TurnDescription::harmDoneBy(const Moment &now)
+{
+    if (!now.assessment().repetitions().isEmpty())
+        return verdictWord(Verdict::Duplicate);
+    return now.assessment().hasJustOverwrittenValue() ? tr("overwrites a newer value") : QString();
 }
 
 TurnDescription TurnDescription::of(const Choice &choice, const Moment &before, std::span<const Event> events,
@@ -58,6 +67,9 @@ TurnDescription TurnDescription::of(const Choice &choice, const Moment &before, 
         const bool timesOut = before.clients().value(choice.index).state == Moment::Client::State::Waiting;
         turn.what = (experiment.design.isQueue() ? queueTurn(choice, timesOut) : clientTurn(choice, timesOut))
                         .arg(choice.index + 1);
+        if (const auto named = std::ranges::find_if(events, [](const Event &event) { return event.request.has_value(); });
+            named != events.end() && experiment.requestsEach > 1)
+            turn.result = inOneLine(named->request->rid);
         if (choice.kind == Choice::Kind::Loss)
             turn.tone = Tone::Bad;
         else if (choice.kind == Choice::Kind::Copy)
@@ -69,8 +81,11 @@ TurnDescription TurnDescription::of(const Choice &choice, const Moment &before, 
         turn.tone = Tone::Warn;
         break;
     }
-    QString service;
+    QString service, harm;
+    Moment now = before;
     for (const Event &event : events) {
+        now.apply(event);
+        harm = harm.isEmpty() ? harmDoneBy(now) : harm;
         if (event.kind == EventKind::ServiceEnded && event.call) // The service may have performed the call before it crashed.
             service = event.outside ? tr("done, but the service crashed before replying") : tr("not done: the service crashed");
         if (event.kind != EventKind::StepReached && event.kind != EventKind::FilesSeen)
@@ -102,6 +117,10 @@ TurnDescription TurnDescription::of(const Choice &choice, const Moment &before, 
             if (!event.reply->acknowledges())
                 turn.tone = event.reply->kind == ReplyKind::Failed ? Tone::Bad : Tone::Warn;
         }
+    }
+    if (!harm.isEmpty()) {
+        turn.result = turn.result.isEmpty() ? harm : turn.result + QStringLiteral(": ") + harm;
+        turn.tone = Tone::Bad;
     }
     return turn;
 }

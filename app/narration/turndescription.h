@@ -27,6 +27,8 @@ struct TurnDescription
 
 private:
     /// A turn of a client or of one of its messages. %1 stands for its number.
+    /// Empty unless the last event has repeated an effect or overwritten a newer value.
+    static QString harmDoneBy(const Moment &now);
     static QString clientTurn(const Choice &choice, bool timesOut);
     static QString queueTurn(const Choice &choice, bool timesOut);
 };

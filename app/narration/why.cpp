@@ -31,13 +31,10 @@ QList<Claim> rejectionClaims(const Moment &moment, int index)
     case ReplyKind::Replay:
     case ReplyKind::Failed:
         break;
-    case ReplyKind::PayloadConflict: {
-        Design asJson = design;
-        asJson.payloadAsJson = true;
-        const Moment::Record *record = moment.recordOf(client.request);
-        const bool isSame = record && asJson.isSamePayload(record->row.payload, client.request.payload);
-        return said(SentenceId::OtherPayload) << (isSame ? Claim{SentenceId::SameAsJson} : Claim{SentenceId::AsHttp, {httpStatus(reply.kind)}});
-    }
+    case ReplyKind::PayloadConflict:
+        if (moment.assessment().of(by.request).isRetryRefused())
+            return said(SentenceId::RetryRefused) << Claim{SentenceId::SameAsJson};
+        return said(SentenceId::OtherPayload) << Claim{SentenceId::AsHttp, {httpStatus(reply.kind)}};
     case ReplyKind::Busy:
         return said(SentenceId::FileWasLocked);
     case ReplyKind::InProgress: {
@@ -64,16 +61,6 @@ QList<Claim> rejectionClaims(const Moment &moment, int index)
     return {};
 }
 
-/// Whether the run itself showed a retry recovering from a fault, with a check for duplicates before every effect.
-bool showsSafeRetry(const Moment &moment, const RequestAssessment &request, bool isWholeRun)
-{
-    const Assessment &run = moment.assessment();
-    const bool wasRetried = isWholeRun ? run.hadRetry() && !run.hadReusedId() : request.wasRetried && !request.reusedId;
-    const bool isGuarded = !(isWholeRun ? run.hasUnguardedEffect() : request.hasUnguardedEffect) && !moment.experiment().keepSeconds;
-    return wasRetried && isGuarded && hadFault(moment) && allClientsHaveResult(moment) &&
-           survivesEveryOutcome(moment);
-}
-
 SentenceId titleOfEnd(const Moment &moment, const RequestAssessment &request, const Judgement &judgement, bool isWholeRun)
 {
     const Evidence &evidence = request.evidence;
@@ -89,6 +76,8 @@ SentenceId titleOfEnd(const Moment &moment, const RequestAssessment &request, co
         return (isWholeRun ? moment.assessment().refunds() + moment.assessment().addedCharges() : request.refunds + request.addedCharges) > 0
             ? SentenceId::IsRepaired
             : SentenceId::IsRepairedByResending;
+    if (!judgement.otherHarms.isEmpty())
+        return SentenceId::HasSeveralHarms;
     if (evidence.jobs == 0 && evidence.abandoned)
         return evidence.leased ? SentenceId::LeaseRuns : SentenceId::KeyIsStuck;
     if (moment.interfered() && isBad(judgement.verdict))
@@ -98,15 +87,13 @@ SentenceId titleOfEnd(const Moment &moment, const RequestAssessment &request, co
     case Verdict::Once: break;
     case Verdict::OnceNoRecord: return SentenceId::IsOnceWithoutRecord;
     case Verdict::Half: return evidence.hasEveryJob() && evidence.records == 0 && !evidence.lacksOutside() ? SentenceId::IsUnrecorded : SentenceId::IsHalf;
+    case Verdict::ReusedId: return SentenceId::IsReused;
     case Verdict::Duplicate: return SentenceId::IsTwice;
     case Verdict::Lost: return SentenceId::IsLost;
     case Verdict::Corrupt: return SentenceId::IsCorrupt;
     }
-    if (moment.experiment().sharedRequest && moment.clients().size() > 1)
-        return SentenceId::IsOnceInThisOrder; // One of many.
-    if (moment.experiment().isTraffic() && !isWholeRun) // Its neighbour may have been duplicated.
-        return SentenceId::IsOnce;
-    return showsSafeRetry(moment, request, isWholeRun) ? SentenceId::IsSafe : SentenceId::IsOnce;
+    const bool isRace = moment.experiment().sharedRequest && moment.clients().size() > 1;
+    return isRace ? SentenceId::IsOnceInThisOrder : SentenceId::IsOnce;
 }
 
 SentenceId titleOf(const Moment &moment, const RequestAssessment &request, const Judgement &judgement, bool isWholeRun)
@@ -134,14 +121,16 @@ SentenceId titleOf(const Moment &moment, const RequestAssessment &request, const
     }
 }
 
-/// The request of a client that has the worst verdict; the latest if several have it.
+/// The request of a client that has the worst verdict; the latest if several have it. A correct refusal comes last.
 RequestAssessment worstRequestOf(const Moment &moment, int client)
 {
     RequestAssessment worst = moment.assessment().of(moment.clients()[client].request);
-    for (int number = 0; number < moment.experiment().requestsEach; ++number) {
-        const int index = moment.assessment().indexOf(moment.experiment().requestOf(client, number));
-        if (const RequestAssessment one = moment.assessment().at(index);
-            index >= 0 && worse(worst.verdict(), one.verdict()) != worst.verdict())
+    if (worst.verdict() == Verdict::Corrupt)
+        return worst;
+    for (const RequestAssessment &one : moment.assessment().requests()) {
+        const bool isOwn = one.client == client || moment.experiment().sharedRequest;
+        if (isOwn && !one.isCorrectlyRefused() &&
+            (worst.isCorrectlyRefused() || worse(worst.verdict(), one.verdict()) != worst.verdict()))
             worst = one;
     }
     return worst;
@@ -160,18 +149,43 @@ int clientInQuestion(const Moment &moment)
     return 0;
 }
 
-/// With several clients, the sentence that says whose request the following ones are about.
-QList<Claim> namingClient(const Moment &moment, SentenceId says, int client)
+/// The sentences that say which request the following ones are about, if there are several.
+QList<Claim> namingRequest(const Moment &moment, int client, const RequestAssessment &request)
 {
-    return moment.clients().size() > 1 && client >= 0 ? QList<Claim>{{says, {QString::number(client + 1)}}} : QList<Claim>();
+    QList<Claim> claims;
+    if (moment.clients().size() > 1)
+        claims << Claim{SentenceId::OutcomeClient, {QString::number(client + 1)}};
+    const auto isOwn = [&request](const RequestAssessment &one) { return one.client == request.client; };
+    if (std::ranges::count_if(moment.assessment().requests(), isOwn) > 1) {
+        constexpr qsizetype maxCharacters = 40;
+        const Request &own = request.request;
+        const bool isInUsualScope = own.scope == moment.experiment().requestOf(request.client).scope;
+        claims << Claim{SentenceId::OutcomeRequest, {inOneLine(isInUsualScope ? own.rid : own.reference(), maxCharacters),
+                                                     inOneLine(own.payload, maxCharacters)}};
+    }
+    return claims;
 }
 
 QList<Claim> replyParagraph(const Moment &moment, int client, const RequestAssessment &request)
 {
     // Only the reply to a client's latest request is known.
-    if (moment.assessment().indexOf(moment.clients()[client].request) != moment.assessment().indexOf(request.request))
-        return {};
-    return rejectionClaims(moment, client);
+    const Assessment &run = moment.assessment();
+    const Request &latest = moment.clients()[client].request;
+    return run.indexOf(latest) == run.indexOf(request.request) || run.of(latest).isCorrectlyRefused() ? rejectionClaims(moment, client)
+                                                                                                     : QList<Claim>();
+}
+
+/// One request for each harm of the run that `explained` does not have.
+QList<RequestAssessment> examplesOfOtherHarms(const Assessment &run, const RequestAssessment &explained)
+{
+    QList<RequestAssessment> examples;
+    QList<Verdict> shown = explained.harms();
+    for (const Verdict harm : run.judgement().otherHarms.values()) {
+        const auto hasHarm = [harm](const RequestAssessment &one) { return one.harms().contains(harm); };
+        if (!shown.contains(harm))
+            shown += examples.emplaceBack(*std::ranges::find_if(run.requests(), hasHarm)).harms();
+    }
+    return examples;
 }
 
 bool isAboutEveryRequest(const Claim &claim)
@@ -243,12 +257,12 @@ Why explainTraffic(const Moment &moment, int chosenRequest)
         why.verdict = headline.verdict;
         why.title = headline.text;
         why.paragraphs << headline.detail
-                       << (qualifier == Qualifier::GaveUp ? HeadlineText::tr("The abandoned requests had no effect, and no client was told otherwise. They can be sent again.")
+                       << (qualifier == Qualifier::GaveUp ? HeadlineText::tr("The abandoned requests had no effect, and no client was told otherwise.")
                                                           : HeadlineText::tr("Let the traffic run for longer to test the remaining kill points."));
         return why;
     }
     const RequestAssessment request = isChosen ? run.at(chosenRequest) : run.worst();
-    why.verdict = isChosen ? withSafetyRule(request.judgement, moment, true) : judgementOf(moment);
+    why.verdict = isChosen ? judgementOf(moment, request) : judgementOf(moment);
     why.request = isChosen ? chosenRequest : exampleRequest(moment, request);
     why.title = say({{moment.verdict() == Verdict::Corrupt ? titleOf(moment, request, *why.verdict, true)
                                                           : titleOfEnd(moment, request, *why.verdict, !isChosen)}});
@@ -259,6 +273,8 @@ Why explainTraffic(const Moment &moment, int chosenRequest)
         why.paragraphs << scope;
     if (const QList<Claim> claims = whatCameOfIt(moment, request, !isChosen); !claims.isEmpty())
         why.paragraphs << (isChosen || tookEffectOnce(request.verdict()) ? QString() : name) + say(claims);
+    for (const RequestAssessment &other : isChosen ? QList<RequestAssessment>() : examplesOfOtherHarms(run, request))
+        why.paragraphs << inOneLine(other.request.rid) + QStringLiteral(": ") + say(whatCameOfIt(moment, other, false));
     if (moment.cut()) {
         why.paragraphs << say({cutClaim(moment.cut()->effect())});
         why.note = say({{SentenceId::CutCoverage, {cutCoverageText(*moment.cut())}}});
@@ -277,7 +293,7 @@ Why explain(const Moment &moment, int chosenClient)
     const int client = isChosen ? chosenClient : hasResult ? clientInQuestion(moment) : -1;
     const RequestAssessment request = client >= 0 ? worstRequestOf(moment, client) : moment.assessment().worst();
     const bool isOneOfSeveral = isChosen && hasResult && moment.assessment().requestCount() > 1;
-    const Judgement judgement = isOneOfSeveral ? withSafetyRule(request.judgement, moment, true) : judgementOf(moment);
+    const Judgement judgement = isOneOfSeveral ? judgementOf(moment, request) : judgementOf(moment);
     const SentenceId title = titleOf(moment, request, judgement, !isOneOfSeveral);
     why.title = say({{title}});
     if (isOneOfSeveral)
@@ -294,7 +310,7 @@ Why explain(const Moment &moment, int chosenClient)
         rejection = replyParagraph(moment, client, request);
         conclusion = whatCameOfIt(moment, request, !isOneOfSeveral);
         if (!conclusion.isEmpty() && !isAboutEveryRequest(conclusion.constFirst()))
-            conclusion = namingClient(moment, SentenceId::OutcomeClient, client) + conclusion;
+            conclusion = namingRequest(moment, client, request) + conclusion;
     }
     if (moment.cut())
         conclusion << cutClaim(moment.cut()->effect());
@@ -302,7 +318,11 @@ Why explain(const Moment &moment, int chosenClient)
         conclusion << Claim{SentenceId::MessagesHeld, {QString::number(delayed)}};
     if (moment.error())
         why.paragraphs << moment.error()->text();
-    for (const QList<Claim> &paragraph : {conclusion, rejection}) {
+    QList<QList<Claim>> paragraphs{conclusion, rejection};
+    for (const RequestAssessment &other : hasResult && !isOneOfSeveral ? examplesOfOtherHarms(moment.assessment(), request)
+                                                                       : QList<RequestAssessment>())
+        paragraphs << namingRequest(moment, other.client, other) + whatCameOfIt(moment, other, false);
+    for (const QList<Claim> &paragraph : std::as_const(paragraphs)) {
         if (!paragraph.isEmpty())
             why.paragraphs << say(paragraph);
     }

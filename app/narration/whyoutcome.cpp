@@ -20,7 +20,7 @@ struct OutcomeSubject
 
     const Assessment &run() const { return moment.assessment(); }
     Judgement judgement() const { return isWholeRun ? run().judgement() : request.judgement; }
-    bool isPlural() const { return isWholeRun && run().requestCount() > 1; }
+    bool isPlural() const { return isWholeRun && run().judgedCount() > 1; }
     bool isQueue() const { return moment.experiment().design.isQueue(); }
     int refunds() const { return isWholeRun ? run().refunds() : request.refunds; }
     int addedCharges() const { return isWholeRun ? run().addedCharges() : request.addedCharges; }
@@ -42,10 +42,8 @@ Claim onceClaim(const OutcomeSubject &subject)
     if (subject.isPlural()) {
         if (const int unrecorded = subject.run().count(Verdict::OnceNoRecord); unrecorded > 0)
             return {SentenceId::EachOnceWithoutRecord, {QString::number(unrecorded)}};
-        for (int index = 0; index < subject.run().requestCount(); ++index) {
-            if (subject.run().at(index).rows != Counts{1, 1})
-                return {SentenceId::EachOnce};
-        }
+        if (std::ranges::any_of(subject.run().requests(), [](const RequestAssessment &one) { return one.rows != Counts{1, 1}; }))
+            return {SentenceId::EachOnce};
         return {SentenceId::EachDoneOnce};
     }
     if (subject.request.verdict() == Verdict::OnceNoRecord)
@@ -73,8 +71,6 @@ QList<Claim> ofOnce(const OutcomeSubject &subject)
         claims << Claim{e.mails > 0 ? SentenceId::OneMail : SentenceId::MailStillWaits};
     if (!subject.isPlural() && e.wantsCharge && !wasRepaired)
         claims << Claim{SentenceId::OneCharge};
-    if (subject.request.reusedId)
-        claims << Claim{SentenceId::ReusedId};
     if (!hadFault(subject.moment))
         claims << Claim{SentenceId::NoFault};
     return claims;
@@ -121,12 +117,18 @@ std::optional<SentenceId> sentenceNaming(CauseKind cause)
     }
 }
 
-void addCause(QList<Claim> &claims, const OutcomeSubject &subject, const Cause &cause)
+/// Names the causes of one harm, unless a sentence already does.
+void addCauses(QList<Claim> &claims, const OutcomeSubject &subject, Verdict harm)
 {
-    const Claim named{SentenceId::CauseIs, {causeLabel(cause, subject.isQueue())}};
-    const auto sentence = sentenceNaming(cause.kind);
-    if (std::ranges::none_of(claims, [&](const Claim &said) { return said == named || said.says == sentence; }))
-        claims << named;
+    const QList<CauseCount> counts = countCauses(subject.request.causesOf(harm));
+    if (counts.isEmpty())
+        return;
+    const SentenceId says = counts.size() == 1        ? SentenceId::CauseIs
+                            : areAlternatives(counts) ? SentenceId::CausesEachSuffice
+                                                      : SentenceId::CausesAre;
+    const auto sentence = counts.size() == 1 ? sentenceNaming(counts.constFirst().kind) : std::nullopt;
+    if (std::ranges::none_of(claims, [&sentence](const Claim &said) { return said.says == sentence; }))
+        claims << Claim{says, {causeList(counts, subject.isQueue())}};
 }
 
 /// The sentences for the cause of a duplicate job, if there are more specific ones than its label.
@@ -148,16 +150,14 @@ QList<Claim> ofRepeatedJob(const OutcomeSubject &subject, const Cause &cause)
     return claims;
 }
 
-QList<Claim> ofRepeatedEffects(const OutcomeSubject &subject)
+QList<Claim> ofRepeatedEffect(const OutcomeSubject &subject, Counted what)
 {
     const Evidence &e = subject.request.evidence;
     const Experiment &experiment = subject.moment.experiment();
-    if (subject.request.hasMixedPayloads)
-        return {{SentenceId::IdUsedAgain, {QString::number(decisive(e).number)}}};
-    switch (decisive(e).what) {
+    switch (what) {
     case Counted::Jobs: break;
     case Counted::Mails:
-        if (std::ranges::any_of(subject.request.causes, &Cause::byRelay))
+        if (std::ranges::any_of(subject.request.causesOf(Verdict::Duplicate), &Cause::byRelay))
             return {{SentenceId::MessageTwice, {QString::number(e.mails)}}};
         if (subject.moment.hasOutbox())
             return {{SentenceId::MailedTwice, {QString::number(e.mails)}}};
@@ -174,24 +174,24 @@ QList<Claim> ofRepeatedEffects(const OutcomeSubject &subject)
 
 QList<Claim> ofDuplicate(const OutcomeSubject &subject)
 {
-    QList<Claim> claims = ofRepeatedEffects(subject);
-    const QList<Cause> &causes = subject.request.causes;
-    const QList<CauseCount> counts = countCauses(causes);
-    if (counts.size() != 1)
-        return counts.isEmpty() ? claims : claims << Claim{SentenceId::CausesAre, {causeList(counts, subject.isQueue())}};
-    const Cause &cause = causes.constLast();
-    if (cause.effect == Counted::Jobs)
-        claims << ofRepeatedJob(subject, cause);
-    else if (cause.byRelay && cause.kind == CauseKind::Race)
+    QList<Claim> claims;
+    for (const Count &count : repeatedEffects(subject.request.evidence))
+        claims << ofRepeatedEffect(subject, count.what);
+    const QList<Cause> causes = subject.request.causesOf(Verdict::Duplicate);
+    if (countCauses(causes).size() != 1)
+        return claims;
+    const auto job = std::ranges::find(causes.crbegin(), causes.crend(), Counted::Jobs, &Cause::effect);
+    if (job != causes.crend())
+        claims << ofRepeatedJob(subject, *job);
+    else if (causes.constLast().byRelay && causes.constLast().kind == CauseKind::Race)
         claims << Claim{SentenceId::RelaysPickedSame};
-    addCause(claims, subject, cause);
     return claims;
 }
 
 QList<Claim> ofLost(const RequestAssessment &request)
 {
     const Evidence &e = request.evidence;
-    const Cause cause = request.causes.value(0);
+    const Cause cause = request.causesOf(Verdict::Lost).value(0);
     const bool wasReplayed = cause.check >= 0 && cause.kind != CauseKind::SkippedByDesign;
     if (cause.kind == CauseKind::CommitLost && e.acknowledged && cause.observed < cause.fault)
         return {{SentenceId::LostForGood}};
@@ -199,6 +199,8 @@ QList<Claim> ofLost(const RequestAssessment &request)
         return {{SentenceId::UndoneByOlder}};
     if (!e.acknowledged)
         return {{SentenceId::StuckWithoutJob}};
+    if (cause.kind == CauseKind::PayloadNotCompared)
+        return {{SentenceId::ReusedId}, {SentenceId::ToldOtherResult}};
     if (cause.kind == CauseKind::Refunded)
         return {{SentenceId::ToldButPaidBack}};
     if (cause.kind == CauseKind::RepliedEarly)
@@ -217,33 +219,43 @@ QList<Claim> ofLost(const RequestAssessment &request)
     return claims;
 }
 
+QList<Claim> ofHalfDone(const OutcomeSubject &subject)
+{
+    const Evidence &evidence = subject.request.evidence;
+    QList<Claim> claims;
+    if (evidence.itemsMissing > 0)
+        claims << Claim{SentenceId::ItemsMissing, outOfItems(evidence.itemsMissing, evidence)};
+    if (evidence.jobs > 0 && evidence.records > 1)
+        claims << Claim{SentenceId::ExtraRecords, {QString::number(evidence.records)}};
+    if (const auto half = ofHalf(subject.moment, subject.request))
+        claims << Claim{*half};
+    return claims << ofCorrections(subject);
+}
+
+QList<Claim> ofHarm(const OutcomeSubject &subject, Verdict harm)
+{
+    QList<Claim> claims = harm == Verdict::Duplicate  ? ofDuplicate(subject)
+                          : harm == Verdict::Lost     ? ofLost(subject.request)
+                          : harm == Verdict::ReusedId ? QList<Claim>{{SentenceId::ReuseAccepted}}
+                          : harm == Verdict::Half     ? ofHalfDone(subject)
+                                                      : QList<Claim>();
+    addCauses(claims, subject, harm);
+    return claims;
+}
+
 QList<Claim> ofVerdict(const OutcomeSubject &subject)
 {
     const RequestAssessment &request = subject.request;
-    const Evidence &evidence = request.evidence;
     QList<Claim> claims;
     if (subject.judgement().qualifier == Qualifier::Uncertain)
-        return claims << ofCorrections(subject);
-    switch (request.verdict()) {
-    case Verdict::Nothing:
-        return claims << Claim{evidence.robbed ? SentenceId::OthersDeleted : SentenceId::NothingLeft} << ofCorrections(subject);
-    case Verdict::Once:
-    case Verdict::OnceNoRecord: return claims << ofCorrections(subject) << ofOnce(subject);
-    case Verdict::Half:
-        if (evidence.itemsMissing > 0)
-            claims << Claim{SentenceId::ItemsMissing, outOfItems(evidence.itemsMissing, evidence)};
-        if (evidence.jobs > 0 && evidence.records > 1)
-            claims << Claim{SentenceId::ExtraRecords, {QString::number(evidence.records)}};
-        if (const auto half = ofHalf(subject.moment, request))
-            claims << Claim{*half};
-        claims << ofCorrections(subject);
-        break;
-    case Verdict::Duplicate: return claims << ofDuplicate(subject);
-    case Verdict::Lost: claims << ofLost(request); break;
-    case Verdict::Corrupt: break;
-    }
-    for (const Cause &cause : request.causes)
-        addCause(claims, subject, cause);
+        return ofCorrections(subject);
+    if (request.verdict() == Verdict::Nothing)
+        return claims << Claim{request.evidence.robbed ? SentenceId::OthersDeleted : SentenceId::NothingLeft}
+                      << ofCorrections(subject);
+    if (tookEffectOnce(request.verdict()))
+        return claims << ofCorrections(subject) << ofOnce(subject);
+    for (const Verdict harm : request.harms())
+        claims << ofHarm(subject, harm);
     return claims;
 }
 

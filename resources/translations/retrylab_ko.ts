@@ -158,6 +158,14 @@
         <source>the service fails, with no other fault</source>
         <translation>다른 장애 없이 외부 서비스만 실패</translation>
     </message>
+    <message>
+        <source>the service fails; %1</source>
+        <translation>서비스 장애, %1</translation>
+    </message>
+    <message>
+        <source>Because the service fails, the client never receives a result, even without a kill: its last attempt gets %1.</source>
+        <translation>서비스 장애 때문에 강제 종료가 없어도 클라이언트는 결과를 받지 못합니다. 마지막 시도의 응답은 %1입니다.</translation>
+    </message>
 </context>
 <context>
     <name>Cause</name>
@@ -280,6 +288,38 @@
     <message>
         <source>an error between sending a message and marking it as sent</source>
         <translation>메시지 발송과 발송 표시 사이의 오류</translation>
+    </message>
+    <message>
+        <source>work committed without its record</source>
+        <translation>완료 기록 없이 커밋된 작업</translation>
+    </message>
+    <message>
+        <source>a lookup that does not compare the payload</source>
+        <translation>요청 내용을 비교하지 않는 조회</translation>
+    </message>
+    <message>
+        <source>a crash between marking a message as sent and sending it</source>
+        <translation>발송 표시와 실제 발송 사이의 비정상 종료</translation>
+    </message>
+    <message>
+        <source>a message marked as sent before sending it failed</source>
+        <translation>발송 표시를 먼저 한 뒤 발송에 실패함</translation>
+    </message>
+    <message>
+        <source>Cause: %1.</source>
+        <translation>원인: %1.</translation>
+    </message>
+    <message>
+        <source>Causes, each enough by itself: %1.</source>
+        <translation>원인(어느 하나만으로도 발생): %1.</translation>
+    </message>
+    <message>
+        <source>Causes: %1.</source>
+        <translation>원인: %1.</translation>
+    </message>
+    <message>
+        <source>a message’s sent status lost in the power cut</source>
+        <translation>전원 차단으로 메시지의 발송 완료 표시가 유실됨</translation>
     </message>
 </context>
 <context>
@@ -688,22 +728,6 @@
     <message>
         <source>%1 done</source>
         <translation>처리됨 %1</translation>
-    </message>
-    <message>
-        <source>%1 not done</source>
-        <translation>처리 안 됨 %1</translation>
-    </message>
-    <message>
-        <source>%1 half done</source>
-        <translation>일부만 처리됨 %1</translation>
-    </message>
-    <message>
-        <source>%1 done more than once</source>
-        <translation>중복 %1</translation>
-    </message>
-    <message>
-        <source>%1 lost</source>
-        <translation>유실 %1</translation>
     </message>
     <message>
         <source>charges %1</source>
@@ -1758,14 +1782,6 @@
         <translation>소비자 %1: %2</translation>
     </message>
     <message>
-        <source>%1 done with no record</source>
-        <translation>기록 없이 처리됨 %1</translation>
-    </message>
-    <message>
-        <source>Cause: %1.</source>
-        <translation>원인: %1.</translation>
-    </message>
-    <message>
         <source>warning: %1 also contains figures that are not part of this export, and they were kept: %2</source>
         <translation>경고: %1에 이번 내보내기에 속하지 않는 그림이 있으며, 그대로 두었습니다: %2</translation>
     </message>
@@ -1952,6 +1968,10 @@
     <message>
         <source>Exports a lecture. Slides are 16:9, with a question and an answer for each run. A worksheet NAME.pdf gets its answer key in NAME-answers.pdf. Notes are a folder with notes.md for PowerPoint, handout.md for Word, and their figures.</source>
         <translation>강의를 내보냅니다. 슬라이드는 16:9이며 실행마다 질문과 답이 한 장씩 나옵니다. 학습지 NAME.pdf의 정답지는 NAME-answers.pdf에 저장됩니다. 노트는 PowerPoint용 notes.md, Word용 handout.md와 그림이 든 폴더입니다.</translation>
+    </message>
+    <message>
+        <source>worker %1: receives %4 “%5” from client %2, attempt %3</source>
+        <translation>worker %1: 클라이언트 %2의 %4 “%5” 수신, %3 번째 시도</translation>
     </message>
 </context>
 <context>
@@ -3389,6 +3409,14 @@ email</source>
         <source>The reply “%1” is lost on its way to client %2.</source>
         <translation>‘%1’ 응답이 클라이언트 %2에 가는 도중 유실됩니다.</translation>
     </message>
+    <message>
+        <source>The completion records were deleted, and the cache was cleared.</source>
+        <translation>완료 기록을 삭제하고 캐시를 비웠습니다.</translation>
+    </message>
+    <message>
+        <source>The cache was cleared.</source>
+        <translation>캐시를 비웠습니다.</translation>
+    </message>
 </context>
 <context>
     <name>Experiment</name>
@@ -3731,6 +3759,57 @@ email</source>
     </message>
 </context>
 <context>
+    <name>Harm</name>
+    <message>
+        <source>%1 lost</source>
+        <translation>유실 %1개</translation>
+    </message>
+    <message>
+        <source>%1 duplicated</source>
+        <translation>중복 %1개</translation>
+    </message>
+    <message>
+        <source>%1 accepted with a reused ID</source>
+        <translation>재사용된 번호 수락 %1개</translation>
+    </message>
+    <message>
+        <source>%1 half done</source>
+        <translation>일부만 처리 %1개</translation>
+    </message>
+    <message>
+        <source>%1 not done</source>
+        <translation>미처리 %1개</translation>
+    </message>
+    <message>
+        <source>%1 pending</source>
+        <translation>발송 대기 %1개</translation>
+    </message>
+    <message>
+        <source>job duplicated</source>
+        <translation>작업 중복</translation>
+    </message>
+    <message>
+        <source>email duplicated</source>
+        <translation>메일 중복</translation>
+    </message>
+    <message>
+        <source>charge duplicated</source>
+        <translation>결제 중복</translation>
+    </message>
+    <message>
+        <source>job lost</source>
+        <translation>작업 유실</translation>
+    </message>
+    <message>
+        <source>email lost</source>
+        <translation>메일 유실</translation>
+    </message>
+    <message>
+        <source>charge lost</source>
+        <translation>결제 유실</translation>
+    </message>
+</context>
+<context>
     <name>Headline</name>
     <message>
         <source>The file is locked. The relay has to wait.</source>
@@ -3881,10 +3960,6 @@ email</source>
         <translation>이 요청의 작업이 있습니다. 이미 처리된 요청입니다.</translation>
     </message>
     <message>
-        <source>Only kills were tested. A race or a message fault may still cause a failure.</source>
-        <translation>강제 종료만 테스트했습니다. 경쟁 조건이나 메시지 장애로는 실패할 수도 있습니다.</translation>
-    </message>
-    <message>
         <source>Incomplete: %1 of %2 kill points tested.</source>
         <translation>미완료: 종료 지점 %2개 중 %1개만 테스트했습니다.</translation>
     </message>
@@ -3919,10 +3994,6 @@ email</source>
     <message>
         <source>No process was killed, so this run does not test recovery.</source>
         <translation>강제 종료된 프로세스가 없으므로 이 실행은 복구를 테스트하지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>Not safe: reconciliation had to correct the charges.</source>
-        <translation>안전하지 않습니다: 대사로 결제를 바로잡아야 했습니다.</translation>
     </message>
     <message>
         <source>%1: no unsafe kill point</source>
@@ -4274,7 +4345,7 @@ email</source>
     </message>
     <message>
         <source>The record had been deleted, so the server repeated the job.</source>
-        <translation>완료 기록이 삭제된 뒤여서 작업을 다시 처리했습니다.</translation>
+        <translation>완료 기록이 삭제되어 작업을 다시 처리했습니다.</translation>
     </message>
     <message>
         <source>The lookup found no record, so the job was repeated.</source>
@@ -4315,10 +4386,6 @@ email</source>
     <message>
         <source>Half done: an email, but no job.</source>
         <translation>메일은 발송됐는데 작업이 없습니다.</translation>
-    </message>
-    <message>
-        <source>A retry could create a duplicate.</source>
-        <translation>재시도하면 중복이 생길 수 있습니다.</translation>
     </message>
     <message>
         <source>Half done: a job, but no email.</source>
@@ -4570,15 +4637,11 @@ email</source>
     </message>
     <message>
         <source>The inbox record had been deleted, so the consumer repeated the job.</source>
-        <translation>인박스의 기록이 삭제된 뒤여서 소비자가 작업을 다시 처리했습니다.</translation>
+        <translation>인박스의 기록이 삭제되어 소비자가 작업을 다시 처리했습니다.</translation>
     </message>
     <message>
         <source>The queue received the ack, so it will not redeliver.</source>
         <translation>큐는 ack를 받았으므로 재전달하지 않습니다.</translation>
-    </message>
-    <message>
-        <source>A redelivery could create a duplicate.</source>
-        <translation>재전달되면 중복이 생길 수 있습니다.</translation>
     </message>
     <message>
         <source>But the queue stopped redelivering without receiving an ack.</source>
@@ -4605,18 +4668,6 @@ email</source>
         <translation>재시작해 보니 시뮬레이션용 사본이 손상되었습니다.</translation>
     </message>
     <message>
-        <source>Cause: %1.</source>
-        <translation>원인: %1.</translation>
-    </message>
-    <message>
-        <source>The ID was reused with a different payload, and only one of the two took effect.</source>
-        <translation>같은 번호에 다른 내용을 보내, 두 요청 중 하나만 반영되었습니다.</translation>
-    </message>
-    <message>
-        <source>There is no record, so a redelivery could create a duplicate.</source>
-        <translation>완료 기록이 없으므로 재전달되면 중복이 생길 수 있습니다.</translation>
-    </message>
-    <message>
         <source>1 request, 1 job: done once, no record.</source>
         <translation>요청 1개에 작업 1개, 기록 없이 한 번 처리됐습니다.</translation>
     </message>
@@ -4625,16 +4676,8 @@ email</source>
         <translation>요청 %2개가 모두 한 번씩 처리됐고, %1개는 기록이 없습니다.</translation>
     </message>
     <message>
-        <source>The database has no record, so a later retry could create a duplicate.</source>
-        <translation>데이터베이스에 완료 기록이 없어 재시도하면 중복이 생길 수 있습니다.</translation>
-    </message>
-    <message>
         <source>Reconciliation found no record for the charge and refunded it.</source>
         <translation>대사에서 이 결제의 완료 기록을 찾지 못해 환불했습니다.</translation>
-    </message>
-    <message>
-        <source>Not safe: an effect was missing until a later intervention restored it.</source>
-        <translation>안전하지 않습니다. 유실된 효과를 나중에 따로 복구했습니다.</translation>
     </message>
     <message>
         <source>The clients send the same request, so a race may be the cause rather than the crash.</source>
@@ -4678,7 +4721,7 @@ email</source>
     </message>
     <message>
         <source>Race condition: several workers passed the lookup before any had finished.</source>
-        <translation>경쟁 조건: 어느 worker도 끝나기 전에 여러 worker가 완료 기록 확인을 통과했습니다.</translation>
+        <translation>경쟁 조건: 어느 worker도 끝나지 않은 상태에서 여러 worker가 완료 기록 확인을 통과했습니다.</translation>
     </message>
     <message>
         <source>The server committed and crashed. No reply arrived.</source>
@@ -4701,20 +4744,8 @@ email</source>
         <translation>소비자가 작업을 삽입하기 전에 인박스를 확인하지 않았습니다.</translation>
     </message>
     <message>
-        <source>1 request ID took effect %1 times.</source>
-        <translation>요청 번호 1개로 효과가 %1번 발생했습니다.</translation>
-    </message>
-    <message>
-        <source>It was sent with different payloads.</source>
-        <translation>같은 번호로 서로 다른 내용을 보냈습니다.</translation>
-    </message>
-    <message>
         <source>Not finished: the relay gave up before the outbox was empty.</source>
         <translation>미완료: 아웃박스를 다 비우기 전에 전달 프로세스가 포기했습니다.</translation>
-    </message>
-    <message>
-        <source>This is one interleaving. Another one may fail.</source>
-        <translation>실행 순서 하나의 결과입니다. 다른 순서에서는 실패할 수도 있습니다.</translation>
     </message>
     <message>
         <source>Not tested: the chosen fault did not happen.</source>
@@ -4723,10 +4754,6 @@ email</source>
     <message>
         <source>No duplicate so far.</source>
         <translation>아직은 중복이 없습니다.</translation>
-    </message>
-    <message>
-        <source>The fault did not happen at %1 of %2 kill points.</source>
-        <translation>종료 지점 %2개 중 %1개에서 장애가 일어나지 않았습니다.</translation>
     </message>
     <message>
         <source>An email is still in the outbox at %1 of %2 kill points.</source>
@@ -4809,10 +4836,6 @@ email</source>
         <translation>요청 %2건 중 %1건: 효과가 유실됐습니다.</translation>
     </message>
     <message>
-        <source>Causes include: %1.</source>
-        <translation>주요 원인: %1.</translation>
-    </message>
-    <message>
         <source>Not tested: the kill point was not hit.</source>
         <translation>테스트하지 못함: 종료 지점에서 장애가 없었습니다.</translation>
     </message>
@@ -4837,24 +4860,12 @@ email</source>
         <translation>%L1건은 시도 한도(%2회)에 이르러 포기했습니다.</translation>
     </message>
     <message>
-        <source>Only your own kills were tested. Other kill points may fail.</source>
-        <translation>직접 종료한 경우만 테스트했습니다. 다른 종료 지점에서는 실패할 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Only %1 of %2 kill points have been hit. The others may fail.</source>
-        <translation>종료 지점 %2곳 중 %1곳만 테스트했습니다. 나머지에서는 실패할 수 있습니다.</translation>
-    </message>
-    <message>
         <source>All %1 kill points have been hit.</source>
         <translation>종료 지점 %1곳을 모두 테스트했습니다.</translation>
     </message>
     <message>
         <source>Requests: %L1. None duplicated or lost.</source>
         <translation>요청 %L1건, 중복도 유실도 없습니다.</translation>
-    </message>
-    <message>
-        <source>Also duplicated: %L1.</source>
-        <translation>중복도 %L1건 있습니다.</translation>
     </message>
     <message>
         <source>So far: %1.</source>
@@ -4901,10 +4912,6 @@ email</source>
         <translation>응답을 받지 못한 클라이언트는 요청이 어디까지 처리되었는지 알 수 없어 재시도합니다. 이때 서버는 이미 끝낸 일을 알아볼 수 있어야 합니다.</translation>
     </message>
     <message>
-        <source>The abandoned requests had no effect, and no client was told otherwise. They can be sent again.</source>
-        <translation>포기한 요청은 아무 효과도 남기지 않았고 성공 응답도 받지 않았습니다. 다시 보내도 됩니다.</translation>
-    </message>
-    <message>
         <source>Let the traffic run for longer to test the remaining kill points.</source>
         <translation>나머지 종료 지점까지 테스트하려면 트래픽을 더 오래 실행하세요.</translation>
     </message>
@@ -4929,8 +4936,96 @@ email</source>
         <translation>지금까지 안전하지 않은 지점: %1개.</translation>
     </message>
     <message>
-        <source>The others may be unsafe.</source>
-        <translation>나머지는 안전하지 않을 수 있습니다.</translation>
+        <source>PAYLOAD_CONFLICT: the same JSON, but different text. Rejected.</source>
+        <translation>PAYLOAD_CONFLICT: JSON은 같지만 표기가 달라 거절했습니다.</translation>
+    </message>
+    <message>
+        <source>The cache was cleared.</source>
+        <translation>캐시를 비웠습니다.</translation>
+    </message>
+    <message>
+        <source>Only your own kills were tested.</source>
+        <translation>직접 종료한 경우만 테스트했습니다.</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 kill points have been hit.</source>
+        <translation>종료 지점 %2곳 중 %1곳만 테스트했습니다.</translation>
+    </message>
+    <message>
+        <source>The database has no record of it.</source>
+        <translation>데이터베이스에 완료 기록은 없습니다.</translation>
+    </message>
+    <message>
+        <source>The first job was committed without its record.</source>
+        <translation>첫 작업이 완료 기록 없이 커밋되었습니다.</translation>
+    </message>
+    <message>
+        <source>1 request: %1.</source>
+        <translation>요청 1개: %1.</translation>
+    </message>
+    <message>
+        <source>Reused ID accepted: same ID, different payload.</source>
+        <translation>재사용된 번호 수락: 번호는 같고 내용은 다릅니다.</translation>
+    </message>
+    <message>
+        <source>%1 requests: %2.</source>
+        <translation>요청 %1개: %2.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 requests: email still in the outbox.</source>
+        <translation>요청 %2개 중 %1개의 메일이 아웃박스에 남아 있습니다.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 requests: value lost to an older write.</source>
+        <translation>요청 %2개 중 %1개의 값을 이전 요청이 덮어썼습니다.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 requests: reused ID accepted.</source>
+        <translation>요청 %2개 중 %1개는 재사용된 번호인데도 처리됐습니다.</translation>
+    </message>
+    <message>
+        <source>The retry was rejected with PAYLOAD_CONFLICT, although it had the same JSON.</source>
+        <translation>재시도의 JSON은 같았지만 PAYLOAD_CONFLICT로 거절되었습니다.</translation>
+    </message>
+    <message>
+        <source>An effect was missing until a later intervention restored it.</source>
+        <translation>유실된 효과를 나중에 따로 복구했습니다.</translation>
+    </message>
+    <message>
+        <source>A client never received its result.</source>
+        <translation>클라이언트가 끝내 결과를 받지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>Another scope makes it another request.</source>
+        <translation>scope가 다르면 별개의 요청입니다.</translation>
+    </message>
+    <message>
+        <source>This run tested one interleaving.</source>
+        <translation>실행 순서 하나만 테스트한 결과입니다.</translation>
+    </message>
+    <message>
+        <source>Not tested: the attempt that crashed had skipped the work.</source>
+        <translation>테스트하지 못함: 종료된 시도는 작업을 건너뛴 상태였습니다.</translation>
+    </message>
+    <message>
+        <source>Only kills were tested, not races or message faults.</source>
+        <translation>강제 종료만 테스트했고, 경쟁 조건과 메시지 장애는 테스트하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Not tested at %1 of %2 kill points.</source>
+        <translation>종료 지점 %2개 중 %1개는 테스트하지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>The others were not tested.</source>
+        <translation>나머지는 테스트하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The abandoned requests had no effect, and no client was told otherwise.</source>
+        <translation>포기한 요청은 아무 효과도 남기지 않았고 성공 응답도 받지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>%L1 gave up at the attempt limit (%2); %L3 of them had no effect.</source>
+        <translation>%L1건은 시도 한도(%2회)에 이르러 포기했고, 그중 %L3건은 전혀 처리되지 않았습니다.</translation>
     </message>
 </context>
 <context>
@@ -6559,8 +6654,8 @@ email</source>
         <translation>페이지를 fsync하지 않은 채 COMMIT이 반환됨</translation>
     </message>
     <message>
-        <source>Simulated power cut. The failure came from %1.</source>
-        <translation>전원 차단(시뮬레이션)이 있었습니다. 실패 원인: %1.</translation>
+        <source>Simulated power cut.</source>
+        <translation>전원 차단(시뮬레이션)이 있었습니다.</translation>
     </message>
 </context>
 <context>
@@ -7908,6 +8003,10 @@ email</source>
         <source>at risk: %1</source>
         <translation>위험 %1명</translation>
     </message>
+    <message>
+        <source>%1 leaves jobs for two payloads under one ID.</source>
+        <translation>%1 번호 하나에 서로 다른 두 내용의 작업이 남습니다.</translation>
+    </message>
 </context>
 <context>
     <name>Queue</name>
@@ -7926,10 +8025,6 @@ email</source>
     <message>
         <source>The queue redelivers</source>
         <translation>큐가 재전달합니다</translation>
-    </message>
-    <message>
-        <source>Redelivery is safe here</source>
-        <translation>여기서는 재전달해도 안전합니다</translation>
     </message>
     <message>
         <source>Click a kill point in the step diagram and press Run. A real consumer process is killed there, and the queue redelivers the message unless it has received an ack.</source>
@@ -8084,18 +8179,6 @@ email</source>
         <translation>큐 %1:</translation>
     </message>
     <message>
-        <source>The message took effect exactly once. There is no record of it, so a redelivery could repeat it.</source>
-        <translation>메시지의 효과는 정확히 한 번 반영되었습니다. 다만 완료 기록이 없으므로 재전달되면 다시 처리될 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Each message took effect exactly once. Messages without a record, which a redelivery could repeat: %1.</source>
-        <translation>각 메시지의 효과는 정확히 한 번씩 반영되었습니다. 그중 %1건은 완료 기록이 없어, 재전달되면 다시 처리될 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>The job exists but has no record, so a redelivery could insert it again.</source>
-        <translation>작업은 있지만 완료 기록이 없으므로, 재전달되면 작업이 다시 삽입될 수 있습니다.</translation>
-    </message>
-    <message>
         <source>The queue received the ack, but the power cut undid the commit. A queue that got an ack does not redeliver, so nothing repairs the loss.</source>
         <translation>큐는 ack를 받았지만 정전으로 커밋이 사라졌습니다. ack를 받은 큐는 재전달하지 않으므로 이 유실은 복구되지 않습니다.</translation>
     </message>
@@ -8138,6 +8221,14 @@ email</source>
     <message>
         <source>The queue stops redelivering a message.</source>
         <translation>큐가 메시지 하나의 재전달을 중단합니다.</translation>
+    </message>
+    <message>
+        <source>The message took effect exactly once. There is no record of it.</source>
+        <translation>메시지의 효과는 정확히 한 번 반영되었습니다. 완료 기록은 없습니다.</translation>
+    </message>
+    <message>
+        <source>Each message took effect exactly once. Messages without a record: %1.</source>
+        <translation>각 메시지의 효과는 정확히 한 번씩 반영되었습니다. 그중 %1건은 완료 기록이 없습니다.</translation>
     </message>
 </context>
 <context>
@@ -8294,6 +8385,14 @@ email</source>
         <source>%L2 %1</source>
         <comment>5 duplicated</comment>
         <translation>%1 %L2건</translation>
+    </message>
+    <message>
+        <source>accepted with a reused ID</source>
+        <translation>재사용된 번호 수락</translation>
+    </message>
+    <message>
+        <source>duplicated and lost</source>
+        <translation>중복 및 유실</translation>
     </message>
 </context>
 <context>
@@ -8497,6 +8596,10 @@ email</source>
     <message>
         <source>kill: %1</source>
         <translation>종료 지점: %1</translation>
+    </message>
+    <message>
+        <source>pending</source>
+        <translation>발송 대기</translation>
     </message>
 </context>
 <context>
@@ -9955,10 +10058,6 @@ in progress</source>
         <translation>%1. 현재 %2</translation>
     </message>
     <message>
-        <source>Cause: %1.</source>
-        <translation>원인: %1.</translation>
-    </message>
-    <message>
         <source>not started</source>
         <translation>시작 전</translation>
     </message>
@@ -10125,6 +10224,22 @@ in progress</source>
     <message>
         <source>Select a request under “After” to see its steps</source>
         <translation>‘변경 후’의 요청을 선택하면 단계가 보입니다</translation>
+    </message>
+    <message>
+        <source>cache cleared</source>
+        <translation>캐시 비움</translation>
+    </message>
+    <message>
+        <source>%1, scope “%2”</source>
+        <translation>%1, scope “%2”</translation>
+    </message>
+    <message>
+        <source>key rejected: different payload</source>
+        <translation>키 거절: 내용이 다름</translation>
+    </message>
+    <message>
+        <source>key rejected</source>
+        <translation>키 거절</translation>
     </message>
 </context>
 <context>
@@ -10423,6 +10538,10 @@ in progress</source>
         <source>A client that gets no reply retries. Press Send to do so.</source>
         <translation>응답을 받지 못한 클라이언트는 재시도합니다. ‘보내기’를 눌러 보세요.</translation>
     </message>
+    <message>
+        <source>A reused ID was accepted: two payloads have a job.</source>
+        <translation>재사용된 번호를 수락해 서로 다른 두 내용의 작업이 생겼습니다.</translation>
+    </message>
 </context>
 <context>
     <name>TryMarks</name>
@@ -10547,6 +10666,10 @@ in progress</source>
     <message>
         <source>once, partly tested</source>
         <translation>한 번, 일부만 테스트</translation>
+    </message>
+    <message>
+        <source>reused ID accepted</source>
+        <translation>재사용된 번호 수락</translation>
     </message>
 </context>
 <context>
@@ -10795,10 +10918,6 @@ in progress</source>
         <translation>이 실행 순서에서는 한 번 처리되었습니다</translation>
     </message>
     <message>
-        <source>Not safe here: reconciliation had to repair it</source>
-        <translation>안전하지 않습니다: 대사로 바로잡아야 했습니다</translation>
-    </message>
-    <message>
         <source>No job or record is stored, and no client received a success reply.</source>
         <translation>저장된 작업도 완료 기록도 없고, 성공 응답을 받은 클라이언트도 없습니다.</translation>
     </message>
@@ -10843,24 +10962,12 @@ in progress</source>
         <translation>다른 프로그램도 파일을 변경했습니다</translation>
     </message>
     <message>
-        <source>Retrying is safe here</source>
-        <translation>이 경우에는 재시도해도 안전합니다</translation>
-    </message>
-    <message>
         <source>Processed, but there is no record</source>
         <translation>처리되었지만 완료 기록이 없습니다</translation>
     </message>
     <message>
         <source>Only partly processed</source>
         <translation>일부만 처리되었습니다</translation>
-    </message>
-    <message>
-        <source>Not safe here: an effect was duplicated</source>
-        <translation>안전하지 않습니다: 효과가 중복되었습니다</translation>
-    </message>
-    <message>
-        <source>Not safe here: an effect was lost</source>
-        <translation>안전하지 않습니다: 효과가 유실되었습니다</translation>
     </message>
     <message>
         <source>Choose a design, click a kill point in the step diagram, and press Run. A real worker process is killed there, and the client retries.</source>
@@ -10923,10 +11030,6 @@ in progress</source>
         <translation>기록은 ‘처리 중’이지만 처리하는 worker가 없고, 임대가 없어 키도 해제되지 않습니다. 재시도할 때마다 IN_PROGRESS 응답을 받습니다.</translation>
     </message>
     <message>
-        <source>The job exists, its record is in progress, and no client is still retrying. A retry would resume where the last attempt stopped.</source>
-        <translation>작업은 있고 기록은 ‘처리 중’이며, 재시도 중인 클라이언트는 없습니다. 재시도하면 이전 시도가 중단된 지점부터 이어서 처리합니다.</translation>
-    </message>
-    <message>
         <source>An email was sent for a job that does not exist.</source>
         <translation>존재하지 않는 작업에 대한 메일이 발송되었습니다.</translation>
     </message>
@@ -10955,10 +11058,6 @@ in progress</source>
         <translation>%1에서는 다른 시도가 완료 기록을 저장하기 전에 확인을 마쳤습니다. 확인과 실행 사이에 다른 시도가 끼어든 경쟁 조건입니다.</translation>
     </message>
     <message>
-        <source>There was no primary key to reject the second record, so both jobs remained.</source>
-        <translation>두 번째 기록을 거절할 기본 키도 없어, 두 작업이 모두 남았습니다.</translation>
-    </message>
-    <message>
         <source>It committed its job before its record, so the primary key could not prevent the duplicate.</source>
         <translation>작업을 완료 기록보다 먼저 커밋했으므로 기본 키로도 중복을 막을 수 없었습니다.</translation>
     </message>
@@ -10985,10 +11084,6 @@ in progress</source>
     <message>
         <source>The server reported success before it had finished, and the remaining work was never done. A client that got a reply does not retry.</source>
         <translation>서버가 처리를 마치기 전에 성공 응답을 보냈고, 남은 단계는 실행되지 않았습니다. 응답을 받은 클라이언트는 재시도하지 않습니다.</translation>
-    </message>
-    <message>
-        <source>The client received a success reply, but an older request arrived later and overwrote the value.</source>
-        <translation>클라이언트는 성공 응답을 받았지만, 이전 요청이 뒤늦게 도착해 값을 덮어썼습니다.</translation>
     </message>
     <message>
         <source>The client received a success reply, but no email was sent. The message is marked as sent, so no relay will send it.</source>
@@ -11055,20 +11150,8 @@ in progress</source>
         <translation>클라이언트 %1:</translation>
     </message>
     <message>
-        <source>Each request took effect exactly once. Requests without a record, which a later retry could repeat: %1.</source>
-        <translation>각 요청의 효과는 정확히 한 번씩 반영되었습니다. 그중 %1건은 완료 기록이 없어, 나중에 재시도하면 다시 처리될 수 있습니다.</translation>
-    </message>
-    <message>
         <source>Cause: %1.</source>
         <translation>원인: %1.</translation>
-    </message>
-    <message>
-        <source>Causes, with the number of extra effects: %1.</source>
-        <translation>중복의 원인과 건수: %1.</translation>
-    </message>
-    <message>
-        <source>The job exists but has no record, so a retry could insert it again.</source>
-        <translation>작업은 있지만 완료 기록이 없으므로, 재시도하면 작업이 다시 삽입될 수 있습니다.</translation>
     </message>
     <message>
         <source>The client received a success reply, but the job is missing for %1 of %2 items.</source>
@@ -11081,14 +11164,6 @@ in progress</source>
     <message>
         <source>The client received a success reply, but no charge was made. The retry replayed the stored result; only reconciliation with the payment service reveals the missing charge.</source>
         <translation>클라이언트는 성공 응답을 받았지만 결제는 이루어지지 않았습니다. 재시도에서는 저장된 결과만 돌려주었으므로, 결제 서비스와 대사해야만 누락을 찾을 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Not safe here: a later intervention had to repair it</source>
-        <translation>안전하지 않습니다: 나중에 따로 복구해야 했습니다</translation>
-    </message>
-    <message>
-        <source>The request took effect exactly once. The database has no record of it, so a later retry could repeat it.</source>
-        <translation>요청의 효과는 정확히 한 번 반영되었습니다. 다만 데이터베이스에 완료 기록이 없으므로 나중에 재시도하면 다시 처리될 수 있습니다.</translation>
     </message>
     <message>
         <source>An effect had been lost, and nothing would have restored it automatically. It exists now only because of a later intervention.</source>
@@ -11121,10 +11196,6 @@ in progress</source>
     <message>
         <source>No request has a duplicate or lost effect.</source>
         <translation>효과가 중복되거나 유실된 요청이 없습니다.</translation>
-    </message>
-    <message>
-        <source>One ID was sent with different payloads, and took effect %1 times.</source>
-        <translation>번호 하나로 서로 다른 내용을 보냈고, 효과가 %1번 발생했습니다.</translation>
     </message>
     <message>
         <source>%1 reused a request ID with a different payload: PAYLOAD_CONFLICT. The reply did not reveal the stored result.</source>
@@ -11163,20 +11234,12 @@ in progress</source>
         <translation>클라이언트가 같은 요청 번호를 다른 내용으로 재사용했습니다. 이것은 재시도가 아니라 별개의 요청입니다.</translation>
     </message>
     <message>
-        <source>Exactly one job exists. It has no record, but a retry this late is rejected rather than processed again.</source>
-        <translation>작업은 정확히 하나입니다. 완료 기록은 없지만 이렇게 늦은 재시도는 다시 처리되지 않고 거절됩니다.</translation>
-    </message>
-    <message>
         <source>The key is stored, but its job is missing.</source>
         <translation>키는 저장돼 있지만 작업이 없습니다.</translation>
     </message>
     <message>
         <source>The job exists, but its record is stuck in progress, so a retry cannot get the result.</source>
         <translation>작업은 있지만 완료 기록이 처리 중 상태에 멈춰 있어, 재시도해도 결과를 받을 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>The key is in progress, but no worker is handling it and no client is still retrying. A retry after the lease expires could take over the key.</source>
-        <translation>키는 처리 중이지만 처리하는 worker도 재시도하는 클라이언트도 없습니다. 임대가 만료된 뒤 재시도하면 키를 넘겨받을 수 있습니다.</translation>
     </message>
     <message>
         <source>The job exists, but no email was sent.</source>
@@ -11195,12 +11258,92 @@ in progress</source>
         <translation>클라이언트는 성공 응답을 받았지만 작업이 없습니다. 조회에서 요청 번호를 찾았기 때문에 작업을 건너뛰었습니다.</translation>
     </message>
     <message>
-        <source>The job exists, but a record is still in progress, so a retry after the lease expires may not recognise the job.</source>
-        <translation>작업은 있지만 기록이 아직 처리 중이어서, 임대가 만료된 뒤의 재시도는 그 작업을 알아보지 못할 수 있습니다.</translation>
-    </message>
-    <message>
         <source>Another program changed the file during the run. Its changes are counted too, so the result reflects both.</source>
         <translation>실행 중에 다른 프로그램이 파일을 변경했습니다. 결과에는 양쪽의 변경이 모두 반영됩니다.</translation>
+    </message>
+    <message>
+        <source>Reconciliation had to repair it</source>
+        <translation>대사로 바로잡아야 했습니다</translation>
+    </message>
+    <message>
+        <source>A later intervention had to repair it</source>
+        <translation>나중에 따로 복구해야 했습니다</translation>
+    </message>
+    <message>
+        <source>An effect was duplicated</source>
+        <translation>효과가 중복되었습니다</translation>
+    </message>
+    <message>
+        <source>An effect was lost</source>
+        <translation>효과가 유실되었습니다</translation>
+    </message>
+    <message>
+        <source>A reused ID was accepted</source>
+        <translation>재사용된 번호를 수락했습니다</translation>
+    </message>
+    <message>
+        <source>More than one kind of harm was done</source>
+        <translation>두 가지 이상의 피해가 생겼습니다</translation>
+    </message>
+    <message>
+        <source>For %1 with the payload “%2”:</source>
+        <translation>내용이 “%2”인 %1의 경우:</translation>
+    </message>
+    <message>
+        <source>%1 was a retry of the same request, but got PAYLOAD_CONFLICT.</source>
+        <translation>%1에서는 같은 요청을 다시 보냈는데도 PAYLOAD_CONFLICT를 받았습니다.</translation>
+    </message>
+    <message>
+        <source>The request took effect exactly once. The database has no record of it.</source>
+        <translation>요청의 효과는 정확히 한 번 반영되었습니다. 데이터베이스에 완료 기록은 없습니다.</translation>
+    </message>
+    <message>
+        <source>Each request took effect exactly once. Requests without a record: %1.</source>
+        <translation>각 요청의 효과는 정확히 한 번씩 반영되었습니다. 그중 %1건은 완료 기록이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Causes, each enough by itself: %1.</source>
+        <translation>원인(어느 하나만으로도 발생): %1.</translation>
+    </message>
+    <message>
+        <source>Exactly one job exists. It has no record, but the late retry was rejected rather than processed again.</source>
+        <translation>작업은 정확히 하나입니다. 완료 기록은 없지만, 늦은 재시도는 다시 처리되지 않고 거절되었습니다.</translation>
+    </message>
+    <message>
+        <source>The job exists but has no record.</source>
+        <translation>작업은 있지만 완료 기록이 없습니다.</translation>
+    </message>
+    <message>
+        <source>The job exists, but a record is still in progress, and no worker is handling it.</source>
+        <translation>작업은 있지만 기록은 아직 처리 중이며, 이를 처리하는 worker가 없습니다.</translation>
+    </message>
+    <message>
+        <source>The key is in progress, but no worker is handling it. The client stopped retrying before any attempt could take over the lease and finish.</source>
+        <translation>키는 처리 중이지만 이를 처리하는 worker가 없습니다. 임대를 넘겨받아 일을 끝낸 시도가 나오기 전에 클라이언트가 재시도를 멈췄습니다.</translation>
+    </message>
+    <message>
+        <source>The job exists and its record is in progress. The client stopped retrying before any attempt had finished the remaining steps.</source>
+        <translation>작업은 있고 기록은 ‘처리 중’입니다. 남은 단계를 끝낸 시도가 나오기 전에 클라이언트가 재시도를 멈췄습니다.</translation>
+    </message>
+    <message>
+        <source>This ID already had a job for another payload. The new payload was carried out instead of rejected.</source>
+        <translation>이 번호에는 이미 다른 내용의 작업이 있었는데도, 새 내용을 거절하지 않고 처리했습니다.</translation>
+    </message>
+    <message>
+        <source>The success reply was the stored result of another payload with the same ID. This payload was never carried out.</source>
+        <translation>성공 응답은 같은 번호로 보낸 다른 내용의 저장된 결과였습니다. 이 내용은 처리되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The value was set, but an older request arrived later and overwrote it.</source>
+        <translation>값은 저장되었지만, 이전 요청이 뒤늦게 도착해 덮어썼습니다.</translation>
+    </message>
+    <message>
+        <source>Causes: %1.</source>
+        <translation>원인: %1.</translation>
+    </message>
+    <message>
+        <source>There was no primary key to reject a second record, so every job remained.</source>
+        <translation>두 번째 기록을 거절할 기본 키도 없어, 작업이 모두 남았습니다.</translation>
     </message>
 </context>
 <context>
@@ -12825,10 +12968,6 @@ in progress</source>
         <translation>요청 번호(멱등성 키). 재시도할 때도 같은 번호를 씁니다</translation>
     </message>
     <message>
-        <source>The request body. Reusing a key with a different payload is rejected.</source>
-        <translation>요청 본문. 같은 키를 다른 내용으로 재사용하면 거절됩니다.</translation>
-    </message>
-    <message>
         <source>Attempts</source>
         <translation>시도 횟수</translation>
     </message>
@@ -12967,6 +13106,10 @@ in progress</source>
     <message>
         <source>never</source>
         <translation>안 함</translation>
+    </message>
+    <message>
+        <source>The request body. A server that compares it can reject a reused request ID.</source>
+        <translation>요청 본문. 서버가 이 내용을 비교하면 재사용된 요청 ID를 거절할 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -16081,12 +16224,12 @@ end</source>
         <translation>단계별로 실행</translation>
     </message>
     <message>
-        <source>This retry was safe, but a later one is not.</source>
-        <translation>이 재시도는 안전했지만, 더 늦으면 안전하지 않습니다.</translation>
-    </message>
-    <message>
         <source>A second run, with the retry after %1: %2.</source>
         <translation>%1 뒤의 재시도를 따로 실행한 결과: %2.</translation>
+    </message>
+    <message>
+        <source>This retry did no harm, but a later one did.</source>
+        <translation>이 재시도에는 피해가 없었지만, 더 늦은 재시도에는 있었습니다.</translation>
     </message>
 </context>
 <context>
@@ -17684,6 +17827,10 @@ end</source>
     <message>
         <source>queue %1 redelivers</source>
         <translation>큐 %1: 재전달</translation>
+    </message>
+    <message>
+        <source>overwrites a newer value</source>
+        <translation>더 새로운 값을 덮어씀</translation>
     </message>
 </context>
 <context>

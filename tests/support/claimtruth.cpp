@@ -148,11 +148,26 @@ bool isTrue(const Claim &claim, const History &h)
         return place ? !h.killed || h.experiment.fault.stepFor(h.killed->relay) != h.killed->step
                      : h.experiment.service != ServiceFate::Up;
     }
-    case SentenceId::IsUnanswered: return !any(h, isTwice) && h.hasGivenUp;
-    case SentenceId::IdUsedAgain:
+    case SentenceId::IsUnanswered: return !any(h, isTwice) && (h.hasGivenUp || any(h, [](const Totals &s) { return !s.acked; }));
+    case SentenceId::IsReused:
+    case SentenceId::ReuseAccepted:
+        return std::ranges::any_of(h.jobs, [&h](const History::Job &job) {
+            return std::ranges::any_of(h.jobs, [&](const History::Job &other) {
+                return job.payload != other.payload && h.attempts[job.by].request.hasSameKey(h.attempts[other.by].request);
+            });
+        });
+    case SentenceId::HasSeveralHarms:
         return any(h, isTwice) &&
-               anyAttempt(h, [&h](const SeenAttempt &one) { return one.request.payload != h.attempts[0].request.payload; });
-    case SentenceId::IsSafe:
+               any(h, [](const Totals &s) { return s.acked && (s.jobs == 0 || s.mails == 0 || s.charges == 0); });
+    case SentenceId::ToldOtherResult:
+        return anyAttempt(h, [&h](const SeenAttempt &one) {
+            return replied(&one, ReplyKind::Replay) && h.jobs.value(*one.replied->reply->result).payload != one.request.payload;
+        });
+    case SentenceId::OutcomeRequest:
+        return anyAttempt(
+            h, [&](const SeenAttempt &one) { return value.endsWith(one.request.rid) && one.request.payload == second; });
+    case SentenceId::RetryRefused:
+        return replied(by, ReplyKind::PayloadConflict) && isSameJson(by->request.payload, h.attempts[0].request.payload);
     case SentenceId::IsOnceInThisOrder:
     case SentenceId::IsOnce:
     case SentenceId::EachOnce:
@@ -241,8 +256,10 @@ bool isTrue(const Claim &claim, const History &h)
                    return one.replied && !one.replied->lost && one.no < h.attempts.constLast().no;
                });
     // tst_assessment checks which cause is named.
+    case SentenceId::CausesEachSuffice:
     case SentenceId::CauseIs:
-        return any(h, [&](const Totals &s) { return !isWhole(s) || s.records != 1; }) && !value.contains(u"not identified");
+        return (any(h, [&](const Totals &s) { return !isWhole(s) || s.records != 1; }) || isTrue({SentenceId::IsReused}, h)) &&
+               !value.contains(u"not identified");
     case SentenceId::CausesAre: return any(h, [](const Totals &s) { return std::max({s.jobs, s.mails, s.charges}) > 2; });
     case SentenceId::JobWithoutRecord: return any(h, [](const Totals &s) { return s.jobs == 1 && s.records == 0; });
     case SentenceId::RecordWithoutJob: return any(h, [](const Totals &s) { return s.jobs == 0 && s.records == 1; });

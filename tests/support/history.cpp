@@ -4,6 +4,8 @@
 
 #include "narration/claim.h"
 
+#include <QJsonDocument>
+
 #include <algorithm>
 
 namespace retrylab {
@@ -42,9 +44,9 @@ void History::add(const Event &e)
     switch (e.kind) {
     case EventKind::RequestSent:
         hasEnded = false;
-        m_sentAt.insert(e.request->reference(), m_sentAt.value(e.request->reference(), count));
-        if (e.wish)
+        if (e.wish && e.wish->scope == e.request->scope && e.wish->payload == e.request->payload)
             m_originalOf[e.request->reference()] = e.wish->reference();
+        m_sentAt.insert(nameOf(*e.request), m_sentAt.value(nameOf(*e.request), count));
         break;
     case EventKind::RequestReceived: {
         const Design &design = e.relay ? experiment.design : experiment.designOfTry(e.tryNo);
@@ -104,7 +106,7 @@ void History::add(const Event &e)
             if (by >= 0 && row.hasKey() && row.rid != attempts[by].request.rid)
                 by = -1; // Another program overwrote this attempt's value.
             if (jobsBefore.contains(row.id) && jobsBefore[row.id].by >= 0 && by >= 0) {
-                const QString old = attempts[jobsBefore[row.id].by].request.reference(), now = attempts[by].request.reference();
+                const QString old = nameOf(attempts[jobsBefore[row.id].by].request), now = nameOf(attempts[by].request);
                 m_superseded[now] = false;
                 m_superseded[old] = old != now && m_sentAt[now] > m_sentAt[old];
             }
@@ -140,13 +142,28 @@ void History::add(const Event &e)
     }
 }
 
+QString History::nameOf(const Request &request) const
+{
+    const QJsonDocument json = QJsonDocument::fromJson(request.payload.toUtf8());
+    return m_originalOf.value(request.reference(), request.reference()) + u' ' +
+           (json.isNull() ? request.payload : QString::fromUtf8(json.toJson(QJsonDocument::Compact)));
+}
+
+Request History::requestOf(const Origin &origin) const
+{
+    Request request{origin.scope, origin.rid, {}};
+    for (auto one = attempts.crbegin(); one != attempts.crend(); ++one) {
+        if (one->request.hasSameKey(request) && one->worker == origin.worker && one->no == origin.tryNo)
+            return one->request;
+        request.payload = one->request.hasSameKey(request) ? one->request.payload : request.payload;
+    }
+    return request;
+}
+
 QList<History::Totals> History::totals() const
 {
     QMap<QString, Totals> totals;
-    const auto of = [&](const Request &request) -> Totals & {
-        const QString reference = request.reference();
-        return totals[m_originalOf.value(reference, reference)];
-    };
+    const auto of = [&](const Request &request) -> Totals & { return totals[nameOf(request)]; };
     const int items = std::max(experiment.design.itemCount(), experiment.designOfTry(2).itemCount());
     for (const Job &job : jobs) {
         if (job.by < 0)
@@ -156,18 +173,20 @@ QList<History::Totals> History::totals() const
         total.itemsMissing = std::max(0, items - int(total.items.size()));
     }
     for (const Record &record : records) {
-        Totals &total = of({record.row.scope, record.row.rid, {}});
+        Totals &total = of({record.row.scope, record.row.rid, record.row.payload});
         ++total.records;
         total.inProgress += record.row.result ? 0 : 1;
     }
     for (auto set = m_superseded.begin(); set != m_superseded.end(); ++set)
         totals[set.key()].jobs += set.value();
-    for (const QString &number : numbers)
-        ++totals[m_originalOf.value(number, number)].records;
+    for (const QString &number : numbers) {
+        const Request key = Request::fromReference(number).value_or(Request());
+        ++of(requestOf({.scope = key.scope, .rid = key.rid})).records;
+    }
     for (const Origin &mail : mails)
-        ++of({mail.scope, mail.rid, {}}).mails;
+        ++of(requestOf(mail)).mails;
     for (const Origin &charge : charges)
-        ++of({charge.scope, charge.rid, {}}).charges;
+        ++of(requestOf(charge)).charges;
     for (const Attempt &one : attempts) {
         if (one.client < 0)
             continue;
@@ -177,7 +196,11 @@ QList<History::Totals> History::totals() const
         const bool hasArrived = one.replied && !one.replied->lost;
         total.acked = total.acked || (hasArrived && one.replied->reply->acknowledges());
         total.gotInProgress = total.gotInProgress || (hasArrived && one.replied->reply->kind == ReplyKind::InProgress);
+        total.gotConflict = total.gotConflict || (hasArrived && one.replied->reply->kind == ReplyKind::PayloadConflict);
     }
+    totals.removeIf([](QMap<QString, Totals>::iterator one) {
+        return one->gotConflict && !one->acked && one->jobs + one->records + one->mails + one->charges == 0;
+    });
     return totals.values();
 }
 

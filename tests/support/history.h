@@ -47,7 +47,7 @@ struct History
     struct Totals
     {
         qint64 jobs = 0, records = 0, inProgress = 0, mails = 0, charges = 0, waiting = 0;
-        bool acked = false, gotInProgress = false;
+        bool acked = false, gotInProgress = false, gotConflict = false;
         QMap<QString, int> items; ///< Job counts by payload; `jobs` is their maximum.
         int itemsMissing = 0;     ///< Counted only if at least one item has a job.
     };
@@ -74,13 +74,19 @@ struct History
     bool haveOthersWritten = false;
 
     void add(const Event &event);
+    /// Without the requests that were rejected for reusing a key.
     QList<Totals> totals() const;
     /// The latest attempt with this attemptName().
     const Attempt *named(const QString &name) const;
     bool isKeptJobOf(int which) const;
 
 private:
-    QMap<QString, int> m_sentAt;         ///< The event count when each request was first sent, by reference.
+    /// The same for every attempt of one request.
+    QString nameOf(const Request &request) const;
+    /// The request of the attempt that made a row, or else the first one with its key.
+    Request requestOf(const Origin &origin) const;
+
+    QMap<QString, int> m_sentAt;         ///< The event count when each request was first sent, by nameOf().
     QMap<QString, bool> m_superseded;    ///< Whether a newer request has overwritten this request's value.
     QMap<QString, QString> m_originalOf; ///< Maps a retry with a new ID to the original request's reference.
 };

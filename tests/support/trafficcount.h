@@ -4,7 +4,7 @@
 
 namespace retrylab {
 
-/// Counts the outcomes of a finished traffic run from its SQLite files and the replies, without Moment or the assessment.
+/// Counts the outcomes of a finished traffic run with the harm oracle.
 /// Returns "requests,once,duplicate,lost,other". After a power cut, the services' file is still beside `labFile`.
 QString countTraffic(const Recording &run, const QString &labFile);
 

@@ -304,7 +304,7 @@ void Figure::addVerdict(const Recording &run, qsizetype count)
         timeline.append(event);
     const Headline headline = headlineAt(timeline, timeline.events().size(), timeline.latest());
     add(std::make_unique<TextBlock>(m_look, headline.text, TextBlock::Rank::Heading));
-    if (timeline.latest().hasEnded() && !headline.detail.isEmpty())
+    if ((headline.verdict || timeline.latest().hasEnded()) && !headline.detail.isEmpty())
         add(std::make_unique<TextBlock>(m_look, headline.detail, TextBlock::Rank::Plain));
 }
 

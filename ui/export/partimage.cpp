@@ -3,6 +3,7 @@
 #include "export/figurefile.h"
 #include "export/shownpart.h"
 #include "pages/crash/presentation/sidebyside.h"
+#include "views/explanation/headlinebar.h"
 #include "views/tables/tablepanel.h"
 #include "views/timeline/timelineview.h"
 #include "widgets/theme.h"
@@ -139,10 +140,12 @@ QImage paintedPart(QWidget &part, bool isOnPage)
 
 QImage paintedHeadline(const QWidget &window)
 {
-    for (const QLabel *headline : window.findChildren<QLabel *>(u"headlineText"_s)) {
-        if (headline->isVisible()) {
+    for (const HeadlineBar *bar : window.findChildren<HeadlineBar *>()) {
+        if (bar->isVisible()) {
             FigureOptions options;
-            options.title = headline->text();
+            std::tie(options.title, options.caption) = bar->lines();
+            if (bar->isAsking() || !bar->headline().verdict) // Then the second line is about the window.
+                options.caption.clear();
             return paintedFigure({}, options, window);
         }
     }

@@ -29,8 +29,7 @@ QList<int> chooseRows(const RowsModel &table, const Moment &moment, int count, i
 {
     QList<int> selected;
     for (int i = 0; request >= 0 && i < table.rowCount(); ++i) {
-        const Origin &origin = table.rowAt(i).origin;
-        if (origin.hasKey() && moment.assessment().indexOf({origin.scope, origin.rid, {}}) == request)
+        if (moment.assessment().indexOf(table.rowAt(i).origin) == request)
             selected << i;
     }
     if (!selected.isEmpty())

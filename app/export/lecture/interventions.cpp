@@ -131,7 +131,7 @@ QStringList interventionsIn(const Recording &run)
 Headline interimHeadline(const Headline &verdict)
 {
     return {Headline::Kind::Ask, InterventionText::tr("This is not the end of the recording."),
-            InterventionText::tr("So far: %1").arg(verdict.text)};
+            InterventionText::tr("So far: %1").arg(verdict.whole())};
 }
 
 } // namespace retrylab

@@ -37,8 +37,10 @@ QString timelineDescription(const Recording &run)
     if (run.experiment.isTraffic() || positions.size() > maxMoments)
         positions.clear();
     QStringList sentences{NotesFigureText::tr("The timeline of the run.")};
-    for (const qsizetype position : positions << timeline.events().size())
-        sentences << headlineAt(timeline, position, timeline.at(position)).said();
+    for (const qsizetype position : positions << timeline.events().size()) {
+        const Headline headline = headlineAt(timeline, position, timeline.at(position));
+        sentences << (headline.verdict ? headline.whole() : headline.said());
+    }
     sentences.removeDuplicates();
     return sentences.join(u' ');
 }

@@ -88,14 +88,16 @@ SlideAnswer slideAnswerOf(const SavedRun &run)
     const Slide slide = printedSlideOf(run);
     const Timeline timeline = maskedTimelineOf(run.recording);
     const Moment &end = timeline.latest();
-    SlideAnswer answer{slide.prediction ? answerSentence(*slide.prediction, end)
-                                        : headlineAt(timeline, timeline.events().size(), end).said(),
+    const Headline headline = headlineAt(timeline, timeline.events().size(), end);
+    SlideAnswer answer{slide.prediction ? answerSentence(*slide.prediction, end) : headline.said(),
                        slide.conclusion,
                        timeline.events().size(),
                        end,
                        {}};
     if (answer.explanation.startsWith(answer.title))
         answer.explanation = answer.explanation.sliced(answer.title.size()).trimmed();
+    if (!slide.prediction && !answer.explanation.contains(headline.detail)) // The conclusion is the teacher's.
+        answer.explanation = QString(headline.detail + u' ' + answer.explanation).trimmed();
     if (run.comparedRun)
         answer.title = SlideAnswerText::tr("Run B: %1").arg(answer.title);
     else if (run.recording.baseline)

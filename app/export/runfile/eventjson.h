@@ -162,6 +162,15 @@ void fields(Archive &archive, SeenOutside &outside)
 }
 
 template<typename Archive>
+void fields(Archive &archive, CauseCount &cause)
+{
+    archive(u"kind", cause.kind, CauseKind::Unknown);
+    archive(u"count", cause.count);
+    archive(u"byRelay", cause.byRelay);
+    archive(u"alternative", cause.isAlternative);
+}
+
+template<typename Archive>
 void fields(Archive &archive, CutOutcome &one)
 {
     archive(u"effect", one.effect, CutEffect::Durable);
@@ -175,6 +184,8 @@ void fields(Archive &archive, CutOutcome &one)
     archive(u"mails", one.result.outside.mails);
     archive(u"charges", one.result.outside.charges);
     archive(u"missingEvidence", one.missingEvidence, Qualifier::None);
+    archive(u"causes", one.causes);
+    archive(u"otherHarms", one.otherHarms);
 }
 
 template<typename Archive>

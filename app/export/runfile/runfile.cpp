@@ -5,6 +5,7 @@
 #include "model/history/moment.h"
 #include "model/history/runfacts.h"
 #include "model/history/safety.h"
+#include "model/history/trafficscore.h"
 #include "support/files/atomicwrite.h"
 #include "support/files/filekind.h"
 #include "support/files/textfile.h"
@@ -78,16 +79,34 @@ bool storesMissingEvidence(const Event &event)
            std::ranges::any_of(event.cut->outcomes, [](const CutOutcome &one) { return one.missingEvidence != Qualifier::None; });
 }
 
+bool storesHarmsOfCut(const Event &event)
+{
+    return event.cut && std::ranges::any_of(event.cut->outcomes, [](const CutOutcome &one) {
+               return !one.causes.isEmpty() || !one.otherHarms.isEmpty() || one.result.verdict == Verdict::ReusedId ||
+                      one.result.verdictAfterKill == Verdict::ReusedId;
+           });
+}
+
+bool needsVersion8(const Recording &run)
+{
+    const auto has = [&run](RequestState state) { return run.baseline && run.baseline->score.count(state) > 0; };
+    return std::ranges::any_of(run.events, storesHarmsOfCut) || has(RequestState::ReusedId) ||
+           has(RequestState::DuplicatedAndLost);
+}
+
 /// Version 3 added orders, traffic and the fault's target. Version 4 added text slides, names, questions and slide options.
 /// Version 5 added the missing evidence of power-cut outcomes. Version 6 added kills anywhere and the baseline of traffic.
-/// Version 7 added comparisons and the selected request.
+/// Version 7 added comparisons and the selected request. Version 8 added the causes of power-cut outcomes, and reused IDs and
+/// several harms in those and in a baseline.
 QByteArray versionFor(const QList<SavedRun> &runs)
 {
     int version = 2;
     for (const SavedRun &run : runs) {
         const Experiment &experiment = run.recording.experiment;
-        if (run.comparedRun || (run.options && run.options->request != -1))
-            version = 7;
+        if (needsVersion8(run.recording) || (run.comparedRun && needsVersion8(*run.comparedRun)))
+            version = 8;
+        else if (run.comparedRun || (run.options && run.options->request != -1))
+            version = std::max(version, 7);
         else if (experiment.fault.place.isAnywhere() || run.recording.baseline)
             version = std::max(version, 6);
         else if (std::ranges::any_of(run.recording.events, storesMissingEvidence))

@@ -77,17 +77,18 @@ bool losesReply(const Case &one)
            !experiment.design.worksAfterReply() && !experiment.fault.cutsPower();
 }
 
-Origin originOf(const WorkerStatus &worker, int number)
-{
-    return {number, worker.pid, worker.client, worker.tryNo, worker.request.scope, worker.request.rid};
-}
-
 } // namespace
 
 QVariant qualifierCell(const std::optional<Judgement> &judgement)
 {
     const QString id = judgement ? qualifierId(*judgement) : QString();
     return id.isEmpty() ? QVariant() : QVariant(id);
+}
+
+QVariant harmsCell(const std::optional<Judgement> &judgement)
+{
+    const QString ids = judgement ? harmIds(*judgement) : QString();
+    return ids.isEmpty() ? QVariant() : QVariant(ids);
 }
 
 QString countsText(const std::optional<Counts> &counts)
@@ -98,7 +99,7 @@ QString countsText(const std::optional<Counts> &counts)
 QList<Sheet> tableSheets(const Moment &moment, int request)
 {
     const auto add = [&](Sheet &sheet, const Origin &origin, const QVariantList &row) {
-        if (request < 0 || (origin.hasKey() && moment.assessment().indexOf({origin.scope, origin.rid, {}}) == request))
+        if (request < 0 || moment.assessment().indexOf(origin) == request)
             sheet.rows.append(row);
     };
     const bool haveKeys = moment.hasKeyedJobs();
@@ -124,11 +125,11 @@ QList<Sheet> tableSheets(const Moment &moment, int request)
     for (int i = 0; i < moment.workers().size(); ++i) {
         const WorkerStatus &worker = moment.workers()[i];
         for (const JobRow &row : worker.ghostJobs)
-            addJob(row, originOf(worker, i), false);
+            addJob(row, worker.origin(i), false);
         for (const RecordRow &row : worker.ghostRecords)
-            addRecord(row, originOf(worker, i), false);
+            addRecord(row, worker.origin(i), false);
         for (const OutboxRow &row : worker.ghostMessages)
-            addMessage(row, originOf(worker, i), false);
+            addMessage(row, worker.origin(i), false);
     }
 
     QList<Sheet> sheets{jobs, requests};
@@ -199,12 +200,15 @@ Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int,
                    {QStringLiteral("synchronous"), synchronousWord(file.synchronous)},
                    {QStringLiteral("sqlite"), sqliteVersion()},
                    {QStringLiteral("fault"), cutsPower ? QStringLiteral("simulated-power-cut") : killWord()}};
-    // CSV has no facts, and its other column names suggest a kill. The settings matter only for a power cut.
+    // CSV has no facts, and its other column names suggest a kill.
     for (const QString &key : {QStringLiteral("fault"), QStringLiteral("journal"), QStringLiteral("synchronous")}) {
         sheet.columns.append({key, {}, For::Machines});
         for (QVariantList &row : sheet.rows)
-            row << (cutsPower || key == u"fault" ? QVariant(sheet.facts.value(key).toString()) : QVariant());
+            row << sheet.facts.value(key).toString();
     }
+    sheet.columns.append({QStringLiteral("harms"), {}, For::Machines});
+    for (int i = 0; i < cases.size(); ++i)
+        sheet.rows[i] << harmsCell(outcomes.value(i).judgement());
     sheet.notes << (cutsPower ? CommandLineText::tr("(jobs, records); journal %1, synchronous %2, SQLite %3. The power cut is simulated with a "
                                                     "disk model. These are possible outcomes, not probabilities. A client that got its reply "
                                                     "before the cut does not retry.")

@@ -17,5 +17,7 @@ Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int,
 QString countsText(const std::optional<Counts> &counts); ///< "(1, 1)", or "–".
 /// The value of a "qualifier" field: qualifierId(), or null.
 QVariant qualifierCell(const std::optional<Judgement> &judgement);
+/// harmIds(), or an empty cell.
+QVariant harmsCell(const std::optional<Judgement> &judgement);
 
 } // namespace retrylab

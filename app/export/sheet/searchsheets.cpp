@@ -1,6 +1,7 @@
 #include "export/sheet/searchsheets.h"
 
 #include "export/sheet/labsheets.h"
+#include "model/history/moment.h"
 #include "storage/labfile/labfile.h"
 #include "support/i18n/contexts.h"
 
@@ -32,6 +33,14 @@ QVariant killPointOf(const Experiment &experiment)
     return step ? QVariant(killPointId(experiment.design, *step)) : QVariant();
 }
 
+/// The verdict with the other harms of the shortest example.
+Judgement judgementOfExample(const Weakness &weakness)
+{
+    Judgement judgement(weakness.verdict);
+    judgement.otherHarms = endOf(weakness.shortest.recording).assessment().judgement().otherHarms;
+    return judgement;
+}
+
 } // namespace
 
 Sheet attackSheet(const AttackReport &report, const Experiment &base)
@@ -50,7 +59,7 @@ Sheet attackSheet(const AttackReport &report, const Experiment &base)
         const Experiment &how = one.shortest.recording.experiment;
         sheet.rows.append({kindWord(one.kind), attackLabel(one), killPointOf(how),
                            scheduleText(how.schedule), qint64(one.attacks), int(one.shortest.turns.size()),
-                           verdictLabel(one.verdict), verdictId(one.verdict)});
+                           verdictLabel(judgementOfExample(one)), verdictId(one.verdict)});
     }
     QVariantList parts;
     for (const AttackPart &part : report.parts) {
@@ -90,7 +99,7 @@ Sheet chaosSheet(const ChaosReport &report, const Experiment &base)
                      {QStringLiteral("schedule"), CommandLineText::tr("shortest schedule"), For::All},
                      {QStringLiteral("once_no_record"), {}, For::Machines}};
     for (const Verdict verdict : kAllVerdicts) {
-        if (releasedVerdict(verdict) != verdict)
+        if (releasedVerdict(verdict) != verdict || verdict == Verdict::ReusedId) // Its clients never reuse an ID.
             continue;
         // There is one row for each ID, so "once, no record" is in that of "half".
         const qint64 own = report.totals.of(verdict);

@@ -6,10 +6,20 @@
 #include "model/history/safety.h"
 #include "narration/causetext.h"
 #include "narration/eventtext.h"
+#include "narration/harmtext.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/ordinal.h"
 
 namespace retrylab {
+
+static QString receiptOf(const Event &e, const Experiment &experiment)
+{
+    const QString worker = QString::number(e.worker + 1), client = QString::number(e.client + 1);
+    if (experiment.requestsEach == 1)
+        return CommandLineText::tr("worker %1: receives client %2's request, attempt %3").arg(worker, client, ordinal(e.tryNo));
+    return CommandLineText::tr("worker %1: receives %4 “%5” from client %2, attempt %3")
+        .arg(worker, client, ordinal(e.tryNo), inOneLine(e.request->rid), inOneLine(e.request->payload));
+}
 
 QStringList storyOf(const Recording &told)
 {
@@ -22,10 +32,7 @@ QStringList storyOf(const Recording &told)
             if (isQueue)
                 lines << describe(e, recording.experiment);
             else if (e.client >= 0) // Otherwise it is a pass of the relay.
-                lines << CommandLineText::tr("worker %1: receives client %2's request, attempt %3")
-                             .arg(e.worker + 1)
-                             .arg(e.client + 1)
-                             .arg(ordinal(e.tryNo));
+                lines << receiptOf(e, recording.experiment);
             break;
         case EventKind::RequestQueued:
         case EventKind::RequestLost:
@@ -58,39 +65,27 @@ QStringList storyOf(const Recording &told)
 
 QString endingOf(const Moment &end)
 {
-    const auto wordsFor = [](Verdict verdict) -> QString {
-        switch (verdict) {
-        case Verdict::Once: return CommandLineText::tr("%1 done");
-        case Verdict::OnceNoRecord: return CommandLineText::tr("%1 done with no record");
-        case Verdict::Nothing: return CommandLineText::tr("%1 not done");
-        case Verdict::Half: return CommandLineText::tr("%1 half done");
-        case Verdict::Duplicate: return CommandLineText::tr("%1 done more than once");
-        case Verdict::Lost: return CommandLineText::tr("%1 lost");
-        case Verdict::Corrupt: break;
-        }
-        return {};
-    };
     const Assessment &run = end.assessment();
-    auto verdicts = kAllVerdicts;
-    std::ranges::sort(verdicts, [](Verdict a, Verdict b) { return worse(a, b) != a; });
     QStringList parts;
-    for (const Verdict verdict : verdicts) {
-        if (run.count(verdict) > 0)
-            parts << wordsFor(verdict).arg(run.count(verdict));
-    }
-    if (parts.size() < 2 || end.verdict() == Verdict::Corrupt) // All requests have the same verdict.
+    if (const int done = run.count(Verdict::Once) + run.count(Verdict::OnceNoRecord) - run.awaitingRelay(); done > 0)
+        parts << CommandLineText::tr("%1 done").arg(done);
+    parts += outcomeCounts(run);
+    if (parts.size() < 2 || run.judgedCount() < 2) // All requests have the same verdict.
         parts = {verdictLabel(judgementOf(end))};
-    const Count count = decisive(run.worst().evidence);
-    if (isBad(end.verdict()) && count.what == Counted::Mails)
-        parts << CommandLineText::tr("emails %1").arg(count.number);
-    else if (isBad(end.verdict()) && count.what == Counted::Charges)
-        parts << CommandLineText::tr("charges %1").arg(count.number);
-    QString ending = CommandLineText::tr("(jobs, records) %1: %2")
-                         .arg(countsText(end.counts()), parts.join(QStringLiteral(", ")));
-    const QList<CauseCount> causes = run.causeCounts(end.verdict());
-    if (causes.isEmpty())
-        return ending;
-    return CommandLineText::tr("Cause: %1.").arg(causeList(causes, end.experiment().design.isQueue())) + u'\n' + ending;
+    const RequestAssessment worst = run.worst();
+    QList<Count> counts = repeatedEffects(worst.evidence);
+    if (const auto missing = missingEffects(worst.evidence); !missing.isEmpty() && (counts.isEmpty() || worst.harms().size() > 1))
+        counts.append({missing.constFirst(), 0});
+    for (const Count &count : isBad(end.verdict()) ? counts : QList<Count>()) {
+        if (count.what == Counted::Mails)
+            parts << CommandLineText::tr("emails %1").arg(count.number);
+        else if (count.what == Counted::Charges)
+            parts << CommandLineText::tr("charges %1").arg(count.number);
+    }
+    const QString ending = CommandLineText::tr("(jobs, records) %1: %2")
+                               .arg(countsText(end.counts()), parts.join(QStringLiteral(", ")));
+    const QString causes = causeSentence(run.causeCounts(), end.experiment().design.isQueue());
+    return causes.isEmpty() ? ending : causes + u'\n' + ending;
 }
 
 } // namespace retrylab

@@ -29,6 +29,9 @@ Sheet scoreboardSheet(const QList<TrafficSummary> &rows)
         sheet.columns << Sheet::Column{column.key, column.title};
     sheet.columns << Sheet::Column{u"power_cut"_s, u"power_cut"_s, Sheet::For::Machines};
     sheet.columns << Sheet::Column{u"gave_up"_s, stateName(RequestState::GaveUp)};
+    const bool hasPending = std::ranges::any_of(rows, [](const TrafficSummary &row) { return row.score.pending > 0; });
+    sheet.columns << Sheet::Column{u"pending"_s, TrafficSheetText::tr("pending"),
+                                   hasPending ? Sheet::For::All : Sheet::For::Machines};
     for (const TrafficSummary &row : rows) {
         const Experiment &run = row.experiment;
         const QString design = run.design.id.isEmpty() ? run.design.title() : run.design.id;
@@ -40,7 +43,7 @@ Sheet scoreboardSheet(const QList<TrafficSummary> &rows)
                            run.policy.seed};
         for (const ScoreColumn &column : scoreColumns(row.score))
             cells << column.value;
-        sheet.rows << (cells << row.score.hasLostPower << row.score.gaveUp);
+        sheet.rows << (cells << row.score.hasLostPower << row.score.gaveUp << row.score.pending);
     }
     if (std::ranges::any_of(rows, [](const TrafficSummary &row) { return row.score.kills > 0; }))
         sheet.notes << killRateCaveat();

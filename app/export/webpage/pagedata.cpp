@@ -359,7 +359,7 @@ QJsonObject pageData(const QList<SavedRun> &runs)
     };
     QJsonObject words{{QStringLiteral("page"), page}, {QStringLiteral("runs"), runTexts}};
     if (sum)
-        words[u"every"] = QJsonObject{{QStringLiteral("text"), texts(sum->said())}, {QStringLiteral("tone"), toneOf(*sum)}};
+        words[u"every"] = QJsonObject{{QStringLiteral("text"), texts(sum->whole())}, {QStringLiteral("tone"), toneOf(*sum)}};
     words[u"texts"] = texts.all();
     return words;
 }

@@ -35,7 +35,7 @@ QList<RowStatus> rowStatuses(const Moment &moment, const QString &table)
     QList<RowStatus> rows;
     const auto add = [&](const auto &entry, qint64 id, qint64 copies) {
         const bool isNew = entry.seenAt > 1 && entry.seenAt == moment.lastChange();
-        const int request = entry.origin.hasKey() ? moment.assessment().indexOf({entry.origin.scope, entry.origin.rid, {}}) : -1;
+        const int request = moment.assessment().indexOf(entry.origin);
         rows.append({id, entry.origin.worker, entry.origin.tryNo,
                      copies > 1 ? int(copies)
                      : isNew    ? kNewMark
@@ -55,7 +55,7 @@ QList<RowStatus> rowStatuses(const Moment &moment, const QString &table)
         addUncommitted(&WorkerStatus::ghostJobs);
     } else if (table == u"requests") {
         for (const Moment::Record &record : moment.records())
-            add(record, record.row.rowid, moment.assessment().recordsOf(record.row.scope, record.row.rid));
+            add(record, record.row.rowid, moment.assessment().recordsOf(record.row));
         addUncommitted(&WorkerStatus::ghostRecords);
     } else if (table == u"outbox") {
         for (const Moment::Message &message : moment.outbox())

@@ -43,8 +43,7 @@ void addSourceLines(QList<ExecutedStep> &steps, const Violation &violation)
         if (one.result.target)
             one.source = one.result.target->source;
         else if (&one == &steps.constLast() && one.step.kind == ProgramStep::Kind::Send)
-            one.source = tellingLineOf(one.result.runs.constFirst(),
-                                       violation.exchange && violation.fault != ProgramFault::Duplicate);
+            one.source = tellingLineOf(one.result.runs.constFirst(), violation.exchange && !violation.hasExtraJob());
         if (auto &timedOut = one.result.timedOut; timedOut && timedOut->source)
             timedOut->source = timedOut->source->withText();
         if (one.source)

@@ -3,6 +3,7 @@
 #include "handlers/checks/textvariants.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace retrylab {
 
@@ -19,6 +20,11 @@ bool canAssign(QStringList payloads, const QList<Request> &pending)
         rest.removeIf([&](const Request &other) { return other.hasSameKey(request); });
         return isSamePayload(request.payload, payload) && canAssign(payloads, rest);
     });
+}
+
+bool isConflict(const Exchange &exchange)
+{
+    return exchange.reply && exchange.reply->kind == ReplyKind::PayloadConflict;
 }
 
 /// The only order in which concurrent replies for one key can be valid. Requests with different keys commute.
@@ -41,6 +47,14 @@ std::optional<Violation> Specification::apply(QList<Exchange> exchanges, const r
 {
     if (!contents.intact)
         return Violation{ProgramFault::Corrupt, Violation::Expected::Readable};
+    for (auto exchange = exchanges.begin(); exchange != exchanges.end();) {
+        const auto first = std::ranges::find_if(m_sent, [&request = exchange->request](const Request &one) {
+            return one.hasSameKey(request) && isEquivalentPayload(one.payload, request.payload);
+        });
+        const Request operation = first == m_sent.end() ? m_sent.emplaceBack(exchange->request) : *first;
+        const bool isRewritten = std::exchange(exchange->request, operation) != operation;
+        exchange = isRewritten && isConflict(*exchange) ? exchanges.erase(exchange) : exchange + 1;
+    }
     std::stable_sort(exchanges.begin(), exchanges.end(),
                      [](const Exchange &a, const Exchange &b) { return linearisationRank(a) < linearisationRank(b); });
     for (const auto &[request, reply] : std::as_const(exchanges)) {
@@ -51,7 +65,12 @@ std::optional<Violation> Specification::apply(QList<Exchange> exchanges, const r
         if (auto violation = reply ? applyReply(request, *reply, contents.jobs) : std::nullopt)
             return violation;
     }
-    return checkJobs(contents.jobs);
+    auto violation = checkJobs(contents.jobs);
+    for (const Exchange &exchange : std::as_const(exchanges)) {
+        if (isConflict(exchange))
+            m_sent.removeAll(exchange.request);
+    }
+    return violation;
 }
 
 bool Specification::hasAcknowledged(const Request &request) const
@@ -91,7 +110,7 @@ std::optional<Violation> Specification::applyReply(const Request &request, const
         const bool isRetry = done->request == request;
         if (isRetry ? reply.kind == ReplyKind::Replay && reply.result == done->job : reply.kind == ReplyKind::PayloadConflict)
             return std::nullopt;
-        return violation(!canAssign(unacknowledged(jobs).values(), m_pending) ? ProgramFault::Duplicate
+        return violation(!canAssign(unacknowledged(jobs).values(), m_pending) ? faultOfExtraJob(jobs)
                          : !isRetry && reply.acknowledges()                   ? ProgramFault::Lost
                                                                               : ProgramFault::WrongAnswer);
     }
@@ -128,9 +147,19 @@ std::optional<Violation> Specification::checkJobs(const Jobs &jobs) const
     QStringList payloads;
     for (auto one = others.cbegin(); one != others.cend(); ++one) {
         if (!canAssign(payloads << one.value(), m_pending))
-            return Violation{ProgramFault::Duplicate, Violation::Expected::NoSuchJob, {}, one.key()};
+            return Violation{faultOfExtraJob(jobs), Violation::Expected::NoSuchJob, {}, one.key()};
     }
     return std::nullopt;
+}
+
+/// It is a duplicate only if a payload has more jobs than operations.
+ProgramFault Specification::faultOfExtraJob(const Jobs &jobs) const
+{
+    const bool isRepeated = std::ranges::any_of(jobs, [&](const QString &payload) {
+        const auto isSame = [&payload](const QString &other) { return isSamePayload(other, payload); };
+        return std::ranges::count_if(jobs, isSame) > std::ranges::count_if(m_sent, isSame, &Request::payload);
+    });
+    return isRepeated ? ProgramFault::Duplicate : ProgramFault::ReusedId;
 }
 
 Specification::Jobs Specification::unacknowledged(Jobs jobs) const

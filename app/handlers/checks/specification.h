@@ -10,6 +10,7 @@ namespace retrylab {
 /// The property that a history violates.
 enum class ProgramFault {
     Duplicate,   ///< A job that no request accounts for.
+    ReusedId,    ///< Two payloads have a job under one key.
     Lost,        ///< The request was acknowledged, but its job does not exist.
     Half,        ///< A record without a job blocks the request.
     NotApplied,  ///< No job exists even after the retry.
@@ -42,11 +43,13 @@ struct Violation
     std::optional<Exchange> exchange = {}; ///< Set if a reply is wrong or missing.
     qint64 job = 0;
     QString payload = {};
+
+    bool hasExtraJob() const { return fault == ProgramFault::Duplicate || fault == ProgramFault::ReusedId; }
 };
 
 /// The sequential specification of a request handler: the first request with a key creates one job, a retry replays it, and
 /// another payload is a conflict. A request that got no reply may or may not have taken effect. Only replies and the `jobs` table
-/// are compared, so a program can store its keys in any way.
+/// are compared, so a program can store its keys in any way. A retry with the same JSON in other text may be replayed or refused.
 class Specification
 {
 public:
@@ -68,10 +71,12 @@ private:
     Violation expectationFor(const Exchange &exchange, ProgramFault fault) const;
     std::optional<Violation> applyReply(const Request &request, const Reply &reply, const Jobs &jobs);
     std::optional<Violation> checkJobs(const Jobs &jobs) const;
+    ProgramFault faultOfExtraJob(const Jobs &jobs) const;
     Jobs unacknowledged(Jobs jobs) const;
     bool hasUnacknowledgedJob(const Request &request, const Jobs &jobs) const;
 
     QList<Completed> m_completed;
+    QList<Request> m_sent;    ///< Each operation as it was first sent, unless it was refused.
     QList<Request> m_pending; ///< Sent without a final reply.
 };
 

@@ -81,7 +81,7 @@ QString autocommitAdvice(const ProgramFailure &failure)
     const ProgramFault fault = failure.violation.fault;
     const QString word = firstWordOf(committed->text);
     const bool isHalfRequest = (word == u"INSERT" || word == u"REPLACE") &&
-                               (fault == ProgramFault::Duplicate || fault == ProgramFault::Lost) &&
+                               (failure.violation.hasExtraJob() || fault == ProgramFault::Lost) &&
                                cause.result.contents.jobs.size() != cause.result.contents.records;
     const bool isHalfMigration = (word == u"ALTER" || word == u"CREATE") &&
                                  failure.lastRun().end.errorOutput.contains("OperationalError");
@@ -124,7 +124,7 @@ QString tracedCause(const ProgramFailure &failure)
                ProgramText::tr("A failed statement does not undo the earlier ones. After an error, execute ROLLBACK instead of "
                                "COMMIT, and give no final reply.");
     }
-    if (cause.step.isRace() && failure.violation.fault == ProgramFault::Duplicate && cause.result.target) {
+    if (cause.step.isRace() && failure.violation.hasExtraJob() && cause.result.target) {
         const QList<TraceEntry> before = traceBefore(trace, cause.result.call.value_or(0) - 1);
         const int commitLine = lineOfLastStatement(before, u"(COMMIT|END)"_s);
         if (const int line = lineOfLastStatement(before, u"SELECT"_s); line > 0)

@@ -59,12 +59,13 @@ QString failureHeadline(const ProgramFailure &failure)
 {
     const QString cause = causePhrase(failure);
     const Violation &violation = failure.violation;
-    if (violation.exchange && violation.fault != ProgramFault::Duplicate) {
+    if (violation.exchange && !violation.hasExtraJob()) {
         return (violation.exchange->reply ? ProgramText::tr("%1 leads to a wrong reply.")
                                           : ProgramText::tr("%1 leaves the client without a final reply."))
             .arg(cause);
     }
     return (violation.fault == ProgramFault::Duplicate  ? ProgramText::tr("%1 creates a duplicate job.")
+            : violation.fault == ProgramFault::ReusedId ? ProgramText::tr("%1 leaves jobs for two payloads under one ID.")
             : violation.fault == ProgramFault::Corrupt  ? ProgramText::tr("%1 corrupts the database.")
             : violation.fault == ProgramFault::WrongJob ? ProgramText::tr("%1 leaves a job with the wrong payload.")
             : failure.isUncommitted()                   ? ProgramText::tr("%1 gets a reply, but no job.")

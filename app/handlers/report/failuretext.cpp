@@ -24,6 +24,7 @@ std::optional<Verdict> verdictOf(ProgramFault fault)
 {
     switch (fault) {
     case ProgramFault::Duplicate: return Verdict::Duplicate;
+    case ProgramFault::ReusedId: return Verdict::ReusedId;
     case ProgramFault::Lost: return Verdict::Lost;
     case ProgramFault::Half: return Verdict::Half;
     case ProgramFault::NotApplied: return Verdict::Nothing;
@@ -352,6 +353,7 @@ QString failureWords(const ProgramFailure &failure)
     const bool isRejected = violation.fault == ProgramFault::NotApplied && violation.exchange && violation.exchange->reply;
     switch (isRejected ? ProgramFault::WrongAnswer : violation.fault) {
     case ProgramFault::Duplicate: return ProgramText::tr("duplicate job");
+    case ProgramFault::ReusedId: return verdictWord(Verdict::ReusedId);
     case ProgramFault::Lost: return ProgramText::tr("lost job");
     case ProgramFault::Half: return ProgramText::tr("blocked by a record without a job");
     case ProgramFault::NotApplied: return ProgramText::tr("request never completes");

@@ -1,8 +1,8 @@
 #include "model/design/design.h"
 
+#include "model/design/request.h"
 #include "support/i18n/contexts.h"
 
-#include <QJsonDocument>
 
 #include <algorithm>
 
@@ -10,15 +10,21 @@ namespace retrylab {
 
 bool Design::isSamePayload(const QString &one, const QString &other) const
 {
-    if (one == other || anyPayload || !payloadAsJson)
-        return one == other || anyPayload;
-    const auto json = QJsonDocument::fromJson(one.toUtf8());
-    return !json.isNull() && json == QJsonDocument::fromJson(other.toUtf8());
+    return anyPayload || (payloadAsJson ? isEquivalentPayload(one, other) : one == other);
 }
 
 QString Design::jobPayload(const QString &payload, int item) const
 {
     return itemCount() < 2 ? payload : QStringLiteral("%1 %2/%3").arg(payload).arg(item + 1).arg(itemCount());
+}
+
+std::pair<QString, int> Design::payloadAndItemOf(const QString &job) const
+{
+    for (int item = 0; itemCount() > 1 && item < itemCount(); ++item) {
+        if (const QString suffix = jobPayload({}, item); job.endsWith(suffix))
+            return {job.chopped(suffix.size()), item};
+    }
+    return {job, 0};
 }
 
 namespace {

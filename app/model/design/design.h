@@ -82,6 +82,8 @@ struct Design
     bool promisesFirst() const;
     /// What stands in the job of an item: the payload, or "payload 2/3" where there are several.
     QString jobPayload(const QString &payload, int item) const;
+    /// The inverse of jobPayload().
+    std::pair<QString, int> payloadAndItemOf(const QString &job) const;
 
     /// Transactions, and single steps that change the file outside of one and so commit alone.
     QList<CommitGroup> commitGroups() const;

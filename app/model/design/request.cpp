@@ -1,6 +1,7 @@
 #include "model/design/request.h"
 
 #include <QCoreApplication>
+#include <QJsonDocument>
 
 #include <array>
 
@@ -59,6 +60,18 @@ QString Request::problem() const
                                    "a leading U+FEFF.").arg(name);
     }
     return {};
+}
+
+bool isEquivalentPayload(const QString &one, const QString &other)
+{
+    return one == other || canonicalPayload(one) == canonicalPayload(other);
+}
+
+QString canonicalPayload(const QString &payload)
+{
+    const QStringView text = QStringView(payload).trimmed();
+    const auto json = text.startsWith(u'{') || text.startsWith(u'[') ? QJsonDocument::fromJson(payload.toUtf8()) : QJsonDocument();
+    return json.isNull() ? payload : QString::fromUtf8(json.toJson(QJsonDocument::Compact));
 }
 
 QString inOneLine(const QString &text, qsizetype longest)

@@ -26,6 +26,11 @@ struct Request
     bool operator==(const Request &) const = default;
 };
 
+/// Equal texts, or equal JSON objects or arrays.
+bool isEquivalentPayload(const QString &one, const QString &other);
+/// The same text for all equivalent payloads.
+QString canonicalPayload(const QString &payload);
+
 /// What anybody has written, to stand in a line of ours: a line break or a control character would tear it, a change of
 /// writing direction would make it lie, and a megabyte would freeze the painter.
 QString inOneLine(const QString &text, qsizetype longest = 300);

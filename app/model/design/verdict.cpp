@@ -1,6 +1,7 @@
 #include "model/design/verdict.h"
 
 #include <QCoreApplication>
+#include <QStringList>
 
 #include <algorithm>
 #include <array>
@@ -28,44 +29,82 @@ VerdictRow verdictRow(Verdict verdict)
     case Verdict::OnceNoRecord: return {u"half", u"✓", QT_TRANSLATE_NOOP("Verdict", "once, no record"), Good, 1};
     case Verdict::Nothing: return {u"nothing", u"○", QT_TRANSLATE_NOOP("Verdict", "nothing"), Neutral, 2};
     case Verdict::Half: return {u"half", u"◐", QT_TRANSLATE_NOOP("Verdict", "half"), Warning, 3};
-    case Verdict::Duplicate: return {u"duplicate", u"×", QT_TRANSLATE_NOOP("Verdict", "duplicate"), Bad, 4};
-    case Verdict::Lost: return {u"lost", u"∅", QT_TRANSLATE_NOOP("Verdict", "lost"), Bad, 5};
+    case Verdict::ReusedId: return {u"reused-id", u"≠", QT_TRANSLATE_NOOP("Verdict", "reused ID accepted"), Bad, 4};
+    case Verdict::Duplicate: return {u"duplicate", u"×", QT_TRANSLATE_NOOP("Verdict", "duplicate"), Bad, 5};
+    case Verdict::Lost: return {u"lost", u"∅", QT_TRANSLATE_NOOP("Verdict", "lost"), Bad, 6};
     case Verdict::Corrupt: break;
     }
-    return {u"corrupt", u"‼", QT_TRANSLATE_NOOP("Verdict", "corrupt"), Bad, 6};
+    return {u"corrupt", u"‼", QT_TRANSLATE_NOOP("Verdict", "corrupt"), Bad, 7};
 }
+
+bool hasNoEffectOrRecord(const Evidence &e)
+{
+    return e.jobs + e.records + e.mails + e.charges == 0;
+}
+
+bool isCompleteOperation(const Evidence &e)
+{
+    return e.hasEveryJob() && !e.lacksOutside() && e.inProgress == 0 && (e.isRecorded() || (e.records == 0 && !e.expectsRecord));
+}
+}
+
+QList<Verdict> HarmSet::values() const
+{
+    QList<Verdict> harms;
+    std::ranges::copy_if(kHarms, std::back_inserter(harms), [this](Verdict harm) { return contains(harm); });
+    return harms;
+}
+
+QList<Verdict> harmsOf(const Evidence &e)
+{
+    QList<Verdict> harms;
+    if (e.jobs > 1 || e.mails > 1 || e.charges > 1)
+        harms << Verdict::Duplicate;
+    if (e.undone || (e.acknowledged && (!e.hasEveryJob() || e.lacksOutside())) || (!e.hasEveryJob() && e.toldToWait && e.isWedged()))
+        harms << Verdict::Lost;
+    if (e.reusesKey)
+        harms << Verdict::ReusedId;
+    if (harms.isEmpty() && !hasNoEffectOrRecord(e) && !isCompleteOperation(e))
+        harms << Verdict::Half;
+    return harms;
 }
 
 Verdict judge(const Evidence &e)
 {
     if (!e.intact)
         return Verdict::Corrupt;
-    if (e.jobs > 1 || e.mails > 1 || e.charges > 1)
-        return Verdict::Duplicate;
-    if (!e.hasEveryJob() && (e.acknowledged || (e.toldToWait && e.isWedged())))
-        return Verdict::Lost;
-    if (e.acknowledged && e.lacksOutside())
-        return Verdict::Lost;
-    if (e.jobs + e.records + e.mails + e.charges == 0)
+    if (const QList<Verdict> harms = harmsOf(e); !harms.isEmpty())
+        return harms.constFirst();
+    if (hasNoEffectOrRecord(e))
         return Verdict::Nothing;
-    if (!e.hasEveryJob() || e.inProgress > 0 || e.lacksOutside())
-        return Verdict::Half;
-    if (e.isRecorded())
-        return Verdict::Once;
-    return e.records == 0 && !e.expectsRecord ? Verdict::OnceNoRecord : Verdict::Half;
+    return e.isRecorded() ? Verdict::Once : Verdict::OnceNoRecord;
+}
+
+QList<Count> repeatedEffects(const Evidence &e)
+{
+    QList<Count> counts{{Counted::Jobs, e.jobs}, {Counted::Mails, e.mails}, {Counted::Charges, e.charges}};
+    counts.removeIf([](const Count &one) { return one.number < 2; });
+    return counts;
+}
+
+QList<Counted> missingEffects(const Evidence &e)
+{
+    QList<Counted> missing;
+    if (!e.hasEveryJob() || e.undone)
+        missing << Counted::Jobs;
+    if (e.wantsMail && e.mails + e.unsent == 0)
+        missing << Counted::Mails;
+    if (e.wantsCharge && e.charges == 0)
+        missing << Counted::Charges;
+    return missing;
 }
 
 Count decisive(const Evidence &e)
 {
-    const Count all[]{{Counted::Jobs, e.jobs}, {Counted::Mails, e.mails}, {Counted::Charges, e.charges}};
-    const auto twice = std::find_if(std::begin(all), std::end(all), [](const Count &one) { return one.number > 1; });
-    if (twice != std::end(all))
-        return *twice;
-    if (e.itemsMissing > 0)
-        return {Counted::Jobs, 0};
-    if (e.jobs > 0 && e.wantsMail && e.mails + e.unsent == 0)
-        return all[1];
-    return e.jobs > 0 && e.wantsCharge && e.charges == 0 ? all[2] : all[0];
+    if (const QList<Count> repeated = repeatedEffects(e); !repeated.isEmpty())
+        return repeated.constFirst();
+    const QList<Counted> missing = missingEffects(e);
+    return missing.isEmpty() ? Count{Counted::Jobs, e.jobs} : Count{missing.constFirst(), 0};
 }
 
 QString countedId(Counted what)
@@ -122,6 +161,16 @@ QString qualifierId(const Judgement &judgement)
     return judgement.verdict == Verdict::OnceNoRecord ? QStringLiteral("no-record") : QString();
 }
 
+QString harmIds(const Judgement &judgement)
+{
+    QStringList ids;
+    if (isBad(judgement.verdict))
+        ids << verdictId(judgement.verdict);
+    for (const Verdict harm : judgement.otherHarms.values())
+        ids << verdictId(harm);
+    return ids.join(u' ');
+}
+
 QString verdictWord(const Judgement &judgement)
 {
     switch (judgement.qualifier) {
@@ -136,7 +185,10 @@ QString verdictWord(const Judgement &judgement)
     case Qualifier::AtRisk: return VerdictText::tr("at risk");
     case Qualifier::None: break;
     }
-    return VerdictText::tr(verdictRow(judgement.verdict).word);
+    QStringList words{VerdictText::tr(verdictRow(judgement.verdict).word)};
+    for (const Verdict harm : judgement.otherHarms.values())
+        words << VerdictText::tr(verdictRow(harm).word);
+    return words.join(QStringLiteral(" + "));
 }
 
 QString verdictSign(const Judgement &judgement)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <QList>
 #include <QString>
 
 #include <array>
@@ -7,22 +8,46 @@
 
 namespace retrylab {
 
-/// What became of one request, read off the tables and not off the replies.
+/// What became of one operation; see "What counts as harm" in the manual. The harms are in the order of their severity.
 enum class Verdict {
-    Nothing,   ///< No job, no record, and no client was told otherwise: a retry is needed, and safe.
-    Once,      ///< One job with its record: a retry is safe.
+    Nothing, ///< No effect and no record, and no client was told otherwise.
+    Once,    ///< Every effect exists once, with its record.
     /// Every effect exists once, and there is no record because the design stores none or it was deleted.
     OnceNoRecord,
-    Half,      ///< One of job, record, mail and charge without the others; a record in progress is but half a record.
-    Duplicate, ///< More than one job, mail or charge for one request.
-    Lost,      ///< The client was told that all is done or under way; part of it does not exist, and no retry will do it.
+    Half,      ///< Some of the effects and the record, without the others.
+    ReusedId,  ///< It was carried out under the key of another operation.
+    Duplicate, ///< More than one job, email or charge.
+    Lost,      ///< A promised effect is missing, an earlier operation replaced its value, or its key is blocked for good.
     Corrupt,   ///< SQLite's own integrity check fails.
 };
 
 constexpr int kVerdicts = int(Verdict::Corrupt) + 1;
-constexpr std::array kAllVerdicts{Verdict::Nothing,   Verdict::Once, Verdict::OnceNoRecord, Verdict::Half,
-                                  Verdict::Duplicate, Verdict::Lost, Verdict::Corrupt};
+constexpr std::array kAllVerdicts{Verdict::Nothing,  Verdict::Once,      Verdict::OnceNoRecord, Verdict::Half,
+                                  Verdict::ReusedId, Verdict::Duplicate, Verdict::Lost,         Verdict::Corrupt};
 static_assert(kAllVerdicts.size() == kVerdicts);
+/// What can happen to an operation in an intact file, the worst first.
+inline constexpr std::array kHarms{Verdict::Lost, Verdict::Duplicate, Verdict::ReusedId, Verdict::Half};
+
+/// Some of kHarms.
+class HarmSet
+{
+public:
+    HarmSet() = default;
+    HarmSet(const QList<Verdict> &harms)
+    {
+        for (const Verdict harm : harms)
+            insert(harm);
+    }
+    void insert(Verdict harm) { m_bits |= 1U << unsigned(harm); }
+    bool contains(Verdict harm) const { return (m_bits & 1U << unsigned(harm)) != 0; }
+    bool isEmpty() const { return m_bits == 0; }
+    /// The worst first.
+    QList<Verdict> values() const;
+    bool operator==(const HarmSet &) const = default;
+
+private:
+    unsigned m_bits = 0;
+};
 
 /// Why a verdict cannot be taken at face value.
 enum class Qualifier {
@@ -44,15 +69,17 @@ struct Judgement
 {
     static constexpr int variousCopies = 0;
 
-    Judgement(Verdict ownVerdict = Verdict::Nothing, Qualifier ownQualifier = Qualifier::None, int ownCopies = 2)
-        : verdict(ownVerdict), qualifier(ownQualifier), copies(ownCopies)
+    Judgement(Verdict ownVerdict = Verdict::Nothing, Qualifier ownQualifier = Qualifier::None, int ownCopies = 2,
+              HarmSet others = {})
+        : verdict(ownVerdict), qualifier(ownQualifier), copies(ownCopies), otherHarms(others)
     {
     }
     bool operator==(const Judgement &) const = default;
 
     Verdict verdict;
     Qualifier qualifier;
-    int copies; ///< Of a duplicated effect.
+    int copies;         ///< Of a duplicated effect.
+    HarmSet otherHarms; ///< Besides the verdict.
 };
 
 struct Evidence
@@ -74,6 +101,9 @@ struct Evidence
     bool calledInVain = false; ///< A mail or a charge for it has failed.
     bool robbed = false;       ///< Its client was told that all is done, and another program has deleted of it since.
     bool undone = false;       ///< An older request has put its value in the place of this one's.
+    bool reusesKey = false;    ///< It has a job under a key whose oldest job belongs to another operation.
+    bool sharesKey = false;    ///< Another operation has used one of its keys.
+    bool toldOfConflict = false; ///< Some client was answered PAYLOAD_CONFLICT.
     qint64 elsewhere = 0;      ///< Of the records those that stand in a cache, or with the job itself.
     int items = 1;             ///< Pieces of work that it is about: there is to be one job for each.
     int itemsMissing = 0;      ///< Those without one, where others have one;
@@ -89,6 +119,8 @@ struct Evidence
     bool operator==(const Evidence &) const = default;
 };
 
+/// Every harm that an operation has suffered, starting with the one that is its verdict.
+QList<Verdict> harmsOf(const Evidence &evidence);
 Verdict judge(const Evidence &evidence);
 
 /// What there is to be one of for each request.
@@ -99,7 +131,10 @@ struct Count
     qint64 number = 0;
     bool operator==(const Count &) const = default;
 };
-/// The one that makes the verdict what it is: what is there too often, else what is missing, else the jobs.
+/// The effects that exist more than once.
+QList<Count> repeatedEffects(const Evidence &evidence);
+QList<Counted> missingEffects(const Evidence &evidence);
+/// The first repeated effect, otherwise the first missing one, otherwise the jobs.
 Count decisive(const Evidence &evidence);
 /// "charges 2", as in the tables that programs read; the same in every language.
 QString countedId(Counted what);
@@ -118,7 +153,9 @@ QString verdictId(Verdict verdict);
 std::optional<Verdict> verdictFromId(QStringView id);
 /// What verdictId() leaves out: "no-record", "repaired", "uncertain", "pending", "fault-missed" or an empty string.
 QString qualifierId(const Judgement &judgement);
-/// The word for people, in the present language.
+/// The IDs of all its harms, separated by spaces.
+QString harmIds(const Judgement &judgement);
+/// The word for people, in the present language. Several harms are listed.
 QString verdictWord(const Judgement &judgement);
 /// A sign that tells verdicts apart without colour.
 QString verdictSign(const Judgement &judgement);

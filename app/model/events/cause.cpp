@@ -1,7 +1,6 @@
 #include "model/events/cause.h"
 
 #include <algorithm>
-#include <functional>
 
 namespace retrylab {
 
@@ -14,15 +13,46 @@ QList<int> Cause::events() const
     return all;
 }
 
-QList<CauseCount> countCauses(const QList<Cause> &causes)
+void CauseTotals::add(const Cause &cause, int by)
+{
+    const bool concernsMark = cause.kind == CauseKind::RecordLostInPowerCut ||
+                              (cause.kind >= CauseKind::CrashBeforeRecord && cause.kind <= CauseKind::FailureAfterRecord);
+    const std::tuple key(cause.kind, cause.byRelay && concernsMark, cause.isAlternative, cause.harm);
+    if ((m_counts[key] += by) == 0)
+        m_counts.remove(key);
+}
+
+QList<CauseCount> CauseTotals::counts(std::optional<Verdict> harm) const
 {
     QList<CauseCount> counts;
-    for (int kind = 0; kind < kCauseKinds; ++kind) {
-        if (const auto count = std::ranges::count(causes, CauseKind(kind), &Cause::kind); count > 0)
-            counts.append({CauseKind(kind), int(count)});
+    for (auto entry = m_counts.cbegin(); entry != m_counts.cend(); ++entry) {
+        const auto [kind, byRelay, isAlternative, ownHarm] = entry.key();
+        if (ownHarm != harm.value_or(ownHarm))
+            continue;
+        if (counts.isEmpty() || counts.constLast().kind != kind || counts.constLast().byRelay != byRelay)
+            counts.append({kind, 0, byRelay, isAlternative});
+        if (counts.constLast().isAlternative == isAlternative) // No effect is counted twice among the main causes.
+            counts.last().count += *entry;
     }
-    std::ranges::stable_sort(counts, std::greater(), &CauseCount::count);
+    std::ranges::stable_sort(counts, {}, [](const CauseCount &one) { return std::pair(one.isAlternative, -one.count); });
     return counts;
+}
+
+QList<CauseCount> countCauses(const QList<Cause> &causes)
+{
+    CauseTotals totals;
+    for (const Cause &cause : causes)
+        totals.add(cause, 1);
+    return totals.counts();
+}
+
+std::optional<CauseKind> causeFromId(QStringView id)
+{
+    for (int kind = 0; kind < kCauseKinds; ++kind) {
+        if (causeId(CauseKind(kind)) == id)
+            return CauseKind(kind);
+    }
+    return std::nullopt;
 }
 
 QString causeId(CauseKind kind)
@@ -30,6 +60,7 @@ QString causeId(CauseKind kind)
     switch (kind) {
     case CauseKind::NoDeduplication: return QStringLiteral("no-deduplication");
     case CauseKind::NoRecordStored: return QStringLiteral("no-record-stored");
+    case CauseKind::RecordElsewhere: return QStringLiteral("record-elsewhere");
     case CauseKind::NewRequestId: return QStringLiteral("new-request-id");
     case CauseKind::RecordDeleted: return QStringLiteral("record-deleted");
     case CauseKind::RecordLostInPowerCut: return QStringLiteral("record-lost-in-power-cut");
@@ -45,6 +76,7 @@ QString causeId(CauseKind kind)
     case CauseKind::KeyStuck: return QStringLiteral("key-stuck");
     case CauseKind::CommitLost: return QStringLiteral("commit-lost");
     case CauseKind::Overwritten: return QStringLiteral("overwritten");
+    case CauseKind::PayloadNotCompared: return QStringLiteral("payload-not-compared");
     case CauseKind::ServiceDown: return QStringLiteral("service-down");
     case CauseKind::SkippedByDesign: return QStringLiteral("skipped-by-design");
     case CauseKind::MessageIdReused: return QStringLiteral("message-id-reused");

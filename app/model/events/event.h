@@ -70,6 +70,8 @@ struct Origin
     QString rid;
     std::optional<bool> found = {}; ///< What that try's look-up had said by then; none: it had not looked for a record.
     int item = 0;                   ///< Of a job: which of its request's items it is, from 0.
+    /// That of the request. Events leave it out, and a Moment derives it from the row.
+    std::optional<QString> payload = {};
     bool hasKey() const { return !rid.isNull(); }
     bool operator==(const Origin &) const = default;
 };

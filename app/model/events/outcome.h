@@ -29,6 +29,7 @@ struct Outcome
     {
         Qualifier qualifier;
         int copies;
+        HarmSet otherHarms = {};
         bool operator==(const Detail &) const = default;
     };
     Detail detailAfterKill = {Qualifier::None, Judgement().copies};
@@ -38,7 +39,7 @@ struct Outcome
     std::optional<Judgement> judgement() const { return combine(verdict, detail); }
     static std::optional<Judgement> combine(const std::optional<Verdict> &base, const Detail &extra)
     {
-        return base ? std::optional(Judgement(*base, extra.qualifier, extra.copies)) : std::nullopt;
+        return base ? std::optional(Judgement(*base, extra.qualifier, extra.copies, extra.otherHarms)) : std::nullopt;
     }
     /// The final counts. A client that had its reply before the crash does not retry.
     std::optional<Counts> atEnd() const { return afterRetry || !verdict ? afterRetry : afterKill; }
@@ -65,8 +66,10 @@ inline bool losesRows(CutEffect effect)
 struct CutOutcome
 {
     CutEffect effect = CutEffect::Durable;
-    Outcome result;   ///< Empty in an event that has only one outcome; see cutOutcomesOf().
-    Cause cause = {}; ///< Known only for the outcome with which the run continued. It is not stored.
+    Outcome result; ///< Empty in an event that has only one outcome; see cutOutcomesOf().
+    /// Of all harms. Run files store these two from version 8.
+    QList<CauseCount> causes = {};
+    QList<Verdict> otherHarms = {};
     /// What keeps a harmless result from being safe, if anything. Run files store it from version 5.
     Qualifier missingEvidence = Qualifier::None;
     bool operator==(const CutOutcome &other) const { return effect == other.effect && result == other.result; }

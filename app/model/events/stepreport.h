@@ -34,6 +34,9 @@ struct CallAnswer
     bool operator==(const CallAnswer &) const = default;
 };
 
+/// The payment service's error for an idempotency key that it has already charged for another payload.
+inline constexpr QStringView keyConflictError = u"idempotency key already used with another payload";
+
 /// A connection's transaction state (sqlite.org/c3ref/txn_state.html).
 enum class TxnState { None, Read, Write };
 

@@ -17,6 +17,8 @@ inline constexpr auto enumNames<FileRole> = NameFunctions<FileRole>{fileRoleId, 
 template<>
 inline constexpr auto enumNames<Verdict> = NameFunctions<Verdict>{verdictId, verdictFromId};
 template<>
+inline constexpr auto enumNames<CauseKind> = NameFunctions<CauseKind>{causeId, causeFromId};
+template<>
 inline constexpr auto enumNames<Qualifier> = nameTable<Qualifier>({
     {Qualifier::Pending, u"pending"},
     {Qualifier::FaultMissed, u"fault-missed"},

@@ -1,9 +1,8 @@
 #include "model/history/assessment.h"
 
-#include "model/history/diagnosis.h"
+#include "model/history/lossdiagnosis.h"
 #include "model/history/moment.h"
-
-#include <functional>
+#include "model/history/repeatdiagnosis.h"
 
 namespace retrylab {
 
@@ -16,17 +15,14 @@ Qualifier qualifierOf(Verdict verdict, bool mayHaveMoreRows, bool wasCorrected)
     return wasCorrected && tookEffectOnce(verdict) ? Qualifier::Repaired : Qualifier::None;
 }
 
-bool mixesPayloads(const RequestTrace &trace, Counted what)
-{
-    QSet<QString> payloads;
-    for (const RequestTrace::Effect &effect : trace.effects) {
-        if (effect.what == what && effect.attempt >= 0)
-            payloads << trace.attempts[effect.attempt].payload;
-    }
-    return payloads.size() > 1;
-}
-
 } // namespace
+
+QList<Cause> RequestAssessment::causesOf(Verdict harm) const
+{
+    QList<Cause> own = causes;
+    own.removeIf([harm](const Cause &cause) { return cause.harm != harm; });
+    return own;
+}
 
 void Assessment::apply(const Event &event, const Moment &now, bool isIntact)
 {
@@ -36,8 +32,8 @@ void Assessment::apply(const Event &event, const Moment &now, bool isIntact)
     m_haveRowMarksChanged = false;
     if (event.kind == EventKind::RunStarted && !now.clients().isEmpty())
         findUntracedRows(now);
-    for (const RequestKey &key : m_ledger.takeChanged())
-        m_changed.append(track(key, event, now));
+    for (const int operation : m_ledger.takeChanged())
+        m_changed.append(track(operation, event, now));
     if (event.kind == EventKind::RequestSent)
         noteAttempt(event, now);
     if (event.kind == EventKind::RunEnded) {
@@ -65,13 +61,14 @@ void Assessment::apply(const Event &event, const Moment &now, bool isIntact)
         reassess(index);
 }
 
-int Assessment::track(const RequestKey &key, const Event &event, const Moment &now)
+int Assessment::track(int operation, const Event &event, const Moment &now)
 {
-    if (const int known = m_tracer.indexOf(key); known >= 0)
+    if (const int known = m_tracer.indexOf(operation); known >= 0)
         return known;
-    const int index = m_tracer.add(key, m_ledger.tally(key));
+    const int index = m_tracer.add(operation, event.request->rid, m_ledger.tally(operation));
     RequestAssessment &added = m_requests.emplace_back();
-    added.request = {key.first, key.second, event.request->payload};
+    added.request = *event.request;
+    added.client = event.client;
     added.matchesUntracedRow = matchesUntracedRow(added.request, now);
     m_uncertain += added.matchesUntracedRow ? 1 : 0;
     addToTotals(index, 1);
@@ -81,18 +78,14 @@ int Assessment::track(const RequestKey &key, const Event &event, const Moment &n
 void Assessment::noteAttempt(const Event &event, const Moment &now)
 {
     const int index = indexOf(*event.request);
-    if (index < 0 || event.tryNo < 2 || !event.request->hasSameKey(m_requests[index].request))
+    if (index < 0 || event.tryNo < 2 || m_ledger.tally(m_tracer.operation(index)).sentAt == now.eventCount())
         return;
     RequestAssessment &own = m_requests[index];
+    own.wasRetried = true;
     const Moment::Client &client = now.clients()[event.client];
-    const bool hadResult = client.reply && client.reply->acknowledges() && client.by.request.hasSameKey(own.request);
+    const bool hadResult = client.reply && client.reply->acknowledges() && indexOf(client.by.request) == index;
     if (hadResult && own.verdict() == Verdict::Lost) // A scripted retry, which comes before the end of the run.
         own.wasLost = true;
-    const QString &payload = event.request->payload;
-    const bool isSame = payload == own.request.payload ||
-                        payload == now.experiment().policy.asTry(own.request, event.client, event.tryNo).payload;
-    if (!std::exchange(isSame ? own.wasRetried : own.reusedId, true))
-        ++(isSame ? m_retried : m_reusedIds);
 }
 
 void Assessment::findUntracedRows(const Moment &now)
@@ -128,6 +121,7 @@ RequestAssessment Assessment::assess(RequestAssessment request, const RequestLed
     const Verdict verdict = judge(request.evidence);
     const bool wasCorrected = tally.refunds + tally.addedCharges > 0 || request.wasLost;
     request.judgement = {verdict, qualifierOf(verdict, request.matchesUntracedRow, wasCorrected)};
+    request.judgement.otherHarms = harmsOf(request.evidence).mid(1);
     if (verdict == Verdict::Duplicate)
         request.judgement.copies = int(decisive(request.evidence).number);
     request.causes.clear();
@@ -139,7 +133,7 @@ void Assessment::reassess(int index)
     addToTotals(index, -1);
     RequestAssessment &own = m_requests[index];
     const bool wasAbandoned = own.evidence.abandoned, wasLost = own.verdict() == Verdict::Lost;
-    const RequestLedger::Tally &tally = m_ledger.tally(m_tracer.key(index));
+    const RequestLedger::Tally &tally = m_ledger.tally(m_tracer.operation(index));
     // Without a lease or a way to resume, only the attempt that reserved the key can complete its record.
     const auto holdsKey = [](const RequestTrace::Attempt &attempt) {
         return attempt.reservedAt >= 0 && attempt.recordedAt < 0 && attempt.interruptedAt < 0;
@@ -152,35 +146,57 @@ void Assessment::reassess(int index)
                            m_tracer.trace(index).hasCrashedAfter(Counted::Jobs);
     m_haveRowMarksChanged |= own.evidence.abandoned != wasAbandoned || own.hasUnrecordedJob != wasUnrecorded ||
                              (own.verdict() == Verdict::Lost) != wasLost;
-    own.hasUnguardedEffect = (tally.recordDeleted && tally.records + tally.cacheEntries == 0) ||
-                             !std::ranges::all_of(m_tracer.trace(index).effects, &RequestTrace::Effect::wasGuarded);
-    own.hasMixedPayloads = own.reusedId && mixesPayloads(m_tracer.trace(index), decisive(own.evidence).what);
-    if (own.verdict() == Verdict::Duplicate) {
-        own.causes = duplicateCauses(m_tracer.trace(index), own.evidence);
-    } else if (isBad(own.verdict())) {
-        if (auto cause = diagnoseIncomplete(m_tracer.trace(index), own.evidence)) {
-            if (m_isServiceDown && cause->effect != Counted::Jobs && cause->kind == CauseKind::CrashAfterRecord)
-                cause->kind = CauseKind::ServiceDown;
-            own.causes.append(*cause);
-        }
-    }
+    own.causes = diagnose(index);
     addToTotals(index, 1);
+}
+
+QList<Cause> Assessment::diagnose(int index) const
+{
+    const RequestAssessment &own = m_requests[index];
+    QList<Cause> causes;
+    for (const Verdict harm : own.harms()) {
+        if (harm == Verdict::Duplicate)
+            causes += duplicateCauses(trace(index), own.evidence);
+        else if (harm == Verdict::ReusedId)
+            causes += causesOfReuse(index);
+        else
+            causes += diagnoseIncomplete(trace(index), own.evidence, m_isServiceDown);
+    }
+    return causes;
+}
+
+QList<Cause> Assessment::causesOfReuse(int index) const
+{
+    const RequestTrace &own = trace(index);
+    const RequestTrace earlierRun{.rid = {}, .hasEarlierEffects = true};
+    for (const RequestTrace::Attempt &attempt : own.attempts) {
+        const RequestKey key{m_requests[index].request.scope, attempt.rid};
+        const int owner = m_tracer.indexOf(m_ledger.operations().ownerOf(key));
+        if (m_ledger.operations().isReusedBy(key, m_tracer.operation(index)))
+            return diagnoseReuse(own, owner < 0 ? earlierRun : trace(owner), attempt.rid);
+    }
+    return diagnoseReuse(own, earlierRun, own.rid);
 }
 
 void Assessment::addToTotals(int index, int sign)
 {
     const RequestAssessment &own = std::as_const(m_requests)[index];
     const auto verdict = std::size_t(own.verdict());
-    if (sign > 0)
+    if (own.isCorrectlyRefused())
+        m_refused += sign;
+    else if (sign > 0)
         m_byVerdict[verdict].insert(index, true);
     else
         m_byVerdict[verdict].remove(index);
+    for (const Verdict harm : own.harms())
+        m_harmCounts[std::size_t(harm)] += sign;
     for (const Cause &cause : own.causes)
-        m_causeCounts[verdict][std::size_t(cause.kind)] += sign;
+        m_causes.add(cause, sign);
     if (own.verdict() == Verdict::Duplicate && (m_duplicatesByCopies[own.judgement.copies] += sign) == 0)
         m_duplicatesByCopies.remove(own.judgement.copies);
     m_unrecorded += own.hasUnrecordedJob ? sign : 0;
-    m_unguarded += own.hasUnguardedEffect ? sign : 0;
+    m_awaitingRelay += own.awaitsRelay() ? sign : 0;
+    m_unanswered += tookEffectOnce(own.verdict()) && !own.evidence.acknowledged ? sign : 0;
     m_recoveredLosses += own.isRecoveredLoss() ? sign : 0;
     m_refunds += sign * own.refunds;
     m_addedCharges += sign * own.addedCharges;
@@ -205,6 +221,10 @@ Judgement Assessment::judgement() const
     Judgement result{worst, qualifierOf(worst, m_uncertain > 0, wasCorrected)};
     if (worst == Verdict::Duplicate)
         result.copies = m_duplicatesByCopies.size() == 1 ? m_duplicatesByCopies.firstKey() : Judgement::variousCopies;
+    for (const Verdict harm : kHarms) {
+        if (m_isIntact && harm != worst && harmCount(harm) > 0)
+            result.otherHarms.insert(harm);
+    }
     return result;
 }
 
@@ -224,7 +244,7 @@ RequestAssessment Assessment::of(const Request &request) const
     const int index = indexOf(request);
     if (index >= 0 || !m_isIntact)
         return at(index);
-    return assess({request}, m_ledger.tally({request.scope, request.rid}), false);
+    return assess({request}, m_ledger.tally(m_ledger.operationOf(request)), false);
 }
 
 RequestAssessment Assessment::worst() const
@@ -233,34 +253,36 @@ RequestAssessment Assessment::worst() const
     return at(requests.isEmpty() ? 0 : requests.firstKey());
 }
 
-QList<CauseCount> Assessment::causeCounts(Verdict verdict) const
+QList<CauseCount> Assessment::causeCounts(std::optional<Verdict> harm) const
 {
-    QList<CauseCount> counts;
-    for (int kind = 0; kind < kCauseKinds; ++kind) {
-        if (const int count = m_causeCounts[std::size_t(verdict)][std::size_t(kind)]; count > 0)
-            counts.append({CauseKind(kind), count});
-    }
-    std::ranges::stable_sort(counts, std::greater(), &CauseCount::count);
-    return counts;
+    return m_isIntact ? m_causes.counts(harm) : QList<CauseCount>();
 }
 
-bool Assessment::isAbandoned(const QString &scope, const QString &rid) const
+bool Assessment::hasJustOverwrittenValue() const
 {
-    const int index = m_tracer.indexOf(m_ledger.originalKey({scope, rid}));
+    return std::ranges::any_of(m_changed, [this](int index) { return trace(index).overwrittenAt == m_eventIndex; });
+}
+
+qint64 Assessment::recordsOf(const RecordRow &record) const
+{
+    return m_ledger.tally(ownerOf(record)).records;
+}
+
+bool Assessment::isAbandoned(const RecordRow &record) const
+{
+    const int index = indexOf(ownerOf(record));
     return index >= 0 && m_requests[index].evidence.abandoned;
 }
 
 bool Assessment::isUnrecorded(const Origin &job) const
 {
-    const int index = m_unrecorded > 0 && job.hasKey() ? indexOf({job.scope, job.rid, {}}) : -1;
+    const int index = m_unrecorded > 0 ? indexOf(job) : -1;
     return index >= 0 && m_requests[index].hasUnrecordedJob;
 }
 
 int Assessment::copiesOf(Counted what, const Origin &origin) const
 {
-    if (!origin.hasKey())
-        return 0;
-    const RequestLedger::Tally &tally = m_ledger.tally({origin.scope, origin.rid});
+    const RequestLedger::Tally &tally = m_ledger.tally(origin);
     switch (what) {
     case Counted::Jobs: return int(tally.jobs.of(origin.item));
     case Counted::Mails: return int(tally.mails);

@@ -9,29 +9,39 @@
 
 namespace retrylab {
 
-/// What became of one request, and why.
+/// What became of one operation, and why. Results call each operation a request.
 struct RequestAssessment
 {
     Request request; ///< As it was first sent.
+    int client = -1; ///< Who sent it first.
     Evidence evidence = {};
     Counts rows = {}; ///< Its jobs, of all items, and its records.
     Judgement judgement = {};
-    /// One for each extra effect of a duplicate; at most one for a lost or half-done request; none otherwise.
+    /// One for each extra effect, at most one for what is missing, and one for a reused ID. Each is followed by its alternatives.
     QList<Cause> causes = {};
-    int refunds = 0;                 ///< Made by reconciliation.
-    int addedCharges = 0;            ///< Made by reconciliation.
-    bool wasRetried = false;         ///< A client sent it again with the same ID and payload.
-    bool reusedId = false;           ///< A client sent its ID with another payload.
-    bool hasMixedPayloads = false;   ///< More than one of those payloads took effect.
-    bool wasLost = false;            ///< It was lost when its clients had finished. Only an intervention can have changed that.
-    bool hasUnguardedEffect = false; ///< An attempt made one without a durable check for duplicates.
-    bool hasUnrecordedJob = false;   ///< A crash has left its job without the record that the design stores.
-    bool wasKilled = false;          ///< A worker or relay was killed while handling it.
-    bool hasGivenUp = false;         ///< Its client has used all its attempts.
-                                     /// An earlier run left a job or email that looks like one of its own, but has no request ID.
+    int refunds = 0;               ///< Made by reconciliation.
+    int addedCharges = 0;          ///< Made by reconciliation.
+    bool wasRetried = false;       ///< A client has sent it again.
+    bool wasLost = false;          ///< It was lost when its clients had finished. Only an intervention can have changed that.
+    bool hasUnrecordedJob = false; ///< A crash has left its job without the record that the design stores.
+    bool wasKilled = false;        ///< A worker or relay was killed while handling it.
+    bool hasGivenUp = false;       ///< Its client has used all its attempts.
+                                   /// An earlier run left a job or email that looks like one of its own, but has no request ID.
     bool matchesUntracedRow = false;
 
     Verdict verdict() const { return judgement.verdict; }
+    /// Starting with the verdict.
+    QList<Verdict> harms() const
+    {
+        return isBad(verdict()) ? QList{verdict()} + judgement.otherHarms.values() : QList<Verdict>();
+    }
+    QList<Cause> causesOf(Verdict harm) const;
+    /// It reused the key of another operation, and was refused with nothing done.
+    bool isCorrectlyRefused() const { return verdict() == Verdict::Nothing && evidence.sharesKey && evidence.toldOfConflict; }
+    /// A retry was told PAYLOAD_CONFLICT by the request's own rows, because its JSON was written differently.
+    bool isRetryRefused() const { return evidence.toldOfConflict && !evidence.sharesKey && wasRetried; }
+    /// It is complete, except that its email is still in the outbox.
+    bool awaitsRelay() const { return tookEffectOnce(verdict()) && evidence.unsent > 0; }
     bool isRecoveredLoss() const { return wasLost && tookEffectOnce(verdict()); }
 };
 
@@ -52,15 +62,19 @@ public:
     /// `now` already includes the event.
     void apply(const Event &event, const Moment &now, bool isIntact);
 
-    /// The worst verdict of the run's requests.
+    /// The worst verdict of the run's requests, except those that were correctly refused.
     Verdict verdict() const;
-    /// The same with its qualifier and number of copies. This is what people are shown.
+    /// The same with its qualifier, number of copies and other harms. This is what people are shown.
     Judgement judgement() const;
 
-    /// The requests that clients have sent, numbered in that order. Clients that send the same key share a request.
+    /// The requests that clients have sent, numbered in that order. See OperationIndex for what counts as one.
     int requestCount() const { return int(m_requests.size()); }
+    /// The same without those that were correctly refused.
+    int judgedCount() const { return requestCount() - m_refused; }
     /// -1 if no client has sent it. A new request ID that a retry used finds the original request.
-    int indexOf(const Request &request) const { return m_tracer.indexOf(m_ledger.originalKey({request.scope, request.rid})); }
+    int indexOf(const Request &request) const { return m_tracer.indexOf(m_ledger.operationOf(request)); }
+    /// The request that a row belongs to, or -1.
+    int indexOf(const Origin &row) const { return m_tracer.indexOf(m_ledger.operationOf(row)); }
     /// The request on which a worker or relay worked last, or -1.
     int indexOfWorker(int worker) const { return m_tracer.requestOf(worker); }
     RequestAssessment at(int index) const;
@@ -77,31 +91,38 @@ public:
     const QList<int> &changedRequests() const { return m_changed; }
     /// The duplicate effects that appeared with the last event.
     const QList<Repetition> &repetitions() const { return m_tracer.repetitions(); }
+    /// Whether an earlier request replaced the value of a later one with the last event.
+    bool hasJustOverwrittenValue() const;
 
-    /// How many requests have a verdict. A corrupt file is not taken into account.
+    /// How many requests have a verdict, without the correctly refused ones. A corrupt file is not taken into account.
     int count(Verdict verdict) const { return int(m_byVerdict[std::size_t(verdict)].size()); }
-    /// The causes of the requests that have a verdict, most frequent first.
-    QList<CauseCount> causeCounts(Verdict verdict) const;
+    /// How many requests have suffered a harm, whether or not it is their verdict.
+    int harmCount(Verdict harm) const { return m_harmCounts[std::size_t(harm)]; }
+    /// These count the requests for which the functions of the same name in RequestAssessment are true.
+    int correctlyRefused() const { return m_refused; }
+    int awaitingRelay() const { return m_awaitingRelay; }
+    /// The requests that were done once, but never got a success reply.
+    int unanswered() const { return m_unanswered; }
+    /// The causes of one harm, or of all.
+    QList<CauseCount> causeCounts(std::optional<Verdict> harm = {}) const;
     /// How many jobs, emails or charges the request of a row has; 0 if its request is not known.
     int copiesOf(Counted what, const Origin &origin) const;
-    /// How many rows of the requests table have this key.
-    qint64 recordsOf(const QString &scope, const QString &rid) const { return m_ledger.tally({scope, rid}).records; }
+    /// How many rows of the requests table the record's request has.
+    qint64 recordsOf(const RecordRow &record) const;
     /// Whether a request of this run has an in-progress record that no worker can complete.
-    bool isAbandoned(const QString &scope, const QString &rid) const;
+    bool isAbandoned(const RecordRow &record) const;
     /// See RequestAssessment::hasUnrecordedJob.
     bool isUnrecorded(const Origin &job) const;
     /// Whether the last event changed either of these for some request, or whether it is lost.
     bool haveRowMarksChanged() const { return m_haveRowMarksChanged; }
     int refunds() const { return m_refunds; }
     int addedCharges() const { return m_addedCharges; }
-    /// Some request was sent again with the same ID and payload.
-    bool hadRetry() const { return m_retried > 0; }
-    bool hadReusedId() const { return m_reusedIds > 0; }
-    bool hasUnguardedEffect() const { return m_unguarded > 0; }
 
 private:
     RequestAssessment assess(RequestAssessment request, const RequestLedger::Tally &tally, bool mayComplete) const;
-    int track(const RequestKey &key, const Event &event, const Moment &now);
+    QList<Cause> diagnose(int index) const;
+    QList<Cause> causesOfReuse(int index) const;
+    int track(int operation, const Event &event, const Moment &now);
     void noteAttempt(const Event &event, const Moment &now);
     void findUntracedRows(const Moment &now);
     bool matchesUntracedRow(const Request &request, const Moment &now) const;
@@ -120,16 +141,17 @@ private:
     QSet<std::pair<QString, QString>> m_untracedMails; ///< By recipient and text.
 
     std::array<QMap<int, bool>, kVerdicts> m_byVerdict; ///< Ordered sets of request numbers, implicitly shared.
-    std::array<std::array<int, kCauseKinds>, kVerdicts> m_causeCounts{};
+    std::array<int, kVerdicts> m_harmCounts{};
+    CauseTotals m_causes;
     QMap<int, int> m_duplicatesByCopies;
     int m_refunds = 0;
     int m_addedCharges = 0;
     int m_recoveredLosses = 0;
     int m_uncertain = 0;
-    int m_unguarded = 0;
     int m_unrecorded = 0;
-    int m_retried = 0;
-    int m_reusedIds = 0;
+    int m_refused = 0;
+    int m_awaitingRelay = 0;
+    int m_unanswered = 0;
 };
 
 } // namespace retrylab

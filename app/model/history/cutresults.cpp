@@ -63,7 +63,7 @@ Qualifier qualifierOfStored(const CutOutcome &stored, const Moment &moment)
         return Qualifier::Pending;
     if (hasMissedKillPoint(moment))
         return Qualifier::FaultMissed;
-    const bool hasResult = moment.experiment().isTraffic() || (outcome.lastReply && outcome.lastReply->isFinal());
+    const bool hasResult = moment.experiment().isTraffic() || (outcome.lastReply && outcome.lastReply->acknowledges());
     return hasResult ? Qualifier::None : Qualifier::Unanswered;
 }
 
@@ -95,6 +95,7 @@ void CutResults::publish(const Moment &moment)
     const Outcome own = finalOutcomeOf(moment);
     for (CutOutcome &outcome : m_outcomes) {
         Outcome &result = outcome.result;
+        result.detail.otherHarms = outcome.otherHarms;
         restoreOnceNoRecord(result.verdictAfterKill, result.afterKill, result.outsideAfterKill, moment);
         restoreOnceNoRecord(result.verdict, result.atEnd(), result.outside, moment);
         if (own.detail.qualifier == Qualifier::Uncertain && result.verdict != Verdict::Duplicate &&
@@ -104,7 +105,8 @@ void CutResults::publish(const Moment &moment)
             result.detail.qualifier = qualifierOfStored(outcome, moment);
     }
     if (!m_isRunExtended)
-        m_outcomes[moment.cut()->shown] = {moment.cut()->effect(), own, moment.assessment().worst().causes.value(0)};
+        m_outcomes[moment.cut()->shown] = {moment.cut()->effect(), own, moment.assessment().causeCounts(),
+                                           own.detail.otherHarms.values()};
     else if (m_outcomes.size() == 1)
         m_outcomes.clear();
 }

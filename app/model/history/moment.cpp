@@ -46,9 +46,9 @@ void Moment::applyToRows(const Event &event)
     RequestLedger &ledger = m_assessment.ledger();
     m_lostRows.apply(event, m_experiment);
     m_tables.apply(event, eventCount(), m_experiment, ledger, m_lostRows);
-    m_services.apply(event, eventCount(), m_tables.outbox(), ledger);
+    m_services.apply(event, eventCount(), m_tables, m_workers.all(), ledger);
     if (event.kind == EventKind::RunStarted)
-        m_services.attributeEarlierRows(m_tables, ledger);
+        m_services.attributeEarlierRows(m_tables, m_experiment.design, ledger);
 }
 
 void Moment::assess(const Event &event)

@@ -22,9 +22,11 @@ QList<Difference> reconciliationOf(const Moment &moment)
             continue;
         const QString &reference = charge.row.reference;
         const Request request = recorded.value(reference, {charge.origin.scope, charge.origin.rid, {}});
-        if (!recorded.contains(reference))
+        if (!recorded.contains(reference) || !isEquivalentPayload(charge.origin.payload.value_or(request.payload), request.payload)) {
             differences.append({Difference::Kind::ChargedNotRecorded, charge.row, request});
-        else if (charged.contains(reference))
+            continue;
+        }
+        if (charged.contains(reference))
             differences.append({Difference::Kind::ChargedTwice, charge.row, request});
         charged.insert(reference);
     }

@@ -9,7 +9,7 @@ namespace retrylab {
 namespace {
 
 /// By RequestState. A duplicate is stored as its number of copies instead.
-constexpr QStringView kCellCodes = u"ospwungrh2lc";
+constexpr QStringView kCellCodes = u"ospwungrhi2lbc";
 static_assert(kCellCodes.size() == requestStateCount);
 
 bool isTrying(const Moment::Client &client)
@@ -38,6 +38,11 @@ bool isAtRisk(const Evidence &evidence, const RequestTrace &trace, const Experim
            (trace.hasCrashedAfter(Counted::Charges) && !retry.steps.contains(Step::ChargeWithKey));
 }
 
+RequestCell duplicatedCell(const RequestAssessment &request)
+{
+    return {RequestState::Duplicated, quint8(std::clamp(request.judgement.copies, 2, RequestCell::maxCopies))};
+}
+
 RequestCell finishedCell(const RequestAssessment &request)
 {
     switch (request.verdict()) {
@@ -48,8 +53,10 @@ RequestCell finishedCell(const RequestAssessment &request)
                                             : RequestState::Once};
     case Verdict::Nothing: return {request.hasGivenUp ? RequestState::GaveUp : RequestState::NotDone};
     case Verdict::Half: return {RequestState::HalfDone};
+    case Verdict::ReusedId: return {RequestState::ReusedId};
     case Verdict::Duplicate:
-        return {RequestState::Duplicated, quint8(std::clamp(request.judgement.copies, 2, RequestCell::maxCopies))};
+        return request.judgement.otherHarms.contains(Verdict::Lost) ? RequestCell{RequestState::DuplicatedAndLost}
+                                                                    : duplicatedCell(request);
     case Verdict::Lost: return {RequestState::Lost};
     case Verdict::Corrupt: break;
     }
@@ -77,7 +84,7 @@ QSet<int> activeRequests(const Moment &moment)
     }
     for (const Moment::Message &message : moment.outbox()) {
         if (!message.row.sentAt)
-            add(assessment.indexOf({message.origin.scope, message.origin.rid, {}}));
+            add(assessment.indexOf(message.origin));
     }
     return active;
 }
@@ -89,7 +96,8 @@ QSet<int> pendingRequests(const Moment &moment)
     QSet<int> pending = moment.hasEnded() ? QSet<int>() : activeRequests(moment);
     pending.removeIf([&moment](int index) {
         const RequestAssessment &request = moment.assessment().requests()[index];
-        return request.verdict() == Verdict::Duplicate || (request.verdict() == Verdict::Lost && request.evidence.isWedged());
+        return request.verdict() == Verdict::Duplicate || request.evidence.undone ||
+               (request.verdict() == Verdict::Lost && request.evidence.isWedged());
     });
     return pending;
 }
@@ -100,7 +108,8 @@ int startOfActiveRequests(const Moment &moment)
     if (active.isEmpty())
         return moment.eventCount();
     const Request &oldest = moment.assessment().requests()[*std::min_element(active.begin(), active.end())].request;
-    return moment.assessment().ledger().tally({oldest.scope, oldest.rid}).sentAt;
+    const RequestLedger &ledger = moment.assessment().ledger();
+    return ledger.tally(ledger.operationOf(oldest)).sentAt;
 }
 
 QList<RequestCell> requestCells(const Moment &moment)
@@ -110,6 +119,10 @@ QList<RequestCell> requestCells(const Moment &moment)
     if (moment.verdict() == Verdict::Corrupt)
         return cells;
     std::ranges::transform(assessment.requests(), cells.begin(), finishedCell);
+    for (const int index : moment.hasEnded() ? QSet<int>() : activeRequests(moment)) {
+        if (cells[index].state == RequestState::DuplicatedAndLost) // Its missing effect may still come.
+            cells[index] = duplicatedCell(assessment.requests()[index]);
+    }
     for (const int index : pendingRequests(moment)) {
         const bool isRisky = isAtRisk(assessment.requests()[index].evidence, assessment.trace(index), moment.experiment());
         const bool awaitsRelay = cells[index].state == RequestState::Unsent && assessment.requests()[index].evidence.acknowledged;

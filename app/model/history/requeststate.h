@@ -16,13 +16,15 @@ enum class RequestState : quint8 {
     Survived, ///< Done once, although a process was killed while handling it.
     InProgress,
     AwaitingRetry,
-    Unsent,  ///< Its email is still in the outbox. It is pending until the run ends.
+    Unsent,  ///< Its email is still in the outbox.
     NotDone, ///< It was rejected, or another program deleted its rows.
     GaveUp,  ///< Its client used all its attempts, and nothing was done.
     AtRisk,  ///< It awaits a retry, and its effects and its record disagree.
     HalfDone,
+    ReusedId,
     Duplicated,
     Lost,
+    DuplicatedAndLost, ///< One of its effects is duplicated, and another is lost.
     Corrupt,
 };
 inline constexpr int requestStateCount = int(RequestState::Corrupt) + 1;
@@ -38,7 +40,7 @@ struct RequestCell
 };
 
 /// The requests without an outcome yet, by their number in the assessment: a client is still trying, or a process has yet to
-/// finish an attempt. A duplicated or permanently blocked request is never pending.
+/// finish an attempt. A duplicated, overwritten or permanently blocked request is never pending.
 QSet<int> pendingRequests(const Moment &moment);
 /// The event count at which the oldest request that is still being worked on was sent.
 int startOfActiveRequests(const Moment &moment);

@@ -27,6 +27,7 @@ struct RequestTrace
         qint64 id = 0;
         int at = -1;
         Check check;
+        bool isKeyed = false; ///< The same key would have made it do nothing.
     };
     /// One attempt on one worker, or a relay's pass over one of the request's messages.
     struct Attempt
@@ -40,12 +41,18 @@ struct RequestTrace
         Check check = {};                   ///< The latest.
         QList<Write> writes = {};
         int recordedAt = -1; ///< Its completed record was stored, or the relay marked the message as sent.
-        int reservedAt = -1; ///< Its in-progress record was committed.
+        int recordedInFileAt = -1, recordedInCacheAt = -1; ///< The same for each of these places.
+        int reservedAt = -1;                               ///< Its in-progress record was committed.
         int repliedAt = -1;
         int interruptedAt = -1; ///< Its worker died, or a step failed.
-        QString payload = {};
         bool crashed = false;
         bool isFinished = false; ///< It had done all its steps before any interruption.
+
+        /// A cause that blames this attempt. Its kind is still unknown.
+        Cause blame(Counted effect) const
+        {
+            return {.effect = effect, .client = client, .tryNo = tryNo, .byRelay = message.has_value()};
+        }
     };
     /// A job, email or charge that exists.
     struct Effect
@@ -56,8 +63,7 @@ struct RequestTrace
         int attempt = -1; ///< An index into `attempts`; for an email from the outbox, the attempt that inserted the message.
         int relay = -1;   ///< The relay's pass that sent it.
         int seenAt = -1;
-        bool wasGuarded = false;         ///< See isGuarded().
-        std::optional<Cause> cause = {}; ///< Set if it was a duplicate when it appeared.
+        QList<Cause> causes = {}; ///< Set if it was a duplicate when it appeared: one cause and its alternatives.
     };
     struct RecordLoss
     {

@@ -1,7 +1,7 @@
 #include "model/history/requesttracer.h"
 
-#include "model/history/diagnosis.h"
 #include "model/history/moment.h"
+#include "model/history/repeatdiagnosis.h"
 
 namespace retrylab {
 
@@ -28,6 +28,21 @@ CauseKind recordLossBy(const Event &event)
     return event.outside && event.outside->rows.forgotten ? CauseKind::RecordLostInCache : CauseKind::OtherProgram;
 }
 
+/// The rows that a service has just added, with the origins that the moment has completed.
+template<typename Row>
+QList<SeenRow<Row>> addedRows(const QList<SeenRow<Row>> &all, const QList<Row> &added)
+{
+    return all.last(added.size());
+}
+
+/// Reconciliation makes its charge on behalf of this attempt. -1 if there is none.
+int recordingAttempt(const RequestTrace &trace, const QString &rid)
+{
+    const auto found = std::ranges::find_if(
+        trace.attempts, [&rid](const RequestTrace::Attempt &one) { return one.rid == rid && one.recordedInFileAt >= 0; });
+    return found == trace.attempts.end() ? -1 : int(found - trace.attempts.begin());
+}
+
 qint64 completedRecords(const RequestLedger::Tally &tally)
 {
     return tally.records - tally.inProgress + tally.cacheEntries;
@@ -35,12 +50,12 @@ qint64 completedRecords(const RequestLedger::Tally &tally)
 
 } // namespace
 
-int RequestTracer::add(const RequestKey &key, const RequestLedger::Tally &tally)
+int RequestTracer::add(int operation, const QString &rid, const RequestLedger::Tally &tally)
 {
-    RequestTrace trace{.rid = key.second};
+    RequestTrace trace{.rid = rid};
     trace.hasEarlierEffects = tally.jobs != JobCounts() || tally.records + tally.mails + tally.charges + tally.unsent > 0;
-    m_indices.insert(key, int(m_requests.size()));
-    m_requests.append({key, trace, tally});
+    m_indices.insert(operation, int(m_requests.size()));
+    m_requests.append({operation, trace, tally});
     return int(m_requests.size()) - 1;
 }
 
@@ -52,7 +67,7 @@ void RequestTracer::apply(const Event &event, int index, const Moment &now, cons
     const Input input{event, index, now, ledger, changed};
     switch (event.kind) {
     case EventKind::RequestReceived: {
-        const int request = event.request ? indexOf(ledger.originalKey({event.request->scope, event.request->rid})) : -1;
+        const int request = event.request ? indexOf(ledger.operationOf(*event.request)) : -1;
         start(input, {now.workers()[event.worker].relay ? -1 : request},
               {event.worker, event.client, event.tryNo, event.request->rid, now.experiment().designOfTry(event.tryNo).steps});
         break;
@@ -60,7 +75,7 @@ void RequestTracer::apply(const Event &event, int index, const Moment &now, cons
     case EventKind::StepDone: applyStep(input); break;
     case EventKind::CallSent: m_caller = event.worker; break;
     case EventKind::Replied:
-        if (const int request = indexOf(ledger.originalKey({event.request->scope, event.request->rid}));
+        if (const int request = indexOf(ledger.operationOf(*event.request));
             request >= 0 && !event.lost && event.reply->acknowledges())
             m_requests[request].trace.acknowledgedAt = index;
         break;
@@ -82,7 +97,8 @@ void RequestTracer::apply(const Event &event, int index, const Moment &now, cons
     for (const int request : std::as_const(changed))
         applyRemovals(input, m_requests[request]);
     applyRecords(input);
-    applyEffects(input);
+    applyJobs(input);
+    applyExternalEffects(input);
     if (event.kind == EventKind::CallAnswered)
         m_caller = -1;
 }
@@ -101,7 +117,7 @@ RequestTrace::Attempt *RequestTracer::attemptAt(const Position &position)
 
 RequestTracer::Position RequestTracer::locate(const Origin &origin, const RequestLedger &ledger) const
 {
-    const int request = origin.hasKey() ? indexOf(ledger.originalKey({origin.scope, origin.rid})) : -1;
+    const int request = indexOf(ledger.operationOf(origin));
     if (request < 0)
         return {};
     const QList<RequestTrace::Attempt> &attempts = trace(request).attempts;
@@ -125,7 +141,6 @@ void RequestTracer::start(const Input &input, const Position &position, const Re
     QList<RequestTrace::Attempt> &attempts = m_requests[own.request].trace.attempts;
     own.attempt = int(attempts.size());
     attempts.append(attempt);
-    attempts.last().payload = input.event.request->payload;
 }
 
 void RequestTracer::startRelayPass(const Input &input)
@@ -165,7 +180,7 @@ void RequestTracer::applyStep(const Input &input)
     }
     if (facts.job) {
         const auto check = step == Step::SetValue ? checkOfIdempotentStep(*attempt, step, input.index) : attempt->check;
-        attempt->writes.append({Counted::Jobs, *facts.job, input.index, check});
+        attempt->writes.append({Counted::Jobs, *facts.job, input.index, check, usesJobKey(step)});
     }
     if (facts.message && step == Step::InsertOutbox)
         attempt->writes.append({Counted::Mails, *facts.message, input.index, attempt->check});
@@ -211,23 +226,24 @@ void RequestTracer::updateActivity(const Input &input, int worker)
 void RequestTracer::applyRemovals(const Input &input, Traced &request)
 {
     const Event &event = input.event;
-    const RequestLedger::Tally &after = input.ledger.tally(request.key);
+    const RequestLedger::Tally &after = input.ledger.tally(request.operation);
     const RequestLedger::Tally before = std::exchange(request.tally, after);
     RequestTrace &trace = request.trace;
-    const auto isRemoved = [&event](const RequestTrace::Effect &effect) {
+    const bool keepsValue = after.superseded > 0 && after.keyedJobs == 0; // It still counts as a job.
+    const auto isRemoved = [&event, keepsValue](const RequestTrace::Effect &effect) {
         if (effect.what == Counted::Jobs)
-            return event.changes && event.changes->rows.jobsRemoved.contains(effect.id);
+            return !keepsValue && event.changes && event.changes->rows.jobsRemoved.contains(effect.id);
         return event.outside &&
                (event.outside->rows.all || (effect.what == Counted::Charges && event.outside->rows.refunded.contains(effect.id)));
     };
     const bool losesEffect = (event.changes || event.outside) && trace.effects.removeIf(isRemoved) > 0;
-    if (event.cut && (losesEffect || after.unsent < before.unsent))
+    if (event.cut && (losesEffect || after.unsent < before.unsent || after.superseded < before.superseded))
         trace.lostInPowerCutAt = input.index;
     // Deleting an in-progress record also lets a retry through.
     if (completedRecords(after) < completedRecords(before) || after.records < before.records)
         trace.recordLosses.append(
             {after.recordDeleted && !before.recordDeleted ? CauseKind::RecordDeleted : recordLossBy(event), input.index});
-    if (after.value == RequestLedger::Tally::Value::Overwritten && before.value != after.value)
+    if (after.overwritten > before.overwritten)
         trace.overwrittenAt = input.index;
     if (after.refunds > before.refunds)
         trace.refundedAt = input.index;
@@ -239,52 +255,65 @@ void RequestTracer::applyRecords(const Input &input)
 {
     const Event &event = input.event;
     for (qsizetype i = 0; event.changes && i < event.changes->rows.recordsAdded.size(); ++i) {
-        if (RequestTrace::Attempt *attempt = attemptAt(locate(event.changes->recordOrigins.value(i), input.ledger))) {
-            int &storedAt = event.changes->rows.recordsAdded[i].result ? attempt->recordedAt : attempt->reservedAt;
+        const RecordRow &record = event.changes->rows.recordsAdded[i];
+        Origin origin = event.changes->recordOrigins.value(i);
+        origin.payload = record.payload;
+        if (RequestTrace::Attempt *attempt = attemptAt(locate(origin, input.ledger))) {
+            int &storedAt = record.result ? attempt->recordedAt : attempt->reservedAt;
             storedAt = storedAt < 0 ? input.index : storedAt;
-        }
-    }
-    for (qsizetype i = 0; event.outside && i < event.outside->numberOrigins.size(); ++i) {
-        if (RequestTrace::Attempt *attempt = attemptAt(locate(event.outside->numberOrigins[i], input.ledger)))
-            attempt->recordedAt = input.index;
-    }
-}
-
-void RequestTracer::applyEffects(const Input &input)
-{
-    const Event &event = input.event;
-    for (qsizetype i = 0; event.changes && i < event.changes->rows.jobsAdded.size(); ++i) {
-        const Origin origin = event.changes->jobOrigins.value(i);
-        if (const Position position = locate(origin, input.ledger); position.request >= 0) {
-            addEffect(input, position.request,
-                      {Counted::Jobs, origin.item, event.changes->rows.jobsAdded[i].id, position.attempt},
-                      m_requests[position.request].tally.jobs.of(origin.item));
+            if (record.result && attempt->recordedInFileAt < 0)
+                attempt->recordedInFileAt = input.index;
         }
     }
     if (!event.outside)
         return;
+    for (const Moment::Number &entry : addedRows(input.now.numbers(), event.outside->rows.added.numbers)) {
+        if (RequestTrace::Attempt *attempt = attemptAt(locate(entry.origin, input.ledger)))
+            attempt->recordedAt = attempt->recordedInCacheAt = input.index;
+    }
+}
+
+void RequestTracer::applyJobs(const Input &input)
+{
+    const auto &changes = input.event.changes;
+    for (qsizetype i = 0; changes && i < changes->rows.jobsAdded.size(); ++i) {
+        const JobRow &job = changes->rows.jobsAdded[i];
+        Origin origin = changes->jobOrigins.value(i);
+        origin.payload = input.now.experiment().designOfTry(origin.tryNo).payloadAndItemOf(job.payload).first;
+        if (const Position position = locate(origin, input.ledger); position.request >= 0) {
+            const RequestLedger::Tally &tally = m_requests[position.request].tally;
+            addEffect(input, position.request, {Counted::Jobs, origin.item, job.id, position.attempt}, tally.jobsOf(origin.item));
+        }
+    }
+}
+
+void RequestTracer::applyExternalEffects(const Input &input)
+{
+    if (!input.event.outside)
+        return;
+    const OutsideTables &added = input.event.outside->rows.added;
     const Position caller = m_caller < 0 ? Position() : positionOf(m_caller);
     RequestTrace::Attempt *calling = attemptAt(caller);
     const bool isRelay = calling && calling->message;
-    for (qsizetype i = 0; i < event.outside->rows.added.mails.size(); ++i) {
-        const Position inserter = locate(event.outside->mailOrigins.value(i), input.ledger);
+    for (const Moment::Mail &mail : addedRows(input.now.mails(), added.mails)) {
+        const Position inserter = locate(mail.origin, input.ledger);
         if (const int request = isRelay ? caller.request : inserter.request; request >= 0) {
             const int attempt = inserter.request == request ? inserter.attempt : -1;
-            addEffect(input, request,
-                      {Counted::Mails, 0, event.outside->rows.added.mails[i].id, attempt, isRelay ? caller.attempt : -1},
+            addEffect(input, request, {Counted::Mails, 0, mail.row.id, attempt, isRelay ? caller.attempt : -1},
                       m_requests[request].tally.mails);
         }
     }
-    for (qsizetype i = 0; i < event.outside->rows.added.charges.size(); ++i) {
-        const Position position = locate(event.outside->chargeOrigins.value(i), input.ledger);
+    for (const Moment::Charge &charge : addedRows(input.now.charges(), added.charges)) {
+        const Position position = locate(charge.origin, input.ledger);
         if (position.request < 0)
             continue;
-        const ChargeRow &charge = event.outside->rows.added.charges[i];
-        if (RequestTrace::Attempt *attempt = attemptAt(position); attempt && !charge.key.isEmpty()) {
-            attempt->writes.append(
-                {Counted::Charges, charge.id, input.index, checkOfIdempotentStep(*attempt, Step::ChargeWithKey, input.index)});
+        if (RequestTrace::Attempt *attempt = attemptAt(position); attempt && !charge.row.key.isEmpty()) {
+            attempt->writes.append({Counted::Charges, charge.row.id, input.index,
+                                    checkOfIdempotentStep(*attempt, Step::ChargeWithKey, input.index), true});
         }
-        addEffect(input, position.request, {Counted::Charges, 0, charge.id, position.attempt},
+        const int attempt = charge.origin.worker < 0 ? recordingAttempt(trace(position.request), charge.origin.rid)
+                                                     : position.attempt;
+        addEffect(input, position.request, {Counted::Charges, 0, charge.row.id, attempt},
                   m_requests[position.request].tally.charges);
     }
 }
@@ -293,10 +322,9 @@ void RequestTracer::addEffect(const Input &input, int request, RequestTrace::Eff
 {
     RequestTrace &trace = m_requests[request].trace;
     effect.seenAt = input.index;
-    effect.wasGuarded = isGuarded(trace, effect);
     if (copies > 1) {
-        effect.cause = diagnoseDuplicate(trace, effect);
-        m_repetitions.append({request, *effect.cause});
+        effect.causes = diagnoseDuplicate(trace, effect);
+        m_repetitions.append({request, effect.causes.constFirst()});
     }
     trace.effects.append(effect);
 }

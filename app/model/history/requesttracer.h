@@ -18,10 +18,10 @@ struct Repetition
 class RequestTracer
 {
 public:
-    /// The number of a request, or -1. The key must be the original one.
-    int indexOf(const RequestKey &key) const { return m_indices.value(key, -1); }
-    int add(const RequestKey &key, const RequestLedger::Tally &tally);
-    const RequestKey &key(int request) const { return m_requests[request].key; }
+    /// The number of the request that is this operation of the ledger, or -1.
+    int indexOf(int operation) const { return m_indices.value(operation, -1); }
+    int add(int operation, const QString &rid, const RequestLedger::Tally &tally);
+    int operation(int request) const { return m_requests[request].operation; }
     const RequestTrace &trace(int request) const { return m_requests[request].trace; }
     /// Whether a worker is executing an attempt of the request.
     bool isActive(int request) const { return m_requests[request].activeAttempts > 0; }
@@ -37,7 +37,7 @@ public:
 private:
     struct Traced
     {
-        RequestKey key;
+        int operation = -1;
         RequestTrace trace;
         RequestLedger::Tally tally; ///< After the previous change.
         int activeAttempts = 0;
@@ -67,11 +67,12 @@ private:
     void updateActivity(const Input &input, int worker);
     void applyRemovals(const Input &input, Traced &request);
     void applyRecords(const Input &input);
-    void applyEffects(const Input &input);
+    void applyJobs(const Input &input);
+    void applyExternalEffects(const Input &input);
     void addEffect(const Input &input, int request, RequestTrace::Effect effect, qint64 copies);
 
     QList<Traced> m_requests;
-    QHash<RequestKey, int> m_indices;
+    QHash<int, int> m_indices;
     QList<Repetition> m_repetitions;
     QList<Position> m_positions; ///< By worker.
     int m_caller = -1;           ///< The worker whose service call is in progress.

@@ -12,12 +12,6 @@ bool hadFault(const Moment &moment)
     return std::ranges::any_of(moment.workers(), isDead) || moment.totals().failedCalls + moment.totals().messageFaults > 0;
 }
 
-bool allClientsHaveResult(const Moment &moment)
-{
-    return std::ranges::all_of(moment.clients(),
-                               [](const Moment::Client &client) { return client.reply && client.reply->acknowledges(); });
-}
-
 bool hasDelayedMessage(const Moment &moment)
 {
     return std::ranges::any_of(moment.onTheWay(), [](const Moment::OnItsWay &message) { return message.isHeld; });

@@ -9,8 +9,6 @@ class Moment;
 
 /// A process died, a message was dropped or duplicated, a service call failed, or the power was cut.
 bool hadFault(const Moment &moment);
-/// The last reply to every client was NEW or REPLAY.
-bool allClientsHaveResult(const Moment &moment);
 bool hasDelayedMessage(const Moment &moment);
 
 /// The experiment that repeats a run. One that began with empty tables, as on a scratch file, empties them first.

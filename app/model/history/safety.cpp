@@ -20,21 +20,13 @@ bool hasMissedFault(const Moment &moment)
            (experiment.service != ServiceFate::Up && moment.reachesOutside() && moment.totals().failedCalls == 0);
 }
 
-/// Traffic is judged by its effects alone, because at any kill rate some request runs out of attempts.
-bool hasUnansweredClient(const Moment &moment)
+bool endedWithoutResult(const Moment::Client &client, const Assessment &run)
 {
-    if (moment.experiment().isTraffic())
-        return false;
-    for (int index = 0; moment.experiment().requestsEach > 1 && index < moment.assessment().requestCount(); ++index) {
-        if (const Evidence evidence = moment.assessment().at(index).evidence; !evidence.acknowledged && !evidence.expired)
-            return true;
-    }
-    return std::ranges::any_of(moment.clients(), [](const Moment::Client &client) {
-        return client.state == Moment::Client::State::GaveUp && !client.hasResult;
-    });
+    const bool hasFinished = client.state == Moment::Client::State::GaveUp || client.state == Moment::Client::State::Answered;
+    return hasFinished && !client.hasResult && !run.of(client.request).isCorrectlyRefused();
 }
 
-Qualifier missingEvidence(const Moment &moment, bool hasEnded)
+Qualifier missingEvidence(const Moment &moment, bool hasEnded, bool isUnanswered)
 {
     if (!hasEnded || hasDelayedMessage(moment) || (moment.hasOutbox() && !moment.unsent().isEmpty()))
         return Qualifier::Pending;
@@ -42,7 +34,7 @@ Qualifier missingEvidence(const Moment &moment, bool hasEnded)
         return Qualifier::PartlyTested;
     if (hasMissedFault(moment))
         return Qualifier::FaultMissed;
-    if (hasUnansweredClient(moment))
+    if (isUnanswered)
         return Qualifier::Unanswered;
     const bool isRace = moment.experiment().sharedRequest && moment.clients().size() > 1;
     return hadFault(moment) || isRace || moment.totals().retries > 0 ? Qualifier::None : Qualifier::NoFault;
@@ -64,8 +56,26 @@ bool hasMissedKillPoint(const Moment &moment)
 
 Judgement withSafetyRule(Judgement judgement, const Moment &moment, bool hasEnded)
 {
-    if (verdictTone(judgement) == VerdictTone::Good)
-        judgement.qualifier = missingEvidence(moment, hasEnded);
+    if (verdictTone(judgement) != VerdictTone::Good)
+        return judgement;
+    const Assessment &run = moment.assessment();
+    const auto lacksResult = [&run](const Moment::Client &client) { return endedWithoutResult(client, run); };
+    judgement.qualifier = missingEvidence(moment, hasEnded,
+                                          run.unanswered() > 0 || std::ranges::any_of(moment.clients(), lacksResult));
+    return judgement;
+}
+
+Judgement judgementOf(const Moment &end, const RequestAssessment &request)
+{
+    Judgement judgement = request.judgement;
+    if (verdictTone(judgement) != VerdictTone::Good)
+        return judgement;
+    const Assessment &run = end.assessment();
+    const auto lacksResult = [&](const Moment::Client &client) {
+        return run.indexOf(client.request) == run.indexOf(request.request) && endedWithoutResult(client, run);
+    };
+    judgement.qualifier = missingEvidence(end, true,
+                                          !request.evidence.acknowledged || std::ranges::any_of(end.clients(), lacksResult));
     return judgement;
 }
 

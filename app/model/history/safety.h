@@ -2,17 +2,21 @@
 
 #include "model/design/verdict.h"
 
-// The one rule for showing a result as safe: the chosen fault happened, nothing is pending, and no harm was done.
+// The one rule for showing a result in green: the chosen fault happened, nothing is pending, every client has its result, and no
+// harm was done.
 namespace retrylab {
 
 class Moment;
+struct RequestAssessment;
 
 /// The result of a run as people are shown it. It is green only if the rule holds; otherwise its qualifier says what is missing.
 Judgement judgementOf(const Moment &moment);
-/// Applies the rule to the judgement of the run or of one of its requests.
+/// The same for one request that has finished. Whether other requests were answered does not matter.
+Judgement judgementOf(const Moment &end, const RequestAssessment &request);
+/// Applies the rule to the judgement of the run.
 Judgement withSafetyRule(Judgement judgement, const Moment &moment, bool hasEnded);
-/// The experiment has a kill point, and no process has died there. With kills anywhere, every kill point counts, unless a power
-/// cut has ended the kills.
+/// The experiment has a kill point, and no attempt that was doing the work has died there. With kills anywhere, every kill
+/// point counts, unless a power cut has ended the kills.
 bool hasMissedKillPoint(const Moment &moment);
 
 } // namespace retrylab

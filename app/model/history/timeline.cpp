@@ -96,7 +96,7 @@ Outcome outcomeAt(const Moment &moment, bool hasEnded)
         if (!kill->powerCut || kill->judgement.verdict != Verdict::Corrupt)
             outcome.afterKill = kill->counts;
         outcome.verdictAfterKill = kill->judgement.verdict;
-        outcome.detailAfterKill = {kill->judgement.qualifier, kill->judgement.copies};
+        outcome.detailAfterKill = {kill->judgement.qualifier, kill->judgement.copies, kill->judgement.otherHarms};
         outcome.outsideAfterKill = outside(kill->mails, kill->charges);
     }
     if (hasEnded && !moment.clients().isEmpty()) {
@@ -105,7 +105,7 @@ Outcome outcomeAt(const Moment &moment, bool hasEnded)
             outcome.afterRetry = moment.ownCounts();
         const Judgement judgement = withSafetyRule(moment.assessment().judgement(), moment, true);
         outcome.verdict = judgement.verdict;
-        outcome.detail = {judgement.qualifier, judgement.copies};
+        outcome.detail = {judgement.qualifier, judgement.copies, judgement.otherHarms};
         outcome.outside = outside(moment.mails().size(), moment.chargeCount());
     }
     if (!moment.clients().isEmpty())

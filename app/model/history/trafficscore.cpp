@@ -10,11 +10,12 @@ void TrafficScore::countCells(const QList<RequestCell> &cells)
     byState = {};
     for (const RequestCell &cell : cells)
         ++byState[std::size_t(cell.state)];
-    once = count(Once) + count(Survived) + (hasEnded ? count(Unsent) : 0);
-    duplicate = count(Duplicated);
-    lost = count(Lost);
-    other = count(NotDone) + count(GaveUp) + count(HalfDone) + count(Corrupt);
-    requests = once + duplicate + lost + other;
+    once = count(Once) + count(Survived);
+    duplicate = count(Duplicated) + count(DuplicatedAndLost);
+    lost = count(Lost) + count(DuplicatedAndLost);
+    pending = hasEnded ? count(Unsent) : 0;
+    other = count(NotDone) + count(GaveUp) + count(HalfDone) + count(ReusedId) + count(Corrupt) + pending;
+    requests = once + duplicate + count(Lost) + other;
 }
 
 std::optional<Verdict> TrafficScore::harm() const
@@ -23,6 +24,8 @@ std::optional<Verdict> TrafficScore::harm() const
         return Verdict::Corrupt;
     if (lost + duplicate > 0)
         return lost > 0 ? Verdict::Lost : Verdict::Duplicate;
+    if (count(RequestState::ReusedId) > 0)
+        return Verdict::ReusedId;
     return count(RequestState::HalfDone) > 0 ? std::optional(Verdict::Half) : std::nullopt;
 }
 

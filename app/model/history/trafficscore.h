@@ -7,15 +7,16 @@
 
 namespace retrylab {
 
-/// The counts of a traffic run. The four outcomes add up to `requests`.
+/// The counts of a traffic run. The four outcomes add up to `requests`, except that a request can be both duplicated and lost.
 struct TrafficScore
 {
-    int requests = 0; ///< Without the pending ones.
+    int requests = 0; ///< Without those that are still being worked on.
     int once = 0;
     int duplicate = 0;
     int lost = 0;
-    int other = 0;  ///< Not done or half done. In a corrupt database, every request.
-    int gaveUp = 0; ///< Those of `other` whose clients used all their attempts.
+    int other = 0;   ///< Not done, half done, pending, or accepted with a reused ID. In a corrupt database, every request.
+    int pending = 0; ///< Those of `other` whose emails were still in the outbox when the run ended.
+    int gaveUp = 0;  ///< Those of `other` whose clients used all their attempts.
     int kills = 0;
     int retries = 0;
     int deletedRecords = 0;
@@ -27,7 +28,7 @@ struct TrafficScore
     int count(RequestState state) const { return byState[std::size_t(state)]; }
     /// Sets `byState`, `requests` and the four outcomes. It depends on `hasEnded`.
     void countCells(const QList<RequestCell> &cells);
-    /// The worst of Half, Duplicate, Lost and Corrupt that a request has.
+    /// The worst harm that a request has, or Corrupt.
     std::optional<Verdict> harm() const;
     bool operator==(const TrafficScore &) const = default;
 };

@@ -23,10 +23,9 @@ void ClientStates::apply(const Event &event, const Experiment &experiment, const
         Client &own = client(event.client);
         own.reply = event.reply;
         own.by = sender;
-        if (event.reply->isFinal()) {
-            own.hasResult = true;
+        own.hasResult |= event.reply->acknowledges();
+        if (event.reply->isFinal())
             own.state = Client::State::Answered;
-        }
         break;
     }
     case EventKind::ClientTimedOut:

@@ -15,7 +15,7 @@ public:
         State state = State::Idle;
         int tryNo = 0;
         std::optional<Reply> reply; ///< The last one that arrived in time.
-        bool hasResult = false;     ///< Some attempt at its current request got a final reply.
+        bool hasResult = false;     ///< Some attempt at its current request got a success reply.
         WorkerStatus by;            ///< The worker as it was when it sent that reply.
     };
 

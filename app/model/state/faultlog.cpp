@@ -42,6 +42,14 @@ FaultLog::Kill describeKill(const Event &event, const Experiment &experiment, co
     return kill;
 }
 
+/// A crash of such an attempt tests nothing: it has found the work done, or has been refused.
+bool hasSkippedWork(const Experiment &experiment, const WorkerStatus &worker, int nextStep)
+{
+    const bool hasMadeJob = worker.hasDone(experiment, [](Step step) { return storesJob(step) && step != Step::InsertKeyedJob; });
+    return !worker.relay &&
+           ((worker.found == true && !hasMadeJob) || (worker.failed < 0 && worker.done.mid(0, nextStep).contains(false)));
+}
+
 } // namespace
 
 void FaultLog::apply(const Event &event, const Experiment &experiment, const WorkerStatus &worker)
@@ -54,7 +62,9 @@ void FaultLog::apply(const Event &event, const Experiment &experiment, const Wor
     case EventKind::RequestLost:
     case EventKind::MessageDoubled: ++m_totals.messageFaults; break;
     case EventKind::Replied: m_totals.messageFaults += event.lost ? 1 : 0; break;
-    case EventKind::CallAnswered: m_totals.failedCalls += event.callAnswer->error.isEmpty() ? 0 : 1; break;
+    case EventKind::CallAnswered:
+        m_totals.failedCalls += int(!event.callAnswer->error.isEmpty() && event.callAnswer->error != protocol::keyConflictError);
+        break;
     case EventKind::Killed:
         m_kill = describeKill(event, experiment, worker);
         m_wasRetried = false;
@@ -80,9 +90,10 @@ void FaultLog::countKill(const Event &event, const Experiment &experiment, const
 {
     m_totals.kills += event.powerCut ? 0 : 1;
     const Fault &fault = experiment.fault;
+    const bool isSkipping = hasSkippedWork(experiment, worker, event.step);
     if (fault.stepFor(worker.relay) == event.step && (worker.relay || fault.place.fileOp().value_or(-1) == event.op))
-        ++(worker.relay ? m_totals.killsAtRelayKillPoint : m_totals.killsAtKillPoint);
-    const bool testsDesign = worker.relay || (worker.found != true && worker.steps(experiment) == experiment.design.steps);
+        ++(worker.relay ? m_totals.killsAtRelayKillPoint : isSkipping ? m_totals.killsAfterSkipping : m_totals.killsAtKillPoint);
+    const bool testsDesign = worker.relay || (!isSkipping && worker.steps(experiment) == experiment.design.steps);
     if (fault.place.isAnywhere() && event.tryNo > 0 && event.step >= 0 && testsDesign)
         m_totals.killPointsHit.insert({worker.relay, event.step});
 }

@@ -44,9 +44,10 @@ public:
         int kills = 0; ///< Of workers and relays. A power cut is not a kill.
         int retries = 0;
         int killsAtKillPoint = 0, killsAtRelayKillPoint = 0; ///< These include a power cut.
+        int killsAfterSkipping = 0;                          ///< At the kill point, of attempts that had skipped the work.
         int messageFaults = 0;                               ///< Lost or duplicated requests and replies.
         int failedCalls = 0;
-        /// With kills anywhere: the (is relay, step) of each crash, except in attempts that had found a record.
+        /// With kills anywhere: the (is relay, step) of each crash, except in attempts that had skipped the work.
         QSet<std::pair<bool, int>> killPointsHit;
     };
 

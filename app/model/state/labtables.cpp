@@ -6,28 +6,17 @@ namespace {
 
 using Tally = RequestLedger::Tally;
 
-RequestKey storedKey(const LabTables::Record &record)
-{
-    return {record.row.scope, record.row.rid};
-}
-
-/// Returns how many such rows the request has now.
+/// Returns how many such rows the operation has now.
 qint64 countRow(RequestLedger &ledger, const LabTables::Job &job, int by)
 {
-    qint64 copies = 0;
-    if (const auto key = job.request())
-        ledger.update(*key, [&](Tally &tally) { copies = tally.jobs.add(job.origin.item, by); });
-    return copies;
+    return ledger.addJob(job.origin, job.row.hasKey(), by);
 }
 
 qint64 countRow(RequestLedger &ledger, const LabTables::Record &record, int by)
 {
-    qint64 copies = 0;
-    ledger.update(storedKey(record), [&](Tally &tally) {
-        copies = tally.records += by;
-        tally.inProgress += record.row.result ? 0 : by;
-    });
-    return copies;
+    if (!record.row.result)
+        ledger.add(ownerOf(record.row), &Tally::inProgress, by);
+    return ledger.add(ownerOf(record.row), &Tally::records, by);
 }
 
 void countRow(RequestLedger &ledger, const LabTables::Message &message, int by)
@@ -36,18 +25,24 @@ void countRow(RequestLedger &ledger, const LabTables::Message &message, int by)
         ledger.add(message.origin, &Tally::unsent, by);
 }
 
-/// The request of this run whose value has replaced a removed job.
-std::optional<RequestKey> replacerOf(qint64 job, const SeenChanges &changes)
+/// The row that a worker of this run has put in the place of a removed job.
+std::optional<LabTables::Job> replacementOf(qint64 job, const SeenChanges &changes)
 {
     const QList<JobRow> &added = changes.rows.jobsAdded;
     const auto row = std::ranges::find(added, job, &JobRow::id);
     if (row == added.end() || !row->hasKey())
         return std::nullopt;
-    const LabTables::Job replacement{*row, changes.jobOrigins.value(row - added.begin())};
-    return replacement.origin.worker >= 0 ? replacement.request() : std::nullopt;
+    LabTables::Job replacement{*row, changes.jobOrigins.value(row - added.begin())};
+    replacement.origin.payload = row->payload;
+    return replacement.origin.worker >= 0 && replacement.origin.hasKey() ? std::optional(replacement) : std::nullopt;
 }
 
 } // namespace
+
+Origin ownerOf(const RecordRow &record)
+{
+    return {.scope = record.scope, .rid = record.rid.isNull() ? QStringLiteral("") : record.rid, .payload = record.payload};
+}
 
 struct LabTables::Update
 {
@@ -82,7 +77,7 @@ void LabTables::apply(const Event &event, int time, const Experiment &experiment
     }
     for (qsizetype i = 0; isStart && i < jobs().size(); ++i) {
         if (const Job &job = jobs()[i]; !job.origin.hasKey() && job.row.hasKey())
-            assignJob(i, {job.row.scope, job.row.rid}, 0, ledger);
+            assignJob(i, {job.row.scope, job.row.rid}, job.row.payload, 0, ledger);
     }
     if (event.kind != EventKind::FileChanged)
         m_ownCounts = m_counts;
@@ -93,13 +88,14 @@ void LabTables::applyChanges(const Update &update)
     const TableChanges &rows = update.changes.rows;
     const bool hadAllJobs = hasAllJobs(), hadAllRecords = hasAllRecords();
     const bool removes = !rows.jobsRemoved.isEmpty() || !rows.recordsRemoved.isEmpty();
-    removeJobs(update);
-    const QList<RequestKey> removedRecords = removeRecords(update);
+    const QList<qint64> undoneJobs = removeJobs(update);
+    const QList<Origin> removedRecords = removeRecords(update);
     const bool hasFoundMissingJob = addJobs(update);
+    undoValues(undoneJobs, update.ledger);
     addRecords(update, removes || hasFoundMissingJob);
-    for (const RequestKey &key : removedRecords) {
-        if (update.ledger.tally(key).records <= 0) // Otherwise the record was only updated.
-            noteMissingRecord(key, update);
+    for (const Origin &owner : removedRecords) {
+        if (update.ledger.tally(owner).records <= 0) // Otherwise the record was only updated.
+            noteMissingRecord(owner, update);
     }
     updateOutbox(update);
     m_counts = rows.counts;
@@ -112,42 +108,53 @@ void LabTables::applyChanges(const Update &update)
         m_lastChange = m_time;
 }
 
-void LabTables::removeJobs(const Update &update)
+/// Returns the IDs of the jobs whose latest write a power cut has undone.
+QList<qint64> LabTables::removeJobs(const Update &update)
 {
+    QList<qint64> undone;
     const TableChanges &rows = update.changes.rows;
     RequestLedger &ledger = update.ledger;
-    if (std::ranges::any_of(rows.jobsRemoved, [&update](qint64 job) { return !replacerOf(job, update.changes); }))
+    if (std::ranges::any_of(rows.jobsRemoved, [&update](qint64 job) { return !replacementOf(job, update.changes); }))
         noteOtherProgram(update); // No design deletes a job.
     m_jobs.remove(rows.jobsRemoved, [&](const Job &job) {
-        const auto key = job.request();
-        if (!key)
-            return;
+        const auto replacement = replacementOf(job.row.id, update.changes);
+        if (replacement && !(update.isAfterCut && m_values.contains(replacement->row)))
+            m_values.replace(job, replacement->origin, ledger);
+        else if (update.isAfterCut)
+            undone.append(job.row.id);
+        else
+            ledger.flag(job.origin, &Tally::deletedByOthers);
         countRow(ledger, job, -1);
-        if (const auto replacer = replacerOf(job.row.id, update.changes))
-            ledger.replaceValue(*key, *replacer);
-        else if (!update.isAfterCut)
-            ledger.flag(*key, &Tally::deletedByOthers);
     });
     // A dropped row is still in the file, so it still counts for a request of this run.
     m_jobs.remove(rows.jobsDropped, [&ledger](const Job &job) {
-        if (const auto key = job.request(); key && !ledger.tally(*key).isSent())
+        if (!ledger.tally(job.origin).isSent())
             countRow(ledger, job, -1);
     });
+    return undone;
 }
 
-/// Returns the keys of the removed records, unless the lab has deleted them.
-QList<RequestKey> LabTables::removeRecords(const Update &update)
+void LabTables::undoValues(const QList<qint64> &ids, RequestLedger &ledger)
 {
-    QList<RequestKey> unexplained;
+    for (const qint64 id : ids) {
+        const qsizetype restored = m_jobs.indexOf(id);
+        m_values.rollBack(id, restored < 0 ? std::nullopt : std::optional(jobs()[restored].row), ledger);
+    }
+}
+
+/// Returns the owners of the removed records, unless the lab has deleted them.
+QList<Origin> LabTables::removeRecords(const Update &update)
+{
+    QList<Origin> unexplained;
     m_records.remove(update.changes.rows.recordsRemoved, [&](const Record &record) {
         countRow(update.ledger, record, -1);
         if (update.isOwnDeletion)
-            noteDeletedRecord(storedKey(record), update.ledger);
+            noteDeletedRecord(ownerOf(record.row), update.ledger);
         else
-            unexplained.append(storedKey(record));
+            unexplained.append(ownerOf(record.row));
     });
     m_records.remove(update.changes.rows.recordsDropped, [&update](const Record &record) {
-        if (!update.ledger.tally(storedKey(record)).isSent())
+        if (!update.ledger.tally(ownerOf(record.row)).isSent())
             countRow(update.ledger, record, -1);
     });
     return unexplained;
@@ -157,14 +164,14 @@ QList<RequestKey> LabTables::removeRecords(const Update &update)
 bool LabTables::addJobs(const Update &update)
 {
     bool hasFoundMissingJob = false;
-    const auto onAdd = [&](const Job &job) {
-        if (const auto key = job.request()) {
-            update.ledger.update(*key, [&](Tally &tally) {
-                tally.value = Tally::Value::Current;
-                if (tally.jobs.add(job.origin.item, 1) > 1)
-                    m_lastChangeToOldRows = m_time;
-            });
+    const auto onAdd = [&](Job &job) {
+        if (job.origin.hasKey()) {
+            const auto [payload, item] = update.experiment.designOfTry(job.origin.tryNo).payloadAndItemOf(job.row.payload);
+            job.origin.payload = payload;
+            job.origin.item = job.origin.worker < 0 ? item : job.origin.item;
         }
+        if (countRow(update.ledger, job, 1) > 1)
+            m_lastChangeToOldRows = m_time;
         if (m_missingJobs.remove(job.row.id)) {
             m_lastChangeToOldRows = m_time;
             hasFoundMissingJob |= !job.origin.hasKey();
@@ -179,7 +186,8 @@ bool LabTables::addJobs(const Update &update)
 
 void LabTables::addRecords(const Update &update, bool relinksAll)
 {
-    const auto onAdd = [&](const Record &record) {
+    const auto onAdd = [&](Record &record) {
+        record.origin.payload = record.row.payload;
         if (countRow(update.ledger, record, 1) > 1)
             m_lastChangeToOldRows = m_time;
         if (record.isFromOtherProgram() && !update.isOwnDeletion)
@@ -201,8 +209,10 @@ void LabTables::updateOutbox(const Update &update)
     const TableChanges &rows = update.changes.rows;
     m_outbox.remove(rows.outboxRemoved, [&update](const Message &message) { countRow(update.ledger, message, -1); });
     m_outbox.remove(rows.outboxDropped, [](const Message &) {});
-    m_outbox.add(rows.outboxAdded, update.changes.outboxOrigins, m_time,
-                 [&update](const Message &message) { countRow(update.ledger, message, 1); });
+    m_outbox.add(rows.outboxAdded, update.changes.outboxOrigins, m_time, [&update](Message &message) {
+        message.origin.payload = message.row.text;
+        countRow(update.ledger, message, 1);
+    });
 }
 
 /// The job that a record refers to belongs to the record's request. A job of known origin keeps it, unless another program has
@@ -216,48 +226,48 @@ void LabTables::linkToJobs(const Record &record, const Update &update)
         m_missingJobs.insert(*record.row.result);
         return;
     }
-    const RequestKey key = storedKey(record);
-    if (const auto owner = jobs()[first].request()) {
-        if (*owner == key || !record.isFromOtherProgram() || update.ledger.tally(*owner).records > 0)
+    const Origin named = ownerOf(record.row);
+    const RequestKey key{named.scope, named.rid};
+    if (const Origin &owner = jobs()[first].origin; owner.hasKey()) {
+        if (update.ledger.operationOf(owner) == update.ledger.operationOf(named) || !record.isFromOtherProgram() ||
+            update.ledger.tally(owner).records > 0)
             return;
         countRow(update.ledger, jobs()[first], -1);
         m_jobs[first].origin = {};
         m_jobs[first].seenAt = m_time;
     }
-    assignJob(first, key, 0, update.ledger);
+    assignJob(first, key, record.row.payload, 0, update.ledger);
     for (int item = 1; item < update.ledger.itemsPerRequest(); ++item) { // The other items follow the first.
         const QString payload = update.experiment.design.jobPayload(record.row.payload, item);
         const auto job = std::find_if(jobs().begin() + first + 1, jobs().end(),
                                       [&payload](const Job &one) { return !one.origin.hasKey() && one.row.payload == payload; });
         if (job != jobs().end())
-            assignJob(job - jobs().begin(), key, item, update.ledger);
+            assignJob(job - jobs().begin(), key, record.row.payload, item, update.ledger);
     }
 }
 
-void LabTables::assignJob(qsizetype index, const RequestKey &key, int item, RequestLedger &ledger)
+void LabTables::assignJob(qsizetype index, const RequestKey &key, const QString &payload, int item, RequestLedger &ledger)
 {
-    m_jobs[index].attributeTo(key);
+    m_jobs[index].attributeTo(key, payload);
     m_jobs[index].origin.item = item;
-    ledger.update(key, [this, item](Tally &tally) {
-        if (tally.jobs.add(item, 1) > 1)
-            m_lastChangeToOldRows = m_time;
-    });
+    if (countRow(ledger, jobs()[index], 1) > 1)
+        m_lastChangeToOldRows = m_time;
 }
 
-void LabTables::noteMissingRecord(const RequestKey &key, const Update &update)
+void LabTables::noteMissingRecord(const Origin &owner, const Update &update)
 {
     if (update.isAfterCut)
         return;
     noteOtherProgram(update);
     if (update.experiment.isTraffic()) // An operator's DELETE does not undo the work.
-        noteDeletedRecord(key, update.ledger);
+        noteDeletedRecord(owner, update.ledger);
     else
-        update.ledger.flag(key, &Tally::deletedByOthers);
+        update.ledger.flag(owner, &Tally::deletedByOthers);
 }
 
-void LabTables::noteDeletedRecord(const RequestKey &key, RequestLedger &ledger)
+void LabTables::noteDeletedRecord(const Origin &owner, RequestLedger &ledger)
 {
-    m_deletedRecords += ledger.flag(key, &Tally::recordDeleted) ? 1 : 0;
+    m_deletedRecords += ledger.flag(owner, &Tally::recordDeleted) ? 1 : 0;
 }
 
 /// A change that no worker made is another program's, unless a power cut explains it.
@@ -269,25 +279,22 @@ void LabTables::noteOtherProgram(const Update &update)
 /// Dropped rows may have been deleted unnoticed. Once a table is fully loaded again, its counts can be corrected.
 void LabTables::recount(RequestLedger &ledger) const
 {
-    for (const RequestKey &key : ledger.keys()) {
-        ledger.update(key, [this](Tally &tally) {
-            if (hasAllJobs())
-                tally.jobs = {};
-            if (hasAllRecords())
-                tally.records = tally.inProgress = 0;
-        });
+    if (hasAllJobs()) {
+        ledger.clearJobs();
+        for (const Job &job : jobs())
+            ledger.recountJob(job.origin, job.row.hasKey(), 1);
     }
-    const auto count = [&ledger](const auto &entry) { countRow(ledger, entry, 1); };
-    if (hasAllJobs())
-        std::ranges::for_each(jobs(), count);
-    if (hasAllRecords())
-        std::ranges::for_each(records(), count);
+    if (hasAllRecords()) {
+        ledger.clearRecords();
+        for (const Record &record : records())
+            countRow(ledger, record, 1);
+    }
 }
 
-void LabTables::attributeJob(qint64 id, const RequestKey &key, RequestLedger &ledger)
+void LabTables::attributeJob(qint64 id, const RequestKey &key, const Design &design, RequestLedger &ledger)
 {
     if (const qsizetype index = m_jobs.indexOf(id); index >= 0 && !jobs()[index].origin.hasKey())
-        assignJob(index, key, 0, ledger);
+        assignJob(index, key, design.payloadAndItemOf(jobs()[index].row.payload).first, 0, ledger);
 }
 
 LabTables::RequestsByEmail LabTables::requestsByEmail() const
@@ -300,10 +307,10 @@ LabTables::RequestsByEmail LabTables::requestsByEmail() const
         listed.insert(key);
     };
     for (const Record &record : records())
-        list(storedKey(record), record.row.payload);
+        list({record.row.scope, record.row.rid}, record.row.payload);
     for (const Job &job : jobs()) {
-        if (const auto key = job.request())
-            list(*key, job.row.payload);
+        if (job.origin.hasKey())
+            list({job.origin.scope, job.origin.rid}, job.origin.payload.value_or(job.row.payload));
     }
     return requests;
 }
@@ -314,7 +321,7 @@ void LabTables::attributeUnsent(RequestsByEmail requests, RequestLedger &ledger)
         Message &message = m_outbox[i];
         QList<RequestKey> &keys = requests[{message.row.recipient, message.row.text}];
         if (!keys.isEmpty() && !message.row.sentAt && !message.origin.hasKey()) {
-            message.attributeTo(keys.takeFirst());
+            message.attributeTo(keys.takeFirst(), message.row.text);
             countRow(ledger, message, 1);
         }
     }

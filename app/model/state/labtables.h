@@ -1,6 +1,6 @@
 #pragma once
 
-#include "model/state/trackedtable.h"
+#include "model/state/valuehistory.h"
 
 #include <QSet>
 
@@ -21,7 +21,7 @@ public:
     void apply(const Event &event, int time, const Experiment &experiment, RequestLedger &ledger, LostRows &lost);
 
     /// These three serve to attribute the rows of earlier runs, which have no recorded origin.
-    void attributeJob(qint64 id, const RequestKey &key, RequestLedger &ledger);
+    void attributeJob(qint64 id, const RequestKey &key, const Design &design, RequestLedger &ledger);
     RequestsByEmail requestsByEmail() const;
     void attributeUnsent(RequestsByEmail requests, RequestLedger &ledger);
 
@@ -50,15 +50,16 @@ private:
     struct Update;
 
     void applyChanges(const Update &update);
-    void removeJobs(const Update &update);
-    QList<RequestKey> removeRecords(const Update &update);
+    QList<qint64> removeJobs(const Update &update);
+    void undoValues(const QList<qint64> &ids, RequestLedger &ledger);
+    QList<Origin> removeRecords(const Update &update);
     bool addJobs(const Update &update);
     void addRecords(const Update &update, bool relinksAll);
     void updateOutbox(const Update &update);
     void linkToJobs(const Record &record, const Update &update);
-    void assignJob(qsizetype index, const RequestKey &key, int item, RequestLedger &ledger);
-    void noteMissingRecord(const RequestKey &key, const Update &update);
-    void noteDeletedRecord(const RequestKey &key, RequestLedger &ledger);
+    void assignJob(qsizetype index, const RequestKey &key, const QString &payload, int item, RequestLedger &ledger);
+    void noteMissingRecord(const Origin &owner, const Update &update);
+    void noteDeletedRecord(const Origin &owner, RequestLedger &ledger);
     void noteOtherProgram(const Update &update);
     void recount(RequestLedger &ledger) const;
     bool hasAllJobs() const { return m_counts.jobs == jobs().size(); }
@@ -67,6 +68,7 @@ private:
     TrackedTable<JobRow> m_jobs;
     TrackedTable<RecordRow> m_records;
     TrackedTable<OutboxRow> m_outbox;
+    ValueHistory m_values;
     QSet<qint64> m_missingJobs; ///< Job IDs that occur only in records.
     Counts m_counts, m_ownCounts;
     Damage m_damage;
@@ -77,5 +79,8 @@ private:
     bool m_isOpen = false;
     bool m_wasChangedByOtherProgram = false;
 };
+
+/// The operation that a record names. That is not always the one whose attempt wrote it last.
+Origin ownerOf(const RecordRow &record);
 
 } // namespace retrylab

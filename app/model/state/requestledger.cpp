@@ -10,24 +10,19 @@ bool storesRecord(const Design &design)
 
 namespace {
 
-bool hasKeyOnEveryJob(const Design &design)
-{
-    return design.hasKeyedJobs() && !design.steps.contains(Step::InsertJob);
-}
-
 /// Only then does EXPIRED protect a request that has no record.
 bool rejectsBeforeAnyEffect(const Design &design)
 {
     const auto first = std::ranges::find_if(design.steps, [](Step step) {
         return step == Step::CheckAge || storesJob(step) || hasExternalEffect(step) || step == Step::InsertOutbox;
     });
-    return hasKeyOnEveryJob(design) || (first != design.steps.end() && *first == Step::CheckAge);
+    return first != design.steps.end() && *first == Step::CheckAge;
 }
 
 } // namespace
 
 RequestLedger::RequestLedger(const Experiment &experiment)
-    : m_jobsAreRecords(hasKeyOnEveryJob(experiment.design) && hasKeyOnEveryJob(experiment.designOfTry(2))),
+    : m_setsValue(experiment.design.steps.contains(Step::SetValue) || experiment.designOfTry(2).steps.contains(Step::SetValue)),
       m_items(std::max({1, experiment.design.itemCount(), experiment.designOfTry(2).itemCount()}))
 {
     const Design &first = experiment.design, &retry = experiment.designOfTry(2);
@@ -42,55 +37,112 @@ RequestLedger::RequestLedger(const Experiment &experiment)
 void RequestLedger::apply(const Event &event, int time, const WorkerStatus &worker)
 {
     if (event.kind == EventKind::RequestSent) {
-        const RequestKey key{event.request->scope, event.request->rid};
-        if (event.wish && !m_tallies.contains(originalKey(key))) // Otherwise the key belongs to another request.
-            m_aliases.insert(key, originalKey({event.wish->scope, event.wish->rid}));
-        update(key, [time](Tally &own) { own.sentAt = own.isSent() ? own.sentAt : time; });
+        enterAttempt(event, time);
     } else if (event.kind == EventKind::Replied && !event.lost) {
-        update({event.request->scope, event.request->rid}, [time, &reply = *event.reply](Tally &own) {
+        const Origin attempt{.scope = event.request->scope, .rid = event.request->rid, .payload = event.request->payload};
+        update(attempt, [time, &reply = *event.reply](Tally &own) {
             own.sentAt = own.isSent() || !reply.acknowledges() ? own.sentAt : time;
             own.acknowledged |= reply.acknowledges();
             own.toldToWait |= reply.kind == ReplyKind::InProgress;
+            own.toldOfConflict |= reply.kind == ReplyKind::PayloadConflict;
             own.expired |= reply.kind == ReplyKind::Expired;
         });
     } else if (event.kind == EventKind::StepDone && !worker.relay && event.facts->called &&
                !event.facts->called->error.isEmpty()) {
-        update({worker.request.scope, worker.request.rid}, [](Tally &own) { own.callFailed = true; });
+        update(worker.origin(event.worker), [](Tally &own) { own.callFailed = true; });
     }
 }
 
-bool RequestLedger::flag(const RequestKey &key, bool Tally::*which)
+void RequestLedger::enterAttempt(const Event &sent, int time)
 {
-    if (!tally(key).isSent())
+    const int operation = m_index.enterAttempt(sent, m_setsValue);
+    update(operation, [time](Tally &own) { own.sentAt = own.isSent() ? own.sentAt : time; });
+    if (const RequestKey key{sent.request->scope, sent.request->rid}; m_index.isShared(key)) {
+        for (const int sharing : {operation, m_index.find(key, std::nullopt)}) {
+            if (sharing >= 0) // The key's other operations were flagged when they were sent.
+                update(sharing, [](Tally &own) { own.sharesKey = true; });
+        }
+    }
+}
+
+qint64 RequestLedger::addJob(const Origin &job, bool isKeyed, int by)
+{
+    addJobsUnderKey(job, by);
+    return recountJob(job, isKeyed, by);
+}
+
+qint64 RequestLedger::recountJob(const Origin &job, bool isKeyed, int by)
+{
+    qint64 copies = 0;
+    update(job, [&](Tally &own) {
+        copies = own.jobs.add(job.item, by);
+        own.keyedJobs += isKeyed ? by : 0;
+    });
+    return copies;
+}
+
+void RequestLedger::addJobsUnderKey(const Origin &job, qint64 by)
+{
+    if (const auto reuse = job.hasKey() ? m_index.addJobs({job.scope, job.rid}, job.payload, by) : std::nullopt)
+        update(reuse->operation, [change = reuse->change](Tally &own) { own.reusedKeys += change; });
+}
+
+RequestLedger::Replacer RequestLedger::replacerOf(const Origin &value, const Origin &by) const
+{
+    if (operationOf(value) == operationOf(by))
+        return Replacer::Same;
+    return tally(by).sentAt > tally(value).sentAt ? Replacer::Later : Replacer::Earlier;
+}
+
+void RequestLedger::addReplacedValue(const Origin &value, Replacer replacer, int by)
+{
+    if (replacer == Replacer::Earlier) {
+        add(value, &Tally::overwritten, by);
+        return;
+    }
+    addJobsUnderKey(value, by);
+    if (replacer == Replacer::Later)
+        add(value, &Tally::superseded, by);
+}
+
+bool RequestLedger::flag(const Origin &row, bool Tally::*which)
+{
+    if (!tally(row).isSent())
         return false;
-    update(key, [which](Tally &own) { own.*which = true; });
+    update(row, [which](Tally &own) { own.*which = true; });
     return true;
 }
 
-void RequestLedger::replaceValue(const RequestKey &replaced, const RequestKey &by)
+void RequestLedger::clearJobs()
 {
-    if (originalKey(replaced) == originalKey(by))
-        return;
-    const int sentAt = tally(by).sentAt;
-    update(replaced,
-           [sentAt](Tally &own) { own.value = sentAt > own.sentAt ? Tally::Value::Superseded : Tally::Value::Overwritten; });
+    for (const int operation : m_tallies.keys()) {
+        update(operation, [](Tally &own) {
+            own.jobs = {};
+            own.keyedJobs = 0;
+        });
+    }
 }
 
-const RequestLedger::Tally &RequestLedger::tally(const RequestKey &key) const
+void RequestLedger::clearRecords()
+{
+    for (const int operation : m_tallies.keys())
+        update(operation, [](Tally &own) { own.records = own.inProgress = 0; });
+}
+
+const RequestLedger::Tally &RequestLedger::tally(int operation) const
 {
     static const Tally none;
-    const auto found = m_tallies.constFind(originalKey(key));
+    const auto found = m_tallies.constFind(operation);
     return found == m_tallies.cend() ? none : *found;
 }
 
 Evidence RequestLedger::evidence(const Tally &tally) const
 {
     Evidence evidence = m_requirements;
-    // A value that a newer request has replaced was still set.
-    evidence.jobs = tally.jobs.of(0) + (tally.value == Tally::Value::Superseded ? 1 : 0);
+    evidence.jobs = tally.jobsOf(0);
     // A cache entry or a key on the job substitutes for a missing record. It is not a second record.
     if (tally.records == 0)
-        evidence.elsewhere = std::max<qint64>(tally.cacheEntries, m_jobsAreRecords && evidence.jobs > 0 ? 1 : 0);
+        evidence.elsewhere = std::max<qint64>(tally.cacheEntries, tally.keyedJobs + tally.superseded > 0 ? 1 : 0);
     evidence.records = tally.records + evidence.elsewhere;
     evidence.inProgress = tally.inProgress;
     evidence.mails = tally.mails;
@@ -101,10 +153,13 @@ Evidence RequestLedger::evidence(const Tally &tally) const
     evidence.robbed = tally.acknowledged && tally.deletedByOthers;
     evidence.expired = evidence.expired && tally.expired;
     evidence.calledInVain = tally.callFailed;
-    evidence.undone = tally.value == Tally::Value::Overwritten;
+    evidence.undone = tally.overwritten > 0 && !tally.deletedByOthers;
+    evidence.reusesKey = tally.reusedKeys > 0 && evidence.jobs > 0;
+    evidence.sharesKey = tally.sharesKey;
+    evidence.toldOfConflict = tally.toldOfConflict;
     evidence.expectsRecord = evidence.expectsRecord && !tally.recordDeleted;
     for (int item = 0; m_items > 1 && item < m_items; ++item) {
-        const qint64 jobs = tally.jobs.of(item);
+        const qint64 jobs = tally.jobsOf(item);
         evidence.jobs = std::max(evidence.jobs, jobs);
         evidence.itemsMissing += jobs == 0 ? 1 : 0;
         evidence.itemsRepeated += jobs > 1 ? 1 : 0;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "model/design/verdict.h"
+#include "model/state/operationindex.h"
 #include "model/state/workerstatus.h"
 
 #include <QHash>
@@ -9,9 +10,6 @@
 #include <utility>
 
 namespace retrylab {
-
-/// The scope and the request ID.
-using RequestKey = std::pair<QString, QString>;
 
 /// The number of jobs for each item of a request. Most requests have one item.
 class JobCounts
@@ -36,48 +34,55 @@ private:
     QList<qint64> m_others;
 };
 
-/// Counts the rows, external effects and replies of each request, including those of earlier runs and other programs.
-/// A retry with a new request ID counts towards the original request.
+/// Counts the rows, external effects and replies of each operation, including those of earlier runs and other programs.
 class RequestLedger
 {
 public:
     struct Tally
     {
-        /// What became of a value that the request had set.
-        enum class Value { Current, Superseded, Overwritten };
-
         JobCounts jobs;
+        qint64 keyedJobs = 0;   ///< Those that have the key in their row, as a value does.
+        qint64 superseded = 0;  ///< Its values that a later operation has replaced.
+        qint64 overwritten = 0; ///< Its values that an earlier operation has replaced.
         qint64 records = 0;
         qint64 inProgress = 0; ///< The records without a result.
         qint64 mails = 0;
         qint64 charges = 0; ///< Without the refunded ones.
         qint64 unsent = 0;  ///< Outbox messages that are not marked as sent.
         qint64 cacheEntries = 0;
+        int reusedKeys = 0;   ///< The keys under which it has a job, although another operation owns them.
         int refunds = 0;      ///< Made by reconciliation.
         int addedCharges = 0; ///< Made by reconciliation.
-        int sentAt = 0;       ///< The event count when a client first sent it; 0 if it is not a request of this run.
-        Value value = Value::Current;
+        int sentAt = 0;       ///< The event count when a client first sent it; 0 if it is not an operation of this run.
+        bool sharesKey = false;
         bool acknowledged = false;
         bool toldToWait = false;
+        bool toldOfConflict = false;
         bool expired = false;
         bool callFailed = false;
         bool recordDeleted = false;   ///< By the user, or after the retention period.
         bool deletedByOthers = false; ///< Another program deleted one of its rows.
 
+        /// A value that a later operation has replaced was still set.
+        qint64 jobsOf(int item) const { return jobs.of(item) + (item == 0 && superseded > 0 && keyedJobs == 0 ? 1 : 0); }
         bool isSent() const { return sentAt > 0; }
         bool operator==(const Tally &) const = default;
     };
+    /// Which operation has replaced a value.
+    enum class Replacer { Same, Later, Earlier };
 
     explicit RequestLedger(const Experiment &experiment);
 
     /// Enters requests, replies and failed calls. `time` is the event count, and `worker` the event's worker.
     void apply(const Event &event, int time, const WorkerStatus &worker);
 
-    /// The key with which the request was first sent.
-    RequestKey originalKey(const RequestKey &key) const { return m_aliases.value(key, key); }
-    QList<RequestKey> keys() const { return m_tallies.keys(); }
-    /// The reference is valid until the next update().
-    const Tally &tally(const RequestKey &key) const;
+    /// -1 if the ledger knows nothing about it.
+    int operationOf(const Request &request) const { return m_index.find({request.scope, request.rid}, request.payload); }
+    int operationOf(const Origin &row) const { return row.hasKey() ? m_index.find({row.scope, row.rid}, row.payload) : -1; }
+    const OperationIndex &operations() const { return m_index; }
+    /// The reference is valid until the next change.
+    const Tally &tally(int operation) const;
+    const Tally &tally(const Origin &row) const { return tally(operationOf(row)); }
     /// Leaves `intact` and `abandoned` at their defaults, because they do not follow from the counts.
     Evidence evidence(const Tally &tally) const;
     /// The fields of the evidence that depend only on the designs.
@@ -86,38 +91,57 @@ public:
     bool canResume() const { return m_requirements.leased; }
     int itemsPerRequest() const { return m_items; }
 
-    template<typename Change>
-    void update(const RequestKey &anyKey, Change change)
-    {
-        const RequestKey key = originalKey(anyKey);
-        Tally &own = m_tallies[key];
-        change(own);
-        if (own.isSent() && (m_changed.isEmpty() || m_changed.constLast() != key))
-            m_changed.append(key);
-        else if (own == Tally())
-            m_tallies.remove(key);
-    }
-    /// Adds to a count of the request that a row belongs to, if that is known.
+    /// Adds to a count of the operation that a row belongs to, if that is known. Returns the new count.
     template<typename Count>
-    void add(const Origin &origin, Count Tally::*count, int by)
+    Count add(const Origin &row, Count Tally::*count, int by)
     {
-        if (origin.hasKey())
-            update({origin.scope, origin.rid}, [count, by](Tally &own) { own.*count += by; });
+        Count now = 0;
+        update(row, [&](Tally &own) { now = own.*count += by; });
+        return now;
     }
-    /// Sets a flag if the request belongs to this run, and returns whether it does.
-    bool flag(const RequestKey &key, bool Tally::*which);
-    /// One request has replaced the value that another had set.
-    void replaceValue(const RequestKey &replaced, const RequestKey &by);
-    /// The requests of this run that were updated since the last call. A key may appear more than once.
-    QList<RequestKey> takeChanged() { return std::exchange(m_changed, {}); }
+    /// Returns how many jobs the item has now.
+    qint64 addJob(const Origin &job, bool isKeyed, int by);
+    Replacer replacerOf(const Origin &value, const Origin &by) const;
+    void addReplacedValue(const Origin &value, Replacer replacer, int by);
+    /// Sets a flag if the operation belongs to this run, and returns whether it does.
+    bool flag(const Origin &row, bool Tally::*which);
+    /// These serve to count a table again. What is known about reused keys stays.
+    void clearJobs();
+    qint64 recountJob(const Origin &job, bool isKeyed, int by);
+    void clearRecords();
+    /// The operations of this run that were updated since the last call. One may appear more than once.
+    QList<int> takeChanged() { return std::exchange(m_changed, {}); }
 
 private:
+    template<typename Change>
+    void update(int operation, Change change)
+    {
+        Tally &own = m_tallies[operation];
+        change(own);
+        if (own.isSent() && (m_changed.isEmpty() || m_changed.constLast() != operation))
+            m_changed.append(operation);
+    }
+    template<typename Change>
+    void update(const Origin &row, Change change)
+    {
+        if (!row.hasKey())
+            return;
+        const int operation = m_index.enter({row.scope, row.rid}, row.payload);
+        update(operation, change);
+        if (tally(operation) == Tally()) { // Another program can add and delete any number of rows.
+            m_tallies.remove(operation);
+            m_index.remove({row.scope, row.rid}, row.payload);
+        }
+    }
+    void enterAttempt(const Event &sent, int time);
+    void addJobsUnderKey(const Origin &job, qint64 by);
+
     Evidence m_requirements;
-    bool m_jobsAreRecords; ///< A retry finds the job by its key.
+    bool m_setsValue;
     int m_items;
-    QHash<RequestKey, Tally> m_tallies;
-    QHash<RequestKey, RequestKey> m_aliases;
-    QList<RequestKey> m_changed;
+    OperationIndex m_index;
+    QHash<int, Tally> m_tallies;
+    QList<int> m_changed;
 };
 
 /// Whether the design stores the request's key in the requests table or the cache.

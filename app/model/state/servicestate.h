@@ -17,10 +17,10 @@ public:
         bool up = false;
     };
 
-    /// `time` and `outbox` include this event.
-    void apply(const Event &event, int time, const QList<LabTables::Message> &outbox, RequestLedger &ledger);
+    /// `time`, `tables` and `workers` include this event.
+    void apply(const Event &event, int time, const LabTables &tables, const QList<WorkerStatus> &workers, RequestLedger &ledger);
     /// Call at the start of a run. The rows of earlier runs have no recorded origin, but they count for a retry.
-    void attributeEarlierRows(LabTables &tables, RequestLedger &ledger);
+    void attributeEarlierRows(LabTables &tables, const Design &design, RequestLedger &ledger);
 
     const Process &process() const { return m_process; }
     const QList<Mail> &mails() const { return m_mails; }
@@ -32,9 +32,10 @@ public:
 private:
     using Tally = RequestLedger::Tally;
 
-    void updateCache(const Event &event, int time, RequestLedger &ledger);
+    void updateCache(const Event &event, int time, const QList<WorkerStatus> &workers, RequestLedger &ledger);
     void updateMails(const SeenOutside &seen, int time, const QList<LabTables::Message> &outbox, RequestLedger &ledger);
-    void updateCharges(const SeenOutside &seen, int time, RequestLedger &ledger);
+    void updateCharges(const SeenOutside &seen, int time, const LabTables &tables, const QList<WorkerStatus> &workers,
+                       RequestLedger &ledger);
 
     Process m_process;
     QList<Mail> m_mails;

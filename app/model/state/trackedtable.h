@@ -16,15 +16,11 @@ struct SeenRow
     Origin origin;
     int seenAt = 0; ///< The event count when it appeared.
 
-    /// The request that it belongs to, if that is known.
-    std::optional<RequestKey> request() const
-    {
-        return origin.hasKey() ? std::optional(RequestKey{origin.scope, origin.rid}) : std::nullopt;
-    }
-    void attributeTo(const RequestKey &key)
+    void attributeTo(const RequestKey &key, const std::optional<QString> &payload)
     {
         origin.scope = key.first;
         origin.rid = key.second;
+        origin.payload = payload;
     }
     /// For the lab file: another program has stored it since the run began.
     bool isFromOtherProgram() const { return origin.worker < 0 && seenAt > 1; }
@@ -47,14 +43,15 @@ public:
         return index < m_rows.size() && keyOf(m_rows[index].row) == key ? index : -1;
     }
 
-    /// Calls onAdd with each entry before inserting it. Returns whether any existing row has moved.
+    /// Calls onAdd with each entry before inserting it, which may complete the origin. Returns whether any existing row has
+    /// moved.
     template<typename OnAdd>
     bool add(const QList<Row> &added, const QList<Origin> &origins, int time, const OnAdd &onAdd)
     {
         bool hasMovedRows = false;
         for (qsizetype i = 0; i < added.size(); ++i) {
             Entry entry{added[i], origins.value(i), time};
-            onAdd(std::as_const(entry));
+            onAdd(entry);
             const qsizetype index = lowerBound(keyOf(entry.row));
             hasMovedRows |= index < m_rows.size();
             m_rows.insert(index, std::move(entry));

@@ -166,7 +166,7 @@ void WorkerStates::endTransaction(int number, bool isRolledBack, LostRows &lost)
     const auto drop = [&](auto &rows) {
         for (const auto &row : std::exchange(rows, {})) {
             if (isRolledBack)
-                lost.add(row, {number, own.pid, own.client, own.tryNo, own.request.scope, own.request.rid}, false);
+                lost.add(row, own.origin(number), false);
         }
     };
     drop(own.ghostJobs);

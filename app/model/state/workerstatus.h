@@ -35,6 +35,8 @@ struct WorkerStatus
     QStringList remembered = {};        ///< The request IDs in its memory.
 
     bool isWorking() const { return phase == Phase::AtStep || phase == Phase::Blocked; }
+    /// Of the rows that its current attempt inserts. `number` is the worker's.
+    Origin origin(int number) const { return {number, pid, client, tryNo, request.scope, request.rid, {}, 0, request.payload}; }
     /// The steps of its current attempt.
     const QList<Step> &steps(const Experiment &experiment) const
     {

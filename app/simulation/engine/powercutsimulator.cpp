@@ -144,8 +144,11 @@ void PowerCutSimulator::start(const TraceBuilder &trace)
 
 void PowerCutSimulator::onContinued(qsizetype group, const RunResult &result)
 {
-    if (const QList<CutOutcome> own = cutOutcomesOf(result.end); !own.isEmpty())
+    if (const QList<CutOutcome> own = cutOutcomesOf(result.end); !own.isEmpty()) {
         m_report.outcomes[group].result = own.constFirst().result;
+        m_report.outcomes[group].causes = own.constFirst().causes;
+        m_report.outcomes[group].otherHarms = own.constFirst().otherHarms;
+    }
     if (!m_report.outcomes[group].result.verdict) {
         m_executor.cancel();
         m_finished(result.error.value_or(Error{ErrorCode::Protocol, {}, {}}));

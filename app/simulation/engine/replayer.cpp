@@ -136,7 +136,7 @@ void Replayer::doNext(const Event &next)
     } else if (isUnattended || isFated || (!m_run.isSettled() && m_run.choices().isEmpty())) {
         m_run.step(); // There is but one thing to do.
     } else if (next.kind == EventKind::RequestSent) {
-        m_run.askAgain({m_earlier.experiment.request.scope, next.request->rid, next.request->payload});
+        m_run.askAgain(*next.request); // The first client sends first, and its scope has no suffix.
     } else if (m_run.isSettled() && isActOfTheLab(next)) {
         m_run.reconcile();
     } else {

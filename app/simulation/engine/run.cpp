@@ -250,7 +250,9 @@ void Run::reconcile()
         if (difference.charge)
             m_services.order({Refund{difference.charge->id}, -1, origin});
         else // With an idempotency key, in case the charge was made after all.
-            m_services.order({Serve{{0, Call::Kind::Charge, request.reference(), {}, request.reference()}}, -1, origin});
+            m_services.order(
+                {Serve{.call = {0, Call::Kind::Charge, request.reference(), {}, request.reference()}, .payload = request.payload},
+                 -1, origin});
     }
     if (!differences.isEmpty())
         resume();

@@ -27,6 +27,7 @@ QByteArray storedState(const RunState &run)
         out << charge.row.key << charge.row.reference << charge.row.refunded;
     for (const Moment::Number &number : moment.numbers())
         out << number.row.key << number.row.result;
+    out << qint64(std::ranges::count_if(moment.assessment().requests(), &Evidence::undone, &RequestAssessment::evidence));
     out << (run.services.callsServed() > run.log.experiment().fatefulCall) << run.workers.hasRelayStarted()
         << run.workers.failedRelayRounds();
     return key;

@@ -515,7 +515,8 @@ void Workers::onCall(int index, const Call &call)
     m_log.record(sent);
     // A relayed message belongs to the attempt that inserted it into the outbox.
     const Origin origin = state(index).isRelay ? m_watcher.originOfMessage(call.number.toLongLong()) : originOf(index);
-    m_services.order({Serve{call}, index, origin});
+    const QString payload = call.kind == Call::Kind::Charge ? state(index).attempt->request.payload : QString();
+    m_services.order({Serve{.call = call, .payload = payload}, index, origin});
 }
 
 void Workers::onServed(const ServiceDispatcher::Order &order, const CallAnswer &answer)
@@ -663,7 +664,8 @@ void Workers::recordWithRows(Event event)
 {
     // Rolling back a killed worker's hot journal needs the exclusive lock, which one of our own readers can block.
     const bool hasReader = isAnyAlive([](const WorkerState &worker) { return worker.txn == TxnState::Read; });
-    const auto read = m_watcher.look(event, isAnyBlocked() || (hasReader && m_log.latest().kill()));
+    const bool isPausedInWrite = isAnyAlive([](const WorkerState &worker) { return worker.op >= 0; });
+    const auto read = m_watcher.look(event, isAnyBlocked() || isPausedInWrite || (hasReader && m_log.latest().kill()));
     m_log.record(event);
     if (!read && m_watcher.isStillThere()) // A missing file ends the run with its own error.
         m_log.recordError(read.error());

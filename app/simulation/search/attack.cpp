@@ -129,12 +129,10 @@ void sortWeaknesses(QList<Weakness> &weaknesses)
     std::stable_sort(weaknesses.begin(), weaknesses.end(), [&rank](const Weakness &a, const Weakness &b) { return rank(a) < rank(b); });
 }
 
-QString attackLabel(const Weakness &weakness)
+static QString injectedFaultLabel(const Weakness &weakness)
 {
     switch (weakness.kind) {
     case AttackKind::Kill:
-        if (!weakness.shortest.recording.experiment.fault.place)
-            return AttackText::tr("the service fails, with no other fault");
         return AttackText::tr("killed %1").arg(killLabel(weakness.shortest.recording.experiment));
     case AttackKind::Race: return AttackText::tr("two concurrent requests");
     case AttackKind::RaceAndKill: return AttackText::tr("two concurrent requests, one kill");
@@ -145,10 +143,23 @@ QString attackLabel(const Weakness &weakness)
     return {};
 }
 
+QString attackLabel(const Weakness &weakness)
+{
+    const Experiment &experiment = weakness.shortest.recording.experiment;
+    if (weakness.kind == AttackKind::Kill && !experiment.fault.place)
+        return AttackText::tr("the service fails, with no other fault");
+    const bool hasFailingService = experiment.service != ServiceFate::Up && experiment.design.goesOutside();
+    return hasFailingService ? AttackText::tr("the service fails; %1").arg(injectedFaultLabel(weakness))
+                             : injectedFaultLabel(weakness);
+}
+
 QString unansweredText(const AttackReport &report)
 {
     if (report.unanswered.isEmpty())
         return {};
+    if (report.replyWithoutKill)
+        return AttackText::tr("Because the service fails, the client never receives a result, even without a kill: its last "
+                              "attempt gets %1.").arg(replyWord(*report.replyWithoutKill));
     const Unanswered &first = report.unanswered.first();
     return AttackText::tr("With a kill %1, the client never receives a result: its last attempt gets %2.")
         .arg(first.killPoint.label(), replyWord(first.lastReply));
@@ -208,6 +219,8 @@ void Attack::start()
     Q_EMIT progressed(AttackKind::Kill, 0, int(cases.size()));
     if (m_base.service != ServiceFate::Up && m_base.design.goesOutside()) { // A kill must not be blamed for what this causes.
         m_executor.submit({m_base, [this](const RunResult &run) {
+            if (const auto reply = outcomeOf(run.end).lastReply; reply && !reply->acknowledges())
+                m_report.replyWithoutKill = reply->kind;
             if (!run.end.hasEnded() || !isBad(run.end.verdict()))
                 return;
             m_report.weaknesses.append({AttackKind::Kill, run.end.verdict(), 1, enactmentOf(run.recording)});

@@ -59,6 +59,7 @@ struct AttackReport
     std::optional<Synchronous> cutLevel; ///< Set if power cuts were asked for.
     bool isCutSampled = false;           ///< Some power cut had too many disk states to test them all.
     QMap<int, Unanswered> unanswered;  ///< By index in killPointCases().
+    std::optional<ReplyKind> replyWithoutKill; ///< Set if a failing service alone leaves the client without a result.
     int attempts = 0;                  ///< Per client, at most.
     bool cancelled = false;
     std::optional<Error> error;

@@ -64,7 +64,7 @@ QList<SearchOutcome> outcomesOf(const ChaosReport &report)
     std::ranges::sort(order, [](Verdict a, Verdict b) { return worse(a, b) != a; });
     QList<SearchOutcome> endings;
     for (Verdict verdict : order) {
-        if (verdict == Verdict::OnceNoRecord && report.totals.of(verdict) == 0)
+        if ((verdict == Verdict::OnceNoRecord || verdict == Verdict::ReusedId) && report.totals.of(verdict) == 0)
             continue;
         SearchOutcome ending{.by = SearchOutcome::By::Chance,
                              .verdict = verdict,

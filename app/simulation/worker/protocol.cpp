@@ -56,6 +56,7 @@ void fields(Archive &archive, Serve &serve)
 {
     archive(u"call", serve.call, requiredField);
     archive(u"stop", serve.stop, requiredField);
+    archive(u"payload", serve.payload);
 }
 
 template<typename Archive>

@@ -85,6 +85,7 @@ struct Serve
     /// before it answers. Told to Go, it goes on.
     enum class Stop { Never = -1, BeforeStoring, BeforeAnswering };
     Stop stop = Stop::Never;
+    QString payload = {}; ///< What a charge is for.
     bool operator==(const Serve &) const = default;
 };
 

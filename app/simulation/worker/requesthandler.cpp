@@ -291,6 +291,8 @@ void RequestHandler::onError(const Error &error)
         kind = ReplyKind::Busy; // This guarantees that nothing was done.
     else if (error.code == ErrorCode::DuplicateKeys && (step == Step::InsertRecord || step == Step::FinishRecord))
         kind = ReplyKind::KeyTaken; // It lost a race, so a retry gets the winner's result.
+    else if (error.detail == protocol::keyConflictError)
+        kind = ReplyKind::PayloadConflict;
     m_reply = Reply{kind, std::nullopt, error.detail};
     m_done.error = error.detail;
     // A failed statement leaves its transaction open (sqlite.org/lang_conflict.html, ABORT).

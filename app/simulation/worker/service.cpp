@@ -46,9 +46,9 @@ void Service::serve(const Serve &command)
 {
     if (!passes(Serve::Stop::BeforeStoring, command.stop))
         return;
-    const auto row = [this, &call = command.call] {
+    const auto row = [this, &command, &call = command.call] {
         switch (call.kind) {
-        case Call::Kind::Charge: return m_file->charge(call.number, call.text);
+        case Call::Kind::Charge: return charge(call, command.payload);
         case Call::Kind::Find: return m_file->find(call.number);
         case Call::Kind::Keep: return m_file->keep(call.number, call.text.toLongLong());
         case Call::Kind::Mail: break;
@@ -57,6 +57,20 @@ void Service::serve(const Serve &command)
     }();
     if (passes(Serve::Stop::BeforeAnswering, command.stop))
         answer(row);
+}
+
+/// Like a real payment service, it refuses a key that it knows with other arguments.
+Result<OutsideFile::Row> Service::charge(const Call &call, const QString &payload)
+{
+    auto row = m_file->charge(call.number, call.text, payload);
+    if (!row || !row->known)
+        return row;
+    const auto first = m_file->payloadOfCharge(row->id);
+    if (!first)
+        return first.error();
+    if (!isEquivalentPayload(first->value_or(payload), payload))
+        return Error{ErrorCode::DuplicateKeys, {}, keyConflictError.toString()};
+    return row;
 }
 
 void Service::answer(const Result<OutsideFile::Row> &row)

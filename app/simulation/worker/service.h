@@ -26,6 +26,7 @@ public:
 private:
     void open(const protocol::OpenOutside &command);
     void serve(const protocol::Serve &command);
+    Result<OutsideFile::Row> charge(const protocol::Call &call, const QString &payload);
     void answer(const Result<OutsideFile::Row> &row);
     bool passes(protocol::Serve::Stop point, protocol::Serve::Stop stop);
 

@@ -32,7 +32,7 @@ QStringList tables()
     return {QStringLiteral("CREATE TABLE mails(id INTEGER PRIMARY KEY, number TEXT UNIQUE, recipient TEXT NOT NULL, "
                            "text TEXT NOT NULL)"),
             QStringLiteral("CREATE TABLE charges(id INTEGER PRIMARY KEY, key TEXT UNIQUE, reference TEXT NOT NULL, "
-                           "refunded INTEGER NOT NULL DEFAULT 0)"),
+                           "refunded INTEGER NOT NULL DEFAULT 0, payload TEXT)"),
             // Few are, and each look asks which.
             QStringLiteral("CREATE INDEX refunds ON charges(id) WHERE refunded"), numbersTable()};
 }
@@ -71,15 +71,20 @@ Result<> OutsideFile::copyTo(const QString &path) const
     return copied ? Result<>(Done{}) : copied.error();
 }
 
+bool OutsideFile::isUpToDate() const
+{
+    const auto version = run(QStringLiteral("PRAGMA user_version"));
+    return version && version->value(0).toUInt() == mark.formatVersion;
+}
+
 /// A file of an older format gets what it lacks, and keeps all that is in it.
 Result<> OutsideFile::bringUpToDate()
 {
-    const auto version = run(QStringLiteral("PRAGMA user_version"));
-    if (!version)
-        return version.error();
-    if (version->value(0).toUInt() == mark.formatVersion)
+    if (isUpToDate())
         return Done{};
-    return transact({numbersTable(), QStringLiteral("PRAGMA user_version=%1").arg(mark.formatVersion)});
+    const auto migrated = transact({numbersTable(), QStringLiteral("ALTER TABLE charges ADD COLUMN payload TEXT"),
+                                    QStringLiteral("PRAGMA user_version=%1").arg(mark.formatVersion)});
+    return migrated || isUpToDate() ? Result<>(Done{}) : migrated; // Another process may have been quicker.
 }
 
 OutsideFile::~OutsideFile()
@@ -134,10 +139,18 @@ Result<OutsideFile::Row> OutsideFile::send(const MailRow &mail)
                   QStringLiteral("SELECT id FROM mails WHERE number=?"));
 }
 
-Result<OutsideFile::Row> OutsideFile::charge(const QString &key, const QString &reference)
+Result<OutsideFile::Row> OutsideFile::charge(const QString &key, const QString &reference, const QString &payload)
 {
-    return insert(QStringLiteral("INSERT INTO charges(key, reference) VALUES(?, ?)"), {orNull(key), notNull(reference)},
-                  QStringLiteral("SELECT id FROM charges WHERE key=?"));
+    return insert(QStringLiteral("INSERT INTO charges(key, reference, payload) VALUES(?, ?, ?)"),
+                  {orNull(key), notNull(reference), notNull(payload)}, QStringLiteral("SELECT id FROM charges WHERE key=?"));
+}
+
+Result<std::optional<QString>> OutsideFile::payloadOfCharge(qint64 charge) const
+{
+    const auto row = run(QStringLiteral("SELECT payload FROM charges WHERE id=?"), {charge});
+    if (!row)
+        return row.error();
+    return row->isValid() && !row->isNull(0) ? std::optional(row->value(0).toString()) : std::nullopt;
 }
 
 Result<OutsideFile::Row> OutsideFile::refund(qint64 charge)

@@ -28,8 +28,8 @@ struct OutsideChanges
 class OutsideFile
 {
 public:
-    /// "RtOu". 1: there were no numbers.
-    static constexpr FileMark mark{0x52744f75, 2};
+    /// "RtOu". Version 2 added the numbers, and version 3 the payload of a charge.
+    static constexpr FileMark mark{0x52744f75, 3};
 
     /// Makes the file if there is none. Refuses, and never changes, what is no such file; see inspectFile().
     static Result<std::unique_ptr<OutsideFile>> open(const QString &path, bool skipsSyncs = false);
@@ -46,7 +46,9 @@ public:
     /// Sends a mail. A number is sent only once; an empty one is none. The mail's id is not looked at.
     Result<Row> send(const MailRow &mail);
     /// Charges. A key is charged only once, even if that was paid back; an empty one is none.
-    Result<Row> charge(const QString &key, const QString &reference);
+    Result<Row> charge(const QString &key, const QString &reference, const QString &payload = {});
+    /// Nothing for a charge that is older than version 3 of the file.
+    Result<std::optional<QString>> payloadOfCharge(qint64 charge) const;
     /// Pays a charge back, once.
     Result<Row> refund(qint64 charge);
     /// Has the cache keep a request's number with its result, once. The row's id is the result that it keeps.
@@ -70,6 +72,7 @@ private:
     QSqlDatabase database() const { return QSqlDatabase::database(m_connection, false); }
     /// The statement, done and at its first row if it has one.
     Result<QSqlQuery> run(const QString &sql, const QVariantList &values = {}) const;
+    bool isUpToDate() const;
     Result<> bringUpToDate();
     Result<> transact(const QStringList &statements) const;
     Result<Row> insert(const QString &sql, const QVariantList &values, const QString &sameKey);

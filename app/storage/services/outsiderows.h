@@ -15,7 +15,8 @@ struct MailRow
     bool operator==(const MailRow &) const = default;
 };
 
-/// A row of charges(id INTEGER PRIMARY KEY, key UNIQUE, reference, refunded): a payment that was made.
+/// A row of charges(id INTEGER PRIMARY KEY, key UNIQUE, reference, refunded, payload): a payment that was made.
+/// Only the service reads the payload.
 struct ChargeRow
 {
     qint64 id = 0;

@@ -134,7 +134,8 @@ private Q_SLOTS:
     void onlyNewFeaturesNeedVersion4()
     {
         QVERIFY(writeRuns({{m_own[1].recording, "caption"}}).startsWith("retrylab-runs 2\n"));
-        QVERIFY(writeRuns(m_own).startsWith("retrylab-runs 4\n"));
+        QVERIFY(writeRuns(m_own.first(2)).startsWith("retrylab-runs 4\n"));
+        QVERIFY(writeRuns(m_own).startsWith("retrylab-runs 8\n")); // It has the causes of a power cut.
         for (const QByteArray &bytes : {writeRuns(m_own), *webPage(m_own)}) {
             const auto read = readRuns(bytes, "lecture");
             QVERIFY(read);

@@ -32,7 +32,7 @@ QList<int> copiesIn(const Moment &moment, const QString &table)
             copies << std::max(1, moment.assessment().copiesOf(Counted::Jobs, job.origin));
     } else if (table == u"requests") {
         for (const Moment::Record &record : moment.records())
-            copies << std::max(1, int(moment.assessment().recordsOf(record.row.scope, record.row.rid)));
+            copies << std::max(1, int(moment.assessment().recordsOf(record.row)));
     } else if (table == u"mails") {
         for (const Moment::Mail &mail : moment.mails())
             copies << std::max(1, moment.assessment().copiesOf(Counted::Mails, mail.origin));

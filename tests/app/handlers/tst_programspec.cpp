@@ -53,8 +53,13 @@ private Q_SLOTS:
         QTest::newRow("a q PAYLOAD_CONFLICT & a p NEW 1 | p") << "";
         QTest::newRow(R"(a {"x":1,"y":2} NEW 1 | {"y":2,"x":1.0})") << "";
         QTest::newRow("a p - | p; a p NEW 2 | p p") << "duplicate";
-        QTest::newRow("a p - | p; a q NEW 2 | p q") << "duplicate";
-        QTest::newRow("a p - | ; a q - | p q") << "duplicate";
+        QTest::newRow("a p - | p; a q NEW 2 | p q") << "reused-id";
+        QTest::newRow("a p - | ; a q - | p q") << "reused-id";
+        QTest::newRow("a p NEW 1 | p; b q NEW 2 | p q; b p PAYLOAD_CONFLICT | p q; a p NEW 3 | p q p") << "duplicate";
+        QTest::newRow(R"(a {"x":1,"y":2} NEW 1 | {"x":1,"y":2}; a {"y":2,"x":1} REPLAY 1 | {"x":1,"y":2})") << "";
+        QTest::newRow(R"(a {"x":1,"y":2} NEW 1 | {"x":1,"y":2}; a {"y":2,"x":1} PAYLOAD_CONFLICT | {"x":1,"y":2})") << "";
+        QTest::newRow(R"(a {"x":1,"y":2} NEW 1 | {"x":1,"y":2}; a {"y":2,"x":1} NEW 2 | {"x":1,"y":2} {"y":2,"x":1})")
+            << "duplicate";
         QTest::newRow("a p NEW 1 & a p NEW 2 | p p") << "duplicate";
         QTest::newRow("a p NEW 1 | ") << "lost";
         QTest::newRow("a p NEW 1 | p; b p REPLAY 1 | p") << "lost";

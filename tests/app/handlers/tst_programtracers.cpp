@@ -309,7 +309,8 @@ private Q_SLOTS:
                                          contentsOf(kProgramTemplates + "submit.c").replace("run(\"BEGIN IMMEDIATE\")", expiry));
         compileWithSqlite(source, source + ".out", {"-pthread"});
         using enum ProgramCheck;
-        QCOMPARE(failureIds(check(source + ".out", {OtherId, OtherPayload, LateRetry})), "late-retry duplicate");
+        QCOMPARE(failureIds(check(source + ".out", {OtherId, OtherPayload, LateRetry})),
+                 "late-retry duplicate, late-retry reused-id");
     }
 
     void openFileDescriptionLocks_data()

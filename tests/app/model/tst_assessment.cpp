@@ -56,7 +56,7 @@ private Q_SLOTS:
             ids << verdictId(verdict);
         }
         QCOMPARE(words.removeDuplicates(), 0);
-        QCOMPARE(ids.join(u' '), "nothing once half half duplicate lost corrupt");
+        QCOMPARE(ids.join(u' '), "nothing once half half reused-id duplicate lost corrupt");
     }
 
     void namesTheCause_data()
@@ -69,6 +69,7 @@ private Q_SLOTS:
         row("no lookup", setUp("effect-only", "before-reply"), "no-deduplication 1");
         row("effect first", setUp("effect-first", "before-insert-record"), "crash-before-record 1");
         row("memory", setUp("memory-only", "before-reply"), "record-in-memory 1");
+        row("memory, not stored yet", setUp("memory-only", "after-insert-job"), "crash-before-record 1, record-in-memory 1");
         row("email first", setUp("mail-before-commit", "before-commit"), "crash-before-record 1");
         row("record first", setUp("record-first", "before-insert-job"), "crash-after-record 1");
         row("email last", setUp("mail-after-commit", "after-commit"), "crash-after-record 1");
@@ -84,6 +85,9 @@ private Q_SLOTS:
         Experiment newId = setUp("one-commit", "after-commit");
         newId.policy.retryAs = RetryAs::NewNumber;
         row("new ID", newId, "new-request-id 1");
+        newId = *killedAt(setUp("effect-first"), u"after-insert-job");
+        newId.policy.retryAs = RetryAs::NewNumber;
+        row("new ID and no record", newId, "crash-before-record 1, new-request-id 1");
         Experiment expired = setUp("one-commit", "after-commit");
         expired.keepSeconds = 3600;
         expired.retryAfterSeconds = 7200;
@@ -91,6 +95,9 @@ private Q_SLOTS:
         Experiment upgraded = setUp("effect-only", "before-reply");
         upgraded.retryDesign = *findDesign(u"one-commit");
         row("nothing to look up", upgraded, "no-record-stored 1");
+        upgraded.design = *findDesign(u"memory-only");
+        upgraded = *killedAt(upgraded, u"before-reply");
+        row("lookup in another place", upgraded, "record-elsewhere 1");
         Experiment down = setUp("payment-after-commit");
         down.service = ServiceFate::Down;
         row("service down", down, "failure-after-record 1");
@@ -157,9 +164,8 @@ private Q_SLOTS:
         QCOMPARE(causesOf(run), QStringLiteral("crash-before-record %1, race 1").arg(jobs - 2));
         const Headline headline = lastHeadline(run);
         QCOMPARE(verdictSign(*headline.verdict), QStringLiteral("×%1").arg(jobs));
-        QCOMPARE(
-            headline.detail,
-            QStringLiteral("Causes include: a crash between an effect and its record (%1); a race condition (1).").arg(jobs - 2));
+        QCOMPARE(headline.detail,
+                 QStringLiteral("Causes: a crash between an effect and its record (%1); a race condition (1).").arg(jobs - 2));
         QCOMPARE(explain(run.latest()).verdict, headline.verdict);
     }
 
@@ -177,7 +183,7 @@ private Q_SLOTS:
         for (qsizetype count = endOfExperiment; count <= run.timeline().events().size(); ++count)
             QCOMPARE(cutOutcomesOf(run.timeline().at(count)), outcomes);
         QCOMPARE(lastHeadline(run.timeline()).verdict, Judgement(Verdict::Once, Qualifier::Repaired));
-        QVERIFY(!says(explain(run.timeline().latest()), SentenceId::IsSafe));
+        QVERIFY(says(explain(run.timeline().latest()), SentenceId::IsRepairedByResending));
     }
 
     void aLossThatIsResentByHandCountsAsRepaired()
@@ -191,7 +197,7 @@ private Q_SLOTS:
             LabTest::settle(run);
             retry(run);
             QCOMPARE(explain(run.timeline().latest()).verdict, repaired);
-            QVERIFY(lastHeadline(run.timeline()).detail.startsWith("Not safe"));
+            QVERIFY(lastHeadline(run.timeline()).detail.startsWith("An effect was missing"));
         }
         experiment.script.followUps = {FollowUp::Retry};
         QCOMPARE(lab.run(experiment).latest().assessment().judgement(), repaired);
@@ -270,19 +276,6 @@ private Q_SLOTS:
         }
     }
 
-    void aReusedIdIsNotARetry()
-    {
-        LabTest lab;
-        Experiment experiment = setUp("one-commit", "before-commit");
-        experiment.policy.tries = 1;
-        experiment.script.followUps = {FollowUp::RetryWithOtherPayload};
-        const Timeline run = lab.run(experiment);
-        QCOMPARE(run.latest().verdict(), Verdict::Once);
-        const Why why = explain(run.latest());
-        QVERIFY(!says(why, SentenceId::IsSafe) && says(why, SentenceId::ReusedId));
-        QVERIFY(!lastHeadline(run).whole().contains(u"retried"));
-    }
-
     void aDesignWithoutRecordsIsCorrectAfterOneJob_data()
     {
         QTest::addColumn<QString>("design");
@@ -298,7 +291,7 @@ private Q_SLOTS:
         QCOMPARE(table.count("once, no record"), 5 - unsafe);
         QVERIFY(!table.contains("half"));
         const QStringList csv = retrylabRun({"check", design, "--format", "csv"}).out.split(u'\n', Qt::SkipEmptyParts);
-        QVERIFY(csv.constFirst().trimmed().endsWith(",verdict,qualifier,fault,journal,synchronous"));
+        QVERIFY(csv.constFirst().trimmed().endsWith(",verdict,qualifier,fault,journal,synchronous,harms"));
         QCOMPARE(csv.filter(",half,no-record").size(), 5 - unsafe);
         QVERIFY(!retrylabRun({"attack", design}).out.contains("half"));
     }

@@ -130,7 +130,7 @@ private Q_SLOTS:
             for (const Moment::Job &job : moment.jobs())
                 rows << QStringLiteral("%1:%2:%3").arg(job.row.id).arg(job.row.payload).arg(job.origin.worker);
             for (const Moment::Record &record : moment.records())
-                rows << QStringLiteral("%1/%2/%3").arg(record.row.rowid).arg(record.row.rid).arg(moment.assessment().recordsOf("s", record.row.rid));
+                rows << QStringLiteral("%1/%2/%3").arg(record.row.rowid).arg(record.row.rid).arg(moment.assessment().recordsOf(record.row));
             return rows;
         };
         Moment moment;

@@ -19,7 +19,6 @@ class TestStateParts : public QObject
 
     const Experiment m_experiment = LabTest::experiment();
     const Request m_request = m_experiment.request;
-    const RequestKey m_key{m_request.scope, m_request.rid};
     const Origin m_origin{0, 1, 0, 1, m_request.scope, m_request.rid};
 
     Event eventOf(EventKind kind) const
@@ -72,7 +71,7 @@ private Q_SLOTS:
             RequestLedger ledger(m_experiment);
             LostRows lost;
             const auto counted = [&] {
-                return QList{ledger.tally(m_key).jobs.of(0), ledger.tally(m_key).records, ledger.tally(m_key).unsent};
+                return QList{ledger.tally(m_origin).jobs.of(0), ledger.tally(m_origin).records, ledger.tally(m_origin).unsent};
             };
             ledger.apply(eventOf(EventKind::RequestSent), 2, {});
             tables.apply(changeOf(EventKind::StepDone, added), 3, m_experiment, ledger, lost);
@@ -84,7 +83,7 @@ private Q_SLOTS:
             QCOMPARE(counted(), QList<qint64>(3, 0));
             QCOMPARE(lost.all().size(), isCut ? 3 : 0);
             QCOMPARE(tables.wasChangedByOtherProgram(), !isCut);
-            QCOMPARE(ledger.tally(m_key).deletedByOthers, !isCut);
+            QCOMPARE(ledger.tally(m_origin).deletedByOthers, !isCut);
         }
     }
 
@@ -99,11 +98,11 @@ private Q_SLOTS:
         for (const SeenOutside *seen : {&charged, &refunded, &refunded}) {
             Event answered = eventOf(EventKind::CallAnswered);
             answered.outside = std::make_shared<SeenOutside>(*seen);
-            services.apply(answered, 2, {}, ledger);
+            services.apply(answered, 2, {}, {}, ledger);
             QCOMPARE(services.chargeCount(), seen == &charged ? 1 : 0);
-            QCOMPARE(ledger.tally(m_key).charges, services.chargeCount());
+            QCOMPARE(ledger.tally(m_origin).charges, services.chargeCount());
         }
-        QCOMPARE(ledger.tally(m_key).refunds, 1);
+        QCOMPARE(ledger.tally(m_origin).refunds, 1);
     }
 
     void clientIgnoresLostAndLateReplies()

@@ -1,50 +1,23 @@
-// Property test: generated designs and random user actions, checked against the SQLite files and the replies.
-// Every choice comes from the seed, so machine load cannot change a run.
-// RETRYLAB_SEEDS=5000 runs more seeds.
+// Property test: what is said about random sessions, checked against the harm oracle and the events. tst_harm checks the
+// verdicts. Every choice comes from the seed, so machine load cannot change a run. RETRYLAB_SEEDS=5000 runs more seeds.
 #include "narration/headline.h"
 #include "narration/why.h"
-#include "support/labtest.h"
 #include "support/randomruns.h"
-#include "support/verdictoracle.h"
+#include "support/harm/randomsession.h"
+#include "support/harm/sentenceoracle.h"
 
-#include <QJsonDocument>
-#include <QRandomGenerator>
+#include <QRegularExpression>
 #include <QSet>
 
 #include <algorithm>
 
 using namespace retrylab;
 
-namespace {
-
-Experiment generateExperiment(QRandomGenerator &random)
-{
-    Experiment experiment;
-    experiment.design = generateDesign(random);
-    experiment.file.synchronous = Synchronous::Off;
-    experiment.file.journal = pickOne<Journal>(random, {Journal::Delete, Journal::Wal});
-    experiment.clients = pickOne<int>(random, {1, 1, 2, 3});
-    experiment.sharedRequest = random.bounded(2) == 0;
-    experiment.messages = random.bounded(3) == 0;
-    experiment.policy.tries = pickOne<int>(random, {1, 2, 3, 3});
-    experiment.receiverRecognises = random.bounded(2) == 0;
-    if (random.bounded(6) == 0)
-        experiment.keepSeconds = 3600;
-    if (random.bounded(2) == 0)
-        experiment.fault.place = FaultPlace::beforeStep(random.bounded(experiment.design.killPointCount()));
-    return experiment;
-}
-
-} // namespace
-
 class TestVerdictProperty : public QObject
 {
     Q_OBJECT
 
-    QTemporaryDir m_folder; ///< Outlives the workers, which close their files after a run has ended.
-    int m_files = 0;
     std::unique_ptr<WorkerPool> m_pool;
-    QSet<Verdict> m_verdicts;
     QSet<SentenceId> m_claims;
 
     /// Whether the events to which a cause points are of the kinds that it names.
@@ -56,74 +29,74 @@ class TestVerdictProperty : public QObject
         switch (cause.kind) {
         case CauseKind::NoDeduplication: return cause.check < 0 && cause.step >= 0;
         case CauseKind::NoRecordStored:
+        case CauseKind::NewRequestId: return cause.step >= 0;
+        case CauseKind::RecordElsewhere:
         case CauseKind::RecordInMemory:
         case CauseKind::LeaseExpired:
-        case CauseKind::Race: return cause.check >= 0 && cause.check <= cause.step;
+        case CauseKind::Race: return cause.check >= 0 && cause.check <= cause.observed;
         case CauseKind::RecordDeleted:
             return (fault.kind == EventKind::RecordsDeleted || fault.kind == EventKind::RecordsPurged) && precedesRepetition;
+        case CauseKind::RecordLostInCache: return fault.kind == EventKind::ServiceEnded;
+        case CauseKind::RecordLostInPowerCut:
+        case CauseKind::CommitLost: return fault.cut.has_value();
         case CauseKind::CrashBeforeRecord:
-        case CauseKind::CrashAfterRecord: return isKill && precedesRepetition;
+        case CauseKind::CrashAfterRecord:
+        case CauseKind::ServiceDown: return isKill && precedesRepetition;
         case CauseKind::FailureBeforeRecord:
         case CauseKind::FailureAfterRecord: return isError && precedesRepetition;
-        case CauseKind::RepliedEarly:
+        case CauseKind::RepliedEarly: return isKill || isError || fault.facts->found == true;
         case CauseKind::KeyStuck: return isKill || isError;
+        case CauseKind::Overwritten: return fault.changes && !fault.changes->rows.jobsRemoved.isEmpty();
+        case CauseKind::PayloadNotCompared: return events.value(cause.check).facts->foundResult.has_value();
+        case CauseKind::MessageIdReused: return fault.facts->called && fault.facts->called->known;
         case CauseKind::SkippedByDesign: return cause.fault < 0 && cause.step < 0;
         case CauseKind::Refunded: return fault.kind == EventKind::Refunded;
-        default: return false; // The generator injects nothing else.
+        case CauseKind::EarlierRun:
+        case CauseKind::OtherProgram:
+        case CauseKind::Unknown: break;
         }
+        return false;
     }
 
-    static QString falseCause(const RequestAssessment &request, const QList<Event> &events)
+    static QString falseCause(const RequestAssessment &request, const Timeline &run)
     {
-        if (request.verdict() == Verdict::Duplicate && request.evidence.items == 1 &&
-            request.causes.size() != request.judgement.copies - 1)
+        qint64 extraEffects = 0;
+        for (const Count &count : repeatedEffects(request.evidence))
+            extraEffects += count.number - 1;
+        if (request.evidence.items == 1 &&
+            std::ranges::count(request.causesOf(Verdict::Duplicate), false, &Cause::isAlternative) != extraEffects)
             return QStringLiteral("number of causes");
         for (const Cause &cause : request.causes) {
-            if (!isBad(request.verdict()) || !isShownByItsEvents(cause, events))
+            // The rules do not cover every mix of two designs, and then say so.
+            const bool isAdmitted = cause.kind == CauseKind::Unknown && run.experiment().retryDesign;
+            if (!request.harms().contains(cause.harm) || !(isAdmitted || isShownByItsEvents(cause, run.events())))
                 return QStringLiteral("cause ") + causeId(cause.kind);
         }
         return {};
     }
 
     /// The first thing that the app says and the oracle contradicts; empty if there is none.
-    QString falseClaim(const Run &run)
+    QString falseClaim(const Timeline &timeline, const ExpectedRun &expected)
     {
-        const Timeline &timeline = run.timeline();
         const Moment &now = timeline.latest();
-        if (now.error())
+        if (now.error() && now.error()->code == ErrorCode::Locked) // There is no other program.
             return now.error()->text();
-        const VerdictOracle oracle(run.recording());
-        m_verdicts << now.verdict();
-        for (const Verdict verdict : kAllVerdicts) {
-            if (now.assessment().count(verdict) != oracle.endings()[std::size_t(verdict)])
-                return QStringLiteral("verdict ") + verdictWord(now.verdict());
-        }
-        for (int index = 0; index < now.assessment().requestCount(); ++index) {
-            if (QString problem = falseCause(now.assessment().at(index), timeline.events()); !problem.isEmpty())
+        for (const RequestAssessment &request : now.assessment().requests()) {
+            if (QString problem = falseCause(request, timeline); !problem.isEmpty())
                 return problem;
         }
-        for (const Claim &claim : explain(now).claims) {
+        const Why why = explain(now);
+        for (const Claim &claim : why.claims) {
             m_claims << claim.says;
-            if (!oracle.allows(claim))
+            if (!isConsistent(claim, expected))
                 return claim.text();
         }
         const Headline headline = headlineAt(timeline, timeline.events().size(), now);
-        return headline.kind != Headline::Kind::Verdict || oracle.allows(headline) ? QString() : headline.whole();
-    }
-
-    /// Tests a prediction about the next retry by sending that retry.
-    static QString falsePrediction(Run &run)
-    {
-        const auto before = VerdictOracle(run.recording()).rows();
-        for (const Claim &claim : explain(run.timeline().latest()).claims) {
-            if (claim.says != SentenceId::IsSafe)
-                continue;
-            run.setDirector({});
-            run.askAgain(run.timeline().experiment().request);
-            LabTest::settle(run);
-            return VerdictOracle(run.recording()).rows() == before ? QString() : claim.text();
-        }
-        return {};
+        static const QRegularExpression speculation(R"(\b([Ss]afe|may fail|could (create|repeat|insert)|would resume)\b)");
+        if (const QString text = (why.paragraphs + QStringList{why.title, headline.whole()}).join(u' ');
+            text.contains(speculation))
+            return text;
+        return headline.kind != Headline::Kind::Verdict || isConsistent(headline, expected) ? QString() : headline.whole();
     }
 
     struct Played
@@ -133,31 +106,20 @@ class TestVerdictProperty : public QObject
     };
     Played play(int seed)
     {
-        QRandomGenerator random{quint32(seed)};
-        const Experiment experiment = generateExperiment(random);
-        const QString file = m_folder.filePath(QStringLiteral("lab-%1.sqlite").arg(++m_files));
-        if (const auto created = LabFile::create(file, experiment.design.recordKey, LabFile::Care::Scratch); !created)
-            return {created.error().text(), {}};
-        Run run(experiment, file, *m_pool);
-        run.setDirector(randomFaults(random));
-        run.start();
-        LabTest::settle(run);
-        Played played{falseClaim(run), {}};
-        for (int actions = random.bounded(6); actions > 0 && played.problem.isEmpty(); --actions) {
-            doRandomAction(run, random);
-            played.problem = falseClaim(run);
-        }
-        if (played.problem.isEmpty())
-            played.problem = falsePrediction(run);
-        if (!played.problem.isEmpty()) {
-            const QByteArray design = QJsonDocument(experiment.design.toJson()).toJson(QJsonDocument::Compact);
-            played.problem += QStringLiteral(" | %1 | %2")
-                                  .arg(VerdictOracle(run.recording()).summary(), QString::fromUtf8(design));
-        }
-        for (const Event &event : run.timeline().events()) {
-            if (event.kind == EventKind::StepDone || event.kind == EventKind::Killed || event.kind == EventKind::Replied)
-                played.trace << int(event.kind) << event.worker << event.client << event.tryNo << event.step;
-        }
+        Played played;
+        playRandomSession(seed, *m_pool, [&](const RandomSession &session) {
+            const Timeline &timeline = session.run->timeline();
+            const ExpectedRun expected = expectedResult(session.run->recording(), session.labFile);
+            if (expected.skipReason.isEmpty() && !expected.operations.isEmpty())
+                played.problem = falseClaim(timeline, expected);
+            if (!played.problem.isEmpty())
+                played.problem += u'\n' + session.description() + u'\n' + expected.summary();
+            for (const Event &event : timeline.events()) {
+                if (event.kind == EventKind::StepDone || event.kind == EventKind::Killed || event.kind == EventKind::Replied)
+                    played.trace << int(event.kind) << event.worker << event.client << event.tryNo << event.step;
+            }
+            return played.problem.isEmpty();
+        });
         return played;
     }
 
@@ -173,28 +135,27 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("seed");
         Sample sample = Sample::everyNth(3);
-        for (int seed = 0; seed < std::max(300, qEnvironmentVariableIntValue("RETRYLAB_SEEDS")); ++seed)
+        for (int seed = 1; seed <= seedCount(300); ++seed)
             sample.newRow(QString::number(seed)) << seed;
+        sample.newRow("a kill while another worker is paused inside its commit") << 752;
     }
     SAMPLED void claimsMatchTheFiles()
     {
         QFETCH(int, seed);
         const Played played = play(seed);
-        QVERIFY2(played.problem.isEmpty(), qPrintable(played.problem));
+        QVERIFY2(played.problem.isEmpty(), qUtf8Printable(played.problem));
         if (seed % 10 == 0)
             QCOMPARE(play(seed).trace, played.trace);
     }
 
     /// Guards against a generator that passes because it produces nothing of interest.
-    void generatorReachesEveryVerdict()
+    FULL_ONLY void generatorReachesTheRareSentences()
     {
-        const QSet<Verdict> verdicts{Verdict::Nothing, Verdict::Once,      Verdict::OnceNoRecord,
-                                     Verdict::Half,    Verdict::Duplicate, Verdict::Lost};
-        const QSet<SentenceId> claims{SentenceId::IsSafe,      SentenceId::IsRepaired,       SentenceId::NoFault,
-                                      SentenceId::Refunded,    SentenceId::RecordWasDeleted, SentenceId::IsNotTested,
-                                      SentenceId::IsUnanswered};
-        for (int seed = 0; !m_verdicts.contains(verdicts) || !m_claims.contains(claims); ++seed) {
-            QVERIFY(seed < 300);
+        const QSet<SentenceId> claims{SentenceId::IsOnce,           SentenceId::IsReused,    SentenceId::HasSeveralHarms,
+                                      SentenceId::NoFault,          SentenceId::Refunded,    SentenceId::CausesEachSuffice,
+                                      SentenceId::RecordWasDeleted, SentenceId::IsNotTested, SentenceId::IsUnanswered};
+        for (int seed = 1; !m_claims.contains(claims); ++seed) {
+            QVERIFY(seed <= 1000);
             play(seed);
         }
     }

@@ -38,7 +38,7 @@ private Q_SLOTS:
         QCOMPARE(title(undisturbed), SentenceId::IsOnce);
         QVERIFY(explain(undisturbed.latest()).claims.contains(Claim{SentenceId::NoFault}));
         Experiment killed = setUp(u"one-commit", QStringLiteral("after-commit"));
-        QCOMPARE(title(lab.run(killed)), SentenceId::IsSafe);
+        QCOMPARE(title(lab.run(killed)), SentenceId::IsOnce);
         killed.policy.tries = 1;
         QCOMPARE(title(lab.run(killed)), SentenceId::IsUnanswered);
     }

@@ -35,19 +35,22 @@ private Q_SLOTS:
         QTest::addColumn<Request>("first");
         QTest::addColumn<Request>("again");
         QTest::addColumn<int>("jobs");
+        QTest::addColumn<int>("requests");
         const Request first{"reader-1", "f81d4fae", "report"};
-        QTest::newRow("the same") << first << first << 1;
-        QTest::newRow("a new number") << first << Request{"reader-1", "request-8", "report"} << 2;
-        QTest::newRow("in capitals") << first << Request{"reader-1", "F81D4FAE", "report"} << 2;
-        QTest::newRow("another scope") << first << Request{"reader-2", "f81d4fae", "report"} << 2;
-        QTest::newRow("in other words too") << first << Request{"reader-1", "request-8", "a report"} << 2;
-        QTest::newRow("other words, refused") << first << Request{"reader-1", "f81d4fae", "a report"} << 1;
+        QTest::newRow("the same") << first << first << 1 << 1;
+        QTest::newRow("a new number") << first << Request{"reader-1", "request-8", "report"} << 2 << 1;
+        QTest::newRow("in capitals") << first << Request{"reader-1", "F81D4FAE", "report"} << 2 << 1;
+        QTest::newRow("another scope") << first << Request{"reader-2", "f81d4fae", "report"} << 2 << 2;
+        QTest::newRow("in other words too") << first << Request{"reader-1", "request-8", "a report"} << 2 << 2;
+        QTest::newRow("other words, refused") << first << Request{"reader-1", "f81d4fae", "a report"} << 1 << 2;
     }
     void otherNumber()
     {
         QFETCH(Request, first);
         QFETCH(Request, again);
         QFETCH(int, jobs);
+        QFETCH(int, requests);
+        const int copies = requests == 1 ? jobs : 1;
         LabTest lab;
         Experiment experiment = LabTest::experiment();
         experiment.request = first;
@@ -59,12 +62,12 @@ private Q_SLOTS:
             run.askAgain(again);
             LabTest::settle(run);
             const Moment &now = run.timeline().latest();
-            QCOMPARE(now.verdict(), jobs == 1 ? Verdict::Once : Verdict::Duplicate);
-            QCOMPARE(decisive(now.assessment().worst().evidence), (Count{Counted::Jobs, jobs}));
-            QCOMPARE(now.assessment().requestCount(), 1);
+            QCOMPARE(now.verdict(), copies == 1 ? Verdict::Once : Verdict::Duplicate);
+            QCOMPARE(decisive(now.assessment().worst().evidence), (Count{Counted::Jobs, copies}));
+            QCOMPARE(now.assessment().requestCount(), requests);
             QCOMPARE(now.jobs().size(), jobs);
             for (const Moment::Job &job : now.jobs())
-                QCOMPARE(now.assessment().copiesOf(Counted::Jobs, job.origin), jobs);
+                QCOMPARE(now.assessment().copiesOf(Counted::Jobs, job.origin), copies);
             QCOMPARE(now.recordOf(first)->row.payload, first.payload);
             QCOMPARE(now.jobs().constLast().row.id, jobs);
             QVERIFY(!now.interfered());

@@ -133,8 +133,8 @@ private Q_SLOTS:
         Experiment experiment = LabTest::experiment();
         experiment.script.followUps = {FollowUp::DeleteRecords, FollowUp::RetryWithOtherPayload};
         const Timeline run = LabTest().run(experiment);
-        QCOMPARE(finalHeadline(run).text, "1 request ID took effect 2 times.");
-        QVERIFY(explanationOf(run).startsWith("One ID was sent with different payloads"));
+        QCOMPARE(finalHeadline(run).text, "1 of 2 requests: reused ID accepted.");
+        QVERIFY(explanationOf(run).contains("carried out instead of rejected. Cause: a deleted record."));
     }
 
     void aLateLookupIsNotDenied()

@@ -78,14 +78,6 @@ class TestWhy : public QObject
         }
         if (!moment.error() && moment.verdict() != Verdict::Corrupt)
             QCOMPARE(countsByShell(run.file()), QStringLiteral("%1,%2").arg(history.jobs.size()).arg(history.records.size()));
-        if (last.contains(Claim{SentenceId::IsSafe})) {
-            const Counts before = moment.counts();
-            run.askAgain(moment.clients().constFirst().request);
-            LabTest::settle(run);
-            QCOMPARE(run.timeline().latest().counts(), before);
-            QCOMPARE(run.timeline().latest().mails().size(), moment.mails().size());
-            QCOMPARE(run.timeline().latest().charges().size(), moment.charges().size());
-        }
     }
 
     static QString storyOf(const Run &run, qsizetype count)
@@ -250,6 +242,13 @@ class TestWhy : public QObject
             follow(lab, unkeyed);
         }
         follow(lab, quick(LabTest::experiment(u"effect-only")), ask(QStringLiteral("request-7"), QStringLiteral("invoice")));
+        follow(lab, quick(LabTest::experiment(u"cache-after-commit")),
+               ask(QStringLiteral("request-7"), QStringLiteral("invoice")));
+        Experiment twoHarms = plain;
+        twoHarms.design = made("two-harms", {Step::SendMail, Step::BeginImmediate, Step::LookUp, Step::InsertJob,
+                                             Step::InsertRecord, Step::Commit, Step::Charge, Step::Reply});
+        follow(lab, *killedAt(twoHarms, u"before-charge"));
+        follow(lab, quick(LabTest::experiment(u"memory-only", QStringLiteral("after-insert-job"))));
         Experiment missed = quick(LabTest::experiment(u"effect-first", QStringLiteral("before-insert-record")));
         missed.firstTryDelayMs = 5000;
         follow(lab, missed);

@@ -8,6 +8,7 @@
 #include "pages/crash/presentation/runlist.h"
 #include "pages/crash/presentation/sidebyside.h"
 #include "ui/window/windowtest.h"
+#include "views/explanation/headlinebar.h"
 #include "views/timeline/timelineview.h"
 
 #include <QClipboard>
@@ -102,6 +103,20 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
     }
     void cleanup() { tidyUp(); }
+
+    void aCopiedHeadlineKeepsItsCaveat()
+    {
+        runWith(u"effect-first");
+        auto *bar = m_window->view().findChild<HeadlineBar *>();
+        Headline headline{Headline::Kind::Verdict, "Requests: 6. None duplicated or lost.", {}, Verdict::Once};
+        bar->showHeadline(headline);
+        const int without = imageOfPage(*m_window).height();
+        headline.detail = "Only 2 of 5 kill points have been hit.";
+        bar->showHeadline(headline);
+        QVERIFY(imageOfPage(*m_window).height() > without);
+        bar->showHeadline(headline, "Votes for 0: 3");
+        QVERIFY(bar->lines().second.startsWith("Votes") && bar->lines().second.endsWith(headline.detail));
+    }
 
     void copiesPicturesTablesAndText()
     {

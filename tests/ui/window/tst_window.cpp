@@ -49,7 +49,7 @@ private Q_SLOTS:
         QCOMPARE(now().counts(), (Counts{1, 1}));
         QCOMPARE(label("countsAfterKill"), "○ 0 · 0");
         QCOMPARE(label("countsAfterRetry"), "✓ 1 · 1");
-        QCOMPARE(label("whyTitle"), QCoreApplication::translate("Why", "Retrying is safe here"));
+        QCOMPARE(label("whyTitle"), QCoreApplication::translate("Why", "No effect was duplicated or lost"));
         QCOMPARE(column("jobs", 1), QStringList{"1"});
         QCOMPARE(column("requests", 2), QStringList{"request-7"});
         QCOMPARE(countsByShell(file()), "1,1");
@@ -70,7 +70,7 @@ private Q_SLOTS:
         QCOMPARE(label("countsAfterKill"), "✓ 1 · 0");
         QCOMPARE(label("countsAfterRetry"), "×2 2 · 1");
         QCOMPARE(column("jobs", 0), (QStringList{"×2", "×2"}));
-        QCOMPARE(label("whyTitle"), QCoreApplication::translate("Why", "Not safe here: an effect was duplicated"));
+        QCOMPARE(label("whyTitle"), QCoreApplication::translate("Why", "An effect was duplicated"));
         QVERIFY(find<QLabel>("verdict")->isHidden()); // The headline has it.
         QCOMPARE(countsByShell(file()), "2,1");
     }
@@ -256,7 +256,7 @@ private Q_SLOTS:
         QTRY_VERIFY(find<QMenu>("predict"));
         find<QMenu>("predict")->actions().last()->trigger();
         QVERIFY2(label("why").contains("killed before COMMIT"), qPrintable(label("why")));
-        QCOMPARE(label("whyTitle"), "Retrying is safe here");
+        QCOMPARE(label("whyTitle"), "No effect was duplicated or lost");
         QVERIFY(isTold());
     }
 

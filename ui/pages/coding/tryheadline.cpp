@@ -161,6 +161,8 @@ private:
             return m_run.isRace() ? tr("The two processes created a duplicate job.")
                    : isRetry      ? tr("The retry created a duplicate job.")
                                   : tr("The request created a job that should not exist.");
+        if (violation.fault == ProgramFault::ReusedId)
+            return tr("A reused ID was accepted: two payloads have a job.");
         if (violation.exchange)
             return tr("%1 is the wrong reply.").arg(replyText(violation.exchange->reply));
         return violation.fault == ProgramFault::Corrupt ? tr("The jobs table cannot be read.")

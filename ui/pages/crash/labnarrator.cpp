@@ -106,11 +106,8 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
     if (kind == Kind::Verdict && m_predictions.awaitsTablePrediction(moment))
         return {Kind::Ask, tr("What will happen?"), tr("Click the “?” next to this kill point to make a prediction.")};
     const bool hasPendingSettings = m_tracker.differFromShownRun();
-    if (hasPendingSettings && m_playback.isAtEnd() && moment.hasEnded()) {
-        const bool isRepaired = headline.verdict && headline.verdict->qualifier == Qualifier::Repaired;
-        return {Kind::Ask, tr("The settings have changed. Run again."),
-                tr("Last run: %1").arg(isRepaired ? headline.whole() : headline.text)};
-    }
+    if (hasPendingSettings && m_playback.isAtEnd() && moment.hasEnded())
+        return {Kind::Ask, tr("The settings have changed. Run again."), tr("Last run: %1").arg(headline.whole())};
 
     if (kind == Kind::Ask && m_playback.isOfRun() &&
         (m_playback.source() == PlaybackModel::Source::Saved || m_playback.isPresenting()))
@@ -120,10 +117,10 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
     if (kind == Kind::PowerCut && !moment.cut())
         return headline; // Its second line explains why the tables still have their rows.
     if (!m_playback.isAtEnd())
-        headline.detail = hasPendingSettings ? tr("Viewing an earlier point. The changed settings apply to the next run.")
-                                             : tr("Viewing an earlier point in the run.");
+        headline.addNote(hasPendingSettings ? tr("Viewing an earlier point. The changed settings apply to the next run.")
+                                            : tr("Viewing an earlier point in the run."));
     else if (hasPendingSettings)
-        headline.detail = tr("The changed settings apply to the next run, not to this one.");
+        headline.addNote(tr("The changed settings apply to the next run, not to this one."));
     else if (kind == Kind::Traffic && m_playback.isLive() && m_session.state() == LabSession::State::Paused)
         headline.detail.prepend(tr("Paused.") + u' ');
     else if (awaitsUser && m_playback.isLive() && m_session.state() == LabSession::State::Paused)

@@ -233,13 +233,13 @@ void RetentionView::retranslate()
     const Moment &moment = timeline.latest();
     const auto &reply = moment.clients().constFirst().reply;
     Headline headline = headlineAt(timeline, timeline.events().size(), moment);
-    headline.detail = tr("Retry after %1: %2. Jobs: %3, records: %4.")
-                          .arg(durationText(m_recording->experiment.retryAfterSeconds.value_or(0) * 1000),
-                               reply ? replyWord(reply->kind) : tr("no reply"))
-                          .arg(moment.counts().jobs).arg(moment.counts().records);
+    headline.addNote(tr("Retry after %1: %2. Jobs: %3, records: %4.")
+                         .arg(durationText(m_recording->experiment.retryAfterSeconds.value_or(0) * 1000),
+                              reply ? replyWord(reply->kind) : tr("no reply"))
+                         .arg(moment.counts().jobs).arg(moment.counts().records));
     const auto &[lastSeconds, last] = m_lastAllowed;
     if (last && isBad(last->verdict) && headline.verdict && !isBad(headline.verdict->verdict)) {
-        headline = {Headline::Kind::Ask, tr("This retry was safe, but a later one is not."),
+        headline = {Headline::Kind::Ask, tr("This retry did no harm, but a later one did."),
                     headline.detail + u' ' + tr("A second run, with the retry after %1: %2.").arg(durationText(lastSeconds * 1000), verdictWord(*last))};
     }
     m_headline->showHeadline(headline);

@@ -55,7 +55,8 @@ void CutOutcomeList::setMoment(const Moment &moment)
     setVisible(!report.outcomes.isEmpty());
     m_isQueue = moment.experiment().design.isQueue();
     const bool wasExtended = std::exchange(m_isRunExtended, moment.cutResults().isRunExtended());
-    const bool hasSameCauses = std::ranges::equal(m_report.outcomes, report.outcomes, {}, &CutOutcome::cause, &CutOutcome::cause);
+    const bool hasSameCauses = std::ranges::equal(m_report.outcomes, report.outcomes, {}, &CutOutcome::causes,
+                                                  &CutOutcome::causes);
     if (std::exchange(m_report, report) != report || wasExtended != m_isRunExtended || !hasSameCauses)
         fill();
 }

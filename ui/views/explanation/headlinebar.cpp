@@ -82,6 +82,11 @@ void HeadlineBar::showHeadline(const Headline &headline, const QString &votes)
     update();
 }
 
+std::pair<QString, QString> HeadlineBar::lines() const
+{
+    return {m_text->text(), m_detail->text()};
+}
+
 void HeadlineBar::ask(const CrashQuestion &question)
 {
     if (m_question == question)
@@ -197,8 +202,12 @@ void HeadlineBar::update()
     m_class->setToolTip(tr("Poll the class: click an answer once for each raised hand"));
     showVotes();
 
-    const auto [text, detail] = asks ? wordsOf(*m_question)
-                                     : std::pair(m_prefix + m_headline.said(), m_votes.isEmpty() ? m_headline.detail : m_votes);
+    Headline shown = m_headline;
+    if (!m_votes.isEmpty() && shown.verdict && isBad(shown.verdict->verdict))
+        shown.detail = m_votes; // The first line has every harm, and the votes must be large.
+    else if (!m_votes.isEmpty())
+        shown.addNote(m_votes + (shown.verdict && !shown.detail.isEmpty() ? QStringLiteral("  · ") : QString()));
+    const auto [text, detail] = asks ? wordsOf(*m_question) : std::pair(m_prefix + shown.said(), shown.detail);
     m_sign->setVisible(!asks && m_headline.verdict);
     if (m_headline.verdict)
         m_sign->setText(verdictSign(*m_headline.verdict));

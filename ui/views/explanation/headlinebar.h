@@ -26,6 +26,8 @@ public:
     /// `votes` is shown in the second line, in a font almost as large as the first.
     void showHeadline(const Headline &headline, const QString &votes = {});
     const Headline &headline() const { return m_headline; }
+    /// Both lines as they are shown.
+    std::pair<QString, QString> lines() const;
     void ask(const CrashQuestion &question);
     /// Text before the headline, such as "A: ", for when two are shown.
     void setPrefix(const QString &whose) { m_prefix = whose; }

@@ -82,13 +82,15 @@ private:
 };
 
 /// The values that a fact can have, where they are few.
-QStringList valuesOf(FactKind kind)
+QStringList valuesOf(FactKind kind, const LessonRun *run)
 {
     QStringList values;
     if (kind == FactKind::Verdict) {
         for (const Verdict verdict : kAllVerdicts)
             values << verdictId(verdict);
         values.removeDuplicates();
+        if (!run || std::ranges::all_of(run->then, &QString::isEmpty, &LessonRun::FollowUp::payload))
+            values.removeOne(verdictId(Verdict::ReusedId));
     } else if (kind == FactKind::Reply) {
         for (int reply = 0; reply <= int(ReplyKind::Failed); ++reply)
             values << replyWord(ReplyKind(reply));
@@ -116,7 +118,7 @@ AnswerField::AnswerField(const Lesson &lesson, const Question &question, FieldCo
             if (kind == FactKind::Counts)
                 addNumber();
         } else {
-            addChoices(question.offer.isEmpty() ? valuesOf(kind) : question.offer);
+            addChoices(question.offer.isEmpty() ? valuesOf(kind, lesson.run(question.fact.run)) : question.offer);
         }
         layout->addStretch();
         break;

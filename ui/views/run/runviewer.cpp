@@ -120,7 +120,7 @@ void RunViewer::takeRowSelection(const Origin &origin)
 
 int RunViewer::requestOf(const Origin &origin) const
 {
-    return origin.hasKey() ? m_timeline->latest().assessment().indexOf({origin.scope, origin.rid, {}}) : -1;
+    return m_timeline->latest().assessment().indexOf(origin);
 }
 
 } // namespace retrylab

@@ -37,6 +37,7 @@ QList<Verdict> predictableVerdicts(const Experiment &experiment)
 {
     QList<Verdict> verdicts(kAllVerdicts.begin(), kAllVerdicts.end());
     verdicts.removeOne(Verdict::Corrupt);
+    verdicts.removeOne(Verdict::ReusedId);
     if (RequestLedger(experiment).evidence({}).expectsRecord && !experiment.keepSeconds)
         verdicts.removeOne(Verdict::OnceNoRecord);
     return verdicts;

@@ -60,7 +60,7 @@ void addGhosts(QList<ShownTable::Row> &rows, const Moment &moment, QList<Fact> W
     }
     for (int i = 0; i < moment.workers().size(); ++i) {
         const WorkerStatus &worker = moment.workers()[i];
-        const Origin origin{i, worker.pid, worker.client, worker.tryNo, worker.request.scope, worker.request.rid};
+        const Origin origin = worker.origin(i);
         for (const Fact &fact : worker.*ghosts)
             rows.append({fact, keyOf(fact), i, origin});
     }
@@ -139,11 +139,11 @@ class RequestsTable : public ShownTable
         for (qsizetype i = from; i < moment.records().size(); ++i) {
             const Moment::Record &record = moment.records()[i];
             const RecordRow &r = record.row;
-            rows.append(rowOf(record, r.rowid, moment.assessment().recordsOf(r.scope, r.rid), cameLast(record, moment)));
+            rows.append(rowOf(record, r.rowid, moment.assessment().recordsOf(r), cameLast(record, moment)));
             rows.last().orphan = r.result && knowsAllJobs && !moment.hasJob(*r.result);
-            rows.last().stuck = !r.result && moment.assessment().isAbandoned(r.scope, r.rid);
+            rows.last().stuck = !r.result && moment.assessment().isAbandoned(r);
             rows.last().isUndecided = (rows.last().orphan || rows.last().stuck) && moment.experiment().isTraffic() &&
-                                      moment.assessment().of({r.scope, r.rid, {}}).verdict() == Verdict::Half;
+                                      moment.assessment().of({r.scope, r.rid, r.payload}).verdict() == Verdict::Half;
         }
         addGhosts(rows, moment, &WorkerStatus::ghostRecords);
         return rows;

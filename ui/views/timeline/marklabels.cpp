@@ -58,11 +58,14 @@ QString requestLabel(const TimelineModel &model, const Event &event)
     if (event.tryNo < 2)
         return rid;
     const Experiment &experiment = model.experiment();
+    if (!experiment.sendsOrders() && event.request->scope != experiment.requestOf(event.client).scope)
+        return TimelineText::tr("%1, scope “%2”").arg(rid, inOneLine(event.request->scope, kMaxUserText));
     if (experiment.requestsEach == 1 && !experiment.sendsOrders() && event.request->payload != experiment.request.payload &&
         experiment.policy.retryAs == RetryAs::Same)
         return TimelineText::tr("%1, payload “%2”").arg(rid, inOneLine(event.request->payload, kMaxUserText));
     // Repeat the ID only where it may differ from that of the request before.
     const bool needsId = model.experiment().policy.retryAs != RetryAs::Same ||
+                         event.request->rid != experiment.requestOf(event.client).rid ||
                          model.requests().requestCount() > model.experiment().clients;
     return needsId ? TimelineText::tr("%1, attempt %2").arg(rid, ordinal(event.tryNo))
                    : TimelineText::tr("attempt %1").arg(ordinal(event.tryNo));
@@ -111,6 +114,8 @@ QString stateLabel(const TimelineModel &model, const Mark &mark, int row)
 
 QString serviceLabel(const TimelineModel &model, const Event &event)
 {
+    if (event.kind == EventKind::RecordsDeleted)
+        return TimelineText::tr("cache cleared");
     if (event.kind == EventKind::ServiceEnded && event.outside) {
         if (!event.outside->mailOrigins.isEmpty())
             return TimelineText::tr("email sent, then killed");

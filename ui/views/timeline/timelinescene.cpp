@@ -25,7 +25,7 @@ QString causeOfRequest(const TimelineModel &model, int row, qsizetype position)
     const QList<CauseCount> counts = countCauses(now.assessment().at(request).causes);
     if (counts.isEmpty() || pendingRequests(now).contains(request))
         return {};
-    return TimelineText::tr("Cause: %1.").arg(causeList(counts, model.isQueue()));
+    return causeSentence(counts, model.isQueue());
 }
 
 std::pair<QString, Tone> statusOfRequest(const TimelineModel &model, int row, qsizetype position)

@@ -133,7 +133,6 @@ private Q_SLOTS:
             if (end.verdict() != Verdict::Corrupt)
                 QCOMPARE(countsByShell(run.file()), QStringLiteral("%1,%2").arg(end.counts().jobs).arg(end.counts().records));
             QVERIFY(headlineAt(run.timeline(), run.timeline().events().size(), end).detail.contains("Simulated"));
-            QVERIFY(!explain(end).claims.contains(Claim{SentenceId::IsSafe}));
         }
     }
 
@@ -337,7 +336,7 @@ private Q_SLOTS:
     {
         const Timeline timeline = timelineOf(cutAt(u"outbox", "relay-before-mark-sent", {Journal::Delete, Synchronous::Full}));
         const QByteArray bytes = writeRuns({{{timeline.experiment(), "lab.sqlite", timeline.events()}}});
-        QVERIFY(bytes.startsWith("retrylab-runs 2\n"));
+        QVERIFY(bytes.startsWith("retrylab-runs 8\n"));
         const auto read = readRuns(bytes, "saved");
         QVERIFY(read);
         const Recording &run = read->constFirst().recording;

@@ -42,12 +42,12 @@ private Q_SLOTS:
         QTest::addColumn<ReplyKind>("reply");
         QTest::addColumn<int>("jobs");
         QTest::addColumn<int>("why");
-        QTest::newRow("unchanged") << RetryAs::Same << false << ReplyKind::Replay << 1 << int(SentenceId::IsSafe);
+        QTest::newRow("unchanged") << RetryAs::Same << false << ReplyKind::Replay << 1 << int(SentenceId::IsOnce);
         QTest::newRow("a new number") << RetryAs::NewNumber << false << ReplyKind::New << 2 << int(SentenceId::CameAsAnother);
         QTest::newRow("in capitals") << RetryAs::UpperCase << false << ReplyKind::New << 2 << int(SentenceId::CameAsAnother);
         QTest::newRow("fields moved, text") << RetryAs::OtherOrder << false << ReplyKind::PayloadConflict << 1
                                             << int(SentenceId::SameAsJson);
-        QTest::newRow("fields moved, JSON") << RetryAs::OtherOrder << true << ReplyKind::Replay << 1 << int(SentenceId::IsSafe);
+        QTest::newRow("fields moved, JSON") << RetryAs::OtherOrder << true << ReplyKind::Replay << 1 << int(SentenceId::IsOnce);
     }
     /// The job was done and the reply lost: what comes of asking again depends on how the client writes it.
     void retriesAreWrittenAnew()

@@ -240,6 +240,7 @@ private Q_SLOTS:
         QCOMPARE(countKind(run, EventKind::ClientGaveUp), 1);
         QTEST(encodeCells(requestCells(endOf(run))), "cell");
         QTEST(scoreOf(endOf(run)).gaveUp, "gaveUp");
+        QVERIFY(headlineOfTraffic(endOf(run)).detail.contains("1 gave up at the attempt limit"));
     }
 
     void aFixWhoseClientsGaveUpDoesNotLookBroken()
@@ -255,6 +256,20 @@ private Q_SLOTS:
         const CrashQuestion question{.request = {}, .topic = CrashQuestion::Topic::Outcome};
         QCOMPARE(resultText(question, end), "once, but some gave up");
         QCOMPARE(choicesOf(question).value(correctChoice(question, end)), "once");
+    }
+
+    void aChosenRequestIsJudgedByItsOwnReply()
+    {
+        Experiment experiment = traffic(u"one-commit", 20, "before-reply");
+        experiment.policy.tries = 1;
+        LabTest lab;
+        const Recording run = record(lab, experiment);
+        const Moment end = endOf(run);
+        int unanswered = 0;
+        for (int request = 0; request < 20; ++request)
+            unanswered += int(explainTraffic(end, request).verdict == Judgement(Verdict::Once, Qualifier::Unanswered));
+        QCOMPARE(unanswered, countKind(run, EventKind::ClientGaveUp));
+        QVERIFY(unanswered > 0 && unanswered < 20);
     }
 
     void rolledBackRowsDoNotPileUp()
@@ -536,8 +551,8 @@ private Q_SLOTS:
         QCOMPARE(kills.code, 0);
         QCOMPARE(kills.out.trimmed().remove(u'\r').split(u'\n'),
                  (QStringList{"design,journal,synchronous,clients,seed,requests,kills,retries,once,duplicate,lost,other,fsyncs,"
-                              "power_cut,gave_up",
-                              "effect-first,DELETE,FULL,5,1,30,4,4,27,3,0,0,256,false,0"}));
+                              "power_cut,gave_up,pending",
+                              "effect-first,DELETE,FULL,5,1,30,4,4,27,3,0,0,256,false,0,0"}));
         const QJsonObject cut = rowsOf(retrylabRun(words("run traffic one-commit --clients 5 --requests 30 --power-cut-after 20 "
                                                          "--journal WAL --synchronous NORMAL --format json")))[0]
                                     .toObject();

@@ -119,7 +119,7 @@ private Q_SLOTS:
         const QStringList cut = lines("--kill after-reply --power-cut --synchronous OFF");
         QCOMPARE(killed.size(), 2);
         QCOMPARE(cut.constFirst(), killed.constFirst());
-        QVERIFY(cut.constLast().endsWith(",simulated-power-cut,DELETE,OFF") && killed.constLast().endsWith(",,"));
+        QVERIFY(cut.constLast().contains(",simulated-power-cut,DELETE,OFF,") && killed.constLast().endsWith(",DELETE,FULL,"));
         QStringList verdicts;
         for (const QString &row : cut.mid(1))
             verdicts << row.split(',').value(cut.constFirst().split(',').indexOf("verdict"));

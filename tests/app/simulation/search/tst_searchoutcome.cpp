@@ -71,7 +71,7 @@ private Q_SLOTS:
         report.totals.ended[std::size_t(Verdict::Half)] = 2;
         report.findings = {{Verdict::Half, 1, 13, storyOf({}, 5)}};
         const QList<SearchOutcome> endings = outcomesOf(report);
-        QCOMPARE(endings.size(), kVerdicts - 1); // "Once, no record" is listed only if it occurs.
+        QCOMPARE(endings.size(), kVerdicts - 2); // "Once, no record" and a reused ID are listed only if they occur.
         QCOMPARE(endings[0].verdict, Verdict::Once);
         QCOMPARE(endings[0].count, 88);
         for (const SearchOutcome &one : endings) {

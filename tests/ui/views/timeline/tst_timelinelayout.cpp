@@ -66,6 +66,22 @@ private Q_SLOTS:
         }
     }
 
+    void aClearedCacheIsOnTheLaneOfTheServices()
+    {
+        Experiment experiment = experimentOf(u"cache-after-commit", "before-reply");
+        experiment.script.followUps = {FollowUp::DeleteRecords, FollowUp::Retry};
+        const Timeline run = LabTest().run(experiment);
+        TimelineModel model(&run);
+        model.update();
+        QList<Mark::Kind> kinds;
+        for (const Mark &mark : model.marks().marks()) {
+            if (run.events()[mark.event].kind == EventKind::RecordsDeleted)
+                kinds << mark.kind;
+        }
+        QCOMPARE(kinds, QList{Mark::Kind::Service});
+        QCOMPARE(shapesWith(sceneOf(run), "cache cleared").size(), 1);
+    }
+
     void everyKillWriteAndLossHasItsMark_data()
     {
         QTest::addColumn<int>("seed");

@@ -139,7 +139,7 @@ void SideBySide::showSide(Side &side, const Timeline &shown)
     const Moment &now = shown.latest();
     Headline headline = headlineAt(shown, shown.events().size(), now);
     if (headline.kind == Headline::Kind::Ask || m_presenting)
-        headline.detail.clear(); // Nothing can be run here, and a small second line is unreadable on a projector.
+        headline.addNote({}); // Nothing can be run here, and a small second line is unreadable on a projector.
     side.headline->showHeadline(headline);
     const QString name = labelOf(now);
     side.name->setText(side.words.isEmpty() ? name : side.words + QStringLiteral(" – ") + name);

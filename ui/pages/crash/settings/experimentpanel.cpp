@@ -306,7 +306,7 @@ void ExperimentPanel::retranslate()
     name(m_kill, tr("Kill point"), tr("Where to kill the worker that handles the first attempt"));
     name(m_scope, tr("scope"), tr("Identifies the caller. The scope and request ID together form the key."));
     name(m_rid, tr("rid"), tr("The request ID (idempotency key), reused on every retry"));
-    name(m_payload, tr("payload"), tr("The request body. Reusing a key with a different payload is rejected."));
+    name(m_payload, tr("payload"), tr("The request body. A server that compares it can reject a reused request ID."));
     name(m_tries, tr("Attempts"), tr("Maximum number of times a client sends a request, including the first attempt"));
     name(m_requestsEach, tr("Requests"), tr("Number of requests each client sends in sequence"));
     name(m_firstDelay, tr("Initial delay"), tr("Network delay of each client’s very first attempt, on the lab clock. If it "

@@ -152,7 +152,8 @@ void MarkLog::addReply(const Input &input)
     const RequestAssessment request = input.moment.assessment().of(*event.request);
     const Verdict verdict = request.verdict();
     Tone tone = event.late ? Tone::Dim : Tone::Good;
-    if (event.lost || event.reply->kind == ReplyKind::Failed || (event.reply->acknowledges() && verdict == Verdict::Duplicate)) {
+    const bool isHarmful = verdict == Verdict::Duplicate || verdict == Verdict::ReusedId;
+    if (event.lost || event.reply->kind == ReplyKind::Failed || (event.reply->acknowledges() && isHarmful)) {
         tone = Tone::Bad;
     } else if (!event.reply->acknowledges()) {
         tone = Tone::Warn;
@@ -253,13 +254,12 @@ void MarkLog::addCommit(const Input &input, Mark &mark)
         return;
     }
     const RequestLog &requests = input.requests;
-    const auto requestAt = [&](int row) { return input.moment.assessment().at(row < 0 ? -1 : requests.rows()[row].request); };
-    const RequestAssessment request = requestAt(own.row);
-    const bool isStale = !event.changes->rows.jobsRemoved.isEmpty() && requestAt(requests.currentRow(own.client)).evidence.undone;
+    const RequestAssessment request = input.moment.assessment().at(own.row < 0 ? -1 : requests.rows()[own.row].request);
+    const bool isStale = input.moment.assessment().hasJustOverwrittenValue();
     if (isStale)
         markStaleWrite(m_marks, own, input.index);
     mark.effect = input.index;
-    if (addRows(input) || request.evidence.jobs > 1 || isStale)
+    if (addRows(input) || request.evidence.jobs > 1 || request.evidence.reusesKey || isStale)
         mark.effectTone = Tone::Bad;
     else if (commitSyncOf(event.facts->ops) == CommitSync::NotSynced)
         mark.effectTone = Tone::Warn;
@@ -352,7 +352,11 @@ void MarkLog::addState(const Input &input)
         return;
     }
     if (event.kind != EventKind::FileRead) {
-        append(Mark::Kind::State, input, -1, tone);
+        const bool clearsCache = event.kind == EventKind::RecordsDeleted && event.outside && event.outside->rows.forgotten;
+        if (hasChanged || !clearsCache)
+            append(Mark::Kind::State, input, -1, tone);
+        if (clearsCache)
+            append(Mark::Kind::Service, input, -1, Tone::Warn);
         return;
     }
     const int discarded = std::exchange(m_discardedRows, 0);

@@ -34,21 +34,29 @@ const QList<Phrase> &sentencePhrases()
         {R"(^(Processed once|No effect was duplicated|No duplicate, but|Done once in this|Done once, )(?!.*kill points))",
          {Kind::Verdict, Once}},
         {R"((The|This|Its|'s) (request|message) took effect exactly once)", {Kind::Verdict, Once}},
-        {R"(^(Retrying|Redelivery) is safe here|retried without causing a|redelivery caused no)", {Kind::RetryWasSafe}},
-        {R"(Not safe.*(reconciliation|later intervention))", {Kind::Verdict, Repaired}},
+        {R"(retried without causing a|redelivery caused no)", {Kind::RetryWasSafe}},
+        {R"(had to repair it|until a later intervention)", {Kind::Verdict, Repaired}},
         {R"(^Nothing was done$|1 request, 0 jobs: not done)", {Kind::Verdict, Nothing}},
         {R"(Half done|^Only partly processed|^Processed, but there is no record)", {Kind::Verdict, Half}},
-        {R"(an effect was duplicated|and took effect \d+ times|1 request.*(twice|\d times))", {Kind::Verdict, Duplicate}},
-        {R"(here: an effect was lost|1 request.*: lost|but the job is lost)", {Kind::Verdict, Lost}},
+        {R"(An effect was duplicated|1 request.*(twice|\d times))", {Kind::Verdict, Duplicate}},
+        {R"(An effect was lost|1 request.*: lost|but the job is lost)", {Kind::Verdict, Lost}},
+        {R"(^Reused ID accepted|A reused ID was accepted)", {Kind::Verdict, ReusedId}},
         {R"((database|copy|file) is corrupt)", {Kind::Verdict, Corrupt}},
         {R"(The lab file is corrupt)", {Kind::LabFileCorrupt}},
 
-        {R"(^So far: |(nothing|None) duplicated or lost|^No duplicate or loss yet|^Also duplicated|kill points have been hit)",
+        {R"(^So far: |(nothing|None) duplicated or lost|^No duplicate or loss yet|kill points have been hit)",
          {}}, // See checkScore().
         {R"(^(?!So far)\D*(?<n>\d+) requests, each done once|No request has a duplicate|Each (request|message) took effect exactly once)",
          {Kind::Each, Once}},
         {R"((?<n>\d+) of (?<total>\d+) requests: [a-z ]*more than once)", {Kind::Share, Duplicate}},
         {R"((?<n>\d+) of (?<total>\d+) requests: [a-z ]*lost)", {Kind::Share, Lost}},
+        {R"((?<n>\d+) of (?<total>\d+) requests: reused ID)", {Kind::Share, ReusedId}},
+        {R"(\d+ of \d+ requests: email still in the outbox)", {Kind::Each, Once}},
+        {R"(^(?<total>\d+) requests: (?<n>\d+) lost)", {Kind::Share, Lost}},
+        {R"(^(?<total>\d+) requests: .*\b(?<n>\d+) duplicated)", {Kind::Share, Duplicate}},
+        {R"(^(?<total>\d+) requests: .*\b(?<n>\d+) accepted with)", {Kind::Share, ReusedId}},
+        {R"(^(?<total>\d+) requests: .*\b(?<n>\d+) half done)", {Kind::Share, Half}},
+        {R"(^(?<total>\d+) requests: .*\b(?<n>\d+) not done)", {Kind::Share, Nothing}},
         {R"((?<n>\d+) of (?<total>\d+) requests: only half done)", {Kind::Share, Half}},
         {R"((?<n>\d+) of (?<total>\d+) requests: not done)", {Kind::Share, Nothing}},
 
@@ -75,7 +83,7 @@ const QList<Phrase> &sentencePhrases()
         {R"(^(?!The).*(used|had) a different (request|message) ID)", because(Cause::NewRequestId)},
         {R"(with a new (request|message) ID( \((?<n>\d+)\))?)", because(Cause::NewRequestId)},
         {R"(took effect before the kill|a crash between (an|the|sending) )", because(Cause::Crash)},
-        {R"(a (commit|record) lost in the power cut|the power cut undid the commit)", because(Cause::PowerCut)},
+        {R"((a commit|a record|sent status) lost in the power cut|the power cut undid the commit)", because(Cause::PowerCut)},
         {R"(not identified|change by another program)", because(Cause::Impossible)},
         {R"(synchronous=\w+: (the journal rolled|COMMIT returned without|the writes had not|only some writes))",
          because(Cause::PowerCut)},
@@ -85,7 +93,7 @@ const QList<Phrase> &sentencePhrases()
         {R"([Dd]one once at each of the (?<n>\d+) kill points)", {Kind::AllKillPoints}},
         {R"(Stopped with results for (?<n>\d+) of)", {Kind::TestedSoFar}},
         {R"(Unsafe so far: (?<n>\d+))", {Kind::UnsafeSoFar}},
-        {R"(The others may be unsafe)", {.kind = Kind::UnsafeSoFar, .number = 0}},
+        {R"(The others were not tested)", {.kind = Kind::UnsafeSoFar, .number = 0}},
 
         {R"(A kill is unsafe at (?<n>\d+) of (?<total>\d+) kill points)", {Kind::GridKills}},
         {R"(In \w+ mode, a power cut is unsafe at (?<name>[^.]+)|No kill point is unsafe at any level)", {Kind::GridLevels}},
@@ -106,6 +114,7 @@ const QList<Phrase> &labelPhrases()
         {R"(\bonce\b(?!.*(repaired|gave up))|^✓$|^–$|not tested|pending)", {Kind::Verdict, Once}},
         {R"(\bnothing\b|^○$)", {Kind::Verdict, Nothing}},
         {R"(\bhalf\b|^◐$)", {Kind::Verdict, Half}},
+        {R"(reused ID|^≠$)", {Kind::Verdict, ReusedId}},
         {R"(\bduplicate\b|^×\d+\+?$)", {Kind::Verdict, Duplicate}},
         {R"(\blost\b|^∅$)", {Kind::Verdict, Lost}},
         {R"(\bcorrupt\b|^‼$)", {Kind::Verdict, Corrupt}},
@@ -152,7 +161,8 @@ QList<Assertion> assertionsIn(const QString &text)
 QList<Assertion> assertionsInLabel(const QString &text)
 {
     static const QRegularExpression total("^[^:]*: (\\d+)$");
-    QList<Assertion> found = matchPhrases(labelPhrases(), text);
+    static const QRegularExpression otherHarm(R"( \+ (lost|duplicate|half|reused ID accepted))");
+    QList<Assertion> found = matchPhrases(labelPhrases(), QString(text).remove(otherHarm));
     if (const auto match = total.match(text); match.hasMatch() && !found.isEmpty()) {
         found.first().kind = found.first().kind == Kind::Verdict ? Kind::Share : found.first().kind;
         found.first().number = match.captured(1).toInt();

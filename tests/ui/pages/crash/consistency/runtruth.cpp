@@ -1,5 +1,6 @@
 #include "ui/pages/crash/consistency/runtruth.h"
 
+#include <QJsonDocument>
 #include <QSqlDatabase>
 #include <QSqlQuery>
 
@@ -14,11 +15,17 @@ bool keepsRecords(const Design &design)
     return design.uses(StepTarget::Records) || design.usesCache() || design.hasKeyedJobs();
 }
 
+QString canonicalPayload(const QString &payload)
+{
+    const QJsonDocument json = QJsonDocument::fromJson(payload.toUtf8());
+    return json.isNull() ? payload : QString::fromUtf8(json.toJson(QJsonDocument::Compact));
+}
+
 } // namespace
 
 QString nameOf(Ending ending)
 {
-    return QStringList{"once", "repaired", "nothing", "half", "duplicate", "lost", "corrupt"}.at(int(ending));
+    return QStringList{"once", "repaired", "nothing", "half", "reused ID", "duplicate", "lost", "corrupt"}.at(int(ending));
 }
 
 RunTruth::RunTruth(const Experiment &experiment, std::span<const Event> events) : m_experiment(experiment), m_events(events)
@@ -40,29 +47,50 @@ RunTruth::RunTruth(const Experiment &experiment, std::span<const Event> events) 
         m_isDecidable &= std::ranges::none_of(rows, [](const StoredRow &row) { return row.request.isEmpty(); });
 }
 
+QString RunTruth::requestOf(const Request &request) const
+{
+    const QString name = canonicalPayload(request.payload) + u' ' + request.reference();
+    return m_aliases.value(name, name);
+}
+
+QString RunTruth::recordedRequest(const QString &key) const
+{
+    const Table records = table("requests");
+    const auto found = std::ranges::find(records, key, &StoredRow::key);
+    return found == records.end() ? QString() : found->request;
+}
+
+void RunTruth::applySend(const Event &event, int index)
+{
+    const Request &request = *event.request;
+    QList<Request> &sent = m_sentByClient[event.client];
+    const bool setsValue = eitherDesign([](const Design &design) { return design.steps.contains(Step::SetValue); });
+    const auto retried = std::find_if(sent.crbegin(), sent.crend(), [&request](const Request &one) {
+        return one.scope == request.scope && canonicalPayload(one.payload) == canonicalPayload(request.payload);
+    });
+    if (event.tryNo > 1 && !m_requests.contains(requestOf(request)) && retried != sent.crend() &&
+        (!setsValue || retried == sent.crbegin())) {
+        const bool isTaken = std::ranges::any_of(m_tables, [&](const Table &rows) { // By an earlier run.
+            return std::ranges::any_of(rows, [&](const StoredRow &row) { return row.request == requestOf(request); });
+        });
+        m_isDecidable &= !isTaken;
+        if (!isTaken)
+            m_aliases.insert(requestOf(request), requestOf(*retried));
+    }
+    sent << request;
+    RequestState &state = m_requests[requestOf(request)];
+    state.clients << event.client;
+    if (++state.sends == 1)
+        state.firstSent = index;
+    m_hasEnded = false;
+}
+
 void RunTruth::apply(const Event &event, int index)
 {
-    const QString request = event.request ? requestOf(event.request->reference()) : QString();
+    const QString request = event.request ? requestOf(*event.request) : QString();
     const bool endsWithReply = !m_experiment.messages && !m_experiment.designOfTry(event.tryNo).worksAfterReply();
     switch (event.kind) {
-    case EventKind::RequestSent: {
-        const bool isAlias = event.wish && !m_requests.contains(request);
-        if (isAlias && request != requestOf(event.wish->reference())) {
-            const bool isTaken = std::ranges::any_of(m_tables, [&](const Table &rows) { // By an earlier run.
-                return std::ranges::any_of(rows, [&](const StoredRow &row) { return row.request == request; });
-            });
-            m_isDecidable &= !isTaken;
-            if (!isTaken)
-                m_aliases[request] = requestOf(event.wish->reference());
-        }
-        RequestState &state = m_requests[requestOf(request)];
-        state.clients << event.client;
-        state.payloads << event.request->payload;
-        if (++state.sends == 1)
-            state.firstSent = index;
-        m_hasEnded = false;
-        break;
-    }
+    case EventKind::RequestSent: applySend(event, index); break;
     case EventKind::RequestReceived:
         m_hasEnded = false; // A delayed request can arrive after the end.
         if (!event.relay) {
@@ -90,6 +118,7 @@ void RunTruth::apply(const Event &event, int index)
             RequestState &state = m_requests[request];
             state.isAcknowledged |= event.reply->kind == ReplyKind::New || event.reply->kind == ReplyKind::Replay;
             state.wasToldToWait |= event.reply->kind == ReplyKind::InProgress;
+            state.wasToldOfConflict |= event.reply->kind == ReplyKind::PayloadConflict;
             state.hasExpired |= event.reply->kind == ReplyKind::Expired;
         }
         break;
@@ -109,14 +138,17 @@ void RunTruth::endAttempt(int worker, int index)
         m_attempts[m_attemptOfWorker.take(worker)].last = index;
 }
 
-RunTruth::StoredRow RunTruth::rowFrom(const Origin &origin, int index, bool isOpen) const
+RunTruth::StoredRow RunTruth::rowFrom(const Origin &origin, int index, const QString &payload, bool isOpen) const
 {
-    StoredRow row{origin.hasKey() ? requestOf(Request{origin.scope, origin.rid, {}}.reference()) : QString(), index, -1, isOpen};
+    const Request request{origin.scope, origin.rid, payload};
+    StoredRow row{origin.hasKey() && !payload.isNull() ? requestOf(request) : QString(), index, -1, isOpen, request.reference()};
     for (int i = int(m_attempts.size()) - 1; i >= 0 && row.attempt < 0; --i) {
         const Attempt &attempt = m_attempts[i]; // The copies of a duplicated message differ only in their worker.
         if (attempt.worker == origin.worker && attempt.client == origin.client && attempt.tryNo == origin.tryNo &&
-            attempt.request == row.request)
+            attempt.rid == origin.rid) {
             row.attempt = i;
+            row.request = attempt.request;
+        }
     }
     return row;
 }
@@ -130,15 +162,22 @@ void RunTruth::applyRows(const Event &event, int index)
         replaced[id] = m_tables["jobs"].take(id);
     for (qsizetype i = 0; i < rows.jobsAdded.size(); ++i) {
         const JobRow &job = rows.jobsAdded[i];
-        StoredRow &row = m_tables["jobs"][job.id] = rowFrom(seen.jobOrigins.value(i), index);
-        if (job.hasKey())
-            row.request = requestOf(Request{job.scope, job.rid, {}}.reference());
+        StoredRow &row = m_tables["jobs"][job.id] = rowFrom(seen.jobOrigins.value(i), index, job.payload);
+        if (job.hasKey()) {
+            row.request = requestOf({job.scope, job.rid, job.payload});
+            row.key = Request{job.scope, job.rid, {}}.reference();
+        }
         if (m_requests.contains(row.request))
             m_requests[row.request].isSuperseded = false;
         const QString previous = replaced.value(job.id).request;
+        m_isDecidable &= !event.cut || previous.isEmpty(); // The cut may have undone several writes.
+        const bool isNewer = state(row.request).firstSent > state(previous).firstSent;
+        if (previous != row.request && isNewer && !previous.isEmpty())
+            m_supersededValues << replaced[job.id];
         if (previous != row.request && m_requests.contains(previous))
-            m_requests[previous].isSuperseded = state(row.request).firstSent > state(previous).firstSent;
+            (isNewer ? m_requests[previous].isSuperseded : m_requests[previous].isOverwritten) = true;
     }
+    m_isDecidable &= !event.cut || replaced.isEmpty() || m_supersededValues.isEmpty();
     for (const qint64 id : rows.recordsRemoved) {
         const QString request = m_tables["requests"].take(id).request;
         const bool isDeletion = event.kind == EventKind::RecordsDeleted || event.kind == EventKind::RecordsPurged;
@@ -146,16 +185,18 @@ void RunTruth::applyRows(const Event &event, int index)
             m_requests[request].forgotten = index;
     }
     for (const RecordRow &record : rows.recordsAdded) {
-        const QString request = requestOf(Request{record.scope, record.rid, {}}.reference());
-        const int attempt = rowFrom(seen.recordOrigins.value(&record - rows.recordsAdded.constData()), index).attempt;
-        m_tables["requests"][record.rowid] = {request, index, attempt, !record.result};
-        if (const auto job = m_tables["jobs"].find(record.result.value_or(-1)); index == 0 && job != m_tables["jobs"].end())
-            job->request = job->request.isEmpty() ? request : job->request;
+        const Request named{record.scope, record.rid, record.payload};
+        const int attempt = rowFrom(seen.recordOrigins.value(&record - rows.recordsAdded.constData()), index, {}).attempt;
+        m_tables["requests"][record.rowid] = {requestOf(named), index, attempt, !record.result, named.reference()};
+        if (const auto job = m_tables["jobs"].find(record.result.value_or(-1));
+            index == 0 && job != m_tables["jobs"].end() && job->request.isEmpty())
+            *job = {requestOf(named), index, -1, false, named.reference()};
     }
     for (const qint64 id : rows.outboxRemoved)
         m_tables["outbox"].remove(id);
     for (qsizetype i = 0; i < rows.outboxAdded.size(); ++i)
-        m_tables["outbox"][rows.outboxAdded[i].id] = rowFrom(seen.outboxOrigins.value(i), index, !rows.outboxAdded[i].sentAt);
+        m_tables["outbox"][rows.outboxAdded[i].id] = rowFrom(seen.outboxOrigins.value(i), index, rows.outboxAdded[i].text,
+                                                             !rows.outboxAdded[i].sentAt);
 }
 
 void RunTruth::applyServices(const SeenOutside &outside, int index)
@@ -173,17 +214,18 @@ void RunTruth::applyServices(const SeenOutside &outside, int index)
         }
     }
     for (qsizetype i = 0; i < added.mails.size(); ++i)
-        m_tables["mails"][added.mails[i].id] = rowFrom(outside.mailOrigins.value(i), index);
-    for (const NumberRow &number : added.numbers)
-        m_tables["cache"][number.id] = {requestOf(number.key), index};
+        m_tables["mails"][added.mails[i].id] = rowFrom(outside.mailOrigins.value(i), index, added.mails[i].text);
+    for (qsizetype i = 0; i < added.numbers.size(); ++i)
+        m_tables["cache"][added.numbers[i].id] = rowFrom(outside.numberOrigins.value(i), index, {});
     const auto repair = [this](const QString &request) {
         if (m_requests.contains(request))
             m_requests[request].isRepaired = true;
     };
     for (qsizetype i = 0; i < added.charges.size(); ++i) {
         const ChargeRow &charge = added.charges[i];
-        StoredRow &row = m_tables["charges"][charge.id] = rowFrom(outside.chargeOrigins.value(i), index, !charge.refunded);
-        row.request = charge.refunded ? QString() : requestOf(charge.reference); // An earlier run's repair is ambiguous.
+        StoredRow &row = m_tables["charges"][charge.id] = rowFrom(outside.chargeOrigins.value(i), index, {}, !charge.refunded);
+        if (row.attempt < 0) // An earlier run's repair is ambiguous.
+            row.request = charge.refunded ? QString() : recordedRequest(charge.reference);
         if (m_events[index].kind == EventKind::CallAnswered && m_events[index].worker < 0)
             repair(row.request);
     }
@@ -249,6 +291,32 @@ bool RunTruth::isRemembered(const QString &request) const
            state(request).hasExpired;
 }
 
+bool RunTruth::isLost(const QString &request) const
+{
+    const RequestState own = state(request);
+    const bool lacksJob = rowsOf(request, "jobs") + own.isSuperseded == 0;
+    const bool lacksMail = eitherDesign([](const Design &d) { return d.sendsMail(); }) &&
+                           rowsOf(request, "mails") + rowsOf(request, "outbox") == 0;
+    const bool lacksCharge = eitherDesign([](const Design &d) { return d.charges(); }) && rowsOf(request, "charges") == 0;
+    const Design &retry = m_experiment.designOfTry(2);
+    const bool isStuck = !isKeyHeld(request) && retry.leaseSeconds == 0 && !retry.goesOnFromRecord() &&
+                         std::ranges::any_of(table("requests"),
+                                             [&](const StoredRow &row) { return row.request == request && row.isOpen; });
+    return own.isOverwritten || (own.isAcknowledged && (lacksJob || lacksMail || lacksCharge)) ||
+           (lacksJob && isStuck && own.wasToldToWait);
+}
+
+bool RunTruth::reusesId(const QString &request) const
+{
+    const QList<StoredRow> jobs = table("jobs").values() + m_supersededValues;
+    return std::ranges::any_of(jobs, [&](const StoredRow &own) {
+        const StoredRow *oldest = &own;
+        for (const StoredRow &other : jobs)
+            oldest = other.key == own.key && other.event < oldest->event ? &other : oldest;
+        return own.request == request && oldest->request != request;
+    });
+}
+
 Ending RunTruth::endingOf(const QString &request) const
 {
     if (m_isCorrupt)
@@ -258,6 +326,10 @@ Ending RunTruth::endingOf(const QString &request) const
     const int mails = rowsOf(request, "mails"), charges = rowsOf(request, "charges"), cached = rowsOf(request, "cache");
     if (std::max({jobs, mails, charges}) > 1)
         return Ending::Duplicate;
+    if (isLost(request))
+        return Ending::Lost;
+    if (reusesId(request))
+        return Ending::ReusedId;
     const Table stored = table("requests");
     const bool isInProgress = std::ranges::any_of(stored,
                                                   [&](const StoredRow &row) { return row.request == request && row.isOpen; });
@@ -268,19 +340,28 @@ Ending RunTruth::endingOf(const QString &request) const
                                 (isRemembered(request) || own.forgotten >= 0 || !eitherDesign(keepsRecords));
         return !isComplete ? Ending::Half : own.isRepaired ? Ending::Repaired : Ending::Once;
     }
-    const Design &retry = m_experiment.designOfTry(2);
-    const bool isStuck = isInProgress && !isKeyHeld(request) && retry.leaseSeconds == 0 && !retry.goesOnFromRecord();
-    if (own.isAcknowledged || (jobs == 0 && isStuck && own.wasToldToWait))
-        return Ending::Lost;
     return jobs + records + cached + mails + charges == 0 ? Ending::Nothing : Ending::Half;
+}
+
+bool RunTruth::hasEnding(const QString &request, Ending ending) const
+{
+    return endingOf(request) == ending ||
+           (!m_isCorrupt && ((ending == Ending::Lost && isLost(request)) || (ending == Ending::ReusedId && reusesId(request))));
+}
+
+bool RunTruth::isRefused(const QString &request) const
+{
+    return state(request).wasToldOfConflict && endingOf(request) == Ending::Nothing;
 }
 
 Ending RunTruth::worstEnding() const
 {
-    Ending worst = m_isCorrupt ? Ending::Corrupt : m_requests.isEmpty() ? Ending::Nothing : Ending::Once;
-    for (const QString &request : requests())
-        worst = std::max(worst, endingOf(request));
-    return worst;
+    std::optional<Ending> worst;
+    for (const QString &request : requests()) {
+        if (!isRefused(request))
+            worst = std::max(worst.value_or(Ending::Once), endingOf(request));
+    }
+    return m_isCorrupt ? Ending::Corrupt : worst.value_or(Ending::Nothing);
 }
 
 int RunTruth::shareOf(Cause cause, const QString &request) const

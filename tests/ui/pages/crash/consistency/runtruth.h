@@ -11,7 +11,7 @@
 namespace retrylab::consistency {
 
 /// The test's own verdicts, from best to worst.
-enum class Ending { Once, Repaired, Nothing, Half, Duplicate, Lost, Corrupt };
+enum class Ending { Once, Repaired, Nothing, Half, ReusedId, Duplicate, Lost, Corrupt };
 enum class Cause {
     Crash,
     Race,
@@ -46,14 +46,16 @@ public:
         int event = 0;
         int attempt = -1;
         bool isOpen = false; ///< A record in progress, an unsent message or a charge that has not been refunded.
+        QString key = {};    ///< The scope and ID under which it was made.
     };
     struct RequestState
     {
         QSet<int> clients;
         int sends = 0;
-        QSet<QString> payloads; ///< A send with a new one is not a retry.
         bool isAcknowledged = false, wasToldToWait = false, hasExpired = false, isRepaired = false;
-        bool isSuperseded = false; ///< A newer request has replaced the value that it set.
+        bool isSuperseded = false;  ///< A newer request has replaced the value that it set.
+        bool isOverwritten = false; ///< An older one has.
+        bool wasToldOfConflict = false;
         int firstSent = 0;
         int forgotten = -1; ///< The event that first deleted its record.
     };
@@ -89,6 +91,10 @@ public:
     /// Whether the server would recognise or reject a retry.
     bool isRemembered(const QString &request) const;
     Ending endingOf(const QString &request) const;
+    /// Also true for a harm that is not its ending.
+    bool hasEnding(const QString &request, Ending ending) const;
+    /// It reused the key of another request, and was rejected with nothing done.
+    bool isRefused(const QString &request) const;
     Ending worstEnding() const;
     /// How many of the request's surplus effects a race, a deleted record or a new request ID can account for, at most.
     int shareOf(Cause cause, const QString &request) const;
@@ -97,8 +103,14 @@ private:
     void apply(const Event &event, int index);
     void applyRows(const Event &event, int index);
     void applyServices(const SeenOutside &outside, int index);
-    StoredRow rowFrom(const Origin &origin, int index, bool isOpen = false) const;
-    QString requestOf(const QString &reference) const { return m_aliases.value(reference, reference); }
+    void applySend(const Event &event, int index);
+    /// The payload is needed only if no attempt of this run made the row.
+    StoredRow rowFrom(const Origin &origin, int index, const QString &payload, bool isOpen = false) const;
+    QString requestOf(const Request &request) const;
+    /// The request of the first record with this key.
+    QString recordedRequest(const QString &key) const;
+    bool isLost(const QString &request) const;
+    bool reusesId(const QString &request) const;
     void endAttempt(int worker, int index);
     bool eitherDesign(bool (*matches)(const Design &)) const;
 
@@ -106,8 +118,10 @@ private:
     std::span<const Event> m_events;
     QMap<QString, Table> m_tables;
     QList<Counts> m_counts;
-    QMap<QString, RequestState> m_requests; ///< By the reference under which each was first sent.
+    QMap<QString, RequestState> m_requests; ///< By the payload and key with which each was first sent.
     QMap<QString, QString> m_aliases;
+    QMap<int, QList<Request>> m_sentByClient;
+    QList<StoredRow> m_supersededValues;
     QList<Attempt> m_attempts;
     QMap<int, int> m_attemptOfWorker;
     bool m_startedEmpty = true, m_hasEnded = false, m_isCorrupt = false, m_isDecidable = true;

@@ -85,14 +85,17 @@ void PageCheck::checkStatements()
 void PageCheck::checkAssertion(const VisiblePage::Statement &statement, const Assertion &assertion)
 {
     using enum Assertion::Kind;
-    const QStringList all = m_truth.requests();
+    QStringList all = m_truth.requests();
+    if (statement.panel != VisiblePage::Panel::Timeline) // Its totals count every row.
+        all.removeIf([this](const QString &request) { return m_truth.isRefused(request); });
     const QStringList own = m_truth.requests(statement.client).filter(QRegularExpression(statement.order + u'$'));
     const auto fits = [&](Ending actual, Ending said) {
         return actual == said || (actual == Ending::Repaired && said == Ending::Once && onlyCountsEffects(statement, assertion));
     };
     const auto count = [&](const QStringList &requests, Ending ending) {
-        return int(
-            std::ranges::count_if(requests, [&](const QString &request) { return fits(m_truth.endingOf(request), ending); }));
+        return int(std::ranges::count_if(requests, [&](const QString &request) {
+            return fits(m_truth.endingOf(request), ending) || (!statement.isVerdict && m_truth.hasEnding(request, ending));
+        }));
     };
     const auto holds = [&](bool isTrue, const QString &truth) {
         if (m_truth.isDecidable())
@@ -136,12 +139,8 @@ void PageCheck::checkAssertion(const VisiblePage::Statement &statement, const As
               "no request has that many rows in " + assertion.name);
         break;
     case RetryWasSafe:
-        holds(count(own, Ending::Once) == own.size(), worst);
-        holds(forSome([this](const QString &request) {
-                  const bool reordersPayload = m_page.run.experiment.policy.retryAs == RetryAs::OtherOrder;
-                  return m_truth.state(request).sends > (reordersPayload ? 1 : m_truth.state(request).payloads.size());
-              }),
-              "nothing was retried");
+        holds(m_truth.worstEnding() == Ending::Once, worst);
+        holds(forSome([this](const QString &request) { return m_truth.state(request).sends > 1; }), "nothing was retried");
         break;
     case NoCrash: expect(Rule::Verdict, !m_truth.has(EventKind::Killed), quoted(statement), "one was"); break;
     case Crash:
@@ -210,7 +209,8 @@ void PageCheck::checkShares(const VisiblePage::Statement &statement, int sum)
     int least = 0, most = 0;
     for (const QString &request : m_truth.requests(statement.client)) {
         least = std::max(least, m_truth.copiesOf(request) - 1);
-        most += m_truth.endingOf(request) == Ending::Lost || m_truth.endingOf(request) == Ending::Half;
+        most += m_truth.hasEnding(request, Ending::Lost) + m_truth.hasEnding(request, Ending::Half) +
+                m_truth.hasEnding(request, Ending::ReusedId);
         for (const char *table : effectTables)
             most += std::max(0, m_truth.rowsOf(request, table) - 1);
     }

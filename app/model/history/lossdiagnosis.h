@@ -1,0 +1,12 @@
+#pragma once
+
+#include "model/history/requesttrace.h"
+
+// The rules that say why an effect or a record is missing. Only the assessment calls them.
+namespace retrylab {
+
+/// Why a lost or half-done request is incomplete: one cause and its alternatives. Empty if no fault has hit the request and an
+/// attempt may still complete it.
+QList<Cause> diagnoseIncomplete(const RequestTrace &trace, const Evidence &evidence, bool isServiceDown);
+
+} // namespace retrylab
