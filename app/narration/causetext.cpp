@@ -95,7 +95,7 @@ QString causeSentence(const QList<CauseCount> &counts, bool isQueue)
     if (counts.isEmpty())
         return {};
     return (counts.size() == 1        ? CauseText::tr("Cause: %1.")
-            : areAlternatives(counts) ? CauseText::tr("Causes, each enough by itself: %1.")
+            : areAlternatives(counts) ? CauseText::tr("Causes, each enough to do harm: %1.")
                                       : CauseText::tr("Causes: %1."))
         .arg(causeList(counts, isQueue));
 }

@@ -116,7 +116,7 @@ QString sentence(SentenceId says)
                            "because of a later intervention.");
     case SentenceId::CauseIs: return WhyText::tr("Cause: %1.");
     case SentenceId::CausesAre: return WhyText::tr("Causes: %1.");
-    case SentenceId::CausesEachSuffice: return WhyText::tr("Causes, each enough by itself: %1.");
+    case SentenceId::CausesEachSuffice: return WhyText::tr("Causes, each enough to do harm: %1.");
     case SentenceId::NoFault:
         return WhyText::tr(
             "No process was killed and no message was dropped or duplicated, so this run does not test those faults.");

@@ -45,7 +45,7 @@ QString cutEffectSentence(CutEffect effect)
     case CutEffect::NotWritten:
         return CutText::tr("The committed rows were only in the page cache, so they never reached the disk.");
     case CutEffect::PartlyWritten:
-        return CutText::tr("Only some of the unsynced pages reached the disk, so committed rows were lost.");
+        return CutText::tr("Only some of the unsynced pages reached the disk, so committed changes were lost.");
     case CutEffect::RolledBack:
         return CutText::tr("The journal was still on disk after the restart, so SQLite rolled the commit back.");
     case CutEffect::Corrupt:

@@ -31,7 +31,7 @@ StateLook lookOfState(RequestState state)
     case RequestState::AwaitingRetry: return {QT_TRANSLATE_NOOP("RequestState", "waiting for a retry"), u"?", Neutral};
     case RequestState::Unsent: return {QT_TRANSLATE_NOOP("RequestState", "still in the outbox"), u"…", Neutral};
     case RequestState::NotDone: return {QT_TRANSLATE_NOOP("RequestState", "not done"), u"○", Neutral};
-    case RequestState::GaveUp: return {QT_TRANSLATE_NOOP("RequestState", "gave up"), u"–", Neutral};
+    case RequestState::GaveUp: return {QT_TRANSLATE_NOOP("RequestState", "gave up with no effect"), u"–", Neutral};
     case RequestState::AtRisk: return {QT_TRANSLATE_NOOP("RequestState", "at risk"), u"!", Warning};
     case RequestState::HalfDone: return {QT_TRANSLATE_NOOP("RequestState", "half done"), u"◐", Warning};
     case RequestState::ReusedId: return {QT_TRANSLATE_NOOP("RequestState", "accepted with a reused ID"), u"≠", Bad};

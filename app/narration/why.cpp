@@ -257,7 +257,7 @@ Why explainTraffic(const Moment &moment, int chosenRequest)
         why.verdict = headline.verdict;
         why.title = headline.text;
         why.paragraphs << headline.detail
-                       << (qualifier == Qualifier::GaveUp ? HeadlineText::tr("The abandoned requests had no effect, and no client was told otherwise.")
+                       << (qualifier == Qualifier::GaveUp ? HeadlineText::tr("A client that gave up received no success reply, so nothing was promised to it.")
                                                           : HeadlineText::tr("Let the traffic run for longer to test the remaining kill points."));
         return why;
     }

@@ -310,8 +310,8 @@
         <translation>원인: %1.</translation>
     </message>
     <message>
-        <source>Causes, each enough by itself: %1.</source>
-        <translation>원인(어느 하나만으로도 발생): %1.</translation>
+        <source>Causes, each enough to do harm: %1.</source>
+        <translation>원인(어느 하나만으로도 피해 발생): %1.</translation>
     </message>
     <message>
         <source>Causes: %1.</source>
@@ -5020,8 +5020,8 @@ email</source>
         <translation>나머지는 테스트하지 않았습니다.</translation>
     </message>
     <message>
-        <source>The abandoned requests had no effect, and no client was told otherwise.</source>
-        <translation>포기한 요청은 아무 효과도 남기지 않았고 성공 응답도 받지 않았습니다.</translation>
+        <source>A client that gave up received no success reply, so nothing was promised to it.</source>
+        <translation>포기한 클라이언트는 성공 응답을 받지 않았으므로, 서버가 약속한 것도 없습니다.</translation>
     </message>
     <message>
         <source>%L1 gave up at the attempt limit (%2); %L3 of them had no effect.</source>
@@ -6562,8 +6562,8 @@ email</source>
         <translation>커밋된 행이 페이지 캐시에만 있어서 디스크에 반영되지 못했습니다.</translation>
     </message>
     <message>
-        <source>Only some of the unsynced pages reached the disk, so committed rows were lost.</source>
-        <translation>동기화되지 않은 페이지 중 일부만 디스크에 반영되어 커밋된 행이 유실되었습니다.</translation>
+        <source>Only some of the unsynced pages reached the disk, so committed changes were lost.</source>
+        <translation>동기화되지 않은 페이지 중 일부만 디스크에 반영되어 커밋된 변경이 유실되었습니다.</translation>
     </message>
     <message>
         <source>The journal was still on disk after the restart, so SQLite rolled the commit back.</source>
@@ -8180,7 +8180,7 @@ email</source>
     </message>
     <message>
         <source>The queue received the ack, but the power cut undid the commit. A queue that got an ack does not redeliver, so nothing repairs the loss.</source>
-        <translation>큐는 ack를 받았지만 정전으로 커밋이 사라졌습니다. ack를 받은 큐는 재전달하지 않으므로 이 유실은 복구되지 않습니다.</translation>
+        <translation>큐는 ack를 받았지만 전원 차단으로 커밋이 사라졌습니다. ack를 받은 큐는 재전달하지 않으므로 이 유실은 복구되지 않습니다.</translation>
     </message>
     <message>
         <source>%1 reused a message ID with a different payload, and got a nack (PAYLOAD_CONFLICT).</source>
@@ -8342,10 +8342,6 @@ email</source>
         <translation>미처리</translation>
     </message>
     <message>
-        <source>gave up</source>
-        <translation>포기</translation>
-    </message>
-    <message>
         <source>at risk</source>
         <translation>위험</translation>
     </message>
@@ -8393,6 +8389,10 @@ email</source>
     <message>
         <source>duplicated and lost</source>
         <translation>중복 및 유실</translation>
+    </message>
+    <message>
+        <source>gave up with no effect</source>
+        <translation>처리 없이 포기</translation>
     </message>
 </context>
 <context>
@@ -11171,7 +11171,7 @@ in progress</source>
     </message>
     <message>
         <source>The client received a success reply, but the power cut undid the commit. A client that got a reply does not retry, so nothing repairs the loss.</source>
-        <translation>클라이언트는 성공 응답을 받았지만 정전으로 커밋이 사라졌습니다. 응답을 받은 클라이언트는 재시도하지 않으므로 이 유실은 복구되지 않습니다.</translation>
+        <translation>클라이언트는 성공 응답을 받았지만 전원 차단으로 커밋이 사라졌습니다. 응답을 받은 클라이언트는 재시도하지 않으므로 이 유실은 복구되지 않습니다.</translation>
     </message>
     <message>
         <source>Not finished: a message is still pending</source>
@@ -11302,8 +11302,8 @@ in progress</source>
         <translation>각 요청의 효과는 정확히 한 번씩 반영되었습니다. 그중 %1건은 완료 기록이 없습니다.</translation>
     </message>
     <message>
-        <source>Causes, each enough by itself: %1.</source>
-        <translation>원인(어느 하나만으로도 발생): %1.</translation>
+        <source>Causes, each enough to do harm: %1.</source>
+        <translation>원인(어느 하나만으로도 피해 발생): %1.</translation>
     </message>
     <message>
         <source>Exactly one job exists. It has no record, but the late retry was rejected rather than processed again.</source>

@@ -111,7 +111,7 @@ const tests = {
     async everyGapAtOnce() {
         const page = await Page.open(file);
         await page.click('#every');
-        assert.strictEqual(await page.run(`document.querySelector('.sum').innerText`), '1 of 5 kill points is unsafe.');
+        assert.strictEqual(await page.run(`document.querySelector('.sum').innerText`), '1 of 5 kill points is unsafe. Killed before INSERT requests: duplicate.');
         assert.strictEqual(await page.run(`[...document.querySelectorAll('.gap button')].map(one => one.innerText).join('')`), '✓✓×2✓✓');
         await toQuestion(page); // It is asked all the same; nobody has to answer.
         const asked = await said(page);
@@ -133,7 +133,7 @@ const tests = {
             signs.push(await page.run(`document.getElementById('${point}').innerText`));
         }
         assert.deepStrictEqual(signs, ['✓', '✓', '×2', '✓', '✓']);
-        assert.strictEqual(await page.run(`document.querySelector('.sum').innerText`), '1 of 5 kill points is unsafe.');
+        assert.strictEqual(await page.run(`document.querySelector('.sum').innerText`), '1 of 5 kill points is unsafe. Killed before INSERT requests: duplicate.');
         return page;
     },
 

@@ -280,8 +280,14 @@ private Q_SLOTS:
             run.start();
             LabTest::settle(run);
             const qsizetype byItself = run.timeline().events().size();
+            // Another payload is one more operation for each scope. tst_harm covers values that are changed and set back.
+            const bool isSet = experiment.design.steps.contains(Step::SetValue);
+            const QString ownPayload = experiment.requestOf(0, experiment.requestsEach - 1).payload;
+            bool hasOtherPayload = false;
             for (int again = anyOf(3); again > 0; --again) {
-                run.askAgain({"reader-1", QStringLiteral("again-%1").arg(anyOf(1)), anyOf(1) == 1 ? "report" : "invoice"});
+                const bool isOther = anyOf(1) == 0 && !isSet;
+                hasOtherPayload |= isOther;
+                run.askAgain({"reader-1", QStringLiteral("again-%1").arg(anyOf(1)), isOther ? "invoice" : ownPayload});
                 LabTest::settle(run);
             }
             // Which wish a try is for: the client, or all of them, and the number of its request.
@@ -293,6 +299,8 @@ private Q_SLOTS:
                 const Event &e = run.timeline().events()[i];
                 if (e.kind == EventKind::RequestSent && i < byItself)
                     sent[e.client] = {experiment.sharedRequest ? 0 : e.client, e.request->rid};
+                else if (e.kind == EventKind::RequestReceived && e.client >= 0 && e.request->payload == "invoice")
+                    inHand[e.worker] = {-1, "invoice"};
                 else if (e.kind == EventKind::RequestReceived && e.client >= 0)
                     inHand[e.worker] = i < byItself ? Wish{experiment.sharedRequest ? 0 : e.client, e.request->rid}
                                                     : sent[e.client];
@@ -312,7 +320,7 @@ private Q_SLOTS:
                     const auto inFile = std::count_if(end.jobs().begin(), end.jobs().end(),
                                                       [&](const Moment::Job &job) { return jobs[job.row.id] == wish; });
                     const Evidence evidence = end.assessment().of(request).evidence;
-                    const bool isSet = experiment.design.steps.contains(Step::SetValue); // A newer one stands in its place.
+                    // A newer value can replace the job.
                     QVERIFY2(evidence.jobs == inFile || (isSet && inFile == 0 && evidence.jobs == 1), story);
                     QCOMPARE(evidence.charges, charges[wish]);
                     QVERIFY2(inFile < 2 || judge(evidence) == Verdict::Duplicate, story);
@@ -320,7 +328,7 @@ private Q_SLOTS:
                 }
             }
             QCOMPARE(end.assessment().requestCount(),
-                     (experiment.sharedRequest ? 1 : experiment.clients) * experiment.requestsEach);
+                     (experiment.sharedRequest ? 1 : experiment.clients) * (experiment.requestsEach + int(hasOtherPayload)));
         }
         QVERIFY(duplicates > 5);
     }

@@ -270,6 +270,11 @@ private Q_SLOTS:
             unanswered += int(explainTraffic(end, request).verdict == Judgement(Verdict::Once, Qualifier::Unanswered));
         QCOMPARE(unanswered, countKind(run, EventKind::ClientGaveUp));
         QVERIFY(unanswered > 0 && unanswered < 20);
+        Moment now(experiment);
+        for (const Event &event : run.events) {
+            now.apply(event);
+            QCOMPARE(scoreOf(now).count(RequestState::AwaitingRetry), 0); // No attempt is left.
+        }
     }
 
     void rolledBackRowsDoNotPileUp()

@@ -112,8 +112,8 @@ void PageCheck::checkScore()
     QMap<QString, int> score = m_page.score;
     if (score.isEmpty() || !m_truth.isDecidable())
         return;
-    score["other"] = score["gave up"] + score["not done"] + score["half done"] + score["accepted with a reused ID"] +
-                     score["corrupt"];
+    score["other"] = score["gave up with no effect"] + score["not done"] + score["half done"] +
+                     score["accepted with a reused ID"] + score["corrupt"];
     score["done once"] += score["still in the outbox"];
     QMap<QString, int> actual{{"requests", int(m_truth.requests().size())}};
     for (const QString &request : m_truth.requests()) {
