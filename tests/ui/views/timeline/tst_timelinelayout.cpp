@@ -120,7 +120,12 @@ private Q_SLOTS:
                          where);
             if (event.kind == EventKind::CallAnswered && event.worker >= 0)
                 QVERIFY2(has(Kind::Step, Role::Worker, Role::Service), where);
-            if (event.cut || event.kind == EventKind::RecordsDeleted || event.kind == EventKind::RecordsPurged)
+            const bool isDeletion = event.kind == EventKind::RecordsDeleted;
+            const bool clearsCache = isDeletion && event.outside && event.outside->rows.forgotten;
+            const bool changesRows = event.changes && !event.changes->rows.isEmpty();
+            if (clearsCache)
+                QVERIFY2(has(Kind::State, Role::Service), where);
+            if (event.cut || event.kind == EventKind::RecordsPurged || (isDeletion && (changesRows || !clearsCache)))
                 QVERIFY2(has(Kind::State, Role::Database), where);
             if (event.kind != EventKind::StepDone)
                 continue;
