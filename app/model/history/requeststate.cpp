@@ -132,9 +132,9 @@ QList<RequestCell> requestCells(const Moment &moment)
         const int index = isTrying(client) ? assessment.indexOf(client.request) : -1;
         if (index < 0 || cells[index].state != RequestState::InProgress)
             continue;
-        const bool hasFailed = client.tryNo > 1 || assessment.requests()[index].wasKilled;
-        if ((hasFailed && client.tryNo < moment.experiment().policy.tries) || client.state == Moment::Client::State::BackingOff ||
-            moment.hasLostPower())
+        const bool hasFailed = client.tryNo > 1 || client.state == Moment::Client::State::BackingOff ||
+                               assessment.requests()[index].wasKilled;
+        if ((hasFailed && client.tryNo < moment.experiment().policy.tries) || moment.hasLostPower())
             cells[index] = {RequestState::AwaitingRetry};
     }
     return cells;

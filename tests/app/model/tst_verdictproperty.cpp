@@ -93,8 +93,7 @@ class TestVerdictProperty : public QObject
         }
         const Headline headline = headlineAt(timeline, timeline.events().size(), now);
         static const QRegularExpression speculation(R"(\b([Ss]afe|may fail|could (create|repeat|insert)|would resume)\b)");
-        if (const QString text = (why.paragraphs + QStringList{why.title, headline.whole()}).join(u' ');
-            text.contains(speculation))
+        if (QString text = (why.paragraphs + QStringList{why.title, headline.whole()}).join(u' '); text.contains(speculation))
             return text;
         return headline.kind != Headline::Kind::Verdict || isConsistent(headline, expected) ? QString() : headline.whole();
     }
