@@ -70,8 +70,8 @@ public:
 
     Facts finish(const Tables &lab, const OutsideTables &outside)
     {
-        m_jobs.look(lab.jobs, false);
-        m_outbox.look(lab.outbox, false);
+        m_jobs.finish(lab.jobs);
+        m_outbox.finish(lab.outbox);
         m_facts.jobWrites = m_jobs.committed();
         for (const RecordRow &record : lab.records) {
             ExpectedOperation &owner = factsOf(operationOf(record)).counts;

@@ -93,6 +93,14 @@ public:
         m_unseen << std::exchange(m_doubtful, {});
     }
 
+    /// These are the rows of the final file. Every report has arrived.
+    template<typename Rows>
+    void finish(const Rows &rows)
+    {
+        m_hasEnded = true;
+        look(rows, false);
+    }
+
 private:
     qsizetype lastWriteOf(qint64 id) const
     {
@@ -122,7 +130,8 @@ private:
         if (interrupted.isEmpty()) // Recovery can find a commit that earlier looks did not show.
             interrupted = fitting(m_unseen);
         if (interrupted.isEmpty()) {
-            m_problem = "a row that no attempt wrote";
+            if (isAfterCut || m_hasEnded) // In traffic, a read can see a commit before its worker has reported it.
+                m_problem = "a row that no attempt wrote";
             return;
         }
         Write survivor = interrupted.constLast();
@@ -152,6 +161,7 @@ private:
     QList<Write> m_unseen;          ///< Of those before it.
     QList<Write> m_committed;
     QString m_problem;
+    bool m_hasEnded = false;
 };
 
 /// The owners of the rows in a table of the services, whose IDs count up from 1.
