@@ -61,7 +61,7 @@ private Q_SLOTS:
                        QStringLiteral("-I"), QStringLiteral(RETRYLAB_SOURCE_DIR "/app"), QStringLiteral("-I"),
                        QStringLiteral(RETRYLAB_SOURCE_DIR "/ui"), QStringLiteral(RETRYLAB_SOURCE_DIR "/app"), QStringLiteral(RETRYLAB_SOURCE_DIR "/ui"),
                        QStringLiteral("-ts"), fresh});
-        QVERIFY(lupdate.waitForFinished(120'000));
+        QVERIFY(lupdate.waitForFinished(waitLimitMs()));
         QCOMPARE(lupdate.exitCode(), 0);
         const auto inSources = messagesOf(fresh);
         const auto translated = messagesOf(m_ts);

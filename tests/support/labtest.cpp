@@ -49,7 +49,7 @@ void LabTest::settle(Run &run)
     if (run.isSettled())
         return;
     QSignalSpy spy(&run, &Run::settled);
-    QVERIFY2(spy.wait(600'000), "the run never settled");
+    QVERIFY2(spy.wait(waitLimitMs()), "the run never settled");
 }
 
 int countOf(const Timeline &timeline, EventKind kind)
@@ -132,7 +132,7 @@ QString countsByShell(const QString &file)
     shell.start(QStringLiteral("sqlite3"),
                 {QStringLiteral("-cmd"), QStringLiteral(".timeout 5000"), QStringLiteral("-separator"), QStringLiteral(","), file,
                  QStringLiteral("SELECT (SELECT COUNT(*) FROM jobs), (SELECT COUNT(*) FROM requests)")});
-    shell.waitForFinished();
+    shell.waitForFinished(waitLimitMs());
     return QString::fromUtf8(shell.readAllStandardOutput()).trimmed();
 }
 

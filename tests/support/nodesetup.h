@@ -1,5 +1,7 @@
 #pragma once
 
+#include "support/waitlimit.h"
+
 #include <QFile>
 #include <QProcess>
 #include <QTest>
@@ -16,7 +18,7 @@ inline void setUpNodeWithSqlite(const QString &sourceDir)
     qunsetenv("NODE_EXTRA_CA_CERTS"); // Node warns about a missing certificate file despite NODE_NO_WARNINGS.
     QProcess node;
     node.start("node", {"-r", sourceDir + "/tests/programs/node-sqlite.js", "-e", "require('node:sqlite')"});
-    QVERIFY2(node.waitForFinished(60'000) && node.exitStatus() == QProcess::NormalExit && node.exitCode() == 0,
+    QVERIFY2(node.waitForFinished(waitLimitMs()) && node.exitStatus() == QProcess::NormalExit && node.exitCode() == 0,
              "Node with SQLite is required. Run sh tests/run.sh to install it.");
 }
 

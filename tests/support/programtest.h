@@ -5,6 +5,7 @@
 #include "handlers/report/failuretext.h"
 #include "handlers/report/programtext.h"
 #include "support/tools.h"
+#include "support/waitlimit.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
@@ -73,7 +74,7 @@ inline void compileWithSqlite(const QString &source, const QString &executable, 
     QProcess compiler;
     compiler.start(QStringLiteral("cc"), QStringList{QStringLiteral("-o"), executable, source} + options +
                                              QStringList{QStringLiteral("-lsqlite3"), QStringLiteral("-lm")});
-    if (!compiler.waitForFinished(120'000) || compiler.exitCode() != 0)
+    if (!compiler.waitForFinished(waitLimitMs()) || compiler.exitCode() != 0)
         qFatal("%s", compiler.readAllStandardError().constData());
 }
 

@@ -1,5 +1,7 @@
 #include "support/terminal.h"
 
+#include "support/waitlimit.h"
+
 #include <QCoreApplication>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -15,11 +17,9 @@ namespace retrylab {
 
 namespace {
 
-constexpr int kProcessTimeoutMs = 120'000;
-
 Ended ended(QProcess &process)
 {
-    if (!process.waitForFinished(kProcessTimeoutMs))
+    if (!process.waitForFinished(waitLimitMs()))
         qFatal("%s did not finish: %s", qPrintable(process.program()), qPrintable(process.errorString()));
     return {process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1,
             QString::fromUtf8(process.readAllStandardOutput()), QString::fromUtf8(process.readAllStandardError())};

@@ -1,16 +1,25 @@
 #pragma once
 
 #include "support/sample.h"
+#include "support/waitlimit.h"
 
+#include <QDeadlineTimer>
 #include <QTest>
 
-// Qt's default of 5 s would be an assertion about the speed of the machine.
+// Qt's macros give up after 5 s, and then wait twice as long again to see whether that would have helped.
+#define RETRYLAB_TRY(condition, check)                                                                             \
+    do {                                                                                                           \
+        const QDeadlineTimer tryLimit(retrylab::waitLimitMs());                                                    \
+        for (int pauseMs = 0; !(condition) && !tryLimit.hasExpired() && !QTest::currentTestFailed(); pauseMs = 50) \
+            QTest::qWait(pauseMs);                                                                                 \
+        check;                                                                                                     \
+    } while (false)
 #undef QTRY_VERIFY
 #undef QTRY_VERIFY2
 #undef QTRY_COMPARE
-#define QTRY_VERIFY(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, 30'000)
-#define QTRY_VERIFY2(condition, message) QTRY_VERIFY2_WITH_TIMEOUT(condition, message, 30'000)
-#define QTRY_COMPARE(actual, expected) QTRY_COMPARE_WITH_TIMEOUT(actual, expected, 30'000)
+#define QTRY_VERIFY(condition) RETRYLAB_TRY(condition, QVERIFY(condition))
+#define QTRY_VERIFY2(condition, message) RETRYLAB_TRY(condition, QVERIFY2(condition, message))
+#define QTRY_COMPARE(actual, expected) RETRYLAB_TRY((actual) == (expected), QCOMPARE(actual, expected))
 
 namespace retrylab {
 

@@ -424,7 +424,7 @@ private Q_SLOTS:
             QProcess process;
             process.start(QCoreApplication::applicationDirPath() + "/retrylab",
                           {"lessons", "collect", zip, "--format", "csv", flag});
-            QVERIFY(process.waitForFinished());
+            QVERIFY(process.waitForFinished(waitLimitMs()));
             QVERIFY(process.readAllStandardOutput().startsWith(start));
         }
     }

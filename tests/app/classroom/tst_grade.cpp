@@ -480,7 +480,7 @@ private Q_SLOTS:
                       QStringList{"grade", path("class"), "-o", path("pages")} + options);
         QTRY_VERIFY(QFile::exists(path("marker")));
         QCOMPARE(kill(pid_t(process.processId()), SIGINT), 0);
-        QVERIFY(process.waitForFinished());
+        QVERIFY(process.waitForFinished(waitLimitMs()));
         const QByteArray rows = process.readAllStandardOutput();
         QVERIFY2(rows.contains("abe") && !rows.contains("ada"), rows);
         QVERIFY(process.readAllStandardError().contains("remaining: 1"));

@@ -25,7 +25,7 @@ private Q_SLOTS:
         for (const char *word : {"one-commit", "a b (1).json", "it's", "$HOME `x` \"y\"", "설계.json", "*"}) {
             QProcess shell;
             shell.start("sh", {"-c", "printf %s " + shellWord(QString::fromUtf8(word))});
-            QVERIFY(shell.waitForFinished());
+            QVERIFY(shell.waitForFinished(waitLimitMs()));
             QCOMPARE(QString::fromUtf8(shell.readAllStandardOutput()), QString::fromUtf8(word));
         }
         QCOMPARE(shellWord("one-commit"), "one-commit");
@@ -211,11 +211,11 @@ private Q_SLOTS:
         QVERIFY2(ended.code == 0, qPrintable(ended.err));
         QProcess shell;
         shell.start("sqlite3", {keep + "/before-commit.sqlite", "SELECT hex(scope) || hex(rid) || hex(payload) FROM requests"});
-        QVERIFY(shell.waitForFinished());
+        QVERIFY(shell.waitForFinished(waitLimitMs()));
         QCOMPARE(shell.readAllStandardOutput().trimmed(), text.toUtf8().toHex().toUpper().repeated(3));
         QProcess broken; // QProcess itself cannot pass on what is no text.
         broken.start("sh", {"-c", QCoreApplication::applicationDirPath() + "/retrylab run submit --lang en --rid \"$(printf 'a\\377b')\""});
-        QVERIFY(broken.waitForFinished(60'000));
+        QVERIFY(broken.waitForFinished(waitLimitMs()));
         QCOMPARE(broken.exitCode(), 2);
         const QByteArray said = broken.readAllStandardError();
         QVERIFY2(said.contains("not valid UTF-8") && said.count('\n') == 1, said.constData());

@@ -73,7 +73,7 @@ private Q_SLOTS:
                                         .arg(program, QString::fromLatin1(name));
             QProcess terminal;
             terminal.start("script", {"-qec", command, "/dev/null"});
-            QVERIFY(terminal.waitForFinished(120'000));
+            QVERIFY(terminal.waitForFinished(waitLimitMs()));
             const QString said = QString::fromUtf8(terminal.readAllStandardOutput());
             QVERIFY2(said.contains(QRegularExpression("\r.*runs: [1-9][0-9]* done, at least [0-9]+ to go")), qPrintable(said));
             QVERIFY(said.endsWith(" \r"));
@@ -99,7 +99,7 @@ private Q_SLOTS:
                        {"-qec",
                         QCoreApplication::applicationDirPath() + "/retrylab " + QTest::currentDataTag() + " 2>&1 >/dev/null",
                         "/dev/null"});
-        QVERIFY(terminal.waitForFinished(120'000));
+        QVERIFY(terminal.waitForFinished(waitLimitMs()));
         const QString said = QString::fromUtf8(terminal.readAllStandardOutput());
         QVERIFY2(said.contains('\r' + progress) && said.endsWith(" \r"), qPrintable(said));
     }
@@ -127,7 +127,7 @@ private Q_SLOTS:
         QProcess process;
         process.setStandardOutputFile("/dev/full");
         process.start(QCoreApplication::applicationDirPath() + QStringLiteral("/retrylab"), arguments.split(u' '));
-        QVERIFY(process.waitForFinished(60'000));
+        QVERIFY(process.waitForFinished(waitLimitMs()));
         QCOMPARE(process.exitStatus(), QProcess::NormalExit);
         QCOMPARE(process.exitCode(), 3);
         const QString said = QString::fromUtf8(process.readAllStandardError());
@@ -140,7 +140,7 @@ private Q_SLOTS:
         QProcess shell;
         shell.start(
             "sh", {"-c", QStringLiteral("%1/retrylab designs --format json | true").arg(QCoreApplication::applicationDirPath())});
-        QVERIFY(shell.waitForFinished(60'000));
+        QVERIFY(shell.waitForFinished(waitLimitMs()));
         QCOMPARE(QString::fromUtf8(shell.readAllStandardError()), QString());
     }
 

@@ -60,7 +60,7 @@ private Q_SLOTS:
         QProcess process;
         process.start("sh", {"-c", QStringLiteral("ulimit -f 4; exec %1/retrylab run submit --keep %2")
                                        .arg(QCoreApplication::applicationDirPath(), folder.filePath("kept"))});
-        QVERIFY(process.waitForFinished(60'000));
+        QVERIFY(process.waitForFinished(waitLimitMs()));
         QCOMPARE(process.exitStatus(), QProcess::NormalExit);
         QCOMPARE(process.exitCode(), 3);
         QVERIFY(process.readAllStandardError().contains("submit.sqlite"));
@@ -88,10 +88,10 @@ private Q_SLOTS:
             environment.insert("TMPDIR", folder.path());
             process.setProcessEnvironment(environment);
             process.start(QCoreApplication::applicationDirPath() + QStringLiteral("/retrylab"), arguments.split(u' '));
-            QVERIFY(process.waitForStarted());
+            QVERIFY(process.waitForStarted(waitLimitMs()));
             while (isEmpty() && !process.waitForFinished(1)) {}
             ::kill(pid_t(process.processId()), number);
-            QVERIFY(process.state() == QProcess::NotRunning || process.waitForFinished(30'000));
+            QVERIFY(process.state() == QProcess::NotRunning || process.waitForFinished(waitLimitMs()));
             if (process.exitStatus() == QProcess::NormalExit) // It was faster.
                 continue;
             QCOMPARE(process.exitCode(), number); // As QProcess gives it.
@@ -119,7 +119,7 @@ private Q_SLOTS:
         QCOMPARE(process.state(), QProcess::Running);
         QCOMPARE(left().size(), 1); // In use.
         process.kill();
-        QVERIFY(process.waitForFinished());
+        QVERIFY(process.waitForFinished(waitLimitMs()));
         QTRY_VERIFY(age() == 0 && another() == 0 && left().isEmpty()); // Its workers may live a moment longer.
     }
 

@@ -65,7 +65,7 @@ Findings run(const QList<LessonRun> &runs)
         error = why;
     });
     runner.start(runs);
-    [&] { QVERIFY(!ended.isEmpty() || ended.wait(240'000)); }();
+    [&] { QVERIFY(!ended.isEmpty() || ended.wait(waitLimitMs())); }();
     if (error)
         QTest::qFail(qPrintable(error->text()), __FILE__, __LINE__);
     return findings;
@@ -432,7 +432,7 @@ private Q_SLOTS:
         runner.start(lesson->runs);
         runner.cancel();
         runner.start(lesson->runs);
-        QTRY_COMPARE_WITH_TIMEOUT(finished.size(), 1, 60'000);
+        QTRY_COMPARE(finished.size(), 1);
         QCOMPARE(finished[0][0].value<Findings>().size(), 1);
     }
 

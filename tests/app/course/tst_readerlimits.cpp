@@ -173,7 +173,7 @@ private Q_SLOTS:
         for (const char *encoding : {"UTF-16", "UTF-16BE", "UTF-32", "CP949"}) {
             QProcess iconv;
             iconv.start("iconv", {"-c", "-f", "UTF-8", "-t", encoding, stored::write(m_folder.filePath("page"), page)});
-            QVERIFY(iconv.waitForFinished());
+            QVERIFY(iconv.waitForFinished(waitLimitMs()));
             files << iconv.readAllStandardOutput();
         }
         QVERIFY(QFile::link(m_folder.filePath("saved"), m_folder.filePath("link")));

@@ -150,7 +150,7 @@ class TestCode : public QObject
             if (oldest < 0 || oldest >= jobs.size())
                 continue;
             QProcess &process = *processes[std::size_t(oldest)];
-            QVERIFY2(process.waitForFinished(120'000), qPrintable(jobs[oldest].arguments.join(u' ')));
+            QVERIFY2(process.waitForFinished(waitLimitMs()), qPrintable(jobs[oldest].arguments.join(u' ')));
             QString errors = QString::fromUtf8(process.readAllStandardError());
             if (jobs[oldest].program == m_node)
                 errors.remove(kNodeWarning);
@@ -412,7 +412,7 @@ console.log(db.prepare("%3").get().pairs);
             QVERIFY(bool(writeWhole(file, code.toUtf8())));
             QProcess process;
             process.start(language == CodeLanguage::Python ? m_python : m_node, {file});
-            QVERIFY(process.waitForFinished(120'000));
+            QVERIFY(process.waitForFinished(waitLimitMs()));
             QVERIFY(process.readAllStandardError().contains("misspelt"));
             QCOMPARE(process.exitCode(), isSqlError ? 0 : 1); // A database error is a reply; a bug ends the program.
         }

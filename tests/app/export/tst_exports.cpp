@@ -178,7 +178,7 @@ private Q_SLOTS:
             process.setProcessEnvironment(environment);
             process.start(QCoreApplication::applicationDirPath() + "/retrylab",
                           {"lecture", lecture, "-o", m_folder->path(), "--format", "svg"});
-            QVERIFY(process.waitForStarted());
+            QVERIFY(process.waitForStarted(waitLimitMs()));
             while (!hasFileOpenIn(process, m_folder->path()) && !process.waitForFinished(1)) {}
             if (process.state() == QProcess::Running) {
                 ::kill(pid_t(process.processId()), number);

@@ -22,7 +22,7 @@ class TestInteractive : public QObject
 
     void settle()
     {
-        for (const QDeadlineTimer deadline(60'000); !m_session->settle();)
+        for (const QDeadlineTimer deadline(waitLimitMs()); !m_session->settle();)
             QVERIFY(!deadline.hasExpired());
         m_run = m_session->run();
         QVERIFY(!m_run.error);

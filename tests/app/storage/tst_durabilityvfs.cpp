@@ -216,10 +216,10 @@ private Q_SLOTS:
             const QString path = labFile(folder, settings);
             QProcess child;
             child.start(QCoreApplication::applicationFilePath(), {"tst_durabilityvfs", "--commit-until", QString::number(k), path, journalWord(journal)});
-            QTRY_VERIFY_WITH_TIMEOUT(child.canReadLine(), 60'000);
+            QTRY_VERIFY(child.canReadLine());
             QCOMPARE(child.readLine().trimmed().toInt(), k); // Any other number of operations ends elsewhere.
             child.kill();
-            QVERIFY(child.waitForFinished());
+            QVERIFY(child.waitForFinished(waitLimitMs()));
             QCOMPARE(child.exitStatus(), QProcess::CrashExit);
             const int expected = k >= committedFrom ? 1 : 0;
             const Recovered found = Recovery::recoverFiles(path);

@@ -121,7 +121,7 @@ private Q_SLOTS:
         QCOMPARE(QDir(at("sub/folder")).entryList(QDir::Files).size(), 1);
         QProcess id;
         id.start(QStringLiteral("sqlite3"), {path, QStringLiteral("PRAGMA application_id")});
-        QVERIFY(id.waitForFinished());
+        QVERIFY(id.waitForFinished(waitLimitMs()));
         QCOMPARE(id.readAllStandardOutput().trimmed().toUInt(), LabFile::applicationId);
     }
 
@@ -555,7 +555,7 @@ private Q_SLOTS:
         QProcess query;
         query.start(QStringLiteral("sqlite3"), {path, QStringLiteral("SELECT (rootpage - 1) * page_size FROM sqlite_master, "
                                                                      "pragma_page_size WHERE name='outbox'")});
-        QVERIFY(query.waitForFinished());
+        QVERIFY(query.waitForFinished(waitLimitMs()));
         QByteArray bytes = contents(path);
         const qsizetype page = query.readAllStandardOutput().trimmed().toLongLong();
         QVERIFY(page > 0);

@@ -37,7 +37,7 @@ FigureCommandResult runFigure(const QStringList &arguments, const QProcessEnviro
     QProcess process;
     process.setProcessEnvironment(environment);
     process.start(QCoreApplication::applicationDirPath() + "/retrylab", QStringList{"figure"} + arguments);
-    const bool hasFinished = process.waitForFinished(120'000);
+    const bool hasFinished = process.waitForFinished(waitLimitMs());
     return {hasFinished && process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1, QString::fromUtf8(process.readAllStandardError())};
 }
 
@@ -131,7 +131,7 @@ class TestFigures : public QObject
         Experiment experiment = LabTest::experiment(u"lookup-outside");
         SearchSession session(WorkerPool::defaultProgram());
         session.start({Way::Orders, raceOf(experiment, 2)});
-        if (!QTest::qWaitFor([&] { return !session.isRunning(); }, 120'000))
+        if (!QTest::qWaitFor([&] { return !session.isRunning(); }, waitLimitMs()))
             qFatal("the search never ended");
         FigureContent content;
         content.endings = session.endings();

@@ -100,7 +100,7 @@ private Q_SLOTS:
         lab.pool().forkWorkers();
         const auto executor = recordChapterLecture(
             lab.folder(), lab.pool(), [this](const Result<QList<SavedRun>> &runs) { m_chapter = runs ? *runs : m_chapter; });
-        QTRY_VERIFY_WITH_TIMEOUT(!m_chapter.isEmpty(), 120'000);
+        QTRY_VERIFY(!m_chapter.isEmpty());
         m_own = sampleLecture();
     }
     void cleanup() { Language::use("en"); }

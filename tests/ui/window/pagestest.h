@@ -21,7 +21,7 @@ protected:
         QCOMPARE(tabs()->currentIndex(), int(page));
     }
     /// Waits until the close-up of the commit lists the outcomes of its cut.
-    void waitForCut() const { QTRY_VERIFY_WITH_TIMEOUT(powerCut()->findChild<QListWidget *>("cutOutcomes")->isVisible(), 60'000); }
+    void waitForCut() const { QTRY_VERIFY(powerCut()->findChild<QListWidget *>("cutOutcomes")->isVisible()); }
 };
 
 } // namespace retrylab

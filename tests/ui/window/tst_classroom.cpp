@@ -148,7 +148,7 @@ private Q_SLOTS:
         find<FigureDialog>()->close();
         QTRY_VERIFY(!find<FigureDialog>());
         press("run");
-        QTRY_VERIFY_WITH_TIMEOUT(headlineDetail().contains("NEW"), 30'000);
+        QTRY_VERIFY(headlineDetail().contains("NEW"));
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         key(Qt::Key_E, Qt::ControlModifier);

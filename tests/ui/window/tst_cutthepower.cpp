@@ -36,7 +36,7 @@ class TestCutThePower : public QObject, PagesTest
     }
     void waitForNext(quint64 before)
     {
-        QTRY_VERIFY_WITH_TIMEOUT(now().fold() != before, 30'000);
+        QTRY_VERIFY(now().fold() != before);
         settle();
     }
 
@@ -58,7 +58,7 @@ private Q_SLOTS:
         QCOMPARE(LabFile::journalOf(file()), Journal::Delete);
 
         auto *safer = find<QPushButton>("nextStep");
-        QTRY_VERIFY_WITH_TIMEOUT(safer->isVisible(), 60'000);
+        QTRY_VERIFY(safer->isVisible());
         QCOMPARE(safer->text(), "Run again with FULL");
         const quint64 before = now().fold();
         QTest::mouseClick(safer, Qt::LeftButton);
@@ -134,7 +134,7 @@ private Q_SLOTS:
         find<QAction>("asks")->trigger();
         almostFullSpeed();
         press("run");
-        QTRY_VERIFY_WITH_TIMEOUT(find<QPushButton>("predict1")->isVisible(), 60'000);
+        QTRY_VERIFY(find<QPushButton>("predict1")->isVisible());
         QVERIFY(!now().cut() && !outcomes()->isVisible());
         click<QPushButton>("predict1");
         settle();
@@ -163,7 +163,7 @@ private Q_SLOTS:
         chooseCut("WAL", "OFF");
         trigger("outcomeTable");
         QCoreApplication::sendPostedEvents(); // Lays out the panel.
-        QTRY_COMPARE_WITH_TIMEOUT(m_window->view().figureContent().outcomes.size(), 7, 60'000);
+        QTRY_COMPARE(m_window->view().figureContent().outcomes.size(), 7);
         const auto results = m_window->view().figureContent().outcomes;
         for (int point = 0; point < 7; ++point)
             QCOMPARE(results[point].verdict, point == 6 ? Verdict::Lost : Verdict::Once);
@@ -174,7 +174,7 @@ private Q_SLOTS:
         chooseCut("DELETE", "FULL");
         trigger("compareLevels");
         auto *grid = find<LevelGridView>();
-        QTRY_VERIFY_WITH_TIMEOUT(grid->itemCount() == 35 && grid->grid().isComplete(), 120'000);
+        QTRY_VERIFY(grid->itemCount() == 35 && grid->grid().isComplete());
         QCOMPARE(grid->itemText(6), "kill, any level; after reply: once");
         QCOMPARE(grid->itemText(20), "power cut, NORMAL; after reply: lost, once");
         QCOMPARE(m_window->view().figureContent().parts(), QList{FigurePart::Grid});

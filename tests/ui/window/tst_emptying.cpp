@@ -169,7 +169,7 @@ private Q_SLOTS:
         QTRY_VERIFY(!locks().isEmpty() && locks().constFirst().size() > 0);
         const QString stale = locks().constFirst().filePath();
         killed.kill();
-        QVERIFY(killed.waitForFinished());
+        QVERIFY(killed.waitForFinished(waitLimitMs()));
         QLockFile held(m_folder->filePath("retrylab-open-" + QString(64, u'0')));
         QVERIFY(held.lock());
         open();

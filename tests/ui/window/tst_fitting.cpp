@@ -170,8 +170,7 @@ class TestFitting : public QObject, private PagesTest
         if (page != MainWindow::Page::PowerCut)
             return;
         waitForCut();
-        QTRY_VERIFY_WITH_TIMEOUT(find<QTreeWidget>("phases")->findItems(QStringLiteral("…"), Qt::MatchStartsWith, 2).isEmpty(),
-                                 60'000);
+        QTRY_VERIFY(find<QTreeWidget>("phases")->findItems(QStringLiteral("…"), Qt::MatchStartsWith, 2).isEmpty());
     }
 
     void seeColumns()
@@ -290,7 +289,7 @@ private Q_SLOTS:
         }
         chooseIn("builtDesign", findDesign(u"effect-only")->title());
         press("run");
-        QTRY_VERIFY_WITH_TIMEOUT(find<SearchOutcomeList>("endings")->count() > 0, 60'000);
+        QTRY_VERIFY(find<SearchOutcomeList>("endings")->count() > 0);
         look("break, something broke it");
         turnTo(MainWindow::Page::PowerCut);
         look("power cut, at first");
@@ -301,7 +300,7 @@ private Q_SLOTS:
         turnTo(MainWindow::Page::Retention);
         look("retention, at first");
         press("run");
-        QTRY_VERIFY_WITH_TIMEOUT(find<Pages>()->current()->findChild<QTableView *>("jobs")->model()->rowCount() > 0, 30'000);
+        QTRY_VERIFY(find<Pages>()->current()->findChild<QTableView *>("jobs")->model()->rowCount() > 0);
         look("retention, after a run");
         QCOMPARE(m_window->size(), size);
         QVERIFY2(m_cut.isEmpty(), qPrintable(m_cut.join(u'\n')));

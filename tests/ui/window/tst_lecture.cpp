@@ -226,7 +226,7 @@ private Q_SLOTS:
         chooseDesign(u"effect-first"); // Which has one.
         m_window->showPage(MainWindow::Page::Break);
         auto *page = find<BreakView>();
-        QTRY_VERIFY_WITH_TIMEOUT(page->figureContent().schedule, 60'000); // It begins with an example.
+        QTRY_VERIFY(page->figureContent().schedule); // It begins with an example.
         throughDialog(m_folder->filePath("weakness.retrylab"), [this] { key(Qt::Key_S, Qt::ControlModifier); });
         m_window->showPage(MainWindow::Page::Lessons);
         key(Qt::Key_S, Qt::ControlModifier);

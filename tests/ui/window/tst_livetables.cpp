@@ -193,7 +193,7 @@ private Q_SLOTS:
     {
         turnTo(MainWindow::Page::Retention);
         auto *slider = find<QSlider>("retentionRewind");
-        QTRY_VERIFY_WITH_TIMEOUT(slider->maximum() > 0, 30'000);
+        QTRY_VERIFY(slider->maximum() > 0);
         const auto rows = [slider](const char *table) {
             const auto *model = slider->parent()->findChild<QTableView *>(table)->model();
             return model->match(model->index(0, 0), RowsModel::GhostRole, false, -1, Qt::MatchExactly).size();

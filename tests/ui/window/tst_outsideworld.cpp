@@ -126,7 +126,7 @@ private Q_SLOTS:
             const auto before = band->results().size();
             QTRY_VERIFY(canRunPage());
             press("run");
-            QTRY_COMPARE_WITH_TIMEOUT(band->results().size(), before + 1, 30'000);
+            QTRY_COMPARE(band->results().size(), before + 1);
         };
         ask(3);
         QCOMPARE(band->results().value(3 * 3600).verdict, Verdict::Duplicate);

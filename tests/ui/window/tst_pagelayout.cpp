@@ -78,8 +78,8 @@ class TestPageLayout : public QObject, PagesTest
     {
         const quint64 before = now().fold();
         press("run");
-        QTRY_VERIFY_WITH_TIMEOUT(now().fold() != before, 30'000);
-        QTRY_VERIFY_WITH_TIMEOUT(m_window->session().state() == LabSession::State::Idle && now().hasEnded(), 120'000);
+        QTRY_VERIFY(now().fold() != before);
+        QTRY_VERIFY(m_window->session().state() == LabSession::State::Idle && now().hasEnded());
         finishLayout();
     }
     void runClients(int clients)
@@ -132,7 +132,7 @@ private Q_SLOTS:
         QTRY_COMPARE(primaryActions(), QStringList{"lessonPrimary"});
         savePicture("lessons");
         turnTo(MainWindow::Page::Break);
-        QTRY_VERIFY_WITH_TIMEOUT(find<SearchOutcomeList>("endings")->count() > 0, 60'000);
+        QTRY_VERIFY(find<SearchOutcomeList>("endings")->count() > 0);
         QTRY_COMPARE(primaryActions(), QStringList{"run"});
         savePicture("break");
         turnTo(MainWindow::Page::PowerCut);
@@ -140,7 +140,7 @@ private Q_SLOTS:
         QTRY_COMPARE(primaryActions(), QStringList{"run"});
         savePicture("commit");
         turnTo(MainWindow::Page::Retention);
-        QTRY_VERIFY_WITH_TIMEOUT(page()->findChild<QTableView *>("jobs")->model()->rowCount() > 0, 30'000);
+        QTRY_VERIFY(page()->findChild<QTableView *>("jobs")->model()->rowCount() > 0);
         QTRY_COMPARE(primaryActions(), QStringList{"run"});
         savePicture("retention");
         for (const auto *table : page()->findChildren<QTableView *>())
@@ -265,7 +265,7 @@ private Q_SLOTS:
         openWindow({1366, 768});
         turnTo(MainWindow::Page::Retention);
         const auto *jobs = page()->findChild<QTableView *>("jobs");
-        QTRY_VERIFY_WITH_TIMEOUT(jobs->model()->rowCount() > 0, 30'000);
+        QTRY_VERIFY(jobs->model()->rowCount() > 0);
         find<QLineEdit>("keepPeriod")->setText("2h");
         find<QLineEdit>("askAgainAt")->setText("5h");
         QCOMPARE(jobs->model()->rowCount(), 0);
@@ -279,7 +279,7 @@ private Q_SLOTS:
         openWindow({1366, 768});
         turnTo(MainWindow::Page::Break);
         const auto *text = page()->findChild<WhyPanel *>()->findChild<QTextEdit *>();
-        QTRY_VERIFY_WITH_TIMEOUT(text->toPlainText().contains("was processed 2 times"), 60'000);
+        QTRY_VERIFY(text->toPlainText().contains("was processed 2 times"));
         QVERIFY(text->isVisible() && page()->findChild<StoryPanel *>()->isVisible());
         chooseIn("builtDesign", findDesign(u"one-commit")->title());
         QTRY_VERIFY(text->toPlainText().startsWith("Kills:"));

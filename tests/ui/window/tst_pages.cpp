@@ -172,7 +172,7 @@ private Q_SLOTS:
         QVERIFY(!bar->isVisible());
         QCOMPARE(find<QAction>("run")->text(), "Stop");
         press("run");
-        QTRY_VERIFY_WITH_TIMEOUT(canRunPage(), 60'000);
+        QTRY_VERIFY(canRunPage());
         turnTo(MainWindow::Page::Retention);
         QTest::keyClick(m_window.get(), Qt::Key_E, Qt::ControlModifier | Qt::ShiftModifier);
         QVERIFY(bar->isVisible());
@@ -206,7 +206,7 @@ private Q_SLOTS:
         QVERIFY(powerCut()->isVisible());
         QCOMPARE(powerCut()->findChild<QComboBox *>("journal")->currentText(), "WAL");
         QVERIFY(powerCut()->findChild<QComboBox *>("synchronous")->currentText().startsWith("NORMAL"));
-        QTRY_VERIFY_WITH_TIMEOUT(powerCut()->findChild<QListWidget *>("cutOutcomes")->count() > 1, 60'000);
+        QTRY_VERIFY(powerCut()->findChild<QListWidget *>("cutOutcomes")->count() > 1);
     }
 
     void helpIsReached()

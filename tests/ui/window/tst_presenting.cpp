@@ -88,7 +88,7 @@ class TestPresenting : public QObject, private WindowTest
     void presentChapter()
     {
         pickScenario("scenarioLecture");
-        QTRY_VERIFY_WITH_TIMEOUT(m_window->isFullScreen() && !textSlide().isEmpty(), 60'000);
+        QTRY_VERIFY(m_window->isFullScreen() && !textSlide().isEmpty());
     }
     /// The title of the text slide on screen, if there is one.
     QString textSlide() const
@@ -111,7 +111,7 @@ class TestPresenting : public QObject, private WindowTest
             const int events = now().eventCount();
             key(Qt::Key_PageDown);
             ++presses;
-            if (!QTest::qWaitFor([&] { return now().eventCount() > events && isResting(); }, 30'000))
+            if (!QTest::qWaitFor([&] { return now().eventCount() > events && isResting(); }, waitLimitMs()))
                 break;
         }
         return now().hasEnded() ? presses : -1;
@@ -215,7 +215,7 @@ private Q_SLOTS:
     {
         openForClass();
         find<QAction>("editChapter")->trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(find<RunList>(), 60'000);
+        QTRY_VERIFY(find<RunList>());
         key(Qt::Key_F5);
         QTRY_VERIFY(m_window->isFullScreen());
         jumpTo("after-commit");
@@ -526,7 +526,7 @@ private Q_SLOTS:
         openForClass();
         m_window->showPage(MainWindow::Page::Break);
         press("run");
-        QTRY_VERIFY_WITH_TIMEOUT(canRunPage(), 120'000);
+        QTRY_VERIFY(canRunPage());
         const QString design = find<QComboBox>("builtDesign")->currentText(), summary = label("tried");
         const int failures = find<QListWidget>("endings")->count();
         QVERIFY(failures > 0);
@@ -574,7 +574,7 @@ private Q_SLOTS:
         Language::use(language);
         openForClass(size);
         find<QAction>("editChapter")->trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(find<RunList>(), 60'000);
+        QTRY_VERIFY(find<RunList>());
         auto *list = find<QListWidget>("runs");
         for (int row = list->count() - 1; row >= 0; --row) {
             list->setCurrentRow(row);
@@ -631,7 +631,7 @@ private Q_SLOTS:
         const QString slides = m_folder->filePath("slides.pdf"), path = m_folder->filePath("mine.retrylab");
         typeIntoNextDialog(slides);
         find<QAction>("exportSlides")->trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(!m_window->findChild<LectureExporter *>(), 60'000); // The window does not close before that.
+        QTRY_VERIFY(!m_window->findChild<LectureExporter *>()); // The window does not close before that.
         QFile pdf(slides);
         QVERIFY(pdf.open(QIODevice::ReadOnly));
         QCOMPARE(pdf.readAll().count("/Type /Page\n"), 6);
@@ -659,7 +659,7 @@ private Q_SLOTS:
     {
         openForClass();
         find<QAction>("editChapter")->trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(find<RunList>(), 60'000);
+        QTRY_VERIFY(find<RunList>());
         QVERIFY(!find<RunList>()->isChanged() && !m_window->isFullScreen());
         find<QListWidget>("runs")->setCurrentRow(2); // The first run; a text slide hides the controls.
         QTRY_VERIFY(textSlide().isEmpty());

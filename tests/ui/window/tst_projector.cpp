@@ -36,7 +36,7 @@ class TestProjector : public QObject, private WindowTest
         m_window->appearance().setAnimated(false);
         openPanel("showExplanation"); // It must not stay open for the class.
         find<QAction>("presentChapter")->trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(m_window->isFullScreen() && isShown("textSlideTitle"), 60'000);
+        QTRY_VERIFY(m_window->isFullScreen() && isShown("textSlideTitle"));
         m_window->showNormal(); // The offscreen screen is smaller than any projector.
         m_window->resize(size);
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
@@ -49,7 +49,7 @@ class TestProjector : public QObject, private WindowTest
                 return m_window->session().pendingStarts() == 0 && scenario.isSetUpIn(now().experiment()) &&
                        now().eventCount() == 1 && isResting();
             },
-            30'000);
+            waitLimitMs());
     }
 
     void startStep(const QString &id)
@@ -63,7 +63,7 @@ class TestProjector : public QObject, private WindowTest
     {
         const int events = now().eventCount();
         key(Qt::Key_PageDown);
-        return QTest::qWaitFor([&] { return now().eventCount() > events && isResting(); }, 30'000);
+        return QTest::qWaitFor([&] { return now().eventCount() > events && isResting(); }, waitLimitMs());
     }
 
     void finishRun()
@@ -128,7 +128,8 @@ class TestProjector : public QObject, private WindowTest
             QVERIFY(goToNextStop());
         }
         QVERIFY2(presses >= 2 && presses < 8, qPrintable(scenario.id() + ": " + QString::number(presses)));
-        QVERIFY(QTest::qWaitFor([this] { return !m_window->view().awaitsResults(); }, 30'000)); // The headline may get a button.
+        QVERIFY(QTest::qWaitFor([this] { return !m_window->view().awaitsResults(); },
+                                waitLimitMs())); // The headline may get a button.
         inspect(step + "-end");
         QCOMPARE(label("caption"), scenario.conclusion());
         QCOMPARE(isShown("layers"), scenario.options().showsStorage);

@@ -231,13 +231,13 @@ private Q_SLOTS:
     {
         QProcess child;
         startChild(child, SIGKILL);
-        QTRY_VERIFY_WITH_TIMEOUT(!onlyCopy().designs.isEmpty(), 60'000);
+        QTRY_VERIFY(!onlyCopy().designs.isEmpty());
         start();
         find<QAction>("recoverWork")->trigger();
         QTRY_VERIFY(messages().contains("no unsaved work")); // Its window is still running.
         QVERIFY(m_window->close());
         child.kill();
-        QVERIFY(child.waitForFinished());
+        QVERIFY(child.waitForFinished(waitLimitMs()));
         const QStringList left = copies();
         restoreEverything("caption edited");
 
@@ -261,7 +261,7 @@ private Q_SLOTS:
         QFETCH(int, signal);
         QProcess child;
         startChild(child, signal);
-        QVERIFY(child.waitForFinished(60'000));
+        QVERIFY(child.waitForFinished(waitLimitMs()));
         QVERIFY2(child.exitStatus() == QProcess::CrashExit && child.exitCode() == signal, child.readAll());
         restoreEverything("caption edited!");
     }
@@ -283,13 +283,13 @@ private Q_SLOTS:
         app.setProgram(QCoreApplication::applicationDirPath() + "/retrylab-window");
         app.setArguments({"--picture", m_folder->filePath("window.png")});
         app.start();
-        QVERIFY(app.waitForFinished(60'000) && app.exitCode() == 0);
+        QVERIFY(app.waitForFinished(waitLimitMs()) && app.exitCode() == 0);
         QCOMPARE(stored::read(settings), "[General]\nspeed=fast\n");
         app.setArguments({});
         app.start();
-        QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(copy + ".lock"), 60'000);
+        QTRY_VERIFY(QFile::exists(copy + ".lock"));
         app.terminate();
-        QVERIFY(app.waitForFinished());
+        QVERIFY(app.waitForFinished(waitLimitMs()));
         QCOMPARE(captionOf(readRecoveryFolder(copy).work.lecture), "caption");
         QVERIFY(stored::read(settings).contains("geometry="));
         QVERIFY(QFile::exists(m_folder->filePath("retrylab/retrylab-damaged-1.conf")));
@@ -435,7 +435,7 @@ private Q_SLOTS:
                         [=, this] { answerLater("Save a copy…", "copy was not saved", [=, this] { chooseLater(copy); }); });
         });
         m_window->close();
-        QTRY_VERIFY_WITH_TIMEOUT(!m_window->isVisible(), 30'000);
+        QTRY_VERIFY(!m_window->isVisible());
         m_window->appearance().setTextSize(100);
         QCOMPARE(stored::read(progressPath()), m_newer);
         allowSaving();
@@ -480,7 +480,7 @@ private Q_SLOTS:
         answerLater("Retry", "Your code in submit.py",
                     [=, this] { answerLater("Save a copy…", "Your code in mine.py", [=, this] { chooseLater(copy); }); });
         QVERIFY(!m_window->close());
-        QTRY_VERIFY_WITH_TIMEOUT(!m_window->isVisible(), 30'000);
+        QTRY_VERIFY(!m_window->isVisible());
         start();
         QVERIFY(QFile::remove(dataFolder() + "/versions") && !isCodeStored());
         chooseLater(copy);

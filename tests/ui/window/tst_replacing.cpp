@@ -36,7 +36,7 @@ class TestReplacing : public QObject, private WindowTest
     QString nextQuestion() const
     {
         const auto isAsking = [] { return qobject_cast<ReplaceQuestion *>(QApplication::activeModalWidget()); };
-        const bool hasStopped = QTest::qWaitFor([&] { return isAsking() || !find<LectureExporter>(); }, 120'000);
+        const bool hasStopped = QTest::qWaitFor([&] { return isAsking() || !find<LectureExporter>(); }, waitLimitMs());
         return !hasStopped ? "timeout" : isAsking() ? isAsking()->text() : QString();
     }
     QString messages() const

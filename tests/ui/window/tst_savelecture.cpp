@@ -178,7 +178,7 @@ private Q_SLOTS:
         QCOMPARE(m_window->view().runs().value(0).events.size(), events);
         chooseNext(m_folder->filePath("lecture.html"), false);
         find<QAction>("savePage")->trigger();
-        QTRY_COMPARE_WITH_TIMEOUT(captionsIn(m_folder->filePath("lecture.html")), "abcd", 60'000);
+        QTRY_COMPARE(captionsIn(m_folder->filePath("lecture.html")), "abcd");
     }
 
     void quittingWaitsForAnExport()
@@ -186,9 +186,9 @@ private Q_SLOTS:
         openLecture();
         chooseNext(m_folder->filePath("lecture.html"), false);
         find<QAction>("savePage")->trigger();
-        QVERIFY(QTest::qWaitFor([this] { return m_window->findChild<LectureExporter *>() != nullptr; }, 30'000));
+        QVERIFY(QTest::qWaitFor([this] { return m_window->findChild<LectureExporter *>() != nullptr; }, waitLimitMs()));
         QVERIFY(!m_window->close());
-        QTRY_VERIFY_WITH_TIMEOUT(!m_window->isVisible(), 60'000);
+        QTRY_VERIFY(!m_window->isVisible());
         QCOMPARE(captionsIn(m_folder->filePath("lecture.html")), "abcd");
     }
 

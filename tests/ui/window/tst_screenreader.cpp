@@ -183,11 +183,11 @@ private Q_SLOTS:
         find<QTimer>("sweepPause")->setInterval(0);
         s_spoken.clear();
         trigger("everyGap");
-        QTRY_VERIFY_WITH_TIMEOUT(m_window->view().subject() == PageSubject::Sweep, 60'000);
+        QTRY_VERIFY(m_window->view().subject() == PageSubject::Sweep);
         for (const Case &one : killPointCases(m_window->view().experiment()))
             QVERIFY2(timesSpoken(qUtf8Printable("Kill point " + one.label() + ':')) > 0, qPrintable(s_spoken.join(u'\n')));
         trigger("compareLevels");
-        QTRY_VERIFY_WITH_TIMEOUT(find<LevelGridView>()->itemCount() > 0 && find<LevelGridView>()->grid().isComplete(), 120'000);
+        QTRY_VERIFY(find<LevelGridView>()->itemCount() > 0 && find<LevelGridView>()->grid().isComplete());
         QTRY_VERIFY2(timesSpoken(qUtf8Printable(label("headlineText"))) > 0, qPrintable(s_spoken.join(u'\n')));
     }
 
@@ -250,7 +250,7 @@ private Q_SLOTS:
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Space);
             QCOMPARE(QApplication::focusWidget(), run);
         }
-        QTRY_COMPARE_WITH_TIMEOUT(timesSpoken("Retry after"), 3, 30'000);
+        QTRY_COMPARE(timesSpoken("Retry after"), 3);
         QCOMPARE(QApplication::focusWidget(), run);
         QVERIFY(run->isVisible());
     }
@@ -310,7 +310,7 @@ private Q_SLOTS:
         hearPlaces(find<RetentionBand>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_PageUp});
         turnTo(MainWindow::Page::Lab);
         trigger("compareLevels");
-        QTRY_VERIFY_WITH_TIMEOUT(find<LevelGridView>()->itemCount() > 0 && find<LevelGridView>()->grid().isComplete(), 120'000);
+        QTRY_VERIFY(find<LevelGridView>()->itemCount() > 0 && find<LevelGridView>()->grid().isComplete());
         hearPlaces(find<LevelGridView>(), {Qt::Key_Right, Qt::Key_Down, Qt::Key_Left});
         turnTo(MainWindow::Page::Break);
         find<QAbstractButton>("changeSteps")->click();
@@ -411,7 +411,7 @@ private Q_SLOTS:
         s_spoken.clear();
         trigger("runLesson");
         click<QPushButton>("runAnyway");
-        QTRY_COMPARE_WITH_TIMEOUT(timesSpoken(label("score")), 1, 60'000);
+        QTRY_COMPARE(timesSpoken(label("score")), 1);
         for (const QuestionBox *box : page->boxes())
             QVERIFY(s_spoken.constLast().contains(box->resultText()));
     }

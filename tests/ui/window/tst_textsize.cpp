@@ -143,7 +143,7 @@ private Q_SLOTS:
         click<QToolButton>("moreSearchSettings");
         check(*find<BreakView>(), "break-kills");
         press("run");
-        QTRY_VERIFY_WITH_TIMEOUT(!search->isRunning(), 120'000);
+        QTRY_VERIFY(!search->isRunning());
         check(*find<BreakView>(), "break");
         find<QComboBox>("builtDesign")->showPopup();
         check(*find<QComboBox>("builtDesign")->view()->window(), "designs");

@@ -37,20 +37,20 @@ private Q_SLOTS:
         settle();
         press("reset");
         settle();
-        QTRY_COMPARE_WITH_TIMEOUT(countsByShell(file()), "0,0", 60'000);
-        QTRY_VERIFY_WITH_TIMEOUT(now().clients().isEmpty(), 60'000); // The window knows it, too.
+        QTRY_COMPARE(countsByShell(file()), "0,0");
+        QTRY_VERIFY(now().clients().isEmpty()); // The window knows it, too.
         // Step by step, and killed in the middle.
         stepByStep();
         press("step");
-        QTRY_VERIFY_WITH_TIMEOUT(!now().clients().isEmpty(), 60'000); // A run of its own.
+        QTRY_VERIFY(!now().clients().isEmpty()); // A run of its own.
         for (int i = 0; i < 3; ++i) {
             const auto events = m_window->session().timeline().events().size();
             press("step");
-            QTRY_VERIFY_WITH_TIMEOUT(m_window->session().timeline().events().size() > events, 60'000);
+            QTRY_VERIFY(m_window->session().timeline().events().size() > events);
         }
-        QTRY_VERIFY_WITH_TIMEOUT(find<QAction>("kill")->isEnabled(), 60'000);
+        QTRY_VERIFY(find<QAction>("kill")->isEnabled());
         press("kill");
-        QTRY_VERIFY_WITH_TIMEOUT(now().kill() && now().kill()->counts, 60'000);
+        QTRY_VERIFY(now().kill() && now().kill()->counts);
         // Every page is built and shown, in both languages.
         for (const char *language : {"ko", "en"}) {
             Language::use(language);

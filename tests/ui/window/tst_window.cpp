@@ -269,7 +269,7 @@ private Q_SLOTS:
         press("run");
         settle();
         chooseDesign(QStringLiteral("effect-first"));
-        QTRY_VERIFY_WITH_TIMEOUT(!column("matrix", 2).contains(QStringLiteral("running…")), 30'000);
+        QTRY_VERIFY(!column("matrix", 2).contains(QStringLiteral("running…")));
         const FigureContent content = m_window->view().figureContent();
         QCOMPARE(content.run->experiment.design.id, "one-commit");
         QVERIFY(content.cases.isEmpty());
@@ -292,7 +292,7 @@ private Q_SLOTS:
                 }
                 return true;
             };
-            QTRY_VERIFY_WITH_TIMEOUT(filled(), 30'000);
+            QTRY_VERIFY(filled());
         }
         QTRY_VERIFY(label("why").contains("Click a marker between two steps")); // Not that nothing has been run yet.
         // The recording behind a row can be looked at, and left again.

@@ -151,10 +151,10 @@ protected:
     }
     void settle()
     {
-        QTRY_VERIFY_WITH_TIMEOUT(!m_window->view().findChild<RaceSearch *>()->isRunning(), 120'000);
-        QTRY_VERIFY_WITH_TIMEOUT(m_window->session().state() == LabSession::State::Idle && now().hasEnded(), 30'000);
+        QTRY_VERIFY(!m_window->view().findChild<RaceSearch *>()->isRunning());
+        QTRY_VERIFY(m_window->session().state() == LabSession::State::Idle && now().hasEnded());
         // The kill point's marker comes from a separate run.
-        QTRY_VERIFY_WITH_TIMEOUT(!m_window->view().findChild<CaseRunner *>()->isRunningInBackground(), 30'000);
+        QTRY_VERIFY(!m_window->view().findChild<CaseRunner *>()->isRunningInBackground());
     }
     /// Step by step with the toolbar's button.
     void stepUntilSettled()

@@ -82,7 +82,7 @@ private Q_SLOTS:
             isFinished = true;
         });
         search.start();
-        QTRY_VERIFY_WITH_TIMEOUT(isFinished, 120'000);
+        QTRY_VERIFY(isFinished);
         QVERIFY(report.complete && report.schedules > 1);
         QVERIFY(!report.breaking());
     }
@@ -122,10 +122,10 @@ private Q_SLOTS:
         QProcess reader;
         reader.start("sqlite3", {lab.file()});
         reader.write("BEGIN; SELECT COUNT(*) FROM jobs;\n");
-        QVERIFY(reader.waitForReadyRead());
+        QVERIFY(reader.waitForReadyRead(waitLimitMs()));
         const Timeline timeline = lab.run(experiment);
         reader.closeWriteChannel();
-        QVERIFY(reader.waitForFinished());
+        QVERIFY(reader.waitForFinished(waitLimitMs()));
         QCOMPARE(repliesOf(timeline).value(0).kind, ReplyKind::Busy);
         QCOMPARE(countOf(timeline, EventKind::StepDone), 2);
         QCOMPARE(countsByShell(lab.file()), "0,0");

@@ -230,7 +230,7 @@ private Q_SLOTS:
         run.start();
         for (int i = 0; i < 200 && !run.isSettled(); ++i) {
             run.step();
-            QTRY_VERIFY_WITH_TIMEOUT(!run.isBusy(), 10'000);
+            QTRY_VERIFY(!run.isBusy());
         }
         QVERIFY(run.isSettled());
         const QList<FileOp> ops = run.timeline().latest().stepOps().value(int(experiment.design.steps.indexOf(Step::Commit)));

@@ -38,8 +38,7 @@ class TestReplayer : public QObject
         QSignalSpy arrived(&leader, &Replayer::arrived), failed(&leader, &Replayer::failed);
         run.setPace(Run::Paused);
         run.start();
-        QTRY_VERIFY2_WITH_TIMEOUT(arrived.size() + failed.size() == 1,
-                                  qPrintable(QString::number(run.timeline().events().size())), 30'000);
+        QTRY_VERIFY2(arrived.size() + failed.size() == 1, qPrintable(QString::number(run.timeline().events().size())));
         QString differs = failed.isEmpty() ? QString() : failed[0][0].value<Error>().text();
         const QList<Event> &now = run.timeline().events();
         for (qsizetype i = std::max<qsizetype>(0, now.size() - 4); !failed.isEmpty() && i < now.size(); ++i) { // The last few.

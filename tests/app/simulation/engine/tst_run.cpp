@@ -413,7 +413,7 @@ private Q_SLOTS:
             worker = std::make_unique<WorkerProcess>(WorkerPool::defaultProgram());
             connect(worker.get(), &WorkerProcess::message, this, [&heard] { ++heard; });
             worker->start({});
-            QTRY_VERIFY_WITH_TIMEOUT(worker->isReady(), 60'000);
+            QTRY_VERIFY(worker->isReady());
         }
         for (int round = 1; round <= 2; ++round) {
 #ifdef Q_OS_WIN
@@ -421,7 +421,7 @@ private Q_SLOTS:
 #endif
             for (const auto &worker : workers)
                 worker->send(protocol::Close{});
-            QTRY_COMPARE_WITH_TIMEOUT(heard, round * int(workers.size()), 60'000);
+            QTRY_COMPARE(heard, round * int(workers.size()));
         }
     }
 };

@@ -9,8 +9,6 @@ class TestRunExecutor : public QObject
 {
     Q_OBJECT
 
-    static constexpr int timeoutMs = 120'000;
-
     static Experiment withRequests(int count)
     {
         Experiment experiment = LabTest::experiment();
@@ -31,7 +29,7 @@ private Q_SLOTS:
         executor.submit({withRequests(1), collect});
         executor.submit({.experiment = withRequests(2), .finished = collect, .keepAs = "kept"});
         QVERIFY(jobs.isEmpty());
-        QTRY_VERIFY_WITH_TIMEOUT(executor.isIdle(), timeoutMs);
+        QTRY_VERIFY(executor.isIdle());
         QCOMPARE(jobs, (QList<qint64>{20, 1, 2}));
         QCOMPARE(filesIn(folder), QStringList{"kept.sqlite"});
     }
@@ -45,7 +43,7 @@ private Q_SLOTS:
         const auto collect = [&operations](const RunResult &result) { operations << result.end.stepOps(); };
         executor.submit({withRequests(1), collect});
         executor.submit({.experiment = withRequests(1), .finished = collect, .keepAs = "synced"});
-        QTRY_VERIFY_WITH_TIMEOUT(executor.isIdle(), timeoutMs);
+        QTRY_VERIFY(executor.isIdle());
         QVERIFY(operations[0] == operations[1]);
         const QList<FileOp> commit = operations[0][withRequests(1).design.steps.indexOf(Step::Commit)];
         QCOMPARE(std::ranges::count(commit, FileOpKind::Sync, &FileOp::kind), 3);
@@ -67,7 +65,7 @@ private Q_SLOTS:
         };
         executor.submit(
             {withRequests(1), [&jobs](const RunResult &result) { jobs = result.end.counts().jobs; }, {}, deleteThenRetry});
-        QTRY_VERIFY_WITH_TIMEOUT(executor.isIdle(), timeoutMs);
+        QTRY_VERIFY(executor.isIdle());
         QCOMPARE(jobs, 2);
     }
 
@@ -83,7 +81,7 @@ private Q_SLOTS:
         };
         for (const int requests : {3, 1, 50, 50, 50})
             executor->submit({withRequests(requests), destroy});
-        QTRY_VERIFY_WITH_TIMEOUT(!executor, timeoutMs);
+        QTRY_VERIFY(!executor);
         QCoreApplication::processEvents();
         QCOMPARE(results, 1);
         QCOMPARE(filesIn(folder), QStringList());

@@ -23,8 +23,6 @@ class TestRoutes : public QObject
 {
     Q_OBJECT
 
-    static constexpr int kWaitMs = 120'000;
-
     /// The replies with their times, the rows and the verdict.
     static QStringList resultOf(const Recording &run)
     {
@@ -52,7 +50,7 @@ class TestRoutes : public QObject
         QSignalSpy settled(&lab, &Lab::settled);
         lab.start(experiment, pace);
         Recording recording;
-        if (!settled.isEmpty() || settled.wait(kWaitMs))
+        if (!settled.isEmpty() || settled.wait(waitLimitMs()))
             lab.onRun([&recording](const Run &run) { recording = run.recording(); });
         return recording;
     }
@@ -69,7 +67,7 @@ class TestRoutes : public QObject
         Lab lab(WorkerPool::defaultProgram());
         QSignalSpy ended(&lab, &Lab::caseEnded);
         lab.runCases(1, {caseOf(experiment)});
-        return ended.wait(kWaitMs) ? ended[0][2].value<Recording>() : Recording();
+        return ended.wait(waitLimitMs()) ? ended[0][2].value<Recording>() : Recording();
     }
 
     static Recording runInLesson(const Experiment &experiment)

@@ -65,7 +65,7 @@ private Q_SLOTS:
         connect(&lab, &Lab::happened, &lab, &Lab::takenIn, Qt::QueuedConnection);
         QSignalSpy settled(&lab, &Lab::settled);
         lab.open(folder.filePath("lab.sqlite"));
-        QVERIFY(!settled.isEmpty() || settled.wait());
+        QVERIFY(!settled.isEmpty() || settled.wait(waitLimitMs()));
         QList<Design> designs = builtInDesigns();
         designs.removeIf([](const Design &design) { return design.hasOutbox() || design.sendsMail() || design.charges(); });
         const auto runs = [&](int count) {
@@ -75,7 +75,7 @@ private Q_SLOTS:
                 experiment.file.synchronous = Synchronous::Off;
                 settled.clear();
                 lab.start(experiment, Run::Unlimited);
-                QVERIFY(!settled.isEmpty() || settled.wait(60'000));
+                QVERIFY(!settled.isEmpty() || settled.wait(waitLimitMs()));
             }
         };
         runs(60);
@@ -100,7 +100,7 @@ private Q_SLOTS:
         connect(&lab, &Lab::happened, &lab, &Lab::takenIn, Qt::QueuedConnection);
         QSignalSpy settled(&lab, &Lab::settled), cases(&lab, &Lab::casesEnded);
         lab.open(folder.filePath("lab.sqlite"));
-        QVERIFY(!settled.isEmpty() || settled.wait());
+        QVERIFY(!settled.isEmpty() || settled.wait(waitLimitMs()));
         // All designs, every tenth run with another journal, which ends all workers; now and then all cases of one.
         const auto runs = [&](int count) {
             for (int i = 0; i < count; ++i) {
@@ -111,11 +111,11 @@ private Q_SLOTS:
                     experiment.fault.place = FaultPlace::beforeStep(i % experiment.design.killPointCount());
                 settled.clear();
                 lab.start(experiment, Run::Unlimited);
-                QVERIFY(!settled.isEmpty() || settled.wait(60'000));
+                QVERIFY(!settled.isEmpty() || settled.wait(waitLimitMs()));
                 if (i % 50 == 0) {
                     cases.clear();
                     lab.runCases(i, killPointCases(experiment).mid(0, 3));
-                    QVERIFY(cases.wait(60'000));
+                    QVERIFY(cases.wait(waitLimitMs()));
                 }
             }
         };

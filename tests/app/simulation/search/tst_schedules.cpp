@@ -460,7 +460,7 @@ private Q_SLOTS:
                 all.cancel();
         });
         all.start();
-        QTRY_VERIFY_WITH_TIMEOUT(report, 60'000);
+        QTRY_VERIFY(report);
         QVERIFY(!report->complete && !report->outOfRuns && report->advice().isEmpty());
     }
 

@@ -91,7 +91,7 @@ private Q_SLOTS:
         Attack attack(LabTest::experiment(u"record-first"), AttackOptions{.last = AttackKind::Kill}, folder.path(), lab.pool());
         connect(&attack, &Attack::finished, this, take);
         attack.start();
-        QTRY_VERIFY_WITH_TIMEOUT(!endings.isEmpty(), 60'000);
+        QTRY_VERIFY(!endings.isEmpty());
         QCOMPARE(lab.run(endings[0].experiment()).latest().verdict(), endings[0].verdict);
 
         endings.clear();
@@ -99,7 +99,7 @@ private Q_SLOTS:
                               lab.pool(), 2);
         connect(&search, &ScheduleSearch::finished, this, take);
         search.start();
-        QTRY_VERIFY_WITH_TIMEOUT(!endings.isEmpty(), 120'000);
+        QTRY_VERIFY(!endings.isEmpty());
         QCOMPARE(endings[0].verdict, Verdict::Duplicate);
         QCOMPARE(lab.run(endings[0].experiment()).latest().verdict(), Verdict::Duplicate);
     }

@@ -31,7 +31,7 @@ public:
     {
         auto worker = m_pool.take();
         QSignalSpy ready(worker.get(), &WorkerProcess::ready);
-        if (!worker->isReady() && !ready.wait(30'000))
+        if (!worker->isReady() && !ready.wait(waitLimitMs()))
             qFatal("no worker");
         return worker;
     }
@@ -47,7 +47,7 @@ int endOf(WorkerProcess &worker, const std::function<void()> &how)
 {
     QSignalSpy ended(&worker, &WorkerProcess::ended);
     how();
-    return ended.wait(30'000) ? ended[0][0].toInt() : -1;
+    return ended.wait(waitLimitMs()) ? ended[0][0].toInt() : -1;
 }
 
 qsizetype openFiles(qint64 pid)
@@ -161,7 +161,7 @@ private Q_SLOTS:
         for (const auto &worker : {before.get(), after.get()}) {
             QSignalSpy message(worker, &WorkerProcess::message);
             worker->send(protocol::Open{lab.file(), {}});
-            QVERIFY(message.wait(30'000));
+            QVERIFY(message.wait(waitLimitMs()));
             QVERIFY(std::holds_alternative<protocol::Opened>(message[0][0].value<protocol::Message>()));
         }
     }
@@ -177,7 +177,7 @@ private Q_SLOTS:
         const auto other = forking.pool().take();
         QSignalSpy ready(other.get(), &WorkerProcess::ready);
         forking.pool().take().reset();
-        QVERIFY(other->isReady() || ready.wait(30'000));
+        QVERIFY(other->isReady() || ready.wait(waitLimitMs()));
         QTRY_COMPARE(childProcesses().size(), 2);
     }
 
@@ -241,7 +241,7 @@ private Q_SLOTS:
         const auto other = forking.pool().take();
         QSignalSpy ready(other.get(), &WorkerProcess::ready);
         QCOMPARE(endOf(*silent, [&] { silent->kill(); }), SIGKILL);
-        QVERIFY(other->isReady() || ready.wait(30'000));
+        QVERIFY(other->isReady() || ready.wait(waitLimitMs()));
     }
 
     void missingProgram()
@@ -250,7 +250,7 @@ private Q_SLOTS:
         pool.forkWorkers();
         const auto worker = pool.take();
         QSignalSpy failed(worker.get(), &WorkerProcess::failed);
-        QVERIFY(worker->hasEnded() || failed.wait(30'000));
+        QVERIFY(worker->hasEnded() || failed.wait(waitLimitMs()));
         QVERIFY(worker->hasEnded());
     }
 };

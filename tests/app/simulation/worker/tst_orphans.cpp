@@ -35,7 +35,7 @@ private Q_SLOTS:
         app.start(QCoreApplication::applicationFilePath(),
                   {QStringLiteral("tst_orphans"), forks ? QStringLiteral("--hold-forked") : QStringLiteral("--hold"),
                    file.isEmpty() ? QString() : lab.file()});
-        QVERIFY(app.waitForStarted());
+        QVERIFY(app.waitForStarted(waitLimitMs()));
         QTRY_VERIFY(app.canReadLine());
         QList<qint64> pids;
         for (const QByteArray &pid : app.readLine().trimmed().split(' '))
@@ -44,7 +44,7 @@ private Q_SLOTS:
         for (qint64 pid : pids)
             QVERIFY(pid > 0 && processExists(pid));
         app.kill();
-        QVERIFY(app.waitForFinished());
+        QVERIFY(app.waitForFinished(waitLimitMs()));
         QCOMPARE(app.exitStatus(), QProcess::CrashExit);
         for (qint64 pid : pids)
             QTRY_VERIFY(!processExists(pid));
@@ -57,13 +57,13 @@ private Q_SLOTS:
         for (int i = 0; i < 10; ++i) { // It is not always in time for it.
             QProcess app;
             app.start(QCoreApplication::applicationFilePath(), {QStringLiteral("tst_orphans"), QStringLiteral("--hold")});
-            QVERIFY(app.waitForStarted());
+            QVERIFY(app.waitForStarted(waitLimitMs()));
             const qint64 pid = app.processId();
             QList<qint64> workers;
-            for (const QDeadlineTimer patience(60'000); std::none_of(workers.begin(), workers.end(), processExists); workers = childProcesses(pid))
+            for (const QDeadlineTimer patience(waitLimitMs()); std::none_of(workers.begin(), workers.end(), processExists); workers = childProcesses(pid))
                 QVERIFY(!patience.hasExpired());
             app.kill();
-            QVERIFY(app.waitForFinished());
+            QVERIFY(app.waitForFinished(waitLimitMs()));
             for (qint64 worker : workers + childProcesses(pid))
                 QTRY_VERIFY(!processExists(worker));
         }
@@ -74,9 +74,9 @@ private Q_SLOTS:
     {
         QProcess worker;
         worker.start(WorkerPool::defaultProgram(), QStringList());
-        QVERIFY(worker.waitForReadyRead());
+        QVERIFY(worker.waitForReadyRead(waitLimitMs()));
         worker.closeWriteChannel();
-        QVERIFY(worker.waitForFinished());
+        QVERIFY(worker.waitForFinished(waitLimitMs()));
         QCOMPARE(worker.exitCode(), 0);
     }
 
@@ -93,7 +93,7 @@ private Q_SLOTS:
         QByteArray said;
         QTRY_VERIFY((said += worker.readAllStandardOutput()).contains(R"("step":4)"));
         worker.closeWriteChannel();
-        QVERIFY(worker.waitForFinished());
+        QVERIFY(worker.waitForFinished(waitLimitMs()));
         QCOMPARE(countsByShell(lab.file()), QStringLiteral("0,0"));
     }
 
@@ -104,7 +104,7 @@ private Q_SLOTS:
 #endif
         QProcess worker;
         worker.start(WorkerPool::defaultProgram(), {QStringLiteral("--parent"), QStringLiteral("1")});
-        QVERIFY(worker.waitForFinished());
+        QVERIFY(worker.waitForFinished(waitLimitMs()));
         QCOMPARE(worker.exitCode(), 1);
     }
 };

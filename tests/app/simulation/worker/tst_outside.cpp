@@ -27,7 +27,7 @@ public:
     void say(const Command &command) { m_process.send(command); }
     Message hear()
     {
-        if (!QTest::qWaitFor([this] { return !m_heard.empty(); }, 30'000))
+        if (!QTest::qWaitFor([this] { return !m_heard.empty(); }, waitLimitMs()))
             return Trouble{{ErrorCode::WorkerSilent, {}, QStringLiteral("nothing was heard")}};
         const Message message = m_heard.front();
         m_heard.pop_front();
@@ -53,7 +53,7 @@ public:
     {
         QSignalSpy ended(&m_process, &WorkerProcess::ended);
         m_process.kill();
-        QVERIFY(ended.wait(30'000));
+        QVERIFY(ended.wait(waitLimitMs()));
     }
 
 private:

@@ -218,10 +218,10 @@ private Q_SLOTS:
     {
         QProcess worker;
         worker.start(WorkerPool::defaultProgram(), QStringList());
-        QVERIFY(worker.waitForStarted());
+        QVERIFY(worker.waitForStarted(waitLimitMs()));
         const auto nextLine = [&] {
             while (!worker.canReadLine()) {
-                if (!worker.waitForReadyRead(10'000))
+                if (!worker.waitForReadyRead(waitLimitMs()))
                     return Result<Message>(Error{});
             }
             return decodeMessage(worker.readLine().chopped(1));
@@ -237,7 +237,7 @@ private Q_SLOTS:
             QVERIFY2(std::holds_alternative<Trouble>(*answer), line.constData());
         }
         worker.closeWriteChannel();
-        QVERIFY(worker.waitForFinished());
+        QVERIFY(worker.waitForFinished(waitLimitMs()));
         QCOMPARE(worker.exitStatus(), QProcess::NormalExit);
         QCOMPARE(worker.exitCode(), 0);
     }
@@ -246,13 +246,13 @@ private Q_SLOTS:
     {
         QProcess worker;
         worker.start(WorkerPool::defaultProgram(), QStringList());
-        QVERIFY(worker.waitForStarted());
+        QVERIFY(worker.waitForStarted(waitLimitMs()));
         const QByteArray piece(1 << 20, 'x');
         for (qsizetype i = 0; i < maxLineBytes / piece.size() + 2 && worker.state() == QProcess::Running; ++i) {
             worker.write(piece);
             worker.waitForBytesWritten(1000);
         }
-        QVERIFY(worker.waitForFinished());
+        QVERIFY(worker.waitForFinished(waitLimitMs()));
         QCOMPARE(worker.exitStatus(), QProcess::NormalExit);
     }
 
@@ -281,7 +281,7 @@ private Q_SLOTS:
         QSignalSpy failed(&worker, &WorkerProcess::failed);
         QSignalSpy ended(&worker, &WorkerProcess::ended);
         worker.start();
-        QVERIFY(ended.wait(30'000));
+        QVERIFY(ended.wait(waitLimitMs()));
         QCOMPARE(failed.size(), 1);
         QCOMPARE(failed[0][0].value<Error>().code, code);
         QVERIFY(!worker.isReady());

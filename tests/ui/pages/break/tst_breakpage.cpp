@@ -17,7 +17,7 @@ class TestBreakPage : public QObject, private BreakPageTest
     {
         press("run");
         QVERIFY(isTrying());
-        QTRY_VERIFY_WITH_TIMEOUT(!isTrying(), 120'000);
+        QTRY_VERIFY(!isTrying());
     }
     QStringList tables() const
     {
@@ -131,7 +131,7 @@ private Q_SLOTS:
         bool early = false;
         connect(endings()->model(), &QAbstractItemModel::rowsInserted, this, [&] { early = early || isTrying(); });
         press("run");
-        QTRY_VERIFY_WITH_TIMEOUT(endings()->count() > 0, 60'000);
+        QTRY_VERIFY(endings()->count() > 0);
         QVERIFY(early);
         QVERIFY(story()->rowCount() > 0);
     }

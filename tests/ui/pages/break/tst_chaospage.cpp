@@ -47,7 +47,7 @@ private Q_SLOTS:
         QAbstractItemModelTester tester(endings()->model());
         press("run");
         QVERIFY(isTrying());
-        QTRY_VERIFY_WITH_TIMEOUT(!isTrying(), 60'000);
+        QTRY_VERIFY(!isTrying());
         for (Verdict bad : {Verdict::Half, Verdict::Duplicate, Verdict::Lost, Verdict::Corrupt})
             QCOMPARE(amount(bad), QStringLiteral("0"));
         QVERIFY(amount(Verdict::Once).toInt() > 10);
@@ -60,7 +60,7 @@ private Q_SLOTS:
     {
         turnToPage(u"record-first", 30);
         press("run");
-        QTRY_VERIFY_WITH_TIMEOUT(!isTrying(), 60'000);
+        QTRY_VERIFY(!isTrying());
         QCOMPARE(endings()->chosen()->verdict, Verdict::Lost); // The fault is shown without a click.
         const int turns = story()->rowCount();
         QVERIFY(turns > 0 && turns < 20);
@@ -84,15 +84,15 @@ private Q_SLOTS:
     {
         turnToPage(u"effect-only", 100'000);
         press("run");
-        QTRY_VERIFY_WITH_TIMEOUT(amount(Verdict::Duplicate).toInt() > 0, 60'000);
+        QTRY_VERIFY(amount(Verdict::Duplicate).toInt() > 0);
         trigger("stopTraffic");
-        QTRY_VERIFY_WITH_TIMEOUT(!isTrying(), 60'000);
+        QTRY_VERIFY(!isTrying());
         QVERIFY(story()->rowCount() > 0);
         QTest::keyClick(find<QSpinBox>("chaosSeed"), Qt::Key_Up); // Another question: the answers go.
         QCOMPARE(amount(Verdict::Duplicate), QStringLiteral("0"));
         QCOMPARE(story()->rowCount(), 0);
         press("run"); // The window can be closed in the middle.
-        QTRY_VERIFY_WITH_TIMEOUT(amount(Verdict::Duplicate).toInt() > 0, 60'000);
+        QTRY_VERIFY(amount(Verdict::Duplicate).toInt() > 0);
         m_window.reset();
         QCOMPARE(childProcesses(), QList<qint64>());
     }

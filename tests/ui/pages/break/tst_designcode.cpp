@@ -86,7 +86,7 @@ private Q_SLOTS:
         start(u"one-commit");
         click<QToolButton>("designCode");
         press("run");
-        QTRY_VERIFY_WITH_TIMEOUT(!isTrying(), 120'000);
+        QTRY_VERIFY(!isTrying());
         QCOMPARE(endings()->count(), 0);
         QTest::keyClick(m_window.get(), Qt::Key_F11);
         for (const QSize size : {QSize(1024, 768), QSize(1920, 1080)}) {

@@ -51,7 +51,7 @@ class TestDesignPage : public QObject, private BreakPageTest
     {
         press("run");
         QVERIFY(!canRunPage());
-        QTRY_VERIFY_WITH_TIMEOUT(canRunPage(), 250'000);
+        QTRY_VERIFY(canRunPage());
     }
     /// The entry of the main page's design menu with this title, or null.
     QAction *offeredInLab(QString title) const

@@ -26,7 +26,7 @@ class TestSchedulesPage : public QObject, private BreakPageTest
     {
         start(design);
         press("run");
-        QTRY_VERIFY_WITH_TIMEOUT(endings()->count() > 0, 120'000);
+        QTRY_VERIFY(endings()->count() > 0);
     }
     static QString rowsOf(const InterleavingView &view)
     {
@@ -164,7 +164,7 @@ private Q_SLOTS:
                        {Step::BeginDeferred, Step::LookUp, Step::InsertJob, Step::InsertRecord, Step::Commit, Step::Reply}, true};
         SearchSession session(WorkerPool::defaultProgram());
         session.start({Way::Orders, raceOf(race, 2)});
-        QTRY_VERIFY_WITH_TIMEOUT(!session.isRunning(), 120'000);
+        QTRY_VERIFY(!session.isRunning());
         const auto &report = std::get<ScheduleReport>(*session.report());
         QVERIFY(report.complete && !report.error);
         QCOMPARE(session.endings().size(), report.classes.size());

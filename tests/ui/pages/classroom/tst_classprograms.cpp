@@ -51,7 +51,7 @@ class TestClassPrograms : public QObject
         click("confirmGrading");
         QTRY_VERIFY(!find<QMessageBox>());
     }
-    void waitForGrades() const { QTRY_VERIFY_WITH_TIMEOUT(find<QLineEdit>("gradeCommand")->isEnabled(), 300'000); }
+    void waitForGrades() const { QTRY_VERIFY(find<QLineEdit>("gradeCommand")->isEnabled()); }
 
 private Q_SLOTS:
     void init()
@@ -202,7 +202,7 @@ private Q_SLOTS:
         QCOMPARE(cell(0, 0), "Ada");
         QVERIFY(!QFile::exists(marker));
         startGrading();
-        QTRY_VERIFY_WITH_TIMEOUT(cell(0, 8).contains("not confirmed: Replay, Conflict"), 60'000);
+        QTRY_VERIFY(cell(0, 8).contains("not confirmed: Replay, Conflict"));
         QVERIFY(QFile::exists(marker));
     }
 };

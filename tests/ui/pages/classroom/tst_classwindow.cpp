@@ -111,7 +111,7 @@ private Q_SLOTS:
         QTRY_COMPARE(view.findChild<QLabel *>("score")->text(), score);
         QSignalSpy saved(&view, &LessonsView::handedIn);
         view.writeReport(pdf);
-        QVERIFY(saved.wait(30'000));
+        QVERIFY(saved.wait(waitLimitMs()));
         const QByteArray bytes = *readWhole(pdf, 1'000'000);
         QVERIFY(reportHtml(readLessons(builtInLessons()).lessons, *readHandIn(bytes, pdf)).contains(score)); // The PDF's pages.
         QVERIFY(writeWhole(zip, zipOf({{"Ada_101/a.zip", zipOf({{"retry-lab.pdf", bytes}})}, {"Ben_102/photo.png", "x"}})));

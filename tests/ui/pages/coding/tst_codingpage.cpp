@@ -118,7 +118,7 @@ class TestCodingPage : public QObject
     {
         editor().replaceCode(code);
         m_page->test();
-        QTRY_VERIFY_WITH_TIMEOUT(!m_page->isTesting(), 120'000);
+        QTRY_VERIFY(!m_page->isTesting());
     }
     void testCommandText(const QString &command)
     {
@@ -143,7 +143,7 @@ class TestCodingPage : public QObject
     /// Not QTRY_VERIFY, which evaluates its condition again: a run that was starting in parallel may appear briefly.
     static bool waitForNoChildProcess()
     {
-        return QTest::qWaitFor([] { return childProcesses().isEmpty(); }, 30'000);
+        return QTest::qWaitFor([] { return childProcesses().isEmpty(); }, waitLimitMs());
     }
 
 private Q_SLOTS:
@@ -624,10 +624,10 @@ private Q_SLOTS:
         QCOMPARE(checks()->topLevelItemCount(), programChecks().size());
         testCommandText("python3 -S " + source + " each-alone");
         QCOMPARE(title(), "Testing…");
-        QTRY_COMPARE_WITH_TIMEOUT(status(ProgramCheck::Kill), "✗ failed", 120'000);
+        QTRY_COMPARE(status(ProgramCheck::Kill), "✗ failed");
         QVERIFY2(story().contains("duplicate") && story().contains("wrong.py:") && story().contains("See the lesson"),
                  qPrintable(story()));
-        QTRY_VERIFY_WITH_TIMEOUT(!m_page->isTesting(), 120'000);
+        QTRY_VERIFY(!m_page->isTesting());
         QCOMPARE(title(), "A crash before line 32 creates a duplicate job.");
         QCOMPARE(checks()->findItems("✗ failed", Qt::MatchExactly).size(), 2);
         QCOMPARE(status(ProgramCheck::Replay), "✓ passed");
@@ -649,14 +649,14 @@ private Q_SLOTS:
         const QString source = m_folder->filePath("submit.sh"), right = m_folder->filePath("right.sh");
         QVERIFY(makeProgram("shell", source, ProgramTemplate::Starter) && makeProgram("shell", right));
         testCommandText("sh " + source);
-        QTRY_VERIFY_WITH_TIMEOUT(!m_page->isTesting(), 120'000);
+        QTRY_VERIFY(!m_page->isTesting());
         QCOMPARE(status(ProgramCheck::Replay), "✗ failed");
         QCOMPARE(status(ProgramCheck::PowerCut), "– not run");
         QTRY_VERIFY(timelineTexts().contains("commit") && timelineTexts().contains("NEW 2")); // Without source lines.
         editor("ownSource").replaceCode(stored(right));
         m_page->test();
         QCOMPARE(status(ProgramCheck::Replay), "");
-        QTRY_VERIFY_WITH_TIMEOUT(!m_page->isTesting(), 120'000);
+        QTRY_VERIFY(!m_page->isTesting());
         QCOMPARE(title(), "No check failed, but one risk remains.");
         const QStringList lines = result().split(u'\n');
         QCOMPARE(lines.constFirst(), QString("%1 passed, 0 failed, 0 not run.").arg(programChecks().size()));
@@ -670,7 +670,7 @@ private Q_SLOTS:
         auto *choice = find<QCheckBox>("cutPower");
         QTest::mouseClick(choice, Qt::LeftButton, {}, QPoint(8, choice->height() / 2));
         testCommandText("python3 -S " RETRYLAB_SOURCE_DIR "/tests/programs/wrong.py never-synced");
-        QTRY_VERIFY_WITH_TIMEOUT(!m_page->isTesting(), 120'000);
+        QTRY_VERIFY(!m_page->isTesting());
         QCOMPARE(detail(), QString("%1 passed, 0 failed, 1 not run.").arg(programChecks().size() - 1));
         QCOMPARE(status(ProgramCheck::PowerCut), "– not run");
     }
@@ -699,7 +699,7 @@ private Q_SLOTS:
         QTRY_VERIFY2(detail().contains("exists"), qPrintable(detail()));
         QVERIFY(stored(source).endsWith("# mine\n"));
         m_page->test();
-        QTRY_COMPARE_WITH_TIMEOUT(title(), "A retry creates a duplicate job.", 120'000);
+        QTRY_COMPARE(title(), "A retry creates a duplicate job.");
     }
 
     void destroyingThePageEndsTheProgram()

@@ -48,7 +48,7 @@ class TestTryIt : public QObject
         }
         return labels.join(u'|');
     }
-    void settle() const { QTRY_VERIFY_WITH_TIMEOUT(!pane().isBusy(), 60'000); }
+    void settle() const { QTRY_VERIFY(!pane().isBusy()); }
     void click(const char *name, int times = 1) const
     {
         for (auto *button = m_page->findChild<QPushButton *>(name); times > 0; --times) {
@@ -110,7 +110,7 @@ private Q_SLOTS:
     void cleanup()
     {
         m_page.reset();
-        QVERIFY(QTest::qWaitFor([] { return childProcesses().isEmpty(); }, 30'000));
+        QVERIFY(QTest::qWaitFor([] { return childProcesses().isEmpty(); }, waitLimitMs()));
     }
 
     void aKillPointBelongsToAStatement()
@@ -207,7 +207,7 @@ private Q_SLOTS:
         QVERIFY(rows("jobs") == 2 && rows("requests") == 1 && detail().contains("INSERT OR IGNORE"));
         checkFit("race");
         m_page->test();
-        QTRY_COMPARE_WITH_TIMEOUT(tested.size(), 1, 120'000);
+        QTRY_COMPARE(tested.size(), 1);
         QCOMPARE(tested[0][0].toString(), codeAfterHints(4));
         click("showTry");
         QVERIFY(rows("jobs") == 0 && editor()->code() == codeAfterHints(4));
@@ -234,9 +234,9 @@ private Q_SLOTS:
         openCode("a = 1\nwhile True: pass\n");
         click("showTry");
         QTest::mouseClick(pane().findChild<QPushButton *>("trySend"), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(title(), "Process 1 is running, last seen at line 2.", 60'000);
+        QTRY_COMPARE(title(), "Process 1 is running, last seen at line 2.");
         QTest::mouseClick(pane().findChild<QPushButton *>("trySendAndStep"), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(title(), "Process 2 is paused before line 1.", 60'000);
+        QTRY_COMPARE(title(), "Process 2 is paused before line 1.");
         click("tryKill1");
         QCOMPARE(labelsAt(2), "✕ process 1: stopped here");
         editor()->replaceCode("a = 1\nif a\n");

@@ -198,7 +198,7 @@ private Q_SLOTS:
         QSignalSpy ended(&session, &LevelsSession::ended);
         session.start(quick(m_folder.path()));
         session.start(quick(m_folder.path())); // Under way already.
-        QVERIFY(ended.wait(60'000));
+        QVERIFY(ended.wait(waitLimitMs()));
         for (Journal journal : allJournals()) {
             for (Synchronous level : allSynchronous())
                 expected << journalWord(journal) + synchronousWord(level);
@@ -216,7 +216,7 @@ private Q_SLOTS:
         QSignalSpy failed(&view, &LevelsView::failed);
         view.measure();
         QVERIFY(view.isMeasuring());
-        QVERIFY(ended.wait(60'000));
+        QVERIFY(ended.wait(waitLimitMs()));
         QCOMPARE(view.model().measuredCount(), 16);
         QCOMPARE(view.findChild<QProgressBar *>()->value(), 16);
         QVERIFY(view.findChild<QLabel *>("facts")->text().contains(m_folder.path()));
@@ -237,14 +237,14 @@ private Q_SLOTS:
         QSignalSpy ended(&view, &LevelsView::ended);
         view.cancel(); // Nothing to cancel.
         view.measure();
-        QTRY_VERIFY_WITH_TIMEOUT(view.model().measuredCount() >= 1, 60'000);
+        QTRY_VERIFY(view.model().measuredCount() >= 1);
         view.cancel();
-        QVERIFY(ended.wait(60'000));
+        QVERIFY(ended.wait(waitLimitMs()));
         const int kept = view.model().measuredCount();
         QVERIFY(kept >= 1 && kept < 16);
         view.setOptions(quick(m_folder.path()));
         view.measure();
-        QVERIFY(ended.wait(60'000));
+        QVERIFY(ended.wait(waitLimitMs()));
         QCOMPARE(view.model().measuredCount(), 16);
     }
 
@@ -254,7 +254,7 @@ private Q_SLOTS:
             LevelsView view;
             view.setOptions(quick(m_folder.path()));
             view.measure();
-            QTRY_VERIFY_WITH_TIMEOUT(view.model().measuredCount() >= cells, 60'000);
+            QTRY_VERIFY(view.model().measuredCount() >= cells);
         }
     }
 
@@ -266,7 +266,7 @@ private Q_SLOTS:
         QSignalSpy ended(&view, &LevelsView::ended);
         QSignalSpy failed(&view, &LevelsView::failed);
         view.measure();
-        QVERIFY(ended.wait(60'000));
+        QVERIFY(ended.wait(waitLimitMs()));
         QCOMPARE(failed.size(), 1);
         QCOMPARE(failed[0][0].value<Error>().code, ErrorCode::CannotCreate);
         QCOMPARE(view.model().measuredCount(), 0);

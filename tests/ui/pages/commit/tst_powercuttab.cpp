@@ -34,7 +34,7 @@ class TestPowerCutTab : public QObject
     bool showsOne() const { return find<CommitView>()->isVisible() && !find<LevelsView>()->isVisible(); }
     QListWidget *outcomes() const { return find<QListWidget>("cutOutcomes"); }
     QTreeWidget *phases() const { return find<QTreeWidget>("phases"); }
-    void waitForRecording() const { QTRY_VERIFY_WITH_TIMEOUT(outcomes()->isVisible(), 60'000); }
+    void waitForRecording() const { QTRY_VERIFY(outcomes()->isVisible()); }
     QStringList phaseColumn(int column) const
     {
         QStringList texts;
@@ -42,7 +42,7 @@ class TestPowerCutTab : public QObject
             texts << phases()->topLevelItem(row)->text(column);
         return texts;
     }
-    void waitForEveryCut() const { QTRY_VERIFY_WITH_TIMEOUT(outcomes()->isVisible() && !phaseColumn(2).contains("…"), 120'000); }
+    void waitForEveryCut() const { QTRY_VERIFY(outcomes()->isVisible() && !phaseColumn(2).contains("…")); }
 
 private Q_SLOTS:
     void initTestCase() { applyScheme(Scheme::Light); }
@@ -102,14 +102,14 @@ private Q_SLOTS:
 
         QTest::keyClick(outcomes(), Qt::Key_Down);
         QTest::keyClick(outcomes(), Qt::Key_Return);
-        QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("headlineDetail")->text().contains("a worse one is possible"), 60'000);
+        QTRY_VERIFY(find<QLabel>("headlineDetail")->text().contains("a worse one is possible"));
         m_tab->step(-1);
         QVERIFY(find<QLabel>("headlineDetail")->text().contains("the retry repaired it"));
 
         QTest::keyClick(phases(), Qt::Key_Right); // Expands the phase.
         const QTreeWidgetItem *write = phases()->currentItem()->child(1);
         QVERIFY(write->text(0).contains("offset 56"));
-        QTRY_VERIFY_WITH_TIMEOUT(write->text(2).startsWith("✓ once"), 60'000);
+        QTRY_VERIFY(write->text(2).startsWith("✓ once"));
 
         Language::use("ko");
         QTRY_VERIFY(!phaseColumn(0).contains("write the WAL header"));
@@ -121,7 +121,7 @@ private Q_SLOTS:
     {
         PowerCutTab broken("/no/such/worker", {});
         const QSignalSpy failures(&broken, &PageView::failed);
-        QTRY_COMPARE_WITH_TIMEOUT(failures.size(), 1, 60'000);
+        QTRY_COMPARE(failures.size(), 1);
     }
 
     /// A measurement goes on while one looks at a single setting, and its cells are there afterwards.
@@ -136,10 +136,10 @@ private Q_SLOTS:
         m_tab->start();
         QTest::mouseClick(button("back"), Qt::LeftButton);
         QVERIFY(find<LevelsView>()->isMeasuring());
-        QTRY_VERIFY_WITH_TIMEOUT(find<LevelsView>()->model().measuredCount() > 0, 60'000);
+        QTRY_VERIFY(find<LevelsView>()->model().measuredCount() > 0);
         QTest::mouseClick(button("all"), Qt::LeftButton);
         find<LevelsView>()->cancel();
-        QVERIFY(ended.wait(60'000));
+        QVERIFY(ended.wait(waitLimitMs()));
         QCOMPARE(m_tab->figureContent().parts(), QList{FigurePart::Levels});
         QCOMPARE(m_tab->sheets().size(), 1);
     }

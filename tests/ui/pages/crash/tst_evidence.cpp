@@ -79,9 +79,9 @@ private Q_SLOTS:
     {
         chooseFailure(Fault::Kind::PowerCut);
         run();
-        QTRY_COMPARE_WITH_TIMEOUT(nextStep(), "Try the fix", 120'000);
+        QTRY_COMPARE(nextStep(), "Try the fix");
         trigger("compareLevels");
-        QTRY_VERIFY_WITH_TIMEOUT(label("headlineText").contains("mode, a power cut is unsafe"), 120'000);
+        QTRY_VERIFY(label("headlineText").contains("mode, a power cut is unsafe"));
     }
 
     void aSweepOfTrafficSaysThatItIsReduced()
@@ -89,7 +89,7 @@ private Q_SLOTS:
         chooseClients(u"continuous");
         find<QTimer>("sweepPause")->setInterval(0);
         trigger("everyGap");
-        QTRY_COMPARE_WITH_TIMEOUT(m_window->view().subject(), PageSubject::Sweep, 120'000);
+        QTRY_COMPARE(m_window->view().subject(), PageSubject::Sweep);
         QVERIFY(headlineDetail().startsWith("Tested without traffic"));
     }
 };

@@ -159,7 +159,7 @@ private Q_SLOTS:
         openAsNew();
         pickFromMenu("compare", QStringLiteral("one-commit"));
         trigger("everyGap");
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), "Only one design has an unsafe kill point.", 60'000);
+        QTRY_COMPARE(headline(), "Only one design has an unsafe kill point.");
         QCOMPARE(m_window->view().runs().size(), 5 + 7); // So that a web page of them has every gap.
         using KillPointResults = QHash<int, Judgement>;
         QCOMPARE(rail()->fates(),
@@ -193,11 +193,11 @@ private Q_SLOTS:
         fullSpeed();
         m_window->view().setExperiment(LabTest::experiment(u"lookup-outside-no-key"));
         trigger("everyGap");
-        QTRY_COMPARE_WITH_TIMEOUT(nextStep(), "Try a race", 60'000);
+        QTRY_COMPARE(nextStep(), "Try a race");
         QVERIFY(label("headlineDetail").startsWith("Only kills were tested"));
         QCOMPARE(rail()->fates()->size(), 7);
         click<QPushButton>("nextStep");
-        QTRY_COMPARE_WITH_TIMEOUT(now().verdict(), Verdict::Duplicate, 60'000);
+        QTRY_COMPARE(now().verdict(), Verdict::Duplicate);
         settle();
         QVERIFY(label("headlineDetail").startsWith("Race condition"));
         QVERIFY(rail()->fates()->isEmpty());
@@ -210,7 +210,7 @@ private Q_SLOTS:
         openAsNew();
         pickDesign("effect-only");
         trigger("everyGap");
-        QTRY_VERIFY_WITH_TIMEOUT(headline().contains("kill points"), 60'000);
+        QTRY_VERIFY(headline().contains("kill points"));
         auto *level = find<QComboBox>("synchronous");
         level->setFocus();
         QTest::keyClick(level, Qt::Key_Home);
@@ -248,7 +248,7 @@ private Q_SLOTS:
     {
         openAsNew();
         trigger("everyGap");
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), "1 of 5 kill points is unsafe.", 60'000);
+        QTRY_COMPARE(headline(), "1 of 5 kill points is unsafe.");
         QTest::mouseClick(rail(), Qt::LeftButton, {}, rail()->gapCentre(3));
         while (m_window->view().presenter().stepForward()) {}
         QCOMPARE(headline(), "1 request, 1 job: done once.");

@@ -64,7 +64,7 @@ class TestLiveTraffic : public QObject, WindowTest
         press("step");
         QTRY_VERIFY(now().experiment().isTraffic() && m_window->session().state() == LabSession::State::Paused);
         m_window->session().playUntil(Run::Unlimited, [isThere](const Timeline &run) { return isThere(run.latest()); });
-        QTRY_VERIFY_WITH_TIMEOUT(m_window->session().state() == LabSession::State::Paused && isThere(now()), 120'000);
+        QTRY_VERIFY(m_window->session().state() == LabSession::State::Paused && isThere(now()));
     }
 
     void finishScenario(const QString &id)
@@ -139,9 +139,9 @@ private Q_SLOTS:
     {
         chooseDesign(u"effect-first");
         startTraffic();
-        QTRY_VERIFY_WITH_TIMEOUT(score().duplicate > 0, 120'000);
+        QTRY_VERIFY(score().duplicate > 0);
         chooseDesign(u"one-commit");
-        QTRY_VERIFY_WITH_TIMEOUT(now().experiment().design.id == "one-commit" && score().retries > 0, 120'000);
+        QTRY_VERIFY(now().experiment().design.id == "one-commit" && score().retries > 0);
         press("stopTraffic");
         settle();
         QTRY_COMPARE(scoreboard().size(), 2);
@@ -186,7 +186,7 @@ private Q_SLOTS:
         chooseIn("journal", "WAL");
         chooseIn("synchronous", "NORMAL");
         startTraffic();
-        QTRY_VERIFY_WITH_TIMEOUT(score().once >= 5, 120'000);
+        QTRY_VERIFY(score().once >= 5);
         press("cutTraffic");
         settle();
         QVERIFY(score().lost >= 5);
@@ -324,7 +324,7 @@ private Q_SLOTS:
         playUntil([](const Moment &moment) { return scoreOf(moment).lost > 0; });
         QTRY_COMPARE(nextStep(), "Try the fix");
         click<QPushButton>("nextStep");
-        QTRY_COMPARE_WITH_TIMEOUT(now().experiment().design.id, "in-progress-lease", 120'000);
+        QTRY_COMPARE(now().experiment().design.id, "in-progress-lease");
     }
 
     void jitterIsComparedOnTheSameAxes()

@@ -61,7 +61,7 @@ class TestMainPage : public QObject, WindowTest
     {
         const quint64 before = now().fold();
         start();
-        QTRY_VERIFY_WITH_TIMEOUT(now().fold() != before, 30'000);
+        QTRY_VERIFY(now().fold() != before);
         settle();
     }
     void run()
@@ -75,7 +75,7 @@ class TestMainPage : public QObject, WindowTest
     }
     void takeNextStep(const QString &text)
     {
-        QTRY_COMPARE_WITH_TIMEOUT(nextStep(), text, 60'000);
+        QTRY_COMPARE(nextStep(), text);
         waitForRun([this] { click<QPushButton>("nextStep"); });
     }
 
@@ -168,7 +168,7 @@ private Q_SLOTS:
         fullSpeed();
         chooseFailure(Fault::Kind::PowerCut);
         run();
-        QTRY_VERIFY_WITH_TIMEOUT(!nextStep().isEmpty(), 60'000);
+        QTRY_VERIFY(!nextStep().isEmpty());
         QVERIFY2(controls().size() <= 17, qPrintable(QString::number(controls().size())));
     }
 
@@ -250,7 +250,7 @@ private Q_SLOTS:
         corrupt.fault.kind = Fault::Kind::PowerCut;
         corrupt.file.synchronous = Synchronous::Off;
         run(corrupt);
-        QTRY_VERIFY_WITH_TIMEOUT(!nextStep().isEmpty(), 60'000);
+        QTRY_VERIFY(!nextStep().isEmpty());
         check("corrupt");
         click<QPushButton>("addRun");
         check("lecture");
@@ -325,10 +325,10 @@ private Q_SLOTS:
         QCOMPARE(now().verdict(), Verdict::Once);
         QCOMPARE(nextStep(), "Try live traffic");
         click<QPushButton>("nextStep");
-        QTRY_COMPARE_WITH_TIMEOUT(nextStep(), "Try the fix", 120'000);
+        QTRY_COMPARE(nextStep(), "Try the fix");
         QVERIFY(now().experiment().isTraffic());
         click<QPushButton>("nextStep");
-        QTRY_VERIFY_WITH_TIMEOUT(now().experiment().design.id == "one-commit" && now().totals().kills > 0, 120'000);
+        QTRY_VERIFY(now().experiment().design.id == "one-commit" && now().totals().kills > 0);
         press("stopTraffic");
         settle();
         QCOMPARE(nextStep(), "Start the lessons");

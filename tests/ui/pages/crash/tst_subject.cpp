@@ -57,7 +57,7 @@ class TestSubject : public QObject, WindowTest
     {
         const quint64 before = now().fold();
         press("run");
-        QTRY_VERIFY_WITH_TIMEOUT(now().fold() != before, 30'000);
+        QTRY_VERIFY(now().fold() != before);
         settle();
     }
     void retry()
@@ -78,13 +78,13 @@ class TestSubject : public QObject, WindowTest
     void sweep()
     {
         trigger("everyGap");
-        QTRY_COMPARE_WITH_TIMEOUT(lab().subject(), PageSubject::Sweep, 120'000);
+        QTRY_COMPARE(lab().subject(), PageSubject::Sweep);
     }
     void showGrid()
     {
         trigger("compareLevels");
         const auto *grid = find<LevelGridView>();
-        QTRY_VERIFY_WITH_TIMEOUT(grid->itemCount() > 0 && grid->grid().isComplete(), 120'000);
+        QTRY_VERIFY(grid->itemCount() > 0 && grid->grid().isComplete());
     }
     void compareWith(const QString &design) const
     {
@@ -147,7 +147,7 @@ private Q_SLOTS:
         // The table's results are for two clients, and the run on the diagram had one.
         trigger("outcomeTable");
         QCoreApplication::sendPostedEvents();
-        QTRY_VERIFY_WITH_TIMEOUT(!column("matrix", 2).contains("running…"), 60'000);
+        QTRY_VERIFY(!column("matrix", 2).contains("running…"));
         QVERIFY(marks().isEmpty());
         QVERIFY(lab().figureContent().outcomes.isEmpty());
         run();
@@ -252,7 +252,7 @@ private Q_SLOTS:
         QTRY_VERIFY(outcomes->isVisible());
         QCoreApplication::sendPostedEvents();
         QTest::mouseClick(outcomes->viewport(), Qt::LeftButton, {}, outcomes->visualItemRect(outcomes->item(1)).center());
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), "1 request, 1 job: done once.", 30'000);
+        QTRY_COMPARE(headline(), "1 request, 1 job: done once.");
         QCOMPARE(lab().subject(), PageSubject::LiveRun);
         QCOMPARE(rail()->killGap(), 6);
         QCOMPARE(marks().value(6), Verdict::Lost);
@@ -358,7 +358,7 @@ private Q_SLOTS:
             const Experiment ofCell = view->grid().rows[row].cells[column].experiment;
             const quint64 before = now().fold();
             QTest::mouseClick(view, Qt::LeftButton, {}, view->cellRect(row, column).center().toPoint());
-            QTRY_VERIFY_WITH_TIMEOUT(now().fold() != before, 30'000);
+            QTRY_VERIFY(now().fold() != before);
             settle();
             QCOMPARE(now().assessment().judgement(), LabTest().run(ofCell).latest().assessment().judgement());
             QVERIFY2(cell.contains(verdictWord(now().verdict())), qPrintable(cell));
@@ -454,12 +454,12 @@ private Q_SLOTS:
         find<QTimer>("sweepPause")->setInterval(std::chrono::hours(1));
         trigger("everyGap");
         const auto *banner = lab().findChild<HeadlineBar *>();
-        QTRY_VERIFY_WITH_TIMEOUT(banner->headline().verdict == Verdict::Once, 30'000);
+        QTRY_VERIFY(banner->headline().verdict == Verdict::Once);
         Q_EMIT find<RailDeck>()->stopWanted();
         QVERIFY2(headline().startsWith("Stopped with results for 1 of"), qPrintable(headline()));
         QVERIFY(!banner->headline().verdict);
         find<MatrixPanel>()->show(); // It runs the other kill points.
-        QTRY_VERIFY_WITH_TIMEOUT(headline().endsWith("unsafe."), 60'000);
+        QTRY_VERIFY(headline().endsWith("unsafe."));
         QVERIFY(banner->headline().verdict == Verdict::Duplicate);
         QCOMPARE(lab().playback().moment().verdict(), Verdict::Duplicate);
     }

@@ -107,7 +107,7 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         const auto press = [this](Qt::Key key) {
             QTest::keyClick(m_window->focusWidget(), key);
-            QTRY_VERIFY_WITH_TIMEOUT(!find<TryPane>()->isBusy(), 60'000);
+            QTRY_VERIFY(!find<TryPane>()->isBusy());
         };
         const auto tabTo = [&](const char *name) {
             for (int i = 0; i < 60 && m_window->focusWidget()->objectName() != name; ++i)
@@ -196,7 +196,7 @@ private Q_SLOTS:
         QSignalSpy saved(find<LessonsView>(), &LessonsView::handedIn);
         const QString path = m_folder->filePath("mine.pdf");
         find<LessonsView>()->writeReport(path);
-        QVERIFY(saved.wait(30'000));
+        QVERIFY(saved.wait(waitLimitMs()));
         const auto handler = readHandIn(*readWhole(path, 1'000'000), {})->progress.handler;
         QVERIFY(handler);
         QCOMPARE(handler->code, "# good\n");

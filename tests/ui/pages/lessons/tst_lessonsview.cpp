@@ -76,7 +76,7 @@ class TestLessonsView : public QObject, WindowTest
         trigger("runLesson");
         if (find<QPushButton>("runAnyway"))
             click<QPushButton>("runAnyway");
-        QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("lessonAfter")->isVisible(), 60'000);
+        QTRY_VERIFY(find<QLabel>("lessonAfter")->isVisible());
     }
     /// Each level of nested layouts posts a request to the next.
     static void finishLayout()
@@ -148,7 +148,7 @@ private Q_SLOTS:
         // To answer again once it is known changes nothing.
         enterCounts("killed", 0, 0);
         trigger("runLesson");
-        QTRY_VERIFY_WITH_TIMEOUT(result("killed").text().contains("✓"), 60'000);
+        QTRY_VERIFY(result("killed").text().contains("✓"));
         QCOMPARE(scoreOf("05-killed-before-commit"), "1/2");
 
         // The other language keeps what was entered and found.
@@ -164,7 +164,7 @@ private Q_SLOTS:
         QTRY_COMPARE(scoreOf("05-killed-before-commit"), "1/2");
         choose("05-killed-before-commit");
         QCOMPARE(field("killed").answer(), "1,1");
-        QTRY_VERIFY_WITH_TIMEOUT(result("killed").isVisible(), 60'000); // The feedback is back without a click.
+        QTRY_VERIFY(result("killed").isVisible()); // The feedback is back without a click.
         QVERIFY(result("killed").text().contains("✗") && find<QLabel>("lessonAfter")->isVisible());
         const QString spoken = QAccessible::queryAccessibleInterface(&result("end"))->text(QAccessible::Name);
         QVERIFY2(spoken.startsWith("What is in the database after the retry? ✓"), qPrintable(spoken));
@@ -264,7 +264,7 @@ private Q_SLOTS:
         while (page().lesson()->id == u"05-killed-before-commit" && offered.size() < 6) {
             offered << primary->text();
             click<QPushButton>("lessonPrimary");
-            QTRY_VERIFY_WITH_TIMEOUT(primary->text() != u"Stop", 60'000);
+            QTRY_VERIFY(primary->text() != u"Stop");
             finishLayout();
         }
         QVERIFY2(offered.count("Run and compare") == 1 && offered.constLast() == u"Next", qPrintable(offered.join(u'|')));
@@ -625,12 +625,12 @@ private Q_SLOTS:
         QVERIFY(run->text() != asks);
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
-        QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("lessonAfter")->isVisible(), 60'000);
+        QTRY_VERIFY(find<QLabel>("lessonAfter")->isVisible());
         const QString again = run->text();
         m_window->setFocus();
         QTest::keyClick(m_window.get(), Qt::Key_Space); // Once it is known, there is nothing to predict.
         QVERIFY(run->text() != again);
-        QTRY_COMPARE_WITH_TIMEOUT(run->text(), again, 60'000);
+        QTRY_COMPARE(run->text(), again);
         QTest::keyClick(m_window.get(), Qt::Key_F11); // The size of the letters is the application's.
     }
 

@@ -50,13 +50,13 @@ class TestSavedAnswers : public QObject, WindowTest
     {
         trigger("runLesson");
         click<QPushButton>("runAnyway");
-        QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("lessonAfter")->isVisible(), 60'000);
+        QTRY_VERIFY(find<QLabel>("lessonAfter")->isVisible());
     }
     QString handIn(const QString &name = QStringLiteral("report.html"))
     {
         QSignalSpy saved(find<LessonsView>(), &LessonsView::handedIn);
         find<LessonsView>()->writeReport(m_folder->filePath(name));
-        return saved.wait(30'000) ? saved[0][0].toString() : QString();
+        return saved.wait(waitLimitMs()) ? saved[0][0].toString() : QString();
     }
     Progress handedIn() { return readHandIn(*readWhole(handIn(), 1'000'000), {})->progress; }
 
@@ -195,7 +195,7 @@ private Q_SLOTS:
         for (const Qt::Key key : {Qt::Key_Home, Qt::Key_Right, Qt::Key_Delete})
             QTest::keyClick(page().findChild<RailEditor *>(), key);
         trigger("runLesson");
-        QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("result")->isVisible(), 60'000);
+        QTRY_VERIFY(find<QLabel>("result")->isVisible());
         for (const bool isSameRepair : {true, false}) {
             if (!isSameRepair)
                 click<QPushButton>("asItWas");

@@ -76,7 +76,7 @@ class TestPuzzleView : public QObject, WindowTest
     {
         QSignalSpy shown(&puzzle(), &PuzzleView::stateShown);
         action();
-        QVERIFY(shown.wait(30'000));
+        QVERIFY(shown.wait(waitLimitMs()));
     }
     void clickAndWait(const char *name)
     {
@@ -115,7 +115,7 @@ class TestPuzzleView : public QObject, WindowTest
     void attack()
     {
         trigger("runLesson");
-        QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("result")->isVisible(), 120'000);
+        QTRY_VERIFY(find<QLabel>("result")->isVisible());
     }
     /// Plays the opening, and then presses "Continue" for as long as it can.
     void playOut(const QString &opening)
@@ -175,7 +175,7 @@ class TestPuzzleView : public QObject, WindowTest
     /// The stage must show the repaired design surviving the crash or the race that the text names.
     void verifyRepairedRunIsShown()
     {
-        QTRY_COMPARE_WITH_TIMEOUT(find<QComboBox>("lessonRuns")->currentText(), "your version of the server", 60'000);
+        QTRY_COMPARE(find<QComboBox>("lessonRuns")->currentText(), "your version of the server");
         const Timeline &shown = find<LessonStage>()->timeline();
         const Design &design = shown.experiment().design;
         QCOMPARE(repairAnswer(find<LessonPage>()->lesson()->runs[0].experiment.design, design),
@@ -371,7 +371,7 @@ private Q_SLOTS:
     {
         forEachTask(Question::Kind::Mend, [this](const QString &id, const QString &wrong, const QString &longer) {
             openLesson(id);
-            QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("originalFailure")->isVisible(), 60'000);
+            QTRY_VERIFY(find<QLabel>("originalFailure")->isVisible());
             savePicture(id + "-original");
             const QList<Step> given = find<LessonPage>()->lesson()->runs[0].experiment.design.steps;
             rebuild(given, wrong);
@@ -423,7 +423,7 @@ private Q_SLOTS:
             return find<QLabel>(name)->isVisible() &&
                    std::ranges::any_of(label(name), [](QChar c) { return c.script() == QChar::Script_Hangul; });
         };
-        QTRY_VERIFY_WITH_TIMEOUT(isKorean("originalFailure"), 60'000);
+        QTRY_VERIFY(isKorean("originalFailure"));
         const Lesson &lesson = *find<LessonPage>()->lesson();
         rebuild(lesson.runs[0].experiment.design.steps, solutionOf(lesson));
         QVERIFY(isKorean("repairKeys")); // Also after an edit.
@@ -540,7 +540,7 @@ private Q_SLOTS:
              {"Goal: Make it", "jobs: 0 (goal: 2)", "SELECT requests, done. BEGIN IMMEDIATE, next. INSERT jobs"})
             QVERIFY2(stops.contains(text), qPrintable(stops));
         openLesson(QStringLiteral("62-looked-too-soon"));
-        QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("originalFailure")->isVisible(), 60'000);
+        QTRY_VERIFY(find<QLabel>("originalFailure")->isVisible());
         stops = tabStopsIn(*find<LessonPage>());
         QVERIFY2(stops.contains("no primary key. Drag a step, or use the keys"), qPrintable(stops));
         openLesson(QStringLiteral("01-first-request"));
@@ -553,7 +553,7 @@ private Q_SLOTS:
         const QString id = QStringLiteral("70-reserved-by-the-dead");
         openWindow({1024, 768});
         openLesson(id);
-        QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("originalFailure")->isVisible(), 60'000);
+        QTRY_VERIFY(find<QLabel>("originalFailure")->isVisible());
         QTest::keyClick(find<QCheckBox>("repairLease"), Qt::Key_Space);
         QCOMPARE(label("moves"), "Moves: 1 (bonus for 1)");
         QVERIFY(find<QAction>("runLesson")->isEnabled());
@@ -606,7 +606,7 @@ private Q_SLOTS:
             QTRY_VERIFY(find<QTreeWidget>("lessons")->currentItem()->text(0).contains(labels[i]));
         }
         openLesson(QStringLiteral("74-an-unfinished-migration"));
-        QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("originalFailure")->isVisible(), 60'000);
+        QTRY_VERIFY(find<QLabel>("originalFailure")->isVisible());
         savePicture("difficulty-" + language);
     }
 
@@ -705,7 +705,7 @@ private Q_SLOTS:
         auto *rail = find<LessonPage>()->findChild<RailEditor *>();
         QVERIFY(rail);
         QTRY_VERIFY(rail->isVisible());
-        QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("originalFailure")->isVisible(), 60'000); // Before anything is changed.
+        QTRY_VERIFY(find<QLabel>("originalFailure")->isVisible()); // Before anything is changed.
         QCOMPARE(find<QComboBox>("lessonRuns")->currentText(), "how the original server fails");
         savePicture("repair");
         rail->setFocus();

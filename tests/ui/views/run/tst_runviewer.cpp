@@ -171,7 +171,7 @@ private Q_SLOTS:
             chooseDesign(design);
             QCOMPARE(column("matrix", 2).constFirst(), "running…");
             press("step"); // A live run does not stop it.
-            QTRY_VERIFY_WITH_TIMEOUT(find<CaseRunner>()->isComplete(), 60'000);
+            QTRY_VERIFY(find<CaseRunner>()->isComplete());
             QCOMPARE(column("matrix", 2).filter(" · ").size(), findDesign(design)->killPointCount());
         }
     }
@@ -184,7 +184,7 @@ private Q_SLOTS:
             m_window->showPage(page);
             auto *diagram = onPage<TimelineView>();
             const TablePanel &jobs = onPage<RunTables>()->table(ShownTable::Which::Jobs);
-            QTRY_COMPARE_WITH_TIMEOUT(jobs.rowCount(), 2, 30'000);
+            QTRY_COMPARE(jobs.rowCount(), 2);
             finishLayout();
             QTest::keyClick(diagram, Qt::Key_Return);
             QCOMPARE(jobs.highlightedRows(), QList{1});

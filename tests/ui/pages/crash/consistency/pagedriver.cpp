@@ -3,6 +3,7 @@
 #include "model/history/timeline.h"
 #include "views/durability/levelgridview.h"
 #include "views/timeline/timelineview.h"
+#include "support/waitlimit.h"
 
 #include <QCheckBox>
 #include <QDeadlineTimer>
@@ -289,7 +290,7 @@ void PageDriver::setSweepPause(int ms)
 
 void PageDriver::waitUntil(const std::function<bool()> &isDone)
 {
-    const QDeadlineTimer deadline(120'000);
+    const QDeadlineTimer deadline(waitLimitMs());
     while (!m_isStuck && !isDone()) {
         QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
         m_isStuck = deadline.hasExpired();
