@@ -73,6 +73,9 @@ public:
             };
             if (write.isValue && std::ranges::any_of(m_doubtful, isRival))
                 m_problem = "a value was replaced before an interrupted write of it could be seen";
+            if (!write.isValue) // A look may have found the row before this report.
+                m_committed.removeIf(
+                    [&write](const Write &seen) { return seen.id == write.id && seen.content == write.content; });
             m_committed << write;
         }
     }
