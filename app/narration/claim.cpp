@@ -19,7 +19,7 @@ QString sentence(SentenceId says)
     case SentenceId::NotRunYet: return WhyText::tr("Nothing has been run yet");
     case SentenceId::IsCorrupt: return WhyText::tr("The lab file is corrupt");
     case SentenceId::CopyIsCorrupt: return WhyText::tr("The simulated copy is corrupt");
-    case SentenceId::RelayIsDead: return WhyText::tr("The relay was killed");
+    case SentenceId::RelayIsDead: return WhyText::tr("The relay crashed");
     case SentenceId::WillAskAgain: return WhyText::tr("A worker crashed; the client will retry");
     case SentenceId::StillWaits: return WhyText::tr("A worker crashed; the client is still waiting");
     case SentenceId::WorkerIsDead: return WhyText::tr("A worker crashed");
@@ -60,6 +60,8 @@ QString sentence(SentenceId says)
     case SentenceId::OtherPayload:
         return WhyText::tr(
             "%1 reused a request ID with a different payload: PAYLOAD_CONFLICT. The reply did not reveal the stored result.");
+    case SentenceId::ChargeKeyReused:
+        return WhyText::tr("%1 got PAYLOAD_CONFLICT: the payment service had already seen its key with a different payload.");
     case SentenceId::RetryRefused: return WhyText::tr("%1 was a retry of the same request, but got PAYLOAD_CONFLICT.");
     case SentenceId::SameAsJson:
         return WhyText::tr(

@@ -47,6 +47,7 @@ enum class SentenceId {
     MessagesHeld,
     // A rejection, explained by the steps of the attempt that sent it.
     OtherPayload,
+    ChargeKeyReused,
     RetryRefused,
     SameAsJson,
     FileWasLocked,

@@ -34,6 +34,15 @@ QStringList outcomeCounts(const Assessment &run)
     return parts;
 }
 
+QString repeatedEffectsText(const Evidence &evidence)
+{
+    QStringList parts;
+    for (const Count &count : repeatedEffects(evidence))
+        parts << forEffect(count.what, HarmText::tr("%1 jobs"), HarmText::tr("%1 emails"), HarmText::tr("%1 charges"))
+                     .arg(count.number);
+    return parts.join(QStringLiteral(", "));
+}
+
 QString harmedEffectsText(const RequestAssessment &request)
 {
     QStringList parts;

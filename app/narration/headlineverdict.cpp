@@ -94,6 +94,8 @@ QString duplicate(const Evidence &e)
     const auto text = [&count](const QString &twice, const QString &more) {
         return count.number == 2 ? twice : more.arg(count.number);
     };
+    if (repeatedEffects(e).size() > 1 && e.items < 2)
+        return HeadlineText::tr("1 request, %1: duplicated.").arg(repeatedEffectsText(e));
     switch (count.what) {
     case Counted::Mails:
         return text(HeadlineText::tr("1 request, 2 emails: sent twice."),
@@ -147,7 +149,7 @@ QString half(const Evidence &e)
 
 Text ofOne(const Moment &now, const RequestAssessment &request)
 {
-    if (request.harms().size() > 1)
+    if (request.harms().size() > 1 || (request.evidence.items > 1 && repeatedEffects(request.evidence).size() > 1))
         return {HeadlineText::tr("1 request: %1.").arg(harmedEffectsText(request)), causesOf(now)};
     switch (request.verdict()) {
     case Verdict::Once:

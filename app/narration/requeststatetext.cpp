@@ -27,6 +27,7 @@ StateLook lookOfState(RequestState state)
     switch (state) {
     case RequestState::Once: return {QT_TRANSLATE_NOOP("RequestState", "done once"), u"", Good};
     case RequestState::Survived: return {QT_TRANSLATE_NOOP("RequestState", "survived a kill"), u"↻", Good};
+    case RequestState::Unanswered: return {QT_TRANSLATE_NOOP("RequestState", "done, but unanswered"), u"1", Neutral};
     case RequestState::InProgress: return {QT_TRANSLATE_NOOP("RequestState", "in progress"), u"·", Neutral};
     case RequestState::AwaitingRetry: return {QT_TRANSLATE_NOOP("RequestState", "waiting for a retry"), u"?", Neutral};
     case RequestState::Unsent: return {QT_TRANSLATE_NOOP("RequestState", "still in the outbox"), u"…", Neutral};
@@ -81,9 +82,7 @@ QList<std::pair<QString, qint64>> namedCounts(const TrafficScore &score)
         {RequestStateText::tr("kills"), score.kills},
         {RequestStateText::tr("retries"), score.retries}};
     if (score.count(Corrupt) == 0)
-        counts += {{stateName(Once), score.count(Once) + score.count(Survived)},
-                   {stateName(Duplicated), score.duplicate},
-                   {stateName(Lost), score.lost}};
+        counts += {{stateName(Once), score.once}, {stateName(Duplicated), score.duplicate}, {stateName(Lost), score.lost}};
     for (const RequestState state : {Corrupt, ReusedId, HalfDone, GaveUp, NotDone, Unsent, AtRisk, AwaitingRetry, InProgress}) {
         if (score.count(state) > 0)
             counts.emplaceBack(stateName(state), score.count(state));

@@ -34,7 +34,8 @@ QList<Claim> rejectionClaims(const Moment &moment, int index)
     case ReplyKind::PayloadConflict:
         if (moment.assessment().of(by.request).isRetryRefused())
             return said(SentenceId::RetryRefused) << Claim{SentenceId::SameAsJson};
-        return said(SentenceId::OtherPayload) << Claim{SentenceId::AsHttp, {httpStatus(reply.kind)}};
+        return said(design.steps.value(by.failed) == Step::ChargeWithKey ? SentenceId::ChargeKeyReused : SentenceId::OtherPayload)
+               << Claim{SentenceId::AsHttp, {httpStatus(reply.kind)}};
     case ReplyKind::Busy:
         return said(SentenceId::FileWasLocked);
     case ReplyKind::InProgress: {

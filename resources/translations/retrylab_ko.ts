@@ -3808,6 +3808,18 @@ email</source>
         <source>charge lost</source>
         <translation>결제 유실</translation>
     </message>
+    <message>
+        <source>%1 jobs</source>
+        <translation>작업 %1개</translation>
+    </message>
+    <message>
+        <source>%1 emails</source>
+        <translation>메일 %1통</translation>
+    </message>
+    <message>
+        <source>%1 charges</source>
+        <translation>결제 %1건</translation>
+    </message>
 </context>
 <context>
     <name>Headline</name>
@@ -5026,6 +5038,10 @@ email</source>
     <message>
         <source>%L1 gave up at the attempt limit (%2); %L3 of them had no effect.</source>
         <translation>%L1건은 시도 한도(%2회)에 이르러 포기했고, 그중 %L3건은 전혀 처리되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>1 request, %1: duplicated.</source>
+        <translation>요청 1개에 %1, 중복입니다.</translation>
     </message>
 </context>
 <context>
@@ -8394,6 +8410,10 @@ email</source>
         <source>gave up with no effect</source>
         <translation>처리 없이 포기</translation>
     </message>
+    <message>
+        <source>done, but unanswered</source>
+        <translation>처리됨, 결과 미수신</translation>
+    </message>
 </context>
 <context>
     <name>Retention</name>
@@ -10241,6 +10261,10 @@ in progress</source>
         <source>key rejected</source>
         <translation>키 거절</translation>
     </message>
+    <message>
+        <source>gave up</source>
+        <translation>포기함</translation>
+    </message>
 </context>
 <context>
     <name>TraceAlignment</name>
@@ -10906,10 +10930,6 @@ in progress</source>
         <translation>실험 파일이 손상되었습니다</translation>
     </message>
     <message>
-        <source>The relay was killed</source>
-        <translation>전달 프로세스가 강제 종료되었습니다</translation>
-    </message>
-    <message>
         <source>Items without a job: %1 of %2.</source>
         <translation>작업이 없는 항목: %2개 중 %1개.</translation>
     </message>
@@ -11344,6 +11364,14 @@ in progress</source>
     <message>
         <source>There was no primary key to reject a second record, so every job remained.</source>
         <translation>두 번째 기록을 거절할 기본 키도 없어, 작업이 모두 남았습니다.</translation>
+    </message>
+    <message>
+        <source>The relay crashed</source>
+        <translation>전달 프로세스가 강제 종료되었습니다</translation>
+    </message>
+    <message>
+        <source>%1 got PAYLOAD_CONFLICT: the payment service had already seen its key with a different payload.</source>
+        <translation>%1에서는 PAYLOAD_CONFLICT를 받았습니다. 결제 서비스가 같은 키를 이미 다른 내용으로 받았기 때문입니다.</translation>
     </message>
 </context>
 <context>

@@ -190,6 +190,7 @@ bool isTrue(const Claim &claim, const History &h)
 
     case SentenceId::MessagesHeld: return value.toInt() == h.held;
     case SentenceId::OtherPayload: return replied(by, ReplyKind::PayloadConflict) && by->lookup() && !by->has(Step::InsertJob);
+    case SentenceId::ChargeKeyReused: return replied(by, ReplyKind::PayloadConflict) && by->hasFailedAt(Step::ChargeWithKey);
     case SentenceId::SameAsJson:
         return anyAttempt(h, [&h](const SeenAttempt &one) {
             return replied(&one, ReplyKind::PayloadConflict) &&

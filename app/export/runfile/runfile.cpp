@@ -91,13 +91,13 @@ bool needsVersion8(const Recording &run)
 {
     const auto has = [&run](RequestState state) { return run.baseline && run.baseline->score.count(state) > 0; };
     return std::ranges::any_of(run.events, storesHarmsOfCut) || has(RequestState::ReusedId) ||
-           has(RequestState::DuplicatedAndLost);
+           has(RequestState::DuplicatedAndLost) || has(RequestState::Unanswered);
 }
 
 /// Version 3 added orders, traffic and the fault's target. Version 4 added text slides, names, questions and slide options.
 /// Version 5 added the missing evidence of power-cut outcomes. Version 6 added kills anywhere and the baseline of traffic.
 /// Version 7 added comparisons and the selected request. Version 8 added the causes of power-cut outcomes, and reused IDs and
-/// several harms in those and in a baseline.
+/// several harms in those and in a baseline, which can also have unanswered requests.
 QByteArray versionFor(const QList<SavedRun> &runs)
 {
     int version = 2;

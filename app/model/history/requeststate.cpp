@@ -9,7 +9,7 @@ namespace retrylab {
 namespace {
 
 /// By RequestState. A duplicate is stored as its number of copies instead.
-constexpr QStringView kCellCodes = u"ospwungrhi2lbc";
+constexpr QStringView kCellCodes = u"osapwungrhi2lbc";
 static_assert(kCellCodes.size() == requestStateCount);
 
 bool isTrying(const Moment::Client &client)
@@ -48,9 +48,10 @@ RequestCell finishedCell(const RequestAssessment &request)
     switch (request.verdict()) {
     case Verdict::Once:
     case Verdict::OnceNoRecord:
-        return {request.evidence.unsent > 0 ? RequestState::Unsent
-                : request.wasKilled         ? RequestState::Survived
-                                            : RequestState::Once};
+        return {request.evidence.unsent > 0      ? RequestState::Unsent
+                : !request.evidence.acknowledged ? RequestState::Unanswered
+                : request.wasKilled              ? RequestState::Survived
+                                                 : RequestState::Once};
     case Verdict::Nothing: return {request.hasGivenUp ? RequestState::GaveUp : RequestState::NotDone};
     case Verdict::Half: return {RequestState::HalfDone};
     case Verdict::ReusedId: return {RequestState::ReusedId};

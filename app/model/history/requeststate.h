@@ -13,7 +13,8 @@ class Moment;
 /// What has become of a request of traffic, from the least to the most notable.
 enum class RequestState : quint8 {
     Once,
-    Survived, ///< Done once, although a process was killed while handling it.
+    Survived,   ///< Done once, although a process was killed while handling it.
+    Unanswered, ///< Done once, but its client never got the result.
     InProgress,
     AwaitingRetry,
     Unsent,  ///< Its email is still in the outbox.

@@ -10,7 +10,7 @@ void TrafficScore::countCells(const QList<RequestCell> &cells)
     byState = {};
     for (const RequestCell &cell : cells)
         ++byState[std::size_t(cell.state)];
-    once = count(Once) + count(Survived);
+    once = count(Once) + count(Survived) + count(Unanswered);
     duplicate = count(Duplicated) + count(DuplicatedAndLost);
     lost = count(Lost) + count(DuplicatedAndLost);
     pending = hasEnded ? count(Unsent) : 0;

@@ -50,7 +50,7 @@ private Q_SLOTS:
         const auto &events = timeline.events();
         const auto killed = std::find_if(events.begin(), events.end(), [](const Event &e) { return e.kind == EventKind::Killed; });
         QVERIFY(killed != events.end());
-        QCOMPARE(explain(timeline.at(killed - events.begin() + 1)).title, "The relay was killed");
+        QCOMPARE(explain(timeline.at(killed - events.begin() + 1)).title, "The relay crashed");
     }
 
     void rewindIsTheFoldFromTheStart()

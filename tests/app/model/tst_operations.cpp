@@ -92,6 +92,9 @@ private Q_SLOTS:
             "1 request: email duplicated, charge lost. Causes: no check for duplicates before the effect (1); a crash between "
             "the record and its effect (1).");
 
+        row("two duplicated effects", setUp("payment-with-key"), {newId}, "duplicate",
+            "1 request, 2 jobs, 2 charges: duplicated. Cause: a retry with a new request ID.");
+
         Experiment unpaid = setUp("payment-with-key", "before-commit");
         unpaid.policy.tries = 1;
         row("the payment service refuses", unpaid, {invoice}, "half; refused",
@@ -110,7 +113,7 @@ private Q_SLOTS:
         QTEST(headlineOfEnd(run).whole(), "headline");
     }
 
-    void theTimelineShowsTheRefusalOfThePaymentService()
+    void aRefusalByThePaymentServiceIsNamed()
     {
         Experiment experiment = setUp("payment-with-key", "before-commit");
         experiment.policy.tries = 1;
@@ -119,6 +122,9 @@ private Q_SLOTS:
         for (const Event &event : run.events())
             labels << shortLabels(event, experiment);
         QCOMPARE(labels.count("key rejected: different payload"), 1);
+        const QList<Claim> claims = explain(run.latest()).claims;
+        QCOMPARE(std::ranges::count(claims, SentenceId::ChargeKeyReused, &Claim::says), 1);
+        QCOMPARE(std::ranges::count(claims, SentenceId::OtherPayload, &Claim::says), 0);
     }
 
     void thePaymentServiceAcceptsTheSameJson()
@@ -151,7 +157,7 @@ private Q_SLOTS:
         Replayer replayer(run, recording, recording.events.size());
         QSignalSpy arrived(&replayer, &Replayer::arrived);
         run.start();
-        QTRY_COMPARE_WITH_TIMEOUT(arrived.size(), 1, 60'000);
+        QTRY_COMPARE(arrived.size(), 1);
         QCOMPARE(verdictsOf(run.timeline()), "once; once");
     }
 

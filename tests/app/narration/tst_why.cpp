@@ -153,7 +153,7 @@ class TestWhy : public QObject
                             other.start(QStringLiteral("sqlite3"), {QStringLiteral("-interactive"), lab.file()});
                             other.write("SELECT count(*) || ' tables' FROM sqlite_master;\n");
                             while (!other.readAllStandardOutput().contains(" tables\n"))
-                                QVERIFY(other.waitForReadyRead());
+                                QVERIFY(other.waitForReadyRead(waitLimitMs()));
                         }
                         for (const Case &one : fileOpCases(base, at, ops))
                             follow(lab, one.experiment);
@@ -208,6 +208,9 @@ class TestWhy : public QObject
         };
         follow(lab, plain, ask(QStringLiteral("request-7"), QStringLiteral("invoice")));
         follow(lab, plain, ask(QStringLiteral("request-8"), QStringLiteral("report")));
+        Experiment unpaid = quick(*killedAt(LabTest::experiment(u"payment-with-key"), u"before-commit"));
+        unpaid.policy.tries = 1;
+        follow(lab, unpaid, ask(QStringLiteral("request-7"), QStringLiteral("invoice")));
         follow(lab, plain, [](Run &run) {
             run.deleteRecords();
             run.askAgain(run.timeline().experiment().request);

@@ -65,6 +65,7 @@ bool holdsForOperation(const Claim &claim, const ExpectedOperation &one)
     case SentenceId::Refunded: return one.refunds > 0;
     case SentenceId::ReuseAccepted: return one.harms.contains(u"reused-id");
     case SentenceId::ToldOtherResult: return one.replies.contains(ReplyKind::Replay) && one.harms.contains(u"lost");
+    case SentenceId::ChargeKeyReused: return one.replies.contains(ReplyKind::PayloadConflict) && one.charges == 0;
     case SentenceId::OtherPayload:
     case SentenceId::RetryRefused: return one.replies.contains(ReplyKind::PayloadConflict);
     case SentenceId::NothingLeft: return jobs + one.records == 0 && !one.isAcknowledged;

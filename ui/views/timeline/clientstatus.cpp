@@ -52,7 +52,7 @@ ClientStatus clientStatusAt(const TimelineModel &model, int position, const Mome
     status.hasCrashed = attempt.outcome >= 0 &&
                         (model.event(attempt.outcome).kind != EventKind::Replied || model.event(attempt.outcome).lost);
     if (own.state == State::GaveUp) {
-        status.text = stateName(RequestState::GaveUp);
+        status.text = TimelineText::tr("gave up");
     } else if (own.state == State::Answered && own.reply) {
         const bool hasEvent = attempt.ended >= 0 && model.event(attempt.ended).reply;
         status.text = hasEvent ? replyLabel(model, model.event(attempt.ended)) : own.reply->text();

@@ -217,7 +217,7 @@ private Q_SLOTS:
                                       << "g" << 1;
         QTest::newRow("done") << "one-commit"
                               << "before-reply"
-                              << "s" << 0;
+                              << "a" << 0;
         QTest::newRow("duplicated") << "effect-first"
                                     << "before-insert-record"
                                     << "3" << 0;
@@ -270,6 +270,11 @@ private Q_SLOTS:
             unanswered += int(explainTraffic(end, request).verdict == Judgement(Verdict::Once, Qualifier::Unanswered));
         QCOMPARE(unanswered, countKind(run, EventKind::ClientGaveUp));
         QVERIFY(unanswered > 0 && unanswered < 20);
+        const QList<RequestCell> cells = requestCells(end);
+        for (int request = 0; request < 20; ++request)
+            QCOMPARE(stateTone(cells[request].state), verdictTone(*explainTraffic(end, request).verdict));
+        QCOMPARE(scoreOf(end).once, 20);
+        QCOMPARE(decodeCells(encodeCells(cells)), cells);
         Moment now(experiment);
         for (const Event &event : run.events) {
             now.apply(event);
