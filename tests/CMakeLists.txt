@@ -28,8 +28,13 @@ endif()
 set(long_suites "[a-z]+mutants|program|codingpage|consistency|firstpage|grade|traffic|puzzleview|lecturepages|tryit|runviewer")
 
 # Registers a command that runs one part, quick or rest, of a suite. See support/sample.h.
-function(retrylab_add_test name part)
-    add_test(NAME ${name} COMMAND ${ARGN})
+function(retrylab_add_test name part program)
+    if(RETRYLAB_SANITIZE) # These repeat the tests of the release build, so only they may be left out for lack of time.
+        add_test(NAME ${name} COMMAND sh ${PROJECT_SOURCE_DIR}/tests/support/deadline.sh $<TARGET_FILE:${program}> ${ARGN})
+        set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77)
+    else()
+        add_test(NAME ${name} COMMAND ${program} ${ARGN})
+    endif()
     set_tests_properties(${name} PROPERTIES TIMEOUT ${patience} ENVIRONMENT
         "RETRYLAB_PART=${part};QT_QPA_PLATFORM=offscreen;LANG=C.UTF-8;LC_ALL=C.UTF-8;QTEST_FUNCTION_TIMEOUT=${patience}000")
     if(name MATCHES "^tst_(${long_suites})")

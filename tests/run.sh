@@ -3,6 +3,7 @@
 # sample of each large matrix. --full runs every case, and --rest only those that the quick tests leave out.
 # PRESET: release (the default), dev or asan.
 # With RETRYLAB_TEST_USER=NAME, root installs and builds, and that user runs the tests.
+# With RETRYLAB_DEADLINE=SECONDS (since 1970), asan starts no suite after that time, and lists those that it did not run.
 # sh tests/run.sh windows [--qt FOLDER]: runs every case of the portable suites under Wine; --qt as for app/package.sh.
 set -eu
 cd "$(dirname "$0")/.."
@@ -82,6 +83,8 @@ case $part in
 --rest) set -- --tests-regex '[.]rest$' ;;
 *) set -- --exclude-regex '[.]rest$' ;;
 esac
+# Each run that meets the deadline then leaves out different suites.
+[ "$preset" != asan ] || [ -z "${RETRYLAB_DEADLINE:-}" ] || set -- "$@" --schedule-random
 status=0
 set -- ctest --preset "$preset" "$@"
 if [ -n "${RETRYLAB_TEST_USER:-}" ]; then
@@ -104,6 +107,11 @@ done
 if grep -a '^SKIP  ' "$build/Testing/Temporary/LastTest.log" >&2; then
     say "the tests above were skipped${CI:+, which is an error in CI}"
     [ -z "${CI:-}" ] || status=1
+fi
+not_run=$(grep -ac '^retry-lab: not run' "$build/Testing/Temporary/LastTest.log" || true)
+if [ "$not_run" != 0 ]; then
+    say "$not_run suites were not run with the sanitizers, because the deadline had passed"
+    exit $status
 fi
 [ "$status" != 0 ] || [ -n "$part" ] || say "the quick tests passed; --full runs every case"
 exit $status

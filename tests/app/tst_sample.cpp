@@ -1,5 +1,6 @@
 #include "support/terminal.h"
 #include "support/testprogram.h"
+#include "support/tools.h"
 
 #include <QCoreApplication>
 #include <QScopeGuard>
@@ -70,6 +71,17 @@ private Q_SLOTS:
         for (const char *name : {"(first)", "(third)", "fullOnlyIsNotQuick"})
             QVERIFY2(rest.out.contains(name), qPrintable(rest.out));
         QVERIFY2(!rest.out.contains("(second)") && !rest.out.contains("tagsSelectFunctions"), qPrintable(rest.out));
+    }
+
+    void onlyAPassedDeadlineLeavesOutASuite()
+    {
+        const auto exitCodeWith = [](const QString &deadline) {
+            const auto restore = withVariables({{"RETRYLAB_DEADLINE", deadline}});
+            return runProgram("sh", {RETRYLAB_SOURCE_DIR "/tests/support/deadline.sh", "sh", "-c", "exit 3"}).code;
+        };
+        QCOMPARE(exitCodeWith(""), 3);
+        QCOMPARE(exitCodeWith("99999999999"), 3);
+        QCOMPARE(exitCodeWith("1"), 77);
     }
 
     void casesCanBeListed()
