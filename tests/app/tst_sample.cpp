@@ -56,7 +56,8 @@ private Q_SLOTS:
     void tagsSelectFunctions()
     {
         const QStringList sampled{"partsAreComplementary", "rowsKeepTheirValues"}, fullOnly{"fullOnlyIsNotQuick"};
-        const QStringList untagged{"tagsSelectFunctions", "restRunsWhatQuickLeavesOut", "casesCanBeListed"};
+        const QStringList untagged{"tagsSelectFunctions", "restRunsWhatQuickLeavesOut", "onlyAPassedDeadlineLeavesOutASuite",
+                                   "casesCanBeListed"};
         QCOMPARE(testFunctionsOf(staticMetaObject, TestPart::All), sampled + fullOnly + untagged);
         QCOMPARE(testFunctionsOf(staticMetaObject, TestPart::Quick), sampled + untagged);
         QCOMPARE(testFunctionsOf(staticMetaObject, TestPart::Rest), sampled + fullOnly);
