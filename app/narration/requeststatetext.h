@@ -10,7 +10,7 @@ QString stateName(RequestState state);
 /// Distinguishes the states without colour. Empty for a request that was simply done once.
 QString cellSign(const RequestCell &cell);
 VerdictTone stateTone(RequestState state);
-/// "5 duplicated, 2 gave up": the finished requests that were not done once, worst first. May be empty.
+/// "5 duplicated, 2 gave up": the finished requests that were not done once and answered, worst first. May be empty.
 QString exceptionsText(const TrafficScore &score);
 /// "requests: 30, kills: 4, retries: 4, done once: 27, duplicated: 3", as titles and values.
 QList<std::pair<QString, qint64>> namedCounts(const TrafficScore &score);

@@ -8339,7 +8339,7 @@ email</source>
     </message>
     <message>
         <source>survived a kill</source>
-        <translation>강제 종료 후 한 번 처리</translation>
+        <translation>강제 종료에도 한 번 처리</translation>
     </message>
     <message>
         <source>in progress</source>
@@ -8411,8 +8411,8 @@ email</source>
         <translation>처리 없이 포기</translation>
     </message>
     <message>
-        <source>done, but unanswered</source>
-        <translation>처리됨, 결과 미수신</translation>
+        <source>done but unanswered</source>
+        <translation>처리 후 결과 미수신</translation>
     </message>
 </context>
 <context>

@@ -274,6 +274,7 @@ private Q_SLOTS:
         for (int request = 0; request < 20; ++request)
             QCOMPARE(stateTone(cells[request].state), verdictTone(*explainTraffic(end, request).verdict));
         QCOMPARE(scoreOf(end).once, 20);
+        QCOMPARE(exceptionsText(scoreOf(end)), QString("%1 done but unanswered").arg(unanswered));
         QCOMPARE(decodeCells(encodeCells(cells)), cells);
         Moment now(experiment);
         for (const Event &event : run.events) {
