@@ -339,6 +339,22 @@ private Q_SLOTS:
         QVERIFY(readRuns(writeRuns({{pair}}), "pair").error().text().contains(QRegularExpression("limit of 10,?000 requests")));
     }
 
+    void anUnansweredBaselineNeedsVersion8()
+    {
+        Experiment earlier = traffic(u"one-commit", 20, "before-reply");
+        earlier.policy.tries = 1;
+        LabTest first, second;
+        Recording pair = record(first, anywhere(u"one-commit", 20));
+        pair.baseline = asBaseline(record(second, earlier));
+        QVERIFY(pair.baseline->score.count(RequestState::Unanswered) > 0);
+        const auto bytes = runFileData({{pair}}, "pair");
+        QVERIFY(bytes && bytes->startsWith("retrylab-runs 8\n"));
+        const auto read = readRuns(*bytes, "pair");
+        QVERIFY(read);
+        QCOMPARE(*read->constFirst().recording.baseline, *pair.baseline);
+        QVERIFY(pageData(*read)["texts"].toArray().contains("done but unanswered"));
+    }
+
     void trafficFromAnEarlierReleaseOpensAndRepeats()
     {
         const auto runs = loadRuns(RETRYLAB_SOURCE_DIR "/tests/data/traffic-kills-version-3.retrylab");
