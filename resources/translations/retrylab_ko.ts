@@ -11367,7 +11367,7 @@ in progress</source>
     </message>
     <message>
         <source>The relay crashed</source>
-        <translation>전달 프로세스가 강제 종료되었습니다</translation>
+        <translation>전달 프로세스가 비정상 종료되었습니다</translation>
     </message>
     <message>
         <source>%1 got PAYLOAD_CONFLICT: the payment service had already seen its key with a different payload.</source>
