@@ -23,7 +23,7 @@ if(RETRYLAB_LINUX_SOURCES AND CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|aarch64)$
 else()
     string(APPEND excluded "|/(lockrequest|syscallfilter|processsupervisor|seccomptracer)\\.")
 endif()
-retrylab_source_group(retrylab-app export)
+retrylab_source_group(retrylab-app export guarantees)
 retrylab_source_group(retrylab-app course)
 retrylab_source_group(retrylab-app handlers EXCLUDE ${excluded})
 retrylab_source_group(retrylab-app cli classroom)

@@ -174,6 +174,8 @@ struct CommonOptions
                                  CommandLineText::tr("Include process IDs and measured times, which vary between runs."));
     Option journal = fieldOption(u"journal"_s, u"MODE"_s, CommandLineText::tr("SQLite's journal mode."));
     Option synchronous = fieldOption(u"synchronous"_s, u"LEVEL"_s, CommandLineText::tr("SQLite's synchronous level."));
+    Option receiver = fieldOption(u"receiver-recognises"_s, {},
+                                  CommandLineText::tr("Make the email service deduplicate messages by ID."));
     OptionList request{
         fieldOption(u"scope"_s, u"TEXT"_s, CommandLineText::tr("Scope of the request ID; identifies the caller.")),
         fieldOption(u"rid"_s, u"TEXT"_s, CommandLineText::tr("Request ID (idempotency key).")),
@@ -193,7 +195,7 @@ struct CommonOptions
         fieldOption(u"service"_s, u"FAULT"_s,
                     CommandLineText::tr("How the external service fails: down for the whole run, or a crash on its first call.")),
         fieldOption(u"relays"_s, u"N"_s, CommandLineText::tr("Number of relays that process the outbox concurrently.")),
-        fieldOption(u"receiver-recognises"_s, {}, CommandLineText::tr("Make the email service deduplicate messages by ID.")),
+        receiver,
     };
     /// For a search, which has no single outcome to expect.
     OptionList search = OptionList{format, saveRun, keepFiles, journal, synchronous} + request + timingAndServices;
@@ -460,6 +462,22 @@ QList<CommandSpec> attackRows(const CommonOptions &common)
                     common.request,
          .run = attackProgramCommand},
     };
+}
+
+CommandSpec guaranteesRow(const CommonOptions &common)
+{
+    Option designs = wordsArgument(u"DESIGN"_s, CommandLineText::tr("Built-in designs or design files. The default is every "
+                                                                    "built-in design."));
+    designs.name = u"designs"_s;
+    designs.type = Type::Design;
+    return {.name = u"guarantees"_s,
+            .summary = CommandLineText::tr("show which faults each design survives"),
+            .description = CommandLineText::tr(
+                "Searches each design under a kill, a race, a reused ID, a power cut and expired keys. Each result is holds, "
+                "fails or incomplete. For a single design, it also prints what each search covered."),
+            .example = u"effect-first one-commit --synchronous EXTRA"_s,
+            .options = {designs, common.format, common.journal, common.synchronous, common.receiver},
+            .run = guaranteesCommand};
 }
 
 CommandSpec chaosRow(const CommonOptions &common)
@@ -757,9 +775,9 @@ QList<CommandSpec> commandTable()
                          .example = u"--format json"_s,
                          .options = {common.format},
                          .run = designsCommand}
-          << runRows(common) << checkRow(common) << schedulesRow(common) << attackRows(common) << chaosRow(common)
-          << powerCutRows(common) << codeRow() << figureRows(common) << pageRows(common) << lectureRow() << lessonsRows(common)
-          << gradeRow(common)
+          << guaranteesRow(common) << runRows(common) << checkRow(common) << schedulesRow(common) << attackRows(common)
+          << chaosRow(common) << powerCutRows(common) << codeRow() << figureRows(common) << pageRows(common) << lectureRow()
+          << lessonsRows(common) << gradeRow(common)
           << CommandSpec{.name = u"help"_s,
                          .summary = CommandLineText::tr("show the options of a command"),
                          .example = u"run race"_s,

@@ -15,6 +15,7 @@ int codeCommand(const Invocation &call, const Options &options);
 int completeCommand(const Invocation &call, const Options &options);
 int designsCommand(const Invocation &call, const Options &options);
 int gradeCommand(const Invocation &call, const Options &options);
+int guaranteesCommand(const Invocation &call, const Options &options);
 int helpCommand(const Invocation &call, const Options &options);
 int killPointsCommand(const Invocation &call, const Options &options);
 int lessonsCheckCommand(const Invocation &call, const Options &options);

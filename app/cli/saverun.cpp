@@ -1,6 +1,7 @@
 #include "cli/saverun.h"
 
 #include "cli/handlers.h"
+#include "export/lecture/chapterlecture.h"
 #include "export/runfile/runfile.h"
 #include "export/webpage/webpage.h"
 #include "model/history/masked.h"
@@ -99,7 +100,10 @@ int pageCommand(const Invocation &call, const Options &options)
     const auto runs = loadRuns(path);
     if (!runs)
         return usageError(runs.error().text());
-    return saveAndReport({{true, options.page, *runs}}) ? ExitOk : ExitCouldNotRun;
+    const auto steps = withGuaranteeTables(*runs);
+    if (!steps)
+        return runError(steps.error());
+    return saveAndReport({{true, options.page, *steps}}) ? ExitOk : ExitCouldNotRun;
 }
 
 } // namespace retrylab

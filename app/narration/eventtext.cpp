@@ -218,8 +218,10 @@ static QString sentenceOf(const Event &e, const Experiment &experiment)
         return e.changes ? EventText::tr("The completion records were deleted, and the cache was cleared.")
                          : EventText::tr("The cache was cleared.");
     case EventKind::RecordsPurged:
+        if (e.worker >= 0)
+            return EventText::tr("The keys in the worker’s memory have expired.");
         if (!e.changes)
-            return EventText::tr("The completion records were deleted.");
+            return e.outside ? EventText::tr("The keys in the cache have expired.") : EventText::tr("The completion records were deleted.");
         return EventText::tr("Expired records deleted: %1.").arg(e.changes->rows.recordsRemoved.size());
     case EventKind::ServiceStarted:
         return EventText::tr("The external services (process %1) are ready.").arg(e.pid);

@@ -135,6 +135,8 @@ std::optional<Headline> headlineOfEvent(const Timeline &timeline, qsizetype inde
     case EventKind::WorkerEnded: return headlineOfCrash(event, now);
     case EventKind::RecordsDeleted:
     case EventKind::RecordsPurged:
+        if (event.worker >= 0)
+            return Headline{Kind::RecordsGone, HeadlineText::tr("The keys in memory have expired."), {}};
         if (!event.changes || event.changes->rows.recordsRemoved.isEmpty())
             return event.outside ? std::optional(Headline{Kind::RecordsGone, HeadlineText::tr("The cache was cleared."), {}})
                                  : std::nullopt;

@@ -98,7 +98,9 @@ QStringList shortLabels(const Event &event, const Experiment &experiment)
     case EventKind::ServiceEnded: return {TimelineText::tr("killed")};
     case EventKind::RecordsDeleted:
         return {event.outside && !event.changes ? TimelineText::tr("cache cleared") : TimelineText::tr("records deleted")};
-    case EventKind::RecordsPurged: return {TimelineText::tr("old records deleted")};
+    case EventKind::RecordsPurged:
+        return {event.worker >= 0 ? TimelineText::tr("keys in the worker’s memory expired")
+                                  : TimelineText::tr("old records deleted")};
     case EventKind::FileChanged: return {TimelineText::tr("changed by another program")};
     case EventKind::Failed: return {shortened(event.error ? event.error->text() : QString()), TimelineText::tr("error")};
     default: break;

@@ -268,7 +268,8 @@ void markCrash(StorageLayers &picture, const Event &crash, const Moment &before,
         picture.title = client < 0 ? LayersText::tr("Where the data was at the kill") : ofClient.arg(client + 1);
         wipe(StorageLayers::Memory, LayersText::tr("wiped by the kill"));
         picture.layers[StorageLayers::PageCache].subtitle = LayersText::tr("survived the kill");
-        picture.note = LayersText::tr("The OS is still running, so it keeps its page cache and writes it to disk later.");
+        picture.note = LayersText::tr(
+            "The OS is still running, so it keeps its page cache and writes any unsynced pages to disk later.");
         return;
     }
     picture.title = LayersText::tr("Where the data was at the simulated power cut");

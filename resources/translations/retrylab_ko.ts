@@ -1973,6 +1973,22 @@
         <source>worker %1: receives %4 “%5” from client %2, attempt %3</source>
         <translation>worker %1: 클라이언트 %2의 %4 “%5” 수신, %3 번째 시도</translation>
     </message>
+    <message>
+        <source>Built-in designs or design files. The default is every built-in design.</source>
+        <translation>내장 설계 또는 설계 파일. 생략하면 모든 내장 설계를 탐색합니다.</translation>
+    </message>
+    <message>
+        <source>show which faults each design survives</source>
+        <translation>설계마다 어떤 장애를 견디는지 표시</translation>
+    </message>
+    <message>
+        <source>Searches each design under a kill, a race, a reused ID, a power cut and expired keys. Each result is holds, fails or incomplete. For a single design, it also prints what each search covered.</source>
+        <translation>강제 종료, 경쟁, 번호 재사용, 전원 차단, 키 만료에 대해 각 설계를 탐색합니다. 결과는 holds(견딤), fails(실패), incomplete(미완료) 중 하나입니다. 설계를 하나만 지정하면 각 탐색의 범위도 출력합니다.</translation>
+    </message>
+    <message>
+        <source>cells decided: %1 of %2</source>
+        <translation>판정한 칸: %2개 중 %1개</translation>
+    </message>
 </context>
 <context>
     <name>CommitPhase</name>
@@ -2716,81 +2732,6 @@ email</source>
     </message>
 </context>
 <context>
-    <name>DesignAdvice</name>
-    <message>
-        <source>In the same database as the records</source>
-        <translation>완료 기록과 같은 데이터베이스</translation>
-    </message>
-    <message>
-        <source>Yes</source>
-        <translation>예</translation>
-    </message>
-    <message>
-        <source>Stop retrying before the other service forgets the idempotency key. Some payment services keep keys for only 24 hours.</source>
-        <translation>상대 서비스에서 멱등성 키가 만료되기 전에 재시도를 끝내세요. 키를 24시간만 보관하는 결제 서비스도 있습니다.</translation>
-    </message>
-    <message>
-        <source>Delivery is at-least-once: nothing is lost, but only the receiver can prevent duplicates.</source>
-        <translation>최소 한 번 전달됩니다. 유실은 없지만 중복은 받는 쪽만 막을 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Where does the effect happen?</source>
-        <translation>효과가 어디에서 일어납니까?</translation>
-    </message>
-    <message>
-        <source>What if I also send an email before COMMIT?</source>
-        <translation>COMMIT 전에 메일도 보내면 어떻게 되나요?</translation>
-    </message>
-    <message>
-        <source>Elsewhere: email, payment or another service</source>
-        <translation>다른 곳: 메일, 결제, 다른 서비스</translation>
-    </message>
-    <message>
-        <source>Why not charge before COMMIT and roll back if something fails?</source>
-        <translation>COMMIT 전에 결제하고, 실패하면 ROLLBACK하면 되지 않나요?</translation>
-    </message>
-    <message>
-        <source>Does the other service deduplicate by request ID?</source>
-        <translation>상대 서비스가 요청 번호로 중복을 제거합니까?</translation>
-    </message>
-    <message>
-        <source>No: it processes every call</source>
-        <translation>아니요, 호출할 때마다 처리합니다</translation>
-    </message>
-    <message>
-        <source>Is it safe if I mark each message as sent before sending it?</source>
-        <translation>메시지를 보내기 전에 발송 완료로 표시하면 안전한가요?</translation>
-    </message>
-    <message>
-        <source>Yes: a repeated ID has no effect</source>
-        <translation>예, 같은 요청 번호는 다시 처리하지 않습니다</translation>
-    </message>
-    <message>
-        <source>Then can I simply call it after COMMIT?</source>
-        <translation>그럼 COMMIT 뒤에 호출하기만 하면 되나요?</translation>
-    </message>
-    <message>
-        <source>Can clients retry after the record is deleted?</source>
-        <translation>완료 기록이 삭제된 뒤에도 클라이언트가 재시도할 수 있습니까?</translation>
-    </message>
-    <message>
-        <source>No: records outlast the retry window</source>
-        <translation>아니요, 재시도 허용 기간보다 오래 보관합니다</translation>
-    </message>
-    <message>
-        <source>Records use space. Why not delete them after an hour?</source>
-        <translation>완료 기록은 공간을 차지합니다. 한 시간 뒤에 삭제하면 안 되나요?</translation>
-    </message>
-    <message>
-        <source>Also reject requests so old that their key may have expired, as in “%1”.</source>
-        <translation>키가 만료되었을 수 있을 만큼 오래된 요청은 ‘%1’ 설계처럼 거절하세요.</translation>
-    </message>
-    <message>
-        <source>If a late retry is rejected, does the client know whether the request succeeded?</source>
-        <translation>늦은 재시도가 거절되면 클라이언트는 요청의 성공 여부를 알 수 있나요?</translation>
-    </message>
-</context>
-<context>
     <name>DesignFile</name>
     <message>
         <source>true or false</source>
@@ -3417,6 +3358,14 @@ email</source>
         <source>The cache was cleared.</source>
         <translation>캐시를 비웠습니다.</translation>
     </message>
+    <message>
+        <source>The keys in the cache have expired.</source>
+        <translation>캐시의 키가 만료됐습니다.</translation>
+    </message>
+    <message>
+        <source>The keys in the worker’s memory have expired.</source>
+        <translation>worker 메모리의 키가 만료됐습니다.</translation>
+    </message>
 </context>
 <context>
     <name>Experiment</name>
@@ -3684,6 +3633,10 @@ email</source>
         <source>Verdict</source>
         <translation>판정</translation>
     </message>
+    <message>
+        <source>Guarantees of each design</source>
+        <translation>설계별 보장</translation>
+    </message>
 </context>
 <context>
     <name>FileOp</name>
@@ -3756,6 +3709,257 @@ email</source>
     <message>
         <source>%1 and %2 more</source>
         <translation>%1 외 %2개</translation>
+    </message>
+</context>
+<context>
+    <name>Guarantee</name>
+    <message>
+        <source>accepted</source>
+        <translation>수락됨</translation>
+    </message>
+    <message>
+        <source>no result</source>
+        <translation>결과 못 받음</translation>
+    </message>
+    <message>
+        <source>holds</source>
+        <translation>견딤</translation>
+    </message>
+    <message>
+        <source>incomplete</source>
+        <translation>미완료</translation>
+    </message>
+    <message>
+        <source>searching</source>
+        <translation>탐색 중</translation>
+    </message>
+    <message>
+        <source>a retry after the keys in requests, the cache and memory have expired</source>
+        <translation>requests, 캐시, 메모리의 키가 만료된 뒤의 재시도</translation>
+    </message>
+    <message>
+        <source>the ID of a completed request with another payload</source>
+        <translation>완료된 요청의 번호에 다른 내용을 담은 요청</translation>
+    </message>
+    <message>
+        <source>one kill at each kill point</source>
+        <translation>종료 지점마다 강제 종료 한 번</translation>
+    </message>
+    <message>
+        <source>every interleaving of two relays</source>
+        <translation>전달 프로세스 두 개의 모든 실행 순서</translation>
+    </message>
+    <message>
+        <source>every interleaving of two workers</source>
+        <translation>worker 두 개의 모든 실행 순서</translation>
+    </message>
+    <message>
+        <source>an old request that arrives after a newer one</source>
+        <translation>새 요청보다 늦게 도착하는 옛 요청</translation>
+    </message>
+    <message>
+        <source>the same after a kill at each kill point</source>
+        <translation>각 종료 지점에서 강제 종료한 뒤의 같은 재사용</translation>
+    </message>
+    <message>
+        <source>a simulated power cut at each kill point and inside each commit</source>
+        <translation>각 종료 지점과 각 커밋 도중의 모의 전원 차단</translation>
+    </message>
+    <message>
+        <source>one kill in every interleaving of two relays</source>
+        <translation>전달 프로세스 두 개의 모든 실행 순서에서 강제 종료 한 번</translation>
+    </message>
+    <message>
+        <source>one kill in every interleaving of two workers</source>
+        <translation>worker 두 개의 모든 실행 순서에서 강제 종료 한 번</translation>
+    </message>
+    <message>
+        <source>a second kill</source>
+        <translation>두 번째 강제 종료</translation>
+    </message>
+    <message>
+        <source>a second kill, or a kill during a race</source>
+        <translation>두 번째 강제 종료, 경쟁 중의 강제 종료</translation>
+    </message>
+    <message>
+        <source>a third worker</source>
+        <translation>세 번째 worker</translation>
+    </message>
+    <message>
+        <source>reuse during a race</source>
+        <translation>경쟁 중의 재사용</translation>
+    </message>
+    <message>
+        <source>reuse after a kill or during a race</source>
+        <translation>강제 종료 뒤나 경쟁 중의 재사용</translation>
+    </message>
+    <message>
+        <source>a cut during a race</source>
+        <translation>경쟁 중의 전원 차단</translation>
+    </message>
+    <message>
+        <source>the expiry of keys on jobs or at external services</source>
+        <translation>작업 행이나 외부 서비스에 있는 키의 만료</translation>
+    </message>
+    <message>
+        <source>the reply is lost, and the client retries after %1, when the keys expire</source>
+        <translation>응답이 유실되고, 키가 만료되는 %1 뒤에 클라이언트가 재시도</translation>
+    </message>
+    <message>
+        <source>a kill %1</source>
+        <translation>%1 강제 종료</translation>
+    </message>
+    <message>
+        <source>a kill %1, then the same ID with another payload</source>
+        <translation>%1 강제 종료 후, 같은 번호에 다른 내용을 담은 요청</translation>
+    </message>
+    <message>
+        <source>two relays at the same time</source>
+        <translation>전달 프로세스 두 개가 동시에 실행</translation>
+    </message>
+    <message>
+        <source>two workers with the same request</source>
+        <translation>worker 두 개가 같은 요청을 처리</translation>
+    </message>
+    <message>
+        <source>two relays at the same time, and one kill</source>
+        <translation>전달 프로세스 두 개가 동시에 실행되는 중에 강제 종료 한 번</translation>
+    </message>
+    <message>
+        <source>two workers with the same request, and one kill</source>
+        <translation>worker 두 개가 같은 요청을 처리하는 중에 강제 종료 한 번</translation>
+    </message>
+    <message>
+        <source>a simulated power cut %1</source>
+        <translation>%1 모의 전원 차단</translation>
+    </message>
+    <message>
+        <source>a simulated power cut inside the relay’s commit</source>
+        <translation>전달 프로세스의 커밋 도중 모의 전원 차단</translation>
+    </message>
+    <message>
+        <source>%1, with a WAL checkpoint after each commit</source>
+        <translation>%1(커밋마다 WAL 체크포인트 실행)</translation>
+    </message>
+    <message>
+        <source>Kill</source>
+        <translation>강제 종료</translation>
+    </message>
+    <message>
+        <source>Race</source>
+        <translation>경쟁</translation>
+    </message>
+    <message>
+        <source>Reused ID</source>
+        <translation>번호 재사용</translation>
+    </message>
+    <message>
+        <source>Power cut</source>
+        <translation>전원 차단</translation>
+    </message>
+    <message>
+        <source>Expiry</source>
+        <translation>만료</translation>
+    </message>
+    <message>
+        <source>at any step</source>
+        <translation>어느 단계에서든</translation>
+    </message>
+    <message>
+        <source>two at once</source>
+        <translation>둘이 동시에</translation>
+    </message>
+    <message>
+        <source>another payload</source>
+        <translation>다른 내용</translation>
+    </message>
+    <message>
+        <source>the record is gone</source>
+        <translation>기록이 사라진 뒤</translation>
+    </message>
+    <message>
+        <source>holds if the receiver deduplicates</source>
+        <translation>받는 쪽이 중복을 제거하면 견딤</translation>
+    </message>
+    <message>
+        <source>holds with %1</source>
+        <translation>%1에서는 견딤</translation>
+    </message>
+    <message>
+        <source>holds with %1 if the receiver deduplicates</source>
+        <translation>%1에서 받는 쪽이 중복을 제거하면 견딤</translation>
+    </message>
+    <message>
+        <source>%1: fails (%2).</source>
+        <translation>%1: 실패(%2).</translation>
+    </message>
+    <message>
+        <source>%1: fails (%2); %3.</source>
+        <translation>%1: 실패(%2). %3.</translation>
+    </message>
+    <message>
+        <source>Counterexample: %1.</source>
+        <translation>반례: %1.</translation>
+    </message>
+    <message>
+        <source>The search could not run: %1</source>
+        <translation>탐색을 실행하지 못했습니다: %1</translation>
+    </message>
+    <message>
+        <source>The search is running in the background.</source>
+        <translation>백그라운드에서 탐색하고 있습니다.</translation>
+    </message>
+    <message>
+        <source>No failure was found, but a search reached its run limit or left an email unsent.</source>
+        <translation>실패는 찾지 못했지만, 탐색이 실행 횟수 한도에 도달했거나 발송되지 않은 메일이 남았습니다.</translation>
+    </message>
+    <message>
+        <source>Tested: %1.</source>
+        <translation>테스트한 범위: %1.</translation>
+    </message>
+    <message>
+        <source>Runs: %L1.</source>
+        <translation>실행 %L1회.</translation>
+    </message>
+    <message>
+        <source>The disk states were sampled.</source>
+        <translation>디스크 상태는 표본으로 검사했습니다.</translation>
+    </message>
+    <message>
+        <source>Not tested: %1.</source>
+        <translation>테스트하지 않은 범위: %1.</translation>
+    </message>
+    <message>
+        <source>“Holds” means that the search found no failure under that fault, if the client retries with the same ID until it has a result.</source>
+        <translation>‘견딤’은 클라이언트가 결과를 받을 때까지 같은 번호로 재시도할 때 그 장애에서 실패를 찾지 못했다는 뜻입니다.</translation>
+    </message>
+    <message>
+        <source>Power cuts are simulated, with %1.</source>
+        <translation>전원 차단은 %1 설정의 모의실험입니다.</translation>
+    </message>
+    <message>
+        <source>The receiver deduplicates emails from the outbox.</source>
+        <translation>아웃박스에서 보낸 메일은 받는 쪽이 중복을 제거합니다.</translation>
+    </message>
+    <message>
+        <source>another design for retries</source>
+        <translation>재시도용 다른 설계</translation>
+    </message>
+    <message>
+        <source>a changed request ID</source>
+        <translation>바뀐 요청 번호</translation>
+    </message>
+    <message>
+        <source>reordered JSON fields</source>
+        <translation>순서가 바뀐 JSON 필드</translation>
+    </message>
+    <message>
+        <source>a failing service</source>
+        <translation>서비스 장애</translation>
+    </message>
+    <message>
+        <source>Not covered: %1</source>
+        <translation>탐색 범위 밖: %1</translation>
     </message>
 </context>
 <context>
@@ -5043,6 +5247,10 @@ email</source>
         <source>1 request, %1: duplicated.</source>
         <translation>요청 1개에 %1, 중복입니다.</translation>
     </message>
+    <message>
+        <source>The keys in memory have expired.</source>
+        <translation>메모리의 키가 만료됐습니다.</translation>
+    </message>
 </context>
 <context>
     <name>InterventionText</name>
@@ -6169,14 +6377,6 @@ email</source>
     <message>
         <source>fsync calls per COMMIT: %1 (%2 on files, %3 on the directory).</source>
         <translation>COMMIT당 fsync 호출: %1번(파일 %2번, 디렉터리 %3번).</translation>
-    </message>
-    <message>
-        <source>No duplicate or lost effect in %1 runs. In some races with a kill, both clients use up their attempts before the lease expires; the request then needs another retry.</source>
-        <translation>%1번 실행하는 동안 효과의 중복이나 유실은 없었습니다. 경쟁과 강제 종료가 겹친 일부 실행에서는 임대가 만료되기 전에 두 클라이언트가 시도 횟수를 다 씁니다. 이때는 재시도가 더 필요합니다.</translation>
-    </message>
-    <message>
-        <source>no duplicate or lost effect</source>
-        <translation>효과의 중복이나 유실 없음</translation>
     </message>
     <message>
         <source>cut the power</source>
@@ -8688,10 +8888,6 @@ email</source>
         <translation>클라이언트가 끝내 결과를 받지 못할 수 있습니다.</translation>
     </message>
     <message>
-        <source>No single kill breaks it. Does a race?</source>
-        <translation>강제 종료 한 번으로는 깨지지 않습니다. 경쟁은 어떨까요?</translation>
-    </message>
-    <message>
         <source>No failure yet, but the search is incomplete.</source>
         <translation>아직 실패는 없지만 탐색이 끝나지 않았습니다.</translation>
     </message>
@@ -8710,6 +8906,14 @@ email</source>
     <message>
         <source>Press Run to test it with real kills and races.</source>
         <translation>실행을 누르면 실제 강제 종료와 경쟁 상황으로 테스트합니다.</translation>
+    </message>
+    <message>
+        <source>No single kill breaks it.</source>
+        <translation>강제 종료 한 번으로는 깨지지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Press Run for the detailed search, which adds races.</source>
+        <translation>‘실행’을 누르면 경쟁까지 포함한 상세 탐색을 시작합니다.</translation>
     </message>
 </context>
 <context>
@@ -8956,6 +9160,14 @@ email</source>
     <message>
         <source>Seed</source>
         <translation>시드</translation>
+    </message>
+    <message>
+        <source>a client that gave up retries alone</source>
+        <translation>포기한 클라이언트가 혼자 재시도</translation>
+    </message>
+    <message>
+        <source>WAL checkpoint after each commit</source>
+        <translation>커밋마다 WAL 체크포인트</translation>
     </message>
 </context>
 <context>
@@ -9459,10 +9671,6 @@ email</source>
         <translation>강제 종료에도 유지됨</translation>
     </message>
     <message>
-        <source>The OS is still running, so it keeps its page cache and writes it to disk later.</source>
-        <translation>운영체제는 계속 실행 중이므로 페이지 캐시를 유지하다가 나중에 디스크에 씁니다.</translation>
-    </message>
-    <message>
         <source>Where the data was at the simulated power cut</source>
         <translation>전원 차단(시뮬레이션) 순간의 데이터 위치</translation>
     </message>
@@ -9537,6 +9745,10 @@ email</source>
     <message>
         <source>update of %1</source>
         <translation>%1 갱신</translation>
+    </message>
+    <message>
+        <source>The OS is still running, so it keeps its page cache and writes any unsynced pages to disk later.</source>
+        <translation>운영체제는 계속 실행 중이므로 페이지 캐시를 유지하고, 동기화되지 않은 페이지가 있으면 나중에 디스크에 씁니다.</translation>
     </message>
 </context>
 <context>
@@ -10265,6 +10477,10 @@ in progress</source>
         <source>gave up</source>
         <translation>포기함</translation>
     </message>
+    <message>
+        <source>keys in the worker’s memory expired</source>
+        <translation>worker 메모리의 키 만료</translation>
+    </message>
 </context>
 <context>
     <name>TraceAlignment</name>
@@ -10626,6 +10842,41 @@ in progress</source>
     </message>
 </context>
 <context>
+    <name>UseCase</name>
+    <message>
+        <source>a row in the same database</source>
+        <translation>같은 데이터베이스에 행 추가</translation>
+    </message>
+    <message>
+        <source>retries after the record has expired</source>
+        <translation>기록이 만료된 뒤에도 오는 재시도</translation>
+    </message>
+    <message>
+        <source>A late client gets EXPIRED, and does not learn whether its request succeeded.</source>
+        <translation>늦게 재시도한 클라이언트는 EXPIRED를 받으므로 요청이 성공했는지 알 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>a payment, or a service that deduplicates</source>
+        <translation>결제 등 중복을 제거하는 서비스</translation>
+    </message>
+    <message>
+        <source>Stop retrying before the other service forgets the idempotency key. Some payment services keep keys for only 24 hours.</source>
+        <translation>상대 서비스에서 멱등성 키가 만료되기 전에 재시도를 끝내세요. 키를 24시간만 보관하는 결제 서비스도 있습니다.</translation>
+    </message>
+    <message>
+        <source>Keep the records for longer than clients may retry. A key on the job avoids that, but only if each request inserts one row that is never deleted.</source>
+        <translation>완료 기록은 클라이언트가 재시도할 수 있는 기간보다 오래 보관하세요. 키를 작업 행에 저장하면 그럴 필요가 없지만, 요청마다 행을 하나만 넣고 그 행을 지우지 않아야 합니다.</translation>
+    </message>
+    <message>
+        <source>Delivery is at-least-once, so only the receiver can prevent duplicates. If clients may retry after the record has expired, also reject old requests with an age check.</source>
+        <translation>최소 한 번 전달되므로 중복은 받는 쪽만 막을 수 있습니다. 기록이 만료된 뒤에도 재시도가 올 수 있다면 요청 시각을 검사해 오래된 요청도 거절하세요.</translation>
+    </message>
+    <message>
+        <source>an email or another message</source>
+        <translation>메일 등의 메시지 발송</translation>
+    </message>
+</context>
+<context>
     <name>Verdict</name>
     <message>
         <source>nothing</source>
@@ -10886,6 +11137,10 @@ in progress</source>
     <message>
         <source>Scripts are blocked here. To step through the runs, download the file and open it in a browser.</source>
         <translation>여기서는 스크립트가 차단되어 있습니다. 실행을 한 단계씩 보려면 파일을 내려받아 브라우저에서 여세요.</translation>
+    </message>
+    <message>
+        <source>Design</source>
+        <translation>설계</translation>
     </message>
 </context>
 <context>
@@ -11409,6 +11664,97 @@ in progress</source>
     </message>
 </context>
 <context>
+    <name>retrylab::AllDesignsDialog</name>
+    <message>
+        <source>Guarantees</source>
+        <translation>보장</translation>
+    </message>
+    <message>
+        <source>Recommended: %1</source>
+        <translation>추천 설계: %1</translation>
+    </message>
+    <message>
+        <source>Searching with real workers…</source>
+        <translation>실제 worker로 탐색하는 중…</translation>
+    </message>
+    <message>
+        <source>Select a cell to see what was tested.</source>
+        <translation>칸을 선택하면 무엇을 테스트했는지 볼 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>What each design survives</source>
+        <translation>설계별로 견디는 장애</translation>
+    </message>
+    <message>
+        <source>All designs</source>
+        <translation>모든 설계</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>표시</translation>
+    </message>
+    <message>
+        <source>Choose the rows, or get a recommendation for your case</source>
+        <translation>표시할 설계를 고르거나 상황에 맞는 설계를 추천받습니다</translation>
+    </message>
+    <message>
+        <source>the chapter’s designs</source>
+        <translation>본문의 설계</translation>
+    </message>
+    <message>
+        <source>all designs</source>
+        <translation>모든 설계</translation>
+    </message>
+    <message>
+        <source>which to use for %1</source>
+        <translation>설계 추천: %1</translation>
+    </message>
+    <message>
+        <source>PRAGMA synchronous: how thoroughly SQLite waits for a commit to reach the disk</source>
+        <translation>PRAGMA synchronous: 커밋이 디스크에 기록될 때까지 SQLite가 얼마나 철저히 기다릴지 정합니다</translation>
+    </message>
+    <message>
+        <source>PRAGMA journal_mode: how SQLite makes a commit atomic</source>
+        <translation>PRAGMA journal_mode: SQLite가 커밋의 원자성을 보장하는 방식입니다</translation>
+    </message>
+    <message>
+        <source>Receiver deduplicates</source>
+        <translation>받는 쪽이 중복 제거</translation>
+    </message>
+    <message>
+        <source>The service ignores a message whose ID it has already seen</source>
+        <translation>이미 받은 번호의 메시지는 서비스가 무시합니다</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>복사</translation>
+    </message>
+    <message>
+        <source>Export as a figure…</source>
+        <translation>그림으로 내보내기…</translation>
+    </message>
+    <message>
+        <source>Export as text…</source>
+        <translation>텍스트로 내보내기…</translation>
+    </message>
+    <message>
+        <source>Use this design</source>
+        <translation>이 설계 사용</translation>
+    </message>
+    <message>
+        <source>Set up the selected design with the settings of this table</source>
+        <translation>선택한 설계를 이 표의 설정과 함께 적용합니다</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>닫기</translation>
+    </message>
+    <message>
+        <source>Every design also needs a synchronous level that survives a power cut.</source>
+        <translation>어느 설계든 전원 차단을 견디는 synchronous 수준도 필요합니다.</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::AnswerField</name>
     <message>
         <source>jobs</source>
@@ -11831,10 +12177,6 @@ in progress</source>
         <translation>어떤 설계를 써야 할까요?</translation>
     </message>
     <message>
-        <source>Back to the questions</source>
-        <translation>질문으로 돌아가기</translation>
-    </message>
-    <message>
         <source>Using temporary settings from “%1”.</source>
         <translation>‘%1’의 설정을 임시로 사용 중입니다.</translation>
     </message>
@@ -11909,6 +12251,10 @@ in progress</source>
     <message>
         <source>The service ignores a message whose ID it has already seen</source>
         <translation>이미 받은 번호의 메시지는 서비스가 무시합니다</translation>
+    </message>
+    <message>
+        <source>Restore the previous settings</source>
+        <translation>이전 설정 복원</translation>
     </message>
 </context>
 <context>
@@ -12635,10 +12981,6 @@ in progress</source>
         <translation>진행률</translation>
     </message>
     <message>
-        <source>Only kill points were tested. Press Run for the other tests.</source>
-        <translation>종료 지점만 테스트했습니다. 나머지는 실행을 눌러 테스트하세요.</translation>
-    </message>
-    <message>
         <source>Not tested yet</source>
         <translation>아직 테스트하지 않았습니다</translation>
     </message>
@@ -12649,6 +12991,14 @@ in progress</source>
     <message>
         <source>Runs so far: %1; queued: %2.</source>
         <translation>지금까지 실행: %1번, 대기: %2번.</translation>
+    </message>
+    <message>
+        <source>Detailed search (starts with Run)</source>
+        <translation>상세 탐색(‘실행’으로 시작)</translation>
+    </message>
+    <message>
+        <source>Only kill points were tested in the detailed search. Press Run to add the races.</source>
+        <translation>상세 탐색은 아직 종료 지점만 테스트했습니다. 경쟁도 테스트하려면 ‘실행’을 누르세요.</translation>
     </message>
 </context>
 <context>
@@ -12865,25 +13215,6 @@ in progress</source>
     <message>
         <source>Save this design as a JSON file to share, or to test with retrylab attack FILE</source>
         <translation>이 설계를 JSON 파일로 저장합니다. 공유하거나 retrylab attack FILE로 테스트할 수 있습니다</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::DesignGuide</name>
-    <message>
-        <source>Which design should I use?</source>
-        <translation>어떤 설계를 써야 할까요?</translation>
-    </message>
-    <message>
-        <source>Recommended: %1</source>
-        <translation>추천 설계: %1</translation>
-    </message>
-    <message>
-        <source>Test this answer with a real run</source>
-        <translation>실제로 실행해 이 답을 확인합니다</translation>
-    </message>
-    <message>
-        <source>Use this design</source>
-        <translation>이 설계 사용</translation>
     </message>
 </context>
 <context>
@@ -13382,6 +13713,57 @@ in progress</source>
     </message>
 </context>
 <context>
+    <name>retrylab::GuaranteeChip</name>
+    <message>
+        <source>Click to play the counterexample.</source>
+        <translation>클릭하면 반례를 실행합니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::GuaranteeModel</name>
+    <message>
+        <source>Design</source>
+        <translation>설계</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::GuaranteePanel</name>
+    <message>
+        <source>Click a failure to play its counterexample.</source>
+        <translation>실패한 칸을 클릭하면 반례를 실행합니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::GuaranteeRow</name>
+    <message>
+        <source>Guarantees of the design “%1”</source>
+        <translation>‘%1’ 설계의 보장</translation>
+    </message>
+    <message>
+        <source>This design under</source>
+        <translation>이 설계의 장애별 결과</translation>
+    </message>
+    <message>
+        <source>All designs…</source>
+        <translation>모든 설계…</translation>
+    </message>
+    <message>
+        <source>Compare the guarantees of all designs, and choose one</source>
+        <translation>모든 설계의 보장을 비교하고 하나를 고릅니다</translation>
+    </message>
+    <message>
+        <source>All…</source>
+        <translation>전체…</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::GuaranteeView</name>
+    <message>
+        <source>Guarantees of each design</source>
+        <translation>설계별 보장</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::HeadlineBar</name>
     <message>
         <source>See what happens</source>
@@ -13439,10 +13821,6 @@ in progress</source>
         <translation>궁금한 항목을 클릭하면 설명이 나옵니다</translation>
     </message>
     <message>
-        <source>Answer three questions, then test the recommended design</source>
-        <translation>세 가지 질문에 답하고 추천받은 설계를 테스트해 봅니다</translation>
-    </message>
-    <message>
         <source>Manual</source>
         <translation>설명서</translation>
     </message>
@@ -13495,6 +13873,10 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>Diagnostics copied. Paste them into your bug report. They contain none of your answers or code.</source>
         <translation>진단 정보를 복사했습니다. 버그 보고에 붙여 넣으세요. 답안이나 코드는 들어 있지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Compare what the designs survive, and get a recommendation</source>
+        <translation>설계별로 견디는 장애를 비교하고 추천을 받습니다</translation>
     </message>
 </context>
 <context>
@@ -13669,10 +14051,6 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>종료 지점 %1:</translation>
     </message>
     <message>
-        <source>Searching the interleavings of two workers…</source>
-        <translation>worker 두 개의 실행 순서를 탐색하는 중…</translation>
-    </message>
-    <message>
         <source>Paused.</source>
         <translation>일시 정지 중입니다.</translation>
     </message>
@@ -13690,10 +14068,6 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>Outcomes at each kill point</source>
         <translation>종료 지점별 결과</translation>
-    </message>
-    <message>
-        <source>Which design should I use?</source>
-        <translation>어떤 설계를 써야 할까요?</translation>
     </message>
     <message>
         <source>What happened: %1</source>
@@ -13714,6 +14088,10 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>Compare levels</source>
         <translation>수준 비교</translation>
+    </message>
+    <message>
+        <source>Counterexample</source>
+        <translation>반례</translation>
     </message>
 </context>
 <context>
@@ -14736,32 +15114,16 @@ end</source>
         <source>That version is handed in, even if you have changed the code since.</source>
         <translation>그 뒤에 코드를 고쳤더라도 이 버전이 제출됩니다.</translation>
     </message>
+    <message>
+        <source>What each design survives</source>
+        <translation>설계별로 견디는 장애</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::NextStepController</name>
     <message>
         <source>Try the fix</source>
         <translation>고친 설계로 실행</translation>
-    </message>
-    <message>
-        <source>Try every kill point</source>
-        <translation>모든 지점에서 종료</translation>
-    </message>
-    <message>
-        <source>Run the design once for each kill point and mark the outcomes on the diagram</source>
-        <translation>종료 지점마다 설계를 한 번씩 실행하고 결과를 그림에 표시합니다</translation>
-    </message>
-    <message>
-        <source>Try a race</source>
-        <translation>경쟁 테스트하기</translation>
-    </message>
-    <message>
-        <source>Cut the power</source>
-        <translation>전원 차단</translation>
-    </message>
-    <message>
-        <source>Run again with a simulated power cut after the last step. Only then does the synchronous level matter.</source>
-        <translation>마지막 단계 직후에 전원이 끊기는 상황을 시뮬레이션하여 다시 실행합니다. synchronous 수준은 이때 비로소 결과에 영향을 줍니다.</translation>
     </message>
     <message>
         <source>Run again with %1</source>
@@ -14796,10 +15158,6 @@ end</source>
         <translation>“%1” 설계로 같은 장애를 재현합니다</translation>
     </message>
     <message>
-        <source>Search the interleavings of two identical requests, and show a failing one if there is one</source>
-        <translation>동일한 요청 두 개의 실행 순서를 탐색하고, 실패하는 순서가 있으면 보여 줍니다</translation>
-    </message>
-    <message>
         <source>Back to the result</source>
         <translation>결과로 돌아가기</translation>
     </message>
@@ -14822,6 +15180,14 @@ end</source>
     <message>
         <source>Repeat the traffic with kills at every kill point</source>
         <translation>모든 종료 지점을 대상으로 트래픽을 다시 실행합니다</translation>
+    </message>
+    <message>
+        <source>Try traffic without the fix</source>
+        <translation>고치기 전 설계로 트래픽 실행</translation>
+    </message>
+    <message>
+        <source>Run live traffic with the faulty design “%1”</source>
+        <translation>결함이 있는 ‘%1’ 설계로 실시간 트래픽을 실행합니다</translation>
     </message>
 </context>
 <context>
@@ -14958,6 +15324,14 @@ end</source>
     <message>
         <source>Show the settings and the run controls</source>
         <translation>설정과 실행 버튼을 표시합니다</translation>
+    </message>
+    <message>
+        <source>Guarantees</source>
+        <translation>보장</translation>
+    </message>
+    <message>
+        <source>After a run, show which faults its design survives</source>
+        <translation>실행이 끝나면 그 설계가 어떤 장애를 견디는지 보여 줍니다</translation>
     </message>
 </context>
 <context>
@@ -15572,17 +15946,6 @@ end</source>
     </message>
 </context>
 <context>
-    <name>retrylab::RaceSearch</name>
-    <message>
-        <source>No interleaving of two workers fails. The search did not include crashes.</source>
-        <translation>worker 두 개의 어떤 실행 순서에서도 실패하지 않습니다. 강제 종료는 탐색하지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>No failure in %L1 runs, but the search stopped at its limit.</source>
-        <translation>%L1회 실행에서 실패는 없었지만 한도에 도달해 탐색을 멈췄습니다.</translation>
-    </message>
-</context>
-<context>
     <name>retrylab::RailDeck</name>
     <message>
         <source>Stop</source>
@@ -15591,10 +15954,6 @@ end</source>
     <message>
         <source>No comparison</source>
         <translation>비교하지 않기</translation>
-    </message>
-    <message>
-        <source>Which design should I use?</source>
-        <translation>어떤 설계를 써야 할까요?</translation>
     </message>
     <message>
         <source>Try every kill point</source>
@@ -15617,16 +15976,8 @@ end</source>
         <translation>강제 종료와 synchronous 수준별 전원 차단의 판정을 모든 종료 지점에 대해 보여 줍니다</translation>
     </message>
     <message>
-        <source>Try a race</source>
-        <translation>경쟁 테스트하기</translation>
-    </message>
-    <message>
         <source>Try all</source>
         <translation>모두 테스트</translation>
-    </message>
-    <message>
-        <source>Test every kill point, every synchronous level, a race or a second design</source>
-        <translation>모든 종료 지점, 모든 synchronous 수준, 경쟁 또는 다른 설계를 테스트합니다</translation>
     </message>
     <message>
         <source>Close</source>
@@ -15645,16 +15996,16 @@ end</source>
         <translation>테스트를 중단합니다</translation>
     </message>
     <message>
-        <source>Search the interleavings of two identical requests, and show a failing one if there is one</source>
-        <translation>동일한 요청 두 개의 실행 순서를 탐색하고, 실패하는 순서가 있으면 보여 줍니다</translation>
-    </message>
-    <message>
         <source>The email service deduplicates by message ID.</source>
         <translation>메일 서비스가 메시지 번호로 중복을 제거합니다.</translation>
     </message>
     <message>
         <source>The email service does not deduplicate.</source>
         <translation>메일 서비스가 중복을 제거하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Test every kill point, every synchronous level or a second design</source>
+        <translation>모든 종료 지점, 모든 synchronous 수준 또는 두 번째 설계를 테스트합니다</translation>
     </message>
 </context>
 <context>

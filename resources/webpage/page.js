@@ -378,6 +378,13 @@ function drawComparison(texts, words) {
     views.forEach((view, i) => view.show(sides[i].at));
 }
 
+/// The table and its legend. Cells without a class are headers.
+function guarantees({rows, legend}, texts) {
+    const cell = ([text, state], column) => el(state ? 'td' : 'th', state ? {className: state} : {scope: column > 0 ? 'col' : 'row'}, texts[text]);
+    const table = el('table', {}, ...rows.map(row => el('tr', {}, ...row.map(cell))));
+    return [el('div', {className: 'table guarantees', tabIndex: 0, role: 'group', 'aria-label': texts[told().title]}, table), el('p', {}, texts[legend])];
+}
+
 function draw() {
     const {texts, page: words} = spoken(), run = runs[shown.run];
     const focus = document.activeElement.id;
@@ -389,7 +396,7 @@ function draw() {
     Object.assign(document.documentElement.dataset, {started: shown.at > 0, text: !!run.isText, lecture: !areOnRail(), traffic: !!told().traffic});
     show(parts.head, el('header', {}, el('h1', {}, texts[told().title]), chooser(texts, words), tools(words)),
          caption ? el('p', {className: 'words'}, caption) : null, settingsLine ? el('p', {className: 'settings'}, settingsLine) : null,
-         run.isText ? null : headline(texts, words));
+         run.isText ? null : headline(texts, words), ...told().guarantees ? guarantees(told().guarantees, texts) : []);
     controls.show(texts, words);
     show(parts.foot, ...foot(words));
     if (!run.compared)

@@ -16,6 +16,10 @@ add_executable(retrylab-bench-schedules bench_schedules.cpp)
 target_link_libraries(retrylab-bench-schedules PRIVATE retrylab-core)
 add_dependencies(retrylab-bench-schedules retrylab-worker)
 
+add_executable(retrylab-bench-guarantees bench_guarantees.cpp)
+target_link_libraries(retrylab-bench-guarantees PRIVATE retrylab-app)
+add_dependencies(retrylab-bench-guarantees retrylab-worker)
+
 add_executable(retrylab-bench-program bench_program.cpp)
 target_link_libraries(retrylab-bench-program PRIVATE retrylab-app)
 target_compile_definitions(retrylab-bench-program PRIVATE RETRYLAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
@@ -38,11 +42,11 @@ add_dependencies(retrylab-traffic-frames retrylab-worker)
 add_custom_target(benches DEPENDS retrylab-traffic-frames
     retrylab-bench retrylab-bench-class retrylab-bench-scale retrylab-bench-load retrylab-bench-schedules retrylab-bench-powercut
     retrylab-bench-levels retrylab-bench-program retrylab-bench-puzzle retrylab-bench-rest retrylab-bench-traffic
-    retrylab-bench-grade retrylab-bench-tryit)
+    retrylab-bench-grade retrylab-bench-tryit retrylab-bench-guarantees)
 
 # Each goes on where one before it missed its figures; the exit code is that of any.
 add_custom_target(bench
-    COMMAND sh -c "bad=0; for one in '' -class -scale -load -schedules -powercut -levels -program -puzzle -rest -traffic '-traffic kills' '-traffic first' -grade -tryit; do ./retrylab-bench$one || bad=1; done; exit $bad"
+    COMMAND sh -c "bad=0; for one in '' -class -scale -load -schedules -guarantees -powercut -levels -program -puzzle -rest -traffic '-traffic kills' '-traffic first' '-traffic search' -grade -tryit; do ./retrylab-bench$one || bad=1; done; exit $bad"
     WORKING_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
     USES_TERMINAL VERBATIM)
 add_dependencies(bench benches)

@@ -1,5 +1,6 @@
 // Live traffic in the real window. Without an argument: one-commit at unlimited speed, five clients, WAL with NORMAL, no kills.
 // "kills": the same with effect-first and kills anywhere, and the run is saved. "first": the time to the first duplicate.
+// "search": the frame time while the guarantees are searched, and with their row turned off.
 #include "export/runfile/runfile.h"
 #include "figures.h"
 #include "model/history/trafficscore.h"
@@ -101,6 +102,34 @@ bool reportFirstDuplicate(int clients, double target)
                 QString("(%1)").arg(target), median <= target);
 }
 
+/// Traffic at the default speed for five seconds. The search of this design takes longer, and a new lease defeats the cache.
+double frameTimeBesideSearch(bool searches, int leaseSeconds)
+{
+    const TrafficWindow lab(QSize(1366, 768));
+    Experiment experiment = TrafficWindow::traffic(u"in-progress-lease", 20);
+    experiment.design.leaseSeconds = leaseSeconds;
+    lab.window().view().setExperiment(experiment);
+    lab.window().findChild<QAction *>("showGuarantees")->setChecked(searches);
+    Pulse pulse;
+    QEventLoop loop;
+    QTimer::singleShot(5000, &loop, &QEventLoop::quit);
+    lab.window().findChild<QAction *>("run")->trigger();
+    pulse.start();
+    loop.exec();
+    pulse.stop();
+    return pulse.percentile(0.99);
+}
+
+bool reportSearch()
+{
+    int lease = 15;
+    double without = 0, with = 0, ratio = 0;
+    pairs(
+        5, [] { return frameTimeBesideSearch(false, 15); }, [&lease] { return frameTimeBesideSearch(true, ++lease); }, without,
+        with, ratio);
+    return line("frame time during a search, 99th percentile", ms(with), "without: " + ms(without), "(16 ms)", with < 16);
+}
+
 } // namespace
 
 int main(int argc, char *argv[])
@@ -112,6 +141,8 @@ int main(int argc, char *argv[])
     heading();
     if (QCoreApplication::arguments().contains("kills"))
         return reportKills() ? 0 : 1;
+    if (QCoreApplication::arguments().contains("search"))
+        return reportSearch() ? 0 : 1;
     if (QCoreApplication::arguments().contains("first")) {
         const bool isFastWithFew = reportFirstDuplicate(5, 10);
         return reportFirstDuplicate(200, 30) && isFastWithFew ? 0 : 1;

@@ -5,6 +5,7 @@
 #include "export/runfile/runfile.h"
 #include "export/tableblock.h"
 #include "export/timelineblock.h"
+#include "guarantees/guaranteetext.h"
 #include "model/history/masked.h"
 #include "model/history/timeline.h"
 #include "narration/headline.h"
@@ -17,6 +18,7 @@
 #include "pages/retention/retentionband.h"
 #include "support/i18n/contexts.h"
 #include "views/explanation/interleavingview.h"
+#include "views/guarantees/guaranteeview.h"
 #include "views/steps/fileoptrack.h"
 #include "views/steps/railview.h"
 #include "views/tables/matrixpanel.h"
@@ -43,7 +45,7 @@ constexpr qreal kSlideLines = 50; ///< The least width of a slide, in lines of t
 constexpr int kSlideTableRows = 6, kTrafficTableRows = 6;
 constexpr std::array kParts{FigurePart::KillPointResults, FigurePart::Chaos, FigurePart::Periods, FigurePart::Rail, FigurePart::Inside, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix,
                             FigurePart::Why, FigurePart::Order, FigurePart::Endings, FigurePart::Layers,
-                            FigurePart::Grid, FigurePart::Levels, FigurePart::Verdict};
+                            FigurePart::Grid, FigurePart::Levels, FigurePart::Verdict, FigurePart::Guarantees};
 
 } // namespace
 
@@ -64,6 +66,7 @@ QString figurePartId(FigurePart part)
     case FigurePart::Layers: return QStringLiteral("layers");
     case FigurePart::Grid: return QStringLiteral("grid");
     case FigurePart::Levels: return QStringLiteral("levels");
+    case FigurePart::Guarantees: return QStringLiteral("guarantees");
     case FigurePart::Chaos: return QStringLiteral("chaos");
     }
     return {};
@@ -122,7 +125,9 @@ QList<PlacedText> userTextsOf(const Experiment &experiment)
 FigureContent figureContentOf(const SavedRun &step)
 {
     FigureContent content;
-    content.run = step.recording;
+    content.guarantees = step.guarantees;
+    if (!step.isText())
+        content.run = step.recording;
     content.request = step.options ? step.options->request : -1;
     if (step.comparedRun)
         content.columns = content.clock.emplace(*step.comparedRun, step.recording).columnCount();
@@ -166,6 +171,8 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
         add(makeLevelGridBlock(m_look, *content.grid));
     if (parts.contains(FigurePart::Levels))
         addLevels(content.levels, options.masked);
+    if (parts.contains(FigurePart::Guarantees))
+        addGuarantees(*content.guarantees);
     if (!m_caption.isEmpty())
         add(std::make_unique<TextBlock>(m_look, m_caption, TextBlock::Rank::Caption));
     layOut(options);
@@ -414,6 +421,21 @@ void Figure::addLevels(const QList<LevelCell> &cells, bool isMasked)
     table->setItemDelegate(new LevelsDelegate(table.get()));
     const QTableView *view = table.get();
     add(std::make_unique<TableBlock>(m_look, std::move(table), view, QString()));
+}
+
+void Figure::addGuarantees(const GuaranteeTable &table)
+{
+    QList<int> everyRow;
+    for (const DesignGuarantees &row : table.rows) {
+        m_userTexts.append({FigureText::tr("design title"), row.design.ownTitle});
+        everyRow << int(everyRow.size());
+    }
+    auto owner = std::make_unique<GuaranteeView>(false);
+    m_look.dress(*owner);
+    owner->setTable(table);
+    const GuaranteeView *view = owner.get();
+    add(std::make_unique<TableBlock>(m_look, std::move(owner), view, QString(), everyRow));
+    add(std::make_unique<TextBlock>(m_look, guaranteeLegend(table), TextBlock::Rank::Caption));
 }
 
 void Figure::paint(QPainter &painter) const

@@ -78,6 +78,7 @@ private:
     void addList(std::unique_ptr<QListWidget> list, const QString &title);
     void addMatrix(const FigureContent &content);
     void addLevels(const QList<LevelCell> &cells, bool isMasked);
+    void addGuarantees(const GuaranteeTable &table);
 
     struct Placed
     {

@@ -132,8 +132,12 @@ QList<Error> writeLecture(const QList<SavedRun> &runs, const QString &kind, cons
                            figureData(lectureFigure(runs[number - 1], number, scheme, preset), format, scale));
         }
     } else if (kind == u"notes") {
+        QSet<QString> names; // The slides and the handout can share a figure.
         const auto addFigure = [&](qsizetype index, NotesFigure which) {
             QString name = figureFileName(index + 1, runs.size(), format, notesFigureId(which));
+            if (names.contains(name))
+                return name;
+            names << name;
             output.add(QDir(path).filePath(name),
                        figureData(notesFigure(runs[index], index + 1, which, scheme, preset), format, scale));
             return name;
@@ -180,9 +184,13 @@ int lectureCommand(const Invocation &call, const Options &)
     if (call.has(u"theme") && !exportsFolder(kind) && kind != u"slides")
         warnIgnored(u"theme"_s, u"--as "_s + kind);
 
-    const auto runs = call.has(u"file") ? loadRuns(input) : runSuppliedLecture();
+    auto runs = call.has(u"file") ? loadRuns(input) : runSuppliedLecture();
     if (!runs)
         return call.has(u"file") ? usageError(runs.error().text()) : runError(runs.error());
+    if (kind == u"slides" || kind == u"notes" || kind == u"page") // The other kinds leave out text slides.
+        runs = withGuaranteeTables(*runs);
+    if (!runs)
+        return runError(runs.error());
     const QList<Error> errors = writeLecture(*runs, kind, call);
     for (const Error &error : errors)
         complain(error.text());

@@ -135,6 +135,26 @@ PageColumn textPage(const PageColumn &empty, const Slide &slide, const QString &
     return page;
 }
 
+Figure guaranteeFigure(const SavedRun &run, Scheme scheme, QSizeF size)
+{
+    FigureOptions options;
+    options.scheme = scheme;
+    options.isSlide = true;
+    options.widthMm = size.width() * 25.4 / 96;
+    options.slideAspect = size.height() / size.width();
+    return {figureContentOf(run), options};
+}
+
+PageColumn guaranteePage(Scheme scheme, const Slide &slide, const SavedRun &run, const QString &number)
+{
+    PageColumn page(scheme, kSlideWidth);
+    page.addText(number, {18, 1});
+    page.addText(markedTitle(slide.title, slide.options), {44, 1, QFont::Bold});
+    page.addText(slide.caption, {22, 1});
+    page.addFigure(guaranteeFigure(run, scheme, {kSlideWidth, kSlideBottom - 12 - page.height()}));
+    return page;
+}
+
 PageColumn questionPage(Scheme scheme, const Slide &slide, const SavedRun &run, const QString &number)
 {
     PageColumn page(scheme, kSlideWidth), poll = page;
@@ -204,7 +224,9 @@ Document lectureSlides(const QList<SavedRun> &runs, Scheme scheme)
         const Slide slide = printedSlideOf(run);
         const QString number = LecturePagesText::tr("%1 of %2").arg(i + 1).arg(runs.size());
         document.userTexts += userTextsOfRun(run, i + 1);
-        if (run.isText()) {
+        if (run.guarantees) {
+            addPage(guaranteePage(scheme, slide, run, number));
+        } else if (run.isText()) {
             addPage(textPage(empty, slide, number, i == 0));
         } else {
             addPage(questionPage(scheme, slide, run, number));
@@ -263,6 +285,8 @@ Figure lectureFigure(const SavedRun &run, qsizetype number, Scheme scheme, Figur
 
 Figure notesFigure(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, FigurePreset preset)
 {
+    if (which == NotesFigure::Guarantees)
+        return withOrigin(guaranteeFigure(run, scheme, {kSlideWidth, kHalfSlideSize.height()}), run, number);
     if (which == NotesFigure::Question || which == NotesFigure::Answer) {
         SlidePicture picture = which == NotesFigure::Question
                                    ? SlidePicture::ofQuestion(run, scheme, kHalfSlideSize, stepSettings(run))

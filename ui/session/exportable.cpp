@@ -21,6 +21,7 @@ QString figurePartLabel(FigurePart part)
     case FigurePart::Layers: return FigureText::tr("Memory, page cache and disk");
     case FigurePart::Grid: return FigureText::tr("Verdicts by kill point and level");
     case FigurePart::Levels: return FigureText::tr("Journal modes and levels");
+    case FigurePart::Guarantees: return FigureText::tr("Guarantees of each design");
     case FigurePart::Chaos: return FigureText::tr("Random kills and request outcomes");
     }
     return {};
@@ -59,6 +60,8 @@ QList<FigurePart> FigureContent::parts() const
         parts << FigurePart::Grid;
     if (!levels.isEmpty())
         parts << FigurePart::Levels;
+    if (guarantees)
+        parts << FigurePart::Guarantees;
     return parts;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "export/sheet/sheet.h"
+#include "guarantees/guarantee.h"
 #include "model/experiment/retention.h"
 #include "model/history/trafficscore.h"
 #include "narration/killpointresults.h"
@@ -29,7 +30,8 @@ enum class FigurePart {
     Order,
     Endings,
     Grid,
-    Levels
+    Levels,
+    Guarantees
 };
 QString figurePartLabel(FigurePart part);
 QString figureTitle(const Design &design);
@@ -65,6 +67,7 @@ struct FigureContent
     QList<SearchOutcome> endings;
     std::optional<LevelGrid> grid;
     QList<LevelCell> levels;
+    std::optional<GuaranteeTable> guarantees;
     QList<ChaosSample> chaos; ///< One random search. Its times are measured, and never masked.
 
     /// With both `run` and `clock`, the comparison replaces the timeline and tables of the finished run.

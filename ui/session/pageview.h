@@ -57,6 +57,9 @@ Q_SIGNALS:
     void failed(const retrylab::Error &error);
     /// Asks to replay the experiment step by step on the lab page.
     void replayRequested(const retrylab::Experiment &experiment);
+    /// Asks to play a failure from a table or row of guarantees on the lab page.
+    void counterexampleRequested(const retrylab::Experiment &experiment);
+    void allDesignsRequested(const retrylab::GuaranteeSettings &settings);
 
 protected:
     /// Sends a key press to the widget.

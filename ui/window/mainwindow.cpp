@@ -301,10 +301,7 @@ void MainWindow::makeMenus()
     connect(m_lessonsMenu, &LessonsMenu::classRequested, this, &MainWindow::showClass);
     connect(m_lessonsMenu, &LessonsMenu::forgetRequested, this, [this] { m_router.lessons().forgetProgress(); });
     m_helpMenu = new HelpMenu(this);
-    connect(m_helpMenu, &HelpMenu::adviceWanted, this, [this] {
-        showPage(Page::Lab);
-        view().showDesignGuide();
-    });
+    connect(m_helpMenu, &HelpMenu::adviceWanted, &m_router, &PageRouter::showDesignAdvice);
     connect(m_helpMenu, &HelpMenu::hintWanted, m_messages, &MessageBar::hint);
     menuBar()->addMenu(m_helpMenu);
 

@@ -8,6 +8,7 @@
 #include "pages/retention/retentionview.h"
 #include "storage/durability/workload.h"
 #include "support/platform/datafolder.h"
+#include "window/alldesignsdialog.h"
 #include "window/help/manual.h"
 #include "window/messagebar.h"
 #include "window/pages.h"
@@ -40,6 +41,8 @@ PageRouter::PageRouter(QMainWindow &window, LabSession &session, MessageBar &mes
     connect(&m_designs, &DesignShelf::changed, this, [this] {
         if (m_lab)
             m_lab->settings().setOwnDesigns(m_designs.runnable());
+        if (m_allDesigns)
+            m_allDesigns->setOwnDesigns(m_designs.runnable());
     });
 }
 
@@ -79,6 +82,8 @@ void PageRouter::addTabs()
             connect(view, &PageView::failed, &m_messages, &MessageBar::show);
             connect(view, &PageView::replayRequested, this,
                     [this, page](const Experiment &experiment) { replay(experiment, page); });
+            connect(view, &PageView::counterexampleRequested, this, &PageRouter::playCounterexample);
+            connect(view, &PageView::allDesignsRequested, this, &PageRouter::showAllDesigns);
             return view;
         });
     }
@@ -125,6 +130,7 @@ PageView *PageRouter::makeLab()
         m_session.start(lab().experiment(), m_pace());
     });
     connect(m_lab, &LabView::lessonsWanted, this, [this] { showPage(Page::Lessons); });
+    connect(m_lab, &LabView::adviceWanted, this, &PageRouter::showDesignAdvice);
     Q_EMIT labCreated(m_lab);
     return m_lab;
 }
@@ -180,6 +186,46 @@ LessonsView &PageRouter::lessons()
 {
     m_pages->need(int(Page::Lessons));
     return *m_lessons;
+}
+
+void PageRouter::makeAllDesigns()
+{
+    m_allDesigns = new AllDesignsDialog(m_workerProgram, m_pages->window());
+    m_allDesigns->setOwnDesigns(m_designs.runnable());
+    connect(m_allDesigns, &AllDesignsDialog::counterexampleChosen, this, [this](const Experiment &experiment) {
+        m_allDesigns->hide(); // It would cover the run.
+        playCounterexample(experiment);
+    });
+    connect(m_allDesigns, &AllDesignsDialog::designChosen, this, [this](const Design &design, const GuaranteeSettings &settings) {
+        showPage(Page::Lab);
+        lab().settings().giveBack();
+        lab().chooseDesign(design);
+        lab().settings().edit([&settings](Experiment &experiment) { settings.applyTo(experiment); });
+    });
+}
+
+void PageRouter::showAllDesigns(const GuaranteeSettings &settings)
+{
+    if (!m_allDesigns)
+        makeAllDesigns();
+    if (!lab().settings().isTryingOut()) // After one of its counterexamples, the table is as the user left it.
+        m_allDesigns->showChapter();
+    m_allDesigns->setSettings(settings);
+    m_allDesigns->show();
+    m_allDesigns->raise();
+    m_allDesigns->activateWindow();
+}
+
+void PageRouter::showDesignAdvice()
+{
+    showAllDesigns(GuaranteeSettings::of(lab().experiment()));
+    m_allDesigns->showAdvice();
+}
+
+void PageRouter::playCounterexample(const Experiment &experiment)
+{
+    showPage(Page::Lab);
+    lab().playCounterexample(experiment);
 }
 
 /// Shows another page's experiment on the lab page. This ends any comparison with a second design.

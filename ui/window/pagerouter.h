@@ -13,7 +13,9 @@ class QSettings;
 
 namespace retrylab {
 
+class AllDesignsDialog;
 class LabView;
+struct GuaranteeSettings;
 class LessonsView;
 class MessageBar;
 class Pages;
@@ -46,6 +48,10 @@ public:
     LessonsView &lessons();
     /// Opens the coding page for a program in any language.
     void showOwnProgram();
+    /// Opens the table of all designs with the chapter's designs.
+    void showAllDesigns(const GuaranteeSettings &settings);
+    /// The same with a recommendation, at the lab's settings.
+    void showDesignAdvice();
     bool isLabShown() const;
     /// Whether the lessons page is shown and waits for a prediction.
     bool isLessonAsking() const;
@@ -74,6 +80,8 @@ private:
     PageView *makeRetention();
     PageView *makeLessons();
     void restoreLab();
+    void makeAllDesigns();
+    void playCounterexample(const Experiment &experiment);
     void lend(const Experiment &experiment, Page from);
     void replay(const Experiment &experiment, Page from);
 
@@ -87,6 +95,7 @@ private:
     QList<QAction *> m_pageActions; ///< Indexed by Page.
     LabView *m_lab = nullptr;
     LessonsView *m_lessons = nullptr;
+    AllDesignsDialog *m_allDesigns = nullptr;
     QByteArray m_labLayout; ///< From the settings, until the lab page is created.
 };
 

@@ -304,16 +304,6 @@ Why explainFinding(const Finding &finding, const QString &moment)
     }
     if (finding.mended) {
         const RepairResult &mended = *finding.mended;
-        if (mended.end == RepairResult::End::Holds && !mended.search.weaknesses.isEmpty()) { // See onlyAwaitsLease().
-            QStringList paragraphs{
-                LessonText::tr("No duplicate or lost effect in %1 runs. In some races with a kill, both clients use up their attempts "
-                               "before the lease expires; the request then needs another retry.")
-                    .arg(QLocale().toString(mended.search.runs())),
-                untestedFaultsText(mended.search)};
-            if (!mended.search.isComplete())
-                paragraphs.prepend(incompleteSearchText());
-            return {LessonText::tr("no duplicate or lost effect"), paragraphs, {}};
-        }
         if (mended.end == RepairResult::End::Holds)
             return {repairResultText(repairResultId(mended.end)), {attackSummary(mended.search)}, {}};
         if (mended.end == RepairResult::End::DropsWork) { // The run's own verdict does not know what the original design did.

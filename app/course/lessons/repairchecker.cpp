@@ -30,17 +30,6 @@ bool didAllClientsSucceed(const Moment &end)
     });
 }
 
-/// With a lease, two clients can use up their attempts by taking the key from each other. No lease can prevent that, and it does
-/// no harm: nothing has been done or acknowledged, and the next retry takes over the key.
-bool onlyAwaitsLease(const Weakness &weakness)
-{
-    const Recording &run = weakness.shortest.recording;
-    if (weakness.kind != AttackKind::RaceAndKill || weakness.verdict != Verdict::Half || run.experiment.design.leaseSeconds == 0)
-        return false;
-    const Evidence evidence = endOf(run).assessment().of(run.experiment.request).evidence;
-    return evidence.abandoned && evidence.jobs + evidence.mails + evidence.charges == 0;
-}
-
 /// Ranks failing runs, the lowest first. A missing record is only a risk, so a run that does actual harm explains a bug better.
 /// Harm behind a success reply is the worst.
 int rankOfFailure(RepairResult::End fault, const Moment &end)
@@ -129,8 +118,7 @@ void RepairChecker::attack()
     connect(
         m_attack.get(), &Attack::found, this,
         [this](const Weakness &weakness) {
-            if (!onlyAwaitsLease(weakness))
-                end({RepairResult::End::Breaks, weakness.shortest.recording, {}, attackLabel(weakness)});
+            end({RepairResult::End::Breaks, weakness.shortest.recording, {}, attackLabel(weakness)});
         },
         Qt::QueuedConnection);
     connect(

@@ -1,6 +1,7 @@
 #include "export/lecture/chapterlecture.h"
 
 #include "export/lecture/scenario.h"
+#include "guarantees/checkrunner.h"
 #include "model/history/masked.h"
 #include "model/history/trafficscore.h"
 
@@ -44,6 +45,20 @@ std::unique_ptr<RunExecutor> recordChapterLecture(const QString &folder, WorkerP
         executor->submit({.experiment = scenario.experiment(), .finished = finished});
     }
     return executor;
+}
+
+Result<QList<SavedRun>> withGuaranteeTables(QList<SavedRun> runs)
+{
+    GuaranteeCache cache;
+    for (SavedRun &run : runs) {
+        if (!run.isGuaranteeTable())
+            continue;
+        const Result<GuaranteeTable> table = searchGuarantees(chapterTable(), cache);
+        if (!table)
+            return table.error();
+        run.guarantees = *table;
+    }
+    return runs;
 }
 
 } // namespace retrylab

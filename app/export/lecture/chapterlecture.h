@@ -10,4 +10,7 @@ namespace retrylab {
 std::unique_ptr<RunExecutor> recordChapterLecture(const QString &folder, WorkerPool &pool,
                                                   const std::function<void(const Result<QList<SavedRun>> &)> &done);
 
+/// Fills in SavedRun::guarantees for each slide that shows them. The search takes seconds, in a local event loop.
+Result<QList<SavedRun>> withGuaranteeTables(QList<SavedRun> runs);
+
 } // namespace retrylab

@@ -100,6 +100,8 @@ QString lectureHandout(const QList<SavedRun> &runs, const NotesFigureSource &fig
         markdown += stepHeading(i, markedTitle(slide.title, slide.options)) + paragraphsOf(slide.caption);
         if (!runs[i].isText())
             markdown += handoutRun(runs[i], slide, image);
+        else if (runs[i].guarantees)
+            markdown += image(NotesFigure::Guarantees);
     }
     return markdown;
 }

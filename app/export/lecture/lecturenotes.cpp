@@ -87,13 +87,14 @@ QString lectureNotes(const QList<SavedRun> &runs, const NotesFigureSource &figur
     for (qsizetype i = hasTitleSlide(runs) ? 1 : 0; i < runs.size(); ++i) {
         const Slide slide = slideOf(runs[i]);
         const QString title = markedTitle(slide.title, slide.options);
-        if (runs[i].isText()) {
-            markdown += textSlides(i, title, slide.caption);
-            continue;
-        }
         const auto picture = [&](NotesFigure which) { // The title becomes PowerPoint's alternative text.
             return u"![](%1 \"%2\")\n\n"_s.arg(figureFile(i, which), plainLine(alternativeTextOf(runs[i], which)));
         };
+        if (runs[i].isText()) { // A table of this size would not fit on a slide of Pandoc's template.
+            markdown += runs[i].guarantees ? stepHeading(i, title) + picture(NotesFigure::Guarantees)
+                                           : textSlides(i, title, slide.caption);
+            continue;
+        }
         const QString question = paragraphsOf(slide.caption) + (slide.prediction ? pollOf(*slide.prediction) : QString());
         markdown += stepHeading(i, title) + textBesidePicture(question, picture(NotesFigure::Question));
         const SlideAnswer answer = slideAnswerOf(runs[i]);

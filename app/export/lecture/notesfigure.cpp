@@ -1,6 +1,7 @@
 #include "export/lecture/notesfigure.h"
 
 #include "export/lecture/slideanswer.h"
+#include "guarantees/guaranteetext.h"
 #include "narration/keymoments.h"
 #include "narration/storagelayers.h"
 
@@ -51,16 +52,29 @@ QString storageDescription(const Recording &run)
     return storageLayersAt(timeline, timeline.events().size(), timeline.latest()).description().replace(u'\n', u"; "_s);
 }
 
+QString guaranteesDescription(const GuaranteeTable &table)
+{
+    QStringList sentences;
+    for (const DesignGuarantees &row : table.rows) {
+        sentences << row.design.title() + u'.';
+        for (const FaultClass fault : kFaultClasses)
+            sentences << guaranteeSummary(row.under(fault), fault, table.settings);
+    }
+    return sentences.join(u' ');
+}
+
 } // namespace
 
 QString notesFigureId(NotesFigure which)
 {
-    return QStringList{u"steps"_s, u"timeline"_s, u"storage"_s, u"question"_s, u"answer"_s}.at(int(which));
+    return QStringList{u"steps"_s, u"timeline"_s, u"storage"_s, u"question"_s, u"answer"_s, u"guarantees"_s}.at(int(which));
 }
 
 QString alternativeTextOf(const SavedRun &run, NotesFigure which)
 {
     const Experiment &experiment = run.recording.experiment;
+    if (run.guarantees)
+        return guaranteesDescription(*run.guarantees);
     if (which == NotesFigure::Steps)
         return stepsDescription(experiment);
     if (which == NotesFigure::Question)

@@ -6,8 +6,8 @@
 
 namespace retrylab {
 
-/// The pictures in the editable forms of a lecture. The last two have the shape of half a slide.
-enum class NotesFigure { Steps, Timeline, Storage, Question, Answer };
+/// The pictures in the editable forms of a lecture. A question and an answer have the shape of half a slide.
+enum class NotesFigure { Steps, Timeline, Storage, Question, Answer, Guarantees };
 
 /// Provides a figure of the step with this index, and returns its file name.
 using NotesFigureSource = std::function<QString(qsizetype index, NotesFigure which)>;

@@ -47,6 +47,7 @@ QString followUpsSetting(const Script &script)
     QStringList names;
     for (const FollowUp followUp : script.followUps) {
         names << (followUp == FollowUp::Retry           ? SettingsText::tr("the request is sent again")
+                  : followUp == FollowUp::RetryAlone    ? SettingsText::tr("a client that gave up retries alone")
                   : followUp == FollowUp::DeleteRecords ? SettingsText::tr("the records are deleted")
                                                         : SettingsText::tr("the ID is reused with another payload"));
     }
@@ -99,28 +100,30 @@ QList<NamedSetting> otherSettings(const Experiment &e)
     const auto yesNo = [](bool yes) { return yes ? SettingsText::tr("yes") : SettingsText::tr("no"); };
     const Experiment usual;
     const bool usesKey = e.design.steps.contains(Step::ChargeWithKey);
-    return {{SettingsText::tr("Design for retries"), e.designOfTry(2).title(), e.designOfTry(2) != e.design},
-            {SettingsText::tr("Workers"), number(e.workers), e.workers < e.clients},
-            {SettingsText::tr("Requests"), number(e.plannedRequests()), !e.isTraffic() && e.requestsEach > 1},
-            {SettingsText::tr("Request limit"), number(e.trafficRequests),
-             e.isTraffic() && e.trafficRequests != usual.trafficRequests},
-            {SettingsText::tr("The failure hits"), targetText(e.target()), e.fault.place && e.plannedRequests() > 1},
-            {SettingsText::tr("Replies before the simulated power cut"), number(e.cutAfterRequests), e.cutAfterRequests > 0},
-            {SettingsText::tr("Primary key on requests"), yesNo(e.design.recordKey), !e.design.recordKey || e.sharedRequest},
-            {SettingsText::tr("Records are kept for"), period(e.keepSeconds, SettingsText::tr("no limit")), bool(e.keepSeconds)},
-            {SettingsText::tr("Retry after"), period(e.retryAfterSeconds, SettingsText::tr("the backoff")),
-             bool(e.retryAfterSeconds)},
-            {SettingsText::tr("Retries are sent"), retrySetting(e.policy.retryAs), e.policy.retryAs != RetryAs::Same},
-            {SettingsText::tr("Attempts"), number(e.policy.tries), e.policy.tries != usual.policy.tries},
-            {SettingsText::tr("Timeout"), durationText(e.policy.timeoutMs), e.firstTryDelayMs > 0},
-            {SettingsText::tr("First attempt delayed by"), durationText(e.firstTryDelayMs), e.firstTryDelayMs > 0},
-            {SettingsText::tr("Lock timeout"), durationText(e.file.lockWaitMs), e.file.lockWaitMs != usual.file.lockWaitMs},
-            {SettingsText::tr("Jitter"), u"%1%"_s.arg(e.policy.jitter), e.policy.jitter > 0},
-            {SettingsText::tr("The first reply is lost"), yesNo(e.script.dropsFirstReply), e.script.dropsFirstReply},
-            {SettingsText::tr("Afterwards"), followUpsSetting(e.script), !e.script.followUps.isEmpty()},
-            {SettingsText::tr("The email service deduplicates"), yesNo(e.receiverRecognises), e.design.sendsMail()},
-            {SettingsText::tr("The payment service deduplicates by key"), yesNo(usesKey), usesKey},
-            {SettingsText::tr("External service"), serviceSetting(e.service), e.service != ServiceFate::Up}};
+    return {
+        {SettingsText::tr("Design for retries"), e.designOfTry(2).title(), e.designOfTry(2) != e.design},
+        {SettingsText::tr("Workers"), number(e.workers), e.workers < e.clients},
+        {SettingsText::tr("Requests"), number(e.plannedRequests()), !e.isTraffic() && e.requestsEach > 1},
+        {SettingsText::tr("Request limit"), number(e.trafficRequests),
+         e.isTraffic() && e.trafficRequests != usual.trafficRequests},
+        {SettingsText::tr("The failure hits"), targetText(e.target()), e.fault.place && e.plannedRequests() > 1},
+        {SettingsText::tr("Replies before the simulated power cut"), number(e.cutAfterRequests), e.cutAfterRequests > 0},
+        {SettingsText::tr("Primary key on requests"), yesNo(e.design.recordKey), !e.design.recordKey || e.sharedRequest},
+        {SettingsText::tr("Records are kept for"), period(e.keepSeconds, SettingsText::tr("no limit")), bool(e.keepSeconds)},
+        {SettingsText::tr("Retry after"), period(e.retryAfterSeconds, SettingsText::tr("the backoff")),
+         bool(e.retryAfterSeconds)},
+        {SettingsText::tr("Retries are sent"), retrySetting(e.policy.retryAs), e.policy.retryAs != RetryAs::Same},
+        {SettingsText::tr("Attempts"), number(e.policy.tries), e.policy.tries != usual.policy.tries},
+        {SettingsText::tr("Timeout"), durationText(e.policy.timeoutMs), e.firstTryDelayMs > 0},
+        {SettingsText::tr("First attempt delayed by"), durationText(e.firstTryDelayMs), e.firstTryDelayMs > 0},
+        {SettingsText::tr("Lock timeout"), durationText(e.file.lockWaitMs), e.file.lockWaitMs != usual.file.lockWaitMs},
+        {SettingsText::tr("WAL checkpoint after each commit"), yesNo(e.file.checkpointsEachCommit), e.file.checkpointsEachCommit},
+        {SettingsText::tr("Jitter"), u"%1%"_s.arg(e.policy.jitter), e.policy.jitter > 0},
+        {SettingsText::tr("The first reply is lost"), yesNo(e.script.dropsFirstReply), e.script.dropsFirstReply},
+        {SettingsText::tr("Afterwards"), followUpsSetting(e.script), !e.script.followUps.isEmpty()},
+        {SettingsText::tr("The email service deduplicates"), yesNo(e.receiverRecognises), e.design.sendsMail()},
+        {SettingsText::tr("The payment service deduplicates by key"), yesNo(usesKey), usesKey},
+        {SettingsText::tr("External service"), serviceSetting(e.service), e.service != ServiceFate::Up}};
 }
 
 QStringList settingLines(const QList<NamedSetting> &settings)

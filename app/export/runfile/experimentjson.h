@@ -62,6 +62,7 @@ template<typename Archive>
 void fields(Archive &archive, FileSettings &file)
 {
     tableFields(archive, file);
+    archive(u"checkpointsEachCommit", file.checkpointsEachCommit);
 }
 
 template<typename Archive>

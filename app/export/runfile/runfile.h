@@ -1,6 +1,7 @@
 #pragma once
 
 #include "export/runfile/slideoptions.h"
+#include "guarantees/guarantee.h"
 #include "model/events/event.h"
 #include "support/files/filekind.h"
 
@@ -18,7 +19,7 @@ namespace retrylab {
 class Moment;
 
 /// The newest version. A file gets the oldest version, from 2, that can hold it, so that earlier releases can open it.
-inline constexpr int runFileVersion = 8;
+inline constexpr int runFileVersion = 9;
 /// Limits for one file, applied when saving and when opening. The size limit also applies after decompression.
 inline constexpr qsizetype maxRunFileBytes = qsizetype(256) << 20;
 inline constexpr qsizetype maxRunFileRuns = 10'000, maxRunFileEvents = 500'000, maxRunFileValues = 10'000'000;
@@ -34,8 +35,11 @@ struct SavedRun
     QString question = {};
     std::optional<SlideOptions> options = {};
     std::optional<Recording> comparedRun = {}; ///< The other run of a comparison, shown first. Traffic has a baseline instead.
+    /// The results on a slide with the table of guarantees. They are searched for each export, and never saved.
+    std::optional<GuaranteeTable> guarantees = {};
 
     bool isText() const { return recording.events.isEmpty(); }
+    bool isGuaranteeTable() const { return isText() && scenario == u"guarantees"; }
 };
 
 /// "effect first, record later: killed before INSERT requests", in the current language.

@@ -4,7 +4,9 @@
 #include "export/lecture/settingstext.h"
 #include "export/lecture/slide.h"
 #include "export/webpage/jsonpool.h"
+#include "export/webpage/pageguarantees.h"
 #include "export/webpage/pagetraffic.h"
+#include "guarantees/guaranteetext.h"
 #include "model/experiment/tellinggap.h"
 #include "model/history/runfacts.h"
 #include "model/history/safety.h"
@@ -145,14 +147,29 @@ QJsonArray requestTextsJson(const Moment &end, Texts &texts)
     return requests;
 }
 
+QJsonObject guaranteesJson(const GuaranteeTable &table, Texts &texts)
+{
+    QJsonArray rows;
+    for (const QList<PageCell> &row : pageCellsOf(table)) {
+        QJsonArray cells;
+        for (const PageCell &cell : row)
+            cells.append(QJsonArray{texts(cell.text), cell.cssClass});
+        rows.append(cells);
+    }
+    return {{QStringLiteral("rows"), rows}, {QStringLiteral("legend"), texts(guaranteeLegend(table))}};
+}
+
 QJsonObject textsOfTextSlide(const SavedRun &saved, Texts &texts)
 {
     const Slide slide = slideOf(saved);
     const int title = texts(markedTitle(slide.title, slide.options));
-    return {{QStringLiteral("name"), title},
-            {QStringLiteral("title"), title},
-            {QStringLiteral("caption"), texts(withBullets(slide.caption))},
-            {QStringLiteral("moments"), QJsonArray()}};
+    QJsonObject step{{QStringLiteral("name"), title},
+                     {QStringLiteral("title"), title},
+                     {QStringLiteral("caption"), texts(withBullets(slide.caption))},
+                     {QStringLiteral("moments"), QJsonArray()}};
+    if (saved.guarantees)
+        step[u"guarantees"] = guaranteesJson(*saved.guarantees, texts);
+    return step;
 }
 
 /// In a sweep, the reader picks a kill point and is asked after the crash, as in the app.

@@ -4,7 +4,9 @@
 #include "export/lecture/slide.h"
 #include "export/lecture/trafficcaption.h"
 #include "export/sheet/story.h"
+#include "export/webpage/pageguarantees.h"
 #include "export/webpage/pagetraffic.h"
+#include "guarantees/guaranteetext.h"
 #include "model/history/masked.h"
 #include "narration/prediction.h"
 #include "narration/requeststatetext.h"
@@ -70,12 +72,27 @@ QByteArray staticEvidence(const Recording &run, int request)
     return html;
 }
 
+QByteArray staticGuarantees(const GuaranteeTable &table)
+{
+    QByteArray html = "<div class=\"table guarantees\"><table>\n";
+    for (const QList<PageCell> &row : pageCellsOf(table)) {
+        html += "<tr>";
+        for (const PageCell &cell : row) {
+            html += cell.cssClass.isEmpty()
+                        ? textElement("th", cell.text)
+                        : "<td class=\"" + cell.cssClass.toLatin1() + "\">" + cell.text.toHtmlEscaped().toUtf8() + "</td>";
+        }
+        html += "</tr>\n";
+    }
+    return html + "</table></div>\n" + textElement("p", guaranteeLegend(table));
+}
+
 QByteArray staticStep(const SavedRun &run)
 {
     const Slide slide = slideOf(run);
     QByteArray html = textElement("h2", markedTitle(slide.title, slide.options));
     if (run.isText())
-        return html + textElement("p", withBullets(slide.caption));
+        return html + textElement("p", withBullets(slide.caption)) + (run.guarantees ? staticGuarantees(*run.guarantees) : "");
     html += textElement("p", slide.caption) +
             textElement("p", (decidingSettings(run.recording.experiment) + slide.interventions).join(u" · "));
     QByteArray answer = textElement("p", slide.conclusion);

@@ -45,7 +45,7 @@ enum class EventKind {
     ClientBacksOff, ///< client, tryNo; ms: how long, on the lab clock.
     ClientGaveUp,   ///< client, tryNo.
     RecordsDeleted, ///< changes: all of them, by hand.
-    RecordsPurged,  ///< changes: those that have been kept for as long as records are.
+    RecordsPurged,  ///< Keys have expired: the records in changes, the cache in outside, or the memory of worker.
     ServiceStarted, ///< pid; outside, if it is the first look of the run at what the services have done.
     CallSent,       ///< worker, step, call: a worker or the relay asks a service.
     CallAnswered,   ///< worker, step, call, callAnswer; outside, if the service's file has changed.

@@ -75,7 +75,14 @@ enum class ClientWorkload {
 };
 
 /// What happens after all clients have finished, as the next part of the same run.
-enum class FollowUp { Retry, RetryWithOtherPayload, DeleteRecords };
+enum class FollowUp {
+    Retry,
+    RetryWithOtherPayload,
+    DeleteRecords,
+    /// Each client that has given up retries alone, with no further fault, and waits for any lease to expire. It is skipped if
+    /// the run has done harm that a retry cannot undo.
+    RetryAlone,
+};
 
 /// The actions of a scenario besides its kill. They belong to one run, so searches leave them out.
 struct Script
@@ -96,7 +103,7 @@ struct Experiment
     int fatefulCall = 0;               ///< The service dies on this call of the run, from 0.
     bool receiverRecognises = false;   ///< The mail service keeps the numbers of messages, and sends none twice.
     /// How long records are kept, in seconds of the lab clock: those that are as old are deleted whenever a client asks.
-    /// None: for ever.
+    /// The cache and a worker's memory are emptied once their newest key is as old. None: for ever.
     std::optional<qint64> keepSeconds;
     /// Each client's second try is sent so long after its first, instead of after its back-off.
     std::optional<qint64> retryAfterSeconds;

@@ -50,6 +50,7 @@ inline constexpr auto enumNames<FollowUp> = nameTable<FollowUp>({
     {FollowUp::Retry, u"retry"},
     {FollowUp::RetryWithOtherPayload, u"retry-other-payload"},
     {FollowUp::DeleteRecords, u"delete-records"},
+    {FollowUp::RetryAlone, u"retry-alone"},
 });
 
 /// Every format has the kind of a fault as a flag that is true for a power cut.

@@ -99,6 +99,8 @@ Cause whyRecordWasMissing(const RequestTrace &trace, const QList<Predecessor> &e
         return happenedBefore(recordedAtFor(one, check.step), check.at);
     };
     if (const auto *recorded = findEarlier(earlier, hadRecorded)) {
+        if (isInMemory && happenedBefore(recorded->memoryExpiredAt, check.at))
+            return cause.withFault(CauseKind::RecordDeleted, recorded->memoryExpiredAt);
         const bool isLostInCut = !isInMemory && recordedAtFor(*recorded, check.step) < trace.powerCutAt &&
                                  trace.powerCutAt < check.at;
         return isLostInCut ? cause.withFault(CauseKind::RecordLostInPowerCut, trace.powerCutAt) : cause;

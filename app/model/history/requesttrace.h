@@ -44,7 +44,8 @@ struct RequestTrace
         int recordedInFileAt = -1, recordedInCacheAt = -1; ///< The same for each of these places.
         int reservedAt = -1;                               ///< Its in-progress record was committed.
         int repliedAt = -1;
-        int interruptedAt = -1; ///< Its worker died, or a step failed.
+        int interruptedAt = -1;   ///< Its worker died, or a step failed.
+        int memoryExpiredAt = -1; ///< The keys in its worker's memory expired.
         bool crashed = false;
         bool isFinished = false; ///< It had done all its steps before any interruption.
 

@@ -73,6 +73,7 @@ void RequestTracer::apply(const Event &event, int index, const Moment &now, cons
         break;
     }
     case EventKind::StepDone: applyStep(input); break;
+    case EventKind::RecordsPurged: expireMemory(input); break;
     case EventKind::CallSent: m_caller = event.worker; break;
     case EventKind::Replied:
         if (const int request = indexOf(ledger.operationOf(*event.request));
@@ -204,6 +205,18 @@ void RequestTracer::interrupt(const Input &input, int worker, bool crashed)
         input.changed.append(position.request);
     }
     updateActivity(input, worker);
+}
+
+void RequestTracer::expireMemory(const Input &input)
+{
+    if (input.event.worker < 0)
+        return;
+    for (Traced &request : m_requests) {
+        for (RequestTrace::Attempt &attempt : request.trace.attempts) {
+            if (attempt.worker == input.event.worker && attempt.recordedAt >= 0 && attempt.memoryExpiredAt < 0)
+                attempt.memoryExpiredAt = input.index;
+        }
+    }
 }
 
 void RequestTracer::updateActivity(const Input &input, int worker)

@@ -64,6 +64,7 @@ private:
     void applyStep(const Input &input);
     void startRelayPass(const Input &input);
     void interrupt(const Input &input, int worker, bool crashed);
+    void expireMemory(const Input &input);
     void updateActivity(const Input &input, int worker);
     void applyRemovals(const Input &input, Traced &request);
     void applyRecords(const Input &input);

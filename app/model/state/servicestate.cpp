@@ -34,7 +34,7 @@ void ServiceState::updateCache(const Event &event, int time, const QList<WorkerS
     if (seen.rows.all || seen.rows.forgotten) {
         for (const CacheEntry &entry : std::exchange(m_cache, {})) {
             ledger.add(entry.origin, &Tally::cacheEntries, -1);
-            if (event.kind == EventKind::RecordsDeleted)
+            if (event.kind == EventKind::RecordsDeleted || event.kind == EventKind::RecordsPurged)
                 ledger.flag(entry.origin, &Tally::recordDeleted);
         }
     }

@@ -136,6 +136,7 @@ void WorkerStates::apply(const Event &event, const Experiment &experiment, Netwo
         sendReplyIfDue(worker(number), event, experiment, network);
         break;
     case EventKind::Replied: noteDelivery(worker(number), event, experiment); break;
+    case EventKind::RecordsPurged: worker(number).remembered.clear(); break;
     case EventKind::WorkFinished: endAttempt(worker(number)); break;
     case EventKind::WorkerEnded: endProcess(number, lost); break;
     case EventKind::Killed:

@@ -19,6 +19,7 @@ void Clients::continueFrom(const Clients &other)
 {
     m_clients = other.m_clients;
     m_ordersSent = other.m_ordersSent;
+    m_nextToResume = other.m_nextToResume;
     m_isTrafficStopped = other.m_isTrafficStopped;
 }
 
@@ -50,6 +51,7 @@ Attempt Clients::send(int index)
     client.phase = ClientState::Phase::Waiting;
     client.deadline = clock.now() + experiment.policy.timeoutMs;
     --client.attemptsLeft;
+    client.hasGivenUp = false;
     client.lastSent = experiment.policy.asTry(client.toSend, index, ++client.attemptNumber);
     // A client that generates a new ID treats the retry as a new request.
     if (!client.firstSent || experiment.policy.retryAs == RetryAs::NewNumber)
@@ -94,6 +96,7 @@ void Clients::backOff(int index, qint64 fromMs, int minimumMs)
         next.ms = std::max<qint64>(policy.pauseMs(index, client.requestIndex, policy.tries - client.attemptsLeft), minimumMs);
     client.phase = retries ? ClientState::Phase::BackingOff : ClientState::Phase::Done;
     client.deadline = fromMs + next.ms;
+    client.hasGivenUp = !retries;
     m_log.record(next);
     if (!retries)
         startNextRequest(index);
@@ -153,6 +156,19 @@ void Clients::retryAll(const Request &request)
         client.attemptsLeft = scoped.policy.tries;
         client.phase = ClientState::Phase::Due;
     }
+}
+
+bool Clients::resumeNext()
+{
+    constexpr int attempts = 3; // The first may only learn how long a lease lasts.
+    while (m_nextToResume < count()) {
+        if (ClientState &client = m_clients[std::size_t(m_nextToResume++)]; client.hasGivenUp) {
+            client.attemptsLeft = attempts;
+            client.phase = ClientState::Phase::Due;
+            return true;
+        }
+    }
+    return false;
 }
 
 } // namespace retrylab

@@ -25,7 +25,8 @@ struct ClientState
     int serial = 0; ///< See Attempt.
     int attemptNumber = 0;
     int attemptsLeft = 0;
-    qint64 deadline = 0; ///< On the lab clock, while Waiting or BackingOff.
+    bool hasGivenUp = false; ///< On its latest request.
+    qint64 deadline = 0;     ///< On the lab clock, while Waiting or BackingOff.
     std::optional<FirstSent> firstSent;
 
     bool hasTimer() const { return phase == Phase::Waiting || phase == Phase::BackingOff; }
@@ -58,6 +59,8 @@ public:
     void startNextRequest(int index);
     /// Makes every client send this request now, in its own scope.
     void retryAll(const Request &request);
+    /// Gives the next client that has given up three more attempts. Each client gets them once. Returns false if none is left.
+    bool resumeNext();
 
 private:
     void backOff(int index, qint64 fromMs, int minimumMs = 0);
@@ -65,6 +68,7 @@ private:
     EventLog &m_log;
     std::vector<ClientState> m_clients;
     int m_ordersSent = 0; ///< In traffic.
+    int m_nextToResume = 0;
     bool m_isTrafficStopped = false;
 };
 

@@ -32,6 +32,8 @@ public:
         m_replayed = replayed;
         m_stopAt = std::move(stopAt);
     }
+    /// Keeps the decisions so far. The rest of the run has no alternatives to search.
+    void close() { m_isEnabled = false; }
     bool isEnabled() const { return m_isEnabled; }
     const QList<Decision> &decisions() const { return m_decisions; }
     /// The last decision matched stopAt and must not be executed.
@@ -44,7 +46,7 @@ public:
     }
     void setLastFootprint(const Footprint &footprint)
     {
-        if (!m_decisions.isEmpty())
+        if (m_isEnabled && !m_decisions.isEmpty())
             m_decisions.last().footprint = footprint;
     }
 

@@ -108,8 +108,10 @@ void Replayer::goOn()
             return giveUp();
     }
     if (m_seen < m_after) { // A purge is part of the transition that sends the next request.
-        const bool isPurge = m_earlier.events[m_seen].kind == EventKind::RecordsPurged && m_seen + 1 < m_earlier.events.size();
-        return doNext(m_earlier.events[m_seen + (isPurge ? 1 : 0)]);
+        qsizetype next = m_seen;
+        while (m_earlier.events[next].kind == EventKind::RecordsPurged && next + 1 < m_earlier.events.size())
+            ++next;
+        return doNext(m_earlier.events[next]);
     }
     m_isDone = true;
     Q_EMIT arrived();

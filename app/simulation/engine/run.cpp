@@ -338,11 +338,7 @@ void Run::runTransitions()
                 continue;
             if (!followUp)
                 return settle();
-            Request request = m_log.experiment().request;
-            if (followUp == FollowUp::RetryWithOtherPayload)
-                request.payload = request.payload == u"different" ? QStringLiteral("other") : QStringLiteral("different");
-            ++m_followUpsDone;
-            m_clients.retryAll(request);
+            startRetries(*followUp);
             continue;
         }
         if (!isContinuation && m_isAtTarget && m_isAtTarget(timeline())) {
@@ -392,6 +388,21 @@ std::optional<FollowUp> Run::nextFollowUp() const
 {
     const QList<FollowUp> &followUps = m_log.experiment().script.followUps;
     return m_followUpsDone < followUps.size() ? std::optional(followUps[m_followUpsDone]) : std::nullopt;
+}
+
+void Run::startRetries(FollowUp followUp)
+{
+    if (followUp == FollowUp::RetryAlone) {
+        m_decisions.close();
+        if (verdictTone(m_log.latest().verdict()) == VerdictTone::Bad || !m_clients.resumeNext())
+            ++m_followUpsDone;
+        return;
+    }
+    Request request = m_log.experiment().request;
+    if (followUp == FollowUp::RetryWithOtherPayload)
+        request.payload = request.payload == u"different" ? QStringLiteral("other") : QStringLiteral("different");
+    ++m_followUpsDone;
+    m_clients.retryAll(request);
 }
 
 void Run::executeForced()
@@ -551,15 +562,23 @@ void Run::purgeExpiredRecords()
     const auto &keep = m_log.experiment().keepSeconds;
     const qint64 upTo = m_log.clock().seconds() - keep.value_or(0);
     const auto isExpired = [upTo](const Moment::Record &record) { return record.row.storedAt <= upTo; };
-    if (!keep || std::ranges::none_of(m_log.latest().records(), isExpired))
+    if (!keep)
         return;
-    if (const auto deleted = m_watcher.deleteRecords(upTo)) {
-        Event purged = m_log.event(EventKind::RecordsPurged);
-        purged.ops = *deleted;
-        m_workers.recordWithRows(purged);
-    } else if (deleted.error().code != ErrorCode::Locked) {
-        m_log.recordError(deleted.error());
+    m_workers.expireMemory(upTo);
+    Event purged = m_log.event(EventKind::RecordsPurged);
+    if (!m_log.latest().numbers().isEmpty() && m_services.expireCache(upTo))
+        purged.outside = m_services.look({});
+    if (std::ranges::any_of(m_log.latest().records(), isExpired)) {
+        const auto deleted = m_watcher.deleteRecords(upTo);
+        if (deleted) {
+            purged.ops = *deleted;
+            return m_workers.recordWithRows(purged);
+        }
+        if (deleted.error().code != ErrorCode::Locked)
+            m_log.recordError(deleted.error());
     }
+    if (purged.outside)
+        m_log.record(purged);
 }
 
 void Run::fail(const Error &error)

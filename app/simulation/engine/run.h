@@ -114,6 +114,7 @@ private:
     void advance();
     void runTransitions();
     std::optional<FollowUp> nextFollowUp() const;
+    void startRetries(FollowUp followUp);
     void intervene(const TrafficControl::Action &action);
     void perform(const TrafficControl::Action &action);
     bool wasTransitionSilent() const;

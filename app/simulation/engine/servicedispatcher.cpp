@@ -51,6 +51,7 @@ Result<> ServiceDispatcher::open(bool isUsed)
 Result<> ServiceDispatcher::continueFrom(const ServiceDispatcher &other)
 {
     m_callsServed = other.m_callsServed;
+    m_newestKeySeconds = other.m_newestKeySeconds;
     if (!other.m_file)
         return Done{};
     const auto copied = other.m_file->copyTo(m_path);
@@ -89,6 +90,15 @@ void ServiceDispatcher::clearCache()
         reportError(forgotten.error());
 }
 
+bool ServiceDispatcher::expireCache(qint64 storedUpTo)
+{
+    if (!m_newestKeySeconds || *m_newestKeySeconds > storedUpTo)
+        return false;
+    m_newestKeySeconds.reset();
+    clearCache();
+    return true;
+}
+
 void ServiceDispatcher::reportError(const Error &error)
 {
     Event failure = m_clock.event(EventKind::Failed);
@@ -98,6 +108,8 @@ void ServiceDispatcher::reportError(const Error &error)
 
 void ServiceDispatcher::order(const Order &order)
 {
+    if (const auto *serve = std::get_if<Serve>(&order.command); serve && serve->call.kind == Call::Kind::Keep)
+        m_newestKeySeconds = m_clock.seconds();
     m_orders.append(order);
     serveNext();
 }

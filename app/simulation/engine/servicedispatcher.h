@@ -35,6 +35,8 @@ public:
     /// The changes since the last call, attributed to origin; null if there are none.
     std::shared_ptr<const SeenOutside> look(const Origin &origin);
     void clearCache();
+    /// Clears the cache if its newest key was stored by this time, in seconds of the lab clock. Returns whether it did.
+    bool expireCache(qint64 storedUpTo);
 
     void order(const Order &order);
     bool isBusy() const { return m_isBusy; }
@@ -77,6 +79,7 @@ private:
     Order m_order;                              ///< The latest one started.
     bool m_isBusy = false;                      ///< With m_order.
     int m_callsServed = 0;
+    std::optional<qint64> m_newestKeySeconds;
 };
 
 } // namespace retrylab

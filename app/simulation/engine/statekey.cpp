@@ -143,6 +143,8 @@ QByteArray volatileState(const RunState &run, SymmetryPermutation &permutation, 
         out << int(client.phase) << client.requestIndex;
         if (!areAttemptsAlike || client.phase != ClientState::Phase::Done)
             out << client.attemptNumber << client.attemptsLeft;
+        if (experiment.script.followUps.contains(FollowUp::RetryAlone))
+            out << client.hasGivenUp;
         if (experiment.messages) // A reply can be lost, and the verdict depends on whether one arrived.
             out << run.log.latest().assessment().of(client.lastSent).evidence.acknowledged;
         if (lease > 0 && client.hasTimer() && (client.attemptsLeft > 0 || experiment.requestsEach > 1 || experiment.messages))

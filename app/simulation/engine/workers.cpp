@@ -15,8 +15,9 @@ namespace {
 Handle handleCommandOf(const WorkerState &worker, const Experiment &experiment, qint64 labSeconds, bool skipsPromisedIds)
 {
     const Attempt &attempt = *worker.attempt;
-    return {worker.design(experiment), attempt.request, labSeconds, attempt.firstSentSeconds, worker.isRelay,
-            attempt.previousRid,       skipsPromisedIds};
+    return {worker.design(experiment), attempt.request,        labSeconds,
+            attempt.firstSentSeconds,  worker.isRelay,         attempt.previousRid,
+            skipsPromisedIds,          worker.hasExpiredMemory};
 }
 
 /// Whether a design of this run promises job IDs, or an earlier run left a record with the ID that a new job could get.
@@ -113,6 +114,19 @@ bool Workers::waitsForOtherProgram() const
     });
 }
 
+void Workers::expireMemory(qint64 storedUpTo)
+{
+    for (const int i : alive()) {
+        if (WorkerState &worker = state(i); worker.newestKeySeconds && *worker.newestKeySeconds <= storedUpTo) {
+            worker.newestKeySeconds.reset();
+            worker.hasExpiredMemory = true;
+            Event expired = m_log.event(EventKind::RecordsPurged);
+            expired.worker = i;
+            m_log.record(expired);
+        }
+    }
+}
+
 void Workers::enqueue(const Attempt &attempt)
 {
     m_queue.append(attempt);
@@ -206,6 +220,7 @@ void Workers::handOver(int index)
     if (!m_skipsPromisedIds)
         m_skipsPromisedIds = mayHavePromisedIds(m_log.latest());
     process(index).send(handleCommandOf(worker, experiment, worker.startSeconds, *m_skipsPromisedIds));
+    worker.hasExpiredMemory = false;
 }
 
 /// A relay's rounds count as requests. The one after a kill is spared, so that the outbox is drained at any kill rate.
@@ -477,6 +492,8 @@ void Workers::onStepDone(int index, const StepDone &done)
     worker.hasUnreadFile = worker.hasUnreadFile && !usesFile(worker.steps(experiment)[done.step]);
     if (done.found && !done.foundResult && !m_log.latest().records().isEmpty())
         worker.seenStoredAt = m_log.latest().records().constFirst().row.storedAt;
+    if (worker.steps(experiment)[done.step] == Step::Remember)
+        worker.newestKeySeconds = m_log.clock().seconds();
     if (done.record && !done.recordResult)
         worker.seenStoredAt = worker.startSeconds;
     const TxnState before = std::exchange(worker.txn, done.txn);

@@ -58,6 +58,8 @@ public:
     bool blocksWriters() const;
     /// A worker is blocked by a lock that none of ours can hold.
     bool waitsForOtherProgram() const;
+    /// Empties the memory of each worker whose newest key was stored by this time.
+    void expireMemory(qint64 storedUpTo);
     FootprintContext footprints() const { return {m_log.experiment(), !m_queue.isEmpty(), isAnyBlocked()}; }
 
     void enqueue(const Attempt &attempt);

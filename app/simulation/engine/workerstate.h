@@ -33,6 +33,8 @@ struct WorkerState
     qint64 lockDeadline = -1;    ///< On the lab clock; set when the step first blocks.
     QByteArray history;          ///< The results of its steps, for the state key.
     qint64 lastTurn = 0;
+    std::optional<qint64> newestKeySeconds; ///< When it last stored a key in its memory.
+    bool hasExpiredMemory = false;          ///< It empties its memory before its next request.
 
     bool isWaiting() const { return phase == Phase::AtStep || phase == Phase::Blocked; }
     bool isGone() const { return phase == Phase::Dying || phase == Phase::Dead; }

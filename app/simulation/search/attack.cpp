@@ -1,6 +1,7 @@
 #include "simulation/search/attack.h"
 
 #include "model/experiment/experimentfields.h"
+#include "simulation/search/finalretries.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -39,6 +40,12 @@ QMap<Verdict, ScheduleClass> badOf(const ScheduleReport &report)
         }
     }
     return bad;
+}
+
+/// A client with a single attempt never retries, and no retry helps against a service that is down.
+Experiment withRetriesIfUseful(const Experiment &experiment)
+{
+    return experiment.policy.tries > 1 && experiment.service != ServiceFate::Down ? withFinalRetries(experiment) : experiment;
 }
 
 double schedulesOf(const QMap<Verdict, ScheduleClass> &classes)
@@ -263,9 +270,10 @@ void Attack::run(const QList<Case> &cases, const Take &take, const std::function
 {
     const auto next = [this, then] { m_report.error ? end() : then(); };
     for (int index = 0; index < cases.size(); ++index) {
-        m_executor.submit({cases[index].experiment, [this, take, next, index](const RunResult &run) {
+        const Experiment &one = cases[index].experiment;
+        m_executor.submit({one.messages || one.fault.cutsPower() ? one : withRetriesIfUseful(one), [this, take, next, index](const RunResult &run) {
             if (const auto verdict = outcomeOf(run.end).verdict; verdict && !run.recording.events.isEmpty())
-                take(index, run.recording, *verdict);
+                take(index, withoutUnusedRetries(run.recording), *verdict);
             else if (!m_report.error)
                 m_report.error = run.error;
             if (m_executor.isIdle() && !m_ended)
@@ -281,13 +289,13 @@ void Attack::race()
 {
     Q_EMIT phaseStarted(AttackKind::Race, m_report);
     const ScheduleOptions options{.kills = m_options.last == AttackKind::RaceAndKill, .maxRuns = m_options.mostRuns};
-    m_search = std::make_unique<ScheduleSearch>(raceOf(m_base, kWorkers), options, m_folder, m_pool, runsAtATime);
+    m_search = std::make_unique<ScheduleSearch>(withRetriesIfUseful(raceOf(m_base, kWorkers)), options, m_folder, m_pool, runsAtATime);
     connect(m_search.get(), &ScheduleSearch::progressed, this, [this](int runs, int open) {
         Q_EMIT progressed(m_races ? AttackKind::RaceAndKill : AttackKind::Race, runs - (m_races ? m_races->runs : 0), open);
     });
     connect(m_search.get(), &ScheduleSearch::broke, this, [this](const Enactment &how, Verdict verdict, bool isKilled) {
         if (!isKilled || !m_races || !badOf(*m_races).contains(verdict))
-            Q_EMIT found({isKilled ? AttackKind::RaceAndKill : AttackKind::Race, verdict, 1, how});
+            Q_EMIT found({isKilled ? AttackKind::RaceAndKill : AttackKind::Race, verdict, 1, {withoutUnusedRetries(how.recording), how.turns}});
     });
     connect(m_search.get(), &ScheduleSearch::triedWithoutKills, this, [this](const ScheduleReport &report) {
         m_races = report;

@@ -125,6 +125,8 @@ void ScheduleSearch::takeWave()
         if (run.error)
             return stop(run.error);
         take(run);
+        if (m_stopped)
+            return;
     }
     takeDetours();
     openMore();
@@ -181,6 +183,7 @@ void ScheduleSearch::take(const RunResult &run)
         m_bad.append({edge.verdict, killed});
         Q_EMIT broke(enactmentOf(run.recording, decisions), edge.verdict, killed);
     }
+    Q_EMIT runEnded(run);
 }
 
 void ScheduleSearch::note(int from, const Choice &by, const Edge &edge)

@@ -79,6 +79,8 @@ Q_SIGNALS:
     void progressed(int runs, int open);
     /// A run has ended badly as none did before it with a kill, or none without one. There may be a shorter one.
     void broke(const retrylab::Enactment &how, retrylab::Verdict verdict, bool isKilled);
+    /// A run has reached its end. Every possible end is reported at least once. The receiver may call cancel().
+    void runEnded(const retrylab::RunResult &run);
     /// Where kills are asked for: all that there is without one.
     void triedWithoutKills(const retrylab::ScheduleReport &report);
     void finished(const retrylab::ScheduleReport &report);

@@ -102,6 +102,8 @@ void Interpreter::handle(const Handle &command)
         return m_say(Trouble{{ErrorCode::Protocol, {}, QStringLiteral("no lab file is open")}});
     if (const Result<> exists = m_database->checkFile(); !exists)
         return m_say(Trouble{exists.error()});
+    if (command.clearsMemory)
+        m_memory.clear();
     RequestHandler handler(command, *m_database, m_memory, [this](const Call &call) { return callService(call); });
     const QList<Step> &steps = handler.steps();
     bool hasReplied = false;

@@ -20,6 +20,7 @@ void fields(Archive &archive, Open &open)
     archive(u"journal", open.settings.journal, requiredField);
     archive(u"synchronous", open.settings.synchronous, requiredField);
     archive(u"lockWaitMs", open.settings.lockWaitMs, requiredField.within(0, 3'600'000));
+    archive(u"checkpointsEachCommit", open.settings.checkpointsEachCommit);
     archive(u"reportsData", open.reportsData);
 }
 
@@ -33,6 +34,7 @@ void fields(Archive &archive, Handle &handle)
     archive(u"relay", handle.relay, requiredField);
     archive(u"follows", handle.follows);
     archive(u"skipsPromisedIds", handle.skipsPromisedIds);
+    archive(u"clearsMemory", handle.clearsMemory);
     archive.check(u"relay", !handle.relay || !handle.design.relay.isEmpty());
 }
 

@@ -42,6 +42,7 @@ struct Handle
     QString follows = {};  ///< The number of the request that its client has made before this one; empty: none.
     /// Records may refer to jobs that do not exist yet, so a new job must not take their IDs. This costs a scan of the records.
     bool skipsPromisedIds = false;
+    bool clearsMemory = false; ///< The keys in the worker's memory have expired.
     bool operator==(const Handle &) const = default;
 };
 

@@ -25,6 +25,7 @@ struct FileSettings
     Journal journal = Journal::Delete;
     Synchronous synchronous = Synchronous::Full; ///< SQLite's default for rollback journals.
     int lockWaitMs = 10'000;                     ///< How long to wait for another's lock before BUSY.
+    bool checkpointsEachCommit = false;          ///< In WAL mode, instead of after 1,000 pages.
     bool operator==(const FileSettings &) const = default;
 };
 

@@ -157,6 +157,8 @@ Result<> applySettings(const QSqlDatabase &connection, const QString &path, cons
         return Error{ErrorCode::Locked, path, QStringLiteral("journal_mode=%1").arg(query.value(0).toString())};
     if (!query.exec(QStringLiteral("PRAGMA synchronous=%1").arg(int(settings.synchronous))))
         return errorFromSql(query, path);
+    if (settings.checkpointsEachCommit)
+        sqlite3_wal_autocheckpoint(handleOf(connection), 1);
     return Done{};
 }
 

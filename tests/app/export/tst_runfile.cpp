@@ -192,7 +192,7 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("bytes");
         QTest::newRow("nothing") << QByteArray();
         QTest::newRow("something else") << QByteArray("SQLite format 3");
-        QTest::newRow("a newer version") << QByteArray(good).replace("runs 2", "runs 9");
+        QTest::newRow("a newer version") << QByteArray(good).replace("runs 2", "runs " + QByteArray::number(runFileVersion + 1));
         QTest::newRow("no version") << QByteArray(good).replace("runs 2", "runs x");
         QTest::newRow("the half of it") << good.first(good.size() / 2);
         QTest::newRow("another byte in the middle") << QByteArray(good).replace(good.size() / 2, 1, "~~");

@@ -174,6 +174,9 @@ private Q_SLOTS:
         QVERIFY(traffic);
         QCOMPARE(endOf(traffic->constFirst().recording).counts().jobs, 6);
         QVERIFY(writeRuns(*traffic).startsWith("retrylab-runs 3\n"));
+        const auto cut = loadRuns(RETRYLAB_SOURCE_DIR "/tests/data/power-cut-version-8.retrylab");
+        QVERIFY(cut && writeRuns(*cut).startsWith("retrylab-runs 8\n"));
+        QCOMPARE(cutOutcomesOf(endOf(cut->constFirst().recording)).value(0).causes.value(0).kind, CauseKind::CommitLost);
     }
 
     void notesHaveAlternativeTextAndTables()

@@ -176,6 +176,8 @@ private Q_SLOTS:
         SKIP_WITHOUT("chromium");
         const QString page = m_folder.filePath("chapter.html");
         QCOMPARE(retrylabRun({"lecture", "-o", page}).code, 0);
+        QFile written(page);
+        QVERIFY(written.open(QIODevice::ReadOnly) && written.readAll().contains("<td class=\"fails\">∅ lost</td>"));
         node({kScripts + "phone.js", page});
     }
 

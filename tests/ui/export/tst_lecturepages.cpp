@@ -192,6 +192,8 @@ private Q_SLOTS:
             const Slide slide = slideOf(steps[i]);
             QVERIFY2(!own.isEmpty() && own[0].text.contains(slide.title) && word.text.contains(slide.title),
                      qPrintable(slide.title));
+            if (steps[i].isGuaranteeTable())
+                QVERIFY(own[0].descriptions.join(u' ').contains("record first, effect later. Kill: fails (lost). Race: holds."));
             if (steps[i].isText())
                 continue;
             QCOMPARE(own.size(), 2);

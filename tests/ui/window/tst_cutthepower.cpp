@@ -66,7 +66,7 @@ private Q_SLOTS:
         QCOMPARE(now().verdict(), Verdict::Once);
         QCOMPARE(find<QComboBox>("synchronous")->currentText(), "FULL");
         QCOMPARE(outcomes()->count(), 1);
-        QCOMPARE(nextStep(), "Try live traffic");
+        QCOMPARE(nextStep(), "Try traffic without the fix");
     }
 
     void aDesignOfOnesOwnIsCutLikeAnyOther()

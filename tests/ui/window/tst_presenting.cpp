@@ -293,15 +293,17 @@ private Q_SLOTS:
         QCOMPARE(place(), placeOf(9));
         QTRY_VERIFY(isAsking());
 
-        clickEntry("lecturePlace", [](QMenu &menu) { return menu.actions().value(26); }); // Only an optional step follows.
+        clickEntry("lecturePlace", [](QMenu &menu) { return menu.actions().value(26); });
         QTRY_COMPARE(QGuiApplication::focusWindow(), m_window->windowHandle());
+        QCOMPARE(textSlide(), findScenario(u"guarantees")->title());
         key(Qt::Key_PageDown);
-        QCOMPARE(place(), placeOf(27));
+        key(Qt::Key_PageDown); // Only an optional step follows.
+        QCOMPARE(place(), placeOf(28));
         QCOMPARE(textSlide(), findScenario(u"summary")->title());
         QVERIFY(isResting());
         find<QAction>("skipOptional")->trigger();
         key(Qt::Key_PageDown);
-        QCOMPARE(place(), placeOf(28));
+        QCOMPARE(place(), placeOf(29));
     }
 
     void aTeachersLectureDoesWhatTheChapterDoes()

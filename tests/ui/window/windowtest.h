@@ -4,6 +4,7 @@
 #include "support/files/settingsfile.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
+#include "views/guarantees/guaranteechip.h"
 #include "views/steps/railview.h"
 #include "window/mainwindow.h"
 #include "window/pages.h"
@@ -34,6 +35,7 @@ class WindowTest
 protected:
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<MainWindow> m_window;
+    bool m_showsGuarantees = false; ///< Their search takes seconds after each run, so a suite must ask for them.
 
     static void nameTheTest()
     {
@@ -69,6 +71,7 @@ protected:
         m_window->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
         m_window->openFile(file());
+        find<QAction>("showGuarantees")->setChecked(m_showsGuarantees);
         QTRY_VERIFY(now().hasEnded() || now().error());
     }
     void open(const QString &worker = WorkerPool::defaultProgram(), QSize size = {1366, 768})
@@ -151,10 +154,25 @@ protected:
     }
     void settle()
     {
-        QTRY_VERIFY(!m_window->view().findChild<RaceSearch *>()->isRunning());
         QTRY_VERIFY(m_window->session().state() == LabSession::State::Idle && now().hasEnded());
         // The kill point's marker comes from a separate run.
         QTRY_VERIFY(!m_window->view().findChild<CaseRunner *>()->isRunningInBackground());
+    }
+    /// Waits for this guarantee of the run on the lab page, and plays its counterexample. Returns false if there is none.
+    bool playFailureUnder(FaultClass fault)
+    {
+        auto *toggle = find<QAction>("showGuarantees");
+        const bool wasShown = toggle->isChecked();
+        toggle->setChecked(true);
+        auto *chip = m_window->view().findChild<GuaranteeChip *>(QStringLiteral("guarantee-") + faultClassId(fault));
+        [chip] { QTRY_VERIFY(!chip->isVisible() || chip->guarantee().state != Guarantee::State::Pending); }();
+        const bool fails = chip->isVisible() && chip->guarantee().failure;
+        if (const quint64 before = now().fold(); fails) {
+            QTest::mouseClick(chip, Qt::LeftButton);
+            [&] { QTRY_VERIFY(now().fold() != before); }();
+        }
+        toggle->setChecked(wasShown);
+        return fails;
     }
     /// Step by step with the toolbar's button.
     void stepUntilSettled()

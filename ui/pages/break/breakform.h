@@ -1,5 +1,6 @@
 #pragma once
 
+#include "guarantees/guarantee.h"
 #include "pages/break/designshelf.h"
 #include "views/search/searchsession.h"
 #include "widgets/settingsrow.h"
@@ -22,6 +23,8 @@ public:
 
     Way way() const;
     SearchQuestion question(Way way) const;
+    /// The level is not among the fields, so it is that of the lab.
+    GuaranteeSettings guaranteeSettings() const;
     /// Copies the lab settings that have changed since the last call.
     void follow(const Experiment &lab);
 

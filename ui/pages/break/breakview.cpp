@@ -13,9 +13,11 @@
 #include "views/explanation/headlinebar.h"
 #include "views/explanation/storypanel.h"
 #include "views/explanation/whypanel.h"
+#include "views/guarantees/guaranteerow.h"
 #include "widgets/card.h"
 #include "widgets/fieldcolumn.h"
 #include "widgets/pagesplitter.h"
+#include "widgets/reservedplace.h"
 #include "widgets/theme.h"
 
 #include <QEvent>
@@ -61,8 +63,8 @@ QString titleOf(Way way)
 } // namespace
 
 BreakView::BreakView(DesignShelf &shelf, const QString &workerProgram, QWidget *parent)
-    : PageView(parent), m_form(new BreakForm(shelf)), m_story(new StoryPanel), m_answer(new QSplitter(Qt::Horizontal)),
-      m_beside(new QSplitter(Qt::Horizontal))
+    : PageView(parent), m_form(new BreakForm(shelf)), m_guarantees(new GuaranteeRow(workerProgram)), m_story(new StoryPanel),
+      m_answer(new QSplitter(Qt::Horizontal)), m_beside(new QSplitter(Qt::Horizontal))
 {
     for (int way = 0; way <= int(Way::Chance); ++way) {
         auto *search = new SearchSession(workerProgram, this);
@@ -97,6 +99,7 @@ BreakView::BreakView(DesignShelf &shelf, const QString &workerProgram, QWidget *
     auto *layout = makePageLayout(*this);
     layout->addWidget(m_headline);
     layout->addWidget(m_form);
+    layout->addWidget(m_guarantees);
     layout->addWidget(columns, 1);
 
     m_beside->installEventFilter(this);
@@ -115,6 +118,12 @@ BreakView::BreakView(DesignShelf &shelf, const QString &workerProgram, QWidget *
         updatePanels();
     });
     connect(m_form, &BreakForm::changed, this, &BreakView::dropStaleResults);
+    m_guarantees->setNamesLevel(true);
+    reservePlace(*m_guarantees);
+    showGuarantees();
+    connect(m_form, &BreakForm::changed, this, &BreakView::showGuarantees);
+    connect(m_guarantees, &GuaranteeRow::counterexampleChosen, this, &PageView::counterexampleRequested);
+    connect(m_guarantees, &GuaranteeRow::tableWanted, this, &PageView::allDesignsRequested);
     connect(m_form, &BreakForm::ownProgramRequested, this, &BreakView::ownProgramRequested);
     connect(options, &DesignForm::failed, this, &BreakView::failed);
     connect(m_story, &StoryPanel::replayRequested, this, [this] { Q_EMIT replayRequested(m_list->chosen()->experiment()); });
@@ -340,6 +349,15 @@ void BreakView::writeCode()
 {
     if (m_code)
         m_code->setExperiment(m_form->question(Way::Attack).experiment);
+}
+
+void BreakView::showGuarantees()
+{
+    const Design design = m_form->question(Way::Attack).experiment.design;
+    const bool canRun = !problemOf(design);
+    if (canRun)
+        m_guarantees->setDesign(design, m_form->guaranteeSettings());
+    m_guarantees->setVisible(canRun);
 }
 
 FigureContent BreakView::figureContent() const

@@ -14,6 +14,7 @@ class BreakForm;
 class ChaosPlot;
 class CodePanel;
 class CoveragePanel;
+class GuaranteeRow;
 class HeadlineBar;
 class DesignShelf;
 class SearchOutcomeList;
@@ -63,10 +64,12 @@ private:
     void showCode(bool wanted);
     void arrange();
     void writeCode();
+    void showGuarantees();
     void retranslate();
 
     HeadlineBar *m_headline = nullptr;
     BreakForm *m_form;
+    GuaranteeRow *m_guarantees;
     QList<SearchSession *> m_searches; ///< Indexed by search mode.
     QLabel *m_counters, *m_listTitle, *m_listColumns;
     SearchOutcomeList *m_list;

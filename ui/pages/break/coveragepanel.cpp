@@ -47,7 +47,8 @@ QString coverageOf(const ChaosReport &report, const SearchQuestion &)
 
 } // namespace
 
-CoveragePanel::CoveragePanel() : m_progress(new QProgressBar), m_checklist(new CoverageList), m_coverage(new QLabel)
+CoveragePanel::CoveragePanel()
+    : m_progress(new QProgressBar), m_checklist(new CoverageList), m_coverage(new QLabel), m_title(new QLabel)
 {
     m_progress->setTextVisible(false);
     m_progress->setFixedHeight(8);
@@ -56,6 +57,10 @@ CoveragePanel::CoveragePanel() : m_progress(new QProgressBar), m_checklist(new C
     m_coverage->setTextFormat(Qt::PlainText);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 4, 0, 0);
+    QFont bold;
+    bold.setBold(true);
+    m_title->setFont(bold);
+    layout->addWidget(m_title);
     layout->addWidget(m_checklist);
     layout->addWidget(m_coverage);
     layout->addWidget(m_progress);
@@ -70,6 +75,8 @@ void CoveragePanel::showState(const SearchSession &search, Way way, const std::o
     m_progress->setRange(0, random ? search.question()->kills : 0);
     m_progress->setValue(random ? int(std::min<qint64>(random->totals.kills, m_progress->maximum())) : 0);
     m_checklist->setVisible(way == Way::Attack && !problem);
+    m_title->setVisible(!m_checklist->isHidden());
+    m_title->setText(tr("Detailed search (starts with Run)")); // The row of guarantees has a search of its own.
     if (way == Way::Attack) {
         const auto *report = search.report() ? std::get_if<AttackReport>(&*search.report()) : nullptr;
         const auto running = search.isRunning() && !report ? std::optional(search.phase()) : std::nullopt;
@@ -83,7 +90,7 @@ void CoveragePanel::showState(const SearchSession &search, Way way, const std::o
 QString CoveragePanel::coverage(const SearchSession &search, Way way)
 {
     if (search.report() && search.last() == AttackKind::Kill)
-        return tr("Only kill points were tested. Press Run for the other tests.");
+        return tr("Only kill points were tested in the detailed search. Press Run to add the races.");
     if (search.report())
         return std::visit([&](const auto &report) { return coverageOf(report, *search.question()); }, *search.report());
     if (!search.isRunning() || way == Way::Chance)

@@ -26,6 +26,7 @@ private:
     QProgressBar *m_progress;
     CoverageList *m_checklist;
     QLabel *m_coverage;
+    QLabel *m_title;
 };
 
 } // namespace retrylab

@@ -60,7 +60,8 @@ Headline searchHeadline(const SearchSession &search)
     if (attack && !attack->unanswered.isEmpty())
         return {Kind::Ask, SearchHeadlineText::tr("The client may never get its result."), unansweredText(*attack)};
     if (attack && search.last() == AttackKind::Kill)
-        return {Kind::Ask, SearchHeadlineText::tr("No single kill breaks it. Does a race?"), invitation};
+        return {Kind::Ask, SearchHeadlineText::tr("No single kill breaks it."),
+                SearchHeadlineText::tr("Press Run for the detailed search, which adds races.")};
     if (attack && attack->isServiceDown)
         return {Kind::Ask, SearchHeadlineText::tr("No failure, but the service was down in every run."), {}};
     if (isIncomplete(search))

@@ -120,7 +120,7 @@ const Design *correctedDesign(const Design &design)
     return fix == kFixes.end() ? nullptr : findDesign(fix->second);
 }
 
-std::optional<KnownFix> fixFor(const Timeline &run)
+std::optional<Experiment> fixFor(const Timeline &run)
 {
     const Moment &end = run.latest();
     const Experiment &used = run.experiment();
@@ -142,7 +142,9 @@ std::optional<KnownFix> fixFor(const Timeline &run)
     fixed->emptyFirst = true;
     fixed->madeFor.clear();
     fixed->cutOutcome = 0;
-    return KnownFix{*fixed, isRace};
+    if (isRace) // A schedule does not carry over to another design, so its workers take turns.
+        fixed->forgetSchedule();
+    return fixed;
 }
 
 } // namespace retrylab

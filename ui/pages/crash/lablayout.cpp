@@ -13,6 +13,7 @@
 #include "views/durability/levelgridview.h"
 #include "views/explanation/headlinebar.h"
 #include "views/explanation/whypanel.h"
+#include "views/guarantees/guaranteerow.h"
 #include "views/steps/fileopstrip.h"
 #include "views/tables/matrixpanel.h"
 #include "widgets/card.h"
@@ -73,13 +74,15 @@ public:
 
 LabLayout::LabLayout(QWidget &page, const LabPanels &panels, PanelToggles &toggles)
     : m_panels(panels), m_toggles(toggles), m_outer(makePageLayout(page)), m_body(new QHBoxLayout), m_content(new QVBoxLayout),
-      m_sidebar(new Sidebar), m_columns(new QSplitter(Qt::Horizontal)), m_aside(new QWidget)
+      m_sidebar(new Sidebar), m_columns(new QSplitter(Qt::Horizontal)), m_guaranteeArea(new QWidget), m_aside(new QWidget)
 {
     m_outer->addWidget(panels.headline);
     m_outer->addWidget(panels.choices);
     m_outer->addLayout(m_body, 1);
     m_body->addWidget(m_sidebar);
     m_body->addLayout(m_content, 1);
+    makeColumnLayout(*m_guaranteeArea)->addWidget(panels.guarantees);
+    m_content->addWidget(m_guaranteeArea);
     m_content->addWidget(m_columns, 1);
     m_body->addWidget(m_aside, 1);
     makeColumnLayout(*m_aside);
@@ -239,6 +242,7 @@ void LabLayout::fitRequestedPanels()
     QFont smaller;
     smaller.setPixelSize(qRound(m_columns->fontInfo().pixelSize() * kRequestedPanelScale));
     m_panels.choices->setFont(presentsLecture() ? smaller : QFont());
+    m_panels.guarantees->setFont(m_isPresenting ? smaller : QFont());
     m_panels.code->setFont(m_isPresenting ? smaller : QFont());
 }
 
@@ -314,6 +318,7 @@ void LabLayout::updateVisibility()
     const bool showsRun = showsPanels && m_lectureView != View::Text;
     m_panels.headline->setVisible(showsRun);
     m_columns->setVisible(showsRun);
+    m_guaranteeArea->setVisible(showsRun && m_toggles.isOpen(PanelToggles::Guarantees));
     placeControls(showsRun);
     fitStepDiagram();
     fitRequestedPanels();
@@ -366,6 +371,7 @@ QByteArray LabLayout::save() const
     out << m_panels.choices->isMoreShown() << m_toggles.isOpen(PanelToggles::Outcomes) << m_toggles.isOpen(PanelToggles::Details);
     out << 0 << m_toggles.isOpen(PanelToggles::Code) << codeLanguageId(m_panels.code->language());
     out << m_toggles.isOpen(PanelToggles::Explanation) << m_toggles.isStorageOpenByChoice() << m_chosenShare.value_or(0);
+    out << !m_toggles.isOpen(PanelToggles::Guarantees);
     return bytes;
 }
 
@@ -375,19 +381,21 @@ void LabLayout::restore(const QByteArray &state)
     QDataStream in(state);
     QByteArray unusedSizes;
     bool more = false, outcomes = false, details = false, code = false, explanation = false, storage = false;
+    bool hidesGuarantees = false;
     int unusedTextHeight = 0;
     QString language;
     double share = 0;
     in >> unusedSizes >> unusedSizes >> unusedSizes >> more >> outcomes >> details;
     if (in.status() != QDataStream::Ok)
         return;
-    in >> unusedTextHeight >> code >> language >> explanation >> storage >> share;
+    in >> unusedTextHeight >> code >> language >> explanation >> storage >> share >> hidesGuarantees;
     m_panels.choices->setMoreShown(more);
     m_panels.code->setLanguage(codeLanguageFromId(language).value_or(CodeLanguage::Python));
     m_toggles.setOpen(PanelToggles::Outcomes, outcomes);
     m_toggles.setOpen(PanelToggles::Code, code);
     m_toggles.setOpen(PanelToggles::Explanation, explanation);
     m_toggles.setOpen(PanelToggles::Details, details);
+    m_toggles.setOpen(PanelToggles::Guarantees, !hidesGuarantees);
     if (storage)
         m_toggles.openStorage();
     m_chosenShare = share > 0 && share < 1 ? std::optional(share) : std::nullopt;

@@ -16,6 +16,7 @@ class ChoiceBar;
 class CodePanel;
 class CutOutcomeList;
 class FileOpStrip;
+class GuaranteeRow;
 class HeadlineBar;
 class LayersView;
 class LevelGridView;
@@ -33,6 +34,7 @@ struct LabPanels
     HeadlineBar *headline;
     ChoiceBar *choices;
     SettingsDrawer *drawer;
+    GuaranteeRow *guarantees;
     RailDeck *rails;
     FileOpStrip *fileOps;
     TimelinePanel *timeline;
@@ -49,7 +51,8 @@ struct LabPanels
 ///
 ///   result
 ///   set-up
-///   lecture, More | steps             | tables
+///   lecture, More | guarantees
+///                 | steps             | tables
 ///                 | what happened     | explanation
 ///                 | code              | storage layers, files
 ///
@@ -105,7 +108,8 @@ private:
     QVBoxLayout *m_content; ///< Beside the sidebar.
     QWidget *m_sidebar;
     QSplitter *m_columns;
-    QWidget *m_aside; ///< Holds the code or the explanation in a presentation.
+    QWidget *m_guaranteeArea; ///< Hidden with the run, whatever the row itself shows.
+    QWidget *m_aside;         ///< Holds the code or the explanation in a presentation.
     CaptionBar *m_caption = nullptr;
     QWidget *m_railCard = nullptr, *m_gridArea = nullptr, *m_happened = nullptr;
     QWidget *m_runList = nullptr, *m_fullPageView = nullptr, *m_textSlide = nullptr;

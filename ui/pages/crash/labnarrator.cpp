@@ -3,7 +3,6 @@
 #include "export/lecture/interventions.h"
 #include "pages/crash/caserunner.h"
 #include "pages/crash/durabilitycontroller.h"
-#include "pages/crash/racesearch.h"
 #include "pages/crash/state/experimentmodel.h"
 #include "pages/crash/state/playbackmodel.h"
 #include "pages/crash/state/predictioncontroller.h"
@@ -29,10 +28,9 @@ bool showsFinalResult(const PlaybackModel &playback, const Headline &headline)
 
 LabNarrator::LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
                          PlaybackModel &playback, const PredictionController &predictions, CaseRunner &cases,
-                         const DurabilityController &durability, const RaceSearch &race, HeadlineBar &headline,
-                         LazyPanel<WhyPanel> &why)
+                         const DurabilityController &durability, HeadlineBar &headline, LazyPanel<WhyPanel> &why)
     : m_session(session), m_experiment(experiment), m_tracker(tracker), m_playback(playback), m_predictions(predictions),
-      m_cases(cases), m_durability(durability), m_race(race), m_headline(headline), m_why(why)
+      m_cases(cases), m_durability(durability), m_headline(headline), m_why(why)
 {
 }
 
@@ -54,8 +52,6 @@ void LabNarrator::subscribe()
         if (m_showsStoppedSweep) // An open outcome table runs the rest.
             showHeadline(m_playback.moment());
     });
-    connect(
-        &m_race, &RaceSearch::runningChanged, this, [this] { showHeadline(m_playback.moment()); }, Qt::QueuedConnection);
     connect(&m_session, &LabSession::casesEnded, this, [this] { showExplanation(m_playback.moment()); });
     connect(&m_playback, &PlaybackModel::requestSelected, this, [this] { showExplanation(m_playback.moment()); });
     connect(&m_durability, &DurabilityController::gridChanged, this, [this] {
@@ -71,8 +67,6 @@ void LabNarrator::subscribe()
 
 Headline LabNarrator::headlineFor(const Moment &moment) const
 {
-    if (m_race.isRunning())
-        return {Headline::Kind::Ask, tr("Searching the interleavings of two workers…"), {}};
     const auto withCaveat = [this](Headline headline) {
         Experiment settings = m_experiment.current();
         const Experiment &live = m_playback.live().experiment();
@@ -99,7 +93,6 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
 {
     using Kind = Headline::Kind;
     Headline headline = headlineAt(m_playback.timeline(), m_playback.position(), moment);
-    m_race.addCoverage(headline, moment);
     const Kind kind = headline.kind;
     if (kind == Kind::Verdict && m_playback.source() == PlaybackModel::Source::Saved && m_playback.hasUnrevealed())
         return interimHeadline(headline);

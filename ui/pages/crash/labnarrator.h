@@ -14,7 +14,6 @@ class HeadlineBar;
 class LabSession;
 class PlaybackModel;
 class PredictionController;
-class RaceSearch;
 class SettingsTracker;
 class WhyPanel;
 
@@ -26,7 +25,7 @@ class LabNarrator : public QObject
 public:
     LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
                 PlaybackModel &playback, const PredictionController &predictions, CaseRunner &cases,
-                const DurabilityController &durability, const RaceSearch &race, HeadlineBar &headline, LazyPanel<WhyPanel> &why);
+                const DurabilityController &durability, HeadlineBar &headline, LazyPanel<WhyPanel> &why);
 
     /// Starts following the models. Call it last: the texts depend on the other subscribers being up to date.
     void subscribe();
@@ -49,7 +48,6 @@ private:
     const PredictionController &m_predictions;
     CaseRunner &m_cases;
     const DurabilityController &m_durability;
-    const RaceSearch &m_race;
     HeadlineBar &m_headline;
     LazyPanel<WhyPanel> &m_why;
     qsizetype m_explainedPosition = 0;

@@ -9,11 +9,9 @@
 #include "pages/crash/racebar.h"
 #include "pages/crash/raildeck.h"
 #include "pages/crash/settings/choicebar.h"
-#include "pages/crash/settings/designguide.h"
 #include "pages/crash/settings/settingsdrawer.h"
 #include "pages/crash/tablecolumn.h"
 #include "pages/crash/timelinepanel.h"
-#include "simulation/search/schedules.h"
 #include "simulation/search/sweepsettings.h"
 #include "views/code/codepanel.h"
 #include "views/durability/cutoutcomelist.h"
@@ -21,6 +19,7 @@
 #include "views/durability/levelgridview.h"
 #include "views/explanation/headlinebar.h"
 #include "views/explanation/whypanel.h"
+#include "views/guarantees/guaranteerow.h"
 #include "views/steps/fileopstrip.h"
 #include "views/tables/matrixpanel.h"
 #include "views/timeline/timelineview.h"
@@ -54,6 +53,7 @@ LabView::LabView(LabSession &session, QWidget *parent)
       m_toggles(this), m_panels{.headline = new HeadlineBar,
                                 .choices = new ChoiceBar,
                                 .drawer = new SettingsDrawer(m_settings),
+                                .guarantees = new GuaranteeRow(session.workerProgram()),
                                 .rails = new RailDeck(m_toggles.action(PanelToggles::Outcomes)),
                                 .fileOps = new FileOpStrip,
                                 .timeline = new TimelinePanel(m_playback, m_toggles, connectViewer(m_viewer, m_playback)),
@@ -66,8 +66,9 @@ LabView::LabView(LabSession &session, QWidget *parent)
                                 .why = new LazyPanel<WhyPanel>},
       m_layout(*this, m_panels, m_toggles), m_cases(session, *m_panels.matrix, this),
       m_durability(session, m_settings, m_playback, m_predictions, m_panels),
-      m_traffic(session, m_settings, m_tracker, m_playback, *m_panels.timeline), m_race(session.workerProgram(), this),
-      m_narrator(session, m_settings, m_tracker, m_playback, m_predictions, m_cases, m_durability, m_race, *m_panels.headline,
+      m_traffic(session, m_settings, m_tracker, m_playback, *m_panels.timeline),
+      m_guarantees(m_settings, m_playback, m_predictions, m_toggles, *m_panels.guarantees),
+      m_narrator(session, m_settings, m_tracker, m_playback, m_predictions, m_cases, m_durability, *m_panels.headline,
                  *m_panels.why),
       m_nextStep(m_settings, m_playback, m_tracker, m_predictions, m_cases, m_durability, *m_panels.headline),
       m_scenarios(session, m_settings, m_playback, m_predictions),
@@ -128,26 +129,16 @@ void LabView::connectSettings()
     connect(&m_settings, &ExperimentModel::ownDesignsChanged, choices, &ChoiceBar::setOwnDesigns);
     connect(&m_settings, &ExperimentModel::ownDesignsChanged, rails, &RailDeck::setOwnDesigns);
     connect(&m_settings, &ExperimentModel::originChanged, this, [this, choices] {
-        choices->setBorrowedFrom(m_settings.origin());
-        if (m_settings.isBorrowed()) {
+        choices->setBorrowedFrom(m_settings.origin(), m_settings.hasBorrowedBefore());
+        if (m_settings.isBorrowed())
             compareWith({}); // The comparison belonged to the previous experiment.
-            choices->setLeadsToAdvice(false);
-        }
     });
 
-    connect(choices, &ChoiceBar::designPicked, this, [this, choices](const Design &picked) {
-        // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): the menu that owns it may be rebuilt.
-        const Design design = picked;
-        if (choices->leadsToAdvice())
-            m_settings.giveBack(); // A test from the design guide has hidden settings that apply only to its own design.
-        if (m_cases.other() == design)
-            compareWith({}); // It would be compared with itself.
-        m_settings.setDesign(design);
-    });
+    connect(choices, &ChoiceBar::designPicked, this, &LabView::chooseDesign);
     connect(choices, &ChoiceBar::edited, &m_settings, &ExperimentModel::edit);
     connect(choices, &ChoiceBar::ownSettingsWanted, &m_settings, &ExperimentModel::giveBack);
-    connect(choices, &ChoiceBar::adviceWanted, this, &LabView::showDesignGuide);
-    connect(rails, &RailDeck::adviceWanted, this, &LabView::showDesignGuide);
+    connect(choices, &ChoiceBar::returnWanted, &m_settings, &ExperimentModel::goBack);
+    connect(choices, &ChoiceBar::adviceWanted, this, &LabView::adviceWanted);
     connect(rails, &RailDeck::killGapPicked, this, [this](std::optional<int> gap) { m_settings.setKillPoint(gap); });
     connect(rails, &RailDeck::targetPicked, this, [this](const FaultTarget &target) {
         m_settings.edit([&target](Experiment &experiment) { experiment.fault.target = target; });
@@ -214,20 +205,9 @@ void LabView::connectSession()
 void LabView::connectRunControls()
 {
     TimelinePanel *timeline = m_panels.timeline;
-    connect(&m_nextStep, &NextStepController::raceWanted, &m_race, &RaceSearch::start);
-    connect(m_panels.rails, &RailDeck::raceWanted, this, [this] { m_race.start(experiment()); });
-    connect(&m_race, &RaceSearch::runningChanged, this, [this] {
-        if (m_race.isRunning())
-            m_cases.stop();
-        m_panels.rails->setRunning(m_race.isRunning() || m_cases.isSweeping());
-        m_nextStep.setSuspended(m_race.isRunning());
-    });
-    connect(m_panels.rails, &RailDeck::stopWanted, &m_race, &RaceSearch::stop);
-    connect(&m_settings, &ExperimentModel::changed, &m_race, &RaceSearch::stop);
-    connect(&m_playback, &PlaybackModel::timelineReplaced, &m_race, &RaceSearch::stop);
-    connect(&m_race, &RaceSearch::failed, this, &LabView::failed);
-    connect(&m_race, &RaceSearch::found, this,
-            [this](const Experiment &race) { Q_EMIT caseWanted(race, [] { return RailDeck::tr("Try a race"); }); });
+    connect(m_panels.guarantees, &GuaranteeRow::counterexampleChosen, this, &LabView::playCounterexample);
+    connect(m_panels.guarantees, &GuaranteeRow::tableWanted, this, &PageView::allDesignsRequested);
+    connect(&m_lecture, &LectureController::counterexampleChosen, this, &LabView::playCounterexample);
     connect(m_panels.fileOps, &FileOpStrip::unfolded, &m_session, &LabSession::setStepsInto);
     connect(&timeline->race(), &RaceBar::chosen, this, [this](const Choice &choice) {
         showLive();
@@ -301,6 +281,11 @@ void LabView::updateStorageToggle()
     m_toggles.follow(experiment(), m_playback.isOfRun() ? &m_playback.timeline().experiment() : nullptr);
 }
 
+bool LabView::awaitsResults() const
+{
+    return m_cases.isRunningInBackground() || m_durability.levels().isLookingForFix() || m_panels.guarantees->isSearching();
+}
+
 QList<QAction *> LabView::runActions() const
 {
     return m_panels.timeline->playbackActions() << m_panels.tables->deleteAction();
@@ -319,26 +304,21 @@ QString LabView::problem() const
     return m_panels.drawer->problem();
 }
 
-void LabView::showDesignGuide()
+void LabView::playCounterexample(const Experiment &experiment)
 {
-    auto *guide = findChild<DesignGuide *>();
-    if (!guide) {
-        guide = new DesignGuide(this);
-        connect(guide, &DesignGuide::designWanted, this, [this](const Design &design) {
-            m_settings.giveBack();
-            if (m_cases.other() == design)
-                compareWith({}); // It would be compared with itself.
-            m_settings.setDesign(design);
-        });
-        connect(guide, &DesignGuide::caseWanted, this, [this, guide](const Experiment &experiment) {
-            guide->hide(); // It would cover the run. Hiding keeps its answers.
-            Q_EMIT caseWanted(experiment, [] { return tr("Which design should I use?"); });
-            m_panels.choices->setLeadsToAdvice(true);
-        });
-    }
-    guide->show();
-    guide->raise();
-    guide->activateWindow();
+    showLive();
+    m_settings.tryOut(experiment, [] { return tr("Counterexample"); });
+    Q_EMIT runWanted();
+}
+
+// NOLINTNEXTLINE(performance-unnecessary-value-param): the menu that owns the design may be rebuilt.
+void LabView::chooseDesign(Design design)
+{
+    if (m_settings.isTryingOut())
+        m_settings.goBack();
+    if (m_cases.other() == design)
+        compareWith({}); // It would be compared with itself.
+    m_settings.setDesign(design);
 }
 
 void LabView::compareWith(const std::optional<Design> &other)
@@ -556,7 +536,7 @@ void LabView::retranslate()
     updateHeading();
     m_toggles.retranslate();
     if (m_settings.isBorrowed())
-        m_panels.choices->setBorrowedFrom(m_settings.origin());
+        m_panels.choices->setBorrowedFrom(m_settings.origin(), m_settings.hasBorrowedBefore());
 }
 
 // ---- export ----

@@ -2,6 +2,7 @@
 
 #include "pages/crash/caserunner.h"
 #include "pages/crash/durabilitycontroller.h"
+#include "pages/crash/guaranteecontroller.h"
 #include "pages/crash/lablayout.h"
 #include "pages/crash/labnarrator.h"
 #include "pages/crash/nextstep.h"
@@ -9,7 +10,6 @@
 #include "pages/crash/presentation/lecturecontroller.h"
 #include "pages/crash/presentation/presenter.h"
 #include "pages/crash/presentation/scenariocontroller.h"
-#include "pages/crash/racesearch.h"
 #include "pages/crash/state/experimentmodel.h"
 #include "pages/crash/state/playbackmodel.h"
 #include "pages/crash/state/predictioncontroller.h"
@@ -33,7 +33,7 @@ namespace retrylab {
 ///   CaseRunner            the outcome at each kill point
 ///   DurabilityController  the storage layers, power-cut outcomes and synchronous levels
 ///   TrafficController     the earlier traffic runs, and restarting traffic with new settings
-///   RaceSearch            the interleavings behind "Try a race"
+///   GuaranteeController   which faults the run's design survives
 ///   ScenarioController    the chosen scenario
 ///   LectureController     saved runs, their captions and their comparison
 ///   Presenter             moving through a run or a lecture
@@ -56,15 +56,17 @@ public:
     void borrow(const Experiment &experiment, const ExperimentModel::Origin &origin);
     /// Why the experiment cannot be run. Empty if it can.
     QString problem() const;
-    /// Opens the dialog "Which design should I use?".
-    void showDesignGuide();
+    /// Runs a failure that a search has found. One click returns to the current settings.
+    void playCounterexample(const Experiment &experiment);
+    /// Changes the design. A counterexample has hidden settings that apply only to its own design, so they are undone first.
+    void chooseDesign(Design design);
 
     /// Shows the live run and follows its newest event.
     void showLive() { m_playback.showLive(); }
     PageSubject subject() const { return showsTwoRuns() ? PageSubject::Recording : m_playback.subject(); }
     bool showsTwoRuns() const { return m_lecture.comparison() != nullptr; }
-    /// A background run has yet to deliver a marker or the next step.
-    bool awaitsResults() const { return m_cases.isRunningInBackground() || m_durability.levels().isLookingForFix(); }
+    /// A background run has yet to deliver a marker, a guarantee or the next step.
+    bool awaitsResults() const;
     CaseRunner &cases() { return m_cases; }
     const PlaybackModel &playback() const { return m_playback; }
     LectureController &lecture() { return m_lecture; }
@@ -92,6 +94,8 @@ public:
 Q_SIGNALS:
     void subjectChanged();
     void lessonsWanted();
+    /// Asks for the table of all designs, starting with a recommendation.
+    void adviceWanted();
     void chapterWanted();
     /// Asks the window to end the presentation.
     void exitWanted();
@@ -139,7 +143,7 @@ private:
     CaseRunner m_cases;
     DurabilityController m_durability;
     TrafficController m_traffic;
-    RaceSearch m_race;
+    GuaranteeController m_guarantees;
     LabNarrator m_narrator;
     NextStepController m_nextStep;
     ScenarioController m_scenarios;

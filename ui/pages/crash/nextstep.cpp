@@ -31,6 +31,13 @@ int acknowledgedBeforeCut(const Timeline &timeline)
     return int(std::count_if(events.begin(), std::ranges::find_if(events, &Event::powerCut), isAcknowledgement));
 }
 
+/// Traffic shows the first design's fault before its fix, which is then the next suggestion.
+std::optional<Design> faultyDesignBefore(const Design &design)
+{
+    const Design first = ExperimentModel::defaults().design;
+    return design == *correctedDesign(first) ? std::optional(first) : std::nullopt;
+}
+
 } // namespace
 
 NextStepController::NextStepController(ExperimentModel &settings, PlaybackModel &playback, const SettingsTracker &tracker,
@@ -53,8 +60,6 @@ void NextStepController::subscribe()
 NextStepController::Step NextStepController::choose() const
 {
     const Moment &end = m_playback.timeline().latest();
-    if (m_isSuspended)
-        return Step::None;
     if (!m_playback.isAtEnd() && end.hasEnded() && m_playback.isOfRun() && !m_playback.isPresenting() &&
         m_playback.subject() != PageSubject::Grid)
         return Step::BackToResult;
@@ -73,22 +78,9 @@ NextStepController::Step NextStepController::choose() const
         return Step::None;
     if (fixFor(m_playback.timeline()))
         return Step::TryFix;
-    const Step last = isBad(end.verdict()) && correctedDesign(end.experiment().design) ? Step::None
-                      : m_hasShownTraffic                                              ? Step::StartLessons
-                                                                                       : Step::StartTraffic;
-    if (end.experiment().fault.cutsPower())
-        return last;
-    if (!isBad(end.verdict()) && end.experiment().file.synchronous != FileSettings().synchronous)
-        return Step::CutPower; // The level that the user chose makes no difference to a kill.
-    if (const Experiment &run = end.experiment(); !isBad(end.verdict()) && run.sharedRequest && run.clients > 1)
-        return run.askAgain ? Step::TryRace : Step::CutPower; // Without askAgain, the run comes from a search.
-    if (!m_cases.isComplete())
-        return Step::TryEveryKillPoint;
-    if (isBad(end.verdict()) || !m_cases.fates().constFirst().fatal().isEmpty())
-        return last;
-    const Design &design = end.experiment().design;
-    const bool mayHaveRace = (correctedDesign(design) || !findDesign(design.id)) && !end.experiment().sharedRequest;
-    return mayHaveRace ? Step::TryRace : Step::CutPower;
+    if (isBad(end.verdict()) && correctedDesign(end.experiment().design))
+        return Step::None;
+    return m_hasShownTraffic ? Step::StartLessons : Step::StartTraffic;
 }
 
 /// The fix is offered while the traffic is still running.
@@ -115,23 +107,13 @@ void NextStepController::update()
     case Step::BackToResult: return m_headline.setNextStep(tr("Back to the result"), tr("Go to the end of the run"));
     case Step::TryFix:
         if (const auto fix = fixFor(m_playback.timeline())) {
-            const Experiment &fixed = fix->experiment;
+            const Experiment &fixed = *fix;
             const QString tip = fixed.receiverRecognises && fixed.design.hasOutbox()
                                     ? tr("Repeat the fault with the design “%1” and a receiver that deduplicates")
                                     : tr("Repeat the fault with the design “%1”");
             m_headline.setNextStep(tr("Try the fix"), tip.arg(fixed.design.title()));
         }
         return;
-    case Step::TryEveryKillPoint:
-        return m_headline.setNextStep(tr("Try every kill point"),
-                                      tr("Run the design once for each kill point and mark the outcomes on the diagram"));
-    case Step::TryRace:
-        return m_headline.setNextStep(
-            tr("Try a race"), tr("Search the interleavings of two identical requests, and show a failing one if there is one"));
-    case Step::CutPower:
-        return m_headline.setNextStep(
-            tr("Cut the power"),
-            tr("Run again with a simulated power cut after the last step. Only then does the synchronous level matter."));
     case Step::RaiseLevel:
         if (const auto &fix = m_durability.levels().fix())
             m_headline.setNextStep(tr("Run again with %1").arg(synchronousWord(fix->file.synchronous)),
@@ -142,6 +124,9 @@ void NextStepController::update()
             tr("Run again with %1").arg(synchronousWord(levelAbove(m_settings.current().file.synchronous))),
             tr("Repeat the traffic at the next synchronous level, and cut the power at the same point"));
     case Step::StartTraffic:
+        if (const auto faulty = faultyDesignBefore(m_settings.own().design))
+            return m_headline.setNextStep(tr("Try traffic without the fix"),
+                                          tr("Run live traffic with the faulty design “%1”").arg(faulty->title()));
         return m_headline.setNextStep(tr("Try live traffic"),
                                       tr("Let five clients send continuously while workers are killed at random points"));
     case Step::KillAnywhere:
@@ -151,20 +136,12 @@ void NextStepController::update()
     }
 }
 
-void NextStepController::setSuspended(bool suspended)
-{
-    m_isSuspended = suspended;
-    update();
-}
-
 void NextStepController::tryFix()
 {
     const auto fix = fixFor(m_playback.timeline());
     if (!fix)
         return;
-    const Experiment &fixed = fix->experiment;
-    if (fix->isRace)
-        return Q_EMIT raceWanted(fixed);
+    const Experiment &fixed = *fix;
     const bool restartsByItself = fixed.isTraffic() && !m_playback.timeline().latest().hasEnded();
     Experiment edited = m_settings.current();
     edited.design = fixed.design;
@@ -179,13 +156,25 @@ void NextStepController::tryFix()
         Q_EMIT runWanted();
 }
 
+void NextStepController::setUpTraffic()
+{
+    m_settings.giveBack();
+    Experiment traffic = m_settings.current();
+    traffic.fault.setCutsPower(false);
+    const std::optional<Design> faulty = faultyDesignBefore(traffic.design);
+    traffic.design = faulty.value_or(traffic.design);
+    setClientsWithDefaults(traffic, 5, ClientMode::Continuous);
+    if (faulty)
+        m_settings.borrow(traffic, [] { return tr("Try traffic without the fix"); });
+    else
+        m_settings.edit([&traffic](Experiment &experiment) { experiment = traffic; });
+}
+
 void NextStepController::take()
 {
     switch (choose()) {
     case Step::None: return;
     case Step::BackToResult: return m_playback.seek(m_playback.timeline().events().size());
-    case Step::TryEveryKillPoint: return m_cases.watchAll();
-    case Step::TryRace: return Q_EMIT raceWanted(m_settings.current());
     case Step::RaiseLevel: return m_durability.runFix();
     case Step::StartLessons: return Q_EMIT lessonsWanted();
     case Step::TryFix: return tryFix();
@@ -197,23 +186,9 @@ void NextStepController::take()
         m_settings.borrow(raised, [] { return tr("Power cut under load"); });
         break;
     }
-    case Step::StartTraffic:
-        m_settings.giveBack();
-        m_settings.edit([](Experiment &experiment) {
-            if (const Design first = ExperimentModel::defaults().design; experiment.design == *correctedDesign(first))
-                experiment.design = first; // The fault comes first, and its fix is the next suggestion.
-            experiment.fault.setCutsPower(false);
-            setClientsWithDefaults(experiment, 5, ClientMode::Continuous);
-        });
-        break;
+    case Step::StartTraffic: setUpTraffic(); break;
     case Step::KillAnywhere:
         m_settings.edit([](Experiment &experiment) { experiment.fault.place = FaultPlace::anywhere(); });
-        break;
-    case Step::CutPower:
-        m_settings.edit([](Experiment &experiment) {
-            experiment.fault.setCutsPower(true);
-            experiment.fault.place = FaultPlace::beforeStep(int(experiment.design.steps.size()));
-        });
         break;
     }
     Q_EMIT runWanted();

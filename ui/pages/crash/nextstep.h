@@ -14,8 +14,8 @@ class PlaybackModel;
 class PredictionController;
 class SettingsTracker;
 
-/// Offers one next step in the headline after each result: try the fix, try every kill point, cut the power, raise the
-/// synchronous level, start the lessons.
+/// Offers one next step in the headline after each result: try the fix, raise the synchronous level, try live
+/// traffic, start the lessons.
 class NextStepController : public QObject
 {
     Q_OBJECT
@@ -27,35 +27,21 @@ public:
 
     /// Starts following the models. Call it after the other subscribers have been connected.
     void subscribe();
-    /// Nothing is offered while a search runs.
-    void setSuspended(bool suspended);
 
 Q_SIGNALS:
     /// Asks to run the current settings.
     void runWanted();
-    void raceWanted(const retrylab::Experiment &settings);
     void lessonsWanted();
 
 private:
-    enum class Step {
-        None,
-        BackToResult,
-        TryFix,
-        TryEveryKillPoint,
-        TryRace,
-        CutPower,
-        RaiseLevel,
-        RaiseTrafficLevel,
-        StartTraffic,
-        KillAnywhere,
-        StartLessons
-    };
+    enum class Step { None, BackToResult, TryFix, RaiseLevel, RaiseTrafficLevel, StartTraffic, KillAnywhere, StartLessons };
 
     Step choose() const;
     Step chooseForTraffic() const;
     void update();
     void take();
     void tryFix();
+    void setUpTraffic();
 
     ExperimentModel &m_settings;
     PlaybackModel &m_playback;
@@ -65,7 +51,6 @@ private:
     DurabilityController &m_durability;
     HeadlineBar &m_headline;
     bool m_hasShownTraffic = false;
-    bool m_isSuspended = false;
 };
 
 } // namespace retrylab

@@ -21,7 +21,7 @@ PanelToggles::PanelToggles(QObject *parent) : QObject(parent), m_whatIf(new QAct
     connect(m_whatIf, &QAction::toggled, this, &PanelToggles::changed);
     auto *sharedPlace = new QActionGroup(this);
     sharedPlace->setExclusionPolicy(QActionGroup::ExclusionPolicy::ExclusiveOptional);
-    const std::array names{"showExplanation", "showCode", "outcomeTable", "showStorage", "details"};
+    const std::array names{"showExplanation", "showCode", "outcomeTable", "showStorage", "details", "showGuarantees"};
     for (std::size_t panel = 0; panel < m_actions.size(); ++panel) {
         auto *toggle = m_actions[panel] = new QAction(this);
         toggle->setObjectName(QString::fromLatin1(names[panel]));
@@ -30,6 +30,7 @@ PanelToggles::PanelToggles(QObject *parent) : QObject(parent), m_whatIf(new QAct
             sharedPlace->addAction(toggle);
         connect(toggle, &QAction::toggled, this, &PanelToggles::changed);
     }
+    setOpen(Guarantees, true);
     connect(action(Storage), &QAction::triggered, this, [this] { m_isStorageAutomatic = false; });
 }
 
@@ -76,12 +77,14 @@ void PanelToggles::openStorage()
 void PanelToggles::setPresenting(bool presenting)
 {
     QAction *before = std::exchange(m_openBeforePresenting, presenting ? action(Code)->actionGroup()->checkedAction() : nullptr);
+    const auto hadGuarantees = std::exchange(m_hadGuarantees, presenting ? std::optional(isOpen(Guarantees)) : std::nullopt);
     closeLecturePanels();
+    setOpen(Guarantees, hadGuarantees.value_or(isOpen(Guarantees)));
     setExplanationOffered(true);
     if (before)
         before->setChecked(true);
-    for (const auto &[toggle, key] :
-         {std::pair(m_whatIf, Qt::Key_W), std::pair(action(Code), Qt::Key_C), std::pair(action(Explanation), Qt::Key_Y)}) {
+    for (const auto &[toggle, key] : {std::pair(m_whatIf, Qt::Key_W), std::pair(action(Code), Qt::Key_C),
+                                      std::pair(action(Explanation), Qt::Key_Y), std::pair(action(Guarantees), Qt::Key_G)}) {
         toggle->setShortcut(presenting ? QKeySequence(key) : QKeySequence());
         toggle->setAutoRepeat(false);
     }
@@ -100,8 +103,15 @@ bool PanelToggles::isWhatIfOpen() const
     return m_whatIf->isChecked();
 }
 
+QList<QAction *> PanelToggles::lectureActions() const
+{
+    return {m_whatIf, action(Code), action(Explanation), action(Storage), action(Guarantees)};
+}
+
 void PanelToggles::closeLecturePanels()
 {
+    if (m_hadGuarantees)
+        setOpen(Guarantees, false);
     for (QAction *toggle : {m_whatIf, action(Code), action(Explanation)})
         toggle->setChecked(false);
 }
@@ -122,6 +132,7 @@ void PanelToggles::retranslate()
          tr("Show where each row is: in memory, in the operating system’s cache or on disk"));
     name(Details, tr("Details"), tr("Details"),
          tr("Show process IDs, the files on disk and SQLite’s file operations within each step"));
+    name(Guarantees, tr("Guarantees"), tr("Guarantees"), tr("After a run, show which faults its design survives"));
     m_whatIf->setText(tr("What if?"));
     m_whatIf->setToolTip(tr("Show the settings and the run controls"));
     for (QAction *toggle : lectureActions()) {

@@ -16,7 +16,7 @@ class PanelToggles : public QObject
 {
     Q_OBJECT
 public:
-    enum Panel { Explanation, Code, Outcomes, Storage, Details };
+    enum Panel { Explanation, Code, Outcomes, Storage, Details, Guarantees };
 
     explicit PanelToggles(QObject *parent);
 
@@ -37,15 +37,15 @@ public:
     /// Makes the next follow() decide again, even if the user has closed the storage layers.
     void forgetSettings() { m_followed.reset(); }
 
-    /// A presentation starts with the explanation and the code closed, and gives them single keys.
+    /// A presentation starts with the explanation, the code and the guarantees closed, and gives them single keys.
     void setPresenting(bool presenting);
     /// While it is not offered, the explanation is closed and cannot be opened.
     void setExplanationOffered(bool offered);
     /// Whether a presented lecture shows the settings and the toolbar.
     bool isWhatIfOpen() const;
     /// What a lecturer can open on request.
-    QList<QAction *> lectureActions() const { return {m_whatIf, action(Code), action(Explanation), action(Storage)}; }
-    /// Closes the what-if controls, the code and the explanation.
+    QList<QAction *> lectureActions() const;
+    /// Closes the what-if controls, the code and the explanation, and in a presentation the guarantees.
     void closeLecturePanels();
     void retranslate();
 
@@ -61,9 +61,10 @@ private:
         bool operator==(const StorageSettings &) const = default;
     };
 
-    std::array<QAction *, 5> m_actions{};
+    std::array<QAction *, 6> m_actions{};
     QAction *m_whatIf;
     QAction *m_openBeforePresenting = nullptr;
+    std::optional<bool> m_hadGuarantees; ///< Set during a presentation.
     std::optional<StorageSettings> m_followed;
     std::optional<bool> m_isStorageWanted;
     bool m_isStorageAutomatic = false;

@@ -19,12 +19,11 @@ namespace retrylab {
 RailDeck::RailDeck(QAction *outcomeTable, QWidget *parent)
     : QWidget(parent), m_present(new RailRow), m_second(new RailRow), m_service(new QLabel), m_button(new QToolButton),
       m_target(new TargetButton), m_menu(new QMenu(this)), m_compare(new QMenu(m_menu)), m_every(m_menu->addAction(QString())),
-      m_grid(m_menu->addAction(QString())), m_race(m_menu->addAction(QString()))
+      m_grid(m_menu->addAction(QString()))
 {
     m_every->setObjectName(QStringLiteral("everyGap"));
     m_grid->setObjectName(QStringLiteral("compareLevels"));
     m_grid->setCheckable(true);
-    m_race->setObjectName(QStringLiteral("tryRace"));
     m_compare->setObjectName(QStringLiteral("compare"));
     m_menu->addMenu(m_compare);
     m_menu->addSeparator();
@@ -67,7 +66,6 @@ RailDeck::RailDeck(QAction *outcomeTable, QWidget *parent)
     connect(m_target, &TargetButton::picked, this, &RailDeck::targetPicked);
     connect(m_target, &TargetButton::anywherePicked, this, &RailDeck::anywherePicked);
     connect(m_every, &QAction::triggered, this, &RailDeck::everyKillPointRequested);
-    connect(m_race, &QAction::triggered, this, &RailDeck::raceWanted);
     connect(m_grid, &QAction::toggled, this, &RailDeck::updateButton);
     connect(m_grid, &QAction::toggled, this, &RailDeck::gridToggled);
     connect(m_button, &QToolButton::clicked, this, [this] { m_running ? Q_EMIT stopWanted() : m_grid->setChecked(false); });
@@ -164,7 +162,7 @@ void RailDeck::updateButton()
     m_button->setMenu(m_running || isGridShown ? nullptr : m_menu);
     m_button->setText(tr("Try all"));
     m_button->setMinimumWidth(m_button->fontMetrics().horizontalAdvance(tr("Try all")) + 2 * m_button->fontMetrics().height());
-    m_button->setToolTip(tr("Test every kill point, every synchronous level, a race or a second design"));
+    m_button->setToolTip(tr("Test every kill point, every synchronous level or a second design"));
     if (m_running || isGridShown) {
         m_button->setText(m_running ? tr("Stop") : tr("Close"));
         m_button->setToolTip(m_running ? tr("Stop the test") : tr("Close the comparison of levels"));
@@ -212,8 +210,6 @@ void RailDeck::fillMenu()
     if (m_hasOther)
         m_compare->addAction(tr("No comparison"), this, [this] { Q_EMIT otherPicked(std::nullopt); });
     addDesigns(*m_compare, m_own, [this](const Design &design) { Q_EMIT otherPicked(design); });
-    m_compare->addSeparator();
-    m_compare->addAction(tr("Which design should I use?"), this, &RailDeck::adviceWanted);
 }
 
 void RailDeck::retranslate()
@@ -222,8 +218,6 @@ void RailDeck::retranslate()
     m_every->setToolTip(tr("Run the design once for each kill point and mark the outcomes on the diagram"));
     m_grid->setText(tr("Compare levels"));
     m_grid->setToolTip(tr("Show the verdict at every kill point, for a kill and for a power cut at each synchronous level"));
-    m_race->setText(tr("Try a race"));
-    m_race->setToolTip(tr("Search the interleavings of two identical requests, and show a failing one if there is one"));
     m_compare->setTitle(tr("Compare with"));
     m_compare->menuAction()->setToolTip(tr("Show a second design below this one and kill it in the same way"));
     updateButton();

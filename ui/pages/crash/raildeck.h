@@ -59,11 +59,8 @@ Q_SIGNALS:
     void resultPicked(int row, bool isOther);
     void everyKillPointRequested();
     void stopWanted();
-    void raceWanted();
     void gridToggled(bool shown);
     void otherPicked(const std::optional<retrylab::Design> &other);
-    /// The user asks for the design guide.
-    void adviceWanted();
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -80,7 +77,7 @@ private:
     QToolButton *m_button;
     TargetButton *m_target;
     QMenu *m_menu, *m_compare;
-    QAction *m_every, *m_grid, *m_race;
+    QAction *m_every, *m_grid;
     bool m_hasOther = false;
     QList<Design> m_own;
     QList<KillPointResults> m_killPointResults;

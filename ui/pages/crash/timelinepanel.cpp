@@ -54,7 +54,7 @@ TimelinePanel::TimelinePanel(PlaybackModel &playback, const PanelToggles &toggle
     heading->addWidget(m_heading, 1);
     heading->addWidget(m_backToLive);
     heading->addWidget(m_backToLecture);
-    for (QAction *toggle : toggles.actions()) {
+    for (QAction *toggle : toggles.actions().first(PanelToggles::Guarantees)) { // That row needs no button here.
         auto *button = new QToolButton;
         button->setDefaultAction(toggle);
         button->setAutoRaise(true);

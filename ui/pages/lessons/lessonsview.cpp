@@ -60,8 +60,8 @@ bool mentionsSql(const Prose &prose)
 LessonsView::LessonsView(const QString &workerProgram, const QString &progressFile, QWidget *parent)
     : PageView(parent), m_workerProgram(workerProgram), m_store(progressFile), m_skills(new SkillMap), m_path(new QLabel),
       m_score(new QLabel), m_name(new QLineEdit), m_list(new CourseList), m_page(new LessonPage), m_stage(new LessonStage),
-      m_milestone(new MilestonePage), m_columns(new PageSplitter(Qt::Horizontal)), m_reading(new QSplitter(Qt::Horizontal)),
-      m_content(new QWidget), m_session(workerProgram)
+      m_milestone(new MilestonePage(workerProgram)), m_columns(new PageSplitter(Qt::Horizontal)),
+      m_reading(new QSplitter(Qt::Horizontal)), m_content(new QWidget), m_session(workerProgram)
 {
     m_path->setObjectName(QStringLiteral("corePath"));
     m_path->setWordWrap(true);
@@ -106,6 +106,7 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     connect(m_milestone, &MilestonePage::editorRequested, this, &LessonsView::showStage);
     connect(m_milestone, &MilestonePage::nextRequested, this, &LessonsView::openNext);
     connect(m_milestone, &MilestonePage::handInRequested, this, &LessonsView::handIn);
+    connect(m_milestone, &MilestonePage::counterexampleChosen, this, &PageView::counterexampleRequested);
     connect(m_milestone, &MilestonePage::itemRequested, this, &LessonsView::openItem);
     connect(m_milestone, &MilestonePage::practiceRequested, this, [this] {
         m_list->openPractice(progress());

@@ -3,6 +3,8 @@
 #include "course/lessons/course.h"
 #include "course/lessons/markdown.h"
 #include "export/lecture/scenario.h"
+#include "views/guarantees/guaranteepanel.h"
+#include "views/guarantees/guaranteeview.h"
 #include "views/questions/questionbox.h"
 #include "widgets/fieldcolumn.h"
 #include "widgets/scaledfont.h"
@@ -34,8 +36,9 @@ QString realSystemsSection()
 
 } // namespace
 
-MilestonePage::MilestonePage(QWidget *parent)
-    : QWidget(parent), m_title(new QLabel), m_text(proseLabel()), m_edit(new QPushButton), m_next(new QPushButton),
+MilestonePage::MilestonePage(const QString &workerProgram, QWidget *parent)
+    : QWidget(parent), m_title(new QLabel), m_text(proseLabel()), m_tableTitle(proseLabel()),
+      m_table(new GuaranteePanel(workerProgram, GuaranteePanel::Fit::Grow)), m_edit(new QPushButton), m_next(new QPushButton),
       m_continue(new QPushButton), m_handIn(new QPushButton), m_practise(new QPushButton)
 {
     auto *content = new QWidget;
@@ -64,12 +67,16 @@ MilestonePage::MilestonePage(QWidget *parent)
     column->setSpacing(12);
     column->addWidget(m_title);
     column->addWidget(m_text);
+    column->addWidget(m_tableTitle);
+    column->addWidget(m_table);
     column->addStretch();
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_column);
     layout->addLayout(buttons);
 
+    m_table->source().setTable(chapterTable());
+    connect(&m_table->view(), &GuaranteeView::counterexampleChosen, this, &MilestonePage::counterexampleChosen);
     connect(m_edit, &QPushButton::clicked, this, [this] { Q_EMIT editorRequested(QString(m_id)); });
     connect(m_next, &QPushButton::clicked, this, &MilestonePage::nextRequested);
     connect(m_continue, &QPushButton::clicked, this, [this] { Q_EMIT itemRequested(m_status.left.value(0).id); });
@@ -83,7 +90,7 @@ void MilestonePage::addToSummary(const QList<QWidget *> &results, QWidget *name)
     for (QWidget *part : results)
         column->insertWidget(column->indexOf(m_text), part);
     static_cast<QVBoxLayout *>(layout())->insertWidget(1, name);
-    m_summaryParts = results + QList{name};
+    m_summaryParts = results + QList<QWidget *>{name, m_tableTitle, m_table};
     tabThrough(*layout(), tabThrough(*column));
 }
 
@@ -180,6 +187,7 @@ void MilestonePage::refresh()
                                                : m_status.coreText());
     m_text->setText(toHtml(stage ? stageText(*stage) : summaryText()));
     m_text->setAccessibleName(m_title->text() + QStringLiteral(". ") + plainProse(m_text->text()));
+    m_tableTitle->setText(toHtml(QStringLiteral("### ") + tr("What each design survives")));
     m_column->setAccessibleName(m_title->text());
     m_edit->setText(tr("Open the editor"));
     m_next->setText(m_status.isLeft(m_id) ? tr("Skip this stage") : tr("Next"));

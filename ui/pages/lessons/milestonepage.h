@@ -1,6 +1,7 @@
 #pragma once
 
 #include "course/progress/coursestatus.h"
+#include "model/experiment/experiment.h"
 
 #include <QWidget>
 
@@ -10,6 +11,7 @@ class QPushButton;
 namespace retrylab {
 
 class FieldColumn;
+class GuaranteePanel;
 struct CourseStage;
 
 /// Shows the progress on the core path beside the list: in its summary, or below the task of the selected coding stage.
@@ -17,7 +19,7 @@ class MilestonePage : public QWidget
 {
     Q_OBJECT
 public:
-    explicit MilestonePage(QWidget *parent = nullptr);
+    explicit MilestonePage(const QString &workerProgram, QWidget *parent = nullptr);
 
     /// `id` is a stage's, or kCourseSummaryId.
     void setItem(const QString &id);
@@ -34,6 +36,7 @@ Q_SIGNALS:
     void itemRequested(const QString &id);
     void practiceRequested();
     void handInRequested();
+    void counterexampleChosen(const retrylab::Experiment &experiment);
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -48,7 +51,8 @@ private:
     CourseStatus m_status;
     FieldColumn *m_column;
     QList<QWidget *> m_summaryParts;
-    QLabel *m_title, *m_text;
+    QLabel *m_title, *m_text, *m_tableTitle;
+    GuaranteePanel *m_table;
     QPushButton *m_edit, *m_next, *m_continue, *m_handIn, *m_practise;
 };
 

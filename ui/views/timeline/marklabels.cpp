@@ -114,7 +114,7 @@ QString stateLabel(const TimelineModel &model, const Mark &mark, int row)
 
 QString serviceLabel(const TimelineModel &model, const Event &event)
 {
-    if (event.kind == EventKind::RecordsDeleted)
+    if (event.kind == EventKind::RecordsDeleted || event.kind == EventKind::RecordsPurged)
         return TimelineText::tr("cache cleared");
     if (event.kind == EventKind::ServiceEnded && event.outside) {
         if (!event.outside->mailOrigins.isEmpty())

@@ -18,7 +18,7 @@ public:
     void showPage(const QString &link);
 
 Q_SIGNALS:
-    /// The user asks for the design guide.
+    /// The user asks which design to use.
     void adviceWanted();
     void hintWanted(const QString &text);
 

@@ -1,4 +1,3 @@
-#include "model/experiment/designadvice.h"
 #include "narration/why.h"
 #include "simulation/search/attack.h"
 #include "storage/labfile/labfile.h"
@@ -188,38 +187,6 @@ private Q_SLOTS:
         QTEST(run.timeline().latest().clients().constFirst().reply->kind, "reply");
         QCOMPARE(run.timeline().latest().counts().jobs, 1);
         QCOMPARE(isSaid(run.timeline().latest(), SentenceId::AsHttp), !any);
-    }
-
-    /// Each answer leads to a design that holds at every kill point; and each doubt has a run that ends as is said.
-    FULL_ONLY void advice()
-    {
-        const QList<RequirementQuestion> questions = requirementQuestions();
-        QCOMPARE(questions.size(), 3);
-        for (int answers = 0; answers < 8; ++answers) {
-            Requirements needs;
-            for (int i = 0; i < 3; ++i)
-                needs.*questions[i].about = answers >> i & 1;
-            const Design &design = designFor(needs);
-            Verdict worst = Verdict::Once;
-            for (const Case &one : killPointCases(LabTest::experiment(design.id))) {
-                LabTest lab;
-                Experiment experiment = one.experiment;
-                experiment.receiverRecognises = true; // Else an outbox sends at least once.
-                QVERIFY2(lab.run(experiment).latest().verdict() == Verdict::Once, qPrintable(design.id + u' ' + one.id));
-                experiment.receiverRecognises = needs.deduplicates;
-                worst = worse(worst, LabTest().run(experiment).latest().verdict());
-            }
-            QCOMPARE(worst, cautionsFor(needs).join(u' ').contains("at-least-once") ? Verdict::Duplicate : Verdict::Once);
-            QCOMPARE(cautionsFor(needs).join(u' ').contains("24 hours"), needs.isOutside && needs.deduplicates);
-        }
-        for (const RequirementQuestion &question : questions) {
-            for (const RequirementQuestion::Answer &answer : question.answers) {
-                LabTest lab;
-                Experiment against = answer.against;
-                QVERIFY(!answer.text.isEmpty() && !answer.doubt.isEmpty());
-                QVERIFY2(lab.run(against).latest().verdict() == answer.end, qPrintable(answer.doubt));
-            }
-        }
     }
 
     void statusCodes()

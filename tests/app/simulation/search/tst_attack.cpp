@@ -144,6 +144,17 @@ private Q_SLOTS:
         QCOMPARE(lossyOf(base).policy.tries, 1);
     }
 
+    /// The second attempt only learns that the key is in progress.
+    void runningOutOfAttemptsIsNoFailure()
+    {
+        Experiment base = LabTest::experiment(u"in-progress-lease");
+        base.policy.tries = 2;
+        const AttackReport report = attack(base, {.last = AttackKind::RaceAndKill, .mostRuns = 150});
+        QVERIFY(!report.error && report.weaknesses.isEmpty() && report.unanswered.isEmpty());
+        base.design.leaseSeconds = 0;
+        QCOMPARE(attack(base, {.last = AttackKind::Kill}).weaknesses.value(0).verdict, Verdict::Lost);
+    }
+
     void reportsAClientThatNeverGetsItsResult()
     {
         Experiment base = LabTest::experiment();

@@ -53,14 +53,16 @@ private Q_SLOTS:
     void aRaceIsSearchedAndSoIsItsFix()
     {
         chooseDesign(u"cache-after-commit");
-        trigger("tryRace");
+        run();
+        QVERIFY(playFailureUnder(FaultClass::Race));
         settle();
         QCOMPARE(now().verdict(), Verdict::Duplicate);
         QTRY_COMPARE(nextStep(), "Try the fix");
         click<QPushButton>("nextStep");
         settle();
         QCOMPARE(now().experiment().design.id, "one-commit");
-        QVERIFY(headlineDetail().startsWith("No interleaving of two workers fails."));
+        QVERIFY(now().experiment().sharedRequest && now().verdict() == Verdict::Once);
+        QVERIFY(!playFailureUnder(FaultClass::Race));
     }
 
     void outcomesOfAnEarlierMomentSaySo()

@@ -193,10 +193,9 @@ private Q_SLOTS:
         fullSpeed();
         m_window->view().setExperiment(LabTest::experiment(u"lookup-outside-no-key"));
         trigger("everyGap");
-        QTRY_COMPARE(nextStep(), "Try a race");
-        QVERIFY(label("headlineDetail").startsWith("Only kills were tested"));
+        QTRY_VERIFY(label("headlineDetail").startsWith("Only kills were tested"));
         QCOMPARE(rail()->fates()->size(), 7);
-        click<QPushButton>("nextStep");
+        QVERIFY(playFailureUnder(FaultClass::Race));
         QTRY_COMPARE(now().verdict(), Verdict::Duplicate);
         settle();
         QVERIFY(label("headlineDetail").startsWith("Race condition"));

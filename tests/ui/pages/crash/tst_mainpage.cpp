@@ -9,6 +9,7 @@
 #include "views/durability/layersview.h"
 #include "views/explanation/headlinebar.h"
 #include "views/explanation/whypanel.h"
+#include "views/guarantees/guaranteerow.h"
 #include "views/tables/rowsmodel.h"
 #include "views/timeline/timelineview.h"
 #include "widgets/choicebutton.h"
@@ -46,11 +47,13 @@ class TestMainPage : public QObject, WindowTest
         found.removeIf([](const T *widget) { return !widget->isVisible(); });
         return found;
     }
-    /// Including disabled ones.
+    /// Including disabled ones. The row of guarantees is a result, and has its own suite.
     QList<QWidget *> controls() const
     {
         QList<QWidget *> found = visible<QWidget>();
         found.removeIf([](const QWidget *widget) {
+            if (qobject_cast<const GuaranteeRow *>(widget->parentWidget()))
+                return true;
             return !qobject_cast<const QAbstractButton *>(widget) && !qobject_cast<const QComboBox *>(widget) &&
                    !qobject_cast<const QAbstractSpinBox *>(widget) && !qobject_cast<const QSlider *>(widget);
         });
@@ -136,6 +139,10 @@ class TestMainPage : public QObject, WindowTest
         if (const auto *design = dynamic_cast<ChoiceButton *>(find<QToolButton>("designs"));
             design->shownText() != design->text())
             faults << "the design's title is shortened";
+        for (const GuaranteeChip *chip : visible<GuaranteeChip>()) {
+            if (chip->width() < chip->sizeHint().width())
+                faults << "shortened: " + chip->text();
+        }
         for (const char *name : {"moreSettings", "presentLecture", "exportLecture"}) {
             if (const auto *button = find<QWidget>(name);
                 button && button->isVisible() && button->visibleRegion().boundingRect() != button->rect())
@@ -145,7 +152,11 @@ class TestMainPage : public QObject, WindowTest
     }
 
 private Q_SLOTS:
-    void initTestCase() { nameTheTest(); }
+    void initTestCase()
+    {
+        nameTheTest();
+        m_showsGuarantees = true;
+    }
     void init()
     {
         prepare();
@@ -252,6 +263,12 @@ private Q_SLOTS:
         run(corrupt);
         QTRY_VERIFY(!nextStep().isEmpty());
         check("corrupt");
+        QVERIFY(playFailureUnder(FaultClass::PowerCut));
+        settle();
+        QTRY_VERIFY(!nextStep().isEmpty());
+        check("counterexample");
+        click<QToolButton>("ownSettings");
+        run(corrupt);
         click<QPushButton>("addRun");
         check("lecture");
         click<QToolButton>("moreSettings");
@@ -316,17 +333,17 @@ private Q_SLOTS:
         takeNextStep("Try the fix");
         QCOMPARE(now().verdict(), Verdict::Once);
         QVERIFY(now().kill());
-        QCOMPARE(nextStep(), "Try every kill point");
-        click<QPushButton>("nextStep");
-        takeNextStep("Cut the power");
+        QVERIFY(playFailureUnder(FaultClass::PowerCut));
+        settle();
         QCOMPARE(now().verdict(), Verdict::Lost);
         QVERIFY(showsLayers());
         takeNextStep("Run again with EXTRA");
         QCOMPARE(now().verdict(), Verdict::Once);
-        QCOMPARE(nextStep(), "Try live traffic");
+        QCOMPARE(nextStep(), "Try traffic without the fix");
         click<QPushButton>("nextStep");
         QTRY_COMPARE(nextStep(), "Try the fix");
         QVERIFY(now().experiment().isTraffic());
+        QCOMPARE(m_window->view().settings().own().design.id, "one-commit"); // Another design is only borrowed.
         click<QPushButton>("nextStep");
         QTRY_VERIFY(now().experiment().design.id == "one-commit" && now().totals().kills > 0);
         press("stopTraffic");
@@ -344,9 +361,12 @@ private Q_SLOTS:
         chooseIn("synchronous", "NORMAL");
         chooseIn("journal", "WAL");
         run();
-        QCOMPARE(nextStep(), "Cut the power");
-        waitForRun([this] { QTest::keyClick(find<QPushButton>("nextStep"), Qt::Key_Return); });
+        QVERIFY(playFailureUnder(FaultClass::PowerCut));
+        settle();
         QCOMPARE(now().verdict(), Verdict::Lost);
+        QTRY_COMPARE(nextStep(), "Run again with FULL");
+        waitForRun([this] { QTest::keyClick(find<QPushButton>("nextStep"), Qt::Key_Return); });
+        QCOMPARE(now().verdict(), Verdict::Once);
         QMenu *designs = find<QToolButton>("designs")->menu();
         Q_EMIT designs->aboutToShow();
         QVERIFY(designs->findChildren<QAction *>("design-one-commit").constLast()->isChecked());
@@ -361,8 +381,7 @@ private Q_SLOTS:
                 if (!fix)
                     continue;
                 ++offers;
-                QVERIFY2(judgementOf(LabTest().run(fix->experiment).latest()) == Verdict::Once,
-                         qPrintable(design.id + u' ' + one.label()));
+                QVERIFY2(judgementOf(LabTest().run(*fix).latest()) == Verdict::Once, qPrintable(design.id + u' ' + one.label()));
             }
         }
         QVERIFY(offers > 0);

@@ -138,7 +138,9 @@ private Q_SLOTS:
         checkStory("race");
         if (language != u"en")
             return;
-        find<RaceSearch>()->start(experiment);
+        m_window->view().setExperiment(experiment);
+        if (!playFailureUnder(FaultClass::Race))
+            return;
         settle();
         checkStory("searched-race");
     }

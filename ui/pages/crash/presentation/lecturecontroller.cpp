@@ -14,6 +14,8 @@
 #include "pages/crash/state/predictioncontroller.h"
 #include "session/labsession.h"
 #include "support/i18n/language.h"
+#include "views/guarantees/guaranteepanel.h"
+#include "views/guarantees/guaranteeview.h"
 #include "views/timeline/timelineview.h"
 
 #include <algorithm>
@@ -314,12 +316,8 @@ void LectureController::showMoment()
                          : m_playback.position();
 
     const Slide slide = shownSlide();
-    if (showsText() && !m_textSlide) {
-        m_textSlide = new TextSlideView;
-        m_stage.addTextSlide(m_textSlide);
-    }
     if (showsText())
-        m_textSlide->setSlide(markedTitle(slide.title, slide.options), slide.caption, m_list->currentRow() == 0);
+        showTextSlide(slide);
     using View = LectureStage::View;
     // On a projector, the rows of many requests and their tables need the room of the step diagram.
     const bool isCrowded = m_playback.position() > 1 && end.experiment().plannedRequests() > 3;
@@ -331,6 +329,23 @@ void LectureController::showMoment()
                                                                    : View::Run;
     m_stage.setLectureView(view, isInRun ? std::optional(slide.options) : std::nullopt);
     showCaption(showsText() ? Slide() : slide);
+}
+
+void LectureController::showTextSlide(const Slide &slide)
+{
+    if (!m_textSlide) {
+        m_textSlide = new TextSlideView;
+        m_stage.addTextSlide(m_textSlide);
+    }
+    const bool showsTable = m_list->current()->isGuaranteeTable();
+    if (showsTable && !m_textSlide->hasTable()) {
+        auto *table = new GuaranteePanel(m_session.workerProgram(), GuaranteePanel::Fit::Scale);
+        table->source().setTable(chapterTable());
+        connect(&table->view(), &GuaranteeView::counterexampleChosen, this, &LectureController::counterexampleChosen);
+        m_textSlide->addTable(table);
+    }
+    m_textSlide->setTableShown(showsTable);
+    m_textSlide->setSlide(markedTitle(slide.title, slide.options), slide.caption, m_list->currentRow() == 0 && !showsTable);
 }
 
 void LectureController::showCaption(const Slide &slide)

@@ -53,6 +53,8 @@ public:
     void compareWithPrevious() { m_comparisons.compareWithPrevious(); }
 
 Q_SIGNALS:
+    /// A failure was clicked in the table of guarantees.
+    void counterexampleChosen(const retrylab::Experiment &experiment);
     /// addShownRun() has begun a lecture that has no file yet.
     void created(retrylab::RunList &list);
     /// Whether addShownRun() and compareWithPrevious() should be offered.
@@ -80,6 +82,7 @@ private:
     Slide shownSlide();
     bool hasReachedConclusion() const;
     void showMoment();
+    void showTextSlide(const Slide &slide);
     void showCaption(const Slide &slide);
 
     const LabSession &m_session;

@@ -2,6 +2,7 @@
 
 #include "export/lecture/slide.h"
 #include "pages/crash/presentation/slidebody.h"
+#include "views/guarantees/guaranteepanel.h"
 #include "widgets/fittedlabel.h"
 #include "widgets/screenreader.h"
 
@@ -61,14 +62,30 @@ void TextSlideView::setSlide(const QString &title, const QString &text, bool isO
     speak(*this, heading + u'\n' + body, Speak::Debounced);
 }
 
+void TextSlideView::addTable(GuaranteePanel *table)
+{
+    m_table = table;
+    table->hide();
+    static_cast<QVBoxLayout *>(layout())->addWidget(table, 18);
+}
+
+void TextSlideView::setTableShown(bool shown)
+{
+    if (!m_table || m_table->isHidden() != shown)
+        return;
+    m_table->setVisible(shown);
+    fit();
+}
+
 void TextSlideView::fit()
 {
     constexpr int smallest = 10;
     auto *rows = static_cast<QVBoxLayout *>(layout());
     rows->setContentsMargins(width() / 20, 0, width() / 20, height() / 30);
-    rows->setSpacing(height() / 30);
-    rows->setStretch(0, m_isOpening ? 5 : 1);
-    rows->setStretch(1, 6);
+    const bool showsTable = m_table && !m_table->isHidden();
+    rows->setSpacing(height() / (showsTable ? 100 : 30));
+    rows->setStretch(0, showsTable ? 2 : m_isOpening ? 5 : 1);
+    rows->setStretch(1, showsTable ? 1 : 6);
     m_title->setAlignment(m_isOpening ? Qt::AlignHCenter | Qt::AlignBottom : Qt::AlignLeft | Qt::AlignVCenter);
     m_text->setAlignment((m_isOpening ? Qt::AlignHCenter : Qt::AlignLeft) | Qt::AlignTop);
     m_title->setPixelRange(smallest, height() / (m_isOpening ? 9 : 12));

@@ -7,6 +7,7 @@ class QLabel;
 namespace retrylab {
 
 class FittedLabel;
+class GuaranteePanel;
 
 /// A slide with a title and plain text, as large as the room allows.
 class TextSlideView : public QWidget
@@ -16,6 +17,10 @@ public:
 
     /// The opening slide of a lecture is centred.
     void setSlide(const QString &title, const QString &text, bool isOpening);
+    /// The table that the slide can show below its text. Takes ownership.
+    void addTable(GuaranteePanel *table);
+    bool hasTable() const { return m_table != nullptr; }
+    void setTableShown(bool shown);
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -25,6 +30,7 @@ private:
 
     FittedLabel *m_title;
     QLabel *m_text;
+    GuaranteePanel *m_table = nullptr;
     bool m_isOpening = false;
 };
 

@@ -114,11 +114,7 @@ ChoiceBar::ChoiceBar(QWidget *parent)
         setMoreShown(shown);
         Q_EMIT moreToggled();
     });
-    connect(m_giveBack, &QToolButton::clicked, this, [this] {
-        Q_EMIT ownSettingsWanted();
-        if (m_leadsToAdvice)
-            Q_EMIT adviceWanted();
-    });
+    connect(m_giveBack, &QToolButton::clicked, this, &ChoiceBar::returnWanted);
     retranslate();
 }
 
@@ -158,15 +154,10 @@ void ChoiceBar::reserveNoticeRow(bool reserves)
     layout()->activate();
 }
 
-void ChoiceBar::setBorrowedFrom(const QString &place)
+void ChoiceBar::setBorrowedFrom(const QString &place, bool wereBorrowedBefore)
 {
     m_place = place;
-    retranslate();
-}
-
-void ChoiceBar::setLeadsToAdvice(bool leads)
-{
-    m_leadsToAdvice = leads;
+    m_wereBorrowedBefore = wereBorrowedBefore;
     retranslate();
 }
 
@@ -285,7 +276,7 @@ void ChoiceBar::showOrigin()
     for (QWidget *part : std::initializer_list<QWidget *>{m_borrowed, m_giveBack})
         part->setVisible(!m_place.isEmpty() && !m_presenting && !namesScenario);
     m_borrowed->setText(tr("Using temporary settings from “%1”.").arg(m_place));
-    m_giveBack->setText(m_leadsToAdvice ? tr("Back to the questions") : tr("Restore my settings"));
+    m_giveBack->setText(m_wereBorrowedBefore ? tr("Restore the previous settings") : tr("Restore my settings"));
     m_giveBack->setToolTip(tr("Restore all your previous settings"));
 }
 

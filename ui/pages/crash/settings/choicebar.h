@@ -32,12 +32,9 @@ public:
     /// The scenario on which the settings are based, or null.
     void setScenario(const Scenario *scenario, bool isModified);
     /// Names the origin of borrowed settings. Empty if they are the user's own.
-    void setBorrowedFrom(const QString &place);
+    void setBorrowedFrom(const QString &place, bool wereBorrowedBefore);
     /// Keeps the room for that notice, so that nothing below moves when it appears.
     void reserveNoticeRow(bool reserves);
-    /// Set if the settings came from a test in the design guide. The return button then reopens the guide.
-    void setLeadsToAdvice(bool leads);
-    bool leadsToAdvice() const { return m_leadsToAdvice; }
     /// The journal mode matters only for what reaches the disk.
     void setJournalShown(bool shown);
     void setMoreShown(bool shown);
@@ -56,6 +53,8 @@ Q_SIGNALS:
     void levelPicked();
     void moreToggled();
     void ownSettingsWanted();
+    /// The button beside the notice about borrowed settings was clicked.
+    void returnWanted();
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -80,7 +79,7 @@ private:
     QString m_place;
     const Scenario *m_scenario = nullptr;
     bool m_isModified = false; ///< The settings differ from those of m_scenario.
-    bool m_leadsToAdvice = false;
+    bool m_wereBorrowedBefore = false;
     bool m_showsJournal = false;
     bool m_presenting = false;
 };

@@ -78,6 +78,24 @@ void ExperimentModel::borrow(const Experiment &experiment, const Origin &origin)
     set(experiment);
 }
 
+void ExperimentModel::tryOut(const Experiment &experiment, const Origin &origin)
+{
+    if (isTryingOut())
+        m_loan->origin = origin;
+    else
+        m_loan = Loan{own(), origin, m_current, m_loan ? m_loan->origin : Origin()};
+    Q_EMIT originChanged();
+    set(experiment);
+}
+
+void ExperimentModel::goBack()
+{
+    if (!hasBorrowedBefore())
+        return giveBack();
+    const Loan loan = *m_loan;
+    borrow(*loan.earlier, loan.earlierOrigin);
+}
+
 void ExperimentModel::giveBack()
 {
     const std::optional<Loan> loan = std::exchange(m_loan, std::nullopt);

@@ -43,6 +43,14 @@ public:
     void setOwnDesigns(const QList<Design> &designs);
 
     void borrow(const Experiment &experiment, const Origin &origin);
+    /// Borrows a counterexample, and remembers the current settings even if they are borrowed too. Those from before the first of
+    /// several counterexamples are kept.
+    void tryOut(const Experiment &experiment, const Origin &origin);
+    bool isTryingOut() const { return m_loan && m_loan->earlier; }
+    /// Returns to the settings from before tryOut(), or else to the user's own.
+    void goBack();
+    /// Whether goBack() leads to other borrowed settings.
+    bool hasBorrowedBefore() const { return isTryingOut() && m_loan->earlierOrigin; }
     void giveBack();
     bool isBorrowed() const { return m_loan.has_value(); }
     /// Empty unless the experiment is borrowed.
@@ -62,6 +70,8 @@ private:
     {
         Experiment own;
         Origin origin;
+        std::optional<Experiment> earlier = {}; ///< Set by tryOut().
+        Origin earlierOrigin = {};              ///< Null if those were the user's own.
     };
 
     Experiment m_current;

@@ -352,7 +352,8 @@ void MarkLog::addState(const Input &input)
         return;
     }
     if (event.kind != EventKind::FileRead) {
-        const bool clearsCache = event.kind == EventKind::RecordsDeleted && event.outside && event.outside->rows.forgotten;
+        const bool clearsCache = (event.kind == EventKind::RecordsDeleted || event.kind == EventKind::RecordsPurged) &&
+                                 event.outside && event.outside->rows.forgotten;
         if (hasChanged || !clearsCache)
             append(Mark::Kind::State, input, -1, tone);
         if (clearsCache)

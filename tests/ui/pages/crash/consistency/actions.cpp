@@ -101,7 +101,7 @@ const QList<ActionKind> &actionKinds()
             {3, "compareLevels"},
             {60, "levelGrid", upTo(45)},
             {30, "cutOutcomes", upTo(3)},
-            {20, "tryRace"},
+            {20, "raceFailure"},
 
             {22, "scenario", scenarioIds},
             {8, "ownSettings"},

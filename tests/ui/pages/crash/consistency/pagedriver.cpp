@@ -46,6 +46,7 @@ void PageDriver::start()
     m_window->setUpdatesEnabled(false); // Painting would take a third of the time, and the reader needs no pixels.
     m_window->openFile(file());
     m_window->view().setAnimated(false);
+    find<QAction>("showGuarantees")->setChecked(m_showsGuarantees);
     for (const char *name : {"showExplanation", "showStorage", "details"})
         openPanel(name);
     for (const char *name : {"moreSettings", "more"}) {
@@ -82,9 +83,10 @@ bool PageDriver::dispatch(const QString &name, const QString &value)
         return chooseInMenu(name, "target-" + value);
     if (name == "killTrafficWorker")
         return clickKillButton(number - 1);
-    if (name == "compareLevels" || name == "tryRace")
-        return chooseInMenu("tryAll", name) ||
-               (name == "compareLevels" && find<QAction>("compareLevels")->isChecked() && clickButton("tryAll"));
+    if (name == "raceFailure")
+        return playFailureUnder(FaultClass::Race);
+    if (name == "compareLevels")
+        return chooseInMenu("tryAll", name) || (find<QAction>("compareLevels")->isChecked() && clickButton("tryAll"));
     if (name == "showExplanation") { // The outcome table closes it, and the oracle needs it most of the time.
         openPanel("showExplanation");
         return true;

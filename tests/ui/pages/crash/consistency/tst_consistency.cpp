@@ -30,7 +30,7 @@ private Q_SLOTS:
         const QString script =
             "run nextStep design=effect-first run rewind=60 resume step=2 kill run deleteRecords retry jobs=0 requests=0 "
             "timeline=3 reset "
-            "design=job-with-key everyGap tryRace ownSettings outcomeTable runAll matrix=1 showExplanation "
+            "run raceFailure ownSettings design=job-with-key everyGap outcomeTable runAll matrix=1 showExplanation "
             "compareWith=effect-only everyGapSlowly everyGap compareLevels levelGrid=4 ownSettings "
             "asks scenario=power-cut predict1 asks cutOutcomes=1 killProcess cutPower ownSettings "
             "design=payment-no-key killPoint=5 service=0 run reconcile clockHour clockDay clockBack "

@@ -1,21 +1,13 @@
-#include "pages/crash/settings/designguide.h"
 #include "ui/window/windowtest.h"
 
 #include <QPushButton>
-#include <QRadioButton>
 
 using namespace retrylab;
 
-/// "Which design should I use?", and the designs that it leads to, in the window.
-class TestDesignGuide : public QObject, WindowTest
+/// Choosing and running the less common designs in the window.
+class TestDesignChoice : public QObject, WindowTest
 {
     Q_OBJECT
-    void choose(int question, int answer)
-    {
-        auto *button = find<DesignGuide>()->findChildren<QRadioButton *>().at(2 * question + answer);
-        QTest::keyClick(button, Qt::Key_Space);
-        QVERIFY(button->isChecked());
-    }
     void take(const Design &design)
     {
         Experiment experiment;
@@ -32,43 +24,6 @@ private Q_SLOTS:
         fullSpeed();
     }
     void cleanup() { tidyUp(); }
-
-    void everyDoubtIsRunInPlainSight()
-    {
-        const Experiment own = m_window->view().experiment();
-        const QList<RequirementQuestion> questions = requirementQuestions();
-        m_window->view().showDesignGuide();
-        for (int question = 0; question < questions.size(); ++question) {
-            for (const int answer : {0, 1}) {
-                const RequirementQuestion::Answer &doubted = questions[question].answers[std::size_t(answer)];
-                choose(question, answer);
-                click<QPushButton>(qPrintable(QString("doubt%1").arg(question + 1)));
-                QVERIFY(!find<DesignGuide>()->isVisible());
-                QTRY_VERIFY(now().experiment().design == doubted.against.design && now().kill());
-                settle();
-                QCOMPARE(now().verdict(), doubted.end);
-                click<QToolButton>("ownSettings");
-                QVERIFY(find<DesignGuide>()->isVisible());
-                QCOMPARE(m_window->view().experiment(), own);
-            }
-        }
-        click<QPushButton>("doubt3");
-        m_window->view().showDesignGuide();
-        click<QPushButton>("useDesign"); // With the answers of before, and nothing of the doubt.
-        QCOMPARE(m_window->view().settings().own().design.id, "payment-phases");
-        QCOMPARE(m_window->view().experiment().keepSeconds, own.keepSeconds);
-    }
-
-    void anotherDesignEndsTheDoubt()
-    {
-        m_window->view().showDesignGuide();
-        click<QPushButton>("doubt3");
-        QTRY_VERIFY(now().experiment().keepSeconds && now().kill());
-        settle();
-        pickDesign("effect-only");
-        QCOMPARE(m_window->view().settings().own().design.id, "effect-only");
-        QVERIFY(!m_window->view().experiment().keepSeconds);
-    }
 
     /// What is mended afterwards does not make the gap safe.
     void reconciliationLeavesTheSignOfTheGap()
@@ -106,17 +61,6 @@ private Q_SLOTS:
         }
     }
 
-    void saysWhatItsAdviceLeavesOpen()
-    {
-        m_window->view().showDesignGuide();
-        choose(0, 1);
-        QVERIFY(label("advice").contains("at-least-once"));
-        choose(1, 1);
-        QVERIFY(!label("advice").contains("at-least-once") && !label("advice").contains("reject"));
-        choose(2, 1);
-        QVERIFY(label("advice").contains("reject"));
-    }
-
     /// Several differ in their last words only.
     void theChosenDesignIsNamedWhole()
     {
@@ -144,5 +88,5 @@ private Q_SLOTS:
     }
 };
 
-RETRYLAB_TEST(TestDesignGuide)
-#include "tst_designguide.moc"
+RETRYLAB_TEST(TestDesignChoice)
+#include "tst_designchoice.moc"

@@ -1,0 +1,30 @@
+#pragma once
+
+#include "guarantees/guaranteecheck.h"
+
+#include <QHash>
+
+namespace retrylab {
+
+/// Keeps the results of checks, composes guarantees from them, and says which check is needed next. It runs nothing itself.
+class GuaranteeCache
+{
+public:
+    void insert(const GuaranteeCheck &check, const GuaranteeCheckResult &result) { m_results.insert(check, result); }
+
+    /// Updates every cell, and returns the checks that the table is waiting for: those of pending cells, cheapest first, and
+    /// then those that look for a cure. Their results can make further checks necessary.
+    QList<GuaranteeCheck> fill(GuaranteeTable &table) const;
+
+private:
+    Guarantee compose(const Design &design, const GuaranteeSettings &settings, FaultClass fault,
+                      QList<GuaranteeCheck> &missing) const;
+    void applyChecks(Guarantee &cell, const QList<CheckKind> &kinds, const Design &design, const GuaranteeSettings &settings,
+                     QList<GuaranteeCheck> &missing) const;
+    std::optional<GuaranteeSettings> findCure(const Design &design, const GuaranteeSettings &settings, FaultClass fault,
+                                              QList<GuaranteeCheck> &missing) const;
+
+    QHash<GuaranteeCheck, GuaranteeCheckResult> m_results;
+};
+
+} // namespace retrylab

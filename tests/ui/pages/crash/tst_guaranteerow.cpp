@@ -1,0 +1,222 @@
+#include "export/lecture/scenario.h"
+#include "model/history/safety.h"
+#include "pages/crash/tablecolumn.h"
+#include "ui/window/windowtest.h"
+#include "views/explanation/headlinebar.h"
+#include "views/guarantees/guaranteechip.h"
+#include "views/guarantees/guaranteerow.h"
+#include "widgets/elidedlabel.h"
+
+#include <QPushButton>
+
+using namespace retrylab;
+
+/// The five guarantees beside a run, and on "Break a design".
+class TestGuaranteeRow : public QObject, WindowTest
+{
+    Q_OBJECT
+
+    GuaranteeRow &row() const { return *find<Pages>()->current()->findChild<GuaranteeRow *>(); }
+    GuaranteeChip &chip(FaultClass fault) const { return *row().findChildren<GuaranteeChip *>().at(int(fault)); }
+    const ElidedLabel &note() const { return *dynamic_cast<ElidedLabel *>(row().findChild<QLabel *>("guaranteeNote")); }
+    QString results() const
+    {
+        [this] { QTRY_VERIFY(row().isVisible() && !row().isSearching()); }();
+        QStringList texts;
+        for (const FaultClass fault : kFaultClasses)
+            texts << chip(fault).text();
+        return texts.join(" | ");
+    }
+    void waitForRun(const std::function<void()> &start)
+    {
+        const quint64 before = now().fold();
+        start();
+        QTRY_VERIFY(now().fold() != before);
+        settle();
+    }
+    void run(const Experiment &experiment)
+    {
+        m_window->view().setExperiment(experiment);
+        waitForRun([this] { press("run"); });
+    }
+    /// A design whose results are not in the cache, and take seconds to find.
+    static Experiment slowDesign(int leaseSeconds)
+    {
+        Experiment experiment = LabTest::experiment(u"in-progress-lease");
+        experiment.design.id = experiment.design.ownTitle = "mine";
+        experiment.design.leaseSeconds = leaseSeconds;
+        return experiment;
+    }
+    static qsizetype lowPriorityProcesses()
+    {
+        return std::ranges::count_if(childProcesses(), [](qint64 pid) {
+            QFile stat(QStringLiteral("/proc/%1/stat").arg(pid));
+            return stat.open(QIODevice::ReadOnly) && stat.readAll().split(' ').value(18) == "10";
+        });
+    }
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        nameTheTest();
+        m_showsGuarantees = true;
+    }
+    void init()
+    {
+        prepare();
+        openWindow({1024, 768});
+        fullSpeed();
+    }
+    void cleanup() { tidyUp(); }
+
+    void aLuckyRunShowsWhatItsDesignFails()
+    {
+        QVERIFY(!row().isVisible() && !row().isSearching());
+        const int height = find<TableColumn>()->height();
+        run(LabTest::experiment(u"lookup-outside-no-key", "before-reply"));
+        QCOMPARE(judgementOf(now()), Judgement(Verdict::Once));
+        QCOMPARE(results(), "✓ Kill | ×2 Race ▸ | ✓ Reused ID | ∅ Power cut ▸ | ×2 Expiry ▸");
+        QCOMPARE(note().text(), "Power cut: holds with EXTRA");
+        QCOMPARE(chip(FaultClass::PowerCut).accessibleName(), "Power cut: fails (lost); holds with EXTRA.");
+        QVERIFY(chip(FaultClass::Kill).accessibleDescription().contains("Not tested: a second kill, or a kill during a race."));
+        QTRY_COMPARE(height - find<TableColumn>()->height(), row().height());
+        QVERIFY(row().height() <= row().fontMetrics().height() + 2);
+        QCOMPARE(countsByShell(file()), "1,1");
+        chooseIn("synchronous", "EXTRA");
+        QCOMPARE(results(), "✓ Kill | ×2 Race ▸ | ✓ Reused ID | ✓ Power cut | ×2 Expiry ▸");
+        QTRY_COMPARE(lowPriorityProcesses(), 0);
+    }
+
+    void eachFailurePlaysAndOneClickReturns()
+    {
+        run(LabTest::experiment(u"cache-after-commit"));
+        const Experiment own = m_window->view().experiment();
+        for (const FaultClass fault : kFaultClasses) {
+            results();
+            const auto failure = chip(fault).guarantee().failure;
+            QVERIFY(failure);
+            waitForRun([&] {
+                fault == FaultClass::Race ? QTest::keyClick(&chip(fault), Qt::Key_Return)
+                                          : QTest::mouseClick(&chip(fault), Qt::LeftButton);
+            });
+            QCOMPARE(judgementOf(now()), failure->harm);
+            QCOMPARE(column("jobs", 0).size(), failure->harm.verdict == Verdict::Duplicate ? 2 : 1);
+        }
+        click<QToolButton>("ownSettings");
+        QCOMPARE(m_window->view().experiment(), own);
+    }
+
+    void aCounterexampleReturnsToAScenarioAndLeavesNothingBehind()
+    {
+        m_window->view().borrow(findScenario(u"effect-first")->experiment(), [] { return QStringLiteral("A scenario"); });
+        waitForRun([this] { press("run"); });
+        const Experiment scenario = m_window->view().experiment();
+        for (const bool picksDesign : {false, true}) {
+            results();
+            waitForRun([this] { QTest::mouseClick(&chip(FaultClass::Expiry), Qt::LeftButton); });
+            QVERIFY(m_window->view().experiment().keepSeconds);
+            picksDesign ? pickDesign("effect-only") : click<QToolButton>("ownSettings");
+            QVERIFY(!m_window->view().experiment().keepSeconds);
+            QCOMPARE(m_window->view().experiment() == scenario, !picksDesign);
+            QCOMPARE(m_window->view().settings().origin(), "A scenario");
+        }
+    }
+
+    void itSaysWhatItDoesNotCover()
+    {
+        Experiment newId = LabTest::experiment(u"effect-first", "before-reply"), twoDesigns = newId;
+        newId.policy.retryAs = RetryAs::NewNumber;
+        twoDesigns.retryDesign = *findDesign(u"one-commit");
+        Experiment outage = LabTest::experiment(u"payment-no-key");
+        outage.service = ServiceFate::Down;
+        click<QToolButton>("moreSettings");
+        for (const auto &[experiment, text] : {std::pair(newId, "a changed request ID"), std::pair(outage, "a failing service"),
+                                               std::pair(twoDesigns, "another design for retries")}) {
+            run(experiment);
+            QCOMPARE(note().text(), QString("Not covered: ") + text);
+            QTRY_VERIFY(note().width() >= note().fontMetrics().horizontalAdvance(note().text()));
+        }
+        run(LabTest::experiment(u"effect-first"));
+        QVERIFY(!note().text().contains("Not covered"));
+        m_window->session().onRun([](Run &live) { live.askAgain({"reader-1", "request-8", "report"}); });
+        QTRY_COMPARE(note().text(), "Not covered: a changed request ID");
+    }
+
+    void itIsHiddenDuringAPredictionAndForAnotherDesign()
+    {
+        run(ExperimentModel::defaults());
+        QVERIFY(row().isVisible());
+        m_window->view().setAsks(true);
+        almostFullSpeed();
+        press("run");
+        QTRY_VERIFY(find<HeadlineBar>()->isAsking());
+        QVERIFY(!row().isVisible());
+        click<QPushButton>("predict1");
+        settle();
+        QVERIFY(row().isVisible());
+        pickDesign("one-commit");
+        QVERIFY(!row().isVisible());
+    }
+
+    void aPresentationShowsItOnRequest()
+    {
+        run(ExperimentModel::defaults());
+        m_window->setPresenting(true);
+        QVERIFY(!row().isVisible());
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        for (const bool isShown : {true, false}) {
+            QTest::keyClick(m_window.get(), Qt::Key_G);
+            QCOMPARE(row().isVisible(), isShown);
+        }
+        m_window->setPresenting(false);
+        QVERIFY(row().isVisible());
+        for (const QWidget *window : QApplication::topLevelWidgets())
+            QVERIFY2(window == m_window.get() || !window->isVisible(), window->metaObject()->className());
+    }
+
+    void itFillsDuringTraffic()
+    {
+        chooseClients(u"continuous");
+        almostFullSpeed();
+        press("run");
+        QCOMPARE(results(), "×2 Kill ▸ | ×2 Race ▸ | ✓ Reused ID | ×2 Power cut ▸ | ×2 Expiry ▸");
+        QVERIFY(now().experiment().isTraffic() && !now().hasEnded());
+    }
+
+    void aStaleSearchStops()
+    {
+        run(slowDesign(16));
+        QTRY_VERIFY(chip(FaultClass::Expiry).guarantee().failure && lowPriorityProcesses() > 0);
+        pickDesign("effect-only");
+        QVERIFY(!row().isSearching());
+        QTRY_COMPARE(lowPriorityProcesses(), 0);
+    }
+
+    void aSearchThatCannotRunIsIncomplete()
+    {
+        GuaranteeRow broken("no-such-worker");
+        broken.setDesign(slowDesign(17).design, {});
+        broken.show();
+        QTRY_VERIFY(!broken.isSearching());
+        for (const GuaranteeChip *one : broken.findChildren<GuaranteeChip *>()) {
+            QCOMPARE(one->guarantee().state, Guarantee::State::Incomplete);
+            QVERIFY2(one->toolTip().contains("could not run"), qPrintable(one->toolTip()));
+        }
+    }
+
+    void breakADesignShowsTheSameFive()
+    {
+        run(LabTest::experiment(u"record-first"));
+        const QString beside = results();
+        m_window->showPage(MainWindow::Page::Break);
+        QCOMPARE(results(), beside);
+        QCOMPARE(note().text(), "synchronous FULL");
+        waitForRun([this] { QTest::mouseClick(&chip(FaultClass::Kill), Qt::LeftButton); });
+        QVERIFY(m_window->view().isVisible());
+        QCOMPARE(now().verdict(), Verdict::Lost);
+    }
+};
+
+RETRYLAB_TEST(TestGuaranteeRow)
+#include "tst_guaranteerow.moc"

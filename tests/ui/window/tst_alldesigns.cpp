@@ -1,0 +1,165 @@
+#include "course/lessons/course.h"
+#include "export/figuredialog.h"
+#include "export/sheetdialog.h"
+#include "pages/lessons/courselist.h"
+#include "pages/lessons/lessonsview.h"
+#include "ui/window/windowtest.h"
+#include "views/guarantees/guaranteepanel.h"
+#include "views/guarantees/guaranteeview.h"
+#include "window/alldesignsdialog.h"
+
+#include <QCheckBox>
+#include <QClipboard>
+#include <QHeaderView>
+#include <QMimeData>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QScrollBar>
+
+using namespace retrylab;
+
+/// The table of guarantees: in its dialog, in the supplied lecture and in the course's summary.
+class TestAllDesigns : public QObject, WindowTest
+{
+    Q_OBJECT
+
+    GuaranteeView &table() const
+    {
+        const auto views = m_window->findChildren<GuaranteeView *>();
+        const auto shown = std::ranges::find_if(views, &QWidget::isVisible);
+        if (shown == views.end())
+            qFatal("no table is shown");
+        return **shown;
+    }
+    QModelIndex cell(QStringView design, FaultClass fault) const
+    {
+        const QList<DesignGuarantees> &rows = table().table().rows;
+        const auto row = std::ranges::find_if(rows, [design](const DesignGuarantees &one) { return one.design.id == design; });
+        return table().model()->index(int(row - rows.begin()), 1 + int(fault));
+    }
+    void clickCell(const QModelIndex &index) const
+    {
+        QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, table().visualRect(index).center());
+    }
+    void playLostJob()
+    {
+        QTRY_COMPARE(cell(u"record-first", FaultClass::Kill).data().toString(), "∅ lost");
+        clickCell(cell(u"record-first", FaultClass::Kill));
+        QTRY_VERIFY(now().experiment().design.id == "record-first" && now().hasEnded());
+        QCOMPARE(now().verdict(), Verdict::Lost);
+        QVERIFY(m_window->view().findChild<QTableView *>("jobs")->isVisible());
+    }
+    void openFromRow()
+    {
+        press("run");
+        QTRY_VERIFY(find<QToolButton>("allDesigns")->isVisible());
+        click<QToolButton>("allDesigns");
+        QVERIFY(QTest::qWaitForWindowExposed(find<AllDesignsDialog>()));
+    }
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        nameTheTest();
+        m_showsGuarantees = true;
+    }
+    void init()
+    {
+        prepare();
+        qputenv("XDG_DATA_HOME", m_folder->path().toUtf8()); // Lesson progress is saved there.
+        openWindow({1024, 768});
+        fullSpeed();
+    }
+    void cleanup() { tidyUp(); }
+
+    void itOpensWithTheChapterAndPlaysAFailure()
+    {
+        const Experiment own = m_window->view().experiment();
+        openFromRow();
+        QCOMPARE(table().model()->rowCount(), chapterDesigns().size());
+        QVERIFY(find<AllDesignsDialog>()->width() <= 1024 && find<AllDesignsDialog>()->height() <= 768);
+        playLostJob();
+        QVERIFY(!find<AllDesignsDialog>()->isVisible() && !find<GuaranteePanel>()->source().isSearching());
+        click<QToolButton>("ownSettings");
+        QCOMPARE(m_window->view().experiment(), own);
+    }
+
+    void theSwitchesChangeTheSearch()
+    {
+        openFromRow();
+        chooseIn("shownDesigns", "which to use for retries after the record has expired");
+        QTRY_COMPARE(cell(u"job-with-key", FaultClass::PowerCut).data().toString(), "∅ lost\nholds with EXTRA");
+        chooseIn("tableLevel", "EXTRA");
+        QTRY_COMPARE(cell(u"job-with-key", FaultClass::PowerCut).data().toString(), "✓ holds");
+        chooseIn("tableJournal", "WAL");
+        QTest::keyClick(find<QCheckBox>("tableReceiver"), Qt::Key_Space);
+        chooseIn("shownDesigns", "which to use for an email or another message");
+        QVERIFY(label("advice").contains("outbox and relay") && label("advice").contains("at-least-once"));
+        QTRY_COMPARE(cell(u"outbox", FaultClass::Race).data().toString(), "✓ holds");
+        QTest::keyClick(&table(), Qt::Key_Right);
+        QTest::keyClick(&table(), Qt::Key_Right);
+        QVERIFY(label("guaranteeDetail").contains("every interleaving of two relays"));
+        click<QPushButton>("useDesign");
+        const Experiment &chosen = m_window->view().settings().own();
+        QCOMPARE(chosen.design.id, "outbox");
+        QVERIFY(GuaranteeSettings::of(chosen) == (GuaranteeSettings{Journal::Wal, Synchronous::Extra, true}));
+    }
+
+    void allDesignsIncludeTheUsersOwn()
+    {
+        openFromRow();
+        Design own = *findDesign(u"effect-only");
+        own.id = own.ownTitle = "<b>mine</b>";
+        find<AllDesignsDialog>()->setOwnDesigns({own});
+        chooseIn("shownDesigns", "all designs");
+        QCOMPARE(table().model()->rowCount(), builtInDesigns().size() + 1);
+        QCOMPARE(table().model()->index(int(builtInDesigns().size()), 0).data().toString(), own.ownTitle);
+    }
+
+    void itIsCopiedAndExported()
+    {
+        Q_EMIT m_window->view().adviceWanted();
+        chooseIn("shownDesigns", "which to use for retries after the record has expired");
+        QVERIFY(label("advice").startsWith("Recommended: one COMMIT, old requests refused"));
+        click<QPushButton>("copyTable");
+        const QMimeData *copied = QGuiApplication::clipboard()->mimeData();
+        QVERIFY(copied->hasImage() && copied->text().contains("synchronous FULL"));
+        QVERIFY(copied->text().contains("key stored on the job\t✓ holds\t✓ holds\t✓ holds\t∅ lost holds with EXTRA\t✓ holds\n"));
+        click<QPushButton>("exportTableText");
+        QVERIFY(find<SheetDialog>()->findChild<QPlainTextEdit *>()->toPlainText().contains("holds"));
+        find<SheetDialog>()->close();
+        click<QPushButton>("exportTableFigure");
+        const QString path = m_folder->filePath("table.png");
+        find<FigureDialog>()->saveAs(path);
+        QTRY_VERIFY(!QImage(path).isNull());
+    }
+
+    void theSuppliedLectureShowsItOnOneScreen()
+    {
+        m_window->view().lecture().open({{.recording = {}, .scenario = "guarantees"}});
+        m_window->setPresenting(true);
+        QTRY_VERIFY(cell(u"one-commit", FaultClass::PowerCut).data().toString() == "✓ holds");
+        for (const QString &language : Language::all()) {
+            Language::use(language);
+            QTRY_VERIFY(table().hasRoomForLabels() && table().verticalHeader()->length() <= table().viewport()->height());
+            QVERIFY(table().fontInfo().pixelSize() >= 12);
+        }
+        Language::use("en");
+        playLostJob();
+    }
+
+    void theCourseSummaryShowsIt()
+    {
+        m_window->showPage(MainWindow::Page::Lessons);
+        QVERIFY(!find<GuaranteePanel>()->source().isSearching());
+        auto *list = dynamic_cast<CourseList *>(find<LessonsView>()->findChild<QTreeWidget *>());
+        QTRY_VERIFY(list->topLevelItemCount() > 0);
+        list->open(kCourseSummaryId.toString());
+        QCOMPARE(table().table().settings.synchronous, Synchronous::Extra);
+        QTRY_VERIFY(table().verticalHeader()->length() <= table().viewport()->height());
+        playLostJob();
+    }
+};
+
+RETRYLAB_TEST(TestAllDesigns)
+#include "tst_alldesigns.moc"

@@ -1,0 +1,50 @@
+#include "pages/crash/guaranteecontroller.h"
+
+#include "guarantees/guaranteetext.h"
+#include "pages/crash/paneltoggles.h"
+#include "pages/crash/state/experimentmodel.h"
+#include "pages/crash/state/playbackmodel.h"
+#include "pages/crash/state/predictioncontroller.h"
+#include "views/guarantees/guaranteerow.h"
+#include "widgets/reservedplace.h"
+
+#include <QAction>
+
+namespace retrylab {
+
+GuaranteeController::GuaranteeController(const ExperimentModel &settings, const PlaybackModel &playback,
+                                         const PredictionController &predictions, PanelToggles &toggles, GuaranteeRow &row)
+    : m_settings(settings), m_playback(playback), m_predictions(predictions), m_toggles(toggles), m_row(row)
+{
+    row.hide();
+    connect(&playback, &PlaybackModel::momentChanged, this, &GuaranteeController::update);
+    connect(&settings, &ExperimentModel::changed, this, &GuaranteeController::update);
+    connect(&predictions, &PredictionController::liveQuestionChanged, this, &GuaranteeController::update);
+    connect(&toggles, &PanelToggles::changed, this, &GuaranteeController::update);
+}
+
+/// Once another design is chosen, the step diagram shows that one, and the row would seem to describe it.
+bool GuaranteeController::hasResult(const Moment &end) const
+{
+    const bool isOver = end.hasEnded() && !m_playback.hasUnrevealed();
+    const bool isInTraffic = end.experiment().isTraffic() && end.assessment().requestCount() > 0;
+    return m_playback.isOfRun() && (isOver || isInTraffic) && m_playback.subject() != PageSubject::Grid &&
+           end.experiment().design == m_settings.current().design && !problemOf(end.experiment().design) &&
+           !m_predictions.isAsking() && !m_predictions.awaitsTablePrediction(end);
+}
+
+void GuaranteeController::update()
+{
+    const Moment &end = m_playback.timeline().latest();
+    const bool isWanted = m_toggles.isOpen(PanelToggles::Guarantees), isAvailable = hasResult(end);
+    m_toggles.action(PanelToggles::Guarantees)->setEnabled(isAvailable || !m_playback.isPresenting());
+    if (isWanted && isAvailable) {
+        m_row.setDesign(end.experiment().design, GuaranteeSettings::of(m_settings.current())); // The row is just below them.
+        m_row.setCaveat(uncoveredFaultsText(end));
+    }
+    if (isAvailable || !isWanted) // From its first appearance, it keeps its place between runs.
+        reservePlace(m_row, isWanted);
+    m_row.setVisible(isWanted && isAvailable);
+}
+
+} // namespace retrylab

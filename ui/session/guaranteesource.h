@@ -1,0 +1,40 @@
+#pragma once
+
+#include "guarantees/guaranteecache.h"
+#include "session/scratchrunner.h"
+
+namespace retrylab {
+
+/// Fills a table of guarantees in the background, one check at a time. It has no process or file while it is idle.
+///
+/// All sources share one cache, so they must live in the GUI thread.
+class GuaranteeSource : public QObject
+{
+    Q_OBJECT
+public:
+    explicit GuaranteeSource(const QString &workerProgram, QObject *parent = nullptr);
+
+    /// Sets the designs and settings. A running check continues only if the new table needs it too.
+    void setTable(const GuaranteeTable &pending);
+    /// It searches only while it is active.
+    void setActive(bool active);
+    const GuaranteeTable &table() const { return m_table; }
+    bool isSearching() const { return m_running.has_value(); }
+
+Q_SIGNALS:
+    /// The table or isSearching() may have changed.
+    void changed();
+
+private:
+    void advance();
+    void run(const GuaranteeCheck &check);
+    void finish(const Result<GuaranteeCheckResult> &result);
+
+    GuaranteeTable m_table;
+    std::optional<GuaranteeCheck> m_running;
+    std::optional<Error> m_error; ///< Stops the search until the table changes or the source is activated again.
+    bool m_isActive = false;
+    ScratchRunner m_runner;
+};
+
+} // namespace retrylab

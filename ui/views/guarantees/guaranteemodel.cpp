@@ -1,0 +1,65 @@
+#include "views/guarantees/guaranteemodel.h"
+
+#include "guarantees/guaranteetext.h"
+
+using namespace Qt::StringLiterals;
+
+namespace retrylab {
+
+void GuaranteeModel::setTable(const GuaranteeTable &table)
+{
+    if (!std::ranges::equal(table.rows, m_table.rows, {}, &DesignGuarantees::design, &DesignGuarantees::design)) {
+        beginResetModel();
+        m_table = table;
+        endResetModel();
+    } else if (!table.rows.isEmpty()) {
+        m_table = table;
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
+        Q_EMIT headerDataChanged(Qt::Horizontal, 0, columnCount() - 1); // The language may have changed.
+    }
+}
+
+const Guarantee *GuaranteeModel::guaranteeAt(const QModelIndex &index) const
+{
+    return index.column() > 0 ? &m_table.rows[index.row()].under(FaultClass(index.column() - 1)) : nullptr;
+}
+
+int GuaranteeModel::rowCount(const QModelIndex &parent) const
+{
+    return parent.isValid() ? 0 : int(m_table.rows.size());
+}
+
+int GuaranteeModel::columnCount(const QModelIndex &parent) const
+{
+    return parent.isValid() ? 0 : 1 + int(kFaultClasses.size());
+}
+
+QVariant GuaranteeModel::data(const QModelIndex &index, int role) const
+{
+    if (!index.isValid())
+        return {};
+    const Design &design = m_table.rows[index.row()].design;
+    const Guarantee *cell = guaranteeAt(index);
+    const auto summary = [&] { return guaranteeSummary(*cell, FaultClass(index.column() - 1), m_table.settings); };
+    const auto details = [&] { return cell ? guaranteeBounds(*cell, FaultClass(index.column() - 1)) : design.summary(); };
+    switch (role) {
+    case Qt::DisplayRole:
+        return cell ? QString(guaranteeLabel(*cell) + u'\n' + cureText(*cell, m_table.settings)).trimmed() : design.title();
+    case Qt::AccessibleTextRole: return cell ? QString(design.title() + u". "_s + summary()) : design.title();
+    case Qt::AccessibleDescriptionRole: return details();
+    case Qt::ToolTipRole: return QString((cell ? summary() : design.title()) + u'\n' + details().replace(u". "_s, u".\n"_s));
+    default: return {};
+    }
+}
+
+QVariant GuaranteeModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
+        return {};
+    if (section == 0)
+        return tr("Design");
+    const auto fault = FaultClass(section - 1);
+    return QString(faultClassTitle(fault) + u'\n' + faultClassSubtitle(fault));
+}
+
+} // namespace retrylab

@@ -1,0 +1,178 @@
+#include "views/guarantees/guaranteeview.h"
+
+#include "guarantees/guaranteetext.h"
+#include "widgets/theme.h"
+#include "widgets/verdictpainting.h"
+
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QPainter>
+#include <QStyledItemDelegate>
+
+using namespace Qt::StringLiterals;
+
+namespace retrylab {
+
+namespace {
+
+/// Paints a result on its colour, in bold if it is a failure, and its cure below it.
+class GuaranteeDelegate : public QStyledItemDelegate
+{
+public:
+    GuaranteeDelegate(const GuaranteeModel &model, bool isInteractive, QObject *parent)
+        : QStyledItemDelegate(parent), m_model(model), m_isInteractive(isInteractive)
+    {
+    }
+
+    /// In a figure, a cell is wide enough for its cure on about two lines.
+    QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    {
+        const Content content = contentOf(option, index);
+        const int forCure = m_isInteractive ? 0 : QFontMetrics(option.font).size(0, content.cure).width() * 2 / 3;
+        const int natural = std::max(QFontMetrics(content.font).size(0, content.label).width(), forCure) + 2 * kPadding + 1;
+        const int width = option.rect.width() > 0 ? option.rect.width() : natural;
+        return {natural, heightOf(content.label, content.font, width) + heightOf(content.cure, option.font, width) + kPadding};
+    }
+
+    void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    {
+        const Content content = contentOf(option, index);
+        const Colors &colors = colorsOf(option.palette);
+        const Guarantee *cell = m_model.guaranteeAt(index);
+        const auto [ink, fill] = cell ? verdictColors(guaranteeTone(*cell), colors) : std::pair(colors.text, colors.base);
+        painter->save();
+        painter->fillRect(m_isInteractive ? option.rect : option.rect.adjusted(1, 1, 0, 0), fill); // A figure has no grid.
+        if (option.state.testFlag(QStyle::State_Selected) || option.state.testFlag(QStyle::State_HasFocus)) {
+            painter->setPen(QPen(colors.transaction, 2));
+            painter->drawRect(option.rect.adjusted(1, 1, -1, -1));
+        }
+        const int labelHeight = heightOf(content.label, content.font, option.rect.width());
+        const int height = labelHeight + heightOf(content.cure, option.font, option.rect.width());
+        const QRect text = option.rect.adjusted(kPadding, (option.rect.height() - height) / 2, -kPadding, 0);
+        painter->setPen(ink);
+        painter->setFont(content.font);
+        painter->drawText(text, Qt::TextWordWrap, content.label);
+        painter->setFont(option.font);
+        painter->drawText(text.adjusted(0, labelHeight, 0, 0), Qt::TextWordWrap, content.cure);
+        painter->restore();
+    }
+
+private:
+    static constexpr int kPadding = 4;
+
+    struct Content
+    {
+        QString label, cure;
+        QFont font; ///< Of the label.
+    };
+
+    Content contentOf(const QStyleOptionViewItem &option, const QModelIndex &index) const
+    {
+        const QString text = index.data().toString();
+        Content content{text.section(u'\n', 0, 0), text.section(u'\n', 1), option.font};
+        if (const Guarantee *cell = m_model.guaranteeAt(index); cell && cell->failure) {
+            content.font.setBold(true);
+            content.label += m_isInteractive ? u"\u00a0▸"_s : QString();
+        }
+        return content;
+    }
+
+    static int heightOf(const QString &text, const QFont &font, int width)
+    {
+        const QRect room(0, 0, width - 2 * kPadding, 0);
+        return text.isEmpty() ? 0 : QFontMetrics(font).boundingRect(room, Qt::TextWordWrap, text).height();
+    }
+
+    const GuaranteeModel &m_model;
+    bool m_isInteractive;
+};
+
+} // namespace
+
+GuaranteeView::GuaranteeView(bool isInteractive)
+{
+    setObjectName(u"guaranteeTable"_s);
+    setModel(&m_model);
+    setItemDelegate(new GuaranteeDelegate(m_model, isInteractive, this));
+    setSelectionMode(SingleSelection);
+    setTabKeyNavigation(false);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setVerticalScrollMode(ScrollPerPixel);
+    verticalHeader()->hide();
+    verticalHeader()->setMinimumSectionSize(1);
+    horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
+    horizontalHeader()->setSectionsClickable(false);
+    horizontalHeader()->setHighlightSections(false);
+    horizontalHeader()->setStretchLastSection(true);
+    horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+    horizontalHeader()->setTextElideMode(Qt::ElideRight);
+    connect(this, &QTableView::clicked, this, &GuaranteeView::choose);
+}
+
+void GuaranteeView::setTable(const GuaranteeTable &table)
+{
+    m_model.setTable(table);
+    setAccessibleName(tr("Guarantees of each design"));
+    setProperty("copyNote", guaranteeLegend(table));
+    fitCells();
+}
+
+int GuaranteeView::naturalWidth(int column) const
+{
+    QStyleOptionViewItem option;
+    option.font = font();
+    int widest = horizontalHeader()->sectionSizeHint(column);
+    for (int row = 0; row < m_model.rowCount(); ++row)
+        widest = std::max(widest, itemDelegate()->sizeHint(option, m_model.index(row, column)).width() + 1);
+    return widest;
+}
+
+int GuaranteeView::fitCells()
+{
+    const int room = viewport()->width(), results = m_model.columnCount() - 1;
+    const int titles = std::min(naturalWidth(0), room * 3 / 10);
+    for (int column = 0; column <= results; ++column)
+        setColumnWidth(column, column == 0 ? titles : (room - titles) / results);
+    QStyleOptionViewItem option;
+    option.font = font();
+    for (int row = 0; row < m_model.rowCount(); ++row) {
+        int height = 0;
+        for (int column = 0; column <= results; ++column) {
+            option.rect = {0, 0, columnWidth(column) - 1, 1};
+            height = std::max(height, itemDelegate()->sizeHint(option, m_model.index(row, column)).height());
+        }
+        setRowHeight(row, height + fontMetrics().height() / 4);
+    }
+    return horizontalHeader()->sizeHint().height() + verticalHeader()->length() + 2 * frameWidth();
+}
+
+bool GuaranteeView::hasRoomForLabels() const
+{
+    for (int column = 0; column < m_model.columnCount(); ++column) {
+        if (naturalWidth(column) > columnWidth(column))
+            return false;
+    }
+    return true;
+}
+
+void GuaranteeView::choose(const QModelIndex &index)
+{
+    if (const Guarantee *cell = m_model.guaranteeAt(index); cell && cell->failure)
+        Q_EMIT counterexampleChosen(Experiment(cell->failure->experiment)); // A copy, because the table may change.
+}
+
+void GuaranteeView::resizeEvent(QResizeEvent *event)
+{
+    QTableView::resizeEvent(event);
+    fitCells();
+}
+
+void GuaranteeView::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter || event->key() == Qt::Key_Space)
+        choose(currentIndex());
+    else
+        QTableView::keyPressEvent(event);
+}
+
+} // namespace retrylab
