@@ -310,10 +310,12 @@ bool RunTruth::reusesId(const QString &request) const
 {
     const QList<StoredRow> jobs = table("jobs").values() + m_supersededValues;
     return std::ranges::any_of(jobs, [&](const StoredRow &own) {
+        if (own.request != request)
+            return false;
         const StoredRow *oldest = &own;
         for (const StoredRow &other : jobs)
             oldest = other.key == own.key && other.event < oldest->event ? &other : oldest;
-        return own.request == request && oldest->request != request;
+        return oldest->request != request;
     });
 }
 
