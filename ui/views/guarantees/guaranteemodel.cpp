@@ -54,7 +54,7 @@ QVariant GuaranteeModel::data(const QModelIndex &index, int role) const
 
 QVariant GuaranteeModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
+    if (orientation != Qt::Horizontal || (role != Qt::DisplayRole && role != Qt::ToolTipRole))
         return {};
     if (section == 0)
         return tr("Design");

@@ -131,8 +131,16 @@ int GuaranteeView::fitCells()
 {
     const int room = viewport()->width(), results = m_model.columnCount() - 1;
     const int titles = std::min(naturalWidth(0), room * 3 / 10);
-    for (int column = 0; column <= results; ++column)
-        setColumnWidth(column, column == 0 ? titles : (room - titles) / results);
+    int headers = 0, widestHeader = 0;
+    for (int column = 1; column <= results; ++column) {
+        headers += horizontalHeader()->sectionSizeHint(column);
+        widestHeader = std::max(widestHeader, horizontalHeader()->sectionSizeHint(column));
+    }
+    const int equalWidth = (room - titles) / results, spare = (room - titles - headers) / results;
+    const bool areEqual = equalWidth >= widestHeader || spare < 0; // They differ only if that makes the headers fit.
+    setColumnWidth(0, titles);
+    for (int column = 1; column <= results; ++column)
+        setColumnWidth(column, areEqual ? equalWidth : horizontalHeader()->sectionSizeHint(column) + spare);
     QStyleOptionViewItem option;
     option.font = font();
     for (int row = 0; row < m_model.rowCount(); ++row) {

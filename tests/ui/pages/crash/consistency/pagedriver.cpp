@@ -95,6 +95,8 @@ bool PageDriver::dispatch(const QString &name, const QString &value)
         return setField("failure", name == "cutPower" ? "1" : "0");
     if (name == "nextStep" && nextStep() == "Start the lessons") // That would leave the page.
         return false;
+    if (name == "nextStep" && nextStep().contains("traffic")) // It has 10,000 requests. "clientMode" starts shorter traffic.
+        return false;
     if (name == "nextStep")
         setSweepPause(0);
     if (name == "scenario")
