@@ -77,7 +77,8 @@ void PageCheck::checkStatements()
         }
     }
     const Experiment &ran = m_page.run.experiment;
-    const bool hasRivals = (ran.sharedRequest && ran.clients > 1) || (ran.sendsOrders() && ran.relays > 1);
+    const bool canRelaysRace = ran.relays > 1 && (ran.sendsOrders() || !ran.schedule.isEmpty());
+    const bool hasRivals = (ran.sharedRequest && ran.clients > 1) || canRelaysRace;
     if (m_truth.hasEnded() && !m_truth.hadFault() && !hasRivals && m_truth.startedEmpty() && !m_page.run.experiment.retryDesign)
         expect(Rule::Harmless, !isHarm(m_truth.worstEnding()), m_page.run.experiment.design.id, nameOf(m_truth.worstEnding()));
 }
