@@ -129,7 +129,8 @@ int GuaranteeView::naturalWidth(int column) const
 
 int GuaranteeView::fitCells()
 {
-    const int room = viewport()->width(), results = m_model.columnCount() - 1;
+    constexpr int results = std::tuple_size_v<decltype(kFaultClasses)>;
+    const int room = viewport()->width();
     const int titles = std::min(naturalWidth(0), room * 3 / 10);
     int headers = 0, widestHeader = 0;
     for (int column = 1; column <= results; ++column) {
