@@ -95,6 +95,8 @@ int windowCommand(const Invocation &call, const Options &options)
                                call.has(u"synchronous") || call.has(u"clients");
     Experiment base = options.base;
     setClients(base, base.clients, ClientMode::DifferentRequests);
+    if (base.fault.target == FaultTarget())
+        base.fault.target = defaultTarget(base);
     const auto experiment = withKillOption(base, call);
     if (!experiment)
         return usageError(experiment.error().text());
@@ -151,7 +153,7 @@ int windowCommand(const Invocation &call, const Options &options)
         else
             showIcon();
         if (!announce) {
-            file.isEmpty() ? window.openFile(LabFiles::lastOrAsked(&window)) : window.openGiven(file);
+            file.isEmpty() ? window.openLastFile(LabFiles::lastOrAsked(&window)) : window.openGiven(file);
             if (isInteractive)
                 window.startRecovery(recoveryRoots());
             return;

@@ -30,7 +30,7 @@ QString sentence(SentenceId says)
     case SentenceId::OthersToo: return WhyText::tr("Another program also changed the file");
     case SentenceId::IsUndone: return WhyText::tr("Nothing was done");
     case SentenceId::IsPending: return WhyText::tr("Not finished: a message is still pending");
-    case SentenceId::IsNotTested: return WhyText::tr("Not tested: the chosen fault did not happen");
+    case SentenceId::IsNotTested: return WhyText::tr("Not tested: the chosen fault did not happen as planned");
     case SentenceId::IsUnanswered: return WhyText::tr("No duplicate, but the sender never got the result");
     case SentenceId::IsOnceInThisOrder: return WhyText::tr("Done once in this interleaving");
     case SentenceId::IsRepaired: return WhyText::tr("Reconciliation had to repair it");

@@ -158,7 +158,8 @@ static QString sentenceOf(const Event &e, const Experiment &experiment)
     case EventKind::WorkerStarted:
         return e.relay ? EventText::tr("Relay process %1 is ready.").arg(process) : EventText::tr("Worker %1 is ready.").arg(process);
     case EventKind::RequestReceived:
-        return EventText::tr("Worker %1 receives client %2's request.").arg(process).arg(client);
+        return e.relay ? EventText::tr("Relay %1 starts a pass over the outbox.").arg(process)
+                       : EventText::tr("Worker %1 receives client %2's request.").arg(process).arg(client);
     case EventKind::StepReached:
         return (e.relay ? EventText::tr("Relay %1, next step: %2.") : EventText::tr("Worker %1, next step: %2.")).arg(process).arg(step);
     case EventKind::FileOpReached:

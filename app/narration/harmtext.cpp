@@ -2,6 +2,8 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
+
 namespace retrylab {
 
 namespace {
@@ -18,13 +20,21 @@ QString forEffect(Counted what, const QString &job, const QString &email, const 
 
 } // namespace
 
+int deletedByOtherProgram(const Assessment &run)
+{
+    const auto isDeleted = [](const RequestAssessment &one) { return one.verdict() == Verdict::Nothing && one.evidence.robbed; };
+    return run.count(Verdict::Nothing) == 0 ? 0 : int(std::ranges::count_if(run.requests(), isDeleted));
+}
+
 QStringList outcomeCounts(const Assessment &run)
 {
+    const int deleted = deletedByOtherProgram(run);
     const std::pair<QString, int> counts[]{{HarmText::tr("%1 lost"), run.harmCount(Verdict::Lost)},
                                            {HarmText::tr("%1 duplicated"), run.harmCount(Verdict::Duplicate)},
                                            {HarmText::tr("%1 accepted with a reused ID"), run.harmCount(Verdict::ReusedId)},
                                            {HarmText::tr("%1 half done"), run.harmCount(Verdict::Half)},
-                                           {HarmText::tr("%1 not done"), run.count(Verdict::Nothing)},
+                                           {HarmText::tr("%1 deleted by another program"), deleted},
+                                           {HarmText::tr("%1 not done"), run.count(Verdict::Nothing) - deleted},
                                            {HarmText::tr("%1 pending"), run.awaitingRelay()}};
     QStringList parts;
     for (const auto &[text, count] : counts) {

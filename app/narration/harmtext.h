@@ -7,6 +7,8 @@
 // Lists of harms, in the current language.
 namespace retrylab {
 
+/// How many acknowledged requests have no effect left, because another program deleted their rows.
+int deletedByOtherProgram(const Assessment &run);
 /// How many requests had each outcome other than "done once", the worst first: "1 lost", "10 duplicated". A request with two
 /// harms is counted for both. Empty if the file is corrupt.
 QStringList outcomeCounts(const Assessment &run);

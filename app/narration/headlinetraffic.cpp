@@ -104,6 +104,10 @@ Headline headlineOfRunningTraffic(const Moment &now, const TrafficScore &score)
                 HeadlineText::tr("The work and its record disagree, so a retry may repeat the work or skip it."),
                 Judgement(Verdict::Half, Qualifier::AtRisk)};
     }
+    if (score.count(RequestState::Deleted) > 0) {
+        return {Headline::Kind::Traffic, HeadlineText::tr("So far: %1.").arg(exceptionsText(score)),
+                HeadlineText::tr("The traffic is still running.")};
+    }
     const QString text = score.kills == 0 ? HeadlineText::tr("No kill so far, and nothing duplicated or lost.")
                          : score.kills == 1
                              ? HeadlineText::tr("1 kill so far, and nothing duplicated or lost.")

@@ -162,7 +162,10 @@ Text ofOne(const Moment &now, const RequestAssessment &request)
                     HeadlineText::tr("Reconciliation found no record for the charge and refunded it.")};
         return lost(now, request.evidence);
     case Verdict::Half: return {half(request.evidence), causesOf(now)};
-    case Verdict::Nothing: return {HeadlineText::tr("1 request, 0 jobs: not done."), {}};
+    case Verdict::Nothing:
+        return {request.evidence.robbed ? HeadlineText::tr("1 request, 0 jobs: deleted by another program.")
+                                        : HeadlineText::tr("1 request, 0 jobs: not done."),
+                {}};
     case Verdict::Corrupt: break;
     }
     return {HeadlineText::tr("The lab file is corrupt."), {}};
@@ -200,7 +203,9 @@ QString ofMany(const Assessment &run)
                                                : HeadlineText::tr("%1 of %2 requests: job lost.");
         case Verdict::ReusedId: return HeadlineText::tr("%1 of %2 requests: reused ID accepted.");
         case Verdict::Half: return HeadlineText::tr("%1 of %2 requests: only half done.");
-        case Verdict::Nothing: return HeadlineText::tr("%1 of %2 requests: not done.");
+        case Verdict::Nothing:
+            return deletedByOtherProgram(run) > 0 ? HeadlineText::tr("%1 of %2 requests: deleted by another program.")
+                                                  : HeadlineText::tr("%1 of %2 requests: not done.");
         case Verdict::Corrupt: break;
         }
         return HeadlineText::tr("The lab file is corrupt.");

@@ -58,7 +58,7 @@ QString cutOutcomeLabel(const CutOutcome &outcome, bool isQueue)
 {
     const Judgement judgement = outcome.result.judgement().value_or(Verdict::Nothing);
     const QString verdict = verdictWord(judgement) + QStringLiteral(": ");
-    if (!isBad(judgement.verdict) ||
+    if (!isBad(judgement.verdict) || (judgement.verdict == Verdict::Half && outcome.effect == CutEffect::PartlyWritten) ||
         (losesRows(outcome.effect) && std::ranges::all_of(outcome.causes, isLossInCut, &CauseCount::kind)))
         return verdict + cutEffectClause(outcome.effect);
     return verdict + (outcome.causes.isEmpty() ? CutText::tr("even though every committed row survived") // An older file.
@@ -115,6 +115,10 @@ QString cutSummary(const Moment &end)
     if (tookEffectOnce(end.verdict()) && losesRows(effect) && end.retriedAfterKill())
         return say(isQueue ? CutText::tr("the commit was lost, and the redelivery repaired it")
                            : CutText::tr("the commit was lost, and the retry repaired it"));
+    const auto &kill = end.kill();
+    const bool wasEmpty = effect == CutEffect::Durable && kill && kill->counts == Counts();
+    if (tookEffectOnce(end.verdict()) && wasEmpty && end.assessment().requestCount() > 1)
+        return say(CutText::tr("nothing had been committed yet, so durability was not tested"));
     if (tookEffectOnce(end.verdict()) && effect == CutEffect::Durable && end.retriedAfterKill())
         return say(isQueue                    ? CutText::tr("no committed row was lost, and the queue redelivered")
                    : end.clients().size() > 1 ? CutText::tr("no committed row was lost, and the clients retried")

@@ -27,6 +27,9 @@ StateLook lookOfState(RequestState state)
     switch (state) {
     case RequestState::Once: return {QT_TRANSLATE_NOOP("RequestState", "done once"), u"", Good};
     case RequestState::Survived: return {QT_TRANSLATE_NOOP("RequestState", "survived a kill"), u"↻", Good};
+    case RequestState::Repaired: return {QT_TRANSLATE_NOOP("RequestState", "repaired later"), u"↩", Warning};
+    case RequestState::Uncertain: return {QT_TRANSLATE_NOOP("RequestState", "without a verdict"), u"~", Neutral};
+    case RequestState::Deleted: return {QT_TRANSLATE_NOOP("RequestState", "deleted by another program"), u"✕", Neutral};
     case RequestState::Unanswered: return {QT_TRANSLATE_NOOP("RequestState", "done but unanswered"), u"1", Neutral};
     case RequestState::InProgress: return {QT_TRANSLATE_NOOP("RequestState", "in progress"), u"·", Neutral};
     case RequestState::AwaitingRetry: return {QT_TRANSLATE_NOOP("RequestState", "waiting for a retry"), u"?", Neutral};
@@ -66,7 +69,8 @@ QString exceptionsText(const TrafficScore &score)
 {
     using enum RequestState;
     QStringList parts;
-    for (const RequestState state : {Lost, Duplicated, ReusedId, HalfDone, GaveUp, NotDone, Unanswered, Unsent}) {
+    for (const RequestState state :
+         {Lost, Duplicated, ReusedId, HalfDone, GaveUp, Deleted, NotDone, Unanswered, Uncertain, Repaired, Unsent}) {
         const int count = state == Lost ? score.lost : state == Duplicated ? score.duplicate : score.count(state);
         if (count > 0 && (state != Unsent || score.hasEnded))
             parts << RequestStateText::tr("%L2 %1", "5 duplicated").arg(stateName(state)).arg(count);
@@ -83,8 +87,8 @@ QList<std::pair<QString, qint64>> namedCounts(const TrafficScore &score)
         {RequestStateText::tr("retries"), score.retries}};
     if (score.count(Corrupt) == 0)
         counts += {{stateName(Once), score.once}, {stateName(Duplicated), score.duplicate}, {stateName(Lost), score.lost}};
-    for (const RequestState state :
-         {Corrupt, ReusedId, HalfDone, GaveUp, NotDone, Unanswered, Unsent, AtRisk, AwaitingRetry, InProgress}) {
+    for (const RequestState state : {Corrupt, ReusedId, HalfDone, GaveUp, Deleted, NotDone, Unanswered, Uncertain, Repaired,
+                                     Unsent, AtRisk, AwaitingRetry, InProgress}) {
         if (score.count(state) > 0)
             counts.emplaceBack(stateName(state), score.count(state));
     }

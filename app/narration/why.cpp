@@ -283,6 +283,16 @@ Why explainTraffic(const Moment &moment, int chosenRequest)
     return why;
 }
 
+int keyRequest(const Moment &moment)
+{
+    const QList<RequestCell> cells = requestCells(moment);
+    if (cells.isEmpty())
+        return -1;
+    const auto notable = std::ranges::max_element(cells, {}, &RequestCell::state);
+    const int explained = explain(moment).request;
+    return explained >= 0 && cells[explained].state == notable->state ? explained : int(notable - cells.begin());
+}
+
 Why explain(const Moment &moment, int chosenClient)
 {
     if (moment.experiment().isTraffic() && !moment.clients().isEmpty())
@@ -313,7 +323,8 @@ Why explain(const Moment &moment, int chosenClient)
         if (!conclusion.isEmpty() && !isAboutEveryRequest(conclusion.constFirst()))
             conclusion = namingRequest(moment, client, request) + conclusion;
     }
-    if (moment.cut())
+    const bool hasSeveralRequests = moment.assessment().requestCount() > 1; // The cut may have hit only the others.
+    if (moment.cut() && !hasSeveralRequests)
         conclusion << cutClaim(moment.cut()->effect());
     if (const auto delayed = std::ranges::count(moment.onTheWay(), true, &Moment::OnItsWay::isHeld))
         conclusion << Claim{SentenceId::MessagesHeld, {QString::number(delayed)}};
@@ -323,6 +334,8 @@ Why explain(const Moment &moment, int chosenClient)
     for (const RequestAssessment &other : hasResult && !isOneOfSeveral ? examplesOfOtherHarms(moment.assessment(), request)
                                                                        : QList<RequestAssessment>())
         paragraphs << namingRequest(moment, other.client, other) + whatCameOfIt(moment, other, false);
+    if (moment.cut() && hasSeveralRequests)
+        paragraphs << QList{cutClaim(moment.cut()->effect())};
     for (const QList<Claim> &paragraph : std::as_const(paragraphs)) {
         if (!paragraph.isEmpty())
             why.paragraphs << say(paragraph);

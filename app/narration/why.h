@@ -24,8 +24,11 @@ struct Why
 /// After a run with several clients, `chosenClient` selects whose request is explained. By default it is the worst one.
 Why explain(const Moment &moment, int chosenClient = -1);
 
-/// Explains one request of a traffic run, by its number in the assessment. With -1, the worst request of a finished run.
+/// Explains one of many requests, by its number in the assessment. With -1, the worst request of a traffic run.
 Why explainTraffic(const Moment &moment, int chosenRequest);
+
+/// The request with the most notable state, preferably the one that explain() is about. -1 if none has been sent.
+int keyRequest(const Moment &moment);
 
 /// Adds the events to a conclusion about this moment. They are those of its run, and may go on past it.
 Why withEvents(Why why, const Moment &moment, const QList<Event> &events);

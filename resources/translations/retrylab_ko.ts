@@ -3366,6 +3366,10 @@ email</source>
         <source>The keys in the worker’s memory have expired.</source>
         <translation>worker 메모리의 키가 만료됐습니다.</translation>
     </message>
+    <message>
+        <source>Relay %1 starts a pass over the outbox.</source>
+        <translation>전달 프로세스 %1: 아웃박스를 확인하기 시작합니다.</translation>
+    </message>
 </context>
 <context>
     <name>Experiment</name>
@@ -4023,6 +4027,10 @@ email</source>
     <message>
         <source>%1 charges</source>
         <translation>결제 %1건</translation>
+    </message>
+    <message>
+        <source>%1 deleted by another program</source>
+        <translation>다른 프로그램이 삭제 %1개</translation>
     </message>
 </context>
 <context>
@@ -5250,6 +5258,14 @@ email</source>
     <message>
         <source>The keys in memory have expired.</source>
         <translation>메모리의 키가 만료됐습니다.</translation>
+    </message>
+    <message>
+        <source>1 request, 0 jobs: deleted by another program.</source>
+        <translation>요청 1개, 작업 0개: 다른 프로그램이 삭제했습니다.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 requests: deleted by another program.</source>
+        <translation>요청 %2개 중 %1개의 행을 다른 프로그램이 삭제했습니다.</translation>
     </message>
 </context>
 <context>
@@ -6823,7 +6839,7 @@ email</source>
     </message>
     <message>
         <source>Simulated power cut, %1 with synchronous=%2: %3.</source>
-        <translation>전원 차단 시뮬레이션(%1, synchronous=%2): %3</translation>
+        <translation>전원 차단 시뮬레이션(%1, synchronous=%2): %3.</translation>
     </message>
     <message>
         <source>this outcome is fine, but a worse one is possible</source>
@@ -6872,6 +6888,10 @@ email</source>
     <message>
         <source>Simulated power cut.</source>
         <translation>전원 차단(시뮬레이션)이 있었습니다.</translation>
+    </message>
+    <message>
+        <source>nothing had been committed yet, so durability was not tested</source>
+        <translation>아직 커밋된 것이 없어 지속성은 테스트되지 않았습니다</translation>
     </message>
 </context>
 <context>
@@ -8614,6 +8634,18 @@ email</source>
         <source>done but unanswered</source>
         <translation>처리 후 결과 미수신</translation>
     </message>
+    <message>
+        <source>repaired later</source>
+        <translation>사후 복구</translation>
+    </message>
+    <message>
+        <source>without a verdict</source>
+        <translation>판정 불가</translation>
+    </message>
+    <message>
+        <source>deleted by another program</source>
+        <translation>다른 프로그램이 삭제</translation>
+    </message>
 </context>
 <context>
     <name>Retention</name>
@@ -9168,6 +9200,50 @@ email</source>
     <message>
         <source>WAL checkpoint after each commit</source>
         <translation>커밋마다 WAL 체크포인트</translation>
+    </message>
+    <message>
+        <source>Empty the tables first</source>
+        <translation>먼저 테이블 비움</translation>
+    </message>
+    <message>
+        <source>power cut after reply %1</source>
+        <translation>%1번째 응답 후 전원 차단</translation>
+    </message>
+    <message>
+        <source>service: %1</source>
+        <translation>외부 서비스: %1</translation>
+    </message>
+    <message>
+        <source>first attempt delayed by %1</source>
+        <translation>첫 시도 %1 지연</translation>
+    </message>
+    <message>
+        <source>first reply lost</source>
+        <translation>첫 응답 유실</translation>
+    </message>
+    <message>
+        <source>retries %1</source>
+        <translation>%1 재시도</translation>
+    </message>
+    <message>
+        <source>another design for retries</source>
+        <translation>재시도에 다른 설계 사용</translation>
+    </message>
+    <message>
+        <source>records expire after %1</source>
+        <translation>%1 뒤 완료 기록 만료</translation>
+    </message>
+    <message>
+        <source>a recorded schedule</source>
+        <translation>기록된 실행 순서</translation>
+    </message>
+    <message>
+        <source>afterwards, %1</source>
+        <translation>실행 후 %1</translation>
+    </message>
+    <message>
+        <source>power cut after reply %1, if that comes first</source>
+        <translation>%1번째 응답이 먼저 오면 그때 전원 차단</translation>
     </message>
 </context>
 <context>
@@ -10334,10 +10410,6 @@ in progress</source>
         <translation>커밋됨</translation>
     </message>
     <message>
-        <source>relay killed</source>
-        <translation>전달 중 강제 종료</translation>
-    </message>
-    <message>
         <source>Click to show every step. Folded here:</source>
         <translation>클릭하면 모든 단계를 표시합니다. 접힌 단계:</translation>
     </message>
@@ -10481,6 +10553,18 @@ in progress</source>
         <source>keys in the worker’s memory expired</source>
         <translation>worker 메모리의 키 만료</translation>
     </message>
+    <message>
+        <source>about to retry</source>
+        <translation>곧 재시도</translation>
+    </message>
+    <message>
+        <source>%1 of the %2 clients are drawn</source>
+        <translation>클라이언트 %2개 중 %1개만 표시</translation>
+    </message>
+    <message>
+        <source>Click a cell for another request</source>
+        <translation>다른 요청을 보려면 칸을 클릭하세요</translation>
+    </message>
 </context>
 <context>
     <name>TraceAlignment</name>
@@ -10510,10 +10594,6 @@ in progress</source>
     <message>
         <source>kill %1, %2</source>
         <translation>강제 종료: %1, %2</translation>
-    </message>
-    <message>
-        <source>simulated power cut</source>
-        <translation>전원 차단(시뮬레이션)</translation>
     </message>
     <message>
         <source>records deleted: %L1</source>
@@ -10564,8 +10644,36 @@ in progress</source>
         <translation>전원 차단(시뮬레이션, 최악의 결과)</translation>
     </message>
     <message>
-        <source>several differences</source>
-        <translation>여러 설정이 다름</translation>
+        <source>kills by hand</source>
+        <translation>수동 강제 종료</translation>
+    </message>
+    <message>
+        <source>cut the power at %1, %2</source>
+        <translation>전원 차단 지점: %1, %2</translation>
+    </message>
+    <message>
+        <source>power cut still to come</source>
+        <translation>전원 차단 예정</translation>
+    </message>
+    <message>
+        <source>simulated power cut (outcome %1)</source>
+        <translation>전원 차단(시뮬레이션, %1번째 결과)</translation>
+    </message>
+    <message>
+        <source>no kills</source>
+        <translation>강제 종료 없음</translation>
+    </message>
+    <message>
+        <source>no power cut</source>
+        <translation>전원 차단 없음</translation>
+    </message>
+    <message>
+        <source>no records deleted</source>
+        <translation>완료 기록 삭제 없음</translation>
+    </message>
+    <message>
+        <source>cut the power at %1 or after reply %2, whichever comes first</source>
+        <translation>전원 차단 지점: %1과 %2번째 응답 중 먼저 오는 쪽</translation>
     </message>
 </context>
 <context>
@@ -11453,10 +11561,6 @@ in progress</source>
         <translation>미완료: 아직 처리되지 않은 메시지가 있습니다</translation>
     </message>
     <message>
-        <source>Not tested: the chosen fault did not happen</source>
-        <translation>테스트하지 못함: 선택한 장애가 일어나지 않았습니다</translation>
-    </message>
-    <message>
         <source>No duplicate, but the sender never got the result</source>
         <translation>중복은 없지만 보낸 쪽이 결과를 받지 못했습니다</translation>
     </message>
@@ -11627,6 +11731,10 @@ in progress</source>
     <message>
         <source>%1 got PAYLOAD_CONFLICT: the payment service had already seen its key with a different payload.</source>
         <translation>%1에서는 PAYLOAD_CONFLICT를 받았습니다. 결제 서비스가 같은 키를 이미 다른 내용으로 받았기 때문입니다.</translation>
+    </message>
+    <message>
+        <source>Not tested: the chosen fault did not happen as planned</source>
+        <translation>테스트하지 못함: 선택한 장애가 의도대로 일어나지 않았습니다</translation>
     </message>
 </context>
 <context>
@@ -12255,6 +12363,26 @@ in progress</source>
     <message>
         <source>Restore the previous settings</source>
         <translation>이전 설정 복원</translation>
+    </message>
+    <message>
+        <source>Also armed: %1</source>
+        <translation>함께 설정된 장애: %1</translation>
+    </message>
+    <message>
+        <source>Armed: %1</source>
+        <translation>설정된 장애: %1</translation>
+    </message>
+    <message>
+        <source>More (%1)</source>
+        <translation>더 보기 (%1)</translation>
+    </message>
+    <message>
+        <source>Changed settings:</source>
+        <translation>변경된 설정:</translation>
+    </message>
+    <message>
+        <source>Reset the settings under More to their defaults</source>
+        <translation>‘더 보기’의 설정을 기본값으로 되돌립니다</translation>
     </message>
 </context>
 <context>
@@ -13463,12 +13591,12 @@ in progress</source>
         <translation>이만큼의 요청에 성공 응답을 보낸 뒤 전원 차단을 시뮬레이션합니다</translation>
     </message>
     <message>
-        <source>never</source>
-        <translation>안 함</translation>
-    </message>
-    <message>
         <source>The request body. A server that compares it can reject a reused request ID.</source>
         <translation>요청 본문. 서버가 이 내용을 비교하면 재사용된 요청 ID를 거절할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>off</source>
+        <translation>안 함</translation>
     </message>
 </context>
 <context>
@@ -13672,14 +13800,6 @@ in progress</source>
         <translation>%1: %2바이트</translation>
     </message>
     <message>
-        <source>just after the kill</source>
-        <translation>종료 직후</translation>
-    </message>
-    <message>
-        <source>after the retry</source>
-        <translation>재시도 뒤</translation>
-    </message>
-    <message>
         <source>jobs · records</source>
         <translation>작업 · 완료 기록</translation>
     </message>
@@ -13710,6 +13830,14 @@ in progress</source>
     <message>
         <source>Worker %1: running</source>
         <translation>worker %1: 실행 중</translation>
+    </message>
+    <message>
+        <source>just after the crash</source>
+        <translation>장애 직후</translation>
+    </message>
+    <message>
+        <source>at the end</source>
+        <translation>실행 종료 시</translation>
     </message>
 </context>
 <context>
@@ -13990,6 +14118,14 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>Open default lab file</source>
         <translation>기본 실험 파일 열기</translation>
+    </message>
+    <message>
+        <source>The lab file is open in another Retry Lab window.</source>
+        <translation>실험 파일이 다른 Retry Lab 창에 열려 있습니다.</translation>
+    </message>
+    <message>
+        <source>This window uses a temporary lab file, which is deleted when you quit.</source>
+        <translation>이 창은 임시 실험 파일을 사용하며, 종료하면 파일이 삭제됩니다.</translation>
     </message>
 </context>
 <context>
@@ -14858,10 +14994,6 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>이 화면의 표를 CSV, Markdown, LaTeX, JSON으로 내보냅니다</translation>
     </message>
     <message>
-        <source>Present with large text, high contrast, fewer controls and slow motion</source>
-        <translation>큰 글자, 높은 대비, 간소한 컨트롤, 느린 속도로 발표합니다</translation>
-    </message>
-    <message>
         <source>Pause for a prediction</source>
         <translation>예측할 때 일시 정지</translation>
     </message>
@@ -14900,6 +15032,10 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>Finish a run on the “Crash and retry” page, and add it from there.</source>
         <translation>“장애와 재시도” 화면에서 실행을 끝낸 뒤 그 화면에서 추가하세요.</translation>
+    </message>
+    <message>
+        <source>Present with large text, high contrast and fewer controls</source>
+        <translation>큰 글자, 높은 대비, 간소한 컨트롤로 발표합니다</translation>
     </message>
 </context>
 <context>
@@ -15142,10 +15278,6 @@ end</source>
         <translation>이 결과에 담긴 원리를 차근차근 배웁니다</translation>
     </message>
     <message>
-        <source>Repeat the traffic at the next synchronous level, and cut the power at the same point</source>
-        <translation>한 단계 높은 synchronous 수준으로 트래픽을 반복하고 같은 시점에 전원을 차단합니다</translation>
-    </message>
-    <message>
         <source>Power cut under load</source>
         <translation>부하 중 전원 차단</translation>
     </message>
@@ -15188,6 +15320,10 @@ end</source>
     <message>
         <source>Run live traffic with the faulty design “%1”</source>
         <translation>결함이 있는 ‘%1’ 설계로 실시간 트래픽을 실행합니다</translation>
+    </message>
+    <message>
+        <source>Repeat the traffic at a higher synchronous level, and cut the power at the same point</source>
+        <translation>더 높은 synchronous 수준에서 트래픽을 반복하고 같은 시점에 전원을 끊습니다</translation>
     </message>
 </context>
 <context>
@@ -16197,10 +16333,6 @@ end</source>
         <translation>✕ 여기서 %1 강제 종료</translation>
     </message>
     <message>
-        <source>✕ next run: anywhere</source>
-        <translation>✕ 다음 실행: 임의 지점</translation>
-    </message>
-    <message>
         <source>✕ power cut anywhere</source>
         <translation>✕ 임의 지점에서 전원 차단</translation>
     </message>
@@ -16215,6 +16347,18 @@ end</source>
     <message>
         <source>The process can be killed at any kill point.</source>
         <translation>프로세스는 어느 종료 지점에서든 강제 종료될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>anywhere</source>
+        <translation>임의 지점</translation>
+    </message>
+    <message>
+        <source>✕ next run: %1</source>
+        <translation>✕ 다음 실행: %1</translation>
+    </message>
+    <message>
+        <source>✕ power cut: %1 per attempt</source>
+        <translation>✕ 전원 차단: 시도마다 %1</translation>
     </message>
 </context>
 <context>
@@ -16904,10 +17048,6 @@ end</source>
         <translation>요청을 처리 중인 모든 worker에 즉시 SIGKILL을 보냅니다</translation>
     </message>
     <message>
-        <source>Resend each client’s request with the current payload</source>
-        <translation>각 클라이언트의 요청을 현재 요청 내용으로 다시 보냅니다</translation>
-    </message>
-    <message>
         <source>Rewind every panel by one step without undoing anything</source>
         <translation>모든 패널을 한 단계 되감습니다. 실행한 내용은 취소되지 않습니다</translation>
     </message>
@@ -16990,6 +17130,10 @@ end</source>
     <message>
         <source>The power cut has ended this run. Press F5 again to start a new one.</source>
         <translation>전원 차단으로 이 실행은 끝났습니다. 새로 시작하려면 F5를 한 번 더 누르세요.</translation>
+    </message>
+    <message>
+        <source>Resend each client’s first request with the current payload</source>
+        <translation>각 클라이언트의 첫 요청을 현재 요청 내용으로 다시 보냅니다</translation>
     </message>
 </context>
 <context>

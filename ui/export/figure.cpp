@@ -296,7 +296,7 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
     if (parts.contains(FigurePart::Matrix))
         addMatrix(content);
     if (parts.contains(FigurePart::Why)) {
-        const Why why = explain(moment, run.events);
+        const Why why = withEvents(content.request >= 0 ? explainTraffic(moment, content.request) : explain(moment), moment, run.events);
         add(std::make_unique<TextBlock>(m_look, why.title, TextBlock::Rank::Heading));
         for (const QString &paragraph : why.lines())
             add(std::make_unique<TextBlock>(m_look, paragraph, TextBlock::Rank::Plain));

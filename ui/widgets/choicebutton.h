@@ -1,5 +1,6 @@
 #pragma once
 
+#include <QActionGroup>
 #include <QStyleOptionComboBox>
 #include <QStylePainter>
 #include <QToolButton>
@@ -7,6 +8,14 @@
 #include <optional>
 
 namespace retrylab {
+
+/// Makes a menu draw the action as a radio button. The menu must be filled anew each time that it opens.
+inline void makeExclusive(QAction &action, bool isChosen)
+{
+    action.setCheckable(true);
+    action.setChecked(isChosen);
+    (new QActionGroup(&action))->addAction(&action);
+}
 
 /// Looks like a combo box, but opens a menu, which can have submenus. Its width does not depend on its text.
 class ChoiceButton : public QToolButton

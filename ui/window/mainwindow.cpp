@@ -96,6 +96,11 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
         m_files->setCurrent(path);
         refresh();
     });
+    connect(m_files, &LabFiles::startFileFound, this, [this](const QString &path, const QString &notice) {
+        m_session.open(path);
+        if (!notice.isEmpty())
+            m_messages->hint(notice);
+    });
     connect(m_files, &LabFiles::openElsewhere, this, [this] {
         m_messages->hint(tr("This lab file is also open in another Retry Lab window, so changes appear in both. To work "
                             "independently, create a new lab file."));
@@ -130,7 +135,7 @@ void MainWindow::connectLecture()
             });
     const auto openLab = [this] {
         if (m_session.file().isEmpty()) // The app was started with a run file.
-            m_session.open(LabFiles::last());
+            openLastFile(LabFiles::last());
     };
     connect(m_runFiles, &RunFiles::opened, this, openLab);
     connect(m_runFiles, &RunFiles::failed, this, openLab);
@@ -240,7 +245,7 @@ void MainWindow::makeMenus()
                                     QT_TR_NOOP("Export this page’s tables as CSV, Markdown, LaTeX or JSON"),
                                     [this] { showSheets(); });
     m_present = m_actions.add(Qt::Key_F11, QT_TR_NOOP("Presentation"),
-                              QT_TR_NOOP("Present with large text, high contrast, fewer controls and slow motion"),
+                              QT_TR_NOOP("Present with large text, high contrast and fewer controls"),
                               [this] { setPresenting(!m_presenting); });
 
     m_asks = m_actions.add({}, QT_TR_NOOP("Pause for a prediction"),
@@ -366,6 +371,12 @@ void MainWindow::openFile(const QString &path, bool mayMake)
     m_session.open(path, mayMake);
 }
 
+void MainWindow::openLastFile(const QString &path)
+{
+    view(); // The lab page must exist before the session's first event.
+    m_files->startWith(path);
+}
+
 void MainWindow::openGiven(const QString &path, bool mayMake)
 {
     m_runFiles->open(path, [this, path, mayMake] { openFile(path, mayMake); });
@@ -438,7 +449,7 @@ void MainWindow::setPresenting(bool presenting)
     } else {
         m_present->setShortcuts({Qt::Key_F11});
         m_actions.reword(m_present, QT_TR_NOOP("Presentation"),
-                         QT_TR_NOOP("Present with large text, high contrast, fewer controls and slow motion"));
+                         QT_TR_NOOP("Present with large text, high contrast and fewer controls"));
     }
     m_tools->setTexts(m_tools->buttonFor(m_present), {m_present->iconText()});
     view().setPresenting(presenting);

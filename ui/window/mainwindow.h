@@ -42,6 +42,8 @@ public:
 
     /// Makes the file where there is none, if it may.
     void openFile(const QString &path, bool mayMake = true);
+    /// The same for a file that the user has not asked for: it is left alone if another window has it open.
+    void openLastFile(const QString &path);
     /// A lab file, or kept runs.
     void openGiven(const QString &path, bool mayMake = true);
     /// What a class has handed in to this folder.
@@ -57,7 +59,7 @@ public:
     RunControls &controls() { return *m_controls; }
     Appearance &appearance() { return *m_appearance; }
 
-    /// For an audience: the whole screen, large type, strong contrast, few controls, slow motion.
+    /// For an audience: the whole screen, large type, strong contrast, few controls.
     void setPresenting(bool presenting);
 
     using Page = PageRouter::Page;

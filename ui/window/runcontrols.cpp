@@ -33,7 +33,7 @@ RunControls::RunControls(LabSession &session, MessageBar &messages, std::functio
                            QT_TR_NOOP("Send SIGKILL immediately to every worker that is handling a request"),
                            [this] { m_session.onRun([](Run &run) { run.killWorkers(); }); });
     m_retry = m_actions.add(Qt::Key_F6, QT_TR_NOOP("Retry"),
-                            QT_TR_NOOP("Resend each client’s request with the current payload"),
+                            QT_TR_NOOP("Resend each client’s first request with the current payload"),
                             [this] { retry(); });
     m_stop = m_actions.add(Qt::SHIFT | Qt::Key_F5, QT_TR_NOOP("Stop"),
                            QT_TR_NOOP("Stop the test or the traffic. In traffic, clients finish the requests that they have sent."),
@@ -184,7 +184,7 @@ void RunControls::updateEnabled()
     m_reset->setEnabled(!m_page && open);
     const auto start = m_page ? m_page->startAction() : PageView::StartAction::Run;
     m_run->setEnabled(m_page ? start != PageView::StartAction::Disabled : open);
-    m_step->setEnabled(m_page ? m_everydaySpeed.has_value() : open);
+    m_step->setEnabled(m_page ? m_isPresenting : open);
 
     const auto killOrCut = isTraffic ? std::pair(m_cut, m_cut->isEnabled()) : std::pair(m_kill, isUnderWay);
     QAction *retryOrStop = isTraffic ? m_stop : m_retry;
@@ -250,7 +250,7 @@ void RunControls::restore(const QSettings &settings)
 
 void RunControls::save(QSettings &settings) const
 {
-    settings.setValue(QStringLiteral("speed"), m_everydaySpeed.value_or(m_speed->speed()));
+    settings.setValue(QStringLiteral("speed"), m_speed->speed());
 }
 
 // ---- what the user does ----
@@ -317,18 +317,15 @@ void RunControls::goOn()
 
 void RunControls::setPresenting(bool presenting)
 {
-    if (presenting == m_everydaySpeed.has_value())
+    if (std::exchange(m_isPresenting, presenting) == presenting)
         return;
     m_messages.clearHint(); // It may name a key of the other mode.
     if (presenting) {
-        m_everydaySpeed = m_speed->speed();
         m_step->setShortcuts({Qt::Key_F10, Qt::Key_PageDown});
         m_back->setShortcuts({Qt::SHIFT | Qt::Key_F10, Qt::Key_PageUp});
-        m_speed->setSpeed(std::min(m_speed->speed(), SpeedMenu::slowMotion));
     } else {
         m_step->setShortcuts({Qt::Key_F10});
         m_back->setShortcuts({Qt::SHIFT | Qt::Key_F10});
-        m_speed->setSpeed(*std::exchange(m_everydaySpeed, std::nullopt));
     }
     updateEnabled();
 }
@@ -346,7 +343,7 @@ void RunControls::step()
     if (m_page)
         return m_page->step(1);
     LabView &lab = m_lab();
-    if ((m_everydaySpeed || lab.lecture().comparison()) && (lab.presenter().stepForward() || lab.lecture().showsText()))
+    if ((m_isPresenting || lab.lecture().comparison()) && (lab.presenter().stepForward() || lab.lecture().showsText()))
         return; // A presenter who has gone back comes forward again by the same key.
     if (shownState() == LabSession::State::Idle) {
         if (!canRun())
@@ -366,7 +363,7 @@ void RunControls::turnPage(int by)
         return m_page->step(by);
     m_messages.clear();
     LabView &lab = m_lab();
-    if (m_everydaySpeed) // After a what-if, the arrow keys must not go on changing its field.
+    if (m_isPresenting) // After a what-if, the arrow keys must not go on changing its field.
         lab.window()->setFocus();
     const bool hasMoved = by > 0 ? lab.presenter().next() : lab.presenter().previous();
     if (hasMoved || by < 0)

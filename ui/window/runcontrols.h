@@ -43,7 +43,7 @@ public:
     void setShowsLiveRun(bool shows);
     /// While every kill point is being tried, Stop cancels that.
     void setSweeping(bool isSweeping);
-    /// Slow motion, and what a presenter's remote control sends is a step.
+    /// Accepts the keys of a presenter's remote control.
     void setPresenting(bool presenting);
     /// Next (1) or Back (-1) on a remote control. Unlike Step, it never replaces a result with a new run.
     void turnPage(int by);
@@ -88,7 +88,7 @@ private:
     bool m_showsLiveRun = true;
     bool m_isSweeping = false;
     bool m_cutsPower = false; ///< m_kill is worded for a power cut.
-    std::optional<int> m_everydaySpeed; ///< While presenting.
+    bool m_isPresenting = false;
 };
 
 } // namespace retrylab

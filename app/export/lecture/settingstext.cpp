@@ -23,6 +23,11 @@ struct NamedSetting
     bool matters = true;
 };
 
+QString yesNo(bool yes)
+{
+    return yes ? SettingsText::tr("yes") : SettingsText::tr("no");
+}
+
 QString clientsSetting(const Experiment &e)
 {
     if (e.isTraffic())
@@ -76,6 +81,16 @@ QString retrySetting(RetryAs retryAs)
     return SettingsText::tr("unchanged");
 }
 
+bool cutsPowerLater(const Experiment &e)
+{
+    return e.isTraffic() && e.cutAfterRequests > 0;
+}
+
+bool hasFailingService(const Experiment &e)
+{
+    return e.service != ServiceFate::Up && (e.design.goesOutside() || e.designOfTry(2).goesOutside());
+}
+
 QList<NamedSetting> settingsWithControls(const Experiment &e)
 {
     const Experiment usual;
@@ -97,7 +112,6 @@ QList<NamedSetting> otherSettings(const Experiment &e)
     const auto period = [](std::optional<qint64> seconds, const QString &otherwise) {
         return seconds ? durationText(*seconds * 1000) : otherwise;
     };
-    const auto yesNo = [](bool yes) { return yes ? SettingsText::tr("yes") : SettingsText::tr("no"); };
     const Experiment usual;
     const bool usesKey = e.design.steps.contains(Step::ChargeWithKey);
     return {
@@ -107,7 +121,7 @@ QList<NamedSetting> otherSettings(const Experiment &e)
         {SettingsText::tr("Request limit"), number(e.trafficRequests),
          e.isTraffic() && e.trafficRequests != usual.trafficRequests},
         {SettingsText::tr("The failure hits"), targetText(e.target()), e.fault.place && e.plannedRequests() > 1},
-        {SettingsText::tr("Replies before the simulated power cut"), number(e.cutAfterRequests), e.cutAfterRequests > 0},
+        {SettingsText::tr("Replies before the simulated power cut"), number(e.cutAfterRequests), cutsPowerLater(e)},
         {SettingsText::tr("Primary key on requests"), yesNo(e.design.recordKey), !e.design.recordKey || e.sharedRequest},
         {SettingsText::tr("Records are kept for"), period(e.keepSeconds, SettingsText::tr("no limit")), bool(e.keepSeconds)},
         {SettingsText::tr("Retry after"), period(e.retryAfterSeconds, SettingsText::tr("the backoff")),
@@ -123,7 +137,7 @@ QList<NamedSetting> otherSettings(const Experiment &e)
         {SettingsText::tr("Afterwards"), followUpsSetting(e.script), !e.script.followUps.isEmpty()},
         {SettingsText::tr("The email service deduplicates"), yesNo(e.receiverRecognises), e.design.sendsMail()},
         {SettingsText::tr("The payment service deduplicates by key"), yesNo(usesKey), usesKey},
-        {SettingsText::tr("External service"), serviceSetting(e.service), e.service != ServiceFate::Up}};
+        {SettingsText::tr("External service"), serviceSetting(e.service), hasFailingService(e)}};
 }
 
 QStringList settingLines(const QList<NamedSetting> &settings)
@@ -150,15 +164,16 @@ QString settingsLine(QStringList settings)
 
 QStringList differingSettings(const Experiment &own, const Experiment &other)
 {
-    const auto settingsOf = [](Experiment e) {
-        e.fault = {};
-        e.cutAfterRequests = e.trafficRequests = 0;
-        e.receiverRecognises = false;
-        return settingsWithControls(e).mid(1) + otherSettings(e) +
+    const auto settingsOf = [](const Experiment &e) {
+        return settingsWithControls(e) + otherSettings(e) +
                QList<NamedSetting>{{SettingsText::tr("Timeout"), durationText(e.policy.timeoutMs)},
                                    {SettingsText::tr("Backoff"), durationText(e.policy.backoffMs)},
-                                   {SettingsText::tr("Relays"), QString::number(e.relays)},
-                                   {SettingsText::tr("Seed"), QString::number(e.policy.seed)}};
+                                   {SettingsText::tr("Relays"), QString::number(e.relays), e.design.hasOutbox()},
+                                   {SettingsText::tr("Seed"), QString::number(e.policy.seed)},
+                                   {SettingsText::tr("Empty the tables first"), yesNo(e.emptyFirst)},
+                                   {u"scope"_s, inOneLine(e.request.scope), !e.sendsOrders()},
+                                   {u"rid"_s, inOneLine(e.request.rid), !e.sendsOrders()},
+                                   {u"payload"_s, inOneLine(e.request.payload), !e.sendsOrders()}};
     };
     QList<NamedSetting> settings = settingsOf(own);
     const QList<NamedSetting> others = settingsOf(other);
@@ -167,6 +182,33 @@ QStringList differingSettings(const Experiment &own, const Experiment &other)
     QStringList lines = settingLines(settings);
     lines.removeDuplicates();
     return lines;
+}
+
+QStringList otherFaults(const Experiment &experiment)
+{
+    QStringList faults;
+    if (cutsPowerLater(experiment))
+        faults << (experiment.fault.place && experiment.fault.cutsPower()
+                       ? SettingsText::tr("power cut after reply %1, if that comes first")
+                       : SettingsText::tr("power cut after reply %1"))
+                      .arg(experiment.cutAfterRequests);
+    if (hasFailingService(experiment))
+        faults << SettingsText::tr("service: %1").arg(serviceSetting(experiment.service));
+    if (experiment.firstTryDelayMs > 0)
+        faults << SettingsText::tr("first attempt delayed by %1").arg(durationText(experiment.firstTryDelayMs));
+    if (experiment.script.dropsFirstReply)
+        faults << SettingsText::tr("first reply lost");
+    if (experiment.policy.retryAs != RetryAs::Same)
+        faults << SettingsText::tr("retries %1").arg(retrySetting(experiment.policy.retryAs));
+    if (experiment.designOfTry(2) != experiment.design)
+        faults << SettingsText::tr("another design for retries");
+    if (experiment.keepSeconds)
+        faults << SettingsText::tr("records expire after %1").arg(durationText(*experiment.keepSeconds * 1000));
+    if (!experiment.schedule.isEmpty())
+        faults << SettingsText::tr("a recorded schedule");
+    if (!experiment.script.followUps.isEmpty())
+        faults << SettingsText::tr("afterwards, %1").arg(followUpsSetting(experiment.script));
+    return faults;
 }
 
 QStringList changedSettings(const Experiment &before, const Experiment &after)

@@ -7,8 +7,10 @@ namespace retrylab {
 
 /// "Design: …", "Clients: …" and so on. A setting that has no effect on this experiment is left out.
 QStringList decidingSettings(const Experiment &experiment);
-/// The settings of `own` that `other` does not share, apart from the design, its receiver, the fault and the length of the run.
+/// The settings of `own` that `other` does not share, unless they have no effect on either.
 QStringList differingSettings(const Experiment &own, const Experiment &other);
+/// The faults that the experiment injects besides the crash at its kill point.
+QStringList otherFaults(const Experiment &experiment);
 /// One entry for each difference, such as "journal: WAL → DELETE".
 QStringList changedSettings(const Experiment &before, const Experiment &after);
 /// The entries as one text, which wraps only between them.

@@ -7,6 +7,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <optional>
 
 namespace retrylab {
 
@@ -25,18 +26,80 @@ QString systemTitle(const Experiment &experiment)
                : title;
 }
 
-QStringList trafficFaults(const TrafficSummary &run)
+bool cutsPowerAtKillPoint(const Experiment &experiment)
+{
+    return experiment.fault.place && experiment.fault.cutsPower();
+}
+
+QString crashText(const TrafficSummary &run)
 {
     const Experiment &experiment = run.experiment;
-    QStringList faults;
-    if (experiment.fault.place && !experiment.fault.cutsPower())
-        faults << TrafficCaptionText::tr("kill %1, %2").arg(targetText(experiment.target()), killLabel(experiment));
-    if (run.score.hasLostPower)
-        faults << (experiment.cutOutcome == 0 ? TrafficCaptionText::tr("simulated power cut (worst outcome)")
-                                              : TrafficCaptionText::tr("simulated power cut"));
-    if (run.score.deletedRecords > 0)
-        faults << TrafficCaptionText::tr("records deleted: %L1").arg(run.score.deletedRecords);
-    return faults;
+    if (!experiment.fault.place)
+        return run.score.kills > 0 ? TrafficCaptionText::tr("kills by hand") : QString();
+    if (experiment.fault.cutsPower() && experiment.isTraffic() && experiment.cutAfterRequests > 0) {
+        return TrafficCaptionText::tr("cut the power at %1 or after reply %2, whichever comes first")
+            .arg(targetText(experiment.target()))
+            .arg(experiment.cutAfterRequests);
+    }
+    return (experiment.fault.cutsPower() ? TrafficCaptionText::tr("cut the power at %1, %2")
+                                         : TrafficCaptionText::tr("kill %1, %2"))
+        .arg(targetText(experiment.target()), killLabel(experiment));
+}
+
+/// The outcome of the power cut that has happened or is still to come.
+std::optional<int> cutOutcomeOf(const TrafficSummary &run)
+{
+    const Experiment &experiment = run.experiment;
+    const bool isArmed = cutsPowerAtKillPoint(experiment) || (experiment.isTraffic() && experiment.cutAfterRequests > 0);
+    return run.score.hasLostPower || (isArmed && !run.score.hasEnded) ? std::optional(experiment.cutOutcome) : std::nullopt;
+}
+
+QString cutText(const TrafficSummary &run)
+{
+    if (!run.score.hasLostPower)
+        return cutOutcomeOf(run) && !cutsPowerAtKillPoint(run.experiment) ? TrafficCaptionText::tr("power cut still to come")
+                                                                          : QString();
+    return run.experiment.cutOutcome == 0
+               ? TrafficCaptionText::tr("simulated power cut (worst outcome)")
+               : TrafficCaptionText::tr("simulated power cut (outcome %1)").arg(run.experiment.cutOutcome + 1);
+}
+
+/// What one run of a pair has that the other has not, and what they share. Both get the same number of differences.
+struct PairSide
+{
+    QStringList differing, shared;
+};
+
+PairSide sideOfPair(const TrafficSummary &run, const TrafficSummary &otherRun)
+{
+    const Experiment &own = run.experiment;
+    Experiment other = otherRun.experiment;
+    PairSide side;
+    const auto add = [&side](bool differs, const QString &text, const QString &ifEmpty) {
+        if (differs)
+            side.differing << (text.isEmpty() ? ifEmpty : text);
+        else if (!text.isEmpty())
+            side.shared << text;
+    };
+    add(own.design != other.design || systemTitle(own) != systemTitle(other), systemTitle(own), {});
+    add(crashText(run) != crashText(otherRun), crashText(run), TrafficCaptionText::tr("no kills"));
+    add(cutOutcomeOf(run) != cutOutcomeOf(otherRun) && cutsPowerAtKillPoint(own) == cutsPowerAtKillPoint(other), cutText(run),
+        TrafficCaptionText::tr("no power cut"));
+    const int deleted = run.score.deletedRecords;
+    add((deleted > 0) != (otherRun.score.deletedRecords > 0) && !own.keepSeconds && !other.keepSeconds,
+        deleted > 0 ? TrafficCaptionText::tr("records deleted: %L1").arg(deleted) : QString(),
+        TrafficCaptionText::tr("no records deleted"));
+
+    // These are named above, except for the length of the run, which the totals show.
+    other.design = own.design;
+    other.fault = own.fault;
+    other.receiverRecognises = own.receiverRecognises;
+    other.trafficRequests = own.trafficRequests;
+    if (own.cutAfterRequests == 0 || other.cutAfterRequests == 0)
+        other.cutAfterRequests = own.cutAfterRequests;
+    if (other != own)
+        side.differing += differingSettings(own, other);
+    return side;
 }
 
 QString trafficResult(const TrafficScore &score)
@@ -61,18 +124,8 @@ QList<TrafficCaption> trafficCaptions(const QList<TrafficSummary> &runs)
     QList<TrafficCaption> captions;
     for (qsizetype i = 0; i < runs.size(); ++i) {
         const TrafficSummary &own = runs[i], &other = runs[runs.size() - 1 - i];
-        QStringList differing, shared;
-        const bool isSameSystem = own.experiment.design == other.experiment.design &&
-                                  systemTitle(own.experiment) == systemTitle(other.experiment);
-        (isSameSystem ? shared : differing) << systemTitle(own.experiment);
-        differing += differingSettings(own.experiment, other.experiment);
-        for (const QString &fault : trafficFaults(own))
-            (trafficFaults(other).contains(fault) ? shared : differing) << fault;
-        QStringList settings = differing + shared;
-        QString title = isSameSystem && differing.size() > 2 ? TrafficCaptionText::tr("several differences")
-                                                             : settings.takeFirst();
-        if (isSameSystem && differing.size() == 2)
-            title += QStringLiteral(" · ") + settings.takeFirst();
+        auto [differing, shared] = sideOfPair(own, other);
+        QString title = differing.isEmpty() ? shared.takeFirst() : differing.join(u" · ");
         if (runs.size() > 1)
             title = (i == 0 ? TrafficCaptionText::tr("Before · %1") : TrafficCaptionText::tr("After · %1")).arg(title);
 
@@ -83,10 +136,15 @@ QList<TrafficCaption> trafficCaptions(const QList<TrafficSummary> &runs)
             totals << TrafficCaptionText::tr("retries: %L1").arg(own.score.retries);
         if (own.score.hasLostPower || own.experiment.file != other.experiment.file)
             totals << TrafficCaptionText::tr("fsyncs: %L1").arg(own.score.fsyncs);
-        captions.append({title, settings.join(u" · "), trafficResult(own.score), totals.join(u", "),
+        captions.append({title, shared.join(u" · "), trafficResult(own.score), totals.join(u", "),
                          verdictTone(own.score.harm().value_or(Verdict::Nothing))});
     }
     return captions;
+}
+
+qsizetype differenceCount(const TrafficSummary &before, const TrafficSummary &after)
+{
+    return sideOfPair(after, before).differing.size();
 }
 
 bool isAboutRetryTiming(const QList<TrafficSummary> &runs)

@@ -4,11 +4,11 @@
 
 namespace retrylab {
 
-/// The texts above the grid of a traffic run, in the current language.
+/// The texts above the grid of requests, in the current language.
 struct TrafficCaption
 {
-    QString title;                           ///< In a pair: "Before" or "After", and the main difference.
-    QString settings;                        ///< The other differences, and the faults.
+    QString title;                           ///< In a pair: "Before" or "After", and every difference.
+    QString settings;                        ///< The design and the faults that the title does not name.
     QString result;                          ///< "5 duplicated"
     QString totals;                          ///< "requests: 96, kills: 22"
     VerdictTone tone = VerdictTone::Neutral; ///< Of the result. Never Good: only the headline may call a run safe.
@@ -18,6 +18,8 @@ struct TrafficCaption
 QList<TrafficSummary> withBaseline(const Baseline &baseline, const TrafficSummary &run);
 /// For one run or a pair.
 QList<TrafficCaption> trafficCaptions(const QList<TrafficSummary> &runs);
+/// How many things differ in a pair: settings, power cuts, deletions and kills by hand. It needs no cells.
+qsizetype differenceCount(const TrafficSummary &before, const TrafficSummary &after);
 /// Whether the runs are about backoff or jitter.
 bool isAboutRetryTiming(const QList<TrafficSummary> &runs);
 

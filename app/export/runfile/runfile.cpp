@@ -99,18 +99,27 @@ bool needsVersion9(const Recording &run)
     return run.experiment.script.followUps.contains(FollowUp::RetryAlone) || run.experiment.file.checkpointsEachCommit;
 }
 
+bool needsVersion10(const Recording &run)
+{
+    const auto has = [&run](RequestState state) { return run.baseline && run.baseline->score.count(state) > 0; };
+    return has(RequestState::Repaired) || has(RequestState::Uncertain) || has(RequestState::Deleted);
+}
+
 /// Version 3 added orders, traffic and the fault's target. Version 4 added text slides, names, questions and slide options.
 /// Version 5 added the missing evidence of power-cut outcomes. Version 6 added kills anywhere and the baseline of traffic.
 /// Version 7 added comparisons and the selected request. Version 8 added the causes of power-cut outcomes, and reused IDs and
 /// several harms in those and in a baseline, which can also have unanswered requests. Version 9 added the follow-up
-/// "retry-alone", a checkpoint after each commit, and the slide with the table of guarantees.
+/// "retry-alone", a checkpoint after each commit, and the slide with the table of guarantees. Version 10 added repaired,
+/// uncertain and deleted requests in a baseline.
 QByteArray versionFor(const QList<SavedRun> &runs)
 {
     int version = 2;
     for (const SavedRun &run : runs) {
         const Experiment &experiment = run.recording.experiment;
-        if (run.isGuaranteeTable() || needsVersion9(run.recording) || (run.comparedRun && needsVersion9(*run.comparedRun)))
-            version = 9;
+        if (needsVersion10(run.recording))
+            version = 10;
+        else if (run.isGuaranteeTable() || needsVersion9(run.recording) || (run.comparedRun && needsVersion9(*run.comparedRun)))
+            version = std::max(version, 9);
         else if (needsVersion8(run.recording) || (run.comparedRun && needsVersion8(*run.comparedRun)))
             version = std::max(version, 8);
         else if (run.comparedRun || (run.options && run.options->request != -1))

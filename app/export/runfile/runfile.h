@@ -19,7 +19,7 @@ namespace retrylab {
 class Moment;
 
 /// The newest version. A file gets the oldest version, from 2, that can hold it, so that earlier releases can open it.
-inline constexpr int runFileVersion = 9;
+inline constexpr int runFileVersion = 10;
 /// Limits for one file, applied when saving and when opening. The size limit also applies after decompression.
 inline constexpr qsizetype maxRunFileBytes = qsizetype(256) << 20;
 inline constexpr qsizetype maxRunFileRuns = 10'000, maxRunFileEvents = 500'000, maxRunFileValues = 10'000'000;

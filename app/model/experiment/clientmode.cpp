@@ -30,20 +30,35 @@ void setClients(Experiment &experiment, int count, ClientMode mode)
 
 void setClientsWithDefaults(Experiment &experiment, int count, ClientMode mode)
 {
-    constexpr ClientPolicy usual, ofTraffic{.tries = limits::tries.high, .timeoutMs = 200, .backoffMs = 20};
-    constexpr int killPercent = 30;
     const bool wasTraffic = experiment.isTraffic();
+    const ClientPolicy before = defaultPolicy(experiment);
     setClients(experiment, count, mode);
     if (experiment.isTraffic() == wasTraffic)
         return;
     for (const auto field : {&ClientPolicy::tries, &ClientPolicy::timeoutMs, &ClientPolicy::backoffMs}) {
-        if (experiment.policy.*field == (wasTraffic ? ofTraffic : usual).*field)
-            experiment.policy.*field = (wasTraffic ? usual : ofTraffic).*field;
+        if (experiment.policy.*field == before.*field)
+            experiment.policy.*field = defaultPolicy(experiment).*field;
     }
-    if (!wasTraffic) {
+    if (!wasTraffic)
         experiment.fault.place = FaultPlace::anywhere();
-        experiment.fault.target = FaultTarget::share(FaultTarget::million / 100 * killPercent);
-    }
+    experiment.fault.target = defaultTarget(experiment);
+}
+
+FaultTarget defaultTarget(const Experiment &experiment)
+{
+    constexpr int killPercent = 30, requestsUntilCut = 20;
+    const bool cutsPower = experiment.fault.cutsPower();
+    if (experiment.isTraffic())
+        return cutsPower ? FaultTarget::onlyRequest(requestsUntilCut)
+                         : FaultTarget::share(FaultTarget::million / 100 * killPercent);
+    // The later copies of a shared request may skip the work, and with it the kill point.
+    const int last = experiment.sharedRequest ? 1 : experiment.plannedRequests();
+    return cutsPower && last > 1 ? FaultTarget::onlyRequest(last) : FaultTarget();
+}
+
+ClientPolicy defaultPolicy(const Experiment &experiment)
+{
+    return experiment.isTraffic() ? ClientPolicy{.tries = limits::tries.high, .timeoutMs = 200, .backoffMs = 20} : ClientPolicy();
 }
 
 } // namespace retrylab

@@ -62,7 +62,8 @@ Qualifier qualifierOfStored(const CutOutcome &stored, const Moment &moment)
     if (outcome.outside.mails && *outcome.outside.mails < moment.assessment().requestCount())
         return Qualifier::Pending;
     if (hasMissedKillPoint(moment))
-        return Qualifier::FaultMissed;
+        return moment.experiment().fault.place.isAnywhere() && moment.totals().kills > 0 ? Qualifier::PartlyTested
+                                                                                         : Qualifier::FaultMissed;
     const bool hasResult = moment.experiment().isTraffic() || (outcome.lastReply && outcome.lastReply->acknowledges());
     return hasResult ? Qualifier::None : Qualifier::Unanswered;
 }

@@ -9,7 +9,7 @@ namespace retrylab {
 namespace {
 
 /// By RequestState. A duplicate is stored as its number of copies instead.
-constexpr QStringView kCellCodes = u"osapwungrhi2lbc";
+constexpr QStringView kCellCodes = u"osfqapwundgrhi2lbc";
 static_assert(kCellCodes.size() == requestStateCount);
 
 bool isTrying(const Moment::Client &client)
@@ -43,16 +43,28 @@ RequestCell duplicatedCell(const RequestAssessment &request)
     return {RequestState::Duplicated, quint8(std::clamp(request.judgement.copies, 2, RequestCell::maxCopies))};
 }
 
+RequestState stateOfCompleted(const RequestAssessment &request)
+{
+    if (request.evidence.unsent > 0)
+        return RequestState::Unsent;
+    if (!request.evidence.acknowledged)
+        return RequestState::Unanswered;
+    switch (request.judgement.qualifier) {
+    case Qualifier::Uncertain: return RequestState::Uncertain;
+    case Qualifier::Repaired: return RequestState::Repaired;
+    default: return request.wasKilled ? RequestState::Survived : RequestState::Once;
+    }
+}
+
 RequestCell finishedCell(const RequestAssessment &request)
 {
     switch (request.verdict()) {
     case Verdict::Once:
-    case Verdict::OnceNoRecord:
-        return {request.evidence.unsent > 0      ? RequestState::Unsent
-                : !request.evidence.acknowledged ? RequestState::Unanswered
-                : request.wasKilled              ? RequestState::Survived
-                                                 : RequestState::Once};
-    case Verdict::Nothing: return {request.hasGivenUp ? RequestState::GaveUp : RequestState::NotDone};
+    case Verdict::OnceNoRecord: return {stateOfCompleted(request)};
+    case Verdict::Nothing:
+        return {request.evidence.robbed ? RequestState::Deleted
+                : request.hasGivenUp    ? RequestState::GaveUp
+                                        : RequestState::NotDone};
     case Verdict::Half: return {RequestState::HalfDone};
     case Verdict::ReusedId: return {RequestState::ReusedId};
     case Verdict::Duplicate:

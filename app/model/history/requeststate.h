@@ -10,15 +10,18 @@ namespace retrylab {
 
 class Moment;
 
-/// What has become of a request of traffic, from the least to the most notable.
+/// What has become of a request, from the least to the most notable.
 enum class RequestState : quint8 {
     Once,
     Survived,   ///< Done once, although a process was killed while handling it.
+    Repaired,   ///< Done once, but only after reconciliation or a retry by hand.
+    Uncertain,  ///< It seems to be done once, but an earlier run left a matching row without a request ID.
     Unanswered, ///< Done once, but its client never got the result.
     InProgress,
     AwaitingRetry,
     Unsent,  ///< Its email is still in the outbox.
-    NotDone, ///< It was rejected, or another program deleted its rows.
+    NotDone, ///< It was rejected, or nothing is left of it.
+    Deleted, ///< It was acknowledged, and another program deleted its rows.
     GaveUp,  ///< Its client used all its attempts, and nothing was done.
     AtRisk,  ///< It awaits a retry, and its effects and its record disagree.
     HalfDone,

@@ -46,11 +46,11 @@ bool hasMissedKillPoint(const Moment &moment)
 {
     const FaultPlace &place = moment.experiment().fault.place;
     const Moment::Totals &totals = moment.totals();
-    if (const Design &design = moment.experiment().design; place.isAnywhere()) {
-        return !moment.hasLostPower() && totals.killPointsHit.size() < design.killPointCount() + design.relayKillPointCount();
+    if (moment.experiment().fault.cutsPower()) { // The power is cut only once.
+        return place.isAnywhere() ? !moment.hasLostPower() : place && totals.killsAtKillPoint + totals.killsAtRelayKillPoint == 0;
     }
-    if (moment.experiment().fault.cutsPower()) // The power is cut only once.
-        return place && totals.killsAtKillPoint + totals.killsAtRelayKillPoint == 0;
+    if (const Design &design = moment.experiment().design; place.isAnywhere())
+        return totals.killPointsHit.size() < design.killPointCount() + design.relayKillPointCount();
     return (place.step() && totals.killsAtKillPoint == 0) || (place.relayStep() && totals.killsAtRelayKillPoint == 0);
 }
 

@@ -16,7 +16,7 @@ Judgement judgementOf(const Moment &end, const RequestAssessment &request);
 /// Applies the rule to the judgement of the run.
 Judgement withSafetyRule(Judgement judgement, const Moment &moment, bool hasEnded);
 /// The experiment has a kill point, and no attempt that was doing the work has died there. With kills anywhere, every kill
-/// point counts, unless a power cut has ended the kills.
+/// point counts, even if a power cut has ended the run.
 bool hasMissedKillPoint(const Moment &moment);
 
 } // namespace retrylab

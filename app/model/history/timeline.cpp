@@ -12,6 +12,7 @@ void Timeline::start(const Experiment &experiment)
     m_experiment = experiment;
     m_events.clear();
     m_kept.clear();
+    m_rewound.reset();
     m_stride = kFirstStride;
     m_latest = Moment(experiment);
 }
@@ -59,9 +60,11 @@ Moment Timeline::at(qsizetype count) const
     if (count >= m_events.size())
         return m_latest;
     const qsizetype kept = m_kept.isEmpty() ? 0 : qMax<qsizetype>(0, count) / m_stride;
-    Moment moment = m_kept.isEmpty() ? Moment(m_experiment) : m_kept[kept];
-    for (qsizetype i = kept * m_stride; i < count; ++i)
-        moment.apply(m_events[i]);
+    if (!m_rewound || m_rewound->first > count || m_rewound->first < kept * m_stride)
+        m_rewound.emplace(kept * m_stride, m_kept.isEmpty() ? Moment(m_experiment) : m_kept[kept]);
+    auto &[position, moment] = *m_rewound;
+    for (; position < count; ++position)
+        moment.apply(m_events[position]);
     return moment;
 }
 
@@ -69,6 +72,7 @@ Timeline Timeline::until(qsizetype count) const
 {
     Timeline then = *this;
     then.m_latest = at(count);
+    then.m_rewound.reset();
     then.m_events = m_events.first(count);
     then.m_kept = m_kept.first(m_rewinds ? (count + m_stride - 1) / m_stride : 0);
     return then;

@@ -30,7 +30,7 @@ public:
 
 private:
     static constexpr qsizetype kFirstStride = 512;
-    static constexpr qsizetype kMostKept = 16; ///< Must be even: at the limit, every second snapshot is dropped.
+    static constexpr qsizetype kMostKept = 8; ///< Must be even: at the limit, every second snapshot is dropped.
 
     bool m_rewinds;
     Experiment m_experiment;
@@ -38,6 +38,7 @@ private:
     QList<Moment> m_kept; ///< After 0, m_stride, 2 * m_stride, … events.
     qsizetype m_stride = kFirstStride;
     Moment m_latest;
+    mutable std::optional<std::pair<qsizetype, Moment>> m_rewound; ///< The last result of at(), which every panel asks for.
 };
 
 } // namespace retrylab

@@ -10,11 +10,11 @@ void TrafficScore::countCells(const QList<RequestCell> &cells)
     byState = {};
     for (const RequestCell &cell : cells)
         ++byState[std::size_t(cell.state)];
-    once = count(Once) + count(Survived) + count(Unanswered);
+    once = count(Once) + count(Survived) + count(Repaired) + count(Uncertain) + count(Unanswered);
     duplicate = count(Duplicated) + count(DuplicatedAndLost);
     lost = count(Lost) + count(DuplicatedAndLost);
     pending = hasEnded ? count(Unsent) : 0;
-    other = count(NotDone) + count(GaveUp) + count(HalfDone) + count(ReusedId) + count(Corrupt) + pending;
+    other = count(NotDone) + count(Deleted) + count(GaveUp) + count(HalfDone) + count(ReusedId) + count(Corrupt) + pending;
     requests = once + duplicate + count(Lost) + other;
 }
 
@@ -29,16 +29,20 @@ std::optional<Verdict> TrafficScore::harm() const
     return count(RequestState::HalfDone) > 0 ? std::optional(Verdict::Half) : std::nullopt;
 }
 
+TrafficScore totalsOf(const Moment &moment)
+{
+    return {.kills = moment.totals().kills,
+            .retries = moment.totals().retries,
+            .deletedRecords = moment.deletedRecords(),
+            .fsyncs = moment.fsyncs(),
+            .hasLostPower = moment.hasLostPower(),
+            .hasEnded = moment.hasEnded()};
+}
+
 TrafficSummary summarizeTraffic(const Moment &moment, const QList<Event> &events)
 {
-    const Moment::Totals &totals = moment.totals();
     const QList<RequestCell> cells = requestCells(moment);
-    TrafficScore score{.kills = totals.kills,
-                       .retries = totals.retries,
-                       .deletedRecords = moment.deletedRecords(),
-                       .fsyncs = moment.fsyncs(),
-                       .hasLostPower = moment.hasLostPower(),
-                       .hasEnded = moment.hasEnded()};
+    TrafficScore score = totalsOf(moment);
     score.countCells(cells);
     for (qsizetype i = 0; score.other > 0 && i < cells.size(); ++i) {
         const RequestState state = cells[i].state;

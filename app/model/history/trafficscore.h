@@ -55,6 +55,8 @@ struct TrafficSummary
 /// `events` are only needed for the attempt times.
 TrafficSummary summarizeTraffic(const Moment &moment, const QList<Event> &events = {});
 Baseline asBaseline(const Recording &run);
+/// Without the counts that come from the cells.
+TrafficScore totalsOf(const Moment &moment);
 TrafficScore scoreOf(const Moment &moment);
 /// A success reply has reached a client that was waiting for it.
 bool isAcknowledgement(const Event &event);

@@ -1,6 +1,7 @@
 #include "simulation/engine/clients.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace retrylab {
 
@@ -134,6 +135,7 @@ void Clients::startNextRequest(int index)
         (!experiment.isTraffic() && client.requestIndex + 1 >= experiment.requestsEach))
         return;
     client.previousRid = client.toSend.rid;
+    client.attemptsOfFirst = client.attemptsOfFirst.value_or(client.attemptNumber);
     client.toSend = client.original = experiment.requestOf(index, ++client.requestIndex); // In traffic, send() decides.
     client.attemptNumber = 0;
     client.firstSent.reset();
@@ -147,6 +149,10 @@ void Clients::retryAll(const Request &request)
     scoped.request = request;
     for (int i = 0; i < count(); ++i) {
         ClientState &client = m_clients[std::size_t(i)];
+        if (const std::optional<int> attempts = std::exchange(client.attemptsOfFirst, std::nullopt)) {
+            client.attemptNumber = *attempts;
+            client.original = m_log.experiment().requestOf(i);
+        }
         const Request next = scoped.requestOf(i);
         if (!next.hasSameKey(client.toSend)) {
             client.firstSent.reset();

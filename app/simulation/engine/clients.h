@@ -24,6 +24,7 @@ struct ClientState
     int requestIndex = 0;
     int serial = 0; ///< See Attempt.
     int attemptNumber = 0;
+    std::optional<int> attemptsOfFirst; ///< Of its first request, while it is on a later one.
     int attemptsLeft = 0;
     bool hasGivenUp = false; ///< On its latest request.
     qint64 deadline = 0;     ///< On the lab clock, while Waiting or BackingOff.
@@ -57,7 +58,7 @@ public:
     void receive(const Attempt &attempt, Event replied, bool staysOnRequest);
     /// Does nothing unless the client has finished its request and has another one.
     void startNextRequest(int index);
-    /// Makes every client send this request now, in its own scope.
+    /// Makes every client send this request now, in its own scope, as the next attempt of its first request.
     void retryAll(const Request &request);
     /// Gives the next client that has given up three more attempts. Each client gets them once. Returns false if none is left.
     bool resumeNext();

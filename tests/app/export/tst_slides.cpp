@@ -8,6 +8,7 @@
 #include "model/history/timeline.h"
 #include "narration/prediction.h"
 #include "simulation/engine/run.h"
+#include "model/history/trafficscore.h"
 #include "support/i18n/language.h"
 #include "support/samplelecture.h"
 
@@ -174,6 +175,10 @@ private Q_SLOTS:
         QVERIFY(traffic);
         QCOMPARE(endOf(traffic->constFirst().recording).counts().jobs, 6);
         QVERIFY(writeRuns(*traffic).startsWith("retrylab-runs 3\n"));
+        const auto lecture = loadRuns(RETRYLAB_SOURCE_DIR "/tests/data/pair-version-9.retrylab");
+        QVERIFY(lecture && writeRuns(*lecture).startsWith("retrylab-runs 9\n"));
+        QVERIFY(std::ranges::any_of(
+            *lecture, [](const SavedRun &run) { return run.recording.baseline && run.recording.baseline->score.duplicate > 0; }));
         const auto cut = loadRuns(RETRYLAB_SOURCE_DIR "/tests/data/power-cut-version-8.retrylab");
         QVERIFY(cut && writeRuns(*cut).startsWith("retrylab-runs 8\n"));
         QCOMPARE(cutOutcomesOf(endOf(cut->constFirst().recording)).value(0).causes.value(0).kind, CauseKind::CommitLost);

@@ -135,7 +135,7 @@ private Q_SLOTS:
         QTRY_COMPARE(headline(), "The request was lost. The server never saw it.");
         run();
         QCOMPARE(headline(), "Not tested: the kill point was not hit.");
-        QCOMPARE(label("whyTitle"), "Not tested: the chosen fault did not happen");
+        QCOMPARE(label("whyTitle"), "Not tested: the chosen fault did not happen as planned");
     }
 
     void aDelayedRequestIsPendingUntilItIsHandled()

@@ -178,6 +178,35 @@ private Q_SLOTS:
         QCOMPARE(locks(), QFileInfoList{QFileInfo(held.fileName())});
     }
 
+    void aWindowStartsOnAFileThatItCanWrite_data()
+    {
+        QTest::addColumn<bool>("isOpenElsewhere");
+        QTest::newRow("open in another window") << true;
+        QTest::newRow("cannot be created") << false;
+    }
+    void aWindowStartsOnAFileThatItCanWrite()
+    {
+        QFETCH(bool, isOpenElsewhere);
+        open();
+        runAnew();
+        QString temporary;
+        {
+            MainWindow second(WorkerPool::defaultProgram());
+            second.show();
+            second.openLastFile(isOpenElsewhere ? file() : file() + "/below/a/file.sqlite");
+            QTRY_VERIFY(second.session().timeline().latest().hasEnded());
+            temporary = second.session().file();
+            QVERIFY(temporary.endsWith("/temporary.sqlite") && second.findChild<QAction *>("run")->isEnabled());
+            const QString notice = second.findChild<MessageBar *>()->findChild<QLabel *>()->text();
+            QVERIFY2(notice.contains("temporary lab file") && notice.contains("another Retry Lab window") == isOpenElsewhere,
+                     qPrintable(notice));
+            second.close();
+        }
+        QVERIFY(!QFile::exists(temporary) && !QSettings().value("file").toString().contains("temporary"));
+        QVERIFY(!QSettings().value("recentFiles").toStringList().contains(temporary));
+        QCOMPARE(now().counts().jobs, 1);
+    }
+
     void secondWindowOfAFileSaysSo()
     {
         open();

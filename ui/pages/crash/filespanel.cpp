@@ -168,8 +168,8 @@ void FilesPanel::update()
         color(name, bytes < 0 ? c.dim : hot ? c.warn : c.text);
         color(size, bytes < 0 ? c.dim : hot ? c.warn : c.text);
     }
-    m_afterKill->setText(tr("just after the kill"));
-    m_afterRetry->setText(tr("after the retry"));
+    m_afterKill->setText(tr("just after the crash"));
+    m_afterRetry->setText(tr("at the end"));
     const auto counts = [&](QLabel *what, QLabel *label, const std::optional<Counts> &value,
                             const std::optional<Judgement> &verdict) {
         QString text = QStringLiteral("–");

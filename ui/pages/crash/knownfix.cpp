@@ -46,20 +46,6 @@ bool isCausedByDesign(const Cause &cause)
     }
 }
 
-/// The kill point of the same name if it is at the reply, at COMMIT or in the relay. Otherwise the one after the same write.
-FaultPlace samePlaceIn(const Design &fix, const Experiment &failure)
-{
-    Experiment fixed = failure;
-    fixed.design = fix;
-    const auto step = failure.fault.place.step();
-    if (!step)
-        return failure.fault.place;
-    const Step next = failure.design.steps.value(*step, Step::Reply);
-    const auto named = killPointFromId(fix, killPointId(failure.design, *step));
-    return named && (next == Step::Reply || next == Step::Commit) ? FaultPlace::beforeStep(named)
-                                                                  : underSameFault(fixed, failure).fault.place;
-}
-
 /// Adds something that the user did in a run of one request to its experiment. Returns false if no setting can express it.
 bool addToExperiment(Experiment &experiment, const Event &action)
 {
@@ -113,6 +99,19 @@ std::optional<Experiment> withAllFaults(const Timeline &run)
 }
 
 } // namespace
+
+FaultPlace samePlaceIn(const Design &fix, const Experiment &failure)
+{
+    Experiment fixed = failure;
+    fixed.design = fix;
+    const auto step = failure.fault.place.step();
+    if (!step)
+        return failure.fault.place;
+    const Step next = failure.design.steps.value(*step, Step::Reply);
+    const auto named = killPointFromId(fix, killPointId(failure.design, *step));
+    return named && (next == Step::Reply || next == Step::Commit) ? FaultPlace::beforeStep(named)
+                                                                  : underSameFault(fixed, failure).fault.place;
+}
 
 const Design *correctedDesign(const Design &design)
 {

@@ -9,5 +9,7 @@ const Design *correctedDesign(const Design &design);
 /// What "Try the fix" runs: the corrected design under the fault that harmed this run. Nothing if the cause is not in the design,
 /// or if the fault cannot be repeated.
 std::optional<Experiment> fixFor(const Timeline &run);
+/// The kill point of the same name if it is at the reply, at COMMIT or in the relay. Otherwise the one after the same write.
+FaultPlace samePlaceIn(const Design &fix, const Experiment &failure);
 
 } // namespace retrylab

@@ -187,13 +187,10 @@ void LabLayout::placePanels()
             static_cast<QVBoxLayout *>(column->layout())->addWidget(panel, stretch);
         panel->setHidden(isHidden);
     };
-    place(m_panels.why,
-          m_isPresenting                                     ? m_aside
-          : tables.hasSpareRoom() || tables.hasTallDiagram() ? &tables
-                                                             : m_happened,
-          3, 10);
-    place(m_panels.code, m_isPresenting ? m_aside : m_happened, 5, 0);
     const bool isLow = tables.window()->height() < kMinHeightForOutcomes * tables.fontMetrics().height();
+    const bool isBesideDiagram = tables.hasSpareRoom() || tables.hasTallDiagram() || (isLow && tables.hasManyRows());
+    place(m_panels.why, m_isPresenting ? m_aside : isBesideDiagram ? &tables : m_happened, 3, 10);
+    place(m_panels.code, m_isPresenting ? m_aside : m_happened, 5, 0);
     place(m_panels.matrix, tables.hasTallDiagram() || isLow ? &tables : m_happened, 8, 19);
 }
 

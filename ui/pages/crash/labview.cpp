@@ -22,6 +22,7 @@
 #include "views/guarantees/guaranteerow.h"
 #include "views/steps/fileopstrip.h"
 #include "views/tables/matrixpanel.h"
+#include "views/timeline/timelinescene.h"
 #include "views/timeline/timelineview.h"
 
 #include <QEvent>
@@ -380,11 +381,13 @@ void LabView::updateRails(const Moment &moment, int activeWorker)
     Experiment run = moment.experiment();
     if (m_playback.isLive()) // The user may have typed another request for a retry.
         run.request = experiment().request;
-    const auto [shown, worker] = m_playback.selectedRequest() >= 0 ? m_traffic.stepsOfSelectedRequest(moment)
-                                 : run.isTraffic() && moment.hasEnded()
+    const int request = m_playback.selectedRequest() >= 0 ? m_playback.selectedRequest() : requestShownAtEnd(moment);
+    const auto [shown, worker] = request >= 0 ? m_traffic.stepsOfRequest(moment, request)
+                                 : TimelineModel::hasManyRequests(run) && moment.hasEnded()
                                      ? std::pair(Moment(moment.experiment()), -1) // No attempt stands for all.
                                      : std::pair(moment, activeWorker);
-    m_panels.rails->setMoment(shown, worker, {m_cases.appliesTo(run), m_tracker.differFromShownRun()});
+    m_panels.rails->setMoment(shown, worker,
+                              {m_cases.appliesTo(run), m_tracker.differFromShownRun(), shown.eventCount() < moment.eventCount()});
 }
 
 // ---- moving through a run ----

@@ -1,5 +1,7 @@
 #include "pages/crash/levelcontroller.h"
 
+#include "model/experiment/clientmode.h"
+
 #include <algorithm>
 
 namespace retrylab {
@@ -12,9 +14,15 @@ std::optional<Experiment> harmedExperiment(const Moment &end)
     const QList<CutOutcome> outcomes = cutOutcomesOf(end);
     const auto &kill = end.kill();
     if (outcomes.isEmpty() || !kill || !kill->powerCut || kill->tryNo != 1 || end.experiment().isTraffic() ||
-        end.experiment().target() != FaultTarget() ||
+        (kill->byHand && end.experiment().target() != FaultTarget()) ||
         !isBad(outcomes[end.cut()->shown].result.verdict.value_or(Verdict::Nothing)))
         return std::nullopt;
+    const auto isLossInCut = [](CauseKind cause) {
+        return cause == CauseKind::CommitLost || cause == CauseKind::RecordLostInPowerCut;
+    };
+    const QList<CauseCount> causes = end.assessment().causeCounts();
+    if (end.cutResults().isRunExtended() && !causes.isEmpty() && std::ranges::none_of(causes, isLossInCut, &CauseCount::kind))
+        return std::nullopt; // A later action has done the harm that is shown.
     Experiment experiment = killedWhere(end.experiment(), kill->step, kill->op, kill->relay);
     experiment.cutOutcome = 0;
     experiment.madeFor.clear();
@@ -59,6 +67,9 @@ void LevelController::setGridWanted(const std::optional<Experiment> &base)
         return;
     }
     Experiment common = *base; // The grid varies these itself.
+    common.fault.kind = Fault::Kind::PowerCut;
+    if (base->fault.target == defaultTarget(*base) && !base->isTraffic()) // Its power cuts need commits to lose.
+        common.fault.target = defaultTarget(common);
     common.fault.kind = Fault::Kind::Kill;
     common.file.synchronous = FileSettings().synchronous;
     const QList<Case> columns = levelGridColumns(common);

@@ -20,9 +20,11 @@ namespace retrylab {
 
 namespace {
 
-Synchronous levelAbove(Synchronous level)
+/// In WAL mode, NORMAL syncs no commit either.
+Synchronous levelAbove(const FileSettings &file)
 {
-    return Synchronous(std::min(int(level) + 1, int(Synchronous::Extra)));
+    const Synchronous next = Synchronous(std::min(int(file.synchronous) + 1, int(Synchronous::Extra)));
+    return file.journal == Journal::Wal ? std::max(next, Synchronous::Full) : next;
 }
 
 int acknowledgedBeforeCut(const Timeline &timeline)
@@ -121,8 +123,8 @@ void NextStepController::update()
         return;
     case Step::RaiseTrafficLevel:
         return m_headline.setNextStep(
-            tr("Run again with %1").arg(synchronousWord(levelAbove(m_settings.current().file.synchronous))),
-            tr("Repeat the traffic at the next synchronous level, and cut the power at the same point"));
+            tr("Run again with %1").arg(synchronousWord(levelAbove(m_settings.current().file))),
+            tr("Repeat the traffic at a higher synchronous level, and cut the power at the same point"));
     case Step::StartTraffic:
         if (const auto faulty = faultyDesignBefore(m_settings.own().design))
             return m_headline.setNextStep(tr("Try traffic without the fix"),
@@ -180,7 +182,7 @@ void NextStepController::take()
     case Step::TryFix: return tryFix();
     case Step::RaiseTrafficLevel: {
         Experiment raised = m_settings.current();
-        raised.file.synchronous = levelAbove(raised.file.synchronous);
+        raised.file.synchronous = levelAbove(raised.file);
         if (!raised.fault.cutsPower())
             raised.cutAfterRequests = acknowledgedBeforeCut(m_playback.timeline());
         m_settings.borrow(raised, [] { return tr("Power cut under load"); });

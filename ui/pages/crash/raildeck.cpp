@@ -137,7 +137,7 @@ void RailDeck::setMoment(const Moment &moment, int activeWorker, Relation relati
 
     const Moment nothing;
     const bool isPresents = hasRun && !isOthers && !isNextRun;
-    m_present->setMoment(isPresents ? moment : nothing, isPresents ? activeWorker : -1);
+    m_present->setMoment(isPresents ? moment : nothing, isPresents ? activeWorker : -1, !relation.isEarlier);
     m_present->setRunFault(hasRun ? std::optional(isPresentDesign ? ran.fault : Fault()) : std::nullopt);
     m_present->setPending(isNextRun);
     m_second->setMoment(isOthers ? moment : nothing, isOthers ? activeWorker : -1);

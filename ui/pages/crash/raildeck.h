@@ -36,6 +36,7 @@ public:
     {
         bool hasResults = true;  ///< The kill point results are for its settings.
         bool isOutdated = false; ///< The settings have changed since.
+        bool isEarlier = false;  ///< It is from before the shown moment, so its relay is out of date.
     };
     /// An empty moment shows no run.
     void setMoment(const Moment &moment, int activeWorker, Relation relation);

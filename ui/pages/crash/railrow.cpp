@@ -110,14 +110,14 @@ void RailRow::setCovered(bool covered)
     m_relay->setFatesCovered(covered);
 }
 
-void RailRow::setMoment(const Moment &moment, int activeWorker)
+void RailRow::setMoment(const Moment &moment, int activeWorker, bool showsRelay)
 {
     if (!moment.workers().isEmpty()) { // The term means something once there is a run to look at.
         m_rail->setAutocommitShown(true);
         m_relay->setAutocommitShown(true);
     }
     m_rail->setMoment(moment, activeWorker);
-    m_relay->setMoment(moment, activeWorker);
+    m_relay->setMoment(showsRelay ? moment : Moment(moment.experiment()), activeWorker);
 }
 
 void RailRow::setPresenting(bool presenting)

@@ -25,7 +25,7 @@ public:
     void setPending(bool pending);
     void setKillPointResults(const KillPointResults &fates);
     void setCovered(bool covered);
-    void setMoment(const Moment &moment, int activeWorker);
+    void setMoment(const Moment &moment, int activeWorker, bool showsRelay = true);
     void setPresenting(bool presenting);
     /// Puts the relay below the worker at any width.
     void setStacked(bool stacked);

@@ -22,8 +22,8 @@ namespace retrylab {
 
 namespace {
 
-constexpr int kFewRequests = 5, kManyRequests = 30;
-constexpr int kUsualPercent = 36, kManyRequestsPercent = 44; ///< Of the page's width.
+constexpr int kFewRequests = 5;
+constexpr int kUsualPercent = 36; ///< Of the page's width.
 
 } // namespace
 
@@ -95,7 +95,12 @@ void TableColumn::setExtras(bool showsLayers, bool showsFiles)
 
 bool TableColumn::hasSpareRoom() const
 {
-    return m_layers->isHidden() && m_files->isHidden() && m_requestCount <= kFewRequests;
+    return m_layers->isHidden() && m_files->isHidden() && !hasManyRows();
+}
+
+bool TableColumn::hasManyRows() const
+{
+    return m_requestCount > kFewRequests;
 }
 
 void TableColumn::addPanel(QWidget *panel)
@@ -106,8 +111,7 @@ void TableColumn::addPanel(QWidget *panel)
 void TableColumn::showMoment(const Moment &moment)
 {
     const bool isEditable = m_playback.isLive() && m_session.state() == LabSession::State::Idle;
-    m_isTraffic = moment.experiment().isTraffic();
-    m_delete->setEnabled((isEditable || (m_isTraffic && m_playback.isLive())) &&
+    m_delete->setEnabled((isEditable || (moment.experiment().isTraffic() && m_playback.isLive())) &&
                          !(moment.records().isEmpty() && moment.numbers().isEmpty()));
     m_reconcile->showMoment(m_tables->isHidden() ? Moment() : moment, isEditable && m_playback.isAtEnd());
     m_subject->setSubject(subjectAt(m_playback.timeline(), m_playback.position(), moment));
@@ -158,8 +162,7 @@ int TableColumn::wantedWidth(int total) const
     const int spare = m_playback.isPresenting() ? 2 * fontMetrics().height() : 0; // For the longest labels and rows.
     const int needed = std::max(m_layers->isHidden() ? 0 : m_layers->sizeHint().width() + spare,
                                 m_tables->isHidden() ? 0 : m_tables->sizeHint().width() + 2 * kPageSpacing);
-    return std::max({needed, widget()->minimumSizeHint().width(),
-                     total * (m_requestCount > kManyRequests && !m_isTraffic ? kManyRequestsPercent : kUsualPercent) / 100});
+    return std::max({needed, widget()->minimumSizeHint().width(), total * kUsualPercent / 100});
 }
 
 void TableColumn::changeEvent(QEvent *event)

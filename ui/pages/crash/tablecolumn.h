@@ -30,6 +30,8 @@ public:
     void setExtras(bool showsLayers, bool showsFiles);
     /// Whether the tables leave room for the explanation.
     bool hasSpareRoom() const;
+    /// The tables scroll anyway.
+    bool hasManyRows() const;
     /// Whether the run has a lane for each of several clients, so that its diagram leaves no room below.
     bool hasTallDiagram() const { return m_hasTallDiagram; }
     /// Takes ownership of the panel, which goes below the tables.
@@ -65,7 +67,6 @@ private:
     QAction *m_delete;
     qsizetype m_tableCount = 0;
     int m_shrunkPixels = 0; ///< The font size of the contents, or 0 if it is inherited.
-    bool m_isTraffic = false;
     bool m_hasTallDiagram = false;
     int m_requestCount = 0; ///< Of the run that is shown.
 };

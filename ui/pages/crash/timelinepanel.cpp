@@ -7,6 +7,7 @@
 #include "pages/crash/racebar.h"
 #include "pages/crash/state/playbackmodel.h"
 #include "views/run/runviewer.h"
+#include "views/timeline/requestscene.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/fittedlabel.h"
 #include "widgets/reservedplace.h"
@@ -129,11 +130,11 @@ void TimelinePanel::updateButtons()
     m_resume->setVisible(canResume);
     reservePlace(*m_add, m_playback.source() != PlaybackModel::Source::Saved); // A saved run is already in the lecture.
     m_add->setVisible(m_canAdd);
-    const bool isTraffic = m_playback.timeline().experiment().isTraffic();
-    reservePlace(*m_compare, !isTraffic);
+    const Experiment &run = m_playback.timeline().experiment();
+    reservePlace(*m_compare, !run.isTraffic());
     m_compare->setVisible(m_canCompare);
-    for (QPushButton *button : {m_earlier, m_histogram})
-        button->setVisible(isTraffic);
+    m_earlier->setVisible(run.isTraffic());
+    m_histogram->setVisible(!hasFewRequests(run));
     for (int panel = 0; panel < m_toggles.size(); ++panel) {
         const bool isOffered = panel == PanelToggles::Code || (panel == PanelToggles::Explanation && hasRun);
         m_toggles[panel]->setVisible(!m_isInLecture && (panel == PanelToggles::Storage || isOffered ||

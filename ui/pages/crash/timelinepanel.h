@@ -28,7 +28,7 @@ public:
     TimelinePanel(PlaybackModel &playback, const PanelToggles &toggles, const RunViewer &viewer);
 
     TimelineView &timeline() { return *m_timeline; }
-    /// These two appear for traffic.
+    /// The first appears for traffic, and the second for any run with a grid of requests.
     QPushButton &earlierRunsButton() const { return *m_earlier; }
     QPushButton &histogramButton() const { return *m_histogram; }
     RaceBar &race() { return *m_race; }

@@ -1,14 +1,16 @@
 #include "pages/crash/trafficcontroller.h"
 
-#include "export/lecture/settingstext.h"
 #include "export/lecture/trafficcaption.h"
+#include "model/experiment/tellinggap.h"
 #include "narration/scoretext.h"
+#include "pages/crash/knownfix.h"
 #include "pages/crash/state/experimentmodel.h"
 #include "pages/crash/state/playbackmodel.h"
 #include "pages/crash/state/settingstracker.h"
 #include "pages/crash/timelinepanel.h"
 #include "session/labsession.h"
 #include "views/timeline/timelineview.h"
+#include "widgets/choicebutton.h"
 
 #include <utility>
 
@@ -18,9 +20,27 @@
 namespace retrylab {
 
 namespace {
+
 constexpr qsizetype kMaxEarlierRuns = 5;
-constexpr qsizetype kMaxDifferences = 2; ///< With more, a pair would not show which of them mattered.
+
+/// With more than one difference, a pair would not show which of them mattered.
+bool differsInOneThing(const TrafficSummary &before, const Moment &now)
+{
+    TrafficSummary after{now.experiment(), totalsOf(now)};
+    const Experiment &earlier = before.experiment;
+    Experiment moved = earlier;
+    changeDesign(moved, after.experiment.design);
+    const FaultPlace place = after.experiment.fault.place;
+    if (earlier.design == moved.design || (place != moved.fault.place && place != samePlaceIn(moved.design, earlier)))
+        return differenceCount(before, after) == 1;
+    // The design is the one difference. Its corresponding kill point and its receiver belong to it.
+    after.experiment.design = earlier.design;
+    after.experiment.fault.place = earlier.fault.place;
+    after.experiment.receiverRecognises = earlier.receiverRecognises;
+    return differenceCount(before, after) == 0;
 }
+
+} // namespace
 
 TrafficController::TrafficController(LabSession &session, const ExperimentModel &settings, const SettingsTracker &tracker,
                                      PlaybackModel &playback, TimelinePanel &panel)
@@ -64,9 +84,8 @@ QList<TrafficSummary> TrafficController::scoreboard() const
     return rows << shown;
 }
 
-std::pair<Moment, int> TrafficController::stepsOfSelectedRequest(const Moment &now)
+std::pair<Moment, int> TrafficController::stepsOfRequest(const Moment &now, int request)
 {
-    const int request = m_playback.selectedRequest();
     QList<RequestTrace::Attempt> attempts;
     if (request < now.assessment().requestCount())
         attempts = now.assessment().trace(request).attempts;
@@ -123,12 +142,17 @@ void TrafficController::onNewRun()
         if (m_earlier.size() > kMaxEarlierRuns)
             m_earlier.removeFirst();
     }
-    // A rehearsal, or a run with the same settings, would give the result away.
-    const QList<Baseline> known = m_playback.isPresenting() ? m_earlier.last(std::min(m_presented, m_earlier.size())) : m_earlier;
-    const auto baseline = std::find_if(known.crbegin(), known.crend(), [&](const Baseline &run) {
-        return run->score.hasEnded && hasOtherSettings(run) && differingSettings(run->experiment, next).size() <= kMaxDifferences;
-    });
-    m_playback.setLiveBaseline(baseline == known.crend() ? Baseline() : *baseline);
+    // A rehearsal would give the result away.
+    QList<Baseline> known = m_playback.isPresenting() ? m_earlier.last(std::min(m_presented, m_earlier.size())) : m_earlier;
+    known.removeIf([](const Baseline &run) { return !run->score.hasEnded; });
+    const auto isPair = [&session = m_session](const Baseline &run) {
+        return run && differsInOneThing(*run, session.timeline().latest());
+    };
+    const auto found = std::find_if(known.crbegin(), known.crend(),
+                                    [&](const Baseline &run) { return hasOtherSettings(run) && isPair(run); });
+    // The latest run becomes a pair if the user repeats its power cut or deletion.
+    const Baseline baseline = found == known.crend() ? known.value(known.size() - 1) : *found;
+    m_playback.setLiveBaseline(baseline, [isPair, baseline] { return isPair(baseline); });
 }
 
 void TrafficController::updateView(const Moment &now)
@@ -150,8 +174,7 @@ void TrafficController::fillMenu()
     const auto add = [&](QString text, const Baseline &run) {
         QAction *action = menu->addAction(text.replace(u'&', QStringLiteral("&&")), this,
                                           [this, run] { m_playback.chooseBaseline(run); });
-        action->setCheckable(true);
-        action->setChecked(run == m_playback.baseline());
+        makeExclusive(*action, run == m_playback.baseline());
     };
     const QList<TrafficSummary> all = scoreboard();
     for (const Baseline &run : std::as_const(m_earlier)) {

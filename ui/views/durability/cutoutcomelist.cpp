@@ -49,7 +49,7 @@ void CutOutcomeList::setMoment(const Moment &moment)
     if (m_isSwitching && !moment.hasEnded() && !moment.error() && moment.experiment().cutOutcome == m_report.shown)
         return;
     m_isSwitching = false;
-    m_isTraffic = moment.experiment().isTraffic();
+    m_hasSeveralRequests = moment.experiment().sendsOrders() || moment.experiment().requestsEach > 1;
     PowerCutReport report = *moment.cut();
     report.outcomes = cutOutcomesOf(moment);
     setVisible(!report.outcomes.isEmpty());
@@ -75,9 +75,9 @@ void CutOutcomeList::fill()
         const auto [ink, paper] = verdictColors(
             m_isRunExtended ? Judgement() : outcome.result.judgement().value_or(Verdict::Nothing), colorsOf(palette()));
         const auto &left = outcome.result.afterKill;
-        const QString rows = m_isTraffic && left ? u' ' + tr("(jobs at restart: %L1)").arg(left->jobs) : QString();
+        const QString rows = m_hasSeveralRequests && left ? u' ' + tr("(jobs at restart: %L1)").arg(left->jobs) : QString();
         const QString label = cutOutcomeLabel(outcome, m_isQueue) + rows, detail = cutOutcomeDetail(outcome);
-        m_list->setTextElideMode(m_isTraffic ? Qt::ElideMiddle : Qt::ElideRight);
+        m_list->setTextElideMode(m_hasSeveralRequests ? Qt::ElideMiddle : Qt::ElideRight);
         QListWidgetItem *item = m_list->item(row);
         item->setText((isShown ? QStringLiteral("● ") : QStringLiteral("○ ")) + label);
         item->setToolTip(label + u'\n' + detail + (isShown ? QString() : u'\n' + tr("Click to run this outcome.")));

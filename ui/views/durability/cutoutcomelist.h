@@ -35,8 +35,8 @@ private:
     PowerCutReport m_report;
     bool m_isSwitching = false;
     bool m_isQueue = false;
-    bool m_isRunExtended = false; ///< The outcomes describe an earlier moment, so they have no colour.
-    bool m_isTraffic = false;     ///< Its outcomes differ mainly in how many rows are left.
+    bool m_isRunExtended = false;      ///< The outcomes describe an earlier moment, so they have no colour.
+    bool m_hasSeveralRequests = false; ///< Its outcomes differ mainly in how many rows are left.
 };
 
 } // namespace retrylab

@@ -107,14 +107,13 @@ void RunViewer::selectRequest(int request)
 
 void RunViewer::takeRowSelection(const Origin &origin)
 {
-    if (!m_timeline->experiment().isTraffic()) {
+    if (!m_diagram || m_data || !TimelineModel::hasManyRequests(m_timeline->experiment())) {
         if (m_diagram)
             m_diagram->setHighlightedAttempt(origin.client, origin.tryNo);
         return Q_EMIT attemptSelected(origin.client, origin.tryNo);
     }
     m_selectedRequest = requestOf(origin);
-    if (m_diagram)
-        m_diagram->openRequest(m_selectedRequest);
+    m_diagram->openRequest(m_selectedRequest);
     Q_EMIT requestSelected(m_selectedRequest);
 }
 

@@ -28,17 +28,25 @@ QRectF flagRect(const RailLayout &layout, qreal x, const QString &text, bool isB
 
 QString KillFlag::text(bool isSelected) const
 {
-    if (isSelected && isAnywhere) {
-        return isPending()                               ? RailView::tr("✕ next run: anywhere")
-               : cutsPower                               ? RailView::tr("✕ power cut anywhere")
-               : target.kind == FaultTarget::Kind::Share ? RailView::tr("✕ kill %1, anywhere").arg(shareText(target.perMillion))
-                                                         : RailView::tr("✕ kill anywhere");
+    const bool isShare = target.kind == FaultTarget::Kind::Share, isOne = target.kind == FaultTarget::Kind::OneRequest;
+    if (isSelected && isPending()) {
+        QStringList details{isShare ? shareText(target.perMillion)
+                            : isOne ? targetText(target)
+                                    : QString(),
+                            isAnywhere ? RailView::tr("anywhere") : QString()};
+        details.removeAll(QString());
+        return details.isEmpty() ? RailView::tr("✕ next run") : RailView::tr("✕ next run: %1").arg(details.join(u", "));
     }
-    if (isSelected && isPending())
-        return RailView::tr("✕ next run");
-    if (target.kind == FaultTarget::Kind::OneRequest)
+    if (cutsPower && isShare)
+        return RailView::tr("✕ power cut: %1 per attempt").arg(shareText(target.perMillion));
+    if (isSelected && isAnywhere && !isOne) {
+        return cutsPower ? RailView::tr("✕ power cut anywhere")
+               : isShare ? RailView::tr("✕ kill %1, anywhere").arg(shareText(target.perMillion))
+                         : RailView::tr("✕ kill anywhere");
+    }
+    if (isOne)
         return (cutsPower ? RailView::tr("✕ power cut at request %1") : RailView::tr("✕ kill request %1")).arg(target.request);
-    if (target.kind == FaultTarget::Kind::Share && !cutsPower)
+    if (isShare)
         return RailView::tr("✕ kill %1 here").arg(shareText(target.perMillion));
     if (cutsPower)
         return isSelected && isInside ? RailView::tr("✕ cut inside") : RailView::tr("✕ power cut");

@@ -54,15 +54,14 @@ void addGhosts(QList<ShownTable::Row> &rows, const Moment &moment, QList<Fact> W
 {
     for (const LostRow &lost : moment.lostRows()) {
         if (const Fact *fact = std::get_if<Fact>(&lost.row)) {
-            rows.append({*fact, keyOf(*fact), std::max(0, lost.origin.worker), lost.origin});
+            rows.append({*fact, keyOf(*fact), lost.wasCommitted ? 0 : std::max(0, lost.origin.worker), lost.origin});
             rows.last().gone = lost.wasCommitted ? ShownTable::Row::Gone::Lost : ShownTable::Row::Gone::RolledBack;
         }
     }
     for (int i = 0; i < moment.workers().size(); ++i) {
         const WorkerStatus &worker = moment.workers()[i];
-        const Origin origin = worker.origin(i);
         for (const Fact &fact : worker.*ghosts)
-            rows.append({fact, keyOf(fact), i, origin});
+            rows.append({fact, keyOf(fact), i, worker.origin(i)});
     }
 }
 

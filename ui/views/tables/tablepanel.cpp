@@ -101,7 +101,12 @@ TablePanel::TablePanel(RowsModel::Table table, QWidget *parent)
     m_view->installEventFilter(this);
     m_view->viewport()->installEventFilter(this);
     connect(m_view->verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] { m_harm.clear(); });
-    connect(m_view->verticalScrollBar(), &QScrollBar::rangeChanged, this, &TablePanel::revealHarm);
+    connect(m_view->verticalScrollBar(), &QScrollBar::rangeChanged, this, [this](int, int maximum) {
+        if (m_followsEnd && !m_hasHighlight && m_harm.isEmpty()) // A new size or font must not stop that.
+            m_view->verticalScrollBar()->setValue(maximum);
+        revealHarm();
+    });
+    connect(m_view->verticalScrollBar(), &QScrollBar::valueChanged, this, [this] { m_followsEnd = m_followsEnd && isAtEnd(); });
     connect(m_view->verticalScrollBar(), &QScrollBar::valueChanged, this, &TablePanel::noteLookedAt);
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &TablePanel::noteLookedAt);
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
@@ -173,6 +178,7 @@ void TablePanel::show(const Moment &moment)
         m_columns->reserve(kResultColumn, RowsModel::inProgressWord());
     if (atEnd && m_model->rowCount() > before)
         m_view->scrollToBottom();
+    m_followsEnd = atEnd && isAtEnd();
     // Rows went above: what is read stays in place, or as much of it as there still is.
     const auto top = std::find_if(inView.cbegin(), inView.cend(), [](const auto &index) { return index.isValid(); });
     if (top != inView.cend() && top->row() != topRow)
@@ -190,7 +196,7 @@ void TablePanel::show(const TableData &table)
     m_title->setText(inOneLine(table.name, 24));
     m_view->setObjectName(table.name);
     m_model->show(table);
-    m_isBeforeRun = false;
+    m_isBeforeRun = m_followsEnd = false;
     m_damaged = table.isCorrupt;
     m_total = table.rowCount;
     m_problem = table.problem;

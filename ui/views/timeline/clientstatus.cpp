@@ -21,14 +21,18 @@ std::pair<Tone, QString> describeWaiting(const TimelineModel &model, const Clien
         constexpr qint64 unit = 10;
         const Event &backoff = model.event(attempt.backoff);
         const qint64 left = std::max<qint64>(0, backoff.labMs + backoff.ms - nowMs + unit - 1) / unit * unit;
-        return {Tone::Warn, TimelineText::tr("retry in %1").arg(durationText(left))};
+        return {Tone::Warn,
+                left == 0 ? TimelineText::tr("about to retry") : TimelineText::tr("retry in %1").arg(durationText(left))};
     }
     if (status.hasCrashed)
         return {Tone::Warn, model.isQueue() ? TimelineText::tr("no ack") : TimelineText::tr("no reply")};
     if (attempt.tryNo > 1)
         return {Tone::Warn,
                 (model.isQueue() ? TimelineText::tr("delivery %1") : TimelineText::tr("attempt %1")).arg(ordinal(attempt.tryNo))};
-    return {Tone::Plain, attempt.received < 0 ? TimelineText::tr("queued") : TimelineText::tr("waiting")};
+    if (attempt.received >= 0)
+        return {Tone::Plain, TimelineText::tr("waiting")};
+    const Event &sent = model.event(attempt.sent);
+    return {Tone::Plain, nowMs < sent.labMs + sent.ms ? TimelineText::tr("delayed") : TimelineText::tr("queued")};
 }
 
 } // namespace
@@ -38,10 +42,10 @@ ClientStatus clientStatusAt(const TimelineModel &model, int position, const Mome
 {
     using State = Moment::Client::State;
     const Moment::Client own = now.clients().value(client);
-    const int row = now.assessment().indexOf(own.request); // In traffic, each request has exactly one row.
+    const int row = now.assessment().indexOf(own.request);
     const QList<RequestLog::Attempt> attempts = model.requests().rows().value(row).attempts;
     const auto latest = std::find_if(attempts.crbegin(), attempts.crend(),
-                                     [position](const auto &one) { return one.sent < position; });
+                                     [=](const auto &one) { return one.client == client && one.sent < position; });
     if (own.state == State::Idle || latest == attempts.crend())
         return {.text = TimelineText::tr("idle")};
 

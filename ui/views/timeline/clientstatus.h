@@ -8,7 +8,7 @@ namespace retrylab {
 
 class TimelineModel;
 
-/// What a client of traffic is doing with its current request.
+/// What a client is doing with its current request.
 struct ClientStatus
 {
     int row = -1; ///< Of the request; -1 before the first one.

@@ -66,7 +66,7 @@ QString requestLabel(const TimelineModel &model, const Event &event)
     // Repeat the ID only where it may differ from that of the request before.
     const bool needsId = model.experiment().policy.retryAs != RetryAs::Same ||
                          event.request->rid != experiment.requestOf(event.client).rid ||
-                         model.requests().requestCount() > model.experiment().clients;
+                         model.requests().rows().size() > model.experiment().clients;
     return needsId ? TimelineText::tr("%1, attempt %2").arg(rid, ordinal(event.tryNo))
                    : TimelineText::tr("attempt %1").arg(ordinal(event.tryNo));
 }
@@ -77,7 +77,7 @@ QString rowCountsLabel(const TimelineModel &model, int event, int row)
     const TableChanges rows = changes ? changes->rows : TableChanges();
     RequestLog::Stored stored{rows.counts, !rows.recordsAdded.isEmpty() && !rows.recordsAdded.constLast().result};
     if (row >= 0)
-        stored = model.requests().storedAt(model.requests().rows()[row], event + 1);
+        stored = model.requests().rows()[row].storedAt(event + 1);
     const auto count = [](qint64 number, bool isDamaged) { return isDamaged ? QStringLiteral("?") : QString::number(number); };
     const QString jobs = count(stored.counts.jobs, rows.damage.jobs), records = count(stored.counts.records, rows.damage.records);
     const QString counts = (jobs == u"1" ? TimelineText::tr("1 job") : TimelineText::tr("%1 jobs").arg(jobs)) +

@@ -32,7 +32,7 @@ struct SceneShape
         Frame, ///< A background that groups other shapes.
         Cell,  ///< A small square-cornered box, with optional text.
         Bar,   ///< A solid rectangle, with optional text in the background colour.
-        Area,  ///< Invisible unless it is selected.
+        Area,  ///< Invisible. It only has a tooltip.
         Text,
         Link, ///< Text that leads back to the list of requests.
         Line,
@@ -50,6 +50,7 @@ struct SceneShape
     bool isDashed = false;
     QString toolTip = {};
     qreal textScale = 1;
+    bool isOutlined = false; ///< As if it were selected.
 
     bool isLine() const { return kind == Kind::Line || kind == Kind::Arrow; }
     QRectF bounds() const { return isLine() ? QRectF(line.p1(), line.p2()).normalized() : rect; }
@@ -74,6 +75,7 @@ struct Scene
     qreal minHeight = 0; ///< What one band needs, if the run does not fit. With less, the scale is below the minimum.
     QRectF scrollArea;   ///< With Overflow::Scroll, if the scene is too wide: everything but the lane titles and the heading.
     int causeEvent = -1; ///< Where a finished run that scrolls should open. -1: at its end.
+    int requestBelowCells = -1;   ///< Whose sequence diagram it shows below the cells of all requests.
     bool followsPosition = false; ///< It must be laid out again when the position changes.
 
     QSizeF pixelSize() const { return size * scale; }

@@ -76,16 +76,10 @@ private:
     bool isHighlighted(const SceneShape &shape) const
     {
         const ShapeSource &source = shape.source;
-        if (shape.kind == SceneShape::Kind::Area || shape.kind == SceneShape::Kind::Cell || shape.kind == SceneShape::Kind::Bar) {
-            if (source.row >= 0 && source.row == m_state.currentRow)
-                return true;
-        }
-        if (source.client < 0 || source.client != m_state.highlightedClient)
-            return false;
-        if (shape.kind == SceneShape::Kind::Area)
-            return m_state.highlightedTry == 0;
-        return m_state.highlightedTry == 0 ? source.row < 0 || shape.kind == SceneShape::Kind::Cell
-                                           : source.tryNo == m_state.highlightedTry || shape.kind == SceneShape::Kind::Cell;
+        if (shape.kind == SceneShape::Kind::Cell || shape.kind == SceneShape::Kind::Bar)
+            return shape.isOutlined || (source.row >= 0 && source.row == m_state.currentRow);
+        return source.client >= 0 && source.client == m_state.highlightedClient &&
+               (m_state.highlightedTry == 0 || source.tryNo == m_state.highlightedTry);
     }
 
     void paintShape(const SceneShape &shape)
@@ -112,14 +106,12 @@ private:
             fillSharp(shape.rect.adjusted(border, border, -border, -border), fill);
             break;
         }
-        case SceneShape::Kind::Bar: fillSharp(shape.rect, highlighted ? m_colors.text : ink); break;
-        case SceneShape::Kind::Area:
-            if (highlighted) {
-                m_painter.setPen(QPen(m_colors.transaction, 1.5));
-                m_painter.setBrush(m_colors.transactionFill);
-                m_painter.drawRoundedRect(shape.rect, radius, radius);
-            }
+        case SceneShape::Kind::Bar:
+            if (highlighted)
+                fillSharp(shape.rect, m_colors.text);
+            fillSharp(highlighted ? shape.rect.adjusted(3, 3, -3, -3) : shape.rect, ink);
             break;
+        case SceneShape::Kind::Area:
         case SceneShape::Kind::Text:
         case SceneShape::Kind::Link: break;
         case SceneShape::Kind::Line:

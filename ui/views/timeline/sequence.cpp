@@ -20,10 +20,17 @@ QList<int> shownMarks(const SequenceSource &source)
     const QList<Mark> &marks = source.model->marks().marks();
     QList<int> shown;
     qsizetype outsideChanges = 0;
+    bool followsHiddenDeath = false;
     for (int i = 0; i < marks.size(); ++i) {
+        const bool isOfHiddenClient = source.row >= 0 && marks[i].client >= 0 && !source.clients.contains(marks[i].client);
+        followsHiddenDeath = marks[i].kind == Mark::Kind::Death ? isOfHiddenClient : followsHiddenDeath;
+        const bool isRecovery = marks[i].kind == Mark::Kind::State && marks[i].handling < 0 && marks[i].row >= 0;
+        if (isOfHiddenClient || (isRecovery && followsHiddenDeath))
+            continue;
         if (source.row >= 0 && marks[i].row != source.row && marks[i].row != Mark::everyRow)
             continue;
-        if (source.row >= 0 && shown.isEmpty() && marks[i].row != source.row && source.model->experiment().isTraffic())
+        if (source.row >= 0 && shown.isEmpty() && marks[i].row != source.row &&
+            (marks[i].event > 0 || source.model->experiment().isTraffic()))
             continue; // It happened before the request was sent.
         outsideChanges = source.model->event(marks[i].event).kind == EventKind::FileChanged ? outsideChanges + 1 : 0;
         if (outsideChanges > kMaxOutsideChanges)
@@ -62,7 +69,7 @@ Sequence::Item::Role roleOfMark(const Mark &mark, EventKind event)
     case Mark::Kind::Arrive: return mark.isReply ? Result : None;
     case Mark::Kind::ClientNote:
         return event == EventKind::ClientGaveUp ? Result : event == EventKind::ClientTimedOut ? None : Fault;
-    case Mark::Kind::Service: return mark.tone == Tone::Bad ? Fault : Check;
+    case Mark::Kind::Service: return mark.tone == Tone::Bad || mark.tone == Tone::Warn ? Fault : Check;
     case Mark::Kind::State:
         return mark.tone == Tone::Bad ? Harm : mark.uncommittedRows == 0 && mark.tone == Tone::Warn ? Fault : None;
     case Mark::Kind::Step:
@@ -112,6 +119,16 @@ public:
 private:
     using Item = Sequence::Item;
     using Span = Sequence::Span;
+
+    /// A power cut has left the rows of the drawn request as they were.
+    bool isLossOfOthers(const Mark &mark) const
+    {
+        const Event &event = m_model.event(mark.event);
+        if (m_row < 0 || !event.cut || !event.intact || !event.changes || !event.changes->rows.outboxRemoved.isEmpty())
+            return false;
+        const RequestLog::Row &row = m_model.requests().rows()[m_row];
+        return row.storedAt(mark.event) == row.storedAt(mark.event + 1);
+    }
 
     int nextItem() const { return int(m_sequence.items.size()); }
 
@@ -194,7 +211,8 @@ private:
         case Mark::Kind::ClientNote:
         case Mark::Kind::NeverRetries: append(Item::Kind::Note, mark, client); break;
         case Mark::Kind::State:
-            append(mark.uncommittedRows > 0 ? Item::Kind::Consequence : Item::Kind::State, mark, m_lanes.database());
+            append(mark.uncommittedRows > 0 ? Item::Kind::Consequence : Item::Kind::State, mark, m_lanes.database())
+                .tone = isLossOfOthers(mark) ? Tone::Plain : mark.tone;
             break;
         case Mark::Kind::Service: append(Item::Kind::State, mark, m_lanes.service()); break;
         }

@@ -100,8 +100,9 @@ struct DiagramData
 struct SequenceSource
 {
     const TimelineModel *model = nullptr;
-    int row = -1;        ///< Only this row of the RequestLog, or the whole run.
-    int divergence = -1; ///< The event before which a line marks the first difference from another run.
+    int row = -1;            ///< Only this row of the RequestLog, or the whole run.
+    int divergence = -1;     ///< The event before which a line marks the first difference from another run.
+    QList<int> clients = {}; ///< With a row: those of its clients whose attempts are drawn.
 };
 
 Sequence buildSequence(const SequenceSource &source, StepDetail detail, const SceneOptions &options);

@@ -16,7 +16,7 @@ using FoldItem = Sequence::Item;
 
 constexpr qsizetype kMaxFoldTipLines = 12;
 
-enum class Importance { Essential, Evidence, Harm, Write, Message, Context, Routine };
+enum class Importance { Essential, Evidence, Harm, Message, Write, Context, Routine };
 
 /// The lane of the database or service on which the item shows a new state, or -1.
 int writtenLaneOf(const FoldItem &item)
@@ -38,10 +38,12 @@ Importance importanceOf(const FoldItem &item, const FoldItem &next)
         return Essential;
     if (item.role == FoldItem::Role::Harm)
         return Harm;
+    if (item.kind == FoldItem::Kind::Message) // Without them, the steps of different attempts would seem to be one.
+        return Message;
     if (item.role == FoldItem::Role::Check || writtenLaneOf(item) >= 0)
         return Write;
-    if (item.kind == FoldItem::Kind::Message || item.kind == FoldItem::Kind::Wait || item.kind == FoldItem::Kind::Consequence)
-        return Message;
+    if (item.kind == FoldItem::Kind::Wait || item.kind == FoldItem::Kind::Consequence)
+        return Context;
     return item.kind != FoldItem::Kind::Step || next.role == FoldItem::Role::Fault ? Context : Routine;
 }
 

@@ -53,11 +53,9 @@ SequenceLanes::SequenceLanes(const SequenceSource &source, const QList<int> &mar
     using Role = Sequence::Lane::Role;
     const TimelineModel &model = *source.model;
     const Experiment &experiment = model.experiment();
-    QList<int> clients, handlings;
+    QList<int> clients = source.clients, handlings;
     for (int client = 0; client < experiment.clients && source.row < 0; ++client)
         clients << client;
-    if (source.row >= 0)
-        clients << model.requests().rows()[source.row].client;
     bool usesService = experiment.clients > 0 && (experiment.design.goesOutside() || experiment.designOfTry(2).goesOutside());
     for (const int index : marks) {
         const Mark &mark = model.marks().marks()[index];

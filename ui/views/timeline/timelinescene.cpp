@@ -1,71 +1,15 @@
 #include "views/timeline/timelinescene.h"
 
-#include "narration/causetext.h"
-#include "narration/requeststatetext.h"
+#include "narration/why.h"
 #include "support/i18n/contexts.h"
 #include "views/timeline/model/timelinemodel.h"
-#include "views/timeline/requestlabels.h"
-#include "views/timeline/requestrows.h"
+#include "views/timeline/requestscene.h"
 #include "views/timeline/sequencefit.h"
 #include "views/timeline/trafficscene.h"
 
 #include <algorithm>
 
 namespace retrylab {
-
-namespace {
-
-/// For traffic, whose headline is never about one request. Empty if nothing went wrong.
-QString causeOfRequest(const TimelineModel &model, int row, qsizetype position)
-{
-    if (!model.experiment().isTraffic())
-        return {};
-    const Moment now = model.momentAt(position);
-    const int request = model.requests().rows()[row].request;
-    const QList<CauseCount> counts = countCauses(now.assessment().at(request).causes);
-    if (counts.isEmpty() || pendingRequests(now).contains(request))
-        return {};
-    return causeSentence(counts, model.isQueue());
-}
-
-std::pair<QString, Tone> statusOfRequest(const TimelineModel &model, int row, qsizetype position)
-{
-    const RequestLog::Row &own = model.requests().rows()[row];
-    if (model.experiment().isTraffic()) {
-        const RequestState state = requestCells(model.momentAt(position)).value(own.request).state;
-        if (state != RequestState::Duplicated)
-            return {stateName(state), sceneTone(stateTone(state))};
-    }
-    const std::optional<Judgement> verdict = model.requests().verdictAt(own, position);
-    return {requestStatus(verdict), requestTone(verdict)};
-}
-
-/// The sequence diagram of one request, under a heading with the link back to all requests.
-Scene layOutOneRequest(const TimelineModel &model, const SceneFont &font, SceneOptions options, int row)
-{
-    const QString cause = causeOfRequest(model, row, options.position);
-    const qreal line = font.em() * 1.3, heading = cause.isEmpty() ? line : 2 * line;
-    if (options.hasHeight())
-        options.size.setHeight(std::max(1.0, options.size.height() - heading * options.maxScale));
-    Scene scene = fitSequences({{&model, row}}, font, options).value(0).scene;
-    scene.translate(heading);
-    scene.minHeight += heading * options.maxScale;
-    scene.followsPosition = true;
-    SceneShape link = font.label(TimelineText::tr("‹ All requests"), Tone::Transaction, 1, line / 2);
-    link.kind = SceneShape::Kind::Link;
-    if (options.isInteractive)
-        scene.shapes << link;
-    const auto [status, tone] = statusOfRequest(model, row, options.position);
-    const QString title = TimelineText::tr("%1: %2").arg(requestTitle(model, row), status);
-    const qreal left = options.isInteractive ? link.rect.right() + font.em() : 1;
-    if (left + font.width(title, tone) < options.size.width() / scene.scale)
-        scene.shapes << font.label(title, tone, left, line / 2);
-    if (!cause.isEmpty())
-        scene.shapes << font.label(font.elided(cause, options.size.width() / scene.scale - 2), Tone::Plain, 1, line * 1.5);
-    return scene;
-}
-
-} // namespace
 
 Scene layOutSystem(const SceneFont &font, const SceneOptions &options)
 {
@@ -111,11 +55,18 @@ Scene layOutTimeline(const TimelineModel &model, const SceneFont &font, const Sc
         return scene;
     }
     if (openRow >= 0 && openRow < model.requests().rows().size())
-        return layOutOneRequest(model, font, options, openRow);
-    if (model.experiment().isTraffic())
-        return layOutTraffic(model, font, options);
-    const std::optional<Scene> rows = layOutRequestRows(model, font, options);
-    return rows ? *rows : layOutRequestOverview(model, font, options);
+        return layOutRequest(model, font, options, openRow, true);
+    if (const int request = hasFewRequests(model.experiment()) ? requestShownAtEnd(model.momentAt(options.position)) : -1;
+        request >= 0)
+        return layOutRequest(model, font, options, request, false);
+    return layOutTraffic(model, font, options);
+}
+
+int requestShownAtEnd(const Moment &now)
+{
+    return now.hasEnded() && TimelineModel::hasManyRequests(now.experiment()) && hasFewRequests(now.experiment())
+               ? keyRequest(now)
+               : -1;
 }
 
 } // namespace retrylab

@@ -24,8 +24,9 @@ namespace retrylab {
 
 namespace {
 constexpr int kEventsPerPage = 10;
-constexpr int kRefreshMs = 250;       ///< Numbers that change more often cannot be read.
-constexpr qreal kUsualViewWidth = 44; ///< In lines of text. A wider view enlarges the diagram.
+constexpr int kRefreshMs = 250;                      ///< Numbers that change more often cannot be read.
+constexpr int kFastRefreshMs = 100, kFastBatch = 40; ///< For runs that deliver this many events at a time.
+constexpr qreal kUsualViewWidth = 44;                ///< In lines of text. A wider view enlarges the diagram.
 constexpr qreal kMaxViewScale = 1.4;
 constexpr qreal kMinPresentedScale = 0.7; ///< A presentation's text is at least half as large again as the usual one.
 } // namespace
@@ -44,7 +45,6 @@ TimelineView::TimelineView(QWidget *parent)
         invalidate();
     });
     m_refresh.setSingleShot(true);
-    m_refresh.setInterval(kRefreshMs);
     connect(&m_refresh, &QTimer::timeout, this, &TimelineView::invalidate);
     retranslate();
 }
@@ -75,7 +75,7 @@ void TimelineView::eventsAppended()
     const qsizetype count = m_timeline ? m_timeline->events().size() : 0;
     if (count == m_eventCount && count > 0) { // The last event was replaced: see Timeline::folded().
         if (!m_refresh.isActive())
-            m_refresh.start();
+            m_refresh.start(kRefreshMs);
         return;
     }
     const qsizetype before = m_position;
@@ -83,7 +83,15 @@ void TimelineView::eventsAppended()
     const bool wasShowing = std::exchange(m_eventCount, count) > 0;
     if (wasShowing && m_timeline && m_timeline->isBeingWritten()) {
         if (!m_refresh.isActive())
-            m_refresh.start();
+            m_refresh.start(kRefreshMs);
+        return;
+    }
+    if (hasManyRequests() && hasEnded()) // The picture of the system is gone.
+        setNeededHeight(0);
+    if (wasShowing && m_position - before > kFastBatch && hasManyRequests() && !hasEnded()) {
+        m_scene.reset();
+        if (!m_refresh.isActive())
+            m_refresh.start(kFastRefreshMs);
         return;
     }
     invalidate();
@@ -108,17 +116,10 @@ void TimelineView::setPosition(qsizetype count)
 
 void TimelineView::setHighlightedAttempt(int client, int tryNo)
 {
-    if (isTraffic())
+    if (hasManyRequests())
         return;
     m_state.highlightedClient = client;
     m_state.highlightedTry = tryNo;
-    if (m_isRowOpen && client >= 0) { // The open request follows the selection, as the explanation does.
-        const RequestLog &log = model().requests();
-        if (log.rows().value(m_state.currentRow).client != client && log.currentRow(client) >= 0) {
-            m_state.currentRow = log.currentRow(client);
-            invalidate();
-        }
-    }
     update();
 }
 
@@ -126,7 +127,7 @@ void TimelineView::openRequest(int request)
 {
     if (request == m_state.currentRow)
         return;
-    m_state.currentRow = request; // In traffic, each request has exactly one row.
+    m_state.currentRow = request;
     m_isRowOpen = request >= 0;
     m_isRowFocused = false;
     invalidate();
@@ -240,8 +241,6 @@ SceneState TimelineView::sceneState() const
 {
     SceneState state = m_state;
     state.position = m_position == m_eventCount ? SceneState::end : m_position;
-    if (m_isRowOpen && state.highlightedTry == 0) // That would highlight the whole diagram.
-        state.highlightedClient = -1;
     return state;
 }
 
@@ -352,9 +351,7 @@ void TimelineView::pickPosition(qsizetype count)
 
 void TimelineView::pickAttempt(int client, int tryNo)
 {
-    if (isTraffic())
-        return Q_EMIT requestPicked(m_state.currentRow);
-    if (client < 0 && m_state.highlightedClient < 0)
+    if (hasManyRequests() || (client < 0 && m_state.highlightedClient < 0))
         return;
     setHighlightedAttempt(client, tryNo);
     Q_EMIT attemptPicked(client, tryNo);
@@ -362,12 +359,12 @@ void TimelineView::pickAttempt(int client, int tryNo)
 
 void TimelineView::pickRow(int row, bool opens)
 {
+    m_isRowOpen = opens || scene().requestBelowCells >= 0;
     m_state.currentRow = row;
-    m_isRowOpen = opens;
     m_isRowFocused = true;
     invalidate();
     announceCurrentItem();
-    pickAttempt(model().requests().rows()[row].client, 0);
+    Q_EMIT requestPicked(row);
 }
 
 /// Closes the open row and clears the selection.
@@ -377,7 +374,7 @@ void TimelineView::showAllRequests()
     m_state.currentRow = -1;
     invalidate();
     announceCurrentItem();
-    pickAttempt(-1, 0);
+    Q_EMIT requestPicked(-1);
 }
 
 void TimelineView::mousePressEvent(QMouseEvent *event)
@@ -399,8 +396,11 @@ void TimelineView::mousePressEvent(QMouseEvent *event)
             pickRow(source.row, true);
     } else {
         m_isDragging = scene().scrollArea.isEmpty() && std::ranges::none_of(scene().anchors, &SceneAnchor::isFold);
-        if (const int picked = source.pick >= 0 ? source.pick : scene().eventNear(point); picked >= 0)
+        if (const int picked = source.pick >= 0 ? source.pick : scene().eventNear(point); picked >= 0) {
+            if (!m_isRowOpen && scene().requestBelowCells >= 0) // Rewinding would otherwise replace the diagram.
+                pickRow(scene().requestBelowCells, true);
             pickPosition(steppedPosition(picked + 1, 0));
+        }
         pickAttempt(source.client, source.client < 0 ? 0 : source.tryNo);
     }
 }
@@ -444,7 +444,7 @@ bool TimelineView::handleRowKey(int key)
 {
     const bool isEnter = key == Qt::Key_Return || key == Qt::Key_Enter;
     const int lastRow = int(model().requests().rows().size()) - 1, row = m_state.currentRow;
-    if (!model().hasManyRequests()) {
+    if (!hasManyRequests()) {
         const SceneAnchor *anchor = isEnter ? scene().anchorAt(m_position) : nullptr;
         const QList<SceneShape> &shapes = scene().shapes;
         const auto shape = std::ranges::find_if(shapes, [anchor](const SceneShape &one) {
@@ -462,7 +462,7 @@ bool TimelineView::handleRowKey(int key)
         pickRow(std::clamp(row + (key == Qt::Key_Up ? -1 : 1), 0, lastRow), m_isRowOpen);
     else if (isEnter)
         pickRow(std::max(row, 0), !m_isRowOpen);
-    else if ((row >= 0 || m_state.highlightedClient >= 0) && (key == Qt::Key_Escape || key == Qt::Key_Backspace))
+    else if (row >= 0 && (key == Qt::Key_Escape || key == Qt::Key_Backspace))
         showAllRequests();
     else
         return false;
@@ -482,7 +482,7 @@ void TimelineView::retranslate()
 
 int TimelineView::itemCount() const
 {
-    return int(m_eventCount + 1 + (model().hasManyRequests() ? model().requests().rows().size() : 0) + (isTraffic() ? 1 : 0));
+    return int(m_eventCount + 1 + (model().hasManyRequests() ? model().requests().rows().size() + 1 : 0));
 }
 
 int TimelineView::currentItem() const
@@ -500,8 +500,6 @@ QString TimelineView::itemText(int place) const
         const int row = place - int(m_eventCount) - 1;
         if (row < model().requests().rows().size())
             return describeRequest(model(), row, m_position);
-        if (!isTraffic())
-            return {};
         const QList<TrafficSummary> runs = withBaseline(m_traffic.baseline, summarizeTraffic(model().momentAt(m_position)));
         QStringList lines;
         for (const TrafficCaption &caption : trafficCaptions(runs))

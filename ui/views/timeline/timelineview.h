@@ -37,7 +37,7 @@ public:
     qsizetype position() const { return m_position; }
     /// Client -1 clears the highlight, and `tryNo` 0 highlights every attempt of the client.
     void setHighlightedAttempt(int client, int tryNo);
-    /// In traffic: shows the sequence diagram of a request, by its number in the assessment. -1 shows all requests.
+    /// With many requests: shows the sequence diagram of one, by its number in the assessment. -1 shows all requests.
     void openRequest(int request);
     /// The request whose sequence diagram is shown, or -1. See SlideOptions::request.
     int openedRequest() const { return m_isRowOpen ? m_state.currentRow : -1; }
@@ -64,7 +64,7 @@ public:
     /// Converts a point of the scene to widget coordinates.
     QPointF mapFromScene(const QPointF &point) const;
 
-    /// The items are the start, each event, each request of a run with many, and the scoreboard of traffic.
+    /// The items are the start, each event, each request of a run with many, and their counts.
     int itemCount() const override;
     int currentItem() const override;
     QString itemText(int place) const override;
@@ -76,7 +76,7 @@ Q_SIGNALS:
     void positionPicked(qsizetype count);
     /// The user selected an attempt, or a whole request (`tryNo` 0), or cleared the selection (`client` -1).
     void attemptPicked(int client, int tryNo);
-    /// In traffic, this replaces attemptPicked(). -1 clears the selection.
+    /// With many requests, this replaces attemptPicked(). -1 clears the selection.
     void requestPicked(int request);
     void killRequested(int worker);
 
@@ -107,7 +107,7 @@ private:
     void pickRow(int row, bool opens);
     void showAllRequests();
     bool handleRowKey(int key);
-    bool isTraffic() const { return m_timeline && m_timeline->experiment().isTraffic(); }
+    bool hasManyRequests() const { return m_timeline && TimelineModel::hasManyRequests(m_timeline->experiment()); }
     void retranslate();
     QString toolTipAt(const QPointF &point) const;
 
@@ -123,7 +123,7 @@ private:
     SceneScroller *m_scroller;
     QToolButton *m_refold;
     bool m_isUnfolded = false; ///< Until the position returns to the end.
-    int m_neededHeight = 0;    ///< For full-size text in a run with many lanes. It only grows during a run.
+    int m_neededHeight = 0;    ///< For full-size text in a run with many lanes. It does not shrink during a run.
     SceneFont m_font;
     SceneState m_state;
     QString m_fileName;
@@ -135,7 +135,7 @@ private:
     bool m_hasFile = true;
     bool m_isPointing = false;
     MessageAnimation m_animation{*this, [this]() -> const Scene & { return scene(); }};
-    QTimer m_refresh; ///< Limits repainting while another program keeps changing the file.
+    QTimer m_refresh; ///< Limits repainting while events arrive faster than anyone can read.
 };
 
 } // namespace retrylab

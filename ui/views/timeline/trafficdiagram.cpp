@@ -2,6 +2,7 @@
 
 #include "support/i18n/contexts.h"
 #include "views/timeline/clientstatus.h"
+#include "views/timeline/marklabels.h"
 #include "views/timeline/model/timelinemodel.h"
 
 #include <QMap>
@@ -289,8 +290,12 @@ private:
     {
         const ClientStatus status = clientStatusAt(m_model, m_position, m_now, m_cells, client);
         QStringList texts{status.text};
-        if (status.row >= 0)
-            texts.prepend(TimelineText::tr("%1: %2").arg(inOneLine(m_now.clients().value(client).request.rid, 20), status.text));
+        const bool namesOrder = status.row >= 0 && m_model.experiment().sendsOrders();
+        if (namesOrder || !m_model.experiment().isTraffic()) {
+            const QString name = namesOrder ? inOneLine(m_now.clients().value(client).request.rid, 20)
+                                            : clientTitle(m_model, client);
+            texts.prepend(TimelineText::tr("%1: %2").arg(name, status.text));
+        }
         addBox(box, status.tone, texts, {.client = client, .row = status.row});
 
         const RequestLog::Attempt &attempt = status.attempt;

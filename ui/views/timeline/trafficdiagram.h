@@ -2,7 +2,7 @@
 
 #include "views/timeline/scene.h"
 
-// The system of a traffic run at one moment: clients or queue, workers, database, relays and service.
+// The system of a run with many requests at one moment: clients or queue, workers, database, relays and service.
 namespace retrylab {
 
 class TimelineModel;

@@ -15,9 +15,9 @@ namespace {
 
 // In lines of text.
 constexpr std::array kGridPitches{2.6, 2.0, 1.6, 1.3, 1.05, 0.85};
-constexpr qreal kGridGap = 1, kResultScale = 1.35, kResultHeight = 1.6, kLegendPitch = 1.2;
+constexpr qreal kGridGap = 1, kResultScale = 1.35, kResultHeight = 1.6, kLegendPitch = 1.2, kStripPitch = 1.5;
 constexpr qreal kMinCellsHeight = 2.7, kMaxCellsHeight = 11, kWidthForTotals = 24;
-constexpr qsizetype kMaxGridCells = 500, kMaxCaptionLines = 4;
+constexpr qsizetype kMaxGridCells = 500, kMaxCaptionLines = 12;
 
 } // namespace
 
@@ -26,21 +26,28 @@ TrafficGrids::TrafficGrids(QList<TrafficSummary> runs, const SceneFont &font, qr
       m_columnWidth(m_runs.size() > 1 ? (width - font.em() * kGridGap) / 2 : width),
       m_wrapsTotals(m_columnWidth < font.em() * kWidthForTotals)
 {
+    if (m_runs.size() > 1 && m_captions.constFirst().settings == m_captions.constLast().settings) {
+        m_sharedLines = font.wrapped(m_captions.constFirst().settings, width);
+        m_sharedLines.removeAll(QString());
+        m_captions.first().settings = m_captions.last().settings = QString();
+    }
     const auto linesOf = [this](const QString &text) {
         return text.isEmpty() ? 0 : std::min(m_font.wrapped(text, m_columnWidth).size(), kMaxCaptionLines);
     };
     for (const TrafficCaption &caption : std::as_const(m_captions)) {
         m_titleLines = std::max(m_titleLines, linesOf(caption.title));
         m_settingLines = std::max(m_settingLines, linesOf(caption.settings));
+        m_totalLines = std::max(m_totalLines, linesOf(caption.totals));
         m_wrapsTotals = m_wrapsTotals || font.width(caption.result + caption.totals, Tone::Bad) > m_columnWidth;
     }
     Scene unused;
-    m_legendHeight = addLegend(unused, 0, 2);
+    m_legendHeight = addLegend(unused, 0, legendCells(m_runs), notes(2));
 }
 
 qreal TrafficGrids::captionHeight() const
 {
-    return m_font.em() * (qreal(m_titleLines + m_settingLines + (m_wrapsTotals ? 1 : 0)) + kResultHeight);
+    return m_font.em() *
+           (qreal(m_sharedLines.size() + m_titleLines + m_settingLines + (m_wrapsTotals ? m_totalLines : 0)) + kResultHeight);
 }
 
 qreal TrafficGrids::minHeight() const
@@ -88,8 +95,38 @@ void TrafficGrids::addTo(Scene &scene, qreal top, qreal height) const
             .rect = columnOf(0, cellsTop, grid.pitch * qreal(grid.lines)),
             .toolTip = TimelineText::tr("The earlier run keeps only its results. To see its steps, run its settings again.")};
     }
-    addLegend(scene, cellsTop + (m_runs.constLast().score.hasEnded ? grid.pitch * qreal(grid.lines) : room),
-              grid.requestsPerCell);
+    addLegend(scene, cellsTop + (m_runs.constLast().score.hasEnded ? grid.pitch * qreal(grid.lines) : room), legendCells(m_runs),
+              notes(grid.requestsPerCell));
+}
+
+qreal TrafficGrids::addStrip(Scene &scene, int outlined) const
+{
+    TrafficSummary run = m_runs.constLast();
+    const qreal em = m_font.em();
+    const QString count = run.cells.size() == 1 ? TimelineText::tr("1 request")
+                                                : TimelineText::tr("%1 requests").arg(run.cells.size());
+    const qreal left = m_font.width(count) + em * 0.6;
+    const qreal pitch = std::min(em * kStripPitch, (m_width - left) / qreal(std::max<qsizetype>(1, run.cells.size())));
+    const qreal height = em * kStripPitch, top = (height - pitch * 0.9) / 2;
+    scene.shapes << m_font.label(count, Tone::Plain, 1, height / 2);
+    scene.shapes << SceneShape{.kind = SceneShape::Kind::Area,
+                               .rect = scene.shapes.constLast().rect,
+                               .toolTip = m_captions.constLast().title + u'\n' + describeScore(run.score)};
+    for (int request = 0; request < run.cells.size(); ++request) {
+        SceneShape &cell = scene.shapes.emplaceBack(
+            cellShape(run.cells[request], QRectF(left + request * pitch, top, pitch * 0.9, pitch * 0.9)));
+        cell.source.row = request;
+        cell.isOutlined = request == outlined && run.cells.size() > 1;
+    }
+    run.score.hasEnded = true; // So that the legend has only the states that occur.
+    Scene legend;
+    const qreal legendHeight = addLegend(legend, 0, legendCells({run}), {});
+    const qreal spare = legend.shapes.isEmpty() ? 0 : m_width - legend.shapes.constLast().rect.right();
+    const bool isBeside = legendHeight < height && spare > left + qreal(run.cells.size()) * pitch + em;
+    for (SceneShape &shape : legend.shapes)
+        shape.rect.translate(isBeside ? QPointF(spare, 0) : QPointF(0, height));
+    scene.shapes += legend.shapes;
+    return isBeside ? height : height + legendHeight;
 }
 
 void TrafficGrids::addCaption(Scene &scene, qsizetype run, qreal top) const
@@ -105,15 +142,21 @@ void TrafficGrids::addCaption(Scene &scene, qsizetype run, qreal top) const
             top += em;
         }
     };
+    for (const QString &line : m_sharedLines) {
+        if (run == 0)
+            scene.shapes << m_font.label(m_font.fitted(line, Tone::Dim, m_width), Tone::Dim, 1, top + em / 2);
+        top += em;
+    }
     addLines(caption.title, Tone::Plain, m_titleLines);
     addLines(caption.settings, Tone::Dim, m_settingLines);
-    addLines(caption.totals, Tone::Dim, m_wrapsTotals ? 1 : 0);
+    addLines(caption.totals, Tone::Dim, m_wrapsTotals ? m_totalLines : 0);
 
     const qreal y = top + em * kResultHeight / 2, totalsWidth = m_wrapsTotals ? 0 : m_font.width(caption.totals);
     SceneShape result = m_font.label(caption.result, caption.tone == VerdictTone::Neutral ? Tone::Plain : sceneTone(caption.tone),
                                      area.left(), y);
     result.textScale = std::min(kResultScale, (area.width() - totalsWidth - em / 2) / result.rect.width());
-    result.rect.setWidth(result.rect.width() * result.textScale);
+    result.rect.setSize(result.rect.size() * result.textScale);
+    result.rect.moveTop(y - result.rect.height() / 2);
     scene.shapes << result;
     if (!m_wrapsTotals)
         scene.shapes << m_font.label(caption.totals, Tone::Dim, area.right() - totalsWidth, y);
@@ -127,7 +170,7 @@ SceneShape TrafficGrids::cellShape(const RequestCell &cell, const QRectF &rect) 
 {
     SceneShape shape{cell.state == RequestState::Duplicated ? SceneShape::Kind::Bar : SceneShape::Kind::Cell,
                      sceneTone(stateTone(cell.state)), rect, cellSign(cell)};
-    shape.textScale = std::min(1.5, rect.width() / std::max(m_font.em() * 0.95, m_font.width(shape.text, shape.tone)));
+    shape.textScale = std::min(1.5, rect.width() / std::max(m_font.em(), m_font.width(shape.text, shape.tone)));
     return shape;
 }
 
@@ -148,11 +191,21 @@ void TrafficGrids::addCells(Scene &scene, qsizetype run, qreal top, const Geomet
     }
 }
 
-qreal TrafficGrids::addLegend(Scene &scene, qreal top, qsizetype requestsPerCell) const
+QStringList TrafficGrids::notes(qsizetype requestsPerCell) const
+{
+    QStringList notes{requestsPerCell > 1 ? TimelineText::tr("Each cell shows the worst of %1 requests.").arg(requestsPerCell)
+                                          : TimelineText::tr("One cell per request.")};
+    const TrafficSummary &run = m_runs.constLast();
+    if (run.score.hasEnded && run.experiment.fault.place && !run.experiment.fault.cutsPower())
+        notes << killRateCaveat();
+    return notes;
+}
+
+qreal TrafficGrids::addLegend(Scene &scene, qreal top, const QList<RequestCell> &cells, const QStringList &notes) const
 {
     const qreal em = m_font.em(), pitch = em * kLegendPitch;
     qreal x = 1, y = top + pitch * 0.65;
-    for (const RequestCell &cell : legendCells(m_runs)) {
+    for (const RequestCell &cell : cells) {
         const QString name = stateName(cell.state);
         if (x + pitch + m_font.width(name) > m_width) {
             x = 1;
@@ -162,11 +215,7 @@ qreal TrafficGrids::addLegend(Scene &scene, qreal top, qsizetype requestsPerCell
                      << m_font.label(name, Tone::Dim, x + pitch, y);
         x += pitch + m_font.width(name) + em * 0.7;
     }
-    QStringList notes{requestsPerCell > 1 ? TimelineText::tr("Each cell shows the worst of %1 requests.").arg(requestsPerCell)
-                                          : TimelineText::tr("One cell per request.")};
-    if (const TrafficSummary &run = m_runs.constLast(); run.score.hasEnded && run.experiment.fault.place)
-        notes << killRateCaveat();
-    for (const QString &note : std::as_const(notes)) {
+    for (const QString &note : notes) {
         if (x + m_font.width(note) + em > m_width) {
             x = 1;
             y += pitch;

@@ -5,7 +5,7 @@
 
 namespace retrylab {
 
-/// One cell for each request of a traffic run, with a caption and a legend. The two runs of a pair stand side by side, with each
+/// One cell for each request of a run, with a caption and a legend. The two runs of a pair stand side by side, with each
 /// request in the same place.
 class TrafficGrids
 {
@@ -20,6 +20,8 @@ public:
     QRectF columnOf(qsizetype run, qreal top, qreal height) const;
     /// Only the cells of the last run can be selected.
     void addTo(Scene &scene, qreal top, qreal height) const;
+    /// Instead of addTo(), for a few requests: only the cells, with one of them outlined, and their legend. Returns the height.
+    qreal addStrip(Scene &scene, int outlined) const;
 
 private:
     struct Geometry
@@ -33,14 +35,16 @@ private:
     void addCaption(Scene &scene, qsizetype run, qreal top) const;
     void addCells(Scene &scene, qsizetype run, qreal top, const Geometry &grid) const;
     SceneShape cellShape(const RequestCell &cell, const QRectF &rect) const;
+    QStringList notes(qsizetype requestsPerCell) const;
     /// Returns its height.
-    qreal addLegend(Scene &scene, qreal top, qsizetype requestsPerCell) const;
+    qreal addLegend(Scene &scene, qreal top, const QList<RequestCell> &cells, const QStringList &notes) const;
 
     QList<TrafficSummary> m_runs;
     QList<TrafficCaption> m_captions;
+    QStringList m_sharedLines; ///< The settings of both runs of a pair, above their captions.
     const SceneFont &m_font;
     qreal m_width, m_columnWidth, m_legendHeight = 0;
-    qsizetype m_titleLines = 1, m_settingLines = 0;
+    qsizetype m_titleLines = 1, m_settingLines = 0, m_totalLines = 1;
     bool m_wrapsTotals = false;
 };
 

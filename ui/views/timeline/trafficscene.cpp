@@ -1,7 +1,7 @@
 #include "views/timeline/trafficscene.h"
 
+#include "views/timeline/attempthistogram.h"
 #include "views/timeline/model/timelinemodel.h"
-#include "views/timeline/requestcharts.h"
 #include "views/timeline/trafficdiagram.h"
 #include "views/timeline/trafficgrids.h"
 
@@ -15,7 +15,7 @@ namespace {
 constexpr qreal kTrafficWidth = 33; ///< Narrower scenes are scaled down.
 constexpr qreal kPartGap = 0.5, kMinTrafficHistogram = 5, kMaxTrafficHistogram = 10;
 constexpr qreal kWantedCellRoom = 5; ///< The text grows only if the cells get this much more than their minimum.
-constexpr qreal kShrinkStep = 0.96, kSmallestScale = 0.2;
+constexpr qreal kShrinkStep = 0.96, kLegibleScale = 0.8, kSmallestScale = 0.2;
 
 } // namespace
 
@@ -33,7 +33,7 @@ Scene layOutTraffic(const TimelineModel &model, const SceneFont &font, const Sce
     scene.scale = std::min(options.maxScale, std::max(options.minScale, options.size.width() / (em * kTrafficWidth)));
     const auto layOutGrids = [&] { return TrafficGrids(runs, font, options.size.width() / scene.scale - 2); };
     if (options.hasHeight()) {
-        scene.minHeight = (extra + layOutGrids().minHeight()) * std::min(1.0, options.minScale);
+        scene.minHeight = (extra + layOutGrids().minHeight()) * std::min(kLegibleScale, options.minScale);
         const auto fits = [&](qreal spare) {
             return (extra + layOutGrids().minHeight() + spare) * scene.scale <= options.size.height();
         };

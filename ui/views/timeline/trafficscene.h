@@ -6,7 +6,7 @@ namespace retrylab {
 
 class TimelineModel;
 
-/// The picture of the system while the traffic runs, and the grids of its requests. Histograms replace the picture.
+/// The picture of the system while it runs, and the grids of its requests. Histograms replace the picture.
 Scene layOutTraffic(const TimelineModel &model, const SceneFont &font, const SceneOptions &options);
 
 } // namespace retrylab

@@ -4,6 +4,8 @@
 #include <QDir>
 #include <QFileInfo>
 
+#include <utility>
+
 namespace retrylab {
 
 namespace {
@@ -21,15 +23,17 @@ std::unique_ptr<QLockFile> tryLabLock(const QString &name)
 
 } // namespace
 
-void LabFileLock::acquire(const QString &labFile, const std::function<void()> &whenShared)
+void LabFileLock::acquire(const QString &labFile, const std::function<void(bool)> &done)
 {
-    m_task.restart([this, labFile, whenShared](const BackgroundTask::Context &context) {
-        const QByteArray
-            hash = QCryptographicHash::hash(QFileInfo(labFile).canonicalFilePath().toUtf8(), QCryptographicHash::Sha256).toHex();
-        m_lock.reset();
-        m_lock = tryLabLock(kLabLockPrefix + QString::fromLatin1(hash));
-        if (m_lock->error() == QLockFile::LockFailedError)
-            context.post(whenShared);
+    m_task.restart([this, labFile, done](const BackgroundTask::Context &context) {
+        const QFileInfo file(labFile);
+        const QString path = file.exists() ? file.canonicalFilePath() : file.absoluteFilePath();
+        const QByteArray hash = QCryptographicHash::hash(path.toUtf8(), QCryptographicHash::Sha256).toHex();
+        if (std::exchange(m_path, path) != path || !m_lock || !m_lock->isLocked()) {
+            m_lock.reset();
+            m_lock = tryLabLock(kLabLockPrefix + QString::fromLatin1(hash));
+        }
+        context.post([done, isShared = m_lock->error() == QLockFile::LockFailedError] { done(isShared); });
         // Taking and releasing a killed window's lock removes its file.
         for (const QString &name :
              QDir::temp().entryList({kLabLockPrefix + QString(hash.size(), u'?')}, QDir::Files | QDir::Writable))

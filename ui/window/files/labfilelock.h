@@ -9,15 +9,17 @@
 
 namespace retrylab {
 
-/// Marks a lab file as open, so that a second window can warn that it shares the file.
+/// Marks a lab file as open, so that a second window can avoid it, or warn that it shares the file.
 class LabFileLock
 {
 public:
-    /// Releases the previous file. Calls `whenShared` later if another window has this one open.
-    void acquire(const QString &labFile, const std::function<void()> &whenShared);
+    /// Releases the previous file. Tells `done` later whether another window has this one open.
+    void acquire(const QString &labFile, const std::function<void(bool isShared)> &done);
 
 private:
-    std::unique_ptr<QLockFile> m_lock; ///< Used only by the jobs of m_task.
+    // Used only by the jobs of m_task.
+    std::unique_ptr<QLockFile> m_lock;
+    QString m_path;
     BackgroundTask m_task{QStringLiteral("file lock")};
 };
 

@@ -1,5 +1,6 @@
 #include "window/files/labfiles.h"
 
+#include "storage/labfile/scratchfolder.h"
 #include "support/base/error.h"
 #include "support/platform/datafolder.h"
 #include "widgets/theme.h"
@@ -14,6 +15,8 @@
 #include <QPushButton>
 #include <QSettings>
 #include <QUrl>
+
+#include <utility>
 
 namespace retrylab {
 
@@ -77,20 +80,51 @@ void LabFiles::addTo(QMenu &menu)
     menu.addMenu(m_recentMenu);
 }
 
+void LabFiles::startWith(const QString &path)
+{
+    m_lock.acquire(path, [this, path](bool isShared) {
+        if (isShared)
+            startWithTemporaryFile(tr("The lab file is open in another Retry Lab window."));
+        else
+            Q_EMIT startFileFound(path, {});
+    });
+}
+
+void LabFiles::startWithTemporaryFile(const QString &reason)
+{
+    if (!std::exchange(m_needsFile, false))
+        return;
+    const auto use = [this, reason](const std::shared_ptr<ScratchFolder> &folder) {
+        m_temporary = folder;
+        if (folder->isValid() && m_current.isEmpty()) {
+            const QString notice = tr("This window uses a temporary lab file, which is deleted when you quit.");
+            Q_EMIT startFileFound(folder->filePath(QStringLiteral("temporary.sqlite")), QString(reason + u' ' + notice).trimmed());
+        }
+    };
+    BackgroundTask::run(*this, [] { return std::make_shared<ScratchFolder>(); }, use);
+}
+
 void LabFiles::setCurrent(const QString &path)
 {
+    m_needsFile = false;
+    m_lock.acquire(path, [this](bool isShared) {
+        if (isShared)
+            Q_EMIT openElsewhere();
+    });
+    if (m_temporary && QFileInfo(path).path() == m_temporary->path())
+        return;
     m_current = path;
     m_recent.removeAll(path);
     m_recent.prepend(path);
     m_recent = m_recent.mid(0, kMostRecent);
     fillRecent();
-    m_lock.acquire(path, [this] { Q_EMIT openElsewhere(); });
 }
 
 void LabFiles::noteFailure(const Error &error)
 {
     if (error.code == ErrorCode::FileMissing && m_recent.removeAll(error.subject) > 0)
         fillRecent();
+    startWithTemporaryFile({});
 }
 
 void LabFiles::fillRecent()
@@ -136,7 +170,7 @@ void LabFiles::save(QSettings &settings) const
 void LabFiles::choose(bool make)
 {
     const QString filter = tr("Lab files (*.sqlite)") + QStringLiteral(";;") + tr("All files (*)");
-    const QString folder = QFileInfo(m_current).absolutePath();
+    const QString folder = m_current.isEmpty() ? QDir::homePath() : QFileInfo(m_current).absolutePath();
     const QString path = make
         ? QFileDialog::getSaveFileName(m_window, tr("New lab file"), folder + QStringLiteral("/lab.sqlite"), filter, nullptr,
                                        QFileDialog::DontConfirmOverwrite)

@@ -11,6 +11,7 @@ class QSettings;
 
 namespace retrylab {
 
+class ScratchFolder;
 struct Error;
 
 /// Lab files to work on: the one of the last time, those before it, and the user's choice of others.
@@ -30,9 +31,11 @@ public:
     static QString dragged(const QMimeData &data);
 
     void addTo(QMenu &menu);
+    /// Starts with this file, or with a temporary one if another window has it open.
+    void startWith(const QString &path);
     /// The file that is open now.
     void setCurrent(const QString &path);
-    /// A recent file that is gone leaves the list.
+    /// A recent file that is gone leaves the list. A window that has no file yet gets a temporary one.
     void noteFailure(const Error &error);
 
     void retranslate();
@@ -44,17 +47,22 @@ Q_SIGNALS:
     void chosen(const QString &path, bool mayMake);
     /// Another window also has the current file open.
     void openElsewhere();
+    /// The window should start with this file. `notice` explains it if the file is temporary.
+    void startFileFound(const QString &path, const QString &notice);
 
 private:
     void choose(bool make);
     void fillRecent();
+    void startWithTemporaryFile(const QString &reason);
 
     QWidget *m_window;
     Actions m_actions;
     QAction *m_new, *m_open, *m_forget;
     QMenu *m_recentMenu;
     QStringList m_recent; ///< The latest first.
-    QString m_current;
+    QString m_current; ///< Never the temporary file.
+    std::shared_ptr<ScratchFolder> m_temporary;
+    bool m_needsFile = true;
     LabFileLock m_lock;
 };
 

@@ -28,7 +28,8 @@ inline QString faultOf(const Scene &scene, const SceneFont &font, QSizeF room)
         if (shape.text.isEmpty())
             continue;
         const qreal height = font.em() * qreal(shape.text.count(u'\n') + 1);
-        if (font.width(shape.text, shape.tone) > shape.rect.width() + 0.5 || height > shape.rect.height() + 0.5)
+        if (font.width(shape.text, shape.tone) * shape.textScale > shape.rect.width() + 0.5 ||
+            height * shape.textScale > shape.rect.height() + 0.5)
             return QStringLiteral("larger than its box: ") + shape.text;
         const QRectF inner = shape.rect.adjusted(0.5, 0.5, -0.5, -0.5);
         for (const SceneShape *other : std::as_const(labelled)) {

@@ -1,4 +1,5 @@
 #include "export/figureblock.h"
+#include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "ui/views/timeline/scenechecks.h"
@@ -49,17 +50,14 @@ class TestTimelineGeometry : public QObject
         if (std::ranges::any_of(scene.anchors, &SceneAnchor::isFold))
             return QStringLiteral("only a part of the run is shown");
         const auto hasShape = [&](auto matches) { return std::ranges::any_of(scene.shapes, matches); };
-        for (int row = 0; row < model.requests().rows().size() && model.hasManyRequests(); ++row) {
+        const bool mergesCells = !scene.texts().contains(TimelineText::tr("One cell per request.")) &&
+                                 scene.requestBelowCells < 0;
+        for (int row = 0; row < model.requests().rows().size() && model.hasManyRequests() && !mergesCells; ++row) {
             if (!hasShape([row](const SceneShape &shape) { return shape.source.row == row; }))
                 return QStringLiteral("no shape for request %1").arg(row);
-            for (const RequestLog::Attempt &attempt : model.requests().rows()[row].attempts) {
-                const auto isLabel = [&](const SceneShape &shape) {
-                    return shape.source.row == row && shape.source.tryNo == attempt.tryNo && !shape.text.isEmpty();
-                };
-                if (model.experiment().clients <= 10 && !hasShape(isLabel))
-                    return QStringLiteral("no label for attempt %1 of request %2").arg(attempt.tryNo).arg(row);
-            }
         }
+        if (model.hasManyRequests() && model.hasEnded() && model.requests().rows().size() <= 10 && scene.anchors.isEmpty())
+            return QStringLiteral("no sequence diagram");
         for (const Mark &mark : model.hasManyRequests() ? QList<Mark>() : model.marks().marks()) {
             const auto covers = [&](const SceneShape &shape) { // A folded box and a message stand for a range of events.
                 const auto [first, last] = std::minmax(shape.source.event, shape.source.pick);

@@ -137,9 +137,11 @@ private Q_SLOTS:
         }
     }
 
-    void aKillAfterTheAckAppearsInItsRow()
+    void aKillAfterTheAckAppearsInEachRequest()
     {
-        QCOMPARE(shapesWith(sceneOf(LabTest().run(experimentOf(u"queue-done-first", "before-commit", 3))), "killed").size(), 3);
+        const Timeline run = LabTest().run(experimentOf(u"queue-done-first", "before-commit", 3));
+        for (const int request : {-1, 0, 1, 2})
+            QCOMPARE(shapesWith(sceneOf(run, {2400, 400}, request), "killed").size(), 1);
     }
 
     void aRepeatedWriteHasItsArrow()
@@ -208,12 +210,10 @@ private Q_SLOTS:
         LabTest::settle(run);
         run.askAgain(experiment.request);
         LabTest::settle(run);
-        QList<int> events;
-        for (const SceneShape &shape : sceneOf(run.timeline()).shapes) {
-            if (shape.source.client == 0 && shape.source.event >= 0)
-                events << shape.source.event;
-        }
-        QVERIFY(events.size() >= 3 && std::ranges::is_sorted(events));
+        const Scene scene = sceneOf(run.timeline(), {4000, 400}, 0);
+        const QList<SceneShape> cuts = shapesWith(scene, "power cut"), retries = shapesWith(scene, "attempt 2");
+        QVERIFY2(!cuts.isEmpty() && !retries.isEmpty(), qPrintable(scene.texts().join(u'|')));
+        QVERIFY(cuts.constFirst().rect.left() < retries.constFirst().rect.left());
     }
 
     void aRepairedRequestIsNotShownAsOnce()
@@ -225,7 +225,7 @@ private Q_SLOTS:
         run.reconcile();
         LabTest::settle(run);
         const QString texts = sceneOf(run.timeline()).texts().join(u'|');
-        QVERIFY2(texts.contains("↩ repaired: 3") && !texts.contains("once"), qPrintable(texts));
+        QVERIFY2(texts.count("↩|") == 4 && texts.contains("repaired later") && !texts.contains("once"), qPrintable(texts));
     }
 
     void bothLookupsOfARaceAreMarked()
@@ -350,10 +350,9 @@ private Q_SLOTS:
         QCOMPARE(shapesWith(queued, "no reply").size(), 1);
         QCOMPARE(shapesWith(queued, "request lost").size(), 1);
         experiment.clients = 3;
-        QCOMPARE(shapesWith(sceneOf(lab.run(experiment)), "attempt 1 · power cut").size(), 3);
-        experiment.fault.place = FaultPlace::beforeStep(int(experiment.design.steps.size()));
-        const QStringList afterReply = sceneOf(lab.run(experiment)).texts();
-        QVERIFY(afterReply.contains("power cut") && afterReply.contains("power cut (simulated)"));
+        const Timeline three = lab.run(experiment);
+        for (const int request : {0, 1, 2})
+            QCOMPARE(shapesWith(sceneOf(three, {2400, 400}, request), "power cut (simulated)").size(), 1);
     }
 
     void discardedRowsAreThoseThatACommitAdds()
@@ -400,25 +399,59 @@ private Q_SLOTS:
         QVERIFY(firstAttempts[2].rect.left() > retries.constLast().rect.left());
     }
 
-    void rowsShowBackoffJitterAndVerdicts()
+    void aFewRequestsShowTheOneThatWentWrong()
     {
-        Experiment experiment = experimentOf(u"effect-first", "before-insert-record", 3);
-        experiment.policy = {.jitter = 80};
+        Experiment experiment = experimentOf(u"effect-first", "before-insert-record", 10);
+        experiment.fault.target = FaultTarget::onlyRequest(2);
         const Timeline timeline = LabTest().run(experiment);
         const Scene scene = sceneOf(timeline, {900, 250});
-        QCOMPARE(shapesWith(scene, "×2 duplicate").size(), 4);
-        QVERIFY(scene.texts().contains("×2 duplicate: 3"));
-        QVERIFY(std::ranges::none_of(scene.shapes, [](const SceneShape &shape) { return shape.tone == Tone::Good; }));
-        const QList<SceneShape> backoffs = shapesWith(scene, " ms");
-        QCOMPARE(backoffs.size(), 3);
-        for (int client = 1; client < 3; ++client) {
-            QCOMPARE(backoffs[client].rect.width() > backoffs[0].rect.width(),
-                     experiment.policy.pauseMs(client, 0, 1) > experiment.policy.pauseMs(0, 0, 1));
-        }
+        QCOMPARE(scene.requestBelowCells, 1);
+        QCOMPARE(std::ranges::count_if(scene.shapes, [](const SceneShape &shape) { return shape.source.row >= 0; }), 10);
+        QVERIFY(scene.texts().contains("client 2: request-7: ×2 duplicate") && scene.texts().contains("killed"));
+        QVERIFY(!sceneOf(timeline, {900, 250}, 4).texts().contains("killed"));
         const Scene opened = sceneOf(timeline, {2400, 400}, 1);
         QVERIFY(opened.texts().contains("client 2") && !opened.texts().contains("client 1"));
         QCOMPARE(shapesWith(opened, "killed").size(), 1);
         QCOMPARE(tonesOf(opened, "INSERT jobs: duplicate"), QList{Tone::Bad});
+    }
+
+    void aLargeRaceIsOneCellAndDrawsThreeClients()
+    {
+        Experiment experiment = experimentOf(u"lookup-outside-no-key", {}, 6);
+        experiment.sharedRequest = true;
+        const Scene scene = sceneOf(LabTest().run(experiment));
+        QCOMPARE(std::ranges::count_if(scene.shapes, [](const SceneShape &shape) { return shape.source.row >= 0; }), 1);
+        QCOMPARE(scene.texts().filter(QRegularExpression("^client \\d$")).size(), 3);
+        QVERIFY(scene.texts().contains("3 of the 6 clients are drawn") && !shapesWith(scene, "INSERT jobs: duplicate").isEmpty());
+    }
+
+    void aRequestDoesNotShowWhatHappenedToOthers()
+    {
+        Experiment experiment = experimentOf(u"mail-after-commit", {}, 3);
+        experiment.service = ServiceFate::DiesBeforeStoring;
+        const Timeline crash = LabTest().run(experiment);
+        const auto kills = [&crash](int request) { return shapesWith(sceneOf(crash, {2400, 400}, request), "killed").size(); };
+        QCOMPARE((QList{kills(0), kills(1), kills(2)}), (QList<qsizetype>{1, 0, 0}));
+
+        experiment = experimentOf(u"one-commit", "after-reply", 3);
+        experiment.fault = {Fault::Kind::PowerCut, experiment.fault.place, FaultTarget::onlyRequest(3)};
+        const Timeline cut = LabTest().run(experiment);
+        QCOMPARE(tonesOf(sceneOf(cut, {2400, 400}, 0), "1 job, 1 record"), (QList{Tone::Good, Tone::Plain}));
+        QCOMPARE(tonesOf(sceneOf(cut, {2400, 400}, 2), "0 jobs, 0 records"), QList{Tone::Bad});
+    }
+
+    void aDelayedRequestIsNotSaidToBeQueued()
+    {
+        Experiment experiment = experimentOf(u"one-commit", "before-begin", 3);
+        experiment.firstTryDelayMs = 1000;
+        const Timeline run = LabTest().run(experiment);
+        TimelineModel model(&run);
+        model.update();
+        const SceneFont font(QApplication::font());
+        QString texts;
+        for (qsizetype position = 1; position < run.events().size(); ++position)
+            texts += layOutTimeline(model, font, {{1200, 400}, position}).texts().join(u'|');
+        QVERIFY(texts.contains("client 3: delayed") && texts.contains("about to retry") && !texts.contains("retry in 0"));
     }
 
     void anOpenedRequestCountsOnlyItsOwnRows()
@@ -437,14 +470,14 @@ private Q_SLOTS:
                  qPrintable(counts.join('|')));
     }
 
-    void overviewTotalsMatchTheRun()
+    void theGridOfManyRequestsMatchesTheRun()
     {
         Experiment experiment = experimentOf(u"effect-first", "before-insert-record", 24);
         experiment.requestsEach = 2;
         const Timeline timeline = LabTest().run(experiment);
         QCOMPARE(timeline.latest().assessment().count(Verdict::Duplicate), 24);
         const QStringList texts = sceneOf(timeline, {900, 250}).texts();
-        for (const char *label : {"48 requests", "✓ once: 24", "×2 duplicate: 24", "retries: 24"})
+        for (const char *label : {"24 duplicated", "requests: 48, kills: 24", "kill every first attempt, before INSERT requests"})
             QVERIFY2(texts.contains(QString::fromUtf8(label)), qPrintable(texts.join(u'|')));
     }
 

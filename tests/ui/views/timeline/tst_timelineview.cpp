@@ -126,20 +126,21 @@ private Q_SLOTS:
         QVERIFY(view.scene().scrollArea.isEmpty());
     }
 
-    void clickingARowOpensItsSequenceDiagram()
+    void clickingACellOpensItsSequenceDiagram()
     {
         WrittenRun story = runOfClients(3);
         TimelineView view;
         show(view, &story.timeline());
-        QSignalSpy attempts(&view, &TimelineView::attemptPicked);
+        QSignalSpy requests(&view, &TimelineView::requestPicked);
         QVERIFY(!view.scene().texts().contains("COMMIT"));
         const QImage unselected = view.grab().toImage();
-        QTest::mouseClick(&view, Qt::LeftButton, {}, spot(view, "client 2"));
-        QCOMPARE(attempts.takeFirst(), (QVariantList{1, 0}));
+        const QList<SceneShape> shapes = view.scene().shapes;
+        const auto cell = std::ranges::find(shapes, 1, [](const SceneShape &shape) { return shape.source.row; });
+        QTest::mouseClick(&view, Qt::LeftButton, {}, view.mapFromScene(cell->rect.center()).toPoint());
+        QCOMPARE(requests.takeFirst(), QVariantList{1});
         QVERIFY(view.scene().texts().contains("COMMIT") && view.scene().texts().contains("NEW: job 2"));
         QTest::mouseClick(&view, Qt::LeftButton, {}, spot(view, "All requests"));
-        QVERIFY(view.scene().texts().contains("3 requests"));
-        QCOMPARE(attempts.takeFirst(), (QVariantList{-1, 0}));
+        QCOMPARE(requests.takeFirst(), QVariantList{-1});
         const QRect inside = view.rect().adjusted(4, 4, -4, -4); // Without the focus ring.
         QCOMPARE(view.grab().toImage().copy(inside), unselected.copy(inside));
     }
@@ -149,7 +150,7 @@ private Q_SLOTS:
         WrittenRun story = runOfClients(200);
         TimelineView view;
         show(view, &story.timeline());
-        QCOMPARE(view.itemCount(), story.timeline().events().size() + 201);
+        QCOMPARE(view.itemCount(), story.timeline().events().size() + 202);
         QTest::keyClick(&view, Qt::Key_Down);
         QTest::keyClick(&view, Qt::Key_Down);
         const QString spoken = view.itemText(view.currentItem());
@@ -159,23 +160,21 @@ private Q_SLOTS:
         QTest::keyClick(&view, Qt::Key_Down);
         QVERIFY(view.scene().texts().contains("NEW: job 3"));
         QTest::keyClick(&view, Qt::Key_Backspace);
-        QVERIFY(view.scene().texts().contains("200 requests"));
+        QVERIFY(view.scene().texts().contains("requests: 200"));
         QTest::keyClick(&view, Qt::Key_Home);
         QCOMPARE(view.currentItem(), 0);
-        QVERIFY(view.scene().texts().contains("0 requests")); // None has been sent yet.
+        QVERIFY(view.scene().texts().contains("requests: 0")); // None has been sent yet.
     }
 
     void highlightShowsOnlyForAnAttemptThatExists()
     {
-        for (const int clients : {1, 3}) {
-            WrittenRun story = runOfClients(clients);
-            TimelineView view;
-            show(view, &story.timeline());
-            const QImage plain = view.grab().toImage();
-            for (const auto &[client, tryNo, isVisible] : {std::tuple(0, 1, true), {0, 0, true}, {0, 2, false}, {-1, 0, false}}) {
-                view.setHighlightedAttempt(client, tryNo);
-                QCOMPARE(view.grab().toImage() != plain, isVisible);
-            }
+        WrittenRun story = runOfClients(1);
+        TimelineView view;
+        show(view, &story.timeline());
+        const QImage plain = view.grab().toImage();
+        for (const auto &[client, tryNo, isVisible] : {std::tuple(0, 1, true), {0, 0, true}, {0, 2, false}, {-1, 0, false}}) {
+            view.setHighlightedAttempt(client, tryNo);
+            QCOMPARE(view.grab().toImage() != plain, isVisible);
         }
     }
 

@@ -1,5 +1,6 @@
 #include "pages/crash/presentation/sidebyside.h"
 
+#include "export/lecture/settingstext.h"
 #include "export/sheet/labsheets.h"
 #include "narration/eventtext.h"
 #include "views/explanation/headlinebar.h"
@@ -141,7 +142,11 @@ void SideBySide::showSide(Side &side, const Timeline &shown)
     if (headline.kind == Headline::Kind::Ask || m_presenting)
         headline.addNote({}); // Nothing can be run here, and a small second line is unreadable on a projector.
     side.headline->showHeadline(headline);
-    const QString name = labelOf(now);
+    Experiment other = m_alignment.run(&side == &m_sides.front() ? 1 : 0).experiment();
+    other.design = now.experiment().design; // The label names these.
+    other.fault = {now.experiment().fault.kind, now.experiment().fault.place, other.fault.target};
+    other.emptyFirst = now.experiment().emptyFirst; // A run on a temporary file has nothing to empty.
+    const QString name = (QStringList{labelOf(now)} + differingSettings(now.experiment(), other)).join(u" · ");
     side.name->setText(side.words.isEmpty() ? name : side.words + QStringLiteral(" – ") + name);
     side.viewer.setPosition(shown.events().size());
     for (QTableView *table : side.viewer.tables()->findChildren<QTableView *>())

@@ -1,18 +1,22 @@
 #include "pages/crash/settings/choicebar.h"
 
 #include "export/lecture/scenario.h"
+#include "export/lecture/settingstext.h"
 #include "pages/crash/settings/clientsbutton.h"
+#include "pages/crash/settings/moresettings.h"
 #include "pages/crash/settings/scenariomenu.h"
 #include "widgets/choicebutton.h"
 #include "widgets/designlist.h"
 #include "widgets/plaincombo.h"
 #include "widgets/reservedplace.h"
+#include "widgets/theme.h"
 
 #include <QCheckBox>
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QMenu>
+#include <QTextDocument>
 #include <QToolButton>
 
 namespace retrylab {
@@ -25,9 +29,10 @@ constexpr int kWidthForAllTitles = 76, kWidthForPresentedJournalTitle = 54;
 ChoiceBar::ChoiceBar(QWidget *parent)
     : QWidget(parent), m_designTitle(new QLabel), m_clientsTitle(new QLabel), m_failureTitle(new QLabel),
       m_synchronousTitle(new QLabel(QStringLiteral("synchronous"))), m_journalTitle(new QLabel(QStringLiteral("journal"))),
-      m_borrowed(new QLabel), m_scenarioButton(new QToolButton), m_design(new ChoiceButton), m_more(new QToolButton),
-      m_giveBack(new QToolButton), m_menu(new QMenu(this)), m_scenarioMenu(new ScenarioMenu(this)), m_clients(new ClientsButton),
-      m_failure(new PlainCombo), m_synchronous(new PlainCombo), m_journal(new PlainCombo), m_deduplicates(new QCheckBox)
+      m_otherFaults(new QLabel), m_borrowed(new QLabel), m_scenarioButton(new QToolButton), m_design(new ChoiceButton),
+      m_reset(new QToolButton), m_more(new QToolButton), m_giveBack(new QToolButton), m_menu(new QMenu(this)),
+      m_scenarioMenu(new ScenarioMenu(this)), m_clients(new ClientsButton), m_failure(new PlainCombo),
+      m_synchronous(new PlainCombo), m_journal(new PlainCombo), m_deduplicates(new QCheckBox)
 {
     m_scenarioButton->setObjectName(QStringLiteral("scenarios"));
     m_scenarioButton->setMenu(m_scenarioMenu);
@@ -64,8 +69,13 @@ ChoiceBar::ChoiceBar(QWidget *parent)
     m_more->setCheckable(true);
     m_giveBack->setObjectName(QStringLiteral("ownSettings"));
     m_more->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_borrowed->setTextFormat(Qt::PlainText);
-    for (QToolButton *button : {m_scenarioButton, m_design, m_more, m_giveBack})
+    m_reset->setObjectName(QStringLiteral("resetMoreSettings"));
+    m_otherFaults->setObjectName(QStringLiteral("otherFaults"));
+    m_otherFaults->setWordWrap(true);
+    m_otherFaults->installEventFilter(this);
+    for (QLabel *label : {m_otherFaults, m_borrowed})
+        label->setTextFormat(Qt::PlainText);
+    for (QToolButton *button : {m_scenarioButton, m_design, m_reset, m_more, m_giveBack})
         button->setFocusPolicy(Qt::TabFocus); // After a click, Space must still reach the presentation.
 
     auto *row = new QHBoxLayout;
@@ -83,8 +93,10 @@ ChoiceBar::ChoiceBar(QWidget *parent)
         row->addWidget(field);
     }
     row->addStretch();
+    row->addWidget(m_reset);
     row->addWidget(m_more);
     auto *borrowed = new QHBoxLayout;
+    borrowed->addWidget(m_otherFaults, 1);
     borrowed->addWidget(m_borrowed);
     borrowed->addWidget(m_giveBack);
     borrowed->addStretch();
@@ -114,6 +126,7 @@ ChoiceBar::ChoiceBar(QWidget *parent)
         setMoreShown(shown);
         Q_EMIT moreToggled();
     });
+    connect(m_reset, &QToolButton::clicked, this, [this] { Q_EMIT edited(resetMoreSettings); });
     connect(m_giveBack, &QToolButton::clicked, this, &ChoiceBar::returnWanted);
     retranslate();
 }
@@ -214,6 +227,40 @@ void ChoiceBar::showChoices()
     const bool hasNoCrash = (m_presenting || cutsLater) && !m_experiment.fault.place && !m_experiment.fault.cutsPower();
     m_failure->setOther(cutsLater ? tr("cut the power") : tr("no crash"));
     m_failure->setCurrentIndex(hasNoCrash ? -1 : m_experiment.fault.cutsPower() ? 1 : 0);
+    showHiddenSettings();
+}
+
+void ChoiceBar::showHiddenSettings()
+{
+    const QStringList faults = otherFaults(m_experiment), changed = changedMoreSettings(m_experiment);
+    QPalette ink;
+    ink.setColor(QPalette::WindowText, colorsOf(palette()).bad);
+    m_otherFaults->setPalette(ink);
+    m_otherFaults->setText((m_experiment.fault.place ? tr("Also armed: %1") : tr("Armed: %1")).arg(faults.join(u" · ")));
+    m_otherFaults->setVisible(!faults.isEmpty());
+    fitOtherFaults();
+    m_more->setText(changed.isEmpty() ? tr("More") : tr("More (%1)").arg(changed.size()));
+    m_more->setToolTip(changed.isEmpty() ? tr("Other settings: request, attempts, backoff and services")
+                                         : Qt::convertFromPlainText(tr("Changed settings:") + u'\n' + changed.join(u'\n'),
+                                                                    Qt::WhiteSpaceNormal));
+    m_reset->setText(QStringLiteral("↺"));
+    m_reset->setToolTip(tr("Reset the settings under More to their defaults"));
+    m_reset->setAccessibleName(m_reset->toolTip());
+    m_reset->setVisible(!changed.isEmpty() && !m_presenting);
+}
+
+void ChoiceBar::fitOtherFaults()
+{
+    const QRect room(0, 0, m_otherFaults->width(), 0);
+    m_otherFaults->setFixedHeight(
+        m_otherFaults->fontMetrics().boundingRect(room, Qt::TextWordWrap, m_otherFaults->text()).height());
+}
+
+bool ChoiceBar::eventFilter(QObject *watched, QEvent *event)
+{
+    if (watched == m_otherFaults && (event->type() == QEvent::Resize || event->type() == QEvent::FontChange))
+        fitOtherFaults();
+    return QWidget::eventFilter(watched, event);
 }
 
 void ChoiceBar::fillMenu()
@@ -262,8 +309,6 @@ void ChoiceBar::retranslate()
     m_scenarioButton->setToolTip(tr("Choose a question to set up a whole experiment and run it"));
     m_deduplicates->setText(tr("The email service deduplicates"));
     m_deduplicates->setToolTip(tr("The service ignores a message whose ID it has already seen"));
-    m_more->setText(tr("More"));
-    m_more->setToolTip(tr("Other settings: request, attempts, backoff and services"));
     setMoreShown(m_more->isChecked());
     showOrigin();
     fillMenu();
@@ -284,6 +329,8 @@ void ChoiceBar::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::LanguageChange)
         retranslate();
+    if (event->type() == QEvent::PaletteChange)
+        showHiddenSettings();
     if (event->type() == QEvent::FontChange)
         updateVisibility();
     QWidget::changeEvent(event);

@@ -19,7 +19,7 @@ class Scenario;
 class ScenarioMenu;
 
 /// The settings that are always visible: the scenario, the design, the kind of failure, SQLite's settings and the
-/// clients. A button shows the rest.
+/// clients. A button shows the rest and counts those that are changed, and a second line names any other fault.
 class ChoiceBar : public QWidget
 {
     Q_OBJECT
@@ -41,6 +41,8 @@ public:
     bool isMoreShown() const;
     /// A presentation has no scenarios and no other settings, except whether the email service deduplicates.
     void setPresenting(bool presenting);
+    /// Otherwise the wrapped line of faults would make the page's preferred height its minimum.
+    bool hasHeightForWidth() const override { return false; }
 
 Q_SIGNALS:
     void scenarioPicked(const retrylab::Scenario &scenario);
@@ -59,16 +61,19 @@ Q_SIGNALS:
 protected:
     void changeEvent(QEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void retranslate();
     void fillMenu();
     void showChoices();
+    void showHiddenSettings();
+    void fitOtherFaults();
     void showOrigin();
     void updateVisibility();
 
-    QLabel *m_designTitle, *m_clientsTitle, *m_failureTitle, *m_synchronousTitle, *m_journalTitle, *m_borrowed;
-    QToolButton *m_scenarioButton, *m_design, *m_more, *m_giveBack;
+    QLabel *m_designTitle, *m_clientsTitle, *m_failureTitle, *m_synchronousTitle, *m_journalTitle, *m_otherFaults, *m_borrowed;
+    QToolButton *m_scenarioButton, *m_design, *m_reset, *m_more, *m_giveBack;
     QMenu *m_menu;
     ScenarioMenu *m_scenarioMenu;
     ClientsButton *m_clients;

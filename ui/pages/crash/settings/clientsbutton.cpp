@@ -47,8 +47,7 @@ void ClientsButton::fillMenu()
     const auto add = [this](const QString &name, const QString &text, bool isChecked, int count, ClientMode mode) {
         QAction *action = menu()->addAction(text, this, [this, count, mode] { Q_EMIT picked(count, mode); });
         action->setObjectName(QStringLiteral("clients-") + name);
-        action->setCheckable(true);
-        action->setChecked(isChecked);
+        makeExclusive(*action, isChecked);
         return action;
     };
     const bool isSingle = m_count == 1 && m_mode != ClientMode::Continuous;

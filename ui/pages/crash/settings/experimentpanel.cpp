@@ -339,7 +339,7 @@ void ExperimentPanel::retranslate()
     name(m_clients, tr("Clients"), tr("Number of clients"));
     name(m_trafficRequests, tr("Stop after"), tr("The traffic ends after this many requests in total"));
     name(m_cutAfter, tr("Cut power after"), tr("Simulates a power cut after this many acknowledged requests"));
-    m_cutAfter->setSpecialValueText(tr("never"));
+    m_cutAfter->setSpecialValueText(tr("off"));
     m_more->setToolTip(tr("How retries differ, requests per client, initial delay and jitter"));
     unfold(m_more->isChecked());
     m_empty->setText(tr("Empty the tables first"));

@@ -1,6 +1,7 @@
 #include "pages/crash/settings/targetbutton.h"
 
 #include "narration/scoretext.h"
+#include "widgets/choicebutton.h"
 
 #include <QEvent>
 #include <QInputDialog>
@@ -42,8 +43,7 @@ void TargetButton::fillMenu()
     const auto add = [this](const QString &name, const QString &text, bool isChecked) {
         QAction *action = menu()->addAction(text);
         action->setObjectName(QStringLiteral("target-") + name);
-        action->setCheckable(true);
-        action->setChecked(isChecked);
+        makeExclusive(*action, isChecked);
         return action;
     };
     const auto addChoice = [&](const QString &name, const QString &text, const FaultTarget &target) {

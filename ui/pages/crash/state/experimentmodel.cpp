@@ -1,5 +1,6 @@
 #include "pages/crash/state/experimentmodel.h"
 
+#include "model/experiment/clientmode.h"
 #include "model/experiment/tellinggap.h"
 
 #include <tuple>
@@ -26,6 +27,8 @@ void ExperimentModel::edit(const std::function<void(Experiment &)> &change)
     Experiment next = m_current;
     change(next);
     next.cutOutcome = 0;
+    if (next.fault.target == m_current.fault.target && m_current.fault.target == defaultTarget(m_current))
+        next.fault.target = defaultTarget(next);
     // A schedule names particular workers and steps, so it is only valid while these stay the same.
     const auto shape = [](const Experiment &e) {
         return std::tie(e.design, e.retryDesign, e.clients, e.workers, e.sharedRequest, e.fault.place);

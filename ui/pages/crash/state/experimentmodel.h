@@ -30,7 +30,7 @@ public:
     /// Replaces the experiment without checking its schedule, and without emitting edited().
     void set(const Experiment &experiment);
 
-    /// Applies a change by the user. Drops the recorded schedule if it no longer fits.
+    /// Applies a change by the user. Drops the recorded schedule if it no longer fits, and keeps a default target the default.
     void edit(const std::function<void(Experiment &)> &change);
     void setDesign(const Design &design);
     /// A run has at most one kill, so each of these clears the other's kill point.

@@ -54,12 +54,23 @@ Baseline PlaybackModel::baseline() const
 {
     if (!timeline().experiment().isTraffic())
         return {};
-    return isLive() ? m_stepBaseline.value_or(m_liveBaseline) : m_recordedBaseline;
+    if (!isLive())
+        return m_recordedBaseline;
+    return m_stepBaseline.value_or(!m_isPair || m_isPair() ? m_liveBaseline : Baseline());
+}
+
+void PlaybackModel::setLiveBaseline(const Baseline &baseline, std::function<bool()> isPair)
+{
+    m_liveBaseline = baseline;
+    m_isPair = std::move(isPair);
 }
 
 void PlaybackModel::chooseBaseline(const Baseline &baseline)
 {
-    (isLive() ? m_liveBaseline : m_recordedBaseline) = baseline;
+    if (isLive())
+        setLiveBaseline(baseline, {});
+    else
+        m_recordedBaseline = baseline;
     m_stepBaseline.reset();
     refresh();
 }
@@ -174,8 +185,13 @@ qsizetype PlaybackModel::crashPosition() const
 {
     const QList<Event> &events = timeline().events();
     const auto isKill = [](const Event &event) { return event.kind == EventKind::Killed; };
-    const auto isOfSelected = [&](const Event &event) { return isKill(event) && event.client == m_selectedClient; };
-    auto kill = m_selectedClient < 0 ? events.crend() : std::find_if(events.crbegin(), events.crend(), isOfSelected);
+    const Assessment &run = timeline().latest().assessment();
+    const auto isOfSelected = [&](const Event &event) {
+        return isKill(event) &&
+               (m_selectedRequest >= 0 ? run.indexOfWorker(event.worker) == m_selectedRequest : event.client == m_selectedClient);
+    };
+    auto kill = std::max(m_selectedClient, m_selectedRequest) < 0 ? events.crend()
+                                                                  : std::find_if(events.crbegin(), events.crend(), isOfSelected);
     if (kill == events.crend())
         kill = std::find_if(events.crbegin(), events.crend(), isKill);
     return std::distance(kill, events.crend());

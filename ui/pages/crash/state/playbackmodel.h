@@ -37,7 +37,8 @@ public:
     Recording recording(const QString &file) const;
     /// The earlier run beside the one that is shown.
     Baseline baseline() const;
-    void setLiveBaseline(const Baseline &baseline) { m_liveBaseline = baseline; }
+    /// `isPair` tells whether it is still comparable with the live run.
+    void setLiveBaseline(const Baseline &baseline, std::function<bool()> isPair);
     /// While the live run is a step of a lecture, it has the baseline of that step instead.
     void setStepBaseline(const std::optional<Baseline> &baseline) { m_stepBaseline = baseline; }
     /// The user's choice for the run that is shown.
@@ -80,12 +81,12 @@ public:
     /// The client whose request the user has selected, or -1. Another timeline clears it.
     int selectedClient() const { return m_selectedClient; }
     void setSelectedClient(int client) { m_selectedClient = client; }
-    /// In traffic, the user selects a request instead: its number in the assessment, or -1.
+    /// Among many requests, the user selects one instead: its number in the assessment, or -1.
     int selectedRequest() const { return m_selectedRequest; }
     void selectRequest(int request);
     /// The worker that serves the selected client, else that of lastEvent(), or -1. `now` is moment().
     int activeWorker(const Moment &now) const;
-    /// The position just after the last kill, preferring one that hit the selected client; 0 if there was none.
+    /// The position just after the last kill, preferring one that hit the selected client or request; 0 if there was none.
     qsizetype crashPosition() const;
     void seekToCrash();
     /// Plays the last few events up to the crash. Seeking elsewhere stops it.
@@ -122,6 +123,7 @@ private:
     Timeline m_recorded; ///< Shown unless the source is live.
     QString m_recordedFile;
     Baseline m_recordedBaseline, m_liveBaseline;
+    std::function<bool()> m_isPair; ///< Null if the user has chosen m_liveBaseline.
     std::optional<Baseline> m_stepBaseline;
     QList<Event> m_unrevealed;
     Case m_case;

@@ -187,7 +187,15 @@ void MarkLog::addCall(const Input &input)
     const bool hasEffect = event.outside && event.kind == EventKind::CallAnswered;
     const Tone tone = isDuplicate || hasFailed ? Tone::Bad : hasEffect ? Tone::Good : Tone::Plain;
     if (event.kind != EventKind::CallAnswered || event.worker < 0) {
-        append(Mark::Kind::Service, input, -1, tone);
+        Mark &mark = append(Mark::Kind::Service, input, -1, tone);
+        const Assessment &assessment = input.moment.assessment();
+        if (event.kind != EventKind::ServiceEnded) { // Reconciliation concerns one request.
+            mark.row = assessment.changedRequests().value(0, Mark::everyRow);
+        } else if (event.call) {
+            const auto earlier = std::make_reverse_iterator(input.events.begin() + input.index);
+            const auto call = std::ranges::find(earlier, input.events.rend(), EventKind::CallSent, &Event::kind);
+            mark.row = call == input.events.rend() ? Mark::everyRow : assessment.indexOfWorker(call->worker);
+        }
         return;
     }
     const int handling = handlingOf(input);
@@ -253,8 +261,7 @@ void MarkLog::addCommit(const Input &input, Mark &mark)
         mark.effect = hasWritten ? input.index : -1;
         return;
     }
-    const RequestLog &requests = input.requests;
-    const RequestAssessment request = input.moment.assessment().at(own.row < 0 ? -1 : requests.rows()[own.row].request);
+    const RequestAssessment request = input.moment.assessment().at(std::max(own.row, -1));
     const bool isStale = input.moment.assessment().hasJustOverwrittenValue();
     if (isStale)
         markStaleWrite(m_marks, own, input.index);

@@ -7,8 +7,7 @@
 namespace retrylab {
 
 namespace {
-constexpr int kMaxSequenceClients = 2, kMaxRacingClients = 3;
-constexpr int kMaxSequenceRequests = 4;
+constexpr int kMaxRacingClients = 3, kMaxSharedCopies = 4, kMaxDifferentRequests = 2;
 } // namespace
 
 TimelineModel::TimelineModel(const Timeline *timeline) : m_timeline(timeline) {}
@@ -36,8 +35,8 @@ void TimelineModel::update()
 
 bool TimelineModel::hasManyRequests(const Experiment &run)
 {
-    return run.sendsOrders() || run.clients > (run.sharedRequest ? kMaxRacingClients : kMaxSequenceClients) ||
-           run.plannedRequests() > kMaxSequenceRequests;
+    return run.sendsOrders() || run.clients > kMaxRacingClients ||
+           run.plannedRequests() > (run.sharedRequest ? kMaxSharedCopies : kMaxDifferentRequests);
 }
 
 qsizetype TimelineModel::steppedPosition(qsizetype position, int steps) const

@@ -26,7 +26,7 @@ public:
     const WorkerSlots &workerSlots() const { return m_slots; }
     /// The state after the first `count` events.
     Moment momentAt(qsizetype count) const { return count >= m_eventCount ? m_moment : m_timeline->at(count); }
-    /// Whether the run has too many requests for one sequence diagram.
+    /// Whether the run is more than one request or a small race, and so too large for one sequence diagram.
     bool hasManyRequests() const { return m_eventCount > 0 && hasManyRequests(experiment()); }
     static bool hasManyRequests(const Experiment &run);
     /// Whether the clients stand for a message queue.

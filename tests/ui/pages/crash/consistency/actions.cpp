@@ -151,6 +151,32 @@ QStringList actionNames()
     return names;
 }
 
+QList<Action> runWithSeveralClients(QRandomGenerator &random)
+{
+    const auto oneOf = [&random](const QStringList &list) { return list[random.bounded(int(list.size()))]; };
+    const auto draw = [&oneOf](const QString &name) {
+        const QStringList values = std::ranges::find(actionKinds(), name, &ActionKind::name)->values;
+        return values.isEmpty() ? name : name + u'=' + oneOf(values);
+    };
+    QList<Action> actions{draw("design"),
+                          "clientMode=" + oneOf({"different", "different", "different", "same", "continuous"}),
+                          QString("clients=%1").arg(random.bounded(2, 11)),
+                          draw(oneOf({"killPoint", "killPoint", "relayKillPoint"})),
+                          oneOf({"killProcess", "cutPower"}),
+                          draw("synchronous"),
+                          draw("journal")};
+    for (int count = random.bounded(4); count > 0; --count) {
+        actions << oneOf({"tries=1", "tries=5", "service=1", "service=2", "service=3", "recognises", "relays=2", "retryAs=1",
+                          "requestsEach=2", "firstTryDelay=1000", "timeout=50", "backoff=0", "lockWait=0", "jitter=50",
+                          "retryAfter=2h", "keepRecords=1h", "killTarget=50", "cutAfterRequests=4"});
+    }
+    return actions << "details"
+                   << "run"
+                   << oneOf({"retry", "deleteRecords retry", "reconcile", "timeline=3", "jobs=1", "rewind=50", "nextStep",
+                             "cutOutcomes=1"})
+                          .split(u' ');
+}
+
 bool isFollowUp(const Action &action)
 {
     return action.startsWith("clock") ||

@@ -26,6 +26,8 @@ private:
 
 /// The names of all kinds of action.
 QStringList actionNames();
+/// A run with 2 to 10 clients and some settings under More, and then one later action.
+QList<Action> runWithSeveralClients(QRandomGenerator &random);
 /// Whether it adds to the shown run instead of starting another.
 bool isFollowUp(const Action &action);
 

@@ -1,9 +1,39 @@
 #include "ui/pages/crash/consistency/explorer.h"
 
+#include "narration/eventtext.h"
+#include "support/terminal.h"
+
 #include <algorithm>
 #include <utility>
 
 namespace retrylab::consistency {
+
+namespace {
+
+/// The window, and beside it the actions, the rows in the file and the events, for a review by eye.
+void saveEvidence(const PageDriver &driver, const QList<Action> &actions, const QString &picture)
+{
+    for (int pass = 0; pass < 3; ++pass) { // Painting can make the timeline ask for more height.
+        driver.window().grab().save(picture);
+        QCoreApplication::processEvents();
+    }
+    const VisiblePage page = readPage(driver.window());
+    const LabSession &session = dynamic_cast<MainWindow &>(driver.window()).session();
+    QStringList lines{
+        actions.join(u' '),
+        sqliteShell(session.copy().isEmpty() ? session.file() : session.copy(),
+                    "SELECT 'jobs', * FROM jobs; SELECT 'requests', * FROM requests; SELECT 'outbox', * FROM outbox")
+            .out};
+    for (const Event &event : page.run.events) {
+        if (event.kind != EventKind::StepReached && event.kind != EventKind::WorkerStarted)
+            lines << describe(event, page.run.experiment);
+    }
+    QFile text(picture + ".txt");
+    if (text.open(QIODevice::WriteOnly))
+        text.write(lines.join(u'\n').toUtf8());
+}
+
+} // namespace
 
 QString Finding::report() const
 {
@@ -31,7 +61,7 @@ void Explorer::play(const std::function<Action()> &next, const Visitor &visit)
     }
     driver.window().setUpdatesEnabled(true);
     if (const QString picture = qEnvironmentVariable("RETRYLAB_PICTURE"); !picture.isEmpty())
-        driver.window().grab().save(picture);
+        saveEvidence(driver, done, QString(picture).replace("%n", QString::number(++m_sessionCount)));
 }
 
 bool Explorer::record(const QList<Violation> &violations, const QList<Action> &done)

@@ -46,7 +46,7 @@ private:
     QMap<Rule, int> m_uses;
     QList<Finding> m_findings;
     QStringList m_unusedActions = actionNames();
-    int m_actionCount = 0;
+    int m_actionCount = 0, m_sessionCount = 0;
 };
 
 } // namespace retrylab::consistency

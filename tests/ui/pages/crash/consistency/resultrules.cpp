@@ -106,6 +106,27 @@ void PageCheck::checkCutOutcomes()
     }
 }
 
+/// The cells are in the order in which the requests were first sent.
+void PageCheck::checkCells()
+{
+    QStringList requests = m_truth.requests();
+    std::ranges::sort(requests, {}, [this](const QString &request) { return m_truth.state(request).firstSent; });
+    for (qsizetype i = 0; m_truth.hasEnded() && i < std::min(requests.size(), m_page.cells.size()); ++i) {
+        const Ending ending = m_truth.isCorrupt() ? Ending::Corrupt : m_truth.endingOf(requests[i]);
+        QStringList copies{"×∅"};
+        for (const char *table : effectTables) {
+            if (const int rows = m_truth.rowsOf(requests[i], table); rows > 1)
+                copies << (rows < 9 ? QString::number(rows) : "9+");
+        }
+        const QMap<Ending, QStringList> signs{{Ending::Once, {"", "↻", "1", "…"}}, {Ending::Repaired, {"↩", "1", "…"}},
+                                              {Ending::Nothing, {"○", "–"}},       {Ending::Half, {"◐"}},
+                                              {Ending::ReusedId, {"≠"}},           {Ending::Duplicate, copies},
+                                              {Ending::Lost, {"∅", "×∅"}},         {Ending::Corrupt, {"‼"}}};
+        expect(Rule::Score, signs[ending].contains(m_page.cells[i]), "cell " + m_page.cells[i],
+               "its request is " + nameOf(ending));
+    }
+}
+
 /// Until the run ends, the scoreboard leaves out the requests in progress, except for duplicates.
 void PageCheck::checkScore()
 {
@@ -118,6 +139,9 @@ void PageCheck::checkScore()
     QMap<QString, int> actual{{"requests", int(m_truth.requests().size())}};
     for (const QString &request : m_truth.requests()) {
         const Ending ending = m_truth.isCorrupt() ? Ending::Corrupt : m_truth.endingOf(request);
+        if (ending != Ending::Corrupt && m_truth.hasEnding(request, Ending::Duplicate) &&
+            m_truth.hasEnding(request, Ending::Lost))
+            ++actual[ending == Ending::Lost ? "duplicated" : "lost"];
         ++actual[ending <= Ending::Repaired    ? "done once"
                  : ending == Ending::Duplicate ? "duplicated"
                  : ending == Ending::Lost      ? "lost"
@@ -135,11 +159,13 @@ void PageCheck::checkScore()
         expect(Rule::Score, isExact ? score[column] == actual[column] : score[column] <= actual[column],
                QString("%1: %2").arg(column).arg(score[column]), QString::number(actual[column]));
     }
-    if (score["duplicated cells"] + score["lost cells"] + score["other cells"] == score["requests"]) // Otherwise they are merged.
-        expect(Rule::Score, score["duplicated cells"] == score["duplicated"] && score["lost cells"] == score["lost"],
-               "the cells");
+    if (m_page.cells.size() == score["requests"]) // Otherwise they are merged.
+        checkCells();
+    const auto countedTwice = int(m_page.cells.count("×∅"));
     const int pending = score["in progress"] + score["waiting for a retry"] + score["at risk"];
-    expect(Rule::Score, score["done once"] + score["duplicated"] + score["lost"] + score["other"] + pending == score["requests"],
+    expect(Rule::Score,
+           score["done once"] + score["duplicated"] + score["lost"] + score["other"] + pending - countedTwice ==
+               score["requests"],
            "the sum");
     static const QRegularExpression count(R"((\d+) (?:more )?(duplicated|lost|half done|at risk|kills(?= so far)))"),
         noHarm("(nothing|None) duplicated or lost|No duplicate or loss yet");

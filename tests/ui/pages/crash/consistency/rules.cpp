@@ -142,8 +142,8 @@ void PageCheck::checkSubject(bool isFollowUp)
 {
     if (isFollowUp)
         expect(Rule::Subject, isSameRun(m_page.run, m_previous.run), "a follow-up", "it extended a run that was not shown");
-    if (m_page.openClient >= 0 && m_page.selectedClient >= 0)
-        expect(Rule::Subject, m_page.openClient == m_page.selectedClient, "the open request", "another client is selected");
+    if (!m_page.openRequest.isEmpty() && !m_page.explainedRequest.isEmpty())
+        expect(Rule::Subject, m_page.openRequest == m_page.explainedRequest, "the open request", "another one is explained");
     const Experiment &ran = m_page.run.experiment, &chosen = m_page.settings;
     if (ran.clients == 0 || m_page.showsGrid || m_page.statements.isEmpty() ||
         std::ranges::any_of(m_page.labels, announcesPendingSettings))
@@ -193,20 +193,6 @@ void PageCheck::checkTimelineOrder()
     const QList<Place> inOrder = places.values();
     for (qsizetype i = 1; i < inOrder.size(); ++i)
         expect(Rule::Order, inOrder[i - 1].centre <= inOrder[i].centre, inOrder[i - 1].text, "it is drawn after the next event");
-
-    // Rows have no common order, except that a retry after the end of the run follows everything in it.
-    const auto end = int(std::ranges::find(m_page.run.events, EventKind::RunEnded, &Event::kind) - m_page.run.events.begin());
-    qreal rightOfRun = 0;
-    for (const VisiblePage::TimelineItem &item : m_page.timeline)
-        rightOfRun = item.isInRow && item.event < end ? std::max(rightOfRun, item.bounds.right()) : rightOfRun;
-    for (const VisiblePage::TimelineItem &item : m_page.timeline) {
-        const auto isItsSend = [&item](const Event &event) {
-            return event.kind == EventKind::RequestSent && event.client == item.client && event.tryNo == item.tryNo;
-        };
-        if (item.isInRow && item.event > end &&
-            std::any_of(m_page.run.events.begin() + end, m_page.run.events.begin() + item.event + 1, isItsSend))
-            expect(Rule::Order, item.bounds.left() >= rightOfRun, "a retry by hand", "it is drawn before an earlier event");
-    }
 
     static const QRegularExpression duration("\\d (s|min|h|d|hours?|days?)\\b");
     constexpr qint64 longPauseMs = 600'000;

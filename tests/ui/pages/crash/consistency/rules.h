@@ -60,6 +60,7 @@ private:
     void checkMarks();
     void checkCutOutcomes();
     void checkGrid();
+    void checkCells();
     void checkScore();
     /// Whether a fresh run repeats the shown one up to the first event for which `isEnd` is true.
     bool isRepeatable(bool (*isEnd)(const Event &));

@@ -191,11 +191,13 @@ void PageCheck::checkCause(const VisiblePage::Statement &statement, const Assert
         share += m_truth.shareOf(assertion.cause, request);
         surplus = std::max(surplus, m_truth.copiesOf(request) - 1);
     }
-    const bool isOnlyCause = std::ranges::all_of(m_page.statements, [&](const VisiblePage::Statement &other) {
-        return other.panel != statement.panel || std::ranges::all_of(assertionsOf(other), [&](const Assertion &named) {
-                   return named.kind != Assertion::Kind::Because || named.cause == assertion.cause;
-               });
-    });
+    const bool isOnlyCause = !statement.text.startsWith("Causes: ") &&
+                             std::ranges::all_of(m_page.statements, [&](const VisiblePage::Statement &other) {
+                                 return other.panel != statement.panel ||
+                                        std::ranges::all_of(assertionsOf(other), [&](const Assertion &named) {
+                                            return named.kind != Assertion::Kind::Because || named.cause == assertion.cause;
+                                        });
+                             });
     const int claimed = assertion.number >= 0                                            ? assertion.number
                         : isOnlyCause && statement.panel == VisiblePage::Panel::Headline ? surplus
                                                                                          : 1;

@@ -1,10 +1,10 @@
 // Drives the real window with random actions, and checks everything that it shows against an independent oracle.
 //
 //   RETRYLAB_SEEDS="1 2 3"  the seeds of longSession
-//   RETRYLAB_ACTIONS=5000   its number of actions for each seed
+//   RETRYLAB_ACTIONS=5000   its number of actions for each seed, or the number of runs in severalClients
 //   RETRYLAB_REPLAY="..."   the actions that it plays instead
 //   RETRYLAB_LIST=1         report every kind of violation, not only the first; "raw" also skips shrinking
-//   RETRYLAB_PICTURE=FILE   save a picture of the window at the end of each session
+//   RETRYLAB_PICTURE=FILE   save a picture and the facts at the end of each session; %n in FILE is its number
 #include "ui/pages/crash/consistency/explorer.h"
 
 using namespace retrylab;
@@ -90,6 +90,16 @@ private Q_SLOTS:
         Explorer explorer(qEnvironmentVariableIsSet("RETRYLAB_LIST"));
         for (const QString &seed : qEnvironmentVariable("RETRYLAB_SEEDS", "1").split(u' '))
             explorer.explore(seed.toUInt(), qEnvironmentVariable("RETRYLAB_ACTIONS", "80").toInt(), "clientMode=continuous");
+        verifyNoFindings(explorer);
+        QVERIFY(explorer.uses().value(Rule::Score) > 0);
+    }
+
+    void severalClients()
+    {
+        Explorer explorer(qEnvironmentVariableIsSet("RETRYLAB_LIST"));
+        QRandomGenerator random(qEnvironmentVariable("RETRYLAB_SEEDS", "1").toUInt());
+        for (int runs = qEnvironmentVariable("RETRYLAB_ACTIONS", "4").toInt(); runs > 0; --runs)
+            explorer.replay(runWithSeveralClients(random));
         verifyNoFindings(explorer);
         QVERIFY(explorer.uses().value(Rule::Score) > 0);
     }

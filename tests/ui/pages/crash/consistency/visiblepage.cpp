@@ -60,7 +60,7 @@ void readExplanation(const QWidget &view, int selectedClient, VisiblePage &page)
 {
     static const QRegularExpression naming("^(?:(?:For|The last crash hit) (?:client|queue)|Client|Queue) (\\d+)'s"),
         prefix("^(Client|Queue) \\d+: "), sentenceEnd("(?<=\\.)\\s+|\\n+");
-    static const QRegularExpression orderPrefix("^(order-\\d+): ");
+    static const QRegularExpression orderPrefix("^((?:order|request)-[\\d/]+): ");
     for (const WhyPanel *panel : visibleIn<WhyPanel>(view)) {
         const qsizetype first = page.statements.size();
         for (const QLabel *label : visibleIn<QLabel>(*panel))
@@ -72,10 +72,11 @@ void readExplanation(const QWidget &view, int selectedClient, VisiblePage &page)
                 client = match.captured(1).toInt() - 1;
             page.statements.append({Panel::Explanation, sentence, client});
         }
-        if (!page.run.experiment.isTraffic())
+        page.explainedRequest = orderPrefix.match(panel->findChild<QLabel *>("whyTitle")->text()).captured(1);
+        if (!page.run.experiment.isTraffic() && page.explainedRequest.isEmpty())
             continue;
         // A title that names an order covers the whole panel. A sentence that names one covers those that follow.
-        QString order = orderPrefix.match(panel->findChild<QLabel *>("whyTitle")->text()).captured(1);
+        QString order = page.explainedRequest;
         for (auto statement = page.statements.begin() + first; statement != page.statements.end(); ++statement) {
             if (const auto match = orderPrefix.match(statement->text); match.hasMatch())
                 order = match.captured(1);
@@ -156,41 +157,37 @@ void readTables(const QWidget &view, VisiblePage &page)
 
 void readTimeline(const Scene &scene, VisiblePage &page)
 {
-    static const QRegularExpression verdict("^(?:(?:client|queue) (\\d+).*: )?([○✓◐∅‼×↩?!]\\S* .*)$");
+    static const QRegularExpression title(R"(^(?:(?:client|queue)(?: \d+)?: )?((?:order|request)-[\d/]+): (.*)$)");
+    page.showsOneOfManyRequests = scene.requestBelowCells >= 0;
     QList<QLineF> bands;
     for (const SceneAnchor &anchor : scene.anchors) {
         if (bands.isEmpty() || bands.constLast().y1() != anchor.cursor.y1())
             bands << anchor.cursor;
     }
-    int client = -1; // Of the row that is being drawn.
     for (const SceneShape &shape : scene.shapes) {
         const ShapeSource &source = shape.source;
-        if (shape.kind == SceneShape::Kind::Area)
-            client = source.client;
         if (shape.toolTip.contains("\nrequests: ")) {
             page.score.clear(); // The baseline comes first.
             for (const QString &cell : shape.toolTip.section(u'\n', -1).split(", "))
                 page.score[cell.section(": ", 0, 0)] = cell.section(": ", 1).toInt();
         }
         page.showsOneOfManyRequests |= shape.kind == SceneShape::Kind::Link;
-        if (const auto match = verdict.match(shape.text); match.hasMatch() && source.event < 0) {
-            if (page.showsOneOfManyRequests)
-                page.openClient = client = match.captured(1).isEmpty() ? 0 : match.captured(1).toInt() - 1;
-            page.statements.append({Panel::Timeline, match.captured(2), client, true});
+        if (const auto match = title.match(shape.text);
+            match.hasMatch() && page.showsOneOfManyRequests && source.event < 0 && shape.kind == SceneShape::Kind::Text) {
+            page.openRequest = match.captured(1);
+            if (match.captured(2).startsWith("×") || match.captured(2) == "lost" || match.captured(2) == "done once") {
+                page.statements.append(
+                    {Panel::Timeline, match.captured(2), clientOfOrder(page.run, page.openRequest), true, page.openRequest});
+            }
         }
-        if (page.run.experiment.isTraffic() && source.row >= 0 && source.client < 0)
-            ++page.score[shape.kind == SceneShape::Kind::Bar ? "duplicated cells"
-                         : shape.text == "∅"                 ? "lost cells"
-                                                             : "other cells"];
-        if (shape.kind == SceneShape::Kind::Cell && !shape.text.isEmpty() && !page.run.experiment.isTraffic())
-            page.statements.append({Panel::Timeline, shape.text, source.client, true});
+        if (source.row >= 0 && source.client < 0)
+            page.cells << shape.text;
         if (source.event < 0 || shape.kind == SceneShape::Kind::Frame || shape.kind == SceneShape::Kind::Line)
             continue;
         const qreal y = shape.bounds().center().y();
         const auto band = std::ranges::find_if(bands, [y](const QLineF &line) { return line.y1() <= y && y <= line.y2(); });
         page.timeline.append({shape.text, shape.bounds(), source.event, source.client, source.tryNo,
-                              band == bands.end() ? -1 : int(band - bands.begin()), shape.kind == SceneShape::Kind::Text,
-                              source.row >= 0 && shape.kind == SceneShape::Kind::Box});
+                              band == bands.end() ? -1 : int(band - bands.begin()), shape.kind == SceneShape::Kind::Text});
     }
 }
 

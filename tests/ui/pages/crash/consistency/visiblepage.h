@@ -20,7 +20,7 @@ struct VisiblePage
         QString text;
         int client = -1;        ///< Whose request it is about; -1 for the whole run.
         bool isVerdict = false; ///< It is in a place that exists to show a verdict.
-        QString order = {};     ///< In traffic, the ID of the request that it is about, if it names one.
+        QString order = {};     ///< Among many, the ID of the request that it is about, if it names one.
     };
     /// A result at one kill point, on the step diagram or in the outcome table.
     struct KillPointMark
@@ -50,7 +50,6 @@ struct VisiblePage
         int tryNo = 0;
         int band = -1; ///< Which line of a sequence diagram it is on; -1 in other diagrams.
         bool isLabel = false;
-        bool isInRow = false; ///< Of the diagram with one row per request.
     };
 
     // What the page is about. The oracle starts from these.
@@ -71,7 +70,9 @@ struct VisiblePage
     QMap<QString, QList<Row>> tables; ///< The committed rows, by table name.
     QList<TimelineItem> timeline;
     bool showsOneOfManyRequests = false; ///< In the timeline.
-    int openClient = -1;                 ///< Whose request that is, if its title is visible.
+    QString openRequest;                 ///< The ID of that request, if its title is visible.
+    QString explainedRequest;            ///< The ID in the title of the explanation.
+    QStringList cells;                   ///< The sign of each request.
     QMap<QString, int> score;            ///< The last row of the scoreboard, by column.
     QString countsAfterCrash, countsAtEnd;
     QString status, namedFile; ///< Empty without a status bar.

@@ -1,9 +1,8 @@
-#include "views/timeline/requestcharts.h"
+#include "views/timeline/attempthistogram.h"
 
 #include "support/i18n/contexts.h"
 #include "support/i18n/duration.h"
 #include "views/timeline/model/timelinemodel.h"
-#include "views/timeline/requestlabels.h"
 
 #include <algorithm>
 #include <array>
@@ -35,44 +34,13 @@ std::array<AttemptBin, kHistogramBins> attemptBins(const AttemptTimes &times, qi
 
 } // namespace
 
-void addRequestCells(Scene &scene, const CellGrid &grid, qsizetype rows, const TimelineModel &model, const SceneFont &font,
-                     qsizetype position)
-{
-    const RequestLog &log = model.requests();
-    const auto verdictOf = [&](qsizetype row) { return log.verdictAt(log.rows()[row], position); };
-    const qsizetype perCell = grid.requestsPerCell;
-    for (qsizetype cell = 0; cell * perCell < rows; ++cell) {
-        qsizetype row = cell * perCell;
-        std::optional<Judgement> verdict = verdictOf(row);
-        for (qsizetype other = row + 1; other < std::min(rows, (cell + 1) * perCell); ++other) {
-            const std::optional<Judgement> next = verdictOf(other);
-            const Verdict worst = verdict.value_or(Verdict::Nothing).verdict;
-            if (worse(worst, next.value_or(Verdict::Nothing).verdict) != worst) {
-                verdict = next;
-                row = other;
-            }
-        }
-        const qsizetype line = cell / grid.columns, column = cell % grid.columns;
-        const QPointF corner = grid.origin + QPointF(qreal(column) * grid.pitch.width(), qreal(line) * grid.pitch.height());
-        const QRectF rect(corner, grid.pitch - QSizeF(1, 1) * grid.pitch.height() * 0.1);
-        const Tone tone = verdict ? requestTone(verdict) : Tone::Faint;
-        // Only the exceptions get a sign, so that they stand out. Without room for one, they are solid.
-        QString sign = verdict && tone != Tone::Good ? verdictSign(*verdict) : QString();
-        const bool hasRoom = font.width(sign, tone) <= rect.width() && font.em() <= rect.height();
-        const SceneShape::Kind kind = tone == Tone::Bad && !hasRoom ? SceneShape::Kind::Bar : SceneShape::Kind::Cell;
-        if (!hasRoom)
-            sign.clear();
-        scene.shapes << SceneShape{kind, tone, rect, sign, {.client = log.rows()[row].client, .row = int(row)}};
-    }
-}
-
 AttemptTimes attemptTimes(const TimelineModel &model, qsizetype position)
 {
     AttemptTimes times;
     for (const RequestLog::Row &row : model.requests().rows()) {
         for (const RequestLog::Attempt &attempt : row.attempts) {
             if (attempt.sent < position)
-                (&attempt == &row.attempts.constFirst() ? times.first : times.retries) << model.event(attempt.sent).labMs;
+                (attempt.tryNo > 1 ? times.retries : times.first) << model.event(attempt.sent).labMs;
         }
     }
     return times;

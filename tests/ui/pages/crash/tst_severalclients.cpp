@@ -1,0 +1,273 @@
+#include "export/runfile/runfile.h"
+#include "model/history/safety.h"
+#include "support/terminal.h"
+#include "ui/window/windowtest.h"
+#include "views/durability/layersview.h"
+#include "views/timeline/timelineview.h"
+
+#include <QActionGroup>
+#include <QPushButton>
+#include <QScrollBar>
+
+using namespace retrylab;
+
+/// The settings, faults and pairs of runs with several clients. The consistency suite checks their pictures against an oracle.
+class TestSeveralClients : public QObject, WindowTest
+{
+    Q_OBJECT
+
+    const Experiment &settings() const { return m_window->view().experiment(); }
+    void edit(const std::function<void(Experiment &)> &change) const { m_window->view().settings().edit(change); }
+    TimelineView &timeline() const { return *m_window->view().findChild<TimelineView *>(); }
+    QString sceneText() const { return timeline().scene().texts().join(u' '); }
+    bool isPair() const { return bool(m_window->view().playback().baseline()); }
+    QString otherFaults() const { return find<QLabel>("otherFaults")->isVisible() ? label("otherFaults") : QString(); }
+
+    void runBy(const std::function<void()> &start)
+    {
+        const quint64 before = now().fold();
+        start();
+        QTRY_VERIFY(now().fold() != before);
+        settle();
+    }
+    void run()
+    {
+        runBy([this] { press("run"); });
+    }
+    void setUpTraffic(QStringView design, int requests = 12)
+    {
+        chooseDesign(design);
+        chooseClients(u"continuous");
+        edit([requests](Experiment &experiment) { experiment.trafficRequests = requests; });
+    }
+    void pauseAfterJobs(int jobs)
+    {
+        const quint64 before = now().fold();
+        press("step");
+        QTRY_VERIFY(now().fold() != before && m_window->session().state() == LabSession::State::Paused);
+        m_window->session().playUntil(Run::Unlimited, [jobs](const Timeline &run) { return run.latest().counts().jobs >= jobs; });
+        QTRY_VERIFY(now().counts().jobs >= jobs && m_window->session().state() == LabSession::State::Paused);
+    }
+
+private Q_SLOTS:
+    void initTestCase() { nameTheTest(); }
+    void init()
+    {
+        prepare();
+        openWindow({1280, 720});
+        fullSpeed();
+    }
+    void cleanup() { tidyUp(); }
+
+    void aPowerCutHitsTheLastRequest()
+    {
+        chooseDesign(u"refuse-old");
+        chooseFailure(Fault::Kind::PowerCut);
+        chooseClients(u"3");
+        QCOMPARE(settings().target(), FaultTarget::onlyRequest(3));
+        chooseClients(u"10");
+        edit([](Experiment &experiment) { experiment.file = {Journal::Wal, Synchronous::Off}; });
+        run();
+        QCOMPARE(now().assessment().count(Verdict::Lost), 9);
+        QTRY_COMPARE(nextStep(), "Run again with FULL");
+
+        edit([](Experiment &experiment) { experiment.fault.target = {}; });
+        chooseClients(u"5");
+        QCOMPARE(settings().target(), FaultTarget()); // The user's choice stays.
+        run();
+        QVERIFY2(headlineDetail().contains("nothing had been committed yet"), qPrintable(headlineDetail()));
+    }
+
+    void theDefaultTargetFollowsTheFailure()
+    {
+        chooseClients(u"2");
+        chooseFailure(Fault::Kind::PowerCut);
+        QCOMPARE(settings().target(), FaultTarget::onlyRequest(2));
+        chooseClients(u"same");
+        QCOMPARE(settings().target(), FaultTarget());
+        chooseClients(u"continuous");
+        QCOMPARE(settings().target(), FaultTarget::onlyRequest(20));
+        chooseFailure(Fault::Kind::Kill);
+        QCOMPARE(settings().target(), FaultTarget::share(300'000));
+        chooseClients(u"different");
+        QCOMPARE(settings().target(), FaultTarget());
+    }
+
+    void everyArmedFaultIsInTheRow()
+    {
+        const auto *more = find<QToolButton>("moreSettings");
+        chooseDesign(u"mail-before-commit");
+        chooseClients(u"continuous");
+        const Experiment usual = settings();
+        QVERIFY(otherFaults().isEmpty() && more->text() == "More" && !find<QToolButton>("resetMoreSettings")->isVisible());
+        edit([](Experiment &experiment) {
+            experiment.cutAfterRequests = 13;
+            experiment.service = ServiceFate::Down;
+            experiment.policy.timeoutMs = 50;
+            experiment.relays = 2; // It has no effect on this design.
+        });
+        QCOMPARE(otherFaults(), "Also armed: power cut after reply 13 · service: down");
+        QCOMPARE(more->text(), "More (3)");
+        click<QToolButton>("resetMoreSettings");
+        QCOMPARE(settings(), usual);
+        QVERIFY(otherFaults().isEmpty() && more->text() == "More");
+    }
+
+    void theResultOfAPowerCutFitsASmallScreen()
+    {
+        m_window->resize(1280, 700); // Without the title bar.
+        setUpTraffic(u"one-commit", 40);
+        edit([](Experiment &experiment) {
+            experiment.cutAfterRequests = 8;
+            experiment.file = {Journal::Wal, Synchronous::Off};
+        });
+        run();
+        QTRY_COMPARE(nextStep(), "Run again with FULL");
+        runBy([this] { click<QPushButton>("nextStep"); });
+        const auto isWhollyVisible = [](const QWidget *widget) {
+            return widget->isVisible() && widget->visibleRegion().boundingRect() == widget->rect();
+        };
+        QTRY_VERIFY(isPair() && isWhollyVisible(find<QPushButton>("addRun")) && isWhollyVisible(find<QWidget>("cutOutcomes")));
+        QTRY_VERIFY(isWhollyVisible(m_window->view().findChild<LayersView *>()));
+        click<QPushButton>("addRun");
+        openPanel("showExplanation");
+        QTRY_VERIFY(isWhollyVisible(find<QTextEdit>("why")));
+    }
+
+    void aPowerCutDoesNotExcuseUntestedKillPoints()
+    {
+        setUpTraffic(u"one-commit");
+        edit([](Experiment &experiment) {
+            experiment.cutAfterRequests = 8;
+            experiment.file.synchronous = Synchronous::Extra;
+        });
+        run();
+        QVERIFY(now().hasLostPower() && now().totals().kills > 0 && now().totals().killPointsHit.size() < 7);
+        QCOMPARE(judgementOf(now()).qualifier, Qualifier::PartlyTested);
+    }
+
+    void aLaterDifferenceEndsThePair_data()
+    {
+        QTest::addColumn<QString>("action");
+        QTest::addColumn<QString>("before");
+        QTest::addColumn<QString>("after");
+        QTest::newRow("power cut") << "cutTraffic"
+                                   << "no power cut"
+                                   << "simulated power cut (worst outcome)";
+        QTest::newRow("deletion") << "deleteRecords"
+                                  << "no records deleted"
+                                  << "records deleted: 12";
+    }
+    void aLaterDifferenceEndsThePair()
+    {
+        QFETCH(QString, action);
+        QFETCH(QString, before);
+        QFETCH(QString, after);
+        setUpTraffic(u"effect-first");
+        run();
+        chooseDesign(u"one-commit");
+        run();
+        QVERIFY(isPair());
+        press(qPrintable(action));
+        QTRY_VERIFY(now().hasLostPower() || now().deletedRecords() > 0);
+        settle();
+        QVERIFY(!isPair() && !sceneText().contains("Before"));
+
+        QMenu *earlier = find<QPushButton>("earlierRuns")->menu();
+        Q_EMIT earlier->aboutToShow();
+        earlier->actions().constFirst()->trigger();
+        QVERIFY2(sceneText().contains("Before · effect first, record later · " + before), qPrintable(sceneText()));
+        QVERIFY2(sceneText().contains("After · effect and record in one COMMIT · " + after), qPrintable(sceneText()));
+    }
+
+    void twoChangedSettingsAreNoPair()
+    {
+        setUpTraffic(u"effect-first", 4);
+        run();
+        chooseDesign(u"one-commit");
+        chooseIn("synchronous", "OFF");
+        run();
+        QVERIFY(!isPair());
+        chooseIn("synchronous", "NORMAL");
+        run();
+        QVERIFY(isPair());
+    }
+
+    void aRetryContinuesTheAttemptsOfItsRequest()
+    {
+        chooseClients(u"3");
+        edit([](Experiment &experiment) {
+            experiment.requestsEach = 2;
+            experiment.fault.target = FaultTarget::onlyRequest(1);
+        });
+        run();
+        press("retry");
+        QTRY_COMPARE(now().totals().retries, 4);
+        settle();
+        QCOMPARE(std::ranges::count_if(timeline().scene().shapes, [](const SceneShape &shape) { return shape.source.row >= 0; }),
+                 6);
+        QMap<QString, int> sent;
+        for (const Event &event : m_window->session().timeline().events()) {
+            if (event.kind == EventKind::RequestSent)
+                QCOMPARE(event.tryNo, ++sent[event.request->rid]);
+        }
+        QCOMPARE(sent.values(), (QList{3, 2, 2, 1, 1, 1}));
+    }
+
+    void clickingAStepKeepsItsRequestOpen()
+    {
+        chooseClients(u"3");
+        run();
+        const int shown = timeline().scene().requestBelowCells;
+        QTest::mouseClick(&timeline(), Qt::LeftButton, {},
+                          timeline().mapFromScene(timeline().scene().anchors.at(2).point).toPoint());
+        QVERIFY(!m_window->view().playback().isAtEnd());
+        QCOMPARE(timeline().scene().requestBelowCells, shown);
+        QCOMPARE(m_window->view().playback().selectedRequest(), shown);
+    }
+
+    void presentingKeepsThePaceAndTheNewestRows()
+    {
+        setUpTraffic(u"one-commit", 100);
+        speed().setSpeed(SpeedMenu::usual);
+        pauseAfterJobs(30);
+        m_window->setPresenting(true);
+        QCoreApplication::processEvents();
+        QCOMPARE(speed().speed(), SpeedMenu::usual);
+        m_window->session().playUntil(Run::Unlimited, [](const Timeline &run) { return run.latest().counts().jobs >= 40; });
+        QTRY_VERIFY(now().counts().jobs >= 40);
+        for (const char *table : {"jobs", "requests"}) {
+            const QScrollBar *bar = find<QTableView>(table)->verticalScrollBar();
+            QTRY_VERIFY(bar->maximum() > 0 && bar->value() == bar->maximum());
+        }
+    }
+
+    void rowsDeletedByAnotherProgramAreNamed()
+    {
+        setUpTraffic(u"one-commit");
+        run();
+        QCOMPARE(sqliteShell(file(), "DELETE FROM requests WHERE result <= 5; DELETE FROM jobs WHERE id <= 5").code, 0);
+        QTRY_VERIFY2(sceneText().contains("5 deleted by another program"), qPrintable(sceneText()));
+        QTRY_COMPARE(label("headlineText"), "5 of 12 requests: deleted by another program.");
+
+        Recording pair = m_window->view().runs().constFirst();
+        pair.baseline = asBaseline(pair);
+        const QByteArray stored = writeRuns({{pair}});
+        QVERIFY(stored.startsWith("retrylab-runs 10\n"));
+        QCOMPARE(readRuns(stored, "pair")->constFirst().recording.baseline->cells, pair.baseline->cells);
+    }
+
+    void exclusiveChoicesAreRadioButtons()
+    {
+        chooseClients(u"3");
+        for (const char *button : {"clientMode", "killTarget"}) {
+            QMenu *menu = find<QToolButton>(button)->menu();
+            Q_EMIT menu->aboutToShow();
+            for (const QAction *action : menu->actions())
+                QVERIFY(action->isSeparator() || (action->actionGroup() && action->actionGroup()->isExclusive()));
+        }
+    }
+};
+
+RETRYLAB_TEST(TestSeveralClients)
+#include "tst_severalclients.moc"
