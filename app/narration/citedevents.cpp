@@ -68,10 +68,11 @@ Relevance relevanceOf(const Event &event, const Experiment &experiment)
     case EventKind::StepDone: return relevanceOfStep(event, experiment);
     case EventKind::Replied: return event.lost ? Relevance::Fault : Relevance::Context;
     case EventKind::RequestSent: return event.ms > 0 ? Relevance::Fault : Relevance::None;
+    case EventKind::KillPointMissed: // In a race, that is usual for all workers but one.
+        return experiment.sharedRequest && experiment.clients > 1 ? Relevance::None : Relevance::Fault;
     case EventKind::ClientGaveUp:
     case EventKind::Killed:
     case EventKind::WorkerEnded:
-    case EventKind::KillPointMissed:
     case EventKind::RequestLost:
     case EventKind::MessageDoubled:
     case EventKind::MessageHeld: return Relevance::Fault;

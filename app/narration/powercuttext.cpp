@@ -121,7 +121,7 @@ QString cutSummary(const Moment &end)
         return say(CutText::tr("nothing had been committed yet, so durability was not tested"));
     if (tookEffectOnce(end.verdict()) && effect == CutEffect::Durable && end.retriedAfterKill())
         return say(isQueue                    ? CutText::tr("no committed row was lost, and the queue redelivered")
-                   : end.clients().size() > 1 ? CutText::tr("no committed row was lost, and the clients retried")
+                   : end.clients().size() > 1 ? CutText::tr("no committed row was lost, and unanswered requests were retried")
                                               : CutText::tr("no committed row was lost, and the client retried"));
     const QList<CauseCount> causes = end.assessment().causeCounts();
     if (effect != CutEffect::Durable && !std::ranges::all_of(causes, isLossInCut, &CauseCount::kind))

@@ -216,7 +216,8 @@ void describeCalls(StorageLayers &picture, const Moment &state)
     const auto setupSyncs = std::count_if(ops.begin(), firstPage, [](const FileOp &op) { return op.isSync(); });
     if (state.experiment().file.journal == Journal::Wal && targets.size() > 1 && setupSyncs > 0) // Later commits omit these.
         picture.syncText = LayersText::tr("fsync() × %1, including %2 to create the WAL").arg(targets.size()).arg(setupSyncs);
-    if (isInProgress || firstPage == ops.end() || ops.constLast().isSync())
+    const bool neverSyncs = state.experiment().file.synchronous == Synchronous::Off && targets.isEmpty();
+    if (!neverSyncs && (isInProgress || firstPage == ops.end() || ops.constLast().isSync()))
         return;
     picture.isSyncMissing = true;
     const QString level = synchronousWord(state.experiment().file.synchronous);

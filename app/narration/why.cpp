@@ -194,12 +194,15 @@ bool isAboutEveryRequest(const Claim &claim)
     return claim.says == SentenceId::EachOnce || claim.says == SentenceId::EachDoneOnce || claim.says == SentenceId::EachOnceWithoutRecord;
 }
 
-Claim cutClaim(CutEffect effect)
+/// With several requests, the cut may have hit only others than the one that is explained.
+Claim cutClaim(const Moment &moment)
 {
+    const CutEffect effect = moment.cut()->effect();
+    const QString sentence = cutEffectSentence(effect);
     const SentenceId says = effect == CutEffect::Corrupt ? SentenceId::CutCorrupted
                             : losesRows(effect)          ? SentenceId::CutLostRows
                                                          : SentenceId::CutKeptRows;
-    return {says, {cutEffectSentence(effect)}};
+    return {says, {moment.assessment().requestCount() > 1 ? HeadlineText::tr("The power cut, over all requests: %1").arg(sentence) : sentence}};
 }
 
 /// The request whose events are listed: the one that failed, or else the one that the last crash hit.
@@ -277,7 +280,7 @@ Why explainTraffic(const Moment &moment, int chosenRequest)
     for (const RequestAssessment &other : isChosen ? QList<RequestAssessment>() : examplesOfOtherHarms(run, request))
         why.paragraphs << inOneLine(other.request.rid) + QStringLiteral(": ") + say(whatCameOfIt(moment, other, false));
     if (moment.cut()) {
-        why.paragraphs << say({cutClaim(moment.cut()->effect())});
+        why.paragraphs << say({cutClaim(moment)});
         why.note = say({{SentenceId::CutCoverage, {cutCoverageText(*moment.cut())}}});
     }
     return why;
@@ -323,9 +326,9 @@ Why explain(const Moment &moment, int chosenClient)
         if (!conclusion.isEmpty() && !isAboutEveryRequest(conclusion.constFirst()))
             conclusion = namingRequest(moment, client, request) + conclusion;
     }
-    const bool hasSeveralRequests = moment.assessment().requestCount() > 1; // The cut may have hit only the others.
+    const bool hasSeveralRequests = moment.assessment().requestCount() > 1;
     if (moment.cut() && !hasSeveralRequests)
-        conclusion << cutClaim(moment.cut()->effect());
+        conclusion << cutClaim(moment);
     if (const auto delayed = std::ranges::count(moment.onTheWay(), true, &Moment::OnItsWay::isHeld))
         conclusion << Claim{SentenceId::MessagesHeld, {QString::number(delayed)}};
     if (moment.error())
@@ -335,7 +338,7 @@ Why explain(const Moment &moment, int chosenClient)
                                                                        : QList<RequestAssessment>())
         paragraphs << namingRequest(moment, other.client, other) + whatCameOfIt(moment, other, false);
     if (moment.cut() && hasSeveralRequests)
-        paragraphs << QList{cutClaim(moment.cut()->effect())};
+        paragraphs << QList{cutClaim(moment)};
     for (const QList<Claim> &paragraph : std::as_const(paragraphs)) {
         if (!paragraph.isEmpty())
             why.paragraphs << say(paragraph);

@@ -5120,10 +5120,6 @@ email</source>
         <translation>지금까지 강제 종료 %L1번, 중복이나 유실은 없습니다.</translation>
     </message>
     <message>
-        <source>Waiting for a retry: %L1.</source>
-        <translation>%L1건이 재시도를 기다립니다.</translation>
-    </message>
-    <message>
         <source>The traffic is still running.</source>
         <translation>트래픽이 아직 진행 중입니다.</translation>
     </message>
@@ -5266,6 +5262,14 @@ email</source>
     <message>
         <source>%1 of %2 requests: deleted by another program.</source>
         <translation>요청 %2개 중 %1개의 행을 다른 프로그램이 삭제했습니다.</translation>
+    </message>
+    <message>
+        <source>Being retried: %L1.</source>
+        <translation>%L1건을 재시도하는 중입니다.</translation>
+    </message>
+    <message>
+        <source>The power cut, over all requests: %1</source>
+        <translation>전체 요청에 대한 전원 차단의 결과: %1</translation>
     </message>
 </context>
 <context>
@@ -6870,10 +6874,6 @@ email</source>
         <translation>커밋된 행은 유실되지 않았고 큐가 재전달함</translation>
     </message>
     <message>
-        <source>no committed row was lost, and the clients retried</source>
-        <translation>커밋된 행은 유실되지 않았고, 클라이언트가 재시도했습니다</translation>
-    </message>
-    <message>
         <source>even though every committed row survived</source>
         <translation>커밋된 행은 모두 남았는데도 발생</translation>
     </message>
@@ -6892,6 +6892,10 @@ email</source>
     <message>
         <source>nothing had been committed yet, so durability was not tested</source>
         <translation>아직 커밋된 것이 없어 지속성은 테스트되지 않았습니다</translation>
+    </message>
+    <message>
+        <source>no committed row was lost, and unanswered requests were retried</source>
+        <translation>커밋된 행은 유실되지 않았고, 응답을 받지 못한 요청은 재시도되었습니다</translation>
     </message>
 </context>
 <context>
@@ -8566,10 +8570,6 @@ email</source>
         <translation>처리 중</translation>
     </message>
     <message>
-        <source>waiting for a retry</source>
-        <translation>재시도 대기</translation>
-    </message>
-    <message>
         <source>still in the outbox</source>
         <translation>아웃박스에 남음</translation>
     </message>
@@ -8645,6 +8645,10 @@ email</source>
     <message>
         <source>deleted by another program</source>
         <translation>다른 프로그램이 삭제</translation>
+    </message>
+    <message>
+        <source>being retried</source>
+        <translation>재시도 중</translation>
     </message>
 </context>
 <context>
@@ -10565,6 +10569,22 @@ in progress</source>
         <source>Click a cell for another request</source>
         <translation>다른 요청을 보려면 칸을 클릭하세요</translation>
     </message>
+    <message>
+        <source>keys expired</source>
+        <translation>키 만료</translation>
+    </message>
+    <message>
+        <source>connection refused</source>
+        <translation>연결 거부</translation>
+    </message>
+    <message>
+        <source>killed during the call</source>
+        <translation>호출 도중 강제 종료</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>처리 시작</translation>
+    </message>
 </context>
 <context>
     <name>TraceAlignment</name>
@@ -10673,7 +10693,7 @@ in progress</source>
     </message>
     <message>
         <source>cut the power at %1 or after reply %2, whichever comes first</source>
-        <translation>전원 차단 지점: %1과 %2번째 응답 중 먼저 오는 쪽</translation>
+        <translation>전원 차단 지점: %1 또는 %2번째 응답 중 먼저 오는 쪽</translation>
     </message>
 </context>
 <context>

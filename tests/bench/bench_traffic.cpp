@@ -73,7 +73,7 @@ bool reportKills()
 {
     const TrafficFigures figures = measureTraffic(10'000, true);
     bool met = line("every request finished and saved", "", "", "", figures.isComplete);
-    line("requests per second", number(figures.perSecond), "", "", true);
+    met &= line("requests per second", number(figures.perSecond), "", "(200)", figures.perSecond >= 200);
     met &= line("frame time, 99th percentile", ms(figures.frameP99), "longest: " + ms(figures.longestFrame), "(16 ms)",
                 figures.frameP99 < 16);
     return line("peak memory in MB", number(peakMegabytes()), "", "(400)", peakMegabytes() < 400) && met;

@@ -14,6 +14,7 @@ namespace retrylab {
 
 namespace {
 constexpr int kFlushMs = 33;
+constexpr int kFloodFlushMs = 100, kFloodEvents = 30; // More frames would be unreadable, and would slow the run down.
 constexpr int kPromptFlushes = 8;
 constexpr int kMaxOwnRows = 4 * limits::trafficRequests.high; // Of a table that can be recognised as the result of a run.
 constexpr int kWarmWorkers = 2; // The one that is killed and the one that takes the retry.
@@ -28,7 +29,10 @@ Lab::Lab(const QString &workerProgram, QObject *parent)
     : QObject(parent), m_pool(workerProgram, kWarmWorkers, true, this), m_flush(this)
 {
     m_flush.setSingleShot(true);
-    connect(&m_flush, &QTimer::timeout, this, &Lab::flush);
+    connect(&m_flush, &QTimer::timeout, this, [this] {
+        const qint64 wait = m_prompt == 0 && m_events.size() > kFloodEvents ? kFloodFlushMs - m_sinceFlush.elapsed() : 0;
+        wait > 0 ? m_flush.start(int(wait)) : flush();
+    });
 }
 
 Lab::~Lab()

@@ -528,6 +528,18 @@ private Q_SLOTS:
         QVERIFY(*figureData(Figure(before, unmasked), u"svg", 1) != *figureData(Figure(again, unmasked), u"svg", 1));
     }
 
+    void theExplanationIsOfTheSelectedRequest()
+    {
+        Experiment experiment = killed(u"effect-first", "before-insert-record");
+        experiment.clients = 3;
+        FigureContent content = contentOf(experiment);
+        content.request = 1;
+        FigureOptions why = options();
+        why.parts = {FigurePart::Why};
+        const QString text = wordsOf(Figure(content, why)).join(u' ');
+        QVERIFY2(text.contains("Client 2") && !text.contains("Client 3"), qPrintable(text));
+    }
+
     void onlyThePartsAskedFor()
     {
         const FigureContent &content = m_contents["killed before COMMIT"];

@@ -173,7 +173,7 @@ private Q_SLOTS:
         key(Qt::Key_F11);
         QVERIFY(m_window->isFullScreen() && !m_window->menuBar()->isVisible() && !matrix->isVisible());
         QTRY_VERIFY(m_window->font().pointSizeF() > sizeBefore * 1.3);
-        QVERIFY(speed().speed() < speedBefore);
+        QCOMPARE(speed().speed(), speedBefore);
         // The keys of the hidden menus work; the text goes from 80 % to 250 %.
         for (int i = 0; i < 20; ++i)
             key(Qt::Key_Plus, Qt::ControlModifier);

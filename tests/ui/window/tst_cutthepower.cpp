@@ -207,7 +207,7 @@ private Q_SLOTS:
         QCOMPARE(find<QComboBox>("failure")->currentText(), "cut the power");
         m_window->openGiven(path, false);
         QTRY_VERIFY(outcomes()->isVisible());
-        QCOMPARE(outcomes()->count(), 2);
+        QCOMPARE(outcomes()->count(), 4); // The cut follows three commits, of which none, one, two or all survive.
         QVERIFY(column("jobs", 4).contains("lost"));
     }
 

@@ -110,12 +110,12 @@ private Q_SLOTS:
         const QImage plain = diagram->grab().toImage();
         clickRow("jobs", 0);
         QVERIFY(diagram->grab().toImage() != plain);
-        Q_EMIT diagram->attemptPicked(1, 0); // tst_timelineview clicks for this.
+        diagram->pickRequest(1); // tst_timelineview clicks for this.
         QCOMPARE(panel("jobs")->highlightedRows().size(), 2);
         QCOMPARE(panel("requests")->highlightedRows().size(), 1);
         QVERIFY(!find<QTableView>("jobs")->selectionModel()->hasSelection());
         QVERIFY(column("jobs", 4).value(1).contains("client 2"));
-        QVERIFY2(label("why").contains("For client 2's request:") && !label("why").contains("client 3"),
+        QVERIFY2(label("whyTitle").contains("An effect was duplicated") && !label("why").contains("Client 3"),
                  qPrintable(label("why")));
         const QList<Event> events = m_window->session().timeline().events();
         const Event kill = *std::ranges::find_if(
@@ -130,7 +130,7 @@ private Q_SLOTS:
         find<QSlider>("rewind")->setValue(find<QSlider>("rewind")->value() + 6); // Another client's worker is acting.
         QCOMPARE(moments.constLast().at(1).toInt(), kill.worker);
         find<QSlider>("rewind")->setValue(find<QSlider>("rewind")->maximum());
-        Q_EMIT diagram->attemptPicked(-1, 0);
+        QTest::keyClick(diagram, Qt::Key_Escape);
         QVERIFY(label("why").contains("Client 3's attempt 1 · killed") && label("why").contains("For client 3's request:"));
     }
 
@@ -139,7 +139,11 @@ private Q_SLOTS:
         run(u"effect-first", "before-insert-record", 20);
         auto *jobs = find<QTableView>("jobs");
         auto *showAll = panel("jobs")->findChild<QToolButton *>("showAllRows");
-        const auto pick = [this](int client) { Q_EMIT m_window->view().findChild<TimelineView *>()->attemptPicked(client, 0); };
+        const auto pick = [this](int request) {
+            auto *diagram = m_window->view().findChild<TimelineView *>();
+            QTest::keyClick(diagram, Qt::Key_Escape);
+            diagram->pickRequest(request);
+        };
         const auto isInView = [jobs](int row) {
             return jobs->viewport()->rect().contains(jobs->visualRect(jobs->model()->index(row, 1)));
         };

@@ -231,9 +231,9 @@ private Q_SLOTS:
         const int normalRowHeight = find<QTableView>("jobs")->rowHeight(0);
         runClients(10);
         QTRY_VERIFY2(visibleRows("jobs") >= 6 && visibleRows("requests") >= 6, qPrintable(QString::number(visibleRows("jobs"))));
-        const auto isRow = [](const SceneShape &shape) { return shape.kind == SceneShape::Kind::Area && shape.source.row >= 0; };
+        const auto isCell = [](const SceneShape &shape) { return shape.source.row >= 0; };
         const Scene &scene = m_window->view().findChild<TimelineView *>()->scene();
-        QCOMPARE(std::ranges::count_if(scene.shapes, isRow), 10);
+        QCOMPARE(std::ranges::count_if(scene.shapes, isCell), 10);
         QVERIFY(!pageScrolls());
         if (qEnvironmentVariableIsSet("RETRYLAB_PICTURES"))
             runClients(200);

@@ -7,7 +7,6 @@
 #include "pages/crash/racebar.h"
 #include "pages/crash/state/playbackmodel.h"
 #include "views/run/runviewer.h"
-#include "views/timeline/requestscene.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/fittedlabel.h"
 #include "widgets/reservedplace.h"
@@ -134,7 +133,7 @@ void TimelinePanel::updateButtons()
     reservePlace(*m_compare, !run.isTraffic());
     m_compare->setVisible(m_canCompare);
     m_earlier->setVisible(run.isTraffic());
-    m_histogram->setVisible(!hasFewRequests(run));
+    m_histogram->setVisible(TimelineModel::hasManyRequests(run));
     for (int panel = 0; panel < m_toggles.size(); ++panel) {
         const bool isOffered = panel == PanelToggles::Code || (panel == PanelToggles::Explanation && hasRun);
         m_toggles[panel]->setVisible(!m_isInLecture && (panel == PanelToggles::Storage || isOffered ||

@@ -9,6 +9,7 @@
 #include "pages/crash/state/settingstracker.h"
 #include "pages/crash/timelinepanel.h"
 #include "session/labsession.h"
+#include "views/timeline/requestscene.h"
 #include "views/timeline/timelineview.h"
 #include "widgets/choicebutton.h"
 
@@ -164,7 +165,8 @@ void TrafficController::updateView(const Moment &now)
     m_panel.timeline().setTrafficOptions({baseline, m_showsHistogram, isLiveTraffic() && m_playback.isAtEnd()});
     m_panel.earlierRunsButton().setEnabled(!m_earlier.isEmpty());
     m_panel.histogramButton().setChecked(
-        m_showsHistogram.value_or(now.hasEnded() && isAboutRetryTiming(withBaseline(baseline, {now.experiment(), {}}))));
+        m_showsHistogram.value_or(now.hasEnded() && !hasFewRequests(now.experiment()) &&
+                                  isAboutRetryTiming(withBaseline(baseline, {now.experiment(), {}}))));
 }
 
 void TrafficController::fillMenu()

@@ -281,6 +281,8 @@ void LessonsView::showLesson(const QString &id)
     if (results.runs != m_page->runs()) // They belong to another repair or kill point than the one shown.
         results = {lesson->runs, {}};
     m_stage->setNeedsSql(mentionsSql(lesson->proseIn(Language::current())));
+    m_stage->setShowsHistogram(
+        std::ranges::any_of(lesson->questions, [](const Question &one) { return one.fact.fact == u"burst"; }));
     m_stage->setFindings(results.runs, results.findings);
     if (const Question *question = m_page->currentQuestion())
         m_stage->follow(*question);

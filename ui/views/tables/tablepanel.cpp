@@ -102,8 +102,8 @@ TablePanel::TablePanel(RowsModel::Table table, QWidget *parent)
     m_view->viewport()->installEventFilter(this);
     connect(m_view->verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] { m_harm.clear(); });
     connect(m_view->verticalScrollBar(), &QScrollBar::rangeChanged, this, [this](int, int maximum) {
-        if (m_followsEnd && !m_hasHighlight && m_harm.isEmpty()) // A new size or font must not stop that.
-            m_view->verticalScrollBar()->setValue(maximum);
+        if (m_followsEnd && !m_hasHighlight && m_harm.isEmpty() && !m_view->selectionModel()->hasSelection())
+            m_view->verticalScrollBar()->setValue(maximum); // A new size or font must not stop that.
         revealHarm();
     });
     connect(m_view->verticalScrollBar(), &QScrollBar::valueChanged, this, [this] { m_followsEnd = m_followsEnd && isAtEnd(); });

@@ -5,13 +5,13 @@
 #include "views/timeline/model/timelinemodel.h"
 
 #include <algorithm>
-#include <array>
 
 namespace retrylab {
 
 namespace {
 
 constexpr int kHistogramBins = 60;
+constexpr int kFineHistogramBins = 180, kMaxAttemptsInFineBins = 20; ///< A few attempts each get a bar of their own.
 
 struct AttemptBin
 {
@@ -19,11 +19,11 @@ struct AttemptBin
     int retries = 0;
 };
 
-std::array<AttemptBin, kHistogramBins> attemptBins(const AttemptTimes &times, qint64 lastMs)
+QList<AttemptBin> attemptBins(const AttemptTimes &times, qint64 lastMs, int count)
 {
-    std::array<AttemptBin, kHistogramBins> bins{};
+    QList<AttemptBin> bins(count);
     const auto binOf = [&](qint64 ms) -> AttemptBin & {
-        return bins[std::size_t(std::clamp(qreal(ms) / qreal(lastMs), 0.0, 1.0) * (kHistogramBins - 1))];
+        return bins[qsizetype(std::clamp(qreal(ms) / qreal(lastMs), 0.0, 1.0) * (count - 1))];
     };
     for (const qint64 ms : times.first)
         ++binOf(ms).first;
@@ -54,12 +54,14 @@ void addAttemptHistogram(Scene &scene, const QRectF &area, const AttemptTimes &t
         for (const qint64 ms : one.first + one.retries)
             lastMs = std::max(lastMs, ms);
     }
+    const auto isFew = [](const AttemptTimes &one) { return one.first.size() + one.retries.size() <= kMaxAttemptsInFineBins; };
+    const int binCount = std::ranges::all_of(scale, isFew) ? kFineHistogramBins : kHistogramBins;
     int peak = 1;
     for (const AttemptTimes &one : scale) {
-        for (const AttemptBin &bin : attemptBins(one, lastMs))
+        for (const AttemptBin &bin : attemptBins(one, lastMs, binCount))
             peak = std::max(peak, bin.first + bin.retries);
     }
-    const auto bins = attemptBins(times, lastMs);
+    const auto bins = attemptBins(times, lastMs, binCount);
     const qreal em = font.em(), legendY = area.top() + em / 2, axis = area.bottom() - em * 1.15;
     qreal x = area.left();
     const auto addLegend = [&](Tone tone, const QString &text) {
@@ -69,9 +71,9 @@ void addAttemptHistogram(Scene &scene, const QRectF &area, const AttemptTimes &t
     };
     addLegend(Tone::Faint, TimelineText::tr("first attempts: %1").arg(times.first.size()));
     addLegend(Tone::Warn, TimelineText::tr("retries: %1").arg(times.retries.size()));
-    const qreal binWidth = area.width() / kHistogramBins, unit = (axis - area.top() - em * 1.3) / peak;
-    for (int i = 0; i < kHistogramBins; ++i) {
-        const AttemptBin &bin = bins[std::size_t(i)];
+    const qreal binWidth = area.width() / binCount, unit = (axis - area.top() - em * 1.3) / peak;
+    for (int i = 0; i < binCount; ++i) {
+        const AttemptBin &bin = bins[i];
         qreal bottom = axis;
         for (const auto &[count, tone] : {std::pair(bin.first, Tone::Faint), std::pair(bin.retries, Tone::Warn)}) {
             if (count == 0)

@@ -115,13 +115,17 @@ QString stateLabel(const TimelineModel &model, const Mark &mark, int row)
 QString serviceLabel(const TimelineModel &model, const Event &event)
 {
     if (event.kind == EventKind::RecordsDeleted || event.kind == EventKind::RecordsPurged)
-        return TimelineText::tr("cache cleared");
+        return event.kind == EventKind::RecordsPurged ? TimelineText::tr("keys expired") : TimelineText::tr("cache cleared");
+    if (event.kind == EventKind::CallAnswered && model.experiment().service == ServiceFate::Down)
+        return TimelineText::tr("connection refused");
     if (event.kind == EventKind::ServiceEnded && event.outside) {
         if (!event.outside->mailOrigins.isEmpty())
             return TimelineText::tr("email sent, then killed");
         if (!event.outside->chargeOrigins.isEmpty())
             return TimelineText::tr("charge made, then killed");
     }
+    if (event.kind == EventKind::ServiceEnded && event.call)
+        return TimelineText::tr("killed during the call");
     return shortLabels(event, model.experiment()).value(0);
 }
 

@@ -15,7 +15,7 @@ namespace retrylab {
 namespace {
 
 constexpr int kMaxCellsAboveSequence = 20;
-constexpr qsizetype kMaxDrawnClients = 3;
+constexpr qsizetype kMaxDrawnClients = 2;
 constexpr qreal kRequestTitlePitch = 1.3; ///< In lines of text.
 
 /// Of a large race, only those that made an effect or crashed, in that order.

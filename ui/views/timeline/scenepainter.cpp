@@ -100,7 +100,7 @@ private:
             m_painter.drawRoundedRect(shape.rect, radius * 1.4, radius * 1.4);
             break;
         case SceneShape::Kind::Cell: {
-            const qreal border = highlighted ? 3 : 1;
+            const qreal border = std::max(highlighted ? 3.0 : 1.0, 1 / m_painter.transform().m11()); // At least one pixel.
             const bool isQuiet = shape.tone == Tone::Good && shape.text.isEmpty();
             fillSharp(shape.rect, highlighted ? m_colors.text : isQuiet ? blended(ink, fill, 0.35) : ink);
             fillSharp(shape.rect.adjusted(border, border, -border, -border), fill);
@@ -109,7 +109,7 @@ private:
         case SceneShape::Kind::Bar:
             if (highlighted)
                 fillSharp(shape.rect, m_colors.text);
-            fillSharp(highlighted ? shape.rect.adjusted(3, 3, -3, -3) : shape.rect, ink);
+            fillSharp(highlighted ? shape.rect.adjusted(2.5, 2.5, -2.5, -2.5) : shape.rect, ink);
             break;
         case SceneShape::Kind::Area:
         case SceneShape::Kind::Text:

@@ -38,6 +38,8 @@ Importance importanceOf(const FoldItem &item, const FoldItem &next)
         return Essential;
     if (item.role == FoldItem::Role::Harm)
         return Harm;
+    if (item.kind == FoldItem::Kind::Step && item.target >= 0 && next.role == FoldItem::Role::Fault)
+        return Evidence;                      // What the crash has left behind.
     if (item.kind == FoldItem::Kind::Message) // Without them, the steps of different attempts would seem to be one.
         return Message;
     if (item.role == FoldItem::Role::Check || writtenLaneOf(item) >= 0)
@@ -121,6 +123,8 @@ public:
                 m_newIndex << fold(i, lane, item.text);
                 if (writtenLaneOf(item) >= 0)
                     foldWrite(i);
+                if (item.role == FoldItem::Role::Result) // Otherwise its client would seem to have had no result.
+                    fold(i, item.target < 0 ? item.lane : item.target, item.text);
             }
         }
         for (const Sequence::Span &span : m_whole.spans)

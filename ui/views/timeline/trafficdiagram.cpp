@@ -163,10 +163,10 @@ private:
             Experiment run = killedWhere(m_model.experiment(), std::max(0, kill.step), -1, kill.relay);
             run.design = m_model.experiment().designOfTry(kill.relay ? 1 : kill.tryNo);
             const QString place = kill.tryNo > 0 ? killLabel(run) : TimelineText::tr("while idle");
-            QStringList texts{TimelineText::tr("✕ killed %1").arg(place), QStringLiteral("✕ ") + place,
-                              QStringLiteral("✕ ") + TimelineText::tr("killed")};
-            if (!kill.relay)
-                texts.prepend(TimelineText::tr("✕ %1 killed %2").arg(nameOfProcess(kill.worker), place));
+            const QString name = nameOfProcess(kill.worker);
+            const QStringList texts{kill.relay ? TimelineText::tr("✕ killed %1").arg(place)
+                                               : TimelineText::tr("✕ %1 killed %2").arg(name, place),
+                                    QStringLiteral("✕ %1: %2").arg(name, place), QStringLiteral("✕ ") + name};
             addBox(rect, Tone::Bad, texts).toolTip = texts.constFirst();
             m_places.insert(kill.worker, rect);
             return;
@@ -202,6 +202,9 @@ private:
         const WorkerStatus worker = m_now.workers().value(occupant.worker);
         if (worker.phase == WorkerStatus::Phase::Blocked)
             return {Tone::Dim, TimelineText::tr("waits for the lock")};
+        if (const Event &last = m_model.event(m_position - 1);
+            last.kind == EventKind::RequestReceived && last.worker == occupant.worker)
+            return {Tone::Plain, TimelineText::tr("starting")};
         if (!worker.isWorking())
             return {Tone::Dim, TimelineText::tr("idle")};
         return {worker.txn == protocol::TxnState::Write ? Tone::Transaction : Tone::Plain,

@@ -170,7 +170,7 @@ SceneShape TrafficGrids::cellShape(const RequestCell &cell, const QRectF &rect) 
 {
     SceneShape shape{cell.state == RequestState::Duplicated ? SceneShape::Kind::Bar : SceneShape::Kind::Cell,
                      sceneTone(stateTone(cell.state)), rect, cellSign(cell)};
-    shape.textScale = std::min(1.5, rect.width() / std::max(m_font.em(), m_font.width(shape.text, shape.tone)));
+    shape.textScale = std::min(1.5, rect.width() / std::max(m_font.em() * 0.95, m_font.width(shape.text, shape.tone)));
     return shape;
 }
 

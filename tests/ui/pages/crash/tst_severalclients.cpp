@@ -124,6 +124,7 @@ private Q_SLOTS:
         run();
         QTRY_COMPARE(nextStep(), "Run again with FULL");
         runBy([this] { click<QPushButton>("nextStep"); });
+        openPanel("showStorage");
         const auto isWhollyVisible = [](const QWidget *widget) {
             return widget->isVisible() && widget->visibleRegion().boundingRect() == widget->rect();
         };

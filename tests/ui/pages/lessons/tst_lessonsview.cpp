@@ -275,6 +275,21 @@ private Q_SLOTS:
             QVERIFY2(find<QWidget>(shown)->isVisible(), shown);
     }
 
+    void theJitterLessonShowsWhenClientsRetry()
+    {
+        openLessons();
+        choose("20b-backoff-and-jitter");
+        runLesson();
+        find<LessonStage>()->show("jitter", {});
+        savePicture("jitter");
+        const Scene &scene = find<LessonStage>()->findChild<TimelineView *>()->scene();
+        const auto isRetryBar = [](const SceneShape &shape) {
+            return shape.kind == SceneShape::Kind::Bar && shape.tone == Tone::Warn;
+        };
+        QVERIFY(scene.texts().contains("retries: 4"));
+        QCOMPARE(std::ranges::count_if(scene.shapes, isRetryBar), 1 + 4); // The legend, and one for each client.
+    }
+
     void theOutboxLessonShowsItsRows()
     {
         openLessons();

@@ -27,7 +27,8 @@ inline QString faultOf(const Scene &scene, const SceneFont &font, QSizeF room)
             return QStringLiteral("outside the canvas: %1 (kind %2)").arg(shape.text).arg(int(shape.kind));
         if (shape.text.isEmpty())
             continue;
-        const qreal height = font.em() * qreal(shape.text.count(u'\n') + 1);
+        const bool isSign = shape.kind == SceneShape::Kind::Cell || shape.kind == SceneShape::Kind::Bar; // It has no descender.
+        const qreal height = font.em() * (isSign ? 0.95 : qreal(shape.text.count(u'\n') + 1));
         if (font.width(shape.text, shape.tone) * shape.textScale > shape.rect.width() + 0.5 ||
             height * shape.textScale > shape.rect.height() + 0.5)
             return QStringLiteral("larger than its box: ") + shape.text;

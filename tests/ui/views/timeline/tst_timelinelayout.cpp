@@ -66,6 +66,17 @@ private Q_SLOTS:
         }
     }
 
+    void aFoldedReplyLeavesAMarkOnItsClientsLane()
+    {
+        using Item = Sequence::Item;
+        using Role = Sequence::Lane::Role;
+        Sequence whole{{{Role::Client, "1"}, {Role::Client, "2"}, {Role::Worker, "worker"}}, {}, {}};
+        for (const int client : {0, 1})
+            whole.items.append({.kind = Item::Kind::Message, .lane = 2, .target = client, .role = Item::Role::Result});
+        const QList<Item> items = SequenceFolder(whole).folded(1).items;
+        QVERIFY(std::ranges::any_of(items, [](const Item &item) { return item.kind == Item::Kind::Fold && item.lane == 0; }));
+    }
+
     void aClearedCacheIsOnTheLaneOfTheServices()
     {
         Experiment experiment = experimentOf(u"cache-after-commit", "before-reply");
@@ -415,14 +426,14 @@ private Q_SLOTS:
         QCOMPARE(tonesOf(opened, "INSERT jobs: duplicate"), QList{Tone::Bad});
     }
 
-    void aLargeRaceIsOneCellAndDrawsThreeClients()
+    void aLargeRaceIsOneCellAndDrawsTwoClients()
     {
         Experiment experiment = experimentOf(u"lookup-outside-no-key", {}, 6);
         experiment.sharedRequest = true;
         const Scene scene = sceneOf(LabTest().run(experiment));
         QCOMPARE(std::ranges::count_if(scene.shapes, [](const SceneShape &shape) { return shape.source.row >= 0; }), 1);
-        QCOMPARE(scene.texts().filter(QRegularExpression("^client \\d$")).size(), 3);
-        QVERIFY(scene.texts().contains("3 of the 6 clients are drawn") && !shapesWith(scene, "INSERT jobs: duplicate").isEmpty());
+        QCOMPARE(scene.texts().filter(QRegularExpression("^client \\d$")).size(), 2);
+        QVERIFY(scene.texts().contains("2 of the 6 clients are drawn") && !shapesWith(scene, "INSERT jobs: duplicate").isEmpty());
     }
 
     void aRequestDoesNotShowWhatHappenedToOthers()
@@ -451,6 +462,8 @@ private Q_SLOTS:
         QString texts;
         for (qsizetype position = 1; position < run.events().size(); ++position)
             texts += layOutTimeline(model, font, {{1200, 400}, position}).texts().join(u'|');
+        const auto received = std::ranges::find(run.events(), EventKind::RequestReceived, &Event::kind) - run.events().begin();
+        QVERIFY(!layOutTimeline(model, font, {{1200, 400}, received + 1}).texts().contains("idle"));
         QVERIFY(texts.contains("client 3: delayed") && texts.contains("about to retry") && !texts.contains("retry in 0"));
     }
 

@@ -145,8 +145,11 @@ int PlaybackModel::activeWorker(const Moment &now) const
 {
     const QList<WorkerStatus> &workers = now.workers();
     int serving = -1;
-    for (int i = 0; m_selectedClient >= 0 && i < workers.size(); ++i) {
-        if (workers[i].client == m_selectedClient && (serving < 0 || workers[i].tryNo > workers[serving].tryNo))
+    for (int i = 0; std::max(m_selectedClient, m_selectedRequest) >= 0 && i < workers.size(); ++i) {
+        const bool isSelected = m_selectedRequest >= 0
+                                    ? !workers[i].relay && now.assessment().indexOfWorker(i) == m_selectedRequest
+                                    : workers[i].client == m_selectedClient;
+        if (isSelected && (serving < 0 || workers[i].tryNo > workers[serving].tryNo))
             serving = i;
     }
     const Event *last = lastEvent();

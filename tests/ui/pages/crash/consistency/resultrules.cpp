@@ -162,7 +162,7 @@ void PageCheck::checkScore()
     if (m_page.cells.size() == score["requests"]) // Otherwise they are merged.
         checkCells();
     const auto countedTwice = int(m_page.cells.count("×∅"));
-    const int pending = score["in progress"] + score["waiting for a retry"] + score["at risk"];
+    const int pending = score["in progress"] + score["being retried"] + score["at risk"];
     expect(Rule::Score,
            score["done once"] + score["duplicated"] + score["lost"] + score["other"] + pending - countedTwice ==
                score["requests"],
