@@ -46,7 +46,6 @@ QString sentence(SentenceId says)
     case SentenceId::HowToBegin:
         return WhyText::tr("Choose a design, click a kill point in the step diagram, and press Run. A real worker process is "
                            "killed there, and the client retries.");
-    case SentenceId::TitleOfClient: return WhyText::tr("Client %1:");
     case SentenceId::OutcomeClient: return WhyText::tr("For client %1's request:");
     case SentenceId::OutcomeRequest: return WhyText::tr("For %1 with the payload “%2”:");
     case SentenceId::CutLostRows:

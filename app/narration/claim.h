@@ -35,7 +35,6 @@ enum class SentenceId {
     IsTwice,
     IsLost,
     HasSeveralHarms,
-    TitleOfClient, ///< The prefix of a title that is about one of several clients.
     HowToBegin,
     // A simulated power cut.
     CutLostRows,

@@ -316,7 +316,10 @@ Headline headlineOfVerdict(const Moment &now)
             {HeadlineText::tr("They have no request ID, so they may be duplicates. Empty the tables and run again.")});
     }
     const auto [text, explanation] = outcomeText(now, judgement);
-    const QString caveat = caveatOf(now, judgement.qualifier), rejection = rejectionText(now);
+    const bool hasMissedCut = now.experiment().fault.cutsPower() && now.experiment().fault.place && !now.hasLostPower();
+    const QString caveat = joinedSentences({hasMissedCut ? HeadlineText::tr("The power cut did not happen.") : QString(),
+                                            caveatOf(now, judgement.qualifier)}),
+                  rejection = rejectionText(now);
     if (judgement.qualifier == Qualifier::FaultMissed)
         return headline(untestedText(now), {text, rejection});
     if (isBad(judgement.verdict))

@@ -40,7 +40,6 @@ QString queueSentence(SentenceId id)
     case SentenceId::DoneOnce: return QueueText::tr("The message took effect exactly once: one job and one record.");
     case SentenceId::EachOnce: return QueueText::tr("Each message took effect exactly once.");
     case SentenceId::EachDoneOnce: return QueueText::tr("Each message took effect exactly once, with one job and one record.");
-    case SentenceId::TitleOfClient: return QueueText::tr("Queue %1:");
     case SentenceId::DoneOnceWithoutRecord:
         return QueueText::tr("The message took effect exactly once. There is no record of it.");
     case SentenceId::EachOnceWithoutRecord:

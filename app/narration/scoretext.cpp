@@ -38,10 +38,7 @@ QString distinguishingSettings(const TrafficSummary &row, const QList<TrafficSum
         parts << journalWord(own.file.journal);
     if (row.score.hasLostPower)
         parts << (row.score.harm() == Verdict::Corrupt ? ScoreText::tr("corrupt (power cut)") : ScoreText::tr("power cut"));
-    const bool hasJitteredTwin = std::ranges::any_of(all, [&own](const TrafficSummary &other) {
-        return other.experiment.policy.jitter > 0 && other.experiment.clients == own.clients;
-    });
-    if (own.policy.jitter > 0 || hasJitteredTwin)
+    if (own.policy.jitter > 0 || differs([](const Experiment &one) { return one.policy.jitter; }))
         parts << ScoreText::tr("jitter %1%").arg(own.policy.jitter);
     if (differs([](const Experiment &one) { return one.clients; }))
         parts << ScoreText::tr("clients: %1").arg(own.clients);
@@ -49,10 +46,7 @@ QString distinguishingSettings(const TrafficSummary &row, const QList<TrafficSum
         parts << ScoreText::tr("seed %1").arg(own.policy.seed);
     if (own.fault.place)
         parts << ScoreText::tr("kill: %1").arg(killLabel(own));
-    const bool hasOtherTarget = std::ranges::any_of(all, [&own](const TrafficSummary &other) {
-        return other.experiment.fault.place && other.experiment.target() != own.target();
-    });
-    if (own.fault.place && hasOtherTarget)
+    if (own.fault.place && differs([](const Experiment &one) { return one.target(); }))
         parts << targetText(own.target());
     return parts.join(u", ");
 }

@@ -216,7 +216,9 @@ void describeCalls(StorageLayers &picture, const Moment &state)
     const auto setupSyncs = std::count_if(ops.begin(), firstPage, [](const FileOp &op) { return op.isSync(); });
     if (state.experiment().file.journal == Journal::Wal && targets.size() > 1 && setupSyncs > 0) // Later commits omit these.
         picture.syncText = LayersText::tr("fsync() × %1, including %2 to create the WAL").arg(targets.size()).arg(setupSyncs);
-    const bool neverSyncs = state.experiment().file.synchronous == Synchronous::Off && targets.isEmpty();
+    const FileSettings &file = state.experiment().file;
+    const bool neverSyncs = targets.isEmpty() &&
+                            file.synchronous <= (file.journal == Journal::Wal ? Synchronous::Normal : Synchronous::Off);
     if (!neverSyncs && (isInProgress || firstPage == ops.end() || ops.constLast().isSync()))
         return;
     picture.isSyncMissing = true;

@@ -296,49 +296,41 @@ int keyRequest(const Moment &moment)
     return explained >= 0 && cells[explained].state == notable->state ? explained : int(notable - cells.begin());
 }
 
-Why explain(const Moment &moment, int chosenClient)
+Why explain(const Moment &moment)
 {
     if (moment.experiment().isTraffic() && !moment.clients().isEmpty())
         return explainTraffic(moment, -1);
     Why why;
     const auto say = [&](const QList<Claim> &claims) { return addClaims(why, claims, moment); };
-    const bool isChosen = chosenClient >= 0 && chosenClient < moment.clients().size();
     const bool hasResult = moment.hasEnded() && !moment.clients().isEmpty(); // A corrupt file that was only opened has no clients.
-    const int client = isChosen ? chosenClient : hasResult ? clientInQuestion(moment) : -1;
+    const int client = hasResult ? clientInQuestion(moment) : -1;
     const RequestAssessment request = client >= 0 ? worstRequestOf(moment, client) : moment.assessment().worst();
-    const bool isOneOfSeveral = isChosen && hasResult && moment.assessment().requestCount() > 1;
-    const Judgement judgement = isOneOfSeveral ? judgementOf(moment, request) : judgementOf(moment);
-    const SentenceId title = titleOf(moment, request, judgement, !isOneOfSeveral);
+    const Judgement judgement = judgementOf(moment);
+    const SentenceId title = titleOf(moment, request, judgement, true);
     why.title = say({{title}});
-    if (isOneOfSeveral)
-        why.title.prepend(say({{SentenceId::TitleOfClient, {QString::number(client + 1)}}}) + u' ');
     if (hasResult || title == SentenceId::IsCorrupt || (moment.kill() && moment.kill()->counts))
         why.verdict = judgement;
     if (title == SentenceId::NotRunYet) {
         why.paragraphs << say({{SentenceId::HowToBegin}});
         return why;
     }
-    why.request = isChosen ? moment.assessment().indexOf(request.request) : exampleRequest(moment, request);
+    why.request = exampleRequest(moment, request);
     QList<Claim> conclusion, rejection;
     if (hasResult) {
         rejection = replyParagraph(moment, client, request);
-        conclusion = whatCameOfIt(moment, request, !isOneOfSeveral);
+        conclusion = whatCameOfIt(moment, request, true);
         if (!conclusion.isEmpty() && !isAboutEveryRequest(conclusion.constFirst()))
             conclusion = namingRequest(moment, client, request) + conclusion;
     }
-    const bool hasSeveralRequests = moment.assessment().requestCount() > 1;
-    if (moment.cut() && !hasSeveralRequests)
+    if (moment.cut())
         conclusion << cutClaim(moment);
     if (const auto delayed = std::ranges::count(moment.onTheWay(), true, &Moment::OnItsWay::isHeld))
         conclusion << Claim{SentenceId::MessagesHeld, {QString::number(delayed)}};
     if (moment.error())
         why.paragraphs << moment.error()->text();
     QList<QList<Claim>> paragraphs{conclusion, rejection};
-    for (const RequestAssessment &other : hasResult && !isOneOfSeveral ? examplesOfOtherHarms(moment.assessment(), request)
-                                                                       : QList<RequestAssessment>())
+    for (const RequestAssessment &other : hasResult ? examplesOfOtherHarms(moment.assessment(), request) : QList<RequestAssessment>())
         paragraphs << namingRequest(moment, other.client, other) + whatCameOfIt(moment, other, false);
-    if (moment.cut() && hasSeveralRequests)
-        paragraphs << QList{cutClaim(moment)};
     for (const QList<Claim> &paragraph : std::as_const(paragraphs)) {
         if (!paragraph.isEmpty())
             why.paragraphs << say(paragraph);

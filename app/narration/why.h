@@ -21,8 +21,8 @@ struct Why
     QStringList lines() const;
 };
 
-/// After a run with several clients, `chosenClient` selects whose request is explained. By default it is the worst one.
-Why explain(const Moment &moment, int chosenClient = -1);
+/// Explains the run by its worst request.
+Why explain(const Moment &moment);
 
 /// Explains one of many requests, by its number in the assessment. With -1, the worst request of a traffic run.
 Why explainTraffic(const Moment &moment, int chosenRequest);

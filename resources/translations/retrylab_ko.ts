@@ -5271,6 +5271,10 @@ email</source>
         <source>The power cut, over all requests: %1</source>
         <translation>전체 요청에 대한 전원 차단의 결과: %1</translation>
     </message>
+    <message>
+        <source>The power cut did not happen.</source>
+        <translation>전원 차단은 일어나지 않았습니다.</translation>
+    </message>
 </context>
 <context>
     <name>InterventionText</name>
@@ -8415,10 +8419,6 @@ email</source>
         <translation>%1: 완료</translation>
     </message>
     <message>
-        <source>Queue %1:</source>
-        <translation>큐 %1:</translation>
-    </message>
-    <message>
         <source>The queue received the ack, but the power cut undid the commit. A queue that got an ack does not redeliver, so nothing repairs the loss.</source>
         <translation>큐는 ack를 받았지만 전원 차단으로 커밋이 사라졌습니다. ack를 받은 큐는 재전달하지 않으므로 이 유실은 복구되지 않습니다.</translation>
     </message>
@@ -9248,6 +9248,10 @@ email</source>
     <message>
         <source>power cut after reply %1, if that comes first</source>
         <translation>%1번째 응답이 먼저 오면 그때 전원 차단</translation>
+    </message>
+    <message>
+        <source>no waiting for locks</source>
+        <translation>잠금 대기 없음</translation>
     </message>
 </context>
 <context>
@@ -10585,6 +10589,10 @@ in progress</source>
         <source>starting</source>
         <translation>처리 시작</translation>
     </message>
+    <message>
+        <source>queued request lost</source>
+        <translation>대기 중인 요청 유실</translation>
+    </message>
 </context>
 <context>
     <name>TraceAlignment</name>
@@ -10668,10 +10676,6 @@ in progress</source>
         <translation>수동 강제 종료</translation>
     </message>
     <message>
-        <source>cut the power at %1, %2</source>
-        <translation>전원 차단 지점: %1, %2</translation>
-    </message>
-    <message>
         <source>power cut still to come</source>
         <translation>전원 차단 예정</translation>
     </message>
@@ -10692,8 +10696,12 @@ in progress</source>
         <translation>완료 기록 삭제 없음</translation>
     </message>
     <message>
-        <source>cut the power at %1 or after reply %2, whichever comes first</source>
-        <translation>전원 차단 지점: %1 또는 %2번째 응답 중 먼저 오는 쪽</translation>
+        <source>one power cut (target: %1), %2</source>
+        <translation>전원 차단 1회(대상: %1), %2</translation>
+    </message>
+    <message>
+        <source>one power cut (target: %1), %2, or earlier after the chosen reply</source>
+        <translation>전원 차단 1회(대상: %1), %2 또는 그보다 먼저 오는 지정한 응답 뒤</translation>
     </message>
 </context>
 <context>
@@ -11547,10 +11555,6 @@ in progress</source>
     <message>
         <source>Processed once, with no record</source>
         <translation>한 번 처리되었고, 완료 기록은 없습니다</translation>
-    </message>
-    <message>
-        <source>Client %1:</source>
-        <translation>클라이언트 %1:</translation>
     </message>
     <message>
         <source>Cause: %1.</source>
@@ -16377,8 +16381,8 @@ end</source>
         <translation>✕ 다음 실행: %1</translation>
     </message>
     <message>
-        <source>✕ power cut: %1 per attempt</source>
-        <translation>✕ 전원 차단: 시도마다 %1</translation>
+        <source>✕ one power cut (%1)</source>
+        <translation>✕ 전원 차단 1회(%1)</translation>
     </message>
 </context>
 <context>
@@ -18188,8 +18192,8 @@ end</source>
         <translation>가장 중요한 단계만 표시합니다</translation>
     </message>
     <message>
-        <source>The events in order, not to scale. Click one to show that point in every panel. With many requests, click one, or use Up, Down and Enter, to see its steps. In traffic, the keys 1 to 9 kill a worker.</source>
-        <translation>이벤트를 순서대로 보여 주며, 간격은 실제 시간과 다릅니다. 이벤트를 클릭하면 모든 패널이 그 시점을 보여 줍니다. 요청이 많을 때는 요청을 클릭하거나 위·아래 화살표와 Enter 키를 누르면 처리 단계를 볼 수 있습니다. 트래픽에서는 1~9 키로 worker를 강제 종료합니다.</translation>
+        <source>The events in order, not to scale. Click one to show that point in every panel. With many requests, click one, or use Up and Down, to see its steps. In traffic, the keys 1 to 9 kill a worker.</source>
+        <translation>이벤트를 순서대로 보여 주며, 간격은 실제 시간과 다릅니다. 이벤트를 클릭하면 모든 패널이 그 시점을 보여 줍니다. 요청이 많을 때는 요청을 클릭하거나 위·아래 화살표를 누르면 처리 단계를 볼 수 있습니다. 트래픽에서는 1~9 키로 worker를 강제 종료합니다.</translation>
     </message>
 </context>
 <context>

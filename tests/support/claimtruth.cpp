@@ -179,7 +179,6 @@ bool isTrue(const Claim &claim, const History &h)
     case SentenceId::IsTwice: return any(h, isTwice);
     case SentenceId::IsLost:
         return any(h, [](const Totals &s) { return (s.acked || s.gotInProgress) && (s.jobs == 0 || s.mails + s.charges == 0); });
-    case SentenceId::TitleOfClient:
     case SentenceId::OutcomeClient: return h.experiment.clients > 1 && h.lastEventOf.contains(value.toInt() - 1);
     case SentenceId::CutCorrupted: return h.read && !h.read->intact;
     case SentenceId::CutLostRows: return h.read && h.read->intact && removesRows(*h.read);

@@ -196,6 +196,8 @@ QStringList otherFaults(const Experiment &experiment)
         faults << SettingsText::tr("service: %1").arg(serviceSetting(experiment.service));
     if (experiment.firstTryDelayMs > 0)
         faults << SettingsText::tr("first attempt delayed by %1").arg(durationText(experiment.firstTryDelayMs));
+    if (experiment.file.lockWaitMs == 0)
+        faults << SettingsText::tr("no waiting for locks");
     if (experiment.script.dropsFirstReply)
         faults << SettingsText::tr("first reply lost");
     if (experiment.policy.retryAs != RetryAs::Same)

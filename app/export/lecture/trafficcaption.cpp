@@ -36,14 +36,11 @@ QString crashText(const TrafficSummary &run)
     const Experiment &experiment = run.experiment;
     if (!experiment.fault.place)
         return run.score.kills > 0 ? TrafficCaptionText::tr("kills by hand") : QString();
-    if (experiment.fault.cutsPower() && experiment.isTraffic() && experiment.cutAfterRequests > 0) {
-        return TrafficCaptionText::tr("cut the power at %1 or after reply %2, whichever comes first")
-            .arg(targetText(experiment.target()))
-            .arg(experiment.cutAfterRequests);
-    }
-    return (experiment.fault.cutsPower() ? TrafficCaptionText::tr("cut the power at %1, %2")
-                                         : TrafficCaptionText::tr("kill %1, %2"))
-        .arg(targetText(experiment.target()), killLabel(experiment));
+    const QString text = !experiment.fault.cutsPower() ? TrafficCaptionText::tr("kill %1, %2")
+                         : experiment.isTraffic() && experiment.cutAfterRequests > 0
+                             ? TrafficCaptionText::tr("one power cut (target: %1), %2, or earlier after the chosen reply")
+                             : TrafficCaptionText::tr("one power cut (target: %1), %2");
+    return text.arg(targetText(experiment.target()), killLabel(experiment));
 }
 
 /// The outcome of the power cut that has happened or is still to come.

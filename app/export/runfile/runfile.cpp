@@ -87,22 +87,21 @@ bool storesHarmsOfCut(const Event &event)
            });
 }
 
+bool baselineHas(const Recording &run, const QList<RequestState> &states)
+{
+    return run.baseline &&
+           std::ranges::any_of(states, [&run](RequestState state) { return run.baseline->score.count(state) > 0; });
+}
+
 bool needsVersion8(const Recording &run)
 {
-    const auto has = [&run](RequestState state) { return run.baseline && run.baseline->score.count(state) > 0; };
-    return std::ranges::any_of(run.events, storesHarmsOfCut) || has(RequestState::ReusedId) ||
-           has(RequestState::DuplicatedAndLost) || has(RequestState::Unanswered);
+    return std::ranges::any_of(run.events, storesHarmsOfCut) ||
+           baselineHas(run, {RequestState::ReusedId, RequestState::DuplicatedAndLost, RequestState::Unanswered});
 }
 
 bool needsVersion9(const Recording &run)
 {
     return run.experiment.script.followUps.contains(FollowUp::RetryAlone) || run.experiment.file.checkpointsEachCommit;
-}
-
-bool needsVersion10(const Recording &run)
-{
-    const auto has = [&run](RequestState state) { return run.baseline && run.baseline->score.count(state) > 0; };
-    return has(RequestState::Repaired) || has(RequestState::Uncertain) || has(RequestState::Deleted);
 }
 
 /// Version 3 added orders, traffic and the fault's target. Version 4 added text slides, names, questions and slide options.
@@ -116,7 +115,7 @@ QByteArray versionFor(const QList<SavedRun> &runs)
     int version = 2;
     for (const SavedRun &run : runs) {
         const Experiment &experiment = run.recording.experiment;
-        if (needsVersion10(run.recording))
+        if (baselineHas(run.recording, {RequestState::Repaired, RequestState::Uncertain, RequestState::Deleted}))
             version = 10;
         else if (run.isGuaranteeTable() || needsVersion9(run.recording) || (run.comparedRun && needsVersion9(*run.comparedRun)))
             version = std::max(version, 9);

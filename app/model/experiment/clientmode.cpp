@@ -1,6 +1,7 @@
 #include "model/experiment/clientmode.h"
 
 #include <algorithm>
+#include <tuple>
 
 namespace retrylab {
 
@@ -26,6 +27,11 @@ void setClients(Experiment &experiment, int count, ClientMode mode)
     experiment.workers = isTraffic                  ? trafficWorkers
                          : experiment.sharedRequest ? std::min(count, maxRacingWorkers)
                                                     : Experiment().workers;
+}
+
+static ClientPolicy defaultPolicy(const Experiment &experiment)
+{
+    return experiment.isTraffic() ? ClientPolicy{.tries = limits::tries.high, .timeoutMs = 200, .backoffMs = 20} : ClientPolicy();
 }
 
 void setClientsWithDefaults(Experiment &experiment, int count, ClientMode mode)
@@ -56,9 +62,19 @@ FaultTarget defaultTarget(const Experiment &experiment)
     return cutsPower && last > 1 ? FaultTarget::onlyRequest(last) : FaultTarget();
 }
 
-ClientPolicy defaultPolicy(const Experiment &experiment)
+void resetMoreSettings(Experiment &experiment)
 {
-    return experiment.isTraffic() ? ClientPolicy{.tries = limits::tries.high, .timeoutMs = 200, .backoffMs = 20} : ClientPolicy();
+    Experiment reset;
+    const auto inRow = [](Experiment &e) {
+        return std::tie(e.design, e.fault, e.clients, e.workers, e.sharedRequest, e.workload, e.file.journal, e.file.synchronous);
+    };
+    const auto withoutControls = [](Experiment &e) {
+        return std::tie(e.script, e.schedule, e.messages, e.askAgain, e.labSeconds, e.file.checkpointsEachCommit);
+    };
+    inRow(reset) = inRow(experiment);
+    withoutControls(reset) = withoutControls(experiment);
+    reset.policy = defaultPolicy(experiment);
+    experiment = reset;
 }
 
 } // namespace retrylab

@@ -19,7 +19,7 @@ void setClients(Experiment &experiment, int count, ClientMode mode);
 void setClientsWithDefaults(Experiment &experiment, int count, ClientMode mode);
 /// The window's default. A power cut hits a late request, so that there are commits to lose.
 FaultTarget defaultTarget(const Experiment &experiment);
-/// The window's default for the experiment's kind of clients.
-ClientPolicy defaultPolicy(const Experiment &experiment);
+/// Gives the settings under the window's "More" their defaults, except the kill point and the number of clients.
+void resetMoreSettings(Experiment &experiment);
 
 } // namespace retrylab

@@ -142,6 +142,11 @@ QList<RequestCell> requestCells(const Moment &moment)
         cells[index] = {isRisky ? RequestState::AtRisk : awaitsRelay ? RequestState::Unsent : RequestState::InProgress};
     }
     for (const Moment::Client &client : moment.clients()) {
+        const bool isAlone = !moment.experiment().sharedRequest && !moment.experiment().isTraffic();
+        if (isAlone && client.state == Moment::Client::State::GaveUp && !client.hasResult) { // A reply may have come too late.
+            RequestState &state = cells[assessment.indexOf(client.request)].state;
+            state = std::max(state, RequestState::Unanswered);
+        }
         const int index = isTrying(client) ? assessment.indexOf(client.request) : -1;
         if (index < 0 || cells[index].state != RequestState::InProgress)
             continue;

@@ -261,7 +261,7 @@ private Q_SLOTS:
             QCOMPARE(outcome.result.verdict, Verdict::Once);
     }
 
-    void aChosenClientIsExplainedAlone()
+    void aChosenRequestIsExplainedAlone()
     {
         LabTest lab;
         Experiment experiment = withPowerCut(setUp("one-commit", "after-reply"), Journal::Wal, Synchronous::Normal);
@@ -269,9 +269,9 @@ private Q_SLOTS:
         const Moment end = lab.run(experiment).latest();
         QCOMPARE(end.assessment().count(Verdict::Lost), 1);
         for (int client = 0; client < experiment.clients; ++client) {
-            const Why why = explain(end, client);
+            const Why why = explainTraffic(end, client);
             QCOMPARE(why.verdict, end.assessment().of(experiment.requestOf(client)).judgement);
-            QVERIFY(why.title.startsWith(QStringLiteral("Client %1: ").arg(client + 1)));
+            QVERIFY(why.title.startsWith("request-7: ") && why.request == client);
             QVERIFY(!why.paragraphs.join(u' ').contains(u"Each request"));
         }
     }

@@ -69,13 +69,6 @@ class TestWhy : public QObject
             history.add(event);
             moment.apply(event);
         }
-        for (int client = 0; moment.hasEnded() && experiment.clients > 1 && client < experiment.clients; ++client) {
-            const Claim prefix{SentenceId::TitleOfClient, {QString::number(client + 1)}};
-            if (explain(moment, client).claims.contains(prefix)) {
-                m_said << int(prefix.says);
-                QVERIFY(isTrue(prefix, history));
-            }
-        }
         if (!moment.error() && moment.verdict() != Verdict::Corrupt)
             QCOMPARE(countsByShell(run.file()), QStringLiteral("%1,%2").arg(history.jobs.size()).arg(history.records.size()));
     }
@@ -455,8 +448,8 @@ private Q_SLOTS:
         for (const QString &paragraph : whole)
             QVERIFY2(paragraph.contains(naming) && !paragraph.contains("request: Each"), qPrintable(paragraph));
         for (int client = 1; client <= experiment.clients; ++client) {
-            const QString text = withEvents(explain(end, client - 1), end, run.events()).lines().join(u' ');
-            QVERIFY2(text.startsWith(QStringLiteral("For client %1's request: ").arg(client)), qPrintable(text));
+            const QString text = withEvents(explainTraffic(end, client - 1), end, run.events()).lines().join(u' ');
+            QVERIFY2(text.contains(QStringLiteral("Client %1's attempt").arg(client)), qPrintable(text));
             QVERIFY2(!text.contains(QRegularExpression(QStringLiteral("lient [^%1]'s").arg(client))), qPrintable(text));
         }
     }

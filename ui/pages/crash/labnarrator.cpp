@@ -154,7 +154,6 @@ void LabNarrator::showExplanation(const Moment &shown)
     const Timeline &timeline = m_playback.timeline();
     const Moment moment = m_pickedPosition < 0 ? shown : timeline.at(m_explainedPosition);
     const auto showHint = [panel](const QString &title, const QString &text) { panel->show({title, {text}, {}}); };
-    const int client = m_playback.selectedClient();
     if (m_predictions.awaitsTablePrediction(moment))
         showHint(tr("What will happen?"),
                  tr("Click the “?” next to this kill point and make a prediction to see the explanation."));
@@ -163,10 +162,8 @@ void LabNarrator::showExplanation(const Moment &shown)
     else if (m_playback.selectedRequest() >= 0)
         panel->show(withEvents(explainTraffic(moment, m_playback.selectedRequest()), moment, timeline.events()));
     else {
-        const int chosen = moment.hasEnded() && moment.clients().size() > 1 ? client : -1;
-        Why why = withEvents(explain(moment, chosen), moment, timeline.events());
-        if (chosen < 0) // The headline has the verdict of the whole run.
-            why.verdict.reset();
+        Why why = explain(moment, timeline.events());
+        why.verdict.reset(); // The headline has the verdict of the whole run.
         panel->show(why);
     }
 }
@@ -175,14 +172,6 @@ void LabNarrator::goToEvent(int index)
 {
     m_pickedPosition = index + 1;
     m_playback.seek(m_pickedPosition);
-}
-
-void LabNarrator::selectClient(int client)
-{
-    if (client == m_playback.selectedClient())
-        return;
-    m_playback.setSelectedClient(client);
-    m_playback.refresh();
 }
 
 } // namespace retrylab

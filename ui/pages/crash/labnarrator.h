@@ -31,8 +31,6 @@ public:
     void subscribe();
     /// `moment` is the state at the playback position.
     Headline headlineFor(const Moment &moment) const;
-    /// The explanation of a finished run is then about this client's request. -1: the worst request.
-    void selectClient(int client);
     bool showsStoppedSweep() const { return m_showsStoppedSweep; }
 
 private:

@@ -168,7 +168,7 @@ void LabView::connectPlayback()
         coverResults();
         m_panels.timeline->timeline().setFileName(m_playback.fileName(m_session.file()));
     });
-    connect(&m_viewer, &RunViewer::attemptSelected, &m_narrator, &LabNarrator::selectClient);
+    connect(&m_viewer, &RunViewer::attemptSelected, &m_playback, &PlaybackModel::selectClient);
 
     connect(m_panels.headline, &HeadlineBar::answered, &m_predictions, &PredictionController::answer);
     connect(&m_presenter, &Presenter::continueWanted, this, &LabView::continueWanted);
@@ -180,9 +180,6 @@ void LabView::connectPlayback()
 
 void LabView::connectSession()
 {
-    const auto updateHasFile = [this] { m_panels.timeline->timeline().setHasFile(!m_session.file().isEmpty()); };
-    connect(&m_session, &LabSession::opened, this, updateHasFile);
-    connect(&m_session, &LabSession::failed, this, updateHasFile); // The first file may have been rejected.
     connect(&m_session, &LabSession::choicesChanged, this, &LabView::updateRaceBar);
     connect(&m_session, &LabSession::asked, this, [this] {
         if (m_session.state() == LabSession::State::Paused)

@@ -54,10 +54,7 @@ TrafficController::TrafficController(LabSession &session, const ExperimentModel 
             run.experiment().isTraffic() && run.latest().assessment().requestCount() > 0)
             m_replaced = std::make_shared<const TrafficSummary>(summarizeTraffic(run.latest(), run.events()));
     });
-    connect(&playback, &PlaybackModel::timelineReplaced, this, [this] {
-        m_showsHistogram.reset();
-        m_rewound.reset();
-    });
+    connect(&playback, &PlaybackModel::timelineReplaced, this, [this] { m_showsHistogram.reset(); });
     connect(&panel.histogramButton(), &QPushButton::clicked, this, [this](bool isChecked) {
         m_showsHistogram = isChecked;
         m_playback.selectRequest(-1);
@@ -85,7 +82,7 @@ QList<TrafficSummary> TrafficController::scoreboard() const
     return rows << shown;
 }
 
-std::pair<Moment, int> TrafficController::stepsOfRequest(const Moment &now, int request)
+std::pair<Moment, int> TrafficController::stepsOfRequest(const Moment &now, int request) const
 {
     QList<RequestTrace::Attempt> attempts;
     if (request < now.assessment().requestCount())
@@ -93,19 +90,23 @@ std::pair<Moment, int> TrafficController::stepsOfRequest(const Moment &now, int 
     attempts.removeIf([](const RequestTrace::Attempt &one) { return one.message.has_value(); });
     if (attempts.isEmpty())
         return {Moment(now.experiment()), -1};
-    const RequestTrace::Attempt &last = attempts.constLast();
-    if (now.assessment().indexOfWorker(last.worker) == request)
-        return {now, last.worker};
+    const auto isInterrupted = [](const RequestTrace::Attempt &one) { return one.crashed && !one.isFinished; };
+    const auto interrupted = std::ranges::find_if(attempts, isInterrupted);
+    const auto &last = now.experiment().sharedRequest && now.hasEnded() && interrupted != attempts.end() ? *interrupted
+                                                                                                         : attempts.constLast();
     const QList<Event> &events = m_playback.timeline().events();
-    const auto isNextRequest = [&last](const Event &event) {
-        return event.kind == EventKind::RequestReceived && event.worker == last.worker;
+    const bool wasIdleAtCut = last.isFinished && last.repliedAt >= 0 && now.hasLostPower() &&
+                              now.kill().value_or(Moment::Kill()).worker != last.worker;
+    if (now.assessment().indexOfWorker(last.worker) == request && !wasIdleAtCut)
+        return {now, last.worker};
+    const auto isNextRequest = [&](const Event &event) {
+        return (event.kind == EventKind::RequestReceived && event.worker == last.worker) || (event.powerCut && wasIdleAtCut);
     };
-    const qsizetype position = std::find_if(events.begin() + std::max({0, last.repliedAt, last.interruptedAt}), events.end(),
-                                            isNextRequest) -
+    const int from = std::max({0, last.repliedAt, wasIdleAtCut ? 0 : last.interruptedAt});
+    const qsizetype position = std::find_if(events.begin() + from,
+                                            events.begin() + std::max<qsizetype>(from, m_playback.position()), isNextRequest) -
                                events.begin();
-    if (!m_rewound || m_rewound->first != position)
-        m_rewound.emplace(position, m_playback.timeline().at(position));
-    return {m_rewound->second, last.worker};
+    return {m_playback.timeline().at(position), last.worker};
 }
 
 bool TrafficController::isLiveTraffic() const

@@ -27,7 +27,7 @@ public:
     /// Set if the user has decided it for the shown run.
     std::optional<bool> showsHistogram() const { return m_showsHistogram; }
     /// The latest moment, up to `now`, at which a worker had the request, and that worker; -1 if none has had it.
-    std::pair<Moment, int> stepsOfRequest(const Moment &now, int request);
+    std::pair<Moment, int> stepsOfRequest(const Moment &now, int request) const;
 
 Q_SIGNALS:
     /// Asks to run the current settings.
@@ -50,7 +50,6 @@ private:
     qsizetype m_presented = 0; ///< How many of the newest earlier runs this presentation has shown.
     bool m_isLivePresented = false;
     std::optional<bool> m_showsHistogram;
-    std::optional<std::pair<qsizetype, Moment>> m_rewound; ///< A cache for stepsOfRequest(), with its position.
     bool m_restartsWhenIdle = false;
 };
 

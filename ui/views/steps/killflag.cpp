@@ -38,7 +38,7 @@ QString KillFlag::text(bool isSelected) const
         return details.isEmpty() ? RailView::tr("✕ next run") : RailView::tr("✕ next run: %1").arg(details.join(u", "));
     }
     if (cutsPower && isShare)
-        return RailView::tr("✕ power cut: %1 per attempt").arg(shareText(target.perMillion));
+        return RailView::tr("✕ one power cut (%1)").arg(shareText(target.perMillion));
     if (isSelected && isAnywhere && !isOne) {
         return cutsPower ? RailView::tr("✕ power cut anywhere")
                : isShare ? RailView::tr("✕ kill %1, anywhere").arg(shareText(target.perMillion))

@@ -140,7 +140,10 @@ QString markLabel(const TimelineModel &model, const Mark &mark, bool isOneLine, 
             return stepLine(model.experiment().design, Step::Reply);
         return requestLabel(model, event);
     case Mark::Kind::Arrive: return mark.isReply ? replyLabel(model, event) : requestLabel(model, event);
-    case Mark::Kind::Lost: return mark.isReply ? replyLabel(model, event) : TimelineText::tr("request lost");
+    case Mark::Kind::Lost:
+        return mark.isReply     ? replyLabel(model, event)
+               : event.powerCut ? TimelineText::tr("queued request lost")
+                                : TimelineText::tr("request lost");
     case Mark::Kind::NoReply: return model.isQueue() ? TimelineText::tr("no ack") : TimelineText::tr("no reply");
     case Mark::Kind::Step: return stepMarkLabel(mark, isOneLine);
     case Mark::Kind::Wait: return TimelineText::tr("waits for the lock");

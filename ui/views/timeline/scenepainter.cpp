@@ -77,7 +77,7 @@ private:
     {
         const ShapeSource &source = shape.source;
         if (shape.kind == SceneShape::Kind::Cell || shape.kind == SceneShape::Kind::Bar)
-            return shape.isOutlined || (source.row >= 0 && source.row == m_state.currentRow);
+            return shape.isOutlined;
         return source.client >= 0 && source.client == m_state.highlightedClient &&
                (m_state.highlightedTry == 0 || source.tryNo == m_state.highlightedTry);
     }

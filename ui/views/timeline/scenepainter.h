@@ -20,7 +20,6 @@ struct SceneState
     qsizetype position = end; ///< Later events are hidden, and a cursor marks the position.
     int highlightedClient = -1;
     int highlightedTry = 0;    ///< 0: every attempt.
-    int currentRow = -1;       ///< The request that has the keyboard cursor.
     bool showsPointer = false; ///< Points out the latest event to an audience.
     /// A dot travels along the arrows of the events from `travelFrom` to `position`. `travelled` goes from 0 to 1.
     qsizetype travelFrom = end;

@@ -230,6 +230,8 @@ private:
         if (mark.send < 0)
             return;
         item.source.pick = m_marks[mark.send].event; // The user can drop, duplicate or delay it from there.
+        if (arrives && wasInFlight && !mark.isReply && m_model.event(item.source.pick).ms > 0)
+            item.text = TimelineText::tr("%1, late").arg(item.text);
         if (arrives && !wasInFlight && !mark.isReply)
             item.source.event = item.source.pick;
     }

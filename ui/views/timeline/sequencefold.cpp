@@ -123,8 +123,15 @@ public:
                 m_newIndex << fold(i, lane, item.text);
                 if (writtenLaneOf(item) >= 0)
                     foldWrite(i);
-                if (item.role == FoldItem::Role::Result) // Otherwise its client would seem to have had no result.
-                    fold(i, item.target < 0 ? item.lane : item.target, item.text);
+                const int client = item.target < 0 ? item.lane : item.target;
+                if (item.role == FoldItem::Role::Result && !m_folds.contains(client)) // Or it would seem to have had no result.
+                    m_folds[client] = append({FoldItem::Kind::Note,
+                                              Tone::Dim,
+                                              client,
+                                              -1,
+                                              QStringLiteral("…"),
+                                              {.event = item.source.event, .isFold = true}},
+                                             i);
             }
         }
         for (const Sequence::Span &span : m_whole.spans)

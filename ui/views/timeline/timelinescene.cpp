@@ -56,8 +56,8 @@ Scene layOutTimeline(const TimelineModel &model, const SceneFont &font, const Sc
     }
     if (openRow >= 0 && openRow < model.requests().rows().size())
         return layOutRequest(model, font, options, openRow, true);
-    const bool mayShowRequest = hasFewRequests(model.experiment()) && options.traffic.showsHistogram != true;
-    if (const int request = mayShowRequest ? requestShownAtEnd(model.momentAt(options.position)) : -1; request >= 0)
+    if (const int request = requestShownAtEnd(model.momentAt(options.position));
+        request >= 0 && options.traffic.showsHistogram != true)
         return layOutRequest(model, font, options, request, false);
     return layOutTraffic(model, font, options);
 }

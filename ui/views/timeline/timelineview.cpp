@@ -56,7 +56,8 @@ void TimelineView::setTimeline(const Timeline *timeline)
     m_model = TimelineModel(timeline);
     m_eventCount = m_position = timeline ? timeline->events().size() : 0;
     m_state = {};
-    m_isRowOpen = m_isRowFocused = m_isUnfolded = false;
+    m_openedRequest = -1;
+    m_isRowFocused = m_isUnfolded = false;
     m_animation.stop();
     setNeededHeight(0);
     invalidate();
@@ -125,10 +126,9 @@ void TimelineView::setHighlightedAttempt(int client, int tryNo)
 
 void TimelineView::openRequest(int request)
 {
-    if (request == m_state.currentRow)
+    if (request == m_openedRequest)
         return;
-    m_state.currentRow = request;
-    m_isRowOpen = request >= 0;
+    m_openedRequest = request;
     m_isRowFocused = false;
     invalidate();
 }
@@ -137,7 +137,7 @@ bool TimelineView::pickRequest(int request)
 {
     if (request < 0 || !model().hasManyRequests() || request >= model().requests().rows().size())
         return false;
-    pickRow(request, true);
+    pickRow(request);
     return true;
 }
 
@@ -156,12 +156,6 @@ void TimelineView::setPointing(bool pointing)
 void TimelineView::setFileName(const QString &name)
 {
     if (std::exchange(m_fileName, name) != name)
-        invalidate();
-}
-
-void TimelineView::setHasFile(bool has)
-{
-    if (std::exchange(m_hasFile, has) != has)
         invalidate();
 }
 
@@ -308,11 +302,6 @@ void TimelineView::paintEvent(QPaintEvent *)
     const Colors &colors = colorsOf(palette());
     painter.fillRect(contentsRect(), colors.base);
     drawFrame(&painter); // The style adds the focus ring.
-    if (m_eventCount == 0 && !m_hasFile) {
-        painter.setPen(colors.dim);
-        painter.drawText(diagramRect(), int(Qt::AlignCenter | Qt::TextWordWrap), itemText(0));
-        return;
-    }
     SceneState state = sceneState();
     state.showsPointer = m_isPointing && (m_position < m_eventCount || !hasEnded());
     m_animation.applyTo(state);
@@ -357,24 +346,13 @@ void TimelineView::pickAttempt(int client, int tryNo)
     Q_EMIT attemptPicked(client, tryNo);
 }
 
-void TimelineView::pickRow(int row, bool opens)
+void TimelineView::pickRow(int row)
 {
-    m_isRowOpen = opens || scene().requestBelowCells >= 0;
-    m_state.currentRow = row;
-    m_isRowFocused = true;
+    m_openedRequest = row;
+    m_isRowFocused = row >= 0;
     invalidate();
     announceCurrentItem();
     Q_EMIT requestPicked(row);
-}
-
-/// Closes the open row and clears the selection.
-void TimelineView::showAllRequests()
-{
-    m_isRowOpen = m_isRowFocused = false;
-    m_state.currentRow = -1;
-    invalidate();
-    announceCurrentItem();
-    Q_EMIT requestPicked(-1);
 }
 
 void TimelineView::mousePressEvent(QMouseEvent *event)
@@ -386,19 +364,19 @@ void TimelineView::mousePressEvent(QMouseEvent *event)
     const ShapeSource source = shape ? shape->source : ShapeSource();
     m_isDragging = false;
     if (shape && shape->kind == SceneShape::Kind::Link) {
-        showAllRequests();
+        pickRow(-1);
     } else if (source.isFold) {
         unfold(source.event);
     } else if (source.worker >= 0) {
         Q_EMIT killRequested(source.worker);
     } else if (source.row >= 0) {
         if (source.row < model().requests().rows().size())
-            pickRow(source.row, true);
+            pickRow(source.row);
     } else {
         m_isDragging = scene().scrollArea.isEmpty() && std::ranges::none_of(scene().anchors, &SceneAnchor::isFold);
         if (const int picked = source.pick >= 0 ? source.pick : scene().eventNear(point); picked >= 0) {
-            if (!m_isRowOpen && scene().requestBelowCells >= 0) // Rewinding would otherwise replace the diagram.
-                pickRow(scene().requestBelowCells, true);
+            if (m_openedRequest < 0 && scene().requestBelowCells >= 0) // Rewinding would otherwise replace the diagram.
+                pickRow(scene().requestBelowCells);
             pickPosition(steppedPosition(picked + 1, 0));
         }
         pickAttempt(source.client, source.client < 0 ? 0 : source.tryNo);
@@ -443,7 +421,7 @@ void TimelineView::keyPressEvent(QKeyEvent *event)
 bool TimelineView::handleRowKey(int key)
 {
     const bool isEnter = key == Qt::Key_Return || key == Qt::Key_Enter;
-    const int lastRow = int(model().requests().rows().size()) - 1, row = m_state.currentRow;
+    const int lastRow = int(model().requests().rows().size()) - 1, row = m_openedRequest;
     if (!hasManyRequests()) {
         const SceneAnchor *anchor = isEnter ? scene().anchorAt(m_position) : nullptr;
         const QList<SceneShape> &shapes = scene().shapes;
@@ -459,11 +437,11 @@ bool TimelineView::handleRowKey(int key)
     if (m_traffic.canKill && key >= Qt::Key_1 && key <= Qt::Key_9)
         Q_EMIT killRequested(workerAtPlace(model(), key - Qt::Key_1, m_position));
     else if (key == Qt::Key_Up || key == Qt::Key_Down)
-        pickRow(std::clamp(row + (key == Qt::Key_Up ? -1 : 1), 0, lastRow), m_isRowOpen);
+        pickRow(std::clamp(row + (key == Qt::Key_Up ? -1 : 1), 0, lastRow));
     else if (isEnter)
-        pickRow(std::max(row, 0), !m_isRowOpen);
+        pickRow(std::max(row, 0));
     else if (row >= 0 && (key == Qt::Key_Escape || key == Qt::Key_Backspace))
-        showAllRequests();
+        pickRow(-1);
     else
         return false;
     return true;
@@ -476,7 +454,7 @@ void TimelineView::retranslate()
     m_refold->setText(tr("Fold"));
     m_refold->setToolTip(tr("Show only the steps that matter most"));
     setWhatsThis(tr("The events in order, not to scale. Click one to show that point in every panel. With many requests, "
-                    "click one, or use Up, Down and Enter, to see its steps. In traffic, the keys 1 to 9 kill a worker."));
+                    "click one, or use Up and Down, to see its steps. In traffic, the keys 1 to 9 kill a worker."));
     invalidate();
 }
 
@@ -487,15 +465,13 @@ int TimelineView::itemCount() const
 
 int TimelineView::currentItem() const
 {
-    return int(m_isRowFocused ? m_eventCount + 1 + m_state.currentRow : m_position);
+    return int(m_isRowFocused ? m_eventCount + 1 + m_openedRequest : m_position);
 }
 
 QString TimelineView::itemText(int place) const
 {
-    if (m_eventCount == 0) {
-        return m_hasFile ? tr("Press Run to see the clients, workers and database file here.")
-                         : Error{ErrorCode::NoLabFile, {}, {}}.text();
-    }
+    if (m_eventCount == 0)
+        return tr("Press Run to see the clients, workers and database file here.");
     if (place > m_eventCount) {
         const int row = place - int(m_eventCount) - 1;
         if (row < model().requests().rows().size())

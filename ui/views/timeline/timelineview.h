@@ -40,7 +40,7 @@ public:
     /// With many requests: shows the sequence diagram of one, by its number in the assessment. -1 shows all requests.
     void openRequest(int request);
     /// The request whose sequence diagram is shown, or -1. See SlideOptions::request.
-    int openedRequest() const { return m_isRowOpen ? m_state.currentRow : -1; }
+    int openedRequest() const { return m_openedRequest; }
     /// Opens and selects it, as a click does. Returns false if the run has no such request.
     bool pickRequest(int request);
     void setTrafficOptions(const TrafficOptions &options);
@@ -53,8 +53,6 @@ public:
     void offerMessageFaults() { m_offersMessageFaults = true; }
     /// The title of the database lane.
     void setFileName(const QString &name);
-    /// Without a lab file nothing can be run, which the empty view then says.
-    void setHasFile(bool has);
 
     /// The diagram as it is painted.
     const Scene &scene() const;
@@ -104,8 +102,8 @@ private:
     void setNeededHeight(int height);
     void pickPosition(qsizetype count);
     void pickAttempt(int client, int tryNo);
-    void pickRow(int row, bool opens);
-    void showAllRequests();
+    /// -1 shows all requests.
+    void pickRow(int row);
     bool handleRowKey(int key);
     bool hasManyRequests() const { return m_timeline && TimelineModel::hasManyRequests(m_timeline->experiment()); }
     void retranslate();
@@ -129,10 +127,9 @@ private:
     QString m_fileName;
     TrafficOptions m_traffic;
     bool m_offersMessageFaults = false;
-    bool m_isRowOpen = false;    ///< The current row is shown as a sequence diagram.
+    int m_openedRequest = -1;
     bool m_isRowFocused = false; ///< Screen readers are on the current row, not on the position.
     bool m_isDragging = false;
-    bool m_hasFile = true;
     bool m_isPointing = false;
     MessageAnimation m_animation{*this, [this]() -> const Scene & { return scene(); }};
     QTimer m_refresh; ///< Limits repainting while events arrive faster than anyone can read.

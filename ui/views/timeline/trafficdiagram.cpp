@@ -258,9 +258,10 @@ private:
         }
         for (int index = m_position - 1; index >= std::max(0, m_position - kRecentEvents); --index) {
             const Event &event = m_model.event(index);
-            if (event.worker != worker || event.kind != EventKind::StepDone)
+            const bool isCall = event.kind == EventKind::CallSent;
+            if (event.worker != worker || !(isCall || event.kind == EventKind::StepDone))
                 continue;
-            if (event.facts->called && !m_service.isNull())
+            if ((isCall || event.facts->called) && !m_service.isNull())
                 addLine(SceneShape::Kind::Arrow, Tone::Plain, QLineF(line.p1(), leftEdge(m_service)), index);
             else if (event.changes && !event.changes->rows.isEmpty())
                 addLine(SceneShape::Kind::Arrow, Tone::Transaction, line, index);

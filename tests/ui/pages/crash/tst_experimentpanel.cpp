@@ -29,6 +29,13 @@ class TestExperimentPanel : public QObject
         panel.setExperiment(experiment);
     }
 
+    static void setKillGap(ExperimentPanel &panel, std::optional<int> gap)
+    {
+        Experiment experiment = panel.experiment();
+        experiment.fault.place = FaultPlace::beforeStep(gap);
+        panel.setExperiment(experiment);
+    }
+
 private Q_SLOTS:
     void initTestCase() { applyScheme(Scheme::Light); }
     void cleanup()
@@ -170,31 +177,27 @@ private Q_SLOTS:
     {
         ExperimentPanel panel;
         QSignalSpy changed(&panel, &ExperimentPanel::changed);
-        QSignalSpy moved(&panel, &ExperimentPanel::killGapChanged);
         auto *kill = panel.findChild<QComboBox *>("killPoint");
-        panel.setKillGap(2);
+        setKillGap(panel, 2);
         QCOMPARE(kill->currentIndex(), 3);
-        panel.setKillGap(std::nullopt);
+        setKillGap(panel, std::nullopt);
         QCOMPARE(kill->currentIndex(), 0);
-        QCOMPARE(changed.size() + moved.size(), 0);
+        QCOMPARE(changed.size(), 0);
         QTest::keyClick(kill, Qt::Key_Down);
         QCOMPARE(panel.experiment().fault.place.step(), std::optional(0));
         QCOMPARE(changed.size(), 1);
-        QCOMPARE(moved.size(), 1);
-        QCOMPARE(moved[0][0].value<std::optional<int>>(), std::optional(0));
         QTest::keyClick(panel.findChild<QComboBox *>("retryDesign"), Qt::Key_End);
         QCOMPARE(changed.size(), 2);
-        QCOMPARE(moved.size(), 1);
     }
 
     void chosenStepIsKeptInAnotherDesign()
     {
         ExperimentPanel panel;
-        panel.setKillGap(killPointFromId(panel.experiment().design, u"before-insert-job"));
+        setKillGap(panel, killPointFromId(panel.experiment().design, u"before-insert-job"));
         chooseDesign(panel, builtInDesigns()[1]);
         QVERIFY(panel.experiment().design != builtInDesigns().constFirst());
         QCOMPARE(killPointId(panel.experiment().design, *panel.experiment().fault.place.step()), "before-insert-job");
-        panel.setKillGap(std::nullopt);
+        setKillGap(panel, std::nullopt);
         chooseDesign(panel, builtInDesigns()[2]);
         QVERIFY(!panel.experiment().fault.place.step());
     }

@@ -78,6 +78,36 @@ private Q_SLOTS:
         QVERIFY2(headlineDetail().contains("nothing had been committed yet"), qPrintable(headlineDetail()));
     }
 
+    void aPowerCutThatNeverCameIsSaidSo()
+    {
+        chooseDesign(u"one-commit");
+        chooseFailure(Fault::Kind::PowerCut);
+        chooseClients(u"2");
+        edit([](Experiment &experiment) {
+            experiment.fault.place = FaultPlace::beforeStep(4);
+            experiment.file.lockWaitMs = 0;
+            experiment.policy.tries = 1;
+        });
+        speed().setSpeed(SpeedMenu::unlimited - 1); // The workers take turns, so the second finds the file locked.
+        run();
+        QVERIFY(!now().hasLostPower() && otherFaults().contains("no waiting for locks"));
+        QVERIFY2(headlineDetail().contains("The power cut did not happen."), qPrintable(headlineDetail()));
+    }
+
+    void aReplyThatCameTooLateLeavesItsRequestUnanswered()
+    {
+        chooseDesign(u"one-commit");
+        chooseClients(u"2");
+        edit([](Experiment &experiment) {
+            experiment.fault.place = {};
+            experiment.firstTryDelayMs = 1000;
+            experiment.policy.tries = 1;
+        });
+        run();
+        QCOMPARE(requestCells(now()), QList<RequestCell>(2, {RequestState::Unanswered}));
+        QVERIFY2(sceneText().contains(", late"), qPrintable(sceneText()));
+    }
+
     void theDefaultTargetFollowsTheFailure()
     {
         chooseClients(u"2");

@@ -74,7 +74,7 @@ private Q_SLOTS:
         for (const int client : {0, 1})
             whole.items.append({.kind = Item::Kind::Message, .lane = 2, .target = client, .role = Item::Role::Result});
         const QList<Item> items = SequenceFolder(whole).folded(1).items;
-        QVERIFY(std::ranges::any_of(items, [](const Item &item) { return item.kind == Item::Kind::Fold && item.lane == 0; }));
+        QVERIFY(std::ranges::any_of(items, [](const Item &item) { return item.source.isFold && item.lane == 0; }));
     }
 
     void aClearedCacheIsOnTheLaneOfTheServices()

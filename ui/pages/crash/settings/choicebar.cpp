@@ -3,7 +3,6 @@
 #include "export/lecture/scenario.h"
 #include "export/lecture/settingstext.h"
 #include "pages/crash/settings/clientsbutton.h"
-#include "pages/crash/settings/moresettings.h"
 #include "pages/crash/settings/scenariomenu.h"
 #include "widgets/choicebutton.h"
 #include "widgets/designlist.h"
@@ -232,7 +231,11 @@ void ChoiceBar::showChoices()
 
 void ChoiceBar::showHiddenSettings()
 {
-    const QStringList faults = otherFaults(m_experiment), changed = changedMoreSettings(m_experiment);
+    Experiment chosen = m_experiment;
+    chosen.fault = {}; // Its target depends on the number of requests.
+    Experiment reset = chosen;
+    resetMoreSettings(reset);
+    const QStringList faults = otherFaults(m_experiment), changed = differingSettings(chosen, reset);
     QPalette ink;
     ink.setColor(QPalette::WindowText, colorsOf(palette()).bad);
     m_otherFaults->setPalette(ink);
@@ -327,10 +330,8 @@ void ChoiceBar::showOrigin()
 
 void ChoiceBar::changeEvent(QEvent *event)
 {
-    if (event->type() == QEvent::LanguageChange)
+    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange)
         retranslate();
-    if (event->type() == QEvent::PaletteChange)
-        showHiddenSettings();
     if (event->type() == QEvent::FontChange)
         updateVisibility();
     QWidget::changeEvent(event);

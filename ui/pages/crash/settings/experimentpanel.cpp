@@ -185,12 +185,6 @@ void ExperimentPanel::unfold(bool open)
     m_more->setAccessibleName(m_more->text());
 }
 
-void ExperimentPanel::setKillGap(std::optional<int> gap)
-{
-    m_experiment.fault.place = FaultPlace::beforeStep(gap);
-    fillKillPoints();
-}
-
 /// Those about the services are there with the designs that reach them.
 void ExperimentPanel::showOutsideFields()
 {
@@ -233,7 +227,6 @@ void ExperimentPanel::userChanged()
     m_experiment.keepSeconds = secondsFromText(m_keep->text());
     m_experiment.retryAfterSeconds = secondsFromText(m_retryAfter->text());
     FaultPlace &place = m_experiment.fault.place;
-    const std::optional<int> stepBefore = place.step();
     if (const int kill = m_kill->currentIndex(); kill >= 0) {
         const int own = m_experiment.design.killPointCount();
         place = kill > own ? FaultPlace::beforeRelayStep(kill - own - 1) : kill > 0 ? FaultPlace::beforeStep(kill - 1) : FaultPlace();
@@ -242,8 +235,6 @@ void ExperimentPanel::userChanged()
     showClientFields();
     markProblems();
     showWholeChoices();
-    if (place.step() != stepBefore)
-        Q_EMIT killGapChanged(place.step());
     Q_EMIT changed(m_experiment);
 }
 

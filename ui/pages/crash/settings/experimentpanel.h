@@ -27,8 +27,6 @@ public:
     /// The user's designs, offered beside the built-in ones. Where one of them is chosen and has changed since, it is that
     /// of now. Emits nothing.
     void setOwnDesigns(const QList<Design> &own);
-    /// The same choice as the rail's. Emits nothing.
-    void setKillGap(std::optional<int> gap);
     bool isValid() const { return problem().isEmpty(); }
     /// What must be mended before a run, in one sentence; empty if nothing.
     QString problem() const;
@@ -36,8 +34,6 @@ public:
 Q_SIGNALS:
     /// Once for each change by the user.
     void changed(const retrylab::Experiment &experiment);
-    /// Before changed(), when the change moved the kill point.
-    void killGapChanged(std::optional<int> gap);
 
 private:
     PlainCombo *addCombo(const char *name);

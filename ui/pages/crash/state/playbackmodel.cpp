@@ -156,6 +156,12 @@ int PlaybackModel::activeWorker(const Moment &now) const
     return serving >= 0 ? serving : last ? last->worker : -1;
 }
 
+void PlaybackModel::selectClient(int client)
+{
+    if (std::exchange(m_selectedClient, client) != client)
+        refresh();
+}
+
 void PlaybackModel::selectRequest(int request)
 {
     if (std::exchange(m_selectedRequest, request) != request)
@@ -190,11 +196,10 @@ qsizetype PlaybackModel::crashPosition() const
     const auto isKill = [](const Event &event) { return event.kind == EventKind::Killed; };
     const Assessment &run = timeline().latest().assessment();
     const auto isOfSelected = [&](const Event &event) {
-        return isKill(event) &&
-               (m_selectedRequest >= 0 ? run.indexOfWorker(event.worker) == m_selectedRequest : event.client == m_selectedClient);
+        return isKill(event) && (m_selectedRequest >= 0 ? run.indexOfWorker(event.worker) == m_selectedRequest
+                                                        : m_selectedClient >= 0 && event.client == m_selectedClient);
     };
-    auto kill = std::max(m_selectedClient, m_selectedRequest) < 0 ? events.crend()
-                                                                  : std::find_if(events.crbegin(), events.crend(), isOfSelected);
+    auto kill = std::find_if(events.crbegin(), events.crend(), isOfSelected);
     if (kill == events.crend())
         kill = std::find_if(events.crbegin(), events.crend(), isKill);
     return std::distance(kill, events.crend());

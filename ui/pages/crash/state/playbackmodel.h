@@ -78,9 +78,8 @@ public:
     /// Call when the live timeline has new events.
     void sync();
 
-    /// The client whose request the user has selected, or -1. Another timeline clears it.
-    int selectedClient() const { return m_selectedClient; }
-    void setSelectedClient(int client) { m_selectedClient = client; }
+    /// In a race, the client whose attempt the user has selected, or -1. Another timeline clears it.
+    void selectClient(int client);
     /// Among many requests, the user selects one instead: its number in the assessment, or -1.
     int selectedRequest() const { return m_selectedRequest; }
     void selectRequest(int request);

@@ -55,18 +55,17 @@ int clientOfOrder(const Recording &run, const QString &rid)
     return sent == run.events.end() ? -1 : sent->client;
 }
 
-/// The title and the badge are about the selected client. The text is about the client that it last named.
-void readExplanation(const QWidget &view, int selectedClient, VisiblePage &page)
+/// The text is about the client that it last named.
+void readExplanation(const QWidget &view, VisiblePage &page)
 {
     static const QRegularExpression naming("^(?:(?:For|The last crash hit) (?:client|queue)|Client|Queue) (\\d+)'s"),
-        prefix("^(Client|Queue) \\d+: "), sentenceEnd("(?<=\\.)\\s+|\\n+");
+        sentenceEnd("(?<=\\.)\\s+|\\n+");
     static const QRegularExpression orderPrefix("^((?:order|request)-[\\d/]+): ");
     for (const WhyPanel *panel : visibleIn<WhyPanel>(view)) {
         const qsizetype first = page.statements.size();
         for (const QLabel *label : visibleIn<QLabel>(*panel))
-            page.statements.append(
-                {Panel::Explanation, label->text().remove(prefix), selectedClient, label->objectName() == "verdict"});
-        int client = selectedClient;
+            page.statements.append({Panel::Explanation, label->text(), -1, label->objectName() == "verdict"});
+        int client = -1;
         for (const QString &sentence : panel->findChild<QTextEdit *>()->toPlainText().split(sentenceEnd)) {
             if (const auto match = naming.match(sentence); match.hasMatch())
                 client = match.captured(1).toInt() - 1;
@@ -205,10 +204,8 @@ VisiblePage readPage(QWidget &window)
     page.isLive = playback.isLive();
     page.isIdle = main.session().state() == LabSession::State::Idle;
 
-    page.selectedClient = playback.selectedClient();
-    const int selected = page.run.experiment.clients > 1 ? playback.selectedClient() : -1;
     readHeadline(view, page);
-    readExplanation(view, playback.moment().hasEnded() ? selected : -1, page);
+    readExplanation(view, page);
     readKillPoints(view, page);
     readDurability(view, page);
     readTables(view, page);

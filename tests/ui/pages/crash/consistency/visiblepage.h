@@ -56,7 +56,6 @@ struct VisiblePage
     Experiment settings; ///< In the controls.
     Recording run;
     qsizetype position = 0; ///< The number of events that have happened.
-    int selectedClient = -1;
     bool isLive = true;
     bool isIdle = true; ///< No process is working on the lab file.
 
