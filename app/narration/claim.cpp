@@ -83,8 +83,7 @@ QString sentence(SentenceId says)
     case SentenceId::AsHttp:
         return WhyText::tr("This corresponds to HTTP status %1 in the IETF draft “The Idempotency-Key HTTP Header Field”.");
     case SentenceId::OthersWrote:
-        return WhyText::tr(
-            "Another program changed the file during the run. Its changes are counted too, so the result reflects both.");
+        return WhyText::tr("Another program changed the file. Its changes are counted too, so the result reflects both.");
     case SentenceId::EarlierRowsNotCounted:
         return WhyText::tr("Possible duplicate: an earlier run left matching rows without a request ID");
     case SentenceId::OthersDeleted:

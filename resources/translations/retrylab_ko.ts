@@ -11661,8 +11661,8 @@ in progress</source>
         <translation>클라이언트는 성공 응답을 받았지만 작업이 없습니다. 조회에서 요청 번호를 찾았기 때문에 작업을 건너뛰었습니다.</translation>
     </message>
     <message>
-        <source>Another program changed the file during the run. Its changes are counted too, so the result reflects both.</source>
-        <translation>실행 중에 다른 프로그램이 파일을 변경했습니다. 결과에는 양쪽의 변경이 모두 반영됩니다.</translation>
+        <source>Another program changed the file. Its changes are counted too, so the result reflects both.</source>
+        <translation>다른 프로그램이 파일을 변경했습니다. 결과에는 양쪽의 변경이 모두 반영됩니다.</translation>
     </message>
     <message>
         <source>Reconciliation had to repair it</source>

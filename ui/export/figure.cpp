@@ -291,12 +291,13 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
     }
     if (parts.contains(FigurePart::Timeline) && !content.showsComparison())
         add(std::make_unique<TimelineBlock>(m_look, run, content));
+    const int request = content.request < moment.assessment().requestCount() ? content.request : -1;
     if (parts.contains(FigurePart::Tables) && !content.showsComparison())
-        addTables(moment, run.experiment.isTraffic() ? content.request : -1);
+        addTables(moment, request);
     if (parts.contains(FigurePart::Matrix))
         addMatrix(content);
     if (parts.contains(FigurePart::Why)) {
-        const Why why = withEvents(content.request >= 0 ? explainTraffic(moment, content.request) : explain(moment), moment, run.events);
+        const Why why = withEvents(request >= 0 ? explainTraffic(moment, request) : explain(moment), moment, run.events);
         add(std::make_unique<TextBlock>(m_look, why.title, TextBlock::Rank::Heading));
         for (const QString &paragraph : why.lines())
             add(std::make_unique<TextBlock>(m_look, paragraph, TextBlock::Rank::Plain));

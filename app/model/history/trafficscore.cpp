@@ -54,7 +54,10 @@ TrafficSummary summarizeTraffic(const Moment &moment, const QList<Event> &events
         if (event.kind == EventKind::RequestSent)
             (event.tryNo > 1 ? times.retries : times.first) << event.labMs;
     }
-    return {moment.experiment(), score, cells, times};
+    TrafficSummary summary{moment.experiment(), score, cells, times};
+    if (const auto &kill = moment.kill(); kill && kill->powerCut && kill->byHand && summary.experiment.fault.cutsPower())
+        summary.experiment.fault.place = {}; // A cut by hand came first.
+    return summary;
 }
 
 Baseline asBaseline(const Recording &run)

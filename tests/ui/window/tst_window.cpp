@@ -180,7 +180,7 @@ private Q_SLOTS:
         QCOMPARE(column("jobs", 1).size(), 2);
     }
 
-    /// Without a lab file there is nothing to run: the window says so instead of failing, and goes on with the next one.
+    /// The window says why, leaves the file alone and starts on a temporary one.
     void refusedFile_data()
     {
         QTest::addColumn<QByteArray>("bytes");
@@ -202,26 +202,15 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         m_window->openFile(refused);
         auto *bar = find<MessageBar>();
-        QTRY_VERIFY(bar->isVisible());
+        QTRY_VERIFY(now().hasEnded() && m_window->session().file().endsWith("temporary.sqlite"));
         const QString said = bar->findChild<QLabel *>()->text();
-        QVERIFY2(said.contains("refused.sqlite"), qPrintable(said));
-        for (const char *action : {"run", "step", "kill", "retry", "reset"})
-            QVERIFY2(!find<QAction>(action)->isEnabled(), action);
-        QVERIFY(!find<QAction>("deleteRecords")->isEnabled());
-        QVERIFY(find<TimelineView>()->accessibleDescription().contains("No lab file is open"));
-        for (int key : {Qt::Key_F5, Qt::Key_F10, Qt::Key_F6})
-            QTest::keyClick(m_window.get(), Qt::Key(key));
-        // The lab answers in the order in which it is asked: had the keys asked for anything, it would be here by now.
-        QSignalSpy refusals(&m_window->session(), &LabSession::failed);
-        m_window->openFile(refused);
-        QTRY_COMPARE(refusals.size(), 1);
-        QVERIFY(m_window->session().timeline().events().isEmpty());
-        QCOMPARE(m_window->session().state(), LabSession::State::Idle);
-        QCOMPARE(bar->findChild<QLabel *>()->text(), said);
+        QVERIFY2(bar->isVisible() && said.contains("refused.sqlite") && said.contains("temporary lab file"), qPrintable(said));
+        QVERIFY(find<QAction>("run")->isEnabled());
         QVERIFY(other.open(QIODevice::ReadOnly));
         QCOMPARE(other.readAll(), bytes);
+        const quint64 before = now().fold();
         m_window->openFile(file());
-        QTRY_VERIFY(now().hasEnded());
+        QTRY_VERIFY(m_window->session().file() == file() && now().fold() != before && now().hasEnded());
         unfold();
         press("run");
         settle();

@@ -183,7 +183,8 @@ void NextStepController::take()
     case Step::RaiseTrafficLevel: {
         Experiment raised = m_settings.current();
         raised.file.synchronous = levelAbove(raised.file);
-        if (!raised.fault.cutsPower())
+        raised.fault.place = summarizeTraffic(m_playback.timeline().latest()).experiment.fault.place;
+        if (!raised.fault.cutsPower() || !raised.fault.place)
             raised.cutAfterRequests = acknowledgedBeforeCut(m_playback.timeline());
         m_settings.borrow(raised, [] { return tr("Power cut under load"); });
         break;

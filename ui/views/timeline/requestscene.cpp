@@ -63,14 +63,13 @@ Scene layOutRequest(const TimelineModel &model, const SceneFont &font, SceneOpti
     };
     const QString cause = hasCells ? QString() : causeOfRequest(now, request);
     const qreal line = font.em() * kRequestTitlePitch, titleHeight = cause.isEmpty() ? line : 2 * line;
-    Scene heading;
-    const qreal reserved = (addCells(heading, options.maxScale) + titleHeight) * options.maxScale;
+    Scene unused, heading;
+    const qreal reserved = (addCells(unused, options.maxScale) + titleHeight) * options.maxScale;
     if (options.hasHeight())
         options.size.setHeight(std::max(1.0, options.size.height() - reserved));
 
     const QList<int> clients = drawnClients(model, request);
     Scene scene = fitSequences({{&model, request, -1, clients}}, font, options).value(0).scene;
-    heading = {};
     const qreal top = addCells(heading, scene.scale), width = options.size.width() / scene.scale - 1;
     scene.translate(top + titleHeight);
     scene.shapes += heading.shapes;

@@ -195,8 +195,8 @@ QStringList TrafficGrids::notes(qsizetype requestsPerCell) const
 {
     QStringList notes{requestsPerCell > 1 ? TimelineText::tr("Each cell shows the worst of %1 requests.").arg(requestsPerCell)
                                           : TimelineText::tr("One cell per request.")};
-    const TrafficSummary &run = m_runs.constLast();
-    if (run.score.hasEnded && run.experiment.fault.place && !run.experiment.fault.cutsPower())
+    if (const TrafficSummary &run = m_runs.constLast();
+        run.score.hasEnded && run.experiment.fault.place && !run.experiment.fault.cutsPower())
         notes << killRateCaveat();
     return notes;
 }

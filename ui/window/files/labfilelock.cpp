@@ -29,10 +29,8 @@ void LabFileLock::acquire(const QString &labFile, const std::function<void(bool)
         const QFileInfo file(labFile);
         const QString path = file.exists() ? file.canonicalFilePath() : file.absoluteFilePath();
         const QByteArray hash = QCryptographicHash::hash(path.toUtf8(), QCryptographicHash::Sha256).toHex();
-        if (std::exchange(m_path, path) != path || !m_lock || !m_lock->isLocked()) {
-            m_lock.reset();
+        if (std::exchange(m_path, path) != path || !m_lock || !m_lock->isLocked())
             m_lock = tryLabLock(kLabLockPrefix + QString::fromLatin1(hash));
-        }
         context.post([done, isShared = m_lock->error() == QLockFile::LockFailedError] { done(isShared); });
         // Taking and releasing a killed window's lock removes its file.
         for (const QString &name :

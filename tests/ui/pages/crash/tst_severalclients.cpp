@@ -211,6 +211,22 @@ private Q_SLOTS:
         QVERIFY2(sceneText().contains("After · effect and record in one COMMIT · " + after), qPrintable(sceneText()));
     }
 
+    void aCutByHandIsRepeatedInsteadOfTheArmedOne()
+    {
+        setUpTraffic(u"one-commit", 40);
+        chooseFailure(Fault::Kind::PowerCut);
+        edit([](Experiment &experiment) { experiment.file = {Journal::Wal, Synchronous::Normal}; });
+        pauseAfterJobs(5);
+        press("cutTraffic");
+        QTRY_VERIFY(now().hasLostPower());
+        m_window->session().setPace(Run::Unlimited);
+        settle();
+        QVERIFY2(!sceneText().contains("request 20"), qPrintable(sceneText()));
+        QTRY_COMPARE(nextStep(), "Run again with FULL");
+        runBy([this] { click<QPushButton>("nextStep"); });
+        QVERIFY(now().hasLostPower() && now().assessment().requestCount() < 20 && isPair());
+    }
+
     void twoChangedSettingsAreNoPair()
     {
         setUpTraffic(u"effect-first", 4);
