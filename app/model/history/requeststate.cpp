@@ -143,10 +143,9 @@ QList<RequestCell> requestCells(const Moment &moment)
     }
     for (const Moment::Client &client : moment.clients()) {
         const bool isAlone = !moment.experiment().sharedRequest && !moment.experiment().isTraffic();
-        if (isAlone && client.state == Moment::Client::State::GaveUp && !client.hasResult) { // A reply may have come too late.
-            RequestState &state = cells[assessment.indexOf(client.request)].state;
-            state = std::max(state, RequestState::Unanswered);
-        }
+        const bool lacksResult = isAlone && client.state == Moment::Client::State::GaveUp && !client.hasResult;
+        if (const int own = lacksResult ? assessment.indexOf(client.request) : -1; own >= 0) // A reply may have come too late.
+            cells[own].state = std::max(cells[own].state, RequestState::Unanswered);
         const int index = isTrying(client) ? assessment.indexOf(client.request) : -1;
         if (index < 0 || cells[index].state != RequestState::InProgress)
             continue;
