@@ -271,6 +271,8 @@ Why explainTraffic(const Moment &moment, int chosenRequest)
     why.title = say({{moment.verdict() == Verdict::Corrupt ? titleOf(moment, request, *why.verdict, true)
                                                           : titleOfEnd(moment, request, *why.verdict, !isChosen)}});
     const QString name = inOneLine(request.request.rid) + QStringLiteral(": ");
+    if (!isChosen && why.claims.constLast().says == SentenceId::IsUndone && run.judgedCount() > 1) // Others may have been done.
+        why.title = headlineOfVerdict(moment).text;
     if (isChosen)
         why.title.prepend(name);
     else if (const QString scope = headlineOfTraffic(moment).detail; tookEffectOnce(request.verdict()) && !moment.cut() && !scope.isEmpty())
@@ -307,7 +309,7 @@ Why explain(const Moment &moment)
     const RequestAssessment request = client >= 0 ? worstRequestOf(moment, client) : moment.assessment().worst();
     const Judgement judgement = judgementOf(moment);
     const SentenceId title = titleOf(moment, request, judgement, true);
-    why.title = say({{title}});
+    why.title = title == SentenceId::IsUndone && moment.assessment().judgedCount() > 1 ? headlineOfVerdict(moment).text : say({{title}});
     if (hasResult || title == SentenceId::IsCorrupt || (moment.kill() && moment.kill()->counts))
         why.verdict = judgement;
     if (title == SentenceId::NotRunYet) {

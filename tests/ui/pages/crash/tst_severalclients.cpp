@@ -90,6 +90,7 @@ private Q_SLOTS:
         });
         speed().setSpeed(SpeedMenu::unlimited - 1); // The workers take turns, so the second finds the file locked.
         run();
+        QCOMPARE(label("whyTitle"), "1 of 2 requests: not done.");
         QVERIFY(!now().hasLostPower() && otherFaults().contains("no waiting for locks"));
         QVERIFY2(headlineDetail().contains("The power cut did not happen."), qPrintable(headlineDetail()));
     }
