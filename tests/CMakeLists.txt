@@ -25,7 +25,7 @@ if(WIN32)
 endif()
 
 # These start first, so that no core waits for them at the end. In a new build folder, ctest has no earlier times to go by.
-set(long_suites "[a-z]+mutants|program|codingpage|consistency|firstpage|grade|traffic|puzzleview|lecturepages|tryit|runviewer")
+set(long_suites "[a-z]+mutants|assignments|program|codingpage|consistency|firstpage|grade|traffic|puzzleview|lecturepages|tryit|runviewer")
 
 # Registers a command that runs one part, quick or rest, of a suite. See support/sample.h.
 function(retrylab_add_test name part program)

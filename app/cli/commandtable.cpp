@@ -3,6 +3,7 @@
 #include "cli/handlers.h"
 #include "export/codegen/codelanguage.h"
 #include "export/runfile/runfile.h"
+#include "handlers/assignments/assignments.h"
 #include "handlers/stages/newprogram.h"
 #include "model/experiment/clientmode.h"
 #include "model/experiment/experimentfields.h"
@@ -614,6 +615,37 @@ QList<CommandSpec> lessonsRows(const CommonOptions &common)
     };
 }
 
+QList<CommandSpec> assignmentRows(const CommonOptions &common)
+{
+    Option which = choiceOption(u"assignment"_s, u"ASSIGNMENT"_s, CommandLineText::tr("The assignment."), assignmentIds());
+    which.syntax = Syntax::Positional;
+    which.isRequired = true;
+    Option reportFormat = listedAs(Listing::Own, common.format);
+    reportFormat.choices << u"junit"_s;
+    return {
+        {.name = u"new"_s,
+         .summary = CommandLineText::tr("write the starter of an assignment"),
+         .description = CommandLineText::tr(
+             "Writes the Python starter of an assignment, with the task at the top. For outbox, payment and client, it also "
+             "writes services.py next to it, for use in plain Python. No existing file is replaced."),
+         .example = u"outbox outbox.py"_s,
+         .options = {which, pathArgument(u"file"_s, u"FILE"_s, CommandLineText::tr("The file to create."), true)},
+         .run = newCommand},
+        {.name = u"test"_s,
+         .summary = CommandLineText::tr("test a Python file as the course does"),
+         .description = CommandLineText::tr(
+             "Runs all checks of an assignment on a Python file, and supplies the module services. The formats and exit codes "
+             "are those of attack --program: 1 if a failure is found, and 3 if the file cannot be tested."),
+         .example = u"outbox.py"_s,
+         .options = {pathArgument(u"file"_s, u"FILE"_s, CommandLineText::tr("The file to test."), true),
+                     choiceOption(u"assignment"_s, u"NAME"_s,
+                                  CommandLineText::tr("The assignment. Default: the one whose service the file calls or whose "
+                                                      "name it has, or else handler."),
+                                  assignmentIds()),
+                     reportFormat},
+         .run = testFileCommand}};
+}
+
 CommandSpec gradeRow(const CommonOptions &common)
 {
     const OptionList own{
@@ -630,6 +662,7 @@ CommandSpec gradeRow(const CommonOptions &common)
         {u"build"_s, Type::Text, u"CMD"_s,
          CommandLineText::tr("A command that compiles each submission first, such as “cc -o submit {} -lsqlite3”.")},
         {u"main"_s, Type::Text, u"NAME"_s, CommandLineText::tr("The name of the main file, if a student submitted several.")},
+        choiceOption(u"assignment"_s, u"NAME"_s, CommandLineText::tr("The assignment."), assignmentIds(), handlerAssignment().id),
         strictDurabilityOption(),
         flagOption(u"yes"_s, CommandLineText::tr("Do not ask for confirmation in a terminal.")),
         flagOption(u"bom"_s, CommandLineText::tr("Start CSV output with a UTF-8 byte-order mark, for Excel.")),
@@ -777,7 +810,7 @@ QList<CommandSpec> commandTable()
                          .run = designsCommand}
           << guaranteesRow(common) << runRows(common) << checkRow(common) << schedulesRow(common) << attackRows(common)
           << chaosRow(common) << powerCutRows(common) << codeRow() << figureRows(common) << pageRows(common) << lectureRow()
-          << lessonsRows(common) << gradeRow(common)
+          << lessonsRows(common) << assignmentRows(common) << gradeRow(common)
           << CommandSpec{.name = u"help"_s,
                          .summary = CommandLineText::tr("show the options of a command"),
                          .example = u"run race"_s,

@@ -4,6 +4,7 @@
 #include "classroom/grading/submissionreader.h"
 #include "cli/handlers.h"
 #include "cli/progressline.h"
+#include "handlers/assignments/assignments.h"
 #include "model/design/request.h"
 #include "support/files/typedpath.h"
 #include "support/files/writeerror.h"
@@ -52,7 +53,8 @@ void printGrades(const QList<Grade> &grades, const Invocation &call, const Optio
 {
     if (call.has(u"bom"))
         QTextStream(stdout) << QChar(QChar::ByteOrderMark);
-    options.print(options.format == Format::Csv ? forSpreadsheet(gradeSheet(grades)) : gradeSheet(grades));
+    const Sheet sheet = gradeSheet(grades, true, assignmentWithId(call.value(u"assignment")));
+    options.print(options.format == Format::Csv ? forSpreadsheet(sheet) : sheet);
 }
 
 /// Grades a class, and reports the finished rows even if a signal ends the process.
@@ -70,20 +72,21 @@ public:
     /// Returns the exit code.
     int run(GradingOptions grading)
     {
+        const QList<ProgramCheck> all = grading.assignment->checks();
         for (const Submission &submission : m_submissions) {
             qsizetype checks = 0;
             grading.checked = [&](const CheckResult &result) {
-                checks = result.check == ProgramCheck::NewRequest ? 1 : std::min(checks + 1, programChecks().size());
-                showProgress(submission, checks);
+                checks = result.check == all.constFirst() ? 1 : std::min(checks + 1, all.size());
+                showProgress(submission, checks, all.size());
             };
-            showProgress(submission, 0);
+            showProgress(submission, 0, all.size());
             add(gradeSubmission(submission, grading));
         }
         return report();
     }
 
 private:
-    void showProgress(const Submission &submission, qsizetype checks)
+    void showProgress(const Submission &submission, qsizetype checks, qsizetype allChecks)
     {
         constexpr qsizetype kShownName = 20; // The line must not wrap.
         const std::lock_guard lock(m_mutex);
@@ -92,7 +95,7 @@ private:
         m_progress.write(CommandLineText::tr("grading %1 of %2: %3")
                              .arg(QString::number(m_grades.size() + 1), QString::number(m_submissions.size()),
                                   inOneLine(submission.student, kShownName)) +
-                         QStringLiteral(" (%1/%2)").arg(checks).arg(programChecks().size()));
+                         QStringLiteral(" (%1/%2)").arg(checks).arg(allChecks));
     }
 
     void add(const Grade &grade)
@@ -150,17 +153,22 @@ int gradeCommand(const Invocation &call, const Options &options)
         return usageError(CommandLineText::tr("--bom requires --format csv"));
     if (const QString output = call.value(u"output"); output.isEmpty() || output == u"-")
         return usageError(CommandLineText::tr("--%1: “%2” is not a folder").arg(u"output", output));
+    const Assignment &assignment = assignmentWithId(call.value(u"assignment"));
+    if (assignment.service && (call.has(u"command") || call.has(u"build")))
+        return usageError(
+            CommandLineText::tr("the assignment %1 is Python only, so --command and --build do not apply").arg(assignment.id));
     const GradingOptions grading{.command = call.value(u"command"),
                                  .build = call.value(u"build"),
                                  .mainName = call.value(u"main"),
                                  .request = options.base.request,
                                  .journal = options.base.file.journal,
                                  .seed = quint32(call.integer(u"seed")),
-                                 .requiresStrictDurability = call.has(u"strict-durability")};
+                                 .requiresStrictDurability = call.has(u"strict-durability"),
+                                 .assignment = &assignment};
     if (const auto checked = checkGradingOptions(grading); !checked)
         return usageError(checked.error().text());
     const QString path = pathFromText(call.value(u"path")), pageFolder = pathFromText(call.value(u"output"));
-    const auto found = readSubmissions(path);
+    const auto found = readSubmissions(path, {}, assignment);
     if (!found)
         return runError(found.error());
     const auto programs = std::ranges::count_if(

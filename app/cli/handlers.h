@@ -23,6 +23,8 @@ int lessonsCollectCommand(const Invocation &call, const Options &options);
 int lessonsListCommand(const Invocation &call, const Options &options);
 int lessonsNewCommand(const Invocation &call, const Options &options);
 int manPageCommand(const Invocation &call, const Options &options);
+int newCommand(const Invocation &call, const Options &options);
+int testFileCommand(const Invocation &call, const Options &options);
 int newProgramCommand(const Invocation &call, const Options &options);
 int pageCommand(const Invocation &call, const Options &options);
 int powerCutCommand(const Invocation &call, const Options &options);

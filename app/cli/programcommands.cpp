@@ -1,13 +1,18 @@
 #include "cli/handlers.h"
 #include "cli/progressline.h"
 #include "cli/workfolder.h"
-#include "handlers/checks/programattack.h"
+#include "handlers/assignments/assignments.h"
 #include "handlers/report/junitreport.h"
 #include "handlers/report/programsheet.h"
 #include "handlers/report/programtext.h"
+#include "handlers/stages/handlertest.h"
 #include "handlers/stages/newprogram.h"
+#include "handlers/stages/sourcetext.h"
+#include "handlers/stages/starter.h"
 #include "support/files/typedpath.h"
 #include "support/i18n/contexts.h"
+
+#include <QDir>
 
 #include <algorithm>
 
@@ -21,37 +26,29 @@ QList<TracerKind> tracersNamed(const QString &choice)
     return choice == u"seccomp" ? QList{Seccomp} : choice == u"portable" ? QList{Python, None} : ProgramAttackOptions().tracers;
 }
 
-} // namespace
-
-int attackProgramCommand(const Invocation &call, const Options &options)
+/// Runs the checks and prints their results. `facts` are added to JSON. Returns the exit code.
+int testAndReport(ProgramAttackOptions attack, const Invocation &call, const Options &options, const QVariantMap &facts = {})
 {
-    const auto command = ProgramCommand::fromText(call.value(u"program"));
-    if (!command)
-        return usageError(command.error().text());
     const auto folder = WorkFolder::make({});
     if (!folder)
         return runError(folder.error());
+
+    const ProgramCommand &command = attack.command;
     ProgramReport report;
     {
         ProgressLine progress;
-        const auto showProgress = [&progress](const CheckResult &result) {
+        attack.folder = (*folder)->path();
+        attack.checked = [&progress](const CheckResult &result) {
             progress.write(checkStatusText(result.status) + u' ' + programCheckId(result.check));
         };
-        report = attackProgram({.command = *command,
-                                .request = options.base.request,
-                                .journal = options.base.file.journal,
-                                .folder = (*folder)->path(),
-                                .cutsPower = call.has(u"power-cut") || call.has(u"strict-durability"),
-                                .requiresStrictDurability = call.has(u"strict-durability"),
-                                .seed = quint32(call.integer(u"seed")),
-                                .tracers = tracersNamed(call.value(u"tracer")),
-                                .checked = showProgress});
+        report = attackProgram(attack);
     }
     if (call.value(u"format") == u"junit") {
-        if (const auto written = writeOutput(QStringLiteral("-"), junitReport(report, command->text())); !written)
+        if (const auto written = writeOutput(QStringLiteral("-"), junitReport(report, command.text())); !written)
             return runError(written.error());
     } else if (!report.error && (options.format == Format::Json || options.format == Format::Csv)) {
-        const Sheet failures = failureSheet(report, *command);
+        Sheet failures = failureSheet(report, command);
+        failures.facts.insert(facts);
         options.print(options.format == Format::Csv ? withUndecidedChecks(failures, report) : failures);
     } else if (!report.error && !report.trouble) {
         options.print(checkSheet(report));
@@ -68,6 +65,47 @@ int attackProgramCommand(const Invocation &call, const Options &options)
     if (undecided != report.checks.end())
         complain(ProgramText::tr("Some checks could not be decided. %1").arg(checkDetails(*undecided).join(u' ')));
     return report.complete ? ExitOk : ExitCouldNotRun;
+}
+
+} // namespace
+
+int attackProgramCommand(const Invocation &call, const Options &options)
+{
+    const auto command = ProgramCommand::fromText(call.value(u"program"));
+    if (!command)
+        return usageError(command.error().text());
+    return testAndReport({.command = *command,
+                          .request = options.base.request,
+                          .journal = options.base.file.journal,
+                          .folder = {},
+                          .cutsPower = call.has(u"power-cut") || call.has(u"strict-durability"),
+                          .requiresStrictDurability = call.has(u"strict-durability"),
+                          .seed = quint32(call.integer(u"seed")),
+                          .tracers = tracersNamed(call.value(u"tracer"))},
+                         call, options);
+}
+
+int testFileCommand(const Invocation &call, const Options &options)
+{
+    const QString path = pathFromText(call.value(u"file"));
+    const auto code = readSourceBytes(path);
+    if (!code)
+        return usageError(code.error().text());
+    const Assignment &assignment = call.has(u"assignment") ? assignmentWithId(call.value(u"assignment"))
+                                                           : likelyAssignmentOf(path, QString::fromUtf8(*code));
+    if (!call.has(u"assignment"))
+        complain(CommandLineText::tr("testing with --assignment %1").arg(assignment.id));
+    return testAndReport(courseOptions(assignment, path), call, options, {{QStringLiteral("assignment"), assignment.id}});
+}
+
+int newCommand(const Invocation &call, const Options &)
+{
+    const auto written = writeStarter(assignmentWithId(call.value(u"assignment")), pathFromText(call.value(u"file")));
+    if (!written)
+        return runError(written.error());
+    for (const QString &path : *written)
+        complain(CommandLineText::tr("wrote %1").arg(QDir::toNativeSeparators(path)));
+    return ExitOk;
 }
 
 int newProgramCommand(const Invocation &call, const Options &)

@@ -471,10 +471,6 @@
         <translation>%1단계(%2)부터 통과해야 합니다.</translation>
     </message>
     <message>
-        <source>Stage %1 could not be decided.</source>
-        <translation>%1단계를 판정하지 못했습니다.</translation>
-    </message>
-    <message>
         <source>The test accepts FULL. In SQLite’s default journal mode, DELETE, only synchronous=EXTRA also protects the last commit from a power cut just after it.</source>
         <translation>검사는 FULL을 인정합니다. 다만 SQLite의 기본 저널 모드인 DELETE에서 커밋 직후의 전원 차단까지 견디는 것은 synchronous=EXTRA뿐입니다.</translation>
     </message>
@@ -509,6 +505,18 @@
     <message>
         <source>One client gets “database is locked” and must retry, which is safe. To make it wait instead, use BEGIN IMMEDIATE before the lookup, on a connection with a timeout.</source>
         <translation>한 클라이언트는 “database is locked” 오류를 받고 재시도해야 하지만 안전합니다. 오류 없이 기다리게 하려면 타임아웃을 설정한 연결에서 조회 전에 BEGIN IMMEDIATE를 실행하세요.</translation>
+    </message>
+    <message>
+        <source>One client gets “database is locked” and must retry, which is safe. %1 BEGIN IMMEDIATE would wait.</source>
+        <translation>클라이언트 하나가 “database is locked” 오류를 받고 재시도해야 하지만 안전합니다. %1 BEGIN IMMEDIATE를 쓰면 기다립니다.</translation>
+    </message>
+    <message>
+        <source>“%1” could not be decided.</source>
+        <translation>‘%1’ 단계를 판정하지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>Assignment: %1.</source>
+        <translation>과제: %1.</translation>
     </message>
 </context>
 <context>
@@ -1988,6 +1996,46 @@
     <message>
         <source>cells decided: %1 of %2</source>
         <translation>판정한 칸: %2개 중 %1개</translation>
+    </message>
+    <message>
+        <source>The assignment.</source>
+        <translation>과제.</translation>
+    </message>
+    <message>
+        <source>write the starter of an assignment</source>
+        <translation>과제의 시작 코드를 만듭니다</translation>
+    </message>
+    <message>
+        <source>Writes the Python starter of an assignment, with the task at the top. For outbox, payment and client, it also writes services.py next to it, for use in plain Python. No existing file is replaced.</source>
+        <translation>과제의 Python 시작 코드를 만들고 맨 위에 과제 설명을 넣습니다. outbox, payment, client 과제에서는 Python만으로 실행해 볼 수 있도록 services.py도 같은 폴더에 만듭니다. 기존 파일은 덮어쓰지 않습니다.</translation>
+    </message>
+    <message>
+        <source>test a Python file as the course does</source>
+        <translation>학습 과정과 같은 방식으로 Python 파일을 테스트합니다</translation>
+    </message>
+    <message>
+        <source>Runs all checks of an assignment on a Python file, and supplies the module services. The formats and exit codes are those of attack --program: 1 if a failure is found, and 3 if the file cannot be tested.</source>
+        <translation>Python 파일에 과제의 모든 검사를 실행하며, services 모듈은 직접 제공합니다. 출력 형식과 종료 코드는 attack --program과 같습니다. 실패를 찾으면 1, 파일을 테스트할 수 없으면 3입니다.</translation>
+    </message>
+    <message>
+        <source>The file to test.</source>
+        <translation>테스트할 파일.</translation>
+    </message>
+    <message>
+        <source>The assignment. Default: the one whose service the file calls or whose name it has, or else handler.</source>
+        <translation>과제. 기본값은 파일이 호출하는 서비스나 파일 이름으로 판단하며, 알 수 없으면 handler입니다.</translation>
+    </message>
+    <message>
+        <source>the assignment %1 is Python only, so --command and --build do not apply</source>
+        <translation>%1 과제는 Python 전용이므로 --command와 --build를 쓸 수 없습니다</translation>
+    </message>
+    <message>
+        <source>testing with --assignment %1</source>
+        <translation>--assignment %1 옵션으로 테스트합니다</translation>
+    </message>
+    <message>
+        <source>wrote %1</source>
+        <translation>만든 파일: %1</translation>
     </message>
 </context>
 <context>
@@ -6474,6 +6522,14 @@ email</source>
         <source>not finished (of those half the class started)</source>
         <translation>끝내지 않은 수업(절반 이상이 시작한 수업 중)</translation>
     </message>
+    <message>
+        <source>other assignments</source>
+        <translation>그 밖의 과제</translation>
+    </message>
+    <message>
+        <source>Assignment: %1</source>
+        <translation>과제: %1</translation>
+    </message>
 </context>
 <context>
     <name>LevelGridHeadline</name>
@@ -6660,6 +6716,10 @@ email</source>
         <source>the power cut undid this commit</source>
         <translation>전원 차단으로 이 커밋이 사라짐</translation>
     </message>
+    <message>
+        <source>the test injected an error here: %1</source>
+        <translation>테스트가 여기에 주입한 오류: %1</translation>
+    </message>
 </context>
 <context>
     <name>PlaybackRun</name>
@@ -6698,6 +6758,38 @@ email</source>
     <message>
         <source>Line %1 · %2</source>
         <translation>%1행 · %2</translation>
+    </message>
+    <message>
+        <source>caller</source>
+        <translation>호출자</translation>
+    </message>
+    <message>
+        <source>relay %1</source>
+        <translation>전달 프로세스 %1</translation>
+    </message>
+    <message>
+        <source>relay</source>
+        <translation>전달 프로세스</translation>
+    </message>
+    <message>
+        <source>%1 updated</source>
+        <translation>%1 변경됨</translation>
+    </message>
+    <message>
+        <source>key %1</source>
+        <translation>키 %1</translation>
+    </message>
+    <message>
+        <source>%1, reply lost</source>
+        <translation>%1, 응답 유실</translation>
+    </message>
+    <message>
+        <source>key expires</source>
+        <translation>키 만료</translation>
+    </message>
+    <message>
+        <source>no such table</source>
+        <translation>테이블 없음</translation>
     </message>
 </context>
 <context>
@@ -8251,6 +8343,606 @@ email</source>
         <source>%1 leaves jobs for two payloads under one ID.</source>
         <translation>%1 번호 하나에 서로 다른 두 내용의 작업이 남습니다.</translation>
     </message>
+    <message>
+        <source>The hand-in contains no code for this assignment.</source>
+        <translation>제출물에 이 과제의 코드가 없습니다.</translation>
+    </message>
+    <message>
+        <source>server</source>
+        <translation>서버</translation>
+    </message>
+    <message>
+        <source>job</source>
+        <translation>작업</translation>
+    </message>
+    <message>
+        <source>The client is never killed in this test. To survive a crash, it would have to store its key before the first attempt.</source>
+        <translation>이 테스트는 클라이언트를 강제 종료하지 않습니다. 비정상 종료까지 견디려면 첫 시도 전에 키를 저장해 두어야 합니다.</translation>
+    </message>
+    <message>
+        <source>email service</source>
+        <translation>메일 서비스</translation>
+    </message>
+    <message>
+        <source>email</source>
+        <translation>메일</translation>
+    </message>
+    <message>
+        <source>The relay delivers at least once. Each email is sent only once because this service deduplicates by key.</source>
+        <translation>전달 프로세스는 최소 한 번 전달합니다. 메일이 한 통만 나가는 것은 이 서비스가 키로 중복을 제거하기 때문입니다.</translation>
+    </message>
+    <message>
+        <source>payment service</source>
+        <translation>결제 서비스</translation>
+    </message>
+    <message>
+        <source>charge</source>
+        <translation>결제</translation>
+    </message>
+    <message>
+        <source>A client that stops retrying can still leave charges and jobs unmatched. Only reconciliation finds those.</source>
+        <translation>클라이언트가 재시도를 그만두면 결제와 작업이 어긋난 채 남을 수 있습니다. 이런 경우는 대사로만 찾아냅니다.</translation>
+    </message>
+    <message>
+        <source>A new request gets one job and one email</source>
+        <translation>새 요청에는 작업 하나와 메일 한 통이 생긴다</translation>
+    </message>
+    <message>
+        <source>A crash in submit() loses no email</source>
+        <translation>submit()이 강제 종료되어도 메일을 잃지 않는다</translation>
+    </message>
+    <message>
+        <source>A retry or a conflict sends no email</source>
+        <translation>재시도와 충돌에는 메일을 보내지 않는다</translation>
+    </message>
+    <message>
+        <source>Each request gets its own email</source>
+        <translation>요청마다 메일이 따로 나간다</translation>
+    </message>
+    <message>
+        <source>Concurrent copies get one email</source>
+        <translation>같은 요청이 동시에 와도 메일은 한 통이다</translation>
+    </message>
+    <message>
+        <source>submit() replies while the service is down</source>
+        <translation>서비스가 중단되어도 submit()은 응답한다</translation>
+    </message>
+    <message>
+        <source>A crash in the relay leaves one email</source>
+        <translation>전달 프로세스가 강제 종료되어도 메일은 한 통이다</translation>
+    </message>
+    <message>
+        <source>A lost call or reply leaves one email</source>
+        <translation>호출이나 응답이 유실되어도 메일은 한 통이다</translation>
+    </message>
+    <message>
+        <source>Emails survive an outage of 12 hours</source>
+        <translation>12시간 장애 뒤에도 메일이 나간다</translation>
+    </message>
+    <message>
+        <source>A rejected email is dropped and blocks no other</source>
+        <translation>거절된 메일은 버리고 다른 메일을 막지 않는다</translation>
+    </message>
+    <message>
+        <source>A request during a pass gets its email</source>
+        <translation>전달 도중에 온 요청의 메일도 나간다</translation>
+    </message>
+    <message>
+        <source>Two relays send one email</source>
+        <translation>전달 프로세스가 두 개여도 메일은 한 통이다</translation>
+    </message>
+    <message>
+        <source>No call holds the write lock</source>
+        <translation>쓰기 잠금을 쥔 채 호출하지 않는다</translation>
+    </message>
+    <message>
+        <source>A new request gets one job and one charge</source>
+        <translation>새 요청에는 작업 하나와 결제 한 건이 생긴다</translation>
+    </message>
+    <message>
+        <source>A retry after a crash leaves one charge</source>
+        <translation>강제 종료 후 재시도해도 결제는 한 건이다</translation>
+    </message>
+    <message>
+        <source>A retry or a conflict adds no charge</source>
+        <translation>재시도와 충돌에는 다시 결제하지 않는다</translation>
+    </message>
+    <message>
+        <source>Each request gets its own charge</source>
+        <translation>요청마다 따로 결제된다</translation>
+    </message>
+    <message>
+        <source>A retry after a timeout leaves one charge</source>
+        <translation>타임아웃 후 재시도해도 결제는 한 건이다</translation>
+    </message>
+    <message>
+        <source>Other requests may arrive before the retry</source>
+        <translation>재시도보다 다른 요청이 먼저 와도 안전하다</translation>
+    </message>
+    <message>
+        <source>A different payload after a fault is a conflict</source>
+        <translation>장애 뒤에 온 다른 payload는 충돌이다</translation>
+    </message>
+    <message>
+        <source>Concurrent requests are charged once each</source>
+        <translation>동시에 온 요청도 한 번씩만 결제된다</translation>
+    </message>
+    <message>
+        <source>An order returns the ID of its job</source>
+        <translation>주문하면 작업 번호를 반환한다</translation>
+    </message>
+    <message>
+        <source>A lost call or reply leaves one job</source>
+        <translation>호출이나 응답이 유실되어도 작업은 하나다</translation>
+    </message>
+    <message>
+        <source>Each order has its own key</source>
+        <translation>주문마다 키가 다르다</translation>
+    </message>
+    <message>
+        <source>A rejection returns FAILED at once</source>
+        <translation>거절되면 곧바로 FAILED를 반환한다</translation>
+    </message>
+    <message>
+        <source>An order survives an outage of a minute</source>
+        <translation>1분 장애 뒤에도 주문이 처리된다</translation>
+    </message>
+    <message>
+        <source>Retries stop before the key expires</source>
+        <translation>키가 만료되기 전에 재시도를 멈춘다</translation>
+    </message>
+    <message>
+        <source>The waits between attempts grow</source>
+        <translation>시도 사이의 대기 시간이 늘어난다</translation>
+    </message>
+    <message>
+        <source>Repair</source>
+        <translation>고치기</translation>
+    </message>
+    <message>
+        <source>Outbox</source>
+        <translation>아웃박스</translation>
+    </message>
+    <message>
+        <source>Payment</source>
+        <translation>결제</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>클라이언트</translation>
+    </message>
+    <message>
+        <source>rollback</source>
+        <translation>롤백</translation>
+    </message>
+    <message>
+        <source>The open transaction is rolled back.</source>
+        <translation>열려 있던 트랜잭션이 롤백됩니다.</translation>
+    </message>
+    <message>
+        <source>SQLite ignores the timeout here: this transaction has already read, so waiting for the write lock could deadlock.</source>
+        <translation>이 트랜잭션은 이미 읽기를 했기 때문에 쓰기 잠금을 기다리면 교착 상태에 빠질 수 있습니다. 그래서 SQLite는 timeout을 무시합니다.</translation>
+    </message>
+    <message>
+        <source>%1 (called from line %2)</source>
+        <translation>%2행에서 호출한 %1</translation>
+    </message>
+    <message>
+        <source>The deleted journal reappears and rolls back the last commit.</source>
+        <translation>삭제한 저널이 되살아나 마지막 커밋을 롤백합니다.</translation>
+    </message>
+    <message>
+        <source>They were only in the page cache.</source>
+        <translation>그 변경은 페이지 캐시에만 있었습니다.</translation>
+    </message>
+    <message>
+        <source>The process is killed before its call reaches the service.</source>
+        <translation>호출이 서비스에 닿기 전에 프로세스가 강제 종료됩니다.</translation>
+    </message>
+    <message>
+        <source>%1() stops with an error.</source>
+        <translation>%1() 함수가 오류로 끝납니다.</translation>
+    </message>
+    <message>
+        <source>Meanwhile, in a second process: %1</source>
+        <translation>그사이 두 번째 프로세스: %1</translation>
+    </message>
+    <message>
+        <source>In the first process, before and after the pause:</source>
+        <translation>첫 번째 프로세스(멈추기 전과 후):</translation>
+    </message>
+    <message>
+        <source>The relay starts a pass.</source>
+        <translation>전달 프로세스가 실행을 시작합니다.</translation>
+    </message>
+    <message>
+        <source>Order (%1, %2)</source>
+        <translation>주문 (%1, %2)</translation>
+    </message>
+    <message>
+        <source>The relay returns.</source>
+        <translation>전달 프로세스가 실행을 마칩니다.</translation>
+    </message>
+    <message>
+        <source>send() returns %1.</source>
+        <translation>send()의 반환값은 %1입니다.</translation>
+    </message>
+    <message>
+        <source>This is order %1 of one process.</source>
+        <translation>한 프로세스가 보낸 %1번째 주문입니다.</translation>
+    </message>
+    <message>
+        <source>The process is paused just before its call reaches the service.</source>
+        <translation>호출이 서비스에 닿기 직전에 프로세스가 멈춥니다.</translation>
+    </message>
+    <message>
+        <source>The program was stopped after %L1 calls to the service.</source>
+        <translation>서비스를 %L1번 호출해 프로그램을 중지했습니다.</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1초</translation>
+    </message>
+    <message>
+        <source>A call had no idempotency key, so the service could not recognise the repeat.</source>
+        <translation>호출에 멱등성 키가 없어서 서비스가 같은 요청임을 알아보지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>The first call had %1, and the second had %2. The service took them for different requests.</source>
+        <translation>첫 호출(%1)과 두 번째 호출(%2)의 키가 달라, 서비스가 서로 다른 요청으로 처리했습니다.</translation>
+    </message>
+    <message>
+        <source>The server forgot the key at %1, and the last attempt started at %2.</source>
+        <translation>서버는 %1에 키를 잊었는데, 마지막 시도는 %2에 시작됐습니다.</translation>
+    </message>
+    <message>
+        <source>duplicate %1</source>
+        <translation>%1 중복</translation>
+    </message>
+    <message>
+        <source>One request has a duplicate %1.</source>
+        <translation>요청 하나에 %1 중복이 생겼습니다.</translation>
+    </message>
+    <message>
+        <source>%1 creates a duplicate %2.</source>
+        <translation>%1 %2 중복이 생깁니다.</translation>
+    </message>
+    <message>
+        <source>at most one %1 for this request</source>
+        <translation>이 요청의 %1 최대 한 건</translation>
+    </message>
+    <message>
+        <source>The job %1 is committed, but no call to %2() was made for it.</source>
+        <translation>%1 작업은 커밋됐지만, 이 작업에 대한 %2() 호출은 없었습니다.</translation>
+    </message>
+    <message>
+        <source>Its last call timed out without arriving, and was never repeated. A timeout is not a success.</source>
+        <translation>마지막 호출이 서비스에 닿지 못한 채 타임아웃됐고, 다시 호출하지 않았습니다. 타임아웃은 성공이 아닙니다.</translation>
+    </message>
+    <message>
+        <source>The last call had %1, which another request had already used, so the service did nothing.</source>
+        <translation>마지막 호출(%1)은 다른 요청이 이미 쓴 키여서 서비스가 아무것도 하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>missing %1</source>
+        <translation>%1 누락</translation>
+    </message>
+    <message>
+        <source>A job is left without its %1.</source>
+        <translation>작업은 있는데 %1 누락이 생겼습니다.</translation>
+    </message>
+    <message>
+        <source>%1 leaves a job without its %2.</source>
+        <translation>%1 작업만 남고 %2 누락이 생깁니다.</translation>
+    </message>
+    <message>
+        <source>one %1 for the request %2</source>
+        <translation>%2 요청의 %1 한 건</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <translation>없음</translation>
+    </message>
+    <message>
+        <source>%1() is never called.</source>
+        <translation>%1() 함수를 한 번도 호출하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>a call to %1()</source>
+        <translation>%1() 호출</translation>
+    </message>
+    <message>
+        <source>Only the server can create the job.</source>
+        <translation>작업은 서버만 만들 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>email without a job</source>
+        <translation>작업 없는 메일</translation>
+    </message>
+    <message>
+        <source>An email has no committed job.</source>
+        <translation>커밋된 작업이 없는데 메일이 나갔습니다.</translation>
+    </message>
+    <message>
+        <source>%1 leaves an email without a job.</source>
+        <translation>%1 작업 없이 메일만 남습니다.</translation>
+    </message>
+    <message>
+        <source>emails only for committed jobs</source>
+        <translation>커밋된 작업에만 메일 발송</translation>
+    </message>
+    <message>
+        <source>The email was sent before its job was committed, and no rollback can undo it.</source>
+        <translation>작업을 커밋하기 전에 메일을 보냈습니다. 메일은 롤백으로 되돌릴 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>wrong scope or payload</source>
+        <translation>잘못된 scope 또는 payload</translation>
+    </message>
+    <message>
+        <source>%1() gets the wrong scope or payload.</source>
+        <translation>%1() 함수에 잘못된 scope나 payload를 넘깁니다.</translation>
+    </message>
+    <message>
+        <source>the request’s scope and payload, unchanged</source>
+        <translation>요청의 scope와 payload 그대로</translation>
+    </message>
+    <message>
+        <source>No request has the scope %1 and the payload %2. Pass both unchanged.</source>
+        <translation>scope %1, payload %2에 해당하는 요청은 없습니다. 두 값을 그대로 넘기세요.</translation>
+    </message>
+    <message>
+        <source>one key for two orders</source>
+        <translation>두 주문에 같은 키</translation>
+    </message>
+    <message>
+        <source>Two orders use the same key.</source>
+        <translation>두 주문이 같은 키를 씁니다.</translation>
+    </message>
+    <message>
+        <source>a new job for each order</source>
+        <translation>주문마다 새 작업</translation>
+    </message>
+    <message>
+        <source>the key of an earlier order: %1</source>
+        <translation>이전 주문의 키: %1</translation>
+    </message>
+    <message>
+        <source>The server already knew %1, so the second order got no job of its own.</source>
+        <translation>서버가 이미 아는 키(%1)여서 두 번째 주문의 작업은 만들어지지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>needless call</source>
+        <translation>불필요한 호출</translation>
+    </message>
+    <message>
+        <source>The relay keeps retrying a rejected email.</source>
+        <translation>전달 프로세스가 거절된 메일을 계속 재시도합니다.</translation>
+    </message>
+    <message>
+        <source>The relay keeps calling after everything is delivered.</source>
+        <translation>모두 전달한 뒤에도 전달 프로세스가 계속 호출합니다.</translation>
+    </message>
+    <message>
+        <source>a pass without any call</source>
+        <translation>호출 없이 끝나는 실행</translation>
+    </message>
+    <message>
+        <source>another call for %1</source>
+        <translation>%1에 대한 재호출</translation>
+    </message>
+    <message>
+        <source>A rejected call will never succeed, so the relay must drop that email.</source>
+        <translation>거절된 호출은 다시 해도 성공하지 않으므로 그 메일은 버려야 합니다.</translation>
+    </message>
+    <message>
+        <source>Nothing that the relay commits says that this email was sent, so every pass repeats it.</source>
+        <translation>이 메일을 보냈다는 기록이 커밋되지 않아, 실행할 때마다 다시 호출합니다.</translation>
+    </message>
+    <message>
+        <source>send() retries after a rejection.</source>
+        <translation>send()가 거절된 뒤에도 재시도합니다.</translation>
+    </message>
+    <message>
+        <source>no call after Rejected</source>
+        <translation>Rejected 뒤에는 호출 없음</translation>
+    </message>
+    <message>
+        <source>%1 calls</source>
+        <translation>호출 %1번</translation>
+    </message>
+    <message>
+        <source>The same call will always be rejected. Return FAILED at once.</source>
+        <translation>같은 호출은 언제나 거절됩니다. 곧바로 FAILED를 반환하세요.</translation>
+    </message>
+    <message>
+        <source>call under the write lock</source>
+        <translation>쓰기 잠금을 쥔 채 호출</translation>
+    </message>
+    <message>
+        <source>%1() is called while the write lock is held.</source>
+        <translation>쓰기 잠금을 쥔 채 %1() 함수를 호출합니다.</translation>
+    </message>
+    <message>
+        <source>no open write transaction during a call</source>
+        <translation>호출하는 동안 열린 쓰기 트랜잭션 없음</translation>
+    </message>
+    <message>
+        <source>A slow service would block every request. Commit before each call. Without isolation_level=None, an UPDATE begins a transaction by itself.</source>
+        <translation>서비스가 느리면 모든 요청이 막힙니다. 호출하기 전에 커밋하세요. isolation_level=None이 없으면 UPDATE가 저절로 트랜잭션을 시작합니다.</translation>
+    </message>
+    <message>
+        <source>wrong result</source>
+        <translation>잘못된 반환값</translation>
+    </message>
+    <message>
+        <source>send() returns %1 instead of %2.</source>
+        <translation>send()의 반환값이 %2 대신 %1입니다.</translation>
+    </message>
+    <message>
+        <source>Every attempt timed out, so the client cannot know whether the job exists.</source>
+        <translation>모든 시도가 타임아웃됐으므로 클라이언트는 작업이 생겼는지 알 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>The server rejected the order, so no job exists.</source>
+        <translation>서버가 주문을 거절했으므로 작업은 없습니다.</translation>
+    </message>
+    <message>
+        <source>The server replied with the ID of the job. Return that ID.</source>
+        <translation>서버가 작업 번호로 응답했습니다. 그 번호를 반환하세요.</translation>
+    </message>
+    <message>
+        <source>gives up too early</source>
+        <translation>너무 이른 포기</translation>
+    </message>
+    <message>
+        <source>send() gives up after %1.</source>
+        <translation>send()가 %1 만에 포기합니다.</translation>
+    </message>
+    <message>
+        <source>retries for about five minutes</source>
+        <translation>약 5분 동안 재시도</translation>
+    </message>
+    <message>
+        <source>UNKNOWN after %1</source>
+        <translation>%1 만에 UNKNOWN</translation>
+    </message>
+    <message>
+        <source>A short outage should not lose an order. Keep retrying for about five minutes.</source>
+        <translation>짧은 장애로 주문을 잃어서는 안 됩니다. 약 5분 동안 계속 재시도하세요.</translation>
+    </message>
+    <message>
+        <source>first wait: %1, longest: %2</source>
+        <translation>첫 대기: %1, 가장 긴 대기: %2</translation>
+    </message>
+    <message>
+        <source>no backoff</source>
+        <translation>백오프 없음</translation>
+    </message>
+    <message>
+        <source>The waits between attempts do not grow enough.</source>
+        <translation>시도 사이의 대기 시간이 충분히 늘어나지 않습니다.</translation>
+    </message>
+    <message>
+        <source>waits that grow to twice the first, and to at least a second</source>
+        <translation>첫 대기의 두 배 이상, 1초 이상으로 늘어나는 대기</translation>
+    </message>
+    <message>
+        <source>no result</source>
+        <translation>반환값 없음</translation>
+    </message>
+    <message>
+        <source>%1() does not return.</source>
+        <translation>%1() 함수가 반환하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>one pass, and then a return</source>
+        <translation>한 차례 처리한 뒤 반환</translation>
+    </message>
+    <message>
+        <source>a job ID, FAILED or UNKNOWN</source>
+        <translation>작업 번호, FAILED, UNKNOWN 중 하나</translation>
+    </message>
+    <message>
+        <source>%1() raised KeyConflict, because an earlier attempt with this request ID had another payload. Reply PAYLOAD_CONFLICT.</source>
+        <translation>같은 요청 번호의 이전 시도와 payload가 달라 %1() 호출에서 KeyConflict가 발생했습니다. PAYLOAD_CONFLICT로 응답하세요.</translation>
+    </message>
+    <message>
+        <source>%1() raised KeyConflict, because another request had used the same key. Each scope and request ID needs a key of its own.</source>
+        <translation>다른 요청이 같은 키를 썼기 때문에 %1() 호출에서 KeyConflict가 발생했습니다. scope와 요청 번호마다 키가 달라야 합니다.</translation>
+    </message>
+    <message>
+        <source>%1() timed out, and submit() gave no reply.</source>
+        <translation>%1() 호출이 타임아웃됐고, submit()은 응답하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>key %1</source>
+        <translation>키 %1</translation>
+    </message>
+    <message>
+        <source>no key</source>
+        <translation>키 없음</translation>
+    </message>
+    <message>
+        <source>known key</source>
+        <translation>아는 키</translation>
+    </message>
+    <message>
+        <source>never arrives</source>
+        <translation>도착 못 함</translation>
+    </message>
+    <message>
+        <source>known key, returns ID %1</source>
+        <translation>아는 키, 번호 %1 반환</translation>
+    </message>
+    <message>
+        <source>%1, but the reply is lost</source>
+        <translation>%1, 응답은 유실됨</translation>
+    </message>
+    <message>
+        <source>… %1 more calls …</source>
+        <translation>… 호출 %1번 생략 …</translation>
+    </message>
+    <message>
+        <source>At the %1: %2</source>
+        <translation>%1의 기록: %2</translation>
+    </message>
+    <message>
+        <source>Call %1 to the service is lost.</source>
+        <translation>%1번째 서비스 호출이 유실됩니다.</translation>
+    </message>
+    <message>
+        <source>The reply to call %1 is lost.</source>
+        <translation>%1번째 호출의 응답이 유실됩니다.</translation>
+    </message>
+    <message>
+        <source>The service is down.</source>
+        <translation>서비스가 중단됩니다.</translation>
+    </message>
+    <message>
+        <source>The service is down for %1 s.</source>
+        <translation>서비스가 %1초 동안 중단됩니다.</translation>
+    </message>
+    <message>
+        <source>Each timeout takes %1 s.</source>
+        <translation>타임아웃마다 %1초가 걸립니다.</translation>
+    </message>
+    <message>
+        <source>An outage</source>
+        <translation>서비스가 중단되면</translation>
+    </message>
+    <message>
+        <source>A lost call</source>
+        <translation>호출이 유실되면</translation>
+    </message>
+    <message>
+        <source>Advice: a call holds the write lock, so a slow service delays every other request.</source>
+        <translation>참고: 쓰기 잠금을 쥔 채 호출하므로, 서비스가 느리면 다른 요청이 모두 지연됩니다.</translation>
+    </message>
+    <message>
+        <source>Advice: a call runs while a read lock is held, which blocks writers. Read the rows with fetchall() first, outside any transaction.</source>
+        <translation>참고: 읽기 잠금을 쥔 채 호출하므로 쓰기가 막힙니다. 트랜잭션 밖에서 fetchall()로 행을 먼저 읽으세요.</translation>
+    </message>
+    <message>
+        <source>Advice: joined keys can collide, as “a:b” + “c” and “a” + “b:c” do. repr((scope, rid)) cannot.</source>
+        <translation>참고: 이어 붙인 키는 “a:b” + “c”와 “a” + “b:c”처럼 겹칠 수 있습니다. repr((scope, rid))는 겹치지 않습니다.</translation>
+    </message>
+    <message>
+        <source>returns</source>
+        <translation>반환</translation>
+    </message>
+    <message>
+        <source>Retry Lab cannot follow this program, so it cannot supply the services.</source>
+        <translation>Retry Lab이 이 프로그램을 추적할 수 없어 서비스를 제공하지 못합니다.</translation>
+    </message>
+    <message>
+        <source>Attempts: %1, %2. Without backoff, clients overload a server that is trying to recover.</source>
+        <translation>시도: %1번, %2. 백오프가 없으면 복구 중인 서버에 과부하가 걸립니다.</translation>
+    </message>
+    <message>
+        <source>returns %1</source>
+        <translation>%1 반환</translation>
+    </message>
 </context>
 <context>
     <name>Queue</name>
@@ -9621,12 +10313,224 @@ email</source>
         <translation>`submit()`은 응답을 문자열로 반환하고, 파일의 마지막 행이 이를 출력합니다</translation>
     </message>
     <message>
-        <source>First do the race exercise on the tab “Try it”: step two processes of a supplied handler so that both insert a job. Then open your own handler and test it.</source>
-        <translation>먼저 ‘직접 실행’ 탭에서 경쟁 실습을 하세요. 예제 핸들러의 두 프로세스를 한 단계씩 진행해 둘 다 작업을 삽입하게 만들면 됩니다. 그런 다음 내 핸들러를 열어 테스트하세요.</translation>
-    </message>
-    <message>
         <source>`PRAGMA synchronous` controls fsync, and must be set before the transaction begins. With the default, `FULL`, the deleted journal can reappear and roll back the last commit. `EXTRA` syncs the directory after the deletion, which prevents that. With `PRAGMA journal_mode=WAL`, `FULL` is enough.</source>
         <translation>fsync는 `PRAGMA synchronous`로 제어하며, 트랜잭션을 시작하기 전에 설정해야 합니다. 기본값인 `FULL`에서는 삭제된 저널이 다시 나타나 마지막 커밋이 롤백될 수 있습니다. `EXTRA`는 삭제한 뒤에도 디렉터리를 fsync하여 이를 막습니다. `PRAGMA journal_mode=WAL`에서는 `FULL`로 충분합니다.</translation>
+    </message>
+    <message>
+        <source>Send exactly one email for each job.</source>
+        <translation>작업마다 메일을 정확히 한 통 보내세요.</translation>
+    </message>
+    <message>
+        <source>Every job gets exactly one email.</source>
+        <translation>모든 작업에 메일이 정확히 한 통 나갑니다.</translation>
+    </message>
+    <message>
+        <source>The starter sends an email after COMMIT, so a crash in between loses it. Replace this dual write with a transactional outbox: `submit()` stores what must be sent, and `relay(path)`, which runs in another process, sends it in one pass and returns. You may use the table `outbox` (see Schema); the test never reads it.</source>
+        <translation>시작 코드는 COMMIT 뒤에 메일을 보내므로, 그 사이에 강제 종료되면 메일을 잃습니다. 이 이중 쓰기를 아웃박스로 바꾸세요. `submit()`은 보낼 내용을 저장하고, 다른 프로세스에서 실행되는 `relay(path)`는 이를 한 차례 보낸 뒤 반환합니다. `outbox` 테이블을 써도 되며(스키마 참고), 테스트는 이 테이블을 읽지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The test kills either function, loses calls and replies, and takes the service down for 12 hours. Two relays, or a relay and a request, may run at once. The relay runs hourly, in simulated time, during the outage and for up to a day after the last fault.</source>
+        <translation>테스트는 두 함수를 강제 종료하고, 호출과 응답을 유실시키고, 서비스를 12시간 중단합니다. 전달 프로세스 두 개가, 또는 전달 프로세스와 요청이 동시에 실행될 수 있습니다. 전달 프로세스는 중단된 동안과 마지막 장애 뒤 최대 하루 동안, 시뮬레이션 시간으로 한 시간마다 실행됩니다.</translation>
+    </message>
+    <message>
+        <source>No transaction covers both the database and the email service. But a row that says “send this email” can be committed atomically with the job.</source>
+        <translation>데이터베이스와 메일 서비스를 함께 묶는 트랜잭션은 없습니다. 하지만 “이 메일을 보낼 것”이라는 행은 작업과 함께 원자적으로 커밋할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>In `submit()`, INSERT an outbox row before COMMIT, in place of the call. The relay reads the unsent rows, and marks each one only after `mail()` has returned or was rejected. A crash in between repeats the call, so the key must be the same in every pass.</source>
+        <translation>`submit()`에서는 호출하는 대신 COMMIT 전에 아웃박스 행을 INSERT하세요. 전달 프로세스는 보내지 않은 행을 읽고, `mail()`이 반환하거나 거절된 뒤에만 그 행을 표시합니다. 그 사이에 강제 종료되면 다시 호출하므로 키는 매번 같아야 합니다.</translation>
+    </message>
+    <message>
+        <source>The core of the relay, on a connection with `isolation_level=None`:</source>
+        <translation>`isolation_level=None`으로 연결했을 때, 전달 프로세스의 핵심은 다음과 같습니다.</translation>
+    </message>
+    <message>
+        <source>Each committed job gets exactly one email, with its request’s scope and payload unchanged, even if the client never retries. Nothing else is sent.</source>
+        <translation>클라이언트가 재시도하지 않더라도, 커밋된 작업마다 요청의 scope와 payload를 그대로 담은 메일이 정확히 한 통 나갑니다. 다른 메일은 보내지 않습니다.</translation>
+    </message>
+    <message>
+        <source>`submit()` keeps its usual replies, even while the email service is down.</source>
+        <translation>메일 서비스가 중단된 동안에도 `submit()`은 평소대로 응답합니다.</translation>
+    </message>
+    <message>
+        <source>A rejected email is dropped, and blocks no other.</source>
+        <translation>거절된 메일은 버리며, 그 때문에 다른 메일이 막히지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Once everything is delivered, the relay stops calling.</source>
+        <translation>모두 전달한 뒤에는 더 호출하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>No call to `mail()` holds the write lock.</source>
+        <translation>쓰기 잠금을 쥔 채 `mail()`을 호출하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Charge exactly once for each request.</source>
+        <translation>요청마다 정확히 한 번 결제하세요.</translation>
+    </message>
+    <message>
+        <source>Every acknowledged request has exactly one charge.</source>
+        <translation>성공으로 응답한 요청마다 결제가 정확히 한 건입니다.</translation>
+    </message>
+    <message>
+        <source>The starter charges inside its transaction. A crash before COMMIT rolls back the job but not the charge, so the retry charges again. Change `submit()` so that this cannot happen.</source>
+        <translation>시작 코드는 트랜잭션 안에서 결제합니다. COMMIT 전에 강제 종료되면 작업은 롤백되지만 결제는 남으므로, 재시도가 다시 결제합니다. 이런 일이 없도록 `submit()`을 고치세요.</translation>
+    </message>
+    <message>
+        <source>The test kills `submit()`, loses calls and replies, takes the service down, and runs two requests at once. Other requests may arrive before a retry, which can come up to a day later. Cards are never declined.</source>
+        <translation>테스트는 `submit()`을 강제 종료하고, 호출과 응답을 유실시키고, 서비스를 중단하고, 요청 두 개를 동시에 실행합니다. 재시도는 최대 하루 뒤에 올 수 있고, 그 전에 다른 요청이 올 수도 있습니다. 카드 승인이 거절되는 일은 없습니다.</translation>
+    </message>
+    <message>
+        <source>After a rollback, your database remembers nothing. Only the payment service can recognise the retry.</source>
+        <translation>롤백 뒤에는 데이터베이스에 아무것도 남지 않습니다. 재시도를 알아볼 수 있는 쪽은 결제 서비스뿐입니다.</translation>
+    </message>
+    <message>
+        <source>Derive the key from `scope` and `rid` alone. A random key or the job’s ID can differ in the retry. Let a `Timeout` end the request without a reply, and turn a `KeyConflict` into `PAYLOAD_CONFLICT`.</source>
+        <translation>키는 `scope`와 `rid`만으로 만드세요. 무작위 키나 작업 번호는 재시도에서 달라질 수 있습니다. `Timeout`이 나면 응답 없이 끝내고, `KeyConflict`는 `PAYLOAD_CONFLICT`로 바꾸세요.</translation>
+    </message>
+    <message>
+        <source>Replace the call with this. Closing the connection rolls back the open transaction:</source>
+        <translation>호출을 다음과 같이 바꾸세요. 연결을 닫으면 열려 있던 트랜잭션은 롤백됩니다.</translation>
+    </message>
+    <message>
+        <source>A request that got `NEW` or `REPLAY` has exactly one charge, with its scope and payload unchanged.</source>
+        <translation>`NEW`나 `REPLAY` 응답을 받은 요청에는 scope와 payload를 그대로 담은 결제가 정확히 한 건 있습니다.</translation>
+    </message>
+    <message>
+        <source>One `scope` and `rid` never have more than one charge, even if no reply was given.</source>
+        <translation>응답하지 못한 경우에도, 같은 `scope`와 `rid`의 결제는 한 건을 넘지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The usual replies hold. If a failed attempt has already charged, the same `scope` and `rid` with another payload get `PAYLOAD_CONFLICT`.</source>
+        <translation>응답 규칙은 그대로입니다. 실패한 시도가 이미 결제했다면, 같은 `scope`와 `rid`에 다른 payload가 올 때 `PAYLOAD_CONFLICT`로 응답합니다.</translation>
+    </message>
+    <message>
+        <source>After a timeout, `submit()` may end without a reply, by raising the exception. Once the service works, a retry must get one.</source>
+        <translation>타임아웃이 나면 `submit()`은 예외를 그대로 올려 응답 없이 끝나도 됩니다. 서비스가 복구된 뒤의 재시도에는 반드시 응답합니다.</translation>
+    </message>
+    <message>
+        <source>Retry safely, and know when to stop.</source>
+        <translation>안전하게 재시도하고, 제때 멈추세요.</translation>
+    </message>
+    <message>
+        <source>Your client retries safely.</source>
+        <translation>클라이언트가 안전하게 재시도합니다.</translation>
+    </message>
+    <message>
+        <source>Now write the other side. `send(scope, payload)` places one order with `services.post()`, and returns the job’s ID, `&quot;FAILED&quot;` or `&quot;UNKNOWN&quot;`. The starter uses a new key for each attempt, so a lost reply creates two jobs.</source>
+        <translation>이번에는 반대쪽을 작성합니다. `send(scope, payload)`는 `services.post()`로 주문 하나를 보내고 작업 번호, `&quot;FAILED&quot;`, `&quot;UNKNOWN&quot;` 중 하나를 반환합니다. 시작 코드는 시도할 때마다 새 키를 쓰므로, 응답이 유실되면 작업이 두 개 생깁니다.</translation>
+    </message>
+    <message>
+        <source>The test loses calls and replies, rejects an order, and takes the server down for a minute or for longer. Time is simulated, so `time.sleep()` returns at once. The client is never killed.</source>
+        <translation>테스트는 호출과 응답을 유실시키고, 주문을 거절하고, 서버를 1분 또는 그보다 오래 중단합니다. 시간은 시뮬레이션되므로 `time.sleep()`은 곧바로 반환합니다. 클라이언트를 강제 종료하지는 않습니다.</translation>
+    </message>
+    <message>
+        <source>A timeout does not say whether the job was created. A retry is safe only with the same key, and only while the server remembers that key.</source>
+        <translation>타임아웃만으로는 작업이 생겼는지 알 수 없습니다. 재시도는 같은 키를 쓸 때, 그리고 서버가 그 키를 기억하는 동안에만 안전합니다.</translation>
+    </message>
+    <message>
+        <source>Before the loop, create one key with `uuid.uuid4()`, and a deadline from `time.monotonic()`. Check the clock before each attempt: counting attempts ignores slow timeouts. Double the wait up to a limit.</source>
+        <translation>반복문 앞에서 `uuid.uuid4()`로 키 하나를, `time.monotonic()`으로 기한을 만드세요. 시도 횟수만 세면 느린 타임아웃을 놓치므로, 시도하기 전마다 시계를 확인하세요. 대기 시간은 상한까지 두 배씩 늘립니다.</translation>
+    </message>
+    <message>
+        <source>With `import time`, the loop looks like this:</source>
+        <translation>`import time`을 추가하면 반복문은 다음과 같습니다.</translation>
+    </message>
+    <message>
+        <source>Each call of `send()` is a new order, even with the same arguments, in the same process or another. It creates at most one job, with its scope and payload unchanged.</source>
+        <translation>인수가 같아도, 같은 프로세스든 다른 프로세스든 `send()` 호출 하나하나가 새 주문입니다. 주문 하나는 scope와 payload를 그대로 담은 작업을 최대 하나 만듭니다.</translation>
+    </message>
+    <message>
+        <source>Return `&quot;FAILED&quot;` only after `Rejected`, and at once.</source>
+        <translation>`&quot;FAILED&quot;`는 `Rejected`를 받았을 때만, 곧바로 반환합니다.</translation>
+    </message>
+    <message>
+        <source>After timeouts, retry for about five minutes, then return `&quot;UNKNOWN&quot;`. The server forgets a key after ten minutes, and one timeout can take any time.</source>
+        <translation>타임아웃이 나면 약 5분 동안 재시도한 뒤 `&quot;UNKNOWN&quot;`을 반환합니다. 서버는 키를 10분 뒤에 잊고, 타임아웃 한 번에 걸리는 시간은 정해져 있지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The waits between attempts grow to at least twice the first, and to at least a second.</source>
+        <translation>시도 사이의 대기 시간은 첫 대기의 두 배 이상, 그리고 1초 이상으로 늘어납니다.</translation>
+    </message>
+    <message>
+        <source>Returns an ID. With a key that the service knows, it does nothing and returns the first ID.</source>
+        <translation>번호를 반환합니다. 서비스가 아는 키라면 아무것도 하지 않고 처음의 번호를 반환합니다.</translation>
+    </message>
+    <message>
+        <source>All scopes share one set of keys.</source>
+        <translation>키는 모든 scope가 함께 씁니다.</translation>
+    </message>
+    <message>
+        <source>All scopes share one set of keys, which never expire.</source>
+        <translation>키는 모든 scope가 함께 쓰며, 만료되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>`services.Timeout`: the call may or may not have taken effect</source>
+        <translation>`services.Timeout`: 호출이 처리됐을 수도, 아닐 수도 있음</translation>
+    </message>
+    <message>
+        <source>`services.Rejected`: it never will; the scope `nobody` causes this</source>
+        <translation>`services.Rejected`: 다시 호출해도 처리되지 않음. scope가 `nobody`이면 발생</translation>
+    </message>
+    <message>
+        <source>`services.KeyConflict`: the key was used with another scope or payload</source>
+        <translation>`services.KeyConflict`: 같은 키를 다른 scope나 payload에 쓴 적이 있음</translation>
+    </message>
+    <message>
+        <source>Retry Lab imports your file. Put your own experiments under `if __name__ == &quot;__main__&quot;:`.</source>
+        <translation>Retry Lab은 파일을 import합니다. 직접 실험하는 코드는 `if __name__ == &quot;__main__&quot;:` 아래에 두세요.</translation>
+    </message>
+    <message>
+        <source>In “4 Repair”, you race a supplied handler and repair it. This is your own handler: can it fail in the same way?</source>
+        <translation>‘4 고치기’에서는 제공된 핸들러에서 경쟁을 일으키고 고칩니다. 이번에는 직접 작성한 핸들러입니다. 같은 방식으로 실패할 수 있을까요?</translation>
+    </message>
+    <message>
+        <source>Race this handler into a duplicate job, then repair it.</source>
+        <translation>이 핸들러에서 경쟁으로 중복 작업을 만든 뒤 고치세요.</translation>
+    </message>
+    <message>
+        <source>Your repair survives concurrent requests.</source>
+        <translation>고친 핸들러가 동시에 오는 요청을 견딥니다.</translation>
+    </message>
+    <message>
+        <source>This handler deduplicates retries and survives crashes, but it has a race condition. On the tab “Try it”, press Send and step twice, and step the two processes so that both insert a job.</source>
+        <translation>이 핸들러는 재시도의 중복을 제거하고 강제 종료도 견디지만, 경쟁 조건이 있습니다. ‘직접 실행’ 탭에서 ‘보내고 단계 실행’을 두 번 누른 뒤, 두 프로세스가 모두 작업을 넣도록 진행해 보세요.</translation>
+    </message>
+    <message>
+        <source>Then change the code so that every interleaving leaves one job, and press F5. The test pauses the handler at each step, and runs a second process meanwhile. The usual replies must still hold, also after a crash.</source>
+        <translation>그런 다음 어떤 실행 순서에서도 작업이 하나만 남도록 코드를 고치고 F5를 누르세요. 테스트는 단계마다 핸들러를 멈추고 그사이에 두 번째 프로세스를 실행합니다. 응답 규칙은 강제 종료 뒤에도 그대로 지켜야 합니다.</translation>
+    </message>
+    <message>
+        <source>Step both processes past the SELECT before either commits. `INSERT OR IGNORE` then hides the primary key conflict. To repair it, make the lookup and the INSERTs one write transaction.</source>
+        <translation>어느 쪽도 커밋하기 전에 두 프로세스가 모두 SELECT를 지나게 하세요. 그러면 `INSERT OR IGNORE`가 기본 키 충돌을 숨깁니다. 고치려면 조회와 INSERT를 쓰기 트랜잭션 하나로 묶으세요.</translation>
+    </message>
+    <message>
+        <source>Move this line above the lookup:</source>
+        <translation>이 줄을 조회 위로 옮기세요.</translation>
+    </message>
+    <message>
+        <source>`submit()` returns the reply as a string. After an exception or a crash, the client may retry.</source>
+        <translation>`submit()`은 응답을 문자열로 반환합니다. 예외나 강제 종료 뒤에는 클라이언트가 재시도할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>each statement commits</source>
+        <translation>트랜잭션을 직접 시작하지</translation>
+    </message>
+    <message>
+        <source>by itself, unless you begin a transaction.</source>
+        <translation>않으면 문장마다 따로 커밋됩니다.</translation>
+    </message>
+    <message>
+        <source>Schema</source>
+        <translation>스키마</translation>
+    </message>
+    <message>
+        <source>To test it: %1</source>
+        <translation>테스트 방법: %1</translation>
+    </message>
+    <message>
+        <source>services.py is the supplied module. Choose another name.</source>
+        <translation>services.py는 제공되는 모듈의 이름입니다. 다른 이름을 고르세요.</translation>
     </message>
 </context>
 <context>
@@ -10791,10 +11695,6 @@ in progress</source>
         <translation>지금 요청을 보내면 두 번째 프로세스가 시작됩니다.</translation>
     </message>
     <message>
-        <source>The tables show only committed rows.</source>
-        <translation>테이블에는 커밋된 행만 보입니다.</translation>
-    </message>
-    <message>
         <source>Line %1: %2.</source>
         <translation>%1행: %2.</translation>
     </message>
@@ -10887,10 +11787,6 @@ in progress</source>
         <translation>‘보내고 단계 실행’을 두 번 눌러 프로세스 2개를 시작한 뒤, 원하는 순서로 한 단계씩 진행하세요.</translation>
     </message>
     <message>
-        <source>Both looked up the key before either had committed, and INSERT OR IGNORE hid the primary key conflict. Can this happen in your handler?</source>
-        <translation>둘 다 상대가 커밋하기 전에 키를 조회했고, INSERT OR IGNORE가 기본 키 충돌을 숨겼습니다. 내 핸들러는 어떨까요?</translation>
-    </message>
-    <message>
         <source>No duplicate yet. Press Empty tables, start two processes, and step both past the SELECT before either commits.</source>
         <translation>아직 중복이 없습니다. ‘테이블 비우기’를 누르고 프로세스 2개를 시작한 뒤, 어느 쪽도 커밋하기 전에 둘 다 SELECT를 실행하게 하세요.</translation>
     </message>
@@ -10907,16 +11803,60 @@ in progress</source>
         <translation>코드를 고치면 종료 지점이 해제되고 일시 정지된 프로세스는 강제 종료됩니다. 테이블의 행은 ‘테이블 비우기’를 누를 때까지 남습니다.</translation>
     </message>
     <message>
-        <source>Solved: your race created a duplicate job.</source>
-        <translation>해결: 경쟁을 일으켜 중복 작업을 만들었습니다.</translation>
-    </message>
-    <message>
         <source>A client that gets no reply retries. Press Send to do so.</source>
         <translation>응답을 받지 못한 클라이언트는 재시도합니다. ‘보내기’를 눌러 보세요.</translation>
     </message>
     <message>
         <source>A reused ID was accepted: two payloads have a job.</source>
         <translation>재사용된 번호를 수락해 서로 다른 두 내용의 작업이 생겼습니다.</translation>
+    </message>
+    <message>
+        <source>No rollback undoes what the service has done: %1.</source>
+        <translation>서비스가 이미 처리한 것(%1)은 롤백되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Calls: %1, of which timed out: %2.</source>
+        <translation>호출 %1번, 그중 타임아웃 %2번.</translation>
+    </message>
+    <message>
+        <source>Jobs: %1, emails: %2.</source>
+        <translation>작업 %1개, 메일 %2통.</translation>
+    </message>
+    <message>
+        <source>Time taken: %1. Jobs created: %2.</source>
+        <translation>걸린 시간 %1, 생긴 작업 %2개.</translation>
+    </message>
+    <message>
+        <source>Process %1 ended without a result.</source>
+        <translation>%1번 프로세스가 반환값 없이 끝났습니다.</translation>
+    </message>
+    <message>
+        <source>A row marked ◌ is not committed yet.</source>
+        <translation>◌ 표시가 있는 행은 아직 커밋되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Press Run relay for the next pass.</source>
+        <translation>‘전달 실행’을 눌러 한 차례 전달하세요.</translation>
+    </message>
+    <message>
+        <source>The caller never learns the result.</source>
+        <translation>호출자는 결과를 알 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Place an order with your client.</source>
+        <translation>작성한 클라이언트로 주문을 보내세요.</translation>
+    </message>
+    <message>
+        <source>It runs in a real process, against a simulated server.</source>
+        <translation>실제 프로세스에서 실행되며, 서버는 시뮬레이션입니다.</translation>
+    </message>
+    <message>
+        <source>Your race created a duplicate job.</source>
+        <translation>경쟁으로 중복 작업이 생겼습니다.</translation>
+    </message>
+    <message>
+        <source>Both looked up the key before either had committed, and INSERT OR IGNORE hid the primary key conflict. Now repair the code, and press F5.</source>
+        <translation>어느 쪽도 커밋하기 전에 둘 다 키를 조회했고, INSERT OR IGNORE가 기본 키 충돌을 숨겼습니다. 이제 코드를 고치고 F5를 누르세요.</translation>
     </message>
 </context>
 <context>
@@ -12729,6 +13669,14 @@ in progress</source>
         <source>Line %1: %2</source>
         <translation>%1번째 줄: %2</translation>
     </message>
+    <message>
+        <source>F9 sets a kill point on the current line.</source>
+        <translation>F9를 누르면 현재 줄에 종료 지점을 설정합니다.</translation>
+    </message>
+    <message>
+        <source>To leave the editor, press Esc and then Tab.</source>
+        <translation>편집기에서 나가려면 Esc를 누른 뒤 Tab을 누르세요.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::CodePanel</name>
@@ -12854,14 +13802,6 @@ in progress</source>
     <message>
         <source>Press F5 to start it again.</source>
         <translation>다시 테스트하려면 F5를 누르세요.</translation>
-    </message>
-    <message>
-        <source>Open my handler</source>
-        <translation>내 핸들러 열기</translation>
-    </message>
-    <message>
-        <source>Race exercise</source>
-        <translation>경쟁 실습</translation>
     </message>
     <message>
         <source>This version has already passed the stage.</source>
@@ -13100,6 +14040,14 @@ in progress</source>
     <message>
         <source>estimated time</source>
         <translation>예상 소요 시간</translation>
+    </message>
+    <message>
+        <source>First sitting · %1 min</source>
+        <translation>1회차 · %1분</translation>
+    </message>
+    <message>
+        <source>Second sitting · %1 min</source>
+        <translation>2회차 · %1분</translation>
     </message>
 </context>
 <context>
@@ -14595,6 +15543,14 @@ MIT 라이선스로 배포합니다.</translation>
         <source>This result covers every cut that was tested. The picture shows one: a cut after the reply.</source>
         <translation>이 결과는 테스트한 모든 전원 차단을 종합한 것입니다. 그림은 그중 응답 뒤에 차단한 경우입니다.</translation>
     </message>
+    <message>
+        <source>This result covers every cut that was tested. The picture shows one: a cut during COMMIT.</source>
+        <translation>이 결과는 테스트한 모든 전원 차단을 종합한 것입니다. 그림은 그중 COMMIT 도중의 차단 하나를 보여 줍니다.</translation>
+    </message>
+    <message>
+        <source>The relay, a separate process:</source>
+        <translation>별도로 실행되는 전달 프로세스:</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::LessonsMenu</name>
@@ -15207,10 +16163,6 @@ end</source>
 <context>
     <name>retrylab::MilestonePage</name>
     <message>
-        <source>Each test also reruns the earlier stages. You need Python 3; without it, skip the stage and come back later.</source>
-        <translation>테스트할 때마다 앞 단계도 다시 검사합니다. Python 3이 필요하며, 없다면 이 단계를 건너뛰고 나중에 돌아와도 됩니다.</translation>
-    </message>
-    <message>
         <source>✓ You have passed this stage. Your hand-in includes the code that passed it.</source>
         <translation>✓ 이 단계를 통과했습니다. 통과한 코드는 제출용 문서에 들어갑니다.</translation>
     </message>
@@ -15225,10 +16177,6 @@ end</source>
     <message>
         <source>Hand in your work. The file contains your answers, your code and the stages passed.</source>
         <translation>결과를 제출하세요. 제출용 문서에는 답안, 코드, 통과한 단계가 들어갑니다.</translation>
-    </message>
-    <message>
-        <source>Optional practice adds leases, payments, queues and harder puzzles (%1 of %2 done).</source>
-        <translation>선택 연습에서는 임대, 결제, 큐와 더 어려운 퍼즐을 다룹니다(%2개 중 %1개 완료).</translation>
     </message>
     <message>
         <source>You have finished the core path</source>
@@ -15277,6 +16225,26 @@ end</source>
     <message>
         <source>What each design survives</source>
         <translation>설계별로 견디는 장애</translation>
+    </message>
+    <message>
+        <source>Each test also reruns the earlier stages.</source>
+        <translation>테스트할 때마다 앞 단계도 다시 검사합니다.</translation>
+    </message>
+    <message>
+        <source>It has a file of its own, so you can start without the earlier stages.</source>
+        <translation>별도의 파일을 쓰므로 앞 단계를 마치지 않아도 시작할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>You need Python 3; without it, skip the stage and come back later.</source>
+        <translation>Python 3이 필요합니다. 없다면 이 단계를 건너뛰고 나중에 돌아오세요.</translation>
+    </message>
+    <message>
+        <source>Also passed: %1.</source>
+        <translation>그 밖에 통과한 과제: %1.</translation>
+    </message>
+    <message>
+        <source>Optional practice adds leases, reconciliation, queues and harder puzzles (%1 of %2 done).</source>
+        <translation>선택 연습에서는 임대, 대사, 큐와 더 어려운 퍼즐을 다룹니다(%2개 중 %1개 완료).</translation>
     </message>
 </context>
 <context>
@@ -16610,10 +17578,6 @@ end</source>
         <translation>보내기</translation>
     </message>
     <message>
-        <source>Run the handler with this request in a new process</source>
-        <translation>새 프로세스에서 이 요청으로 핸들러를 실행합니다</translation>
-    </message>
-    <message>
         <source>Send and step</source>
         <translation>보내고 단계 실행</translation>
     </message>
@@ -16628,6 +17592,10 @@ end</source>
     <message>
         <source>End the processes and start again with a new database</source>
         <translation>프로세스를 종료하고 새 데이터베이스로 다시 시작합니다</translation>
+    </message>
+    <message>
+        <source>Run your code with this request in a new process</source>
+        <translation>새 프로세스에서 이 요청으로 코드를 실행합니다</translation>
     </message>
 </context>
 <context>
@@ -17453,6 +18421,41 @@ end</source>
     </message>
 </context>
 <context>
+    <name>retrylab::ServiceBar</name>
+    <message>
+        <source>Run relay</source>
+        <translation>전달 실행</translation>
+    </message>
+    <message>
+        <source>Run one pass of relay() in a new process</source>
+        <translation>새 프로세스에서 relay()를 한 차례 실행합니다</translation>
+    </message>
+    <message>
+        <source>Step relay</source>
+        <translation>전달 단계 실행</translation>
+    </message>
+    <message>
+        <source>Start a pass of relay() and pause it before each statement</source>
+        <translation>relay()를 시작하고 문장마다 그 앞에서 멈춥니다</translation>
+    </message>
+    <message>
+        <source>How the service treats the next calls. A call that gets no reply raises services.Timeout.</source>
+        <translation>서비스가 다음 호출을 어떻게 처리할지 정합니다. 응답이 없는 호출에서는 services.Timeout이 발생합니다.</translation>
+    </message>
+    <message>
+        <source>works</source>
+        <translation>정상</translation>
+    </message>
+    <message>
+        <source>loses the next reply</source>
+        <translation>다음 응답 유실</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>중단됨</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::SheetDialog</name>
     <message>
         <source>Tables as text</source>
@@ -17884,13 +18887,6 @@ end</source>
     </message>
 </context>
 <context>
-    <name>retrylab::SuppliedPane</name>
-    <message>
-        <source>Supplied handler (read-only, not graded)</source>
-        <translation>예제 핸들러(읽기 전용, 채점 제외)</translation>
-    </message>
-</context>
-<context>
     <name>retrylab::TableColumn</name>
     <message>
         <source>Delete records</source>
@@ -18229,6 +19225,14 @@ end</source>
         <source>kill before line %1</source>
         <translation>%1행 직전에 종료 예정</translation>
     </message>
+    <message>
+        <source>Press Send or Run relay, whichever reaches that line.</source>
+        <translation>‘보내기’와 ‘전달 실행’ 중 그 줄을 지나는 쪽을 누르세요.</translation>
+    </message>
+    <message>
+        <source>Line %1: %2.</source>
+        <translation>%1행: %2.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::TryRunView</name>
@@ -18251,6 +19255,22 @@ end</source>
     <message>
         <source>Output</source>
         <translation>출력</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;Timeout:&lt;/b&gt; take the service down or let it lose a reply, and press Send.</source>
+        <translation>&lt;b&gt;타임아웃:&lt;/b&gt; 서비스를 중단하거나 응답이 유실되게 한 뒤 ‘보내기’를 누르세요.</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;Order:&lt;/b&gt; press Send. Each attempt appears with its time, which is simulated.</source>
+        <translation>&lt;b&gt;주문:&lt;/b&gt; ‘보내기’를 누르세요. 시도마다 시뮬레이션 시각이 표시됩니다.</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;Recovery:&lt;/b&gt; press Send and step, and change the server between two attempts.</source>
+        <translation>&lt;b&gt;복구:&lt;/b&gt; ‘보내고 단계 실행’을 누르고, 시도와 시도 사이에 서버 상태를 바꿔 보세요.</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;Relay:&lt;/b&gt; press Run relay for one pass. You can kill it or step it, like a request.</source>
+        <translation>&lt;b&gt;전달:&lt;/b&gt; ‘전달 실행’을 누르면 한 차례 전달합니다. 요청과 마찬가지로 강제 종료하거나 단계 실행할 수 있습니다.</translation>
     </message>
 </context>
 <context>

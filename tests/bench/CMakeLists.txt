@@ -21,7 +21,7 @@ target_link_libraries(retrylab-bench-guarantees PRIVATE retrylab-app)
 add_dependencies(retrylab-bench-guarantees retrylab-worker)
 
 add_executable(retrylab-bench-program bench_program.cpp)
-target_link_libraries(retrylab-bench-program PRIVATE retrylab-app)
+target_link_libraries(retrylab-bench-program PRIVATE retrylab-testsupport retrylab-app)
 target_compile_definitions(retrylab-bench-program PRIVATE RETRYLAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
 add_executable(retrylab-bench-grade bench_grade.cpp)

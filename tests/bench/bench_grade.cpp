@@ -47,7 +47,7 @@ int main(int argc, char *argv[]) // NOLINT(bugprone-exception-escape): each Resu
         const Grade grade = gradeSubmission(submission, {.request = {u"reader-1"_s, u"request-7"_s, u"report"_s}});
         if (!pages.write(grade))
             qFatal("cannot write a feedback page");
-        fullScores += stagesPassed(grade.report) == programStages().size() ? 1 : 0;
+        fullScores += stagesPassed(grade.report) == handlerAssignment().stages().size() ? 1 : 0;
     }
     const qint64 seconds = timer.elapsed() / 1000, target = 10LL * handlers;
     heading();

@@ -1,7 +1,8 @@
-// Times the program checker on the chapter's submit() in Python. Run it on a quiet machine.
+// Times the program checker on the chapter's submit() in Python, and on the other assignments. Run it on a quiet machine.
 //   retrylab-bench-program [RUNS]
 #include "figures.h"
-#include "handlers/checks/programattack.h"
+#include "handlers/stages/handlertest.h"
+#include "support/stagesolution.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -53,7 +54,7 @@ double timeOfBareRuns(int count)
     QElapsedTimer timer;
     timer.start();
     const auto runHalf = [&](const QString &file) {
-        if (!requestfile::create(file, Journal::Delete))
+        if (!requestfile::create(file, Journal::Delete, handlerAssignment().schema))
             qFatal("cannot create %s", qPrintable(file));
         for (int i = 0; i < count / 2; ++i) {
             QProcess python;
@@ -96,6 +97,30 @@ bool compareTracers(int runs)
                 ms(median(seccomp)) + QStringLiteral(" (seccomp)"), ms(target), median(python) > 0 && median(python) <= target);
 }
 
+/// What a student waits for after F5: the starter's first failure, and a pass of the code from the hints.
+bool measureAssignment(int runs, ProgramStage stage)
+{
+    const Assignment &assignment = assignmentOf(stage);
+    bool isMet = true;
+    for (const bool isCorrect : {false, true}) {
+        QList<double> times;
+        int programRuns = 0;
+        for (int i = 0; i < runs; ++i) {
+            QElapsedTimer timer;
+            timer.start();
+            const HandlerTest test = testStage(isCorrect ? solutionOf(stage) : starterCode(assignment), stage);
+            times << double(timer.nsecsElapsed()) / 1e6;
+            programRuns = test.report.runs;
+            isMet &= isCorrect ? test.report.complete && !test.firstFailure() : test.firstFailure().has_value();
+        }
+        const double target = isCorrect ? 5000 : 1000;
+        isMet &= line(assignment.id +
+                          (isCorrect ? QStringLiteral(": all checks") : QStringLiteral(": the starter's first failure")),
+                      ms(median(times)), QStringLiteral("- (%1 runs)").arg(programRuns), ms(target), median(times) <= target);
+    }
+    return isMet;
+}
+
 } // namespace
 
 int main(int argc, char *argv[])
@@ -111,5 +136,7 @@ int main(int argc, char *argv[])
     isMet &= measure("no transaction: the first failure", runs, "tests/programs/wrong.py each-alone", ProgramCheck::Kill, 1500);
     isMet &= measure("a retry that waits forever", runs, "tests/programs/samples/wrong-lock-file-waits.py", ProgramCheck::Kill,
                      3000);
+    for (const ProgramStage stage : {ProgramStage::Outbox, ProgramStage::Payment, ProgramStage::Client})
+        isMet &= measureAssignment(runs, stage);
     return isMet ? 0 : 1;
 }

@@ -99,7 +99,7 @@ inline ProgramReport verifyMutant(const QString &command, const QJsonObject &mut
         [&] {
             QVERIFY2(stageLetters(report) == mutant["stages"].toString(),
                      qPrintable(stageLetters(report) + ' ' + failureIds(report)));
-            QVERIFY(stagesPassed(report) < programStages().size());
+            QVERIFY(stagesPassed(report) < handlerAssignment().stages().size());
         }();
         report.checks = atFirstFailure.checks;
     }

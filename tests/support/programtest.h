@@ -54,7 +54,7 @@ inline QString failureIds(const ProgramReport &report)
 inline QString stageLetters(const ProgramReport &report)
 {
     QString letters;
-    for (const ProgramStage stage : programStages())
+    for (const ProgramStage stage : handlerAssignment().stages())
         letters += QLatin1Char("PF-"[int(stageStatus(report, stage))]);
     return letters;
 }

@@ -30,7 +30,7 @@ public:
     Progress progress()
     {
         Progress result;
-        auto &[lessons, first, drafts, written, activity, handler] = result;
+        auto &[lessons, first, drafts, written, activity, handlers] = result;
         for (int left = m_random.bounded(4); left > 0; --left) {
             const QString id = QString::number(left) + text();
             lessons.insert(id, {});
@@ -42,7 +42,11 @@ public:
         }
         if (m_random.bounded(3) == 0) {
             const QStringList stages{QStringLiteral("replay"), QStringLiteral("crash"), QStringLiteral("power_cut")};
-            handler = SavedHandler{u'#' + text(), stages.mid(m_random.bounded(4)), time()};
+            handlers[QStringLiteral("handler")] = SavedHandler{u'#' + text(), stages.mid(m_random.bounded(4)), time()};
+            for (const QString &id : {QStringLiteral("outbox"), QStringLiteral("client")}) {
+                if (m_random.bounded(3) == 0)
+                    handlers[id] = SavedHandler{u'#' + text(), QStringList(m_random.bounded(2), id), time()};
+            }
         }
         return result;
     }

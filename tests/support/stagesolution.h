@@ -1,6 +1,8 @@
 #pragma once
 
+#include "handlers/assignments/assignments.h"
 #include "handlers/stages/stagetext.h"
+#include "handlers/stages/starter.h"
 
 namespace retrylab {
 
@@ -33,6 +35,24 @@ inline QString codeAfterHints(int stages)
     if (stages >= 5)
         lines[lineWith("synchronous=OFF")] = hint(ProgramStage::PowerCut).constFirst();
     return lines.join(u'\n');
+}
+
+/// The starter of an assignment with a single stage, after following its hints.
+inline QString solutionOf(ProgramStage stage)
+{
+    QString code = starterCode(assignmentOf(stage));
+    const QString hint = stageText(stage).code + u'\n';
+    if (stage == ProgramStage::Repair)
+        return code.remove(hint).replace("    old = ", hint + "    old = ");
+    if (stage == ProgramStage::Payment)
+        return code.replace("        services.charge(scope, payload)\n", hint);
+    if (stage == ProgramStage::Client)
+        return "import time\n" + code.left(code.indexOf("    for _ in")) + hint;
+    return code
+        .replace("        db.execute(\"COMMIT\")\n        services.mail(scope, payload)\n",
+                 "        db.execute(\"INSERT INTO outbox(scope, payload) VALUES(?, ?)\", (scope, payload))\n"
+                 "        db.execute(\"COMMIT\")  # With the email.\n")
+        .replace("    pass\n", "    db = sqlite3.connect(path, isolation_level=None)\n" + hint);
 }
 
 } // namespace retrylab

@@ -54,7 +54,7 @@ QString feedbackText(const QString &plain)
 QByteArray feedbackPage(const Grade &grade)
 {
     QString stages, sections;
-    for (const ProgramStage stage : programStages()) {
+    for (const ProgramStage stage : grade.report.assignment->stages()) {
         const CheckResult::Status status = stageStatus(grade.report, stage);
         stages += u"<tr><th scope=\"row\">%1</th><td class=\"%2\">%3</td></tr>\n"_s.arg(
             feedbackText(programStageTitle(stage)), passesWithRisk(grade.report, stage) ? u"risk"_s : checkStatusId(status),

@@ -91,6 +91,9 @@ MainFileChoice chooseMainFiles(const Submission &submission, const GradingOption
         if (candidates.size() > 1)
             return {{options.mainName}, Obstacle::MainFileMissing};
     }
+    if (const QString own = findFileNamed(submission.files, options.assignment->fileName);
+        options.assignment != &handlerAssignment() && !own.isEmpty()) // The other files are probably other assignments.
+        return {{own}};
     if (!command.isEmpty() && !commands.contains(kMainFilePlaceholder))
         return {{QString()}, submission.files.isEmpty() ? Obstacle::NoProgram : Obstacle::None};
     if (candidates.isEmpty())
@@ -104,7 +107,7 @@ SubmittedFile submittedFileAt(const Submission &submission, const QString &path)
     return file == submission.files.end() ? SubmittedFile() : *file;
 }
 
-Grade untestedGrade(const Submission &submission, const QString &mainFile)
+Grade untestedGrade(const Submission &submission, const QString &mainFile, const Assignment &assignment)
 {
     const SubmittedFile file = submittedFileAt(submission, mainFile);
     return {.student = submission.student,
@@ -114,7 +117,8 @@ Grade untestedGrade(const Submission &submission, const QString &mainFile)
             .code = file.data,
             .unreadable = submission.unreadable,
             .ambiguous = submission.ambiguous,
-            .claimedStages = file.claimedStages};
+            .claimedStages = file.claimedStages,
+            .report = ProgramReport(assignment)};
 }
 
 /// A build or a program that fails on a full disk or an exhausted quota looks like a student's mistake.
@@ -162,6 +166,7 @@ Result<> buildAndTest(Grade &grade, const Submission &submission, const GradingO
                                   .cutsPower = true,
                                   .requiresStrictDurability = options.requiresStrictDurability,
                                   .seed = options.seed,
+                                  .assignment = options.assignment,
                                   .timeoutMs = options.timeoutMs,
                                   .stop = options.stop,
                                   .checked = options.checked});
@@ -170,7 +175,7 @@ Result<> buildAndTest(Grade &grade, const Submission &submission, const GradingO
 
 Grade gradeMainFile(const Submission &submission, const QString &mainFile, const GradingOptions &options)
 {
-    Grade grade = untestedGrade(submission, mainFile);
+    Grade grade = untestedGrade(submission, mainFile, *options.assignment);
     if (const auto tested = buildAndTest(grade, submission, options); !tested) {
         grade.obstacle = Grade::Obstacle::SetupFailed;
         grade.report.error = tested.error();
@@ -180,7 +185,8 @@ Grade gradeMainFile(const Submission &submission, const QString &mainFile, const
                                        (error->code == ErrorCode::CannotStart && error->subject.startsWith(grade.privateFolder));
         if (!isAboutSubmission || !checkGradingOptions(options)) {
             grade.status = Grade::Status::Error;
-            grade.report.checks = ProgramReport().checks; // Results from before the error may already be affected.
+            grade.report.checks = ProgramReport(*options.assignment)
+                                      .checks; // Results from before the error may already be affected.
         }
     }
     return grade;
@@ -189,8 +195,7 @@ Grade gradeMainFile(const Submission &submission, const QString &mainFile, const
 /// -1 if the program could not be tested.
 int rankOf(const Grade &grade)
 {
-    return grade.report.resultOf(ProgramCheck::NewRequest).status == CheckResult::Status::NotRun ? -1
-                                                                                                 : stagesPassed(grade.report);
+    return grade.report.checks.constFirst().status == CheckResult::Status::NotRun ? -1 : stagesPassed(grade.report);
 }
 
 Grade gradeBestCandidate(const Submission &submission, const QStringList &candidates, const GradingOptions &options)
@@ -244,7 +249,7 @@ Grade gradeSubmission(const Submission &submission, const GradingOptions &option
     const MainFileChoice choice = chooseMainFiles(submission, options);
     const bool hasProgram = choice.obstacle == Grade::Obstacle::None;
     Grade grade = hasProgram ? gradeBestCandidate(submission, choice.candidates, options)
-                             : untestedGrade(submission, choice.candidates.value(0));
+                             : untestedGrade(submission, choice.candidates.value(0), *options.assignment);
     if (!hasProgram)
         grade.obstacle = choice.obstacle;
     grade.wasMainChosen = choice.isGuessed;

@@ -24,6 +24,7 @@ struct GradingOptions
     bool requiresStrictDurability = false;
     int timeoutMs = ProgramAttackOptions().timeoutMs;
     int buildTimeoutMs = 120'000;
+    const Assignment *assignment = &handlerAssignment();
     std::stop_token stop = {};
     std::function<void(const CheckResult &)> checked = {}; ///< Called on the calling thread after each check.
 };

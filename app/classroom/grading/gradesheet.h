@@ -6,6 +6,6 @@
 namespace retrylab {
 
 /// One row per student: the name, each stage, the score, the note, the status and the platform's ID.
-Sheet gradeSheet(const QList<Grade> &grades, bool showsNotes = true);
+Sheet gradeSheet(const QList<Grade> &grades, bool showsNotes = true, const Assignment &assignment = handlerAssignment());
 
 } // namespace retrylab

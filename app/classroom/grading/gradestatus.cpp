@@ -12,7 +12,7 @@ namespace retrylab {
 bool needsReview(const Grade &grade)
 {
     const ProgramReport &report = grade.report;
-    const bool mayHaveBetterFile = stagesPassed(report) < programStages().size() &&
+    const bool mayHaveBetterFile = stagesPassed(report) < report.assignment->stageList.size() &&
                                    (!grade.unreadable.isEmpty() || std::ranges::any_of(grade.ignoredFiles, isNotebook) ||
                                     grade.hasUntestableProgram);
     return grade.obstacle != Grade::Obstacle::None || report.error || report.trouble || grade.hasOtherSolution ||
@@ -23,7 +23,8 @@ bool needsReview(const Grade &grade)
 std::optional<ProgramFailure> likelySlipIn(const ProgramReport &report)
 {
     for (const ProgramFailure &failure : report.failures()) {
-        const bool isBasic = failure.check <= ProgramCheck::Replay || failure.check == ProgramCheck::OtherPayload;
+        const bool isBasic = failure.check <= ProgramCheck::Replay || failure.check == ProgramCheck::OtherPayload ||
+                             failure.check == report.checks.constFirst().check;
         if (isBasic && (!misspeltReply(failure).isEmpty() || failure.codingError()))
             return failure;
     }
@@ -35,7 +36,7 @@ const CheckResult *unexplainedOmissionIn(const ProgramReport &report)
     const auto found = std::ranges::find_if(report.checks, [&report](const CheckResult &result) {
         return result.status == CheckResult::Status::NotRun && result.reason != CheckResult::Reason::Prerequisite &&
                result.reason != CheckResult::Reason::NoClock &&
-               stageStatus(report, stageOf(result.check)) == CheckResult::Status::NotRun;
+               stageStatus(report, report.assignment->stageOf(result.check)) == CheckResult::Status::NotRun;
     });
     return found == report.checks.end() ? nullptr : &*found;
 }

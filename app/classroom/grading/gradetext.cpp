@@ -105,7 +105,7 @@ QString omissionText(const ProgramReport &report)
     QStringList ids;
     for (const CheckResult &result : report.checks) {
         if (result.reason == CheckResult::Reason::NoClock &&
-            stageStatus(report, stageOf(result.check)) == CheckResult::Status::Passed)
+            stageStatus(report, report.assignment->stageOf(result.check)) == CheckResult::Status::Passed)
             ids << programCheckId(result.check);
     }
     return ids.isEmpty() ? QString() : ProgramText::tr("Not run: %1.").arg(ids.join(u", "_s));
@@ -167,7 +167,7 @@ bool failsEveryPowerCutTest(const ProgramReport &report)
 QString unconfirmedStagesText(const Grade &grade)
 {
     QStringList titles;
-    for (const ProgramStage stage : programStages()) {
+    for (const ProgramStage stage : grade.report.assignment->stages()) {
         if (grade.claimedStages.contains(programStageId(stage)) &&
             stageStatus(grade.report, stage) != CheckResult::Status::Passed)
             titles << programStageTitle(stage);
@@ -187,11 +187,11 @@ QList<GradeSection> checkSections(const ProgramReport &report)
     for (const CheckResult &result : report.checks) {
         const QString details = checkDetails(result).join(u'\n');
         if (result.status == CheckResult::Status::Failed) {
-            sections.append({u"✗ %1 (%2): %3"_s.arg(programStageTitle(stageOf(result.check)), programCheckId(result.check),
-                                                    checkResultTitle(result)),
+            sections.append({u"✗ %1 (%2): %3"_s.arg(programStageTitle(report.assignment->stageOf(result.check)),
+                                                    programCheckId(result.check), checkResultTitle(result)),
                              details});
         } else if (result.status == CheckResult::Status::NotRun) {
-            reasons << programStageTitle(stageOf(result.check)) + u": "_s + details;
+            reasons << programStageTitle(report.assignment->stageOf(result.check)) + u": "_s + details;
         }
     }
     reasons.removeDuplicates();
@@ -234,7 +234,9 @@ QString gradeNote(const Grade &grade)
 
 QString scoreText(const Grade &grade)
 {
-    QString score = ProgramText::tr("Stages passed: %1 of %2").arg(stagesPassed(grade.report)).arg(programStages().size());
+    QString score = ProgramText::tr("Stages passed: %1 of %2")
+                        .arg(stagesPassed(grade.report))
+                        .arg(grade.report.assignment->stages().size());
     if (passesWithRisk(grade.report, ProgramStage::PowerCut))
         score = ProgramText::tr("%1, but Power cut is at risk and would fail the course’s stricter test").arg(score);
     return grade.status == Grade::Status::Error ? ProgramText::tr("Not graded")

@@ -18,7 +18,7 @@ QString withPythonExtension(QString path)
 
 } // namespace
 
-std::optional<Result<QByteArray>> packedHandIn(const QByteArray &content)
+std::optional<Result<QByteArray>> packedHandIn(const QByteArray &content, const QString &assignment)
 {
     const auto json = handInData(content);
     if (!json && (content.isEmpty() || json.error().text() == noHandInDataText()))
@@ -26,10 +26,15 @@ std::optional<Result<QByteArray>> packedHandIn(const QByteArray &content)
     const auto read = json ? HandIn::fromJson(*json, ProgramText::tr("The hand-in")) : json.error();
     if (!read)
         return read.error();
-    if (!read->progress.handler)
-        return Error{ErrorCode::BadArgument, ProgramText::tr("The hand-in contains no code."), {}};
+    const SavedHandlers &handlers = read->progress.handlers;
+    if (!handlers.contains(assignment)) {
+        return Error{ErrorCode::BadArgument,
+                     handlers.isEmpty() ? ProgramText::tr("The hand-in contains no code.")
+                                        : ProgramText::tr("The hand-in contains no code for this assignment."),
+                     {}};
+    }
     HandIn packed{read->name, read->at, {}, {}, {}, {}};
-    packed.progress.handler = read->progress.handler;
+    packed.progress.handlers.insert(assignment, handlers[assignment]);
     return packed.toJson();
 }
 
@@ -38,9 +43,9 @@ std::optional<HandInClaim> unpackHandIn(ClassFile &file)
     if (!file.data.startsWith('{'))
         return std::nullopt;
     const auto handIn = readHandIn(file.data, {});
-    if (!handIn || !handIn->progress.handler)
+    if (!handIn || handIn->progress.handlers.size() != 1)
         return std::nullopt;
-    file.data = handIn->progress.handler->code.toUtf8();
+    file.data = handIn->progress.handlers.first().code.toUtf8();
     if (Submitter &submitter = file.submitter; submitter.isKnown() && submitter.depth == file.path.count(u'/'))
         submitter.fileName = withPythonExtension(submitter.fileName);
     const QString name = file.path.section(u'/', -1);

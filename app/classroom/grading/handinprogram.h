@@ -18,9 +18,9 @@ struct HandInClaim
     QDateTime saved = {};
 };
 
-/// Reduces the content of a hand-in to its name and code, for unpackHandIn(). Nothing if it is not a hand-in, and an
-/// error with the reason if it is one without readable code.
-std::optional<Result<QByteArray>> packedHandIn(const QByteArray &content);
+/// Reduces the content of a hand-in to its name and one assignment's code, for unpackHandIn(). Nothing if it is not a hand-in,
+/// and an error with the reason if it is one without readable code.
+std::optional<Result<QByteArray>> packedHandIn(const QByteArray &content, const QString &assignment);
 
 /// If the file holds a packedHandIn(), turns it into a Python file of the same name, and returns what it claims.
 std::optional<HandInClaim> unpackHandIn(ClassFile &file);

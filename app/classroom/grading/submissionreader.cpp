@@ -41,9 +41,9 @@ struct DownloadEntry
 };
 using DownloadEntries = QList<DownloadEntry>;
 
-Result<QByteArray> submittedContent(const QByteArray &content)
+Result<QByteArray> submittedContent(const QByteArray &content, const Assignment &assignment)
 {
-    if (const auto handIn = isFeedbackPage(content) ? std::nullopt : packedHandIn(content))
+    if (const auto handIn = isFeedbackPage(content) ? std::nullopt : packedHandIn(content, assignment.id))
         return *handIn;
     if (content.startsWith("%PDF-")) // A report would only use up the memory limit of the class.
         return QByteArray("%PDF-");
@@ -316,11 +316,16 @@ QList<Submission> withUniqueNames(const QMap<QString, StudentUploads> &students)
 
 } // namespace
 
-Result<ClassSubmissions> readSubmissions(const QString &path, const std::stop_token &stop)
+Result<ClassSubmissions> readSubmissions(const QString &path, const std::stop_token &stop, const Assignment &assignment)
 {
-    auto download = readClassFiles(path, submittedContent, stop);
+    auto download = readClassFiles(
+        path, [&assignment](const QByteArray &content) { return submittedContent(content, assignment); }, stop);
     if (!download)
         return download.error();
+    download->files.removeIf([&assignment](const ClassFile &file) {
+        static const QRegularExpression supplied(uR"((?:^|[/_])services(?:-\d+)?\.py$)"_s);
+        return assignment.service && file.path.contains(supplied) && file.data.contains("class KeyConflict");
+    });
     const QFileInfo info(QDir(path).absolutePath());
     const QString name = info.isDir() ? info.fileName() : info.completeBaseName();
     if (const Submitter owner = submittersOf({name + u'/'}, {}).constFirst(); !owner.moodleFolder.isEmpty()) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "classroom/grading/submission.h"
+#include "handlers/checks/assignment.h"
 #include "support/base/error.h"
 
 #include <optional>
@@ -17,7 +18,9 @@ struct ClassSubmissions
 /// Reads a folder or zip file into memory and groups its files by student. Runs nothing and writes nothing. Waits for the disk.
 ///
 /// A learning platform's file names identify the students. Otherwise each folder, zip file or file at the top level is one
-/// student, after removing any folder that wraps the whole class. A course hand-in with code counts as a Python file.
-Result<ClassSubmissions> readSubmissions(const QString &path, const std::stop_token &stop = {});
+/// student, after removing any folder that wraps the whole class. A course hand-in with code for the assignment counts as
+/// a Python file. Copies of the supplied services.py are left out.
+Result<ClassSubmissions> readSubmissions(const QString &path, const std::stop_token &stop = {},
+                                         const Assignment &assignment = handlerAssignment());
 
 } // namespace retrylab

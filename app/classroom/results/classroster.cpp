@@ -212,9 +212,9 @@ QString absorbResubmission(RosterEntry &kept, const RosterEntry &entry, const QL
         if (const QStringList added = addMissingLessons(learner.handIn, entry.learner.handIn); !added.isEmpty())
             note = LessonText::tr("%1, and this file for the lessons that only it has: %2")
                        .arg(note, added.join(QStringLiteral(", ")));
-        const auto keptHandler = learner.handIn.progress.handler;
-        keepBestHandler(learner.handIn.progress.handler, entry.learner.handIn.progress.handler);
-        if (learner.handIn.progress.handler != keptHandler)
+        const auto keptHandler = learner.handIn.progress.handlers;
+        keepBestHandlers(learner.handIn.progress.handlers, entry.learner.handIn.progress.handlers);
+        if (learner.handIn.progress.handlers != keptHandler)
             note = LessonText::tr("%1; the code is taken from this file").arg(note);
     }
     const QString &otherName = entry.learner.name;

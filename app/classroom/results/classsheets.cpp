@@ -79,7 +79,8 @@ Sheet learnersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
                            {QStringLiteral("right"), LessonText::tr("correct answers")},
                            {QStringLiteral("unfinished"), LessonText::tr("not finished (of those half the class started)")},
                            {QStringLiteral("stages_claimed"), LessonText::tr("stages claimed")},
-                           {QStringLiteral("stage_names"), LessonText::tr("which stages")}});
+                           {QStringLiteral("stage_names"), LessonText::tr("which stages")},
+                           {QStringLiteral("assignments_claimed"), LessonText::tr("other assignments")}});
     const QList<Lesson> started = startedByHalfTheClass(classroom, lessons);
     for (const Classroom::Learner &learner : classroom.learners) {
         const Score score = totalScore(lessons, learner.handIn.progress);
@@ -91,13 +92,13 @@ Sheet learnersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
                 }))
                 unfinished << lesson.proseIn(Language::current()).title;
         }
-        QStringList stages;
+        QStringList stages, others;
         for (const CourseStage &stage : builtInCourse().stages) {
             if (learner.handIn.progress.passedStages().contains(stage.id))
-                stages << stage.text.title();
+                (stage.assignment == kHandlerAssignmentId ? stages : others) << stage.text.title();
         }
         sheet.rows.append({learner.name, learner.file, score.answered(), score.right(), unfinished.join(QStringLiteral("; ")),
-                           int(stages.size()), stages.join(QStringLiteral("; "))});
+                           int(stages.size()), stages.join(QStringLiteral("; ")), others.join(QStringLiteral("; "))});
     }
     sheet.notes << LessonText::tr("“Not finished” covers only lessons that at least half the class has started.")
                 << LessonText::tr(

@@ -35,14 +35,14 @@ QList<CourseText> readCourseTexts(const QString &prefix, qsizetype count)
     return texts;
 }
 
-QList<CoursePart> readCourseCore(const QJsonArray &json)
+QList<CoursePart> readCourseCore(const QJsonArray &json, int firstSittingParts)
 {
     QList<CoursePart> parts;
     for (const CourseText &text : readCourseTexts(QStringLiteral("core-"), json.size())) {
         QList<CourseItem> items;
         for (const QJsonValue item : json[parts.size()].toArray())
             items.append({item[u"id"].toString(), item[u"minutes"].toInt()});
-        parts.append({items, text});
+        parts.append({items, text, parts.size() < firstSittingParts ? 1 : 2});
     }
     return parts;
 }
@@ -65,12 +65,14 @@ QList<CourseUnit> readCourseUnits(const QJsonArray &json)
 Course readCourse()
 {
     const QJsonObject json = QJsonDocument::fromJson(courseFile(QStringLiteral("course.json"))).object();
-    const QJsonArray stageIds = json[u"stages"].toArray();
+    const QJsonArray listed = json[u"stages"].toArray();
     QList<CourseStage> stages;
-    for (const CourseText &text : readCourseTexts(QStringLiteral("stages-"), stageIds.size()))
-        stages.append({stageIds[stages.size()].toString(), text});
-    return {readCourseCore(json[u"core"].toArray()), stages, readCourseUnits(json[u"units"].toArray()),
-            json[u"chapterExercises"].toVariant().toStringList()};
+    for (const CourseText &text : readCourseTexts(QStringLiteral("stages-"), listed.size())) {
+        const QJsonValue stage = listed[stages.size()];
+        stages.append({stage[u"id"].toString(), stage[u"assignment"].toString(), stage[u"number"].toInt(), text});
+    }
+    return {readCourseCore(json[u"core"].toArray(), json[u"firstSittingParts"].toInt()), stages,
+            readCourseUnits(json[u"units"].toArray()), json[u"chapterExercises"].toVariant().toStringList()};
 }
 
 } // namespace
@@ -91,6 +93,16 @@ QList<CourseItem> Course::coreItems() const
     for (const CoursePart &part : core)
         items += part.items;
     return items;
+}
+
+int Course::minutesOf(int sitting) const
+{
+    int minutes = 0;
+    for (const CoursePart &part : core) {
+        for (const CourseItem &item : part.items)
+            minutes += part.sitting == sitting ? item.minutes : 0;
+    }
+    return minutes;
 }
 
 QStringList Course::practiceOf(const CourseUnit &unit) const
@@ -117,10 +129,26 @@ const CourseStage *Course::stage(const QString &id) const
     return found == stages.end() ? nullptr : &*found;
 }
 
+QStringList Course::assignments() const
+{
+    QStringList ids;
+    for (const CourseStage &one : stages)
+        ids << one.assignment;
+    ids.removeDuplicates();
+    return ids;
+}
+
+QList<CourseStage> Course::stagesOf(const QString &assignment) const
+{
+    QList<CourseStage> own = stages;
+    own.removeIf([&assignment](const CourseStage &one) { return one.assignment != assignment; });
+    return own;
+}
+
 QString Course::stageTitle(const CourseStage &stage) const
 {
-    const auto index = std::ranges::find(stages, stage.id, &CourseStage::id) - stages.begin();
-    return LessonText::tr("Stage %1: %2").arg(QString::number(index + 1), stage.text.title());
+    return stage.number > 0 ? LessonText::tr("Stage %1: %2").arg(QString::number(stage.number), stage.text.title())
+                            : LessonText::tr("Assignment: %1").arg(stage.text.title());
 }
 
 const Course &builtInCourse()

@@ -30,12 +30,18 @@ struct CoursePart
 {
     QList<CourseItem> items;
     CourseText text;
+    int sitting = 1;
 };
 
-/// A step in writing the student's own handler. Its text states the task.
+/// The assignment whose five stages make up the score.
+inline const QString kHandlerAssignmentId = QStringLiteral("handler");
+
+/// A step in one of the coding assignments. Its text states the task.
 struct CourseStage
 {
     QString id; ///< Of the course item, and the same as programStageId().
+    QString assignment;
+    int number = 0; ///< The same as programStageNumber().
     CourseText text;
 };
 
@@ -56,13 +62,18 @@ struct Course
 
     /// Without the summary.
     QList<CourseItem> coreItems() const;
+    /// The estimate for the first or the second sitting.
+    int minutesOf(int sitting) const;
     /// The unit's lessons that are not on the core path.
     QStringList practiceOf(const CourseUnit &unit) const;
     /// The IDs of the core items, then those of the optional practice.
     QStringList order() const;
     /// Null if the ID is not a stage's.
     const CourseStage *stage(const QString &id) const;
-    /// "Stage 3: Crash", in the current language.
+    /// The IDs of the assignments, in course order.
+    QStringList assignments() const;
+    QList<CourseStage> stagesOf(const QString &assignment) const;
+    /// "Stage 3: Crash" or "Assignment: Outbox", in the current language.
     QString stageTitle(const CourseStage &stage) const;
 };
 

@@ -11,14 +11,14 @@ namespace retrylab {
 
 namespace {
 
-/// 2 added "written", 3 added "activity", and 4 added "handler".
-constexpr int kVersion = 4;
+/// 2 added "written", 3 added "activity", 4 added "handler", and 5 added the other assignments.
+constexpr int kVersion = 5;
 
 /// The oldest version that can hold the content, so that older releases can collect it.
 int handInVersionFor(const Progress &progress)
 {
-    if (progress.handler)
-        return kVersion;
+    if (!progress.handlers.isEmpty())
+        return hasLaterAssignment(progress.handlers) ? kVersion : 4;
     return !progress.activity.isEmpty() ? 3 : !progress.written.isEmpty() ? 2 : 1;
 }
 
@@ -46,7 +46,7 @@ Result<HandIn> HandIn::fromJson(const QByteArray &json, const QString &path)
     handIn.program = fields.text(u"program");
     handIn.sqlite = fields.text(u"sqlite");
     handIn.progress = Progress::fromLessonsOf(fields);
-    handIn.progress.handler = SavedHandler::fromFieldOf(fields);
+    handIn.progress.handlers = readHandlers(fields);
     for (const QJsonValue lesson : fields.value(u"lessons").toArray())
         handIn.sums.insert(lesson[u"lesson"].toString(), lesson[u"sum"].toString());
     handIn.isAsWritten = fields.text(u"sum") == handInChecksum(*object);
@@ -71,8 +71,7 @@ QByteArray HandIn::toJson() const
         if (!text->isEmpty())
             object[QStringView(key)] = *text;
     }
-    if (progress.handler)
-        object[u"handler"] = progress.handler->toJson();
+    writeHandlers(progress.handlers, object);
     object[u"sum"] = handInChecksum(object);
     QByteArray safe;
     for (const QChar c : QString::fromUtf8(QJsonDocument(object).toJson(QJsonDocument::Compact))) {
@@ -87,7 +86,7 @@ QByteArray HandIn::toJson() const
 HandIn handInOf(const QList<Lesson> &lessons, const Progress &progress, const QString &name, const QDateTime &when)
 {
     HandIn handIn{name, when.toUTC(), QStringLiteral(RETRYLAB_VERSION), sqliteVersion(), {}, {}};
-    handIn.progress.handler = progress.handler;
+    handIn.progress.handlers = progress.handlers;
     for (const Lesson &lesson : lessons) {
         auto answers = progress.firstAnswers(lesson.id);
         for (const Question &question : lesson.questions) {

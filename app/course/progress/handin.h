@@ -11,7 +11,7 @@ struct HandIn
     QDateTime at; ///< In UTC.
     QString program;
     QString sqlite;
-    Progress progress;           ///< Only the submitted lessons, and the handler.
+    Progress progress;           ///< Only the submitted lessons, and the code.
     QMap<QString, QString> sums; ///< Each lesson's checksum (Lesson::sum) at that time, by lesson ID.
     bool isAsWritten = true;     ///< The SHA-256 checksum matched on reading. Not a signature: anyone can recompute it.
 

@@ -124,6 +124,14 @@ QMap<QString, TaskActivity> activityIn(JsonFields &lesson)
 
 } // namespace
 
+QStringList Progress::passedStages() const
+{
+    QStringList stages;
+    for (const SavedHandler &handler : handlers)
+        stages += handler.stages;
+    return stages;
+}
+
 QString Progress::lastText(const QString &lesson, const QString &question) const
 {
     if (const auto texts = written.value(lesson); texts.contains(question))
@@ -231,10 +239,12 @@ QJsonArray Progress::toArray() const
 
 QByteArray Progress::toJson() const
 {
-    QJsonObject object{{QStringLiteral("format"), handler ? kProgressFormat : kFormatWithoutHandler},
+    const int format = hasLaterAssignment(handlers) ? kProgressFormat
+                       : handlers.isEmpty()         ? kFormatWithoutHandler
+                                                    : kProgressFormatWithHandler;
+    QJsonObject object{{QStringLiteral("format"), format},
                        {QStringLiteral("lessons"), toArray()}};
-    if (handler)
-        object[u"handler"] = handler->toJson();
+    writeHandlers(handlers, object);
     // Qt's parser drops an unescaped byte-order mark at the start of a string. Pasted text can contain one.
     return QJsonDocument(object).toJson().replace("\xef\xbb\xbf", "\\ufeff");
 }
@@ -276,7 +286,7 @@ Result<Progress> Progress::fromJson(const QByteArray &json, const QString &path)
     if (format == 0)
         fields.refuse(u"format", LessonText::tr("expected format version %1").arg(kProgressFormat));
     Progress progress = fromLessonsOf(fields);
-    progress.handler = SavedHandler::fromFieldOf(fields);
+    progress.handlers = readHandlers(fields);
     if (problems.first())
         return *problems.first();
     return progress;

@@ -11,8 +11,9 @@ namespace retrylab {
 
 class JsonFields;
 
-/// 2 added "first"; 3 added "drafts" and "written"; 4 added "activity"; 5 added "handler", and is written only with one.
-inline constexpr int kProgressFormat = 5;
+/// 2 added "first"; 3 added "drafts" and "written"; 4 added "activity"; 5 added "handler"; 6 added the other
+/// assignments. The last two are written only when they are needed.
+inline constexpr int kProgressFormat = 6, kProgressFormatWithHandler = 5;
 inline constexpr qint64 kMaxProgressBytes = 10'000'000;
 inline constexpr qsizetype kMaxProgressLessons = 2'000, kMaxAnswersPerLesson = 100;
 /// In UTF-16 code units. Longer answers are truncated when they are recorded.
@@ -48,11 +49,12 @@ struct Progress
     QMap<QString, QMap<QString, AnswerDraft>> written;
     /// Also for tasks that are not solved.
     QMap<QString, QMap<QString, TaskActivity>> activity = {};
-    /// The best version of the code for the coding stages; see keepBestHandler().
-    std::optional<SavedHandler> handler = {};
+    /// The best version of the code for each assignment; see keepBestHandlers().
+    SavedHandlers handlers = {};
 
-    bool isEmpty() const { return lessons.isEmpty() && !handler; }
-    QStringList passedStages() const { return handler ? handler->stages : QStringList(); }
+    bool isEmpty() const { return lessons.isEmpty() && handlers.isEmpty(); }
+    /// Of all assignments.
+    QStringList passedStages() const;
 
     /// The latest text of a written answer; the recorded answer if it was never revised.
     QString lastText(const QString &lesson, const QString &question) const;

@@ -20,7 +20,7 @@ void mergeEntries(Entries &into, const Entries &other, const QString &lesson, Re
 
 void mergeProgress(Progress &into, const Progress &other)
 {
-    keepBestHandler(into.handler, other.handler);
+    keepBestHandlers(into.handlers, other.handlers);
     const auto isLater = [](const QString &, const AnswerDraft &added, const AnswerDraft &kept) { return added.at >= kept.at; };
     for (const QString &lesson : other.lessons.keys()) {
         const auto counts = [&](const QString &question, const AnswerRecord &added, const AnswerRecord &kept) {
@@ -54,8 +54,7 @@ void mergeProgress(Progress &into, const Progress &other)
 Progress changedLessons(const Progress &current, const Progress &saved)
 {
     Progress changed = current;
-    if (current.handler == saved.handler)
-        changed.handler.reset();
+    changed.handlers.removeIf([&saved](SavedHandlers::iterator one) { return saved.handlers.value(one.key()) == *one; });
     for (const QString &lesson : current.lessons.keys()) {
         if (current.ofLesson(lesson) != saved.ofLesson(lesson))
             continue;

@@ -1,5 +1,6 @@
 #include "course/progress/progressrecovery.h"
 
+#include "course/lessons/course.h"
 #include "course/lessons/jsonfields.h"
 #include "course/lessons/lessonreader.h"
 #include "course/progress/progressscanner.h"
@@ -145,22 +146,37 @@ Progress progressOfEntries(const StoredEntries &entries, ProgressDamage &damage)
     return progressOfLessons(lessons).value_or(Progress());
 }
 
-/// A damaged handler is never repaired, because altered code may no longer pass its stages.
-std::optional<SavedHandler> recoverHandler(const ScannedProgress &scanned, const Progress &lastGood, ProgressDamage &damage)
+std::optional<SavedHandler> intactHandlerIn(const QString &json, const QString &assignment)
 {
-    const auto object = parseJson(scanned.handlerJson.toUtf8(), {});
-    if (object && !hasControlCharacters(scanned.handlerJson)) {
-        JsonProblems problems({});
-        JsonFields fields(*object, {}, problems);
-        if (auto handler = SavedHandler::fromFieldOf(fields); handler && !problems.first())
-            return handler;
-    }
-    const bool hadHandler = scanned.format == kProgressFormat || !scanned.handlerJson.isEmpty();
-    if (!hadHandler && scanned.format != 0)
+    const auto object = parseJson(json.toUtf8(), {});
+    if (!object || hasControlCharacters(json))
         return std::nullopt;
-    damage.usedBackup |= lastGood.handler.has_value();
-    damage.lostHandler = hadHandler && !lastGood.handler;
-    return lastGood.handler;
+    JsonProblems problems({});
+    JsonFields fields(*object, {}, problems);
+    const auto handler = SavedHandler::fromFieldOf(fields, assignment);
+    return problems.first() ? std::nullopt : handler;
+}
+
+/// A damaged handler is never repaired, because altered code may no longer pass its stages.
+SavedHandlers recoverHandlers(const ScannedProgress &scanned, const Progress &lastGood, ProgressDamage &damage)
+{
+    SavedHandlers handlers;
+    for (const QString &assignment : builtInCourse().assignments()) {
+        const QString json = scanned.handlerJson.value(handlerFieldName(assignment));
+        const int firstFormat = assignment == kHandlerAssignmentId ? kProgressFormatWithHandler : kProgressFormat;
+        const bool mayHaveExisted = !json.isEmpty() || scanned.format == 0 || scanned.format >= firstFormat;
+        if (const auto handler = intactHandlerIn(json, assignment)) {
+            handlers.insert(assignment, *handler);
+        } else if (mayHaveExisted && lastGood.handlers.contains(assignment)) {
+            handlers.insert(assignment, lastGood.handlers[assignment]);
+            damage.usedBackup = true;
+        } else {
+            damage.lostHandler |= !json.isEmpty();
+        }
+    }
+    damage.lostHandler |= (scanned.format == kProgressFormatWithHandler && handlers.isEmpty()) ||
+                          (scanned.format == kProgressFormat && !hasLaterAssignment(handlers));
+    return handlers;
 }
 
 /// Intact entries take precedence over `lastGood`, and damaged ones do not.
@@ -222,7 +238,7 @@ Progress combine(const ScannedProgress &scanned, const Progress &lastGood, bool 
         }
     }
     Progress progress = progressOfEntries(entries, damage);
-    progress.handler = recoverHandler(scanned, lastGood, damage);
+    progress.handlers = recoverHandlers(scanned, lastGood, damage);
     return progress;
 }
 

@@ -1,5 +1,8 @@
 #include "course/progress/progressscanner.h"
 
+#include "course/lessons/course.h"
+#include "course/progress/savedhandler.h"
+
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QRegularExpression>
@@ -239,23 +242,28 @@ private:
 
 ScannedProgress scanProgress(const QString &text)
 {
-    // The app writes the handler just before the lessons. Quotes inside its code are escaped.
-    static const QRegularExpression handlerKey(uR"re((?<!\\)"handler"\s*:)re"_s), lessonsKey(uR"re((?<!\\)"lessons"\s*:)re"_s);
+    // The app writes the handlers just before the lessons. Quotes inside its code are escaped.
+    static const QRegularExpression handlerKey(uR"re((?<!\\)"(handler(?:-\w+)?)"\s*:)re"_s),
+        lessonsKey(uR"re((?<!\\)"lessons"\s*:)re"_s);
     QString rest = QString::fromUtf8(text.toUtf8()); // A regular expression matches nothing in invalid UTF-16.
     const qsizetype begin = rest.indexOf(handlerKey), end = begin < 0 ? -1 : rest.indexOf(lessonsKey, begin);
     if (end < 0)
         return ProgressScanner(rest).scan();
-    const QString field = rest.sliced(begin, end - begin).trimmed();
+    const QString fields = rest.sliced(begin, end - begin);
     ScannedProgress scanned = ProgressScanner(rest.remove(begin, end - begin)).scan();
-    scanned.handlerJson = u'{' + field.left(field.lastIndexOf(u'}') + 1) + u'}';
+    for (auto keys = handlerKey.globalMatch(fields); keys.hasNext();) {
+        const QRegularExpressionMatch key = keys.next();
+        const QString field = fields.left(keys.hasNext() ? keys.peekNext().capturedStart() : -1).sliced(key.capturedStart());
+        scanned.handlerJson.insert(key.captured(1), u'{' + field.left(field.lastIndexOf(u'}') + 1) + u'}');
+    }
     return scanned;
 }
 
 bool isProgressKey(const QString &key)
 {
-    static const QList<QStringView> keys = kProgressKeys.split(u'|') +
-                                           QList<QStringView>{u"handler", u"code", u"stages", u"tested"};
-    return keys.contains(key);
+    static const QList<QStringView> keys = kProgressKeys.split(u'|') + QList<QStringView>{u"code", u"stages", u"tested"};
+    const auto isItsField = [&key](const QString &assignment) { return handlerFieldName(assignment) == key; };
+    return keys.contains(key) || std::ranges::any_of(builtInCourse().assignments(), isItsField);
 }
 
 } // namespace retrylab

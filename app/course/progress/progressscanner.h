@@ -2,6 +2,7 @@
 
 #include <QJsonObject>
 #include <QList>
+#include <QMap>
 #include <QString>
 
 namespace retrylab {
@@ -26,8 +27,8 @@ struct ScannedLesson
 struct ScannedProgress
 {
     double format = 0; ///< 0 if it is unreadable.
-    /// The field "handler" as a JSON object of its own, which may be damaged. Empty if it cannot be found.
-    QString handlerJson;
+    /// Each field with code, by its name, as a JSON object of its own. It may be damaged.
+    QMap<QString, QString> handlerJson;
     QList<ScannedLesson> lessons;
     bool hasSkippedText = false;
 };

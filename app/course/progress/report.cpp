@@ -149,28 +149,30 @@ QStringList factsAbout(const QList<Lesson> &lessons, const HandIn &handIn)
                  << LessonText::tr("Retry Lab %1, SQLite %2").arg(handIn.program, handIn.sqlite);
 }
 
-QString handlerTitle(const SavedHandler &handler)
+QString handlerTitle(const QString &assignment, const SavedHandler &handler)
 {
-    return LessonText::tr("My handler: %1 of %2 stages passed").arg(handler.stages.size()).arg(builtInCourse().stages.size());
+    const QList<CourseStage> stages = builtInCourse().stagesOf(assignment);
+    return stages.size() == 1 ? builtInCourse().stageTitle(stages.constFirst())
+                              : LessonText::tr("My handler: %1 of %2 stages passed").arg(handler.stages.size()).arg(stages.size());
 }
 
-QStringList stageResults(const SavedHandler &handler)
+QStringList stageResults(const QString &assignment, const SavedHandler &handler)
 {
     QStringList lines;
-    for (const CourseStage &stage : builtInCourse().stages) {
+    for (const CourseStage &stage : builtInCourse().stagesOf(assignment)) {
         const QString line = handler.stages.contains(stage.id) ? LessonText::tr("%1 (passed)") : LessonText::tr("%1 (not passed)");
         lines << line.arg(builtInCourse().stageTitle(stage));
     }
     return lines;
 }
 
-QString handlerHtml(const SavedHandler &handler)
+QString handlerHtml(const QString &assignment, const SavedHandler &handler)
 {
     return QStringLiteral("<h2>%1</h2><p>%2</p><pre style=\"white-space:pre-wrap; font-size:small\">%3</pre>")
-        .arg(handlerTitle(handler), stageResults(handler).join(QStringLiteral("<br>")), handler.code.toHtmlEscaped());
+        .arg(handlerTitle(assignment, handler), stageResults(assignment, handler).join(QStringLiteral("<br>")), handler.code.toHtmlEscaped());
 }
 
-QString handlerMarkdown(const SavedHandler &handler)
+QString handlerMarkdown(const QString &assignment, const SavedHandler &handler)
 {
     qsizetype longest = 2, run = 0; // The fence must be longer than any run of backticks in the code.
     for (const QChar c : handler.code) {
@@ -178,15 +180,24 @@ QString handlerMarkdown(const SavedHandler &handler)
         longest = std::max(longest, run);
     }
     return QStringLiteral("\n## %1\n\n- %2\n\n%3python\n%4\n%3\n")
-        .arg(handlerTitle(handler), stageResults(handler).join(QStringLiteral("\n- ")), QString(longest + 1, u'`'),
+        .arg(handlerTitle(assignment, handler), stageResults(assignment, handler).join(QStringLiteral("\n- ")), QString(longest + 1, u'`'),
              handler.code.endsWith(u'\n') ? handler.code.chopped(1) : handler.code);
+}
+
+/// In course order.
+QString handlersText(const SavedHandlers &handlers, QString (*format)(const QString &, const SavedHandler &))
+{
+    QString text;
+    for (const QString &assignment : builtInCourse().assignments())
+        text += handlers.contains(assignment) ? format(assignment, handlers[assignment]) : QString();
+    return text;
 }
 
 } // namespace
 
 QString reportHtml(const QList<Lesson> &lessons, const HandIn &handIn)
 {
-    QString body = handIn.progress.handler ? handlerHtml(*handIn.progress.handler) : QString();
+    QString body = handlersText(handIn.progress.handlers, handlerHtml);
     for (const Lesson &lesson : inCourseOrder(lessons)) {
         if (!reportRows(lesson, handIn.progress).isEmpty()) {
             body += QStringLiteral("<h2>%1</h2><p>%2</p>%3")
@@ -213,8 +224,7 @@ QString reportMarkdown(const QList<Lesson> &lessons, const HandIn &handIn)
     QTextStream out(&text);
     if (handIn.progress.isEmpty())
         out << '\n' << nothingYet() << '\n';
-    if (handIn.progress.handler)
-        out << handlerMarkdown(*handIn.progress.handler);
+    out << handlersText(handIn.progress.handlers, handlerMarkdown);
     for (const Lesson &lesson : inCourseOrder(lessons)) {
         if (reportRows(lesson, handIn.progress).isEmpty())
             continue;

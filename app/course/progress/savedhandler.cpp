@@ -17,16 +17,18 @@ QJsonObject SavedHandler::toJson() const
             {QStringLiteral("tested"), tested.toString(Qt::ISODate)}};
 }
 
-std::optional<SavedHandler> SavedHandler::fromFieldOf(JsonFields &parent)
+std::optional<SavedHandler> SavedHandler::fromFieldOf(JsonFields &parent, const QString &assignment)
 {
-    if (!parent.has(u"handler"))
+    const QString name = handlerFieldName(assignment);
+    const std::u16string key = name.toStdU16String();
+    if (!parent.has(key.c_str()))
         return std::nullopt;
-    JsonFields fields(parent.value(u"handler"), QStringLiteral("handler"), parent.problems());
+    JsonFields fields(parent.value(key.c_str()), name, parent.problems());
     SavedHandler handler{fields.text(u"code", kMaxHandlerLength), {}, fields.time(u"tested")};
     if (handler.code.isEmpty())
         fields.refuse(u"code", LessonText::tr("expected a non-empty string"));
     const QJsonValue listed = fields.value(u"stages");
-    for (const CourseStage &stage : builtInCourse().stages) {
+    for (const CourseStage &stage : builtInCourse().stagesOf(assignment)) {
         if (listed.toArray().contains(stage.id))
             handler.stages << stage.id;
     }
@@ -35,13 +37,41 @@ std::optional<SavedHandler> SavedHandler::fromFieldOf(JsonFields &parent)
     return handler;
 }
 
-void keepBestHandler(std::optional<SavedHandler> &kept, const std::optional<SavedHandler> &added)
+QString handlerFieldName(const QString &assignment)
+{
+    return assignment == kHandlerAssignmentId ? assignment : QStringLiteral("handler-") + assignment;
+}
+
+SavedHandlers readHandlers(JsonFields &parent)
+{
+    SavedHandlers handlers;
+    for (const QString &assignment : builtInCourse().assignments()) {
+        if (const auto handler = SavedHandler::fromFieldOf(parent, assignment))
+            handlers.insert(assignment, *handler);
+    }
+    return handlers;
+}
+
+void writeHandlers(const SavedHandlers &handlers, QJsonObject &parent)
+{
+    for (const auto &[assignment, handler] : handlers.asKeyValueRange())
+        parent[handlerFieldName(assignment)] = handler.toJson();
+}
+
+bool hasLaterAssignment(const SavedHandlers &handlers)
+{
+    return handlers.size() > handlers.count(kHandlerAssignmentId);
+}
+
+void keepBestHandlers(SavedHandlers &kept, const SavedHandlers &added)
 {
     const auto rank = [](const SavedHandler &handler) {
         return std::pair(handler.stages.size(), handler.tested.toSecsSinceEpoch());
     };
-    if (added && (!kept || rank(*added) >= rank(*kept)))
-        kept = added;
+    for (const auto &[assignment, handler] : added.asKeyValueRange()) {
+        if (!kept.contains(assignment) || rank(handler) >= rank(kept[assignment]))
+            kept.insert(assignment, handler);
+    }
 }
 
 } // namespace retrylab

@@ -2,6 +2,7 @@
 
 #include <QDateTime>
 #include <QJsonObject>
+#include <QMap>
 #include <QStringList>
 
 #include <optional>
@@ -13,7 +14,7 @@ class JsonFields;
 /// In UTF-16 code units.
 inline constexpr qsizetype kMaxHandlerLength = 100'000;
 
-/// A tested version of the student's Python file, and the coding stages that this exact code passed.
+/// A tested version of the student's file for one assignment, and the coding stages that this exact code passed.
 struct SavedHandler
 {
     QString code;
@@ -21,13 +22,23 @@ struct SavedHandler
     QDateTime tested;   ///< In UTC, to the second.
 
     QJsonObject toJson() const;
-    /// Reads the field "handler" of a progress file or hand-in. Nothing if it is absent.
-    static std::optional<SavedHandler> fromFieldOf(JsonFields &parent);
+    /// Reads an assignment's field of a progress file or hand-in. Nothing if it is absent.
+    static std::optional<SavedHandler> fromFieldOf(JsonFields &parent, const QString &assignment);
     bool operator==(const SavedHandler &) const = default;
 };
 
-/// Keeps the version that passed more stages, or else the later one. Breaking the file therefore loses no stage, and testing
+/// By the ID of the assignment.
+using SavedHandlers = QMap<QString, SavedHandler>;
+
+/// "handler", or else "handler-outbox" and so on. Each has a field of its own, so that damage to one spares the others.
+QString handlerFieldName(const QString &assignment);
+SavedHandlers readHandlers(JsonFields &parent);
+void writeHandlers(const SavedHandlers &handlers, QJsonObject &parent);
+/// Whether there is code that version 1.0 cannot read.
+bool hasLaterAssignment(const SavedHandlers &handlers);
+
+/// Keeps the version that passed more stages, or else the later one. Breaking a file therefore loses no stage, and testing
 /// the kept code again confirms every stage that is claimed.
-void keepBestHandler(std::optional<SavedHandler> &kept, const std::optional<SavedHandler> &added);
+void keepBestHandlers(SavedHandlers &kept, const SavedHandlers &added);
 
 } // namespace retrylab

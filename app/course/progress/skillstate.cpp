@@ -23,8 +23,10 @@ std::array<SkillState, kSkills> skillsOf(const QList<Lesson> &lessons, const Pro
             count(*lesson.skill, lesson.id, isLessonFinished(lesson, progress));
     }
     for (const CourseStage &stage : course.stages) {
-        const Skill skill = stage.id == u"crash"       ? Skill::Commit
-                            : stage.id == u"race"      ? Skill::Race
+        const Skill skill = stage.id == u"client"      ? Skill::Retention
+                            : stage.number == 0        ? Skill::Outside
+                            : stage.id == u"crash"     ? Skill::Commit
+                            : stage.number == 4        ? Skill::Race
                             : stage.id == u"power_cut" ? Skill::Power
                                                        : Skill::Record;
         count(skill, stage.id, progress.passedStages().contains(stage.id));

@@ -18,7 +18,7 @@ std::optional<SourceLine> tellingLineOf(const ProgramRun &run, bool isReplyWrong
     const QList<TraceEntry> &trace = run.end.trace;
     if (!run.endedByItself() && run.end.lastLine)
         return run.end.lastLine;
-    if (auto raised = run.exchange.reply ? std::nullopt : exceptionLine(run.end.errorOutput))
+    if (auto raised = run.exchange.hasResult() ? std::nullopt : exceptionLine(run.end.errorOutput))
         return raised;
     const auto write = std::ranges::find_if(trace, [](const TraceEntry &one) {
         return one.kind == Kind::FileOperation && one.text.startsWith(QStringLiteral("write ") + requestfile::name);
@@ -42,12 +42,32 @@ void addSourceLines(QList<ExecutedStep> &steps, const Violation &violation)
     for (ExecutedStep &one : steps) {
         if (one.result.target)
             one.source = one.result.target->source;
-        else if (&one == &steps.constLast() && one.step.kind == ProgramStep::Kind::Send)
+        else if (&one == &steps.constLast() && one.step.kind == ProgramStep::Kind::Send &&
+                 (!violation.isAboutService() || violation.fault == ProgramFault::NoReturn))
             one.source = tellingLineOf(one.result.runs.constFirst(), violation.exchange && !violation.hasExtraJob());
         if (auto &timedOut = one.result.timedOut; timedOut && timedOut->source)
             timedOut->source = timedOut->source->withText();
         if (one.source)
             one.source = one.source->withText();
+    }
+}
+
+void addServiceAdvice(const QList<ExecutedStep> &steps, QList<ServiceAdvice> &advice)
+{
+    const auto addIf = [&advice](bool applies, ServiceAdvice one) {
+        if (applies && !advice.contains(one))
+            advice << one;
+    };
+    for (const ExecutedStep &step : steps) {
+        const Exchange exchange = step.result.runs.value(0).exchange;
+        const Request &request = exchange.request;
+        for (const ServiceCall &call : exchange.calls) {
+            const QString key = call.key.value_or(QString());
+            addIf(call.holdsWriteLock, ServiceAdvice::CallHoldsWriteLock);
+            addIf(call.holdsReadLock, ServiceAdvice::CallHoldsReadLock);
+            addIf(!request.rid.isEmpty() && key.startsWith(request.scope) && key.endsWith(request.rid),
+                  ServiceAdvice::KeyJoinsScopeAndId);
+        }
     }
 }
 
@@ -75,6 +95,7 @@ Result<CheckResult> CheckRunner::run(ProgramCheck check, const QList<PlannedHist
     for (qsizetype i = 0; i < histories.size() && !m_setup.stop.stop_requested(); ++i) {
         const HistoryResult &result = (*results)[i];
         outcome.refused += result.refused;
+        addServiceAdvice(result.steps, outcome.advice);
         if (!result.violation && m_setup.keepsHistories)
             outcome.survived << result.steps;
         if (!result.violation)
@@ -94,7 +115,7 @@ Result<CheckResult> CheckRunner::run(ProgramCheck check, const QList<PlannedHist
         HistoryResult shortest = hasHung ? result : shrink(check, histories[i].steps, result);
         const Violation violation = shortest.violation.value_or(*result.violation);
         addSourceLines(shortest.steps, violation);
-        outcome.failures.append({check, violation, shortest.steps, histories[i].faultPoints});
+        outcome.failures.append({check, violation, shortest.steps, histories[i].faultPoints, &m_workspaces.front().assignment()});
     }
     if (!outcome.failures.isEmpty())
         outcome.status = CheckResult::Status::Failed;

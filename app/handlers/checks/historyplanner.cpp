@@ -70,7 +70,7 @@ Result<QList<PlannedHistory>> HistoryPlanner::historiesFor(ProgramCheck check, c
 {
     m_broken = broken;
     m_limitedBy.clear();
-    QList<PlannedHistory> all = plan(check);
+    QList<PlannedHistory> all = m_setup.assignment->histories(*this, check);
     if (m_error)
         return *m_error;
     return all;
@@ -127,7 +127,7 @@ QList<ProgramStep> HistoryPlanner::killsAfter(const ProgramHistory &prefix, cons
     return all;
 }
 
-QList<PlannedHistory> HistoryPlanner::plan(ProgramCheck check)
+QList<PlannedHistory> HistoryPlanner::handlerHistories(ProgramCheck check)
 {
     const Request a = request(0, 0, 0), conflicting = request(0, 0, 1), b = request(0, 1, 1);
     switch (check) {
@@ -153,9 +153,8 @@ QList<PlannedHistory> HistoryPlanner::plan(ProgramCheck check)
     case ProgramCheck::SlowWorker: return slowWorkers();
     case ProgramCheck::LockTimeout: return lockTimeouts();
     case ProgramCheck::Random: return randomHistories();
-    case ProgramCheck::PowerCut: break;
+    default: return {};
     }
-    return {};
 }
 
 QList<PlannedHistory> HistoryPlanner::similarKeys() const

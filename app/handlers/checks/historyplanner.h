@@ -15,6 +15,7 @@ public:
         Request request; ///< The example from which all requests are derived.
         quint32 seed = 1;
         bool canWait = false;
+        const Assignment *assignment = &handlerAssignment();
     };
     HistoryPlanner(HistoryRunner &runner, const Setup &setup);
 
@@ -25,18 +26,22 @@ public:
     /// The broken checks that made the last call leave something out.
     const QList<ProgramCheck> &limitedBy() const { return m_limitedBy; }
 
+    // For Assignment::histories.
+
+    /// Variants of the example's scope, request ID and payload.
+    Request request(int scope, int rid, int payload) const;
+    /// Null after an error, which historiesFor() then returns.
+    std::shared_ptr<const Observation> observeStep(const ProgramHistory &prefix, const ProgramStep &step);
+    QList<PlannedHistory> handlerHistories(ProgramCheck check);
+
 private:
     /// Whether none of the checks is broken. Records the first that is.
     bool canUse(const QList<ProgramCheck> &checks);
     bool worksAlone(const Request &sent);
-    /// Variants of the example's scope, request ID and payload.
-    Request request(int scope, int rid, int payload) const;
     std::shared_ptr<const Observation> observe(const ProgramHistory &prefix, const Request &sent);
-    std::shared_ptr<const Observation> observeStep(const ProgramHistory &prefix, const ProgramStep &step);
     /// One kill for each class of crash states.
     QList<ProgramStep> killsAfter(const ProgramHistory &prefix, const Request &sent);
 
-    QList<PlannedHistory> plan(ProgramCheck check);
     QList<PlannedHistory> similarKeys() const;
     QList<PlannedHistory> specialTexts() const;
     QList<PlannedHistory> similarPayloads();

@@ -1,5 +1,6 @@
 #include "handlers/checks/historyrunner.h"
 
+#include "handlers/checks/repeatedcalls.h"
 #include "handlers/checks/textvariants.h"
 
 #include <QRegularExpression>
@@ -36,7 +37,8 @@ class HistoryExecution
 {
 public:
     HistoryExecution(ProgramWorkspace &workspace, StepCache &cache, const FolderState &empty, bool canWait)
-        : m_workspace(workspace), m_cache(cache), m_canWait(canWait), m_state{empty}
+        : m_workspace(workspace), m_cache(cache), m_canWait(canWait), m_state{empty},
+          m_specification(workspace.assignment().invariant)
     {
     }
 
@@ -46,7 +48,7 @@ public:
             if (step.kind == Kind::TimeZone) {
                 m_result.steps.append({step, m_state, {}});
                 m_state.zone = step.point;
-            } else if (!(step.kind == Kind::Wait ? wait(step.point) : step.kind == Kind::Send ? send(step) : execute(step))) {
+            } else if (!take(step)) {
                 break;
             }
         }
@@ -61,6 +63,61 @@ private:
     using Patience = ProgramWorkspace::Patience;
 
     // These return false if the history cannot continue.
+
+    bool take(const ProgramStep &step)
+    {
+        if (step.kind == Kind::Wait)
+            return wait(step.point);
+        if (step.hourlyRuns > 1)
+            return runHourly(step);
+        const bool isRequest = step.kind == Kind::Send && step.entry == EntryPoint::Submit;
+        return (isRequest ? send(step) : execute(step)) && accept(violationOfRule(step));
+    }
+
+    std::optional<Violation> violationOfRule(const ProgramStep &step) const
+    {
+        const StepResult &result = m_result.steps.constLast().result;
+        return step.rule ? step.rule(m_specification, {result.runs.constFirst().exchange}, result.contents) : std::nullopt;
+    }
+
+    bool accept(const std::optional<Violation> &violation)
+    {
+        m_result.violation = violation;
+        m_result.isHang = violation && violation->fault == ProgramFault::NoReturn &&
+                          m_result.steps.constLast().result.runs.constFirst().end.mayBeHostsFault();
+        return !violation;
+    }
+
+    /// Time passes only where it can matter, so that histories share their runs. Of several runs in a row that change nothing,
+    /// only the last is kept.
+    bool runHourly(const ProgramStep &step)
+    {
+        bool followsIdleRun = false;
+        for (int runs = 1; execute(step); ++runs) {
+            const ExecutedStep last = m_result.steps.constLast();
+            const ProgramRun &run = last.result.runs.constFirst();
+            const bool isIdle = last.result.files == last.before.files, readsClock = run.end.lastReadingUs.has_value();
+            const auto violation = violationOfRule(step);
+            if (isIdle && followsIdleRun)
+                removePreviousRun();
+            if (step.rule && (!violation || runs == step.hourlyRuns || (isIdle && !readsClock) || !run.endedByItself()))
+                return accept(violation);
+            if (runs == step.hourlyRuns || (isIdle && !readsClock))
+                return wait(step.hourlyRuns - runs + 1);
+            followsIdleRun = isIdle && runs > 1 && m_result.steps[m_result.steps.size() - 2].step.kind == Kind::Wait;
+            if ((readsClock || !step.rule) && !wait(1))
+                break;
+        }
+        return false;
+    }
+
+    /// The steps end with a wait, a run, a wait and a run.
+    void removePreviousRun()
+    {
+        const qsizetype previous = m_result.steps.size() - 3;
+        m_result.steps[previous - 1].step.point += m_result.steps[previous + 1].step.point;
+        m_result.steps.remove(previous, 2);
+    }
 
     bool wait(int hours)
     {
@@ -101,28 +158,46 @@ private:
 
     bool execute(const ProgramStep &step)
     {
-        const bool isImpatient = step.isFault() || (m_mayBeBlocked && m_canWait);
+        const bool isImpatient = step.entry == EntryPoint::Submit && step.kind != Kind::ServiceFault &&
+                                 (step.isFault() || (m_mayBeBlocked && m_canWait));
         const auto result = m_cache.execute(m_workspace, m_state, step,
                                             isImpatient ? Patience::MayBeBlocked : Patience::ReplyDue);
         if (!result) {
             m_error = result.error();
             return false;
         }
+        if (step.repeats == 1)
+            return record(step, *result);
+        const qsizetype first = m_result.steps.size();
+        ProgramStep call = step;
+        const qsizetype effects = first > 0 ? m_result.steps.constLast().result.contents.effects.size() : 0;
+        for (const StepResult &part : splitRepeatedCalls(*result, m_state.files, effects)) {
+            ++call.point;
+            if (!record(call, part)) {
+                if (m_result.violation)
+                    keepCallsWithLastKey(m_result.steps, first);
+                return false;
+            }
+        }
+        return true;
+    }
+
+    bool record(const ProgramStep &step, const StepResult &result)
+    {
         QList<Exchange> exchanges;
-        if (replaysAfterFailedSync(step, *result))
+        if (replaysAfterFailedSync(step, result))
             exchanges.append({step.request}); // The program's first attempt, which has no reply.
-        for (const ProgramRun &one : result->runs) {
+        for (const ProgramRun &one : result.runs) {
             if (one.end.reason == ProgramEnd::Reason::Stopped)
                 return false;
             exchanges << one.exchange;
             m_mayBeBlocked = m_mayBeBlocked || (step.isFault() && (!step.isRace() || !one.exchange.reply));
         }
-        m_result.steps.append({step, m_state, *result});
-        m_state.files = result->files;
-        advanceClock(step, *result);
-        m_result.violation = m_specification.apply(exchanges, result->contents);
-        if (!m_result.violation && result->keepsWriteLock) {
-            m_result.violation = m_specification.missingReply(step.request, result->contents);
+        m_result.steps.append({step, m_state, result});
+        m_state.files = result.files;
+        advanceClock(step, result);
+        if (accept(m_specification.apply(exchanges, result.contents)) && result.keepsWriteLock) {
+            m_result.violation = m_specification.missingReply(step.request, result.contents);
             m_result.isHang = true;
         }
         return !m_result.violation;

@@ -24,8 +24,13 @@ QList<ProgramHistory> simplerHistories(const ProgramHistory &history, bool keeps
             all.append(edited);
         };
         if (history[i].isFault() && !keepsFaults)
-            replacedBy({.request = history[i].request});
-        if (const ProgramStep first{.request = history[i].request}, second{.request = history[i].rival};
+            replacedBy(history[i].withoutFault());
+        if (ProgramStep shorter = history[i]; shorter.isFault() && shorter.hourlyRuns > 1) {
+            shorter.hourlyRuns /= 2;
+            replacedBy(shorter);
+        }
+        if (const ProgramStep first = history[i].withoutFault(),
+            second{.request = history[i].rival, .entry = history[i].rivalEntry};
             history[i].isRace() && !keepsFaults) {
             for (const ProgramHistory &serial : {ProgramHistory{first, second}, ProgramHistory{second, first}})
                 all.append(history.first(i) + serial + history.sliced(i + 1));

@@ -17,14 +17,15 @@ class ProgramChecker
 public:
     /// `untracedReason` explains TracerKind::None.
     ProgramChecker(const ProgramAttackOptions &options, const ProgramLaunch &launch, TracerKind tracer, QString untracedReason)
-        : m_options(options), m_untracedReason(std::move(untracedReason))
+        : m_options(options), m_untracedReason(std::move(untracedReason)), m_report(*options.assignment)
     {
         constexpr int kMaxThreads = 4;
         m_report.tracer = tracer;
-        m_report.checks[int(ProgramCheck::PowerCut)].isStrict = options.requiresStrictDurability;
+        m_report.setResult({.check = ProgramCheck::PowerCut, .isStrict = options.requiresStrictDurability});
         for (int i = 0; i < std::clamp(QThread::idealThreadCount(), 1, kMaxThreads); ++i) {
             m_workspaces.emplace_back(
-                QStringLiteral("%1/%2-%3").arg(options.folder, QString::number(int(tracer)), QString::number(i)), launch, tracer);
+                QStringLiteral("%1/%2-%3").arg(options.folder, QString::number(int(tracer)), QString::number(i)), launch, tracer,
+                *options.assignment);
             m_workspaces.back().setStopToken(options.stop);
             m_workspaces.back().setLimits({.replyMs = options.timeoutMs, .repeatsTimeouts = options.repeatsTimeouts});
         }
@@ -86,7 +87,8 @@ Result<> ProgramChecker::observeFirstRequest()
     QElapsedTimer timer;
     for (const bool usesClock : {true, false}) {
         timer.start();
-        const auto seen = m_cache.observe(m_workspaces.front(), {m_empty}, {.request = m_options.request}, Patience::Unlimited);
+        const auto seen = m_cache.observe(m_workspaces.front(), {m_empty}, m_options.assignment->stepFor(m_options.request),
+                                          Patience::Unlimited);
         if (!seen)
             return seen.error();
         m_first = *seen;
@@ -141,7 +143,7 @@ std::optional<ProgramError> ProgramChecker::troubleInFirstRun() const
         return ProgramError{Kind::NeverWrote, first.end};
     if (!first.end.otherFiles.isEmpty())
         return ProgramError{Kind::OtherFiles, first.end};
-    if (!first.exchange.reply)
+    if (!first.exchange.hasResult())
         return ProgramError{Kind::NoAnswer, first.end};
     return std::nullopt;
 }
@@ -151,11 +153,11 @@ Result<> ProgramChecker::runChecks()
     constexpr int kMaxHangs = 3; // One hang must not cost the other stages, but each takes a whole timeout.
     const bool canWait = firstRun().end.readsShiftedClock;
     HistoryRunner observer(m_workspaces.front(), m_cache, m_empty, canWait);
-    HistoryPlanner planner(observer, {m_options.request, m_options.seed, canWait});
+    HistoryPlanner planner(observer, {m_options.request, m_options.seed, canWait, m_options.assignment});
     // A commit across attached databases stores the absolute path of its super-journal in each journal.
     const bool hasSuperJournal = touches(QStringLiteral("-mj"));
     CheckRunner runner(m_workspaces, m_cache, {m_empty, canWait, hasSuperJournal, m_options.keepsHistories, m_options.stop});
-    for (const ProgramCheck check : programChecksInRunOrder()) {
+    for (const ProgramCheck check : m_options.assignment->checksInRunOrder()) {
         if (m_options.stop.stop_requested() || runner.hangCount() >= kMaxHangs)
             return Done{};
         QElapsedTimer timer;
@@ -182,9 +184,10 @@ Result<> ProgramChecker::runChecks()
         outcome->isStrict = m_report.resultOf(check).isStrict;
         publish(*outcome);
     }
-    if (!hasPassed(ProgramCheck::NewRequest) || m_options.stop.stop_requested() || runner.hangCount() > 0)
+    if (m_report.checks.constFirst().status != Status::Passed || m_options.stop.stop_requested() || runner.hangCount() > 0)
         return Done{};
-    retryWithoutRecords();
+    if (!m_options.assignment->service)
+        retryWithoutRecords();
     m_report.complete = std::ranges::none_of(m_report.checks, &CheckResult::isUndecided);
     return Done{};
 }
@@ -196,7 +199,7 @@ void ProgramChecker::publish(const CheckResult &result)
                             : result.status == Status::Failed ? "failed"
                                                               : "not run")
                         << "after" << result.histories << "histories";
-    m_report.checks[int(result.check)] = result;
+    m_report.setResult(result);
     m_report.interleavings = m_report.resultOf(ProgramCheck::Race).histories;
     if (m_options.checked)
         m_options.checked(result);
@@ -345,7 +348,7 @@ void ProgramChecker::retryWithoutRecords()
 ProgramReport testUnderFirstSuitableTracer(const ProgramAttackOptions &options, ProgramLaunch &launch,
                                            const QString &runnerFolder)
 {
-    ProgramReport report;
+    ProgramReport report(*options.assignment);
     QStringList reasons; // Why each tracer so far could not follow the program.
     for (const TracerKind tracer : options.tracers) {
         if (tracer == TracerKind::Python && !launch.python())
@@ -368,17 +371,37 @@ ProgramReport testUnderFirstSuitableTracer(const ProgramAttackOptions &options, 
     return report;
 }
 
+/// Only the Python runner can supply the services.
+ProgramReport testWithService(const ProgramAttackOptions &options, ProgramLaunch &launch, const QString &runnerFolder)
+{
+    ProgramReport report(*options.assignment);
+    if (const auto ready = launch.installRunner(runnerFolder, options.stop); ready) {
+        options.assignment->adapt(launch);
+        report = ProgramChecker(options, launch, TracerKind::Python, {}).run();
+    } else {
+        report.error = ready.error();
+    }
+    if (report.error && report.error->code == ErrorCode::CannotHold)
+        report.trouble = ProgramError{
+            .kind = ProgramError::Kind::NotFollowed, .end = {}, .reason = std::exchange(report.error, {})->detail};
+    if (report.trouble)
+        report.trouble->returnsReply = true;
+    return report;
+}
+
 } // namespace
 
 ProgramReport attackProgram(const ProgramAttackOptions &options)
 {
-    ProgramReport report;
+    ProgramReport report(*options.assignment);
     auto launch = ProgramLaunch::prepare(options.command);
     if (!launch) {
         report.error = launch.error();
         return report;
     }
     const QString runnerFolder = options.folder + QStringLiteral("/runner");
+    if (options.assignment->service)
+        return testWithService(options, *launch, runnerFolder);
     report = testUnderFirstSuitableTracer(options, *launch, runnerFolder);
     if (!report.trouble || report.trouble->usesFile)
         return report;

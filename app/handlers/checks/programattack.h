@@ -17,7 +17,9 @@ struct ProgramAttackOptions
     bool cutsPower = false;
     bool requiresStrictDurability = false; ///< A deleted journal can reappear unless its directory was synced.
     quint32 seed = 1;
-    QList<ProgramCheck> checks = programChecks(); ///< Must include their prerequisites. The power cut also needs `cutsPower`.
+    const Assignment *assignment = &handlerAssignment();
+    QList<ProgramCheck> checks = assignment
+                                     ->checks(); ///< Must include their prerequisites. The power cut also needs `cutsPower`.
     int timeoutMs = TracedCommand().timeoutMs;
     bool repeatsTimeouts = true; ///< A timeout in real time counts only if it happens twice.
     /// They are tried in this order until one can follow the program. The Python runner is tried only for Python programs.
@@ -28,8 +30,8 @@ struct ProgramAttackOptions
     std::function<void(const CheckResult &)> checked = {};
 };
 
-/// Model-based testing: runs the histories of every ProgramCheck on a user's program, and compares them with the Specification.
-/// Blocks; callable from any thread.
+/// Model-based testing: runs the histories of an assignment's checks on a user's program, and compares them with the
+/// Specification. Blocks; callable from any thread.
 ProgramReport attackProgram(const ProgramAttackOptions &options);
 
 } // namespace retrylab

@@ -2,8 +2,6 @@
 
 #include "support/i18n/contexts.h"
 
-#include <algorithm>
-
 namespace retrylab {
 
 namespace {
@@ -12,7 +10,7 @@ struct CheckRow
 {
     const char *id;
     const char *title;
-    QList<ProgramCheck> prerequisites = {}; ///< In addition to NewRequest and Replay.
+    QList<ProgramCheck> prerequisites = {}; ///< For the handler, in addition to NewRequest and Replay.
 };
 
 /// In the order of ProgramCheck.
@@ -39,28 +37,48 @@ const QList<CheckRow> &checkRows()
         {"slow-worker", QT_TRANSLATE_NOOP("Program", "A worker may stall for an hour"), {Race, LockTimeout}},
         {"random", QT_TRANSLATE_NOOP("Program", "Random mixes of requests and faults are safe")},
         {"power-cut", QT_TRANSLATE_NOOP("Program", "Commits are synced before the reply")},
+
+        {"first", QT_TRANSLATE_NOOP("Program", "A new request gets one job and one email")},
+        {"kill", QT_TRANSLATE_NOOP("Program", "A crash in submit() loses no email"), {EmailFirst}},
+        {"replay", QT_TRANSLATE_NOOP("Program", "A retry or a conflict sends no email"), {EmailFirst}},
+        {"other-keys", QT_TRANSLATE_NOOP("Program", "Each request gets its own email"), {EmailFirst}},
+        {"race", QT_TRANSLATE_NOOP("Program", "Concurrent copies get one email"), {EmailReplies}},
+        {"submit-outage", QT_TRANSLATE_NOOP("Program", "submit() replies while the service is down"), {EmailFirst}},
+        {"relay-kill", QT_TRANSLATE_NOOP("Program", "A crash in the relay leaves one email"), {EmailCrash, SubmitOutage}},
+        {"relay-timeout", QT_TRANSLATE_NOOP("Program", "A lost call or reply leaves one email"), {EmailCrash, SubmitOutage}},
+        {"relay-outage", QT_TRANSLATE_NOOP("Program", "Emails survive an outage of 12 hours"), {RelayTimeout}},
+        {"rejection",
+         QT_TRANSLATE_NOOP("Program", "A rejected email is dropped and blocks no other"),
+         {EmailCrash, SubmitOutage}},
+        {"relay-request", QT_TRANSLATE_NOOP("Program", "A request during a pass gets its email"), {EmailCrash, SubmitOutage}},
+        {"two-relays", QT_TRANSLATE_NOOP("Program", "Two relays send one email"), {RelayCrash}},
+        {"lock", QT_TRANSLATE_NOOP("Program", "No call holds the write lock"), {EmailFirst}},
+
+        {"first", QT_TRANSLATE_NOOP("Program", "A new request gets one job and one charge")},
+        {"kill", QT_TRANSLATE_NOOP("Program", "A retry after a crash leaves one charge"), {ChargeFirst}},
+        {"replay", QT_TRANSLATE_NOOP("Program", "A retry or a conflict adds no charge"), {ChargeFirst}},
+        {"other-keys", QT_TRANSLATE_NOOP("Program", "Each request gets its own charge"), {ChargeFirst}},
+        {"timeout", QT_TRANSLATE_NOOP("Program", "A retry after a timeout leaves one charge"), {ChargeCrash}},
+        {"kill-sequences",
+         QT_TRANSLATE_NOOP("Program", "Other requests may arrive before the retry"),
+         {ChargeTimeout, ChargePerRequest}},
+        {"kill-conflict",
+         QT_TRANSLATE_NOOP("Program", "A different payload after a fault is a conflict"),
+         {ChargeTimeout, ChargeReplies}},
+        {"race", QT_TRANSLATE_NOOP("Program", "Concurrent requests are charged once each"), {ChargeConflict, ChargePerRequest}},
+
+        {"first", QT_TRANSLATE_NOOP("Program", "An order returns the ID of its job")},
+        {"timeout", QT_TRANSLATE_NOOP("Program", "A lost call or reply leaves one job"), {OrderFirst}},
+        {"other-orders", QT_TRANSLATE_NOOP("Program", "Each order has its own key"), {OrderFirst}},
+        {"rejection", QT_TRANSLATE_NOOP("Program", "A rejection returns FAILED at once"), {OrderFirst}},
+        {"outage", QT_TRANSLATE_NOOP("Program", "An order survives an outage of a minute"), {OrderTimeout}},
+        {"deadline", QT_TRANSLATE_NOOP("Program", "Retries stop before the key expires"), {OrderTimeout}},
+        {"backoff", QT_TRANSLATE_NOOP("Program", "The waits between attempts grow"), {OrderOutage, OrderDeadline}},
     };
     return rows;
 }
 
 } // namespace
-
-QList<ProgramCheck> programChecks()
-{
-    QList<ProgramCheck> all;
-    for (qsizetype i = 0; i < checkRows().size(); ++i)
-        all << ProgramCheck(i);
-    return all;
-}
-
-QList<ProgramCheck> programChecksInRunOrder()
-{
-    using enum ProgramCheck;
-    QList<ProgramCheck> all = programChecks();
-    std::stable_partition(all.begin(), all.end(),
-                          [](ProgramCheck check) { return check <= Replay || check == OtherPayload || check == Kill; });
-    return all;
-}
 
 QString programCheckId(ProgramCheck check)
 {
@@ -74,8 +92,10 @@ QString programCheckTitle(ProgramCheck check)
 
 QList<ProgramCheck> prerequisitesOf(ProgramCheck check)
 {
+    if (check > ProgramCheck::PowerCut)
+        return checkRows()[int(check)].prerequisites;
     if (check <= ProgramCheck::Replay)
-        return programChecks().first(int(check));
+        return QList<ProgramCheck>(int(check), ProgramCheck::NewRequest);
     return QList{ProgramCheck::NewRequest, ProgramCheck::Replay} + checkRows()[int(check)].prerequisites;
 }
 

@@ -5,7 +5,7 @@
 
 namespace retrylab {
 
-/// The named checks, in the order in which a student should fix them.
+/// The named checks of all assignments. Those of one assignment are in the order in which a student should fix them.
 enum class ProgramCheck {
     NewRequest,
     Replay,
@@ -26,12 +26,40 @@ enum class ProgramCheck {
     SlowWorker,
     Random,
     PowerCut,
+
+    EmailFirst,
+    EmailCrash,
+    EmailReplies,
+    EmailPerRequest,
+    EmailRace,
+    SubmitOutage,
+    RelayCrash,
+    RelayTimeout,
+    RelayOutage,
+    RelayRejection,
+    RelayRequest,
+    RelayRace,
+    RelayLock,
+
+    ChargeFirst,
+    ChargeCrash,
+    ChargeReplies,
+    ChargePerRequest,
+    ChargeTimeout,
+    ChargeSequences,
+    ChargeConflict,
+    ChargeRace,
+
+    OrderFirst,
+    OrderTimeout,
+    OrderKeys,
+    OrderRejection,
+    OrderOutage,
+    OrderDeadline,
+    OrderBackoff,
 };
 
-QList<ProgramCheck> programChecks();
-/// The same, but the short checks that find the most common faults come first.
-QList<ProgramCheck> programChecksInRunOrder();
-QString programCheckId(ProgramCheck check); ///< Not translated: "kill", "race", …
+QString programCheckId(ProgramCheck check); ///< Not translated, and unique within an assignment: "kill", "race", …
 QString programCheckTitle(ProgramCheck check);
 /// The checks that must pass first. Without them, this check would only report their failures again.
 QList<ProgramCheck> prerequisitesOf(ProgramCheck check);

@@ -4,6 +4,7 @@
 #include "handlers/checks/requestfile.h"
 #include "handlers/checks/specification.h"
 #include "handlers/tracing/folderstate.h"
+#include "handlers/tracing/servicefault.h"
 #include "handlers/tracing/sourceline.h"
 #include "handlers/tracing/tracedcommand.h"
 #include "storage/labfile/fileop.h"
@@ -28,6 +29,7 @@ struct ProgramStep
         LockHeld,       ///< Like LockTimeout, but the lock stays held until the program exits.
         StatementError, ///< Writing statement number `point` fails, and its transaction stays open.
         TimeZone,       ///< From now on, the server's local time is `point` hours ahead of UTC.
+        ServiceFault,   ///< The service fails as `service` says.
     };
     Kind kind = Kind::Send;
     Request request = {};
@@ -39,7 +41,16 @@ struct ProgramStep
     int timedOutLock = -1;          ///< Kill: this lock request times out first, as in LockTimeout.
     bool mayBeRefused = false;      ///< Send: a value is so unusual that the program may reject the request and change nothing.
     bool hasIdleConnection = false; ///< Observations: another connection has the database open.
+    bool withholdsFix = false;      ///< PowerCut: its description does not name the fix, which the course leaves to its hints.
+    EntryPoint entry = EntryPoint::Submit, rivalEntry = EntryPoint::Submit;
+    ServiceFault service = {};
+    /// One process calls the entry point this often. Each call becomes an ExecutedStep, whose `point` is its number from 1.
+    int repeats = 1;
+    /// The relay runs once an hour, up to this many times. It stops early once its `rule` holds.
+    int hourlyRuns = 1;
+    EffectRule rule = nullptr; ///< Must hold after this step, in addition to the assignment's invariant.
 
+    ProgramStep withoutFault() const { return {.request = request, .entry = entry}; }
     bool isRace() const { return kind == Kind::Race || kind == Kind::SlowRace; }
     bool isLockWait() const { return kind == Kind::LockTimeout || kind == Kind::LockHeld; }
     bool runsProgram() const { return kind != Kind::Wait && kind != Kind::TimeZone; }
@@ -95,6 +106,17 @@ struct ExecutedStep
     StepResult result;
     std::optional<SourceLine> source = {}; ///< Where the fault was injected, or else what the program was doing.
 };
+
+/// In order. Of a race, the second process comes first.
+inline QList<Exchange> exchangesOf(const QList<ExecutedStep> &steps)
+{
+    QList<Exchange> exchanges;
+    for (const ExecutedStep &step : steps) {
+        for (const ProgramRun &run : step.result.runs)
+            exchanges << run.exchange;
+    }
+    return exchanges;
+}
 
 /// A history as it ran, up to the first violation. It includes the waits and retries that clients added.
 struct HistoryResult

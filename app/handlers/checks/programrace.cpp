@@ -104,7 +104,8 @@ private:
 bool PreemptionPoints::includes(const InterceptedSyscall &call)
 {
     m_hasRequestedLock = m_hasRequestedLock || call.acquiresLock;
-    return call.acquiresLock || (!m_hasRequestedLock && call.kind == InterceptedSyscall::Kind::Write && fileOpOf(call));
+    return call.acquiresLock || call.kind == InterceptedSyscall::Kind::ServiceCall ||
+           (!m_hasRequestedLock && call.kind == InterceptedSyscall::Kind::Write && fileOpOf(call));
 }
 
 ProgramRace race(RaceSetup setup)

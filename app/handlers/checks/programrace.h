@@ -7,8 +7,8 @@
 
 namespace retrylab {
 
-/// Selects the calls of one run before which it can be preempted: its lock requests, and its writes to SQLite's files until it
-/// has requested a lock.
+/// Selects the calls of one run before which it can be preempted: its lock requests, its calls to a service, and its writes to
+/// SQLite's files until it has requested a lock.
 class PreemptionPoints
 {
 public:

@@ -1,7 +1,5 @@
 #include "handlers/checks/programreport.h"
 
-#include "handlers/checks/programstage.h"
-
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -24,6 +22,8 @@ QString ProgramFailure::lesson() const
     const auto &[step, before, result, source] = cause();
     const ProgramFault fault = violation.fault;
     const bool isBlocked = fault == Half || fault == NotApplied || fault == NoAnswer;
+    if (assignment->service)
+        return codingError() ? QString() : assignment->service->lesson;
     // No lesson is about mistakes in Python or SQL, or about handling text.
     if (codingError() || check == ProgramCheck::SpecialText || (!step.isFault() && !lastRun().endedByItself()))
         return {};
@@ -70,7 +70,7 @@ const TraceEntry *ProgramFailure::codingError() const
     const QList<TraceEntry> &trace = lastRun().end.trace;
     const auto found = std::ranges::find_if(
         trace, [](const TraceEntry &one) { return one.kind >= TraceEntry::Kind::Exception && one.text.contains(pattern); });
-    return found == trace.end() || lastRun().exchange.reply ? nullptr : &*found;
+    return found == trace.end() || lastRun().exchange.hasResult() ? nullptr : &*found;
 }
 
 ProgramCheck ProgramFailure::fittingCheck() const
@@ -97,13 +97,28 @@ ProgramCheck ProgramFailure::fittingCheck() const
         {true, SpecialText}, // One request fails by itself, although the example does not.
     }};
     const ProgramCheck fitting = std::ranges::find_if(rules, [](const auto &rule) { return rule.first; })->second;
-    return stageOf(fitting) < stageOf(check) ? fitting : check;
+    return assignment->stageOf(fitting) < assignment->stageOf(check) ? fitting : check;
 }
 
-ProgramReport::ProgramReport()
+ProgramReport::ProgramReport(const Assignment &tested) : assignment(&tested)
 {
-    for (const ProgramCheck check : programChecks())
+    for (const ProgramCheck check : tested.checks())
         checks.append({check});
+}
+
+const CheckResult &ProgramReport::resultOf(ProgramCheck check) const
+{
+    static const CheckResult absent;
+    const auto found = std::ranges::find(checks, check, &CheckResult::check);
+    return found == checks.end() ? absent : *found;
+}
+
+void ProgramReport::setResult(const CheckResult &result)
+{
+    for (CheckResult &one : checks) {
+        if (one.check == result.check)
+            one = result;
+    }
 }
 
 QList<ProgramFailure> ProgramReport::failures() const

@@ -1,7 +1,6 @@
 #pragma once
 
-#include "handlers/checks/programcheck.h"
-#include "handlers/checks/programhistory.h"
+#include "handlers/checks/assignment.h"
 
 namespace retrylab {
 
@@ -12,6 +11,7 @@ struct ProgramFailure
     Violation violation;
     QList<ExecutedStep> steps; ///< Never empty. The last one violates the specification.
     int occurrences = 0;       ///< Kill points, failing operations or interleavings that fail this way.
+    const Assignment *assignment = &handlerAssignment();
 
     /// The last step with a fault, or else the last step.
     const ExecutedStep &cause() const;
@@ -25,6 +25,9 @@ struct ProgramFailure
     /// In a race, that of the second process.
     const ProgramRun &lastRun() const { return steps.constLast().result.runs.constFirst(); }
 };
+
+/// Something that a program may do, although there is a better way.
+enum class ServiceAdvice { CallHoldsWriteLock, CallHoldsReadLock, KeyJoinsScopeAndId };
 
 struct CheckResult
 {
@@ -57,6 +60,7 @@ struct CheckResult
     QList<ProgramCheck> limitedBy = {};          ///< Its histories leave out what these checks test, because they did not pass.
     QList<Request> refused = {};                 ///< See ProgramStep::mayBeRefused.
     std::optional<CommitSettings> settings = {}; ///< For the power cut: those of the last commit that was tested.
+    QList<ServiceAdvice> advice = {};
 
     /// It was requested and could apply, but a limit of the tracer prevents a verdict.
     bool isUndecided() const
@@ -69,11 +73,12 @@ struct CheckResult
 /// Why testing could not start or continue.
 struct ProgramError
 {
-    enum class Kind { Ended, NoAnswer, NeverWrote, OtherFiles };
+    enum class Kind { Ended, NoAnswer, NeverWrote, OtherFiles, NotFollowed };
     Kind kind = Kind::Ended;
     ProgramEnd end;
     bool usesFile = true;      ///< False if the program never opened the database.
     bool returnsReply = false; ///< The output is what submit() returns.
+    QString reason = {};       ///< NotFollowed: a sentence.
 };
 
 /// The coverage of the power-cut check.
@@ -88,9 +93,11 @@ struct ProgramPower
 
 struct ProgramReport
 {
-    ProgramReport();
+    ProgramReport() : ProgramReport(handlerAssignment()) {}
+    explicit ProgramReport(const Assignment &tested);
 
-    QList<CheckResult> checks; ///< All of them, in the order of ProgramCheck.
+    const Assignment *assignment;
+    QList<CheckResult> checks; ///< All of the assignment's, in its order.
     TracerKind tracer = TracerKind::None;
     QString fallbackReason;     ///< Why a Python program was not followed by the runner. Empty if it was.
     bool callsFunction = false; ///< The script ignores its arguments, so its submit() was called directly.
@@ -107,7 +114,9 @@ struct ProgramReport
     std::optional<ProgramError> trouble;
     std::optional<Error> error; ///< An error in the checker, not in the program.
 
-    const CheckResult &resultOf(ProgramCheck check) const { return checks[int(check)]; }
+    /// A check of another assignment counts as not run.
+    const CheckResult &resultOf(ProgramCheck check) const;
+    void setResult(const CheckResult &result);
     QList<ProgramFailure> failures() const;
     int count(CheckResult::Status status) const;
 };

@@ -13,17 +13,20 @@ struct StageRow
 {
     const char *id;
     const char *title;
-    ProgramCheck firstCheck; ///< A stage ends where the next one begins.
-    ProgramCheck mainCheck;
+    int number = 0;
 };
 
 /// In the order of ProgramStage.
-constexpr std::array<StageRow, 5> kStageRows{{
-    {"replay", QT_TRANSLATE_NOOP("Program", "Replay"), ProgramCheck::NewRequest, ProgramCheck::Replay},
-    {"conflict", QT_TRANSLATE_NOOP("Program", "Conflict"), ProgramCheck::OtherPayload, ProgramCheck::OtherPayload},
-    {"crash", QT_TRANSLATE_NOOP("Program", "Crash"), ProgramCheck::Kill, ProgramCheck::Kill},
-    {"race", QT_TRANSLATE_NOOP("Program", "Race"), ProgramCheck::Race, ProgramCheck::Race},
-    {"power_cut", QT_TRANSLATE_NOOP("Program", "Power cut"), ProgramCheck::PowerCut, ProgramCheck::PowerCut},
+constexpr std::array<StageRow, 9> kStageRows{{
+    {"replay", QT_TRANSLATE_NOOP("Program", "Replay"), 1},
+    {"conflict", QT_TRANSLATE_NOOP("Program", "Conflict"), 2},
+    {"crash", QT_TRANSLATE_NOOP("Program", "Crash"), 3},
+    {"race", QT_TRANSLATE_NOOP("Program", "Race"), 4},
+    {"power_cut", QT_TRANSLATE_NOOP("Program", "Power cut"), 5},
+    {"repair", QT_TRANSLATE_NOOP("Program", "Repair"), 4},
+    {"outbox", QT_TRANSLATE_NOOP("Program", "Outbox")},
+    {"payment", QT_TRANSLATE_NOOP("Program", "Payment")},
+    {"client", QT_TRANSLATE_NOOP("Program", "Client")},
 }};
 
 /// Whether a check's result leaves its stage undecided.
@@ -40,7 +43,7 @@ bool leavesStageOpen(const CheckResult &result)
 QList<ProgramStage> programStages()
 {
     using enum ProgramStage;
-    return {Replay, Conflict, Crash, Race, PowerCut};
+    return {Replay, Conflict, Crash, Repair, Race, PowerCut, Client, Outbox, Payment};
 }
 
 QString programStageId(ProgramStage stage)
@@ -53,28 +56,16 @@ QString programStageTitle(ProgramStage stage)
     return ProgramText::tr(kStageRows[std::size_t(stage)].title);
 }
 
-ProgramStage stageOf(ProgramCheck check)
+int programStageNumber(ProgramStage stage)
 {
-    return ProgramStage(std::ranges::count_if(kStageRows, [check](const StageRow &row) { return row.firstCheck <= check; }) - 1);
-}
-
-QList<ProgramCheck> checksOf(ProgramStage stage)
-{
-    QList<ProgramCheck> checks = programChecks();
-    checks.removeIf([stage](ProgramCheck check) { return stageOf(check) != stage; });
-    return checks;
-}
-
-ProgramCheck mainCheckOf(ProgramStage stage)
-{
-    return kStageRows[std::size_t(stage)].mainCheck;
+    return kStageRows[std::size_t(stage)].number;
 }
 
 CheckResult::Status stageStatus(const ProgramReport &report, ProgramStage stage)
 {
     using Status = CheckResult::Status;
-    Status status = report.resultOf(mainCheckOf(stage)).status;
-    for (const ProgramCheck check : checksOf(stage)) {
+    Status status = report.resultOf(report.assignment->stage(stage).mainCheck).status;
+    for (const ProgramCheck check : report.assignment->stage(stage).checks) {
         if (report.resultOf(check).status == Status::Failed)
             return Status::Failed;
         if (leavesStageOpen(report.resultOf(check)))
@@ -85,8 +76,9 @@ CheckResult::Status stageStatus(const ProgramReport &report, ProgramStage stage)
 
 int stagesPassed(const ProgramReport &report)
 {
-    return int(std::ranges::count_if(
-        programStages(), [&report](ProgramStage stage) { return stageStatus(report, stage) == CheckResult::Status::Passed; }));
+    return int(std::ranges::count_if(report.assignment->stages(), [&report](ProgramStage stage) {
+        return stageStatus(report, stage) == CheckResult::Status::Passed;
+    }));
 }
 
 } // namespace retrylab

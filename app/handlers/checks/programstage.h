@@ -4,15 +4,12 @@
 
 namespace retrylab {
 
-/// The five ideas of the assignment, in the order in which a student adds them. Each groups several checks.
-enum class ProgramStage { Replay, Conflict, Crash, Race, PowerCut };
-
+/// Those of all assignments, in the order of the course.
 QList<ProgramStage> programStages();
-QString programStageId(ProgramStage stage);    ///< Not translated: "replay", "conflict", "crash", "race" or "power_cut".
+QString programStageId(ProgramStage stage);    ///< Not translated: "replay", "power_cut", "outbox", …
 QString programStageTitle(ProgramStage stage); ///< Translated.
-ProgramStage stageOf(ProgramCheck check);
-QList<ProgramCheck> checksOf(ProgramStage stage);
-ProgramCheck mainCheckOf(ProgramStage stage);
+/// From 1 to 5 in the first half of the course, and 0 in the second.
+int programStageNumber(ProgramStage stage);
 
 /// A stage fails if one of its checks fails, and passes if all of them pass. Two omissions are excused: checks that need a clock
 /// that cannot be moved, and the race of two payloads in a program that detects no conflicts.

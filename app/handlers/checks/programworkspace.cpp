@@ -37,12 +37,6 @@ bool canFail(const InterceptedSyscall &call)
     return call.kind == SyscallType::Write || call.kind == SyscallType::Resize || call.kind == SyscallType::Sync;
 }
 
-Exchange exchangeOf(const Request &request, const QByteArray &output, const ReplyReader &reader)
-{
-    const auto answer = reader.read(output);
-    return {request, answer ? std::optional(answer->reply) : std::nullopt};
-}
-
 /// Simulates another open connection. In WAL mode it keeps a shared lock, so closing the program's own does not checkpoint.
 class IdleConnection
 {
@@ -141,14 +135,14 @@ StepResult Observation::killedAt(const ProgramStep &kill, const ReplyReader &rea
                          .trace = killed.call ? traceBefore(complete.trace, *killed.call) : complete.trace,
                          .lastReadingUs = complete.lastReadingUs,
                          .assumedTransaction = complete.assumedTransaction};
-    killed.runs.append({exchangeOf(kill.request, end.output, reader), end});
+    killed.runs.append({Exchange::of(kill.entry, kill.request, end.output, end.trace, reader), end});
     return killed;
 }
 
-ProgramWorkspace::ProgramWorkspace(const QString &folder, ProgramLaunch launch, TracerKind tracer)
+ProgramWorkspace::ProgramWorkspace(const QString &folder, ProgramLaunch launch, TracerKind tracer, const Assignment &assignment)
     : m_folder(createdFolder(folder)), m_file(m_folder + u'/' + requestfile::name),
       m_workingDirectory(createWorkingDirectory(folder + QStringLiteral("-cwd"), launch.sourceFolders())),
-      m_launch(std::move(launch)), m_tracer(tracer)
+      m_launch(std::move(launch)), m_tracer(tracer), m_assignment(assignment)
 {
     if (tracer == TracerKind::Seccomp)
         m_preloading = m_clock.preloadEnvironment();
@@ -156,7 +150,8 @@ ProgramWorkspace::ProgramWorkspace(const QString &folder, ProgramLaunch launch, 
 
 Result<FolderState> ProgramWorkspace::createDatabase(Journal journal)
 {
-    if (const auto created = requestfile::create(m_file, journal); !created)
+    if (const auto created = requestfile::create(m_file, journal, m_assignment.schema, m_assignment.service.has_value());
+        !created)
         return created.error();
     return FolderState::read(m_folder);
 }
@@ -177,9 +172,9 @@ Result<> ProgramWorkspace::restore(const ProgramState &state)
     return state.files.write(m_folder);
 }
 
-TracedCommand ProgramWorkspace::commandFor(const Request &request, Patience patience)
+TracedCommand ProgramWorkspace::commandFor(const ProgramStep &step, Patience patience)
 {
-    TracedCommand command = m_launch.commandFor(m_tracer, {m_file, request.scope, request.rid, request.payload});
+    TracedCommand command = m_assignment.commandFor(m_launch, m_tracer, step, m_file);
     command.folder = m_folder;
     command.workingDirectory = m_workingDirectory;
     // POSIX and Windows both understand this form, in which the sign is reversed.
@@ -193,11 +188,11 @@ TracedCommand ProgramWorkspace::commandFor(const Request &request, Patience pati
     return command;
 }
 
-ProgramRun ProgramWorkspace::runOf(const Request &request, ProgramEnd end) const
+ProgramRun ProgramWorkspace::runOf(const ProgramStep &step, ProgramEnd end) const
 {
     for (QStringList *paths : {&end.otherFiles, &end.logs})
         paths->replaceInStrings(m_workingDirectory + u'/', QString());
-    return {exchangeOf(request, end.output, m_replyReader), std::move(end)};
+    return {Exchange::of(step.entry, step.request, end.output, end.trace, m_replyReader), std::move(end)};
 }
 
 /// Copies the files before inspecting them, so that recovery is left to the program's next run.
@@ -225,7 +220,6 @@ Result<Observation> ProgramWorkspace::observe(const ProgramState &state, const P
 
 Result<Observation> ProgramWorkspace::observeOnce(const ProgramState &state, const ProgramStep &step, Patience patience)
 {
-    const Request &request = step.request;
     const bool hasLockWait = step.timedOutLock >= 0;
     if (const auto restored = restore(state); !restored)
         return restored.error();
@@ -236,7 +230,7 @@ Result<Observation> ProgramWorkspace::observeOnce(const ProgramState &state, con
     bool isOverLimit = false, isWriting = false;
     LockContention contention(step.timedOutLock, step.timeouts);
     std::optional<InterceptedSyscall> timedOut;
-    TracedCommand command = commandFor(request, hasLockWait ? Patience::ReplyDue : patience);
+    TracedCommand command = commandFor(step, hasLockWait ? Patience::ReplyDue : patience);
     command.onSyscall = [&](const InterceptedSyscall &call) {
         if (points.includes(call))
             seen.preemptions << isWriting;
@@ -263,7 +257,7 @@ Result<Observation> ProgramWorkspace::observeOnce(const ProgramState &state, con
         return Error{ErrorCode::CannotHold,
                      {},
                      ProgramText::tr("The program writes in a way that Retry Lab cannot follow (%1).").arg(file)};
-    auto result = resultOf({runOf(request, *end)});
+    auto result = resultOf({runOf(step, *end)});
     if (!result)
         return result.error();
     seen.result = std::move(*result);
@@ -299,8 +293,11 @@ Result<StepResult> ProgramWorkspace::send(const ProgramStep &step, Patience pati
     constexpr int kMaxRefusedWrites = 200; // Retrying forever on a full disk is not a failure: it promises nothing.
     ImpatientClient client(patience, m_limits);
     LockContention contention(step.point, step.kind == ProgramStep::Kind::LockTimeout ? step.timeouts : 0);
+    ServiceFaultInjector service(step.service, m_clock);
     int calls = 0, writes = 0;
     const auto actionFor = [&](const InterceptedSyscall &call) {
+        if (call.kind == SyscallType::ServiceCall)
+            return service.nextAction();
         if (step.isLockWait())
             return contention.actionFor(call);
         if (call.kind == SyscallType::FailingStatement)
@@ -316,7 +313,7 @@ Result<StepResult> ProgramWorkspace::send(const ProgramStep &step, Patience pati
     std::optional<int> failedIndex;
     WriteLockWatchdog watchdog(step.kind, m_tracer);
     // A lock wait makes thousands of calls, which a busy machine must have time for.
-    TracedCommand command = commandFor(step.request, step.isLockWait() ? Patience::ReplyDue : patience);
+    TracedCommand command = commandFor(step, step.isLockWait() ? Patience::ReplyDue : patience);
     command.failingStatement = step.kind == ProgramStep::Kind::StatementError ? step.point : -1;
     command.onSyscall = [&](const InterceptedSyscall &call) {
         const SyscallAction action = watchdog.actionFor(call, actionFor(call));
@@ -330,7 +327,7 @@ Result<StepResult> ProgramWorkspace::send(const ProgramStep &step, Patience pati
     const auto end = runTraced(command);
     if (!end)
         return end.error();
-    auto result = resultOf({runOf(step.request, *end)});
+    auto result = resultOf({runOf(step, *end)});
     if (!result)
         return result;
     result->op = failed ? fileOpOf(*failed) : std::nullopt;
@@ -346,8 +343,9 @@ Result<StepResult> ProgramWorkspace::runRace(const ProgramStep &step)
 {
 
     const bool isSlow = step.kind == ProgramStep::Kind::SlowRace;
-    const ProgramRace raced = race({.first = commandFor(step.request, Patience::ReplyDue),
-                                    .second = commandFor(step.rival, Patience::ReplyDue),
+    const ProgramStep rival{.request = step.rival, .entry = step.rivalEntry};
+    const ProgramRace raced = race({.first = commandFor(step, Patience::ReplyDue),
+                                    .second = commandFor(rival, Patience::ReplyDue),
                                     .point = step.point,
                                     .sleeps = m_limits.sleeps,
                                     .stallMs = m_limits.blockedMs,
@@ -357,7 +355,7 @@ Result<StepResult> ProgramWorkspace::runRace(const ProgramStep &step)
         if (!end)
             return end.error();
     }
-    auto result = resultOf({runOf(step.rival, *raced.ends[1]), runOf(step.request, *raced.ends[0])});
+    auto result = resultOf({runOf(rival, *raced.ends[1]), runOf(step, *raced.ends[0])});
     if (!result)
         return result;
     result->op = raced.paused ? fileOpOf(*raced.paused) : std::nullopt;

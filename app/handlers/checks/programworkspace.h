@@ -1,5 +1,6 @@
 #pragma once
 
+#include "handlers/checks/assignment.h"
 #include "handlers/checks/crashstateclass.h"
 #include "handlers/checks/programhistory.h"
 #include "handlers/checks/replyreader.h"
@@ -39,12 +40,13 @@ public:
     enum class Patience { Unlimited, ReplyDue, MayBeBlocked };
 
     /// Creates the folder, and the program's working directory next to it.
-    ProgramWorkspace(const QString &folder, ProgramLaunch launch, TracerKind tracer);
+    ProgramWorkspace(const QString &folder, ProgramLaunch launch, TracerKind tracer, const Assignment &assignment);
 
     void setLimits(RunLimits limits) { m_limits = limits; }
     void setStopToken(std::stop_token stop) { m_stop = std::move(stop); }
     void disablePreloading() { m_preloading.clear(); }
     void setReplyReader(ReplyReader reader) { m_replyReader = std::move(reader); }
+    const Assignment &assignment() const { return m_assignment; }
     const ReplyReader &replyReader() const { return m_replyReader; }
 
     Result<FolderState> createDatabase(Journal journal);
@@ -59,8 +61,8 @@ private:
     Result<StepResult> executeOnce(const ProgramState &state, const ProgramStep &step, Patience patience);
     bool shouldRepeat(const StepResult &result) const;
     Result<> restore(const ProgramState &state);
-    TracedCommand commandFor(const Request &request, Patience patience);
-    ProgramRun runOf(const Request &request, ProgramEnd end) const;
+    TracedCommand commandFor(const ProgramStep &step, Patience patience);
+    ProgramRun runOf(const ProgramStep &step, ProgramEnd end) const;
     Result<StepResult> resultOf(QList<ProgramRun> runs) const;
     Result<StepResult> send(const ProgramStep &step, Patience patience);
     Result<StepResult> runRace(const ProgramStep &step);
@@ -69,6 +71,7 @@ private:
     QString m_folder, m_file, m_workingDirectory;
     ProgramLaunch m_launch;
     TracerKind m_tracer;
+    const Assignment &m_assignment;
     ShiftedClock m_clock;
     QStringList m_preloading; ///< The environment that gives a program under seccomp the shifted clock.
     int m_zone = 0;

@@ -1,5 +1,13 @@
 #include "handlers/checks/requestfile.h"
 
+#include "handlers/tracing/servicecall.h"
+#include "support/files/writeerror.h"
+
+#include <QDir>
+#include <QFile>
+#include <QJsonDocument>
+#include <QJsonObject>
+
 #include <sqlite3.h>
 
 namespace retrylab::requestfile {
@@ -53,24 +61,45 @@ private:
     sqlite3 *m_handle = nullptr;
 };
 
+QString ledgerPathOf(const QString &database)
+{
+    return QFileInfo(database).dir().filePath(kLedgerName);
+}
+
+QList<Effect> readLedger(const QString &path)
+{
+    QList<Effect> effects;
+    QFile file(path);
+    for (const bool isOpen = file.open(QIODevice::ReadOnly); isOpen && !file.atEnd();) {
+        const QJsonObject row = QJsonDocument::fromJson(file.readLine()).object();
+        effects.append({effects.size() + 1, row[u"key"].isString() ? std::optional(row[u"key"].toString()) : std::nullopt,
+                        row[u"scope"].toString(), row[u"payload"].toString(), qRound64(row[u"expires"].toDouble() * 1e6)});
+    }
+    return effects;
+}
+
 } // namespace
 
-Result<> create(const QString &path, Journal journal)
+Result<> create(const QString &path, Journal journal, const QString &schema, bool hasLedger)
 {
+    if (QFile ledger(ledgerPathOf(path)); hasLedger && !ledger.open(QIODevice::WriteOnly))
+        return writeError(ledger.fileName(), ledger.errorString());
     const Connection file(path, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE);
+    const QByteArray statements = schema.toUtf8().replace("(\n  ", "(").simplified();
     return file.toResult((journal != Journal::Wal || file.run("PRAGMA journal_mode=WAL")) // Only WAL mode is persistent.
-                         && file.run("BEGIN;"
-                                     "CREATE TABLE jobs(id INTEGER PRIMARY KEY, payload TEXT NOT NULL);"
-                                     "CREATE TABLE requests(scope TEXT NOT NULL, rid TEXT NOT NULL, payload TEXT NOT NULL,"
-                                     " result INTEGER NOT NULL, PRIMARY KEY(scope, rid));"
-                                     "COMMIT"));
+                         && file.run(QByteArray("BEGIN;" + statements + "COMMIT").constData()));
 }
 
 Contents inspect(const QString &path)
 {
     const Connection file(path);
     Contents contents{.intact = true, .records = file.value("SELECT COUNT(*) FROM requests").toLongLong()};
-    return file.readJobs(contents.jobs) && file.value("PRAGMA integrity_check(1)") == "ok" ? contents : Contents();
+    const bool isUndamaged = file.value("PRAGMA integrity_check(1)") == "ok";
+    if (!isUndamaged || !file.readJobs(contents.jobs))
+        contents = {};
+    contents.isDamaged = !isUndamaged;
+    contents.effects = readLedger(ledgerPathOf(path));
+    return contents;
 }
 
 Result<> deleteRecords(const QString &path)

@@ -43,7 +43,32 @@ bool isSamePayload(const QString &a, const QString &b)
     return !json.isUndefined() && json == parseJsonValue(b);
 }
 
-std::optional<Violation> Specification::apply(QList<Exchange> exchanges, const requestfile::Contents &contents)
+std::optional<Violation> Specification::apply(const QList<Exchange> &exchanges, const requestfile::Contents &contents)
+{
+    QList<Exchange> submits = exchanges;
+    submits.removeIf([](const Exchange &one) { return one.entry != EntryPoint::Submit; });
+    for (const Exchange &one : std::as_const(submits)) {
+        if (!m_everSent.contains(one.request))
+            m_everSent << one.request;
+    }
+    const bool hasDatabase = std::ranges::count(exchanges, EntryPoint::Send, &Exchange::entry) == 0;
+    auto violation = hasDatabase ? applySubmits(submits, contents) : std::nullopt;
+    return violation || !m_invariant ? violation : m_invariant(*this, exchanges, contents);
+}
+
+std::optional<Request> Specification::requestWithoutEffect(QList<Effect> effects) const
+{
+    for (const Completed &done : m_completed) {
+        const auto own = std::ranges::find_if(effects, [&done](const Effect &one) { return one.belongsTo(done.request); });
+        if (own != effects.end())
+            effects.erase(own);
+        else if (done.request.scope != kRejectedScope)
+            return done.request;
+    }
+    return std::nullopt;
+}
+
+std::optional<Violation> Specification::applySubmits(QList<Exchange> exchanges, const requestfile::Contents &contents)
 {
     if (!contents.intact)
         return Violation{ProgramFault::Corrupt, Violation::Expected::Readable};
@@ -57,7 +82,9 @@ std::optional<Violation> Specification::apply(QList<Exchange> exchanges, const r
     }
     std::stable_sort(exchanges.begin(), exchanges.end(),
                      [](const Exchange &a, const Exchange &b) { return linearisationRank(a) < linearisationRank(b); });
-    for (const auto &[request, reply] : std::as_const(exchanges)) {
+    for (const Exchange &exchange : std::as_const(exchanges)) {
+        const Request &request = exchange.request;
+        const std::optional<Reply> &reply = exchange.reply;
         // Of concurrent copies, any may finish the work that another began.
         const bool areCopies = std::ranges::count(exchanges, request, &Exchange::request) > 1;
         if ((!reply || areCopies) && !completed(request) && !m_pending.contains(request))

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "handlers/checks/exchange.h"
 #include "handlers/checks/requestfile.h"
-#include "model/design/request.h"
 
 #include <optional>
 
@@ -18,13 +18,19 @@ enum class ProgramFault {
     WrongAnswer, ///< The jobs are correct, but the reply is not.
     NoAnswer,    ///< The jobs are correct, but the client gets no reply.
     WrongJob,    ///< The acknowledged job has a different payload.
-};
 
-/// A request and its final reply, if the client received one.
-struct Exchange
-{
-    Request request;
-    std::optional<Reply> reply = {};
+    // In assignments with a service.
+    DuplicateEffect,
+    MissingEffect,
+    EffectWithoutJob,
+    WrongEffect,  ///< No request has its scope and payload.
+    SharedKey,    ///< Two orders used one key.
+    NeedlessCall, ///< After everything was delivered, or after a rejection.
+    CallHoldsLock,
+    NoReturn,
+    WrongResult,
+    GaveUpEarly,
+    NoBackoff,
 };
 
 struct Violation
@@ -44,8 +50,25 @@ struct Violation
     qint64 job = 0;
     QString payload = {};
 
+    // If isAboutService(), `expected` and `job` are unused. `exchange` is then the run or the request that is at fault, if any.
+    QList<Effect> effects = {};  ///< Those that are at fault.
+    QString expectedResult = {}; ///< For WrongResult.
+
+    static Violation ofEffects(ProgramFault fault, const QList<Effect> &effects) { return {.fault = fault, .effects = effects}; }
+    static Violation ofMissingEffect(const Request &request) { return ofRun(ProgramFault::MissingEffect, {request}); }
+    static Violation ofRun(ProgramFault fault, const Exchange &run, const QString &expectedResult = {})
+    {
+        return {.fault = fault, .exchange = run, .expectedResult = expectedResult};
+    }
+
+    bool isAboutService() const { return fault >= ProgramFault::DuplicateEffect; }
     bool hasExtraJob() const { return fault == ProgramFault::Duplicate || fault == ProgramFault::ReusedId; }
 };
+
+class Specification;
+
+/// A rule about the calls to a service and their effects. It gets the exchanges of one step, and the state after them.
+using EffectRule = std::optional<Violation> (*)(const Specification &, const QList<Exchange> &, const requestfile::Contents &);
 
 /// The sequential specification of a request handler: the first request with a key creates one job, a retry replays it, and
 /// another payload is a conflict. A request that got no reply may or may not have taken effect. Only replies and the `jobs` table
@@ -53,9 +76,16 @@ struct Violation
 class Specification
 {
 public:
+    /// `invariant` must also hold after every step.
+    explicit Specification(EffectRule invariant = nullptr) : m_invariant(invariant) {}
+
     /// Applies one exchange, or several concurrent ones. `contents` is the state of the file afterwards.
-    std::optional<Violation> apply(QList<Exchange> exchanges, const requestfile::Contents &contents);
+    std::optional<Violation> apply(const QList<Exchange> &exchanges, const requestfile::Contents &contents);
     bool hasAcknowledged(const Request &request) const;
+    /// The distinct requests to submit() so far, whatever their replies.
+    const QList<Request> &everSent() const { return m_everSent; }
+    /// An acknowledged request for which no effect is left, unless the services reject its scope.
+    std::optional<Request> requestWithoutEffect(QList<Effect> effects) const;
     /// The violation for a request that should have got a reply.
     Violation missingReply(const Request &request, const requestfile::Contents &contents) const;
 
@@ -67,6 +97,7 @@ private:
     };
     using Jobs = QMap<qint64, QString>;
 
+    std::optional<Violation> applySubmits(QList<Exchange> exchanges, const requestfile::Contents &contents);
     const Completed *completed(const Request &request) const;
     Violation expectationFor(const Exchange &exchange, ProgramFault fault) const;
     std::optional<Violation> applyReply(const Request &request, const Reply &reply, const Jobs &jobs);
@@ -75,6 +106,8 @@ private:
     Jobs unacknowledged(Jobs jobs) const;
     bool hasUnacknowledgedJob(const Request &request, const Jobs &jobs) const;
 
+    EffectRule m_invariant;
+    QList<Request> m_everSent;
     QList<Completed> m_completed;
     QList<Request> m_sent;    ///< Each operation as it was first sent, unless it was refused.
     QList<Request> m_pending; ///< Sent without a final reply.

@@ -15,7 +15,8 @@ QByteArray cacheKeyOf(const ProgramState &state, const ProgramStep &step)
     QByteArray bytes;
     QDataStream stream(&bytes, QIODevice::WriteOnly);
     stream << state.files.files() << state.hours << state.zone << state.elapsedUs << step.hasIdleConnection << int(step.kind)
-           << step.point << step.timeouts << step.timedOutLock;
+           << step.point << step.timeouts << step.timedOutLock << int(step.entry) << int(step.rivalEntry) << step.repeats
+           << step.service.lostCall << step.service.lostReply << step.service.downSeconds << step.service.timeoutSeconds;
     for (const Request &request : {step.request, step.rival})
         stream << request.scope << request.rid << request.payload;
     return QCryptographicHash::hash(bytes, QCryptographicHash::Sha1);
@@ -34,7 +35,8 @@ Result<std::shared_ptr<const Observation>> StepCache::observe(ProgramWorkspace &
     const QByteArray key = cacheKeyOf(state, {.request = step.request,
                                               .timeouts = step.timeouts,
                                               .timedOutLock = step.timedOutLock,
-                                              .hasIdleConnection = step.hasIdleConnection});
+                                              .hasIdleConnection = step.hasIdleConnection,
+                                              .entry = step.entry});
     if (const std::lock_guard lock(m_mutex); m_observations.contains(key))
         return m_observations.value(key);
     auto seen = workspace.observe(state, step, patience);

@@ -21,11 +21,11 @@ Result<> InteractiveLauncher::install(const ProgramCommand &command)
     return Done{};
 }
 
-Result<ProgramLaunch> InteractiveLauncher::launchFor(const InteractiveProgram &program)
+Result<ProgramLaunch> InteractiveLauncher::launchFor(const InteractiveProgram &program, const Assignment &assignment)
 {
     if (!m_folder.isValid())
         return Error{ErrorCode::CannotCreate, m_folder.path(), m_folder.errorString()};
-    const QString folder = m_folder.filePath(u"source"_s), copy = folder + u"/submit.py"_s;
+    const QString folder = m_folder.filePath(u"source"_s), copy = folder + u'/' + assignment.fileName;
     const ProgramCommand command = program.command.value_or(ProgramCommand{{u"python3"_s, copy}, folder});
     if (command.argv == m_argv && program.code == m_code)
         return m_current;
@@ -38,7 +38,8 @@ Result<ProgramLaunch> InteractiveLauncher::launchFor(const InteractiveProgram &p
 
     m_current = m_script;
     const QString functionRunner = m_folder.filePath(u"function"_s);
-    const auto callsFunction = m_current.callSubmitFunction(functionRunner);
+    assignment.adapt(m_current);
+    const auto callsFunction = assignment.service ? Result<bool>(false) : m_current.callSubmitFunction(functionRunner);
     if (!callsFunction)
         return callsFunction.error();
     if (const auto installed = *callsFunction ? m_current.installRunner(functionRunner, {}) : Done{}; !installed)

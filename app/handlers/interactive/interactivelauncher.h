@@ -1,5 +1,6 @@
 #pragma once
 
+#include "handlers/checks/assignment.h"
 #include "handlers/tracing/programlaunch.h"
 #include "storage/labfile/scratchfolder.h"
 
@@ -19,7 +20,7 @@ class InteractiveLauncher
 {
 public:
     /// No process may exist if the program has changed. Blocks.
-    Result<ProgramLaunch> launchFor(const InteractiveProgram &program);
+    Result<ProgramLaunch> launchFor(const InteractiveProgram &program, const Assignment &assignment);
 
 private:
     Result<> install(const ProgramCommand &command);

@@ -1,11 +1,10 @@
 #include "handlers/interactive/interactivelog.h"
 
-#include "handlers/checks/replyreader.h"
-
 namespace retrylab {
 
-InteractiveLog::InteractiveLog(const FolderState &files)
+InteractiveLog::InteractiveLog(const FolderState &files, const Assignment &assignment) : m_latest(assignment.invariant)
 {
+    m_run.assignment = &assignment;
     readTables(files, -1);
 }
 
@@ -31,21 +30,24 @@ void InteractiveLog::update(qsizetype index, const SteppedProcess::Status &statu
 {
     using Kind = TraceEntry::Kind;
     InteractiveRun::Attempt &attempt = m_run.attempts[index];
+    if (attempt.status.state == SteppedProcess::State::Paused)
+        attempt.steppedLine = attempt.line();
     const RunProgress before = std::exchange(attempt.status, status).progress;
-    if (status.progress.output.size() != before.output.size()) {
-        const auto answer = ReplyReader().read(status.progress.output);
-        attempt.exchange.reply = answer ? std::optional(answer->reply) : std::nullopt;
-    }
+    attempt.exchange = Exchange::of(attempt.exchange.entry, attempt.exchange.request, status.progress.output,
+                                    status.progress.trace);
+    attempt.exchange.isInterrupted = !attempt.hasEnded() || attempt.wasKilled();
     const TraceEntry *previous = nullptr;
     for (const TraceEntry &entry : status.progress.trace) {
         const bool isNew = before.trace.isEmpty() || entry.order > before.trace.constLast().order;
         // An error is reported again by each `finally` and `except` that it reaches.
         const bool isRepeat = entry.kind == Kind::CaughtError && previous && previous->text == entry.text &&
                               previous->source == entry.source;
+        if (isNew && entry.service && entry.service->outcome == ServiceCall::Outcome::New)
+            readTables(entry.files, index);
         if (isNew && !isRepeat && entry.kind != Kind::FileOperation &&
             (entry.kind != Kind::Unlock || readTables(entry.files, index)))
             add(InteractiveRun::LogEntry::Kind::Trace, index, entry.order);
-        previous = &entry;
+        previous = entry.kind == Kind::Uncommitted ? previous : &entry;
     }
     if (attempt.hasEnded())
         add(InteractiveRun::LogEntry::Kind::End, index);
@@ -83,8 +85,11 @@ void InteractiveLog::check(const FolderState &files)
         return;
     // A process that still exists may or may not take effect, like one that was killed.
     QList<Exchange> exchanges;
-    for (const InteractiveRun::Attempt &attempt : m_run.attempts.mid(m_run.firstCurrent))
-        exchanges << (attempt.hasEnded() ? attempt.exchange : Exchange{attempt.exchange.request});
+    for (const InteractiveRun::Attempt &attempt : m_run.attempts.mid(m_run.firstCurrent)) {
+        Exchange &exchange = exchanges.emplaceBack(attempt.exchange);
+        if (!attempt.hasEnded())
+            exchange.reply.reset();
+    }
     m_latest = m_settled;
     m_run.failure.reset();
     if (const auto violation = m_latest.apply(exchanges, m_contents))

@@ -10,7 +10,7 @@ class InteractiveLog
 {
 public:
     /// `files` has the empty database.
-    explicit InteractiveLog(const FolderState &files);
+    InteractiveLog(const FolderState &files, const Assignment &assignment);
 
     const InteractiveRun &run() const { return m_run; }
     /// Returns the index of the attempt, which becomes the active one.

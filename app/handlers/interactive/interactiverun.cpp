@@ -1,5 +1,6 @@
 #include "handlers/interactive/interactiverun.h"
 
+#include "handlers/interactive/uncommittedrows.h"
 #include "handlers/report/failuretext.h"
 #include "handlers/report/traceevents.h"
 #include "support/i18n/contexts.h"
@@ -16,9 +17,10 @@ class InteractivePlaybackBuilder
 public:
     explicit InteractivePlaybackBuilder(const InteractiveRun &run) : m_run(run)
     {
+        m_playback.assignment = run.assignment;
         m_playback.tables = run.tables;
         for (const Attempt &attempt : run.attempts)
-            m_traces.emplace_back(attempt.process);
+            m_traces.emplace_back(attempt.process, attempt.exchange.entry, *run.assignment);
     }
 
     Playback build()
@@ -26,21 +28,14 @@ public:
         const auto &failure = m_run.failure;
         qsizetype next = 0;
         const auto addAttemptsBefore = [&](qsizetype attempt) {
-            for (; next < m_run.log.size() && m_run.log[next].attempt < attempt; ++next) {
-                if (auto event = eventFor(m_run.log[next])) {
-                    event->tables = m_run.log[next].tables;
-                    m_playback.append(*event);
-                }
-            }
+            for (; next < m_run.log.size() && m_run.log[next].attempt < attempt; ++next)
+                add(m_run.log[next]);
         };
         if (failure) {
             addAttemptsBefore(failure->firstAttempt);
             const qsizetype firstEvent = m_playback.events.size();
             addAttemptsBefore(failure->lastAttempt + 1);
-            QList<Exchange> exchanges;
-            for (qsizetype i = 0; i <= failure->lastAttempt; ++i)
-                exchanges << m_run.attempts[i].exchange;
-            m_playback.blame(failure->violation, failure->contents.jobs, exchanges, firstEvent);
+            m_playback.blame(failure->violation, failure->contents.jobs, m_run.exchanges(failure->lastAttempt + 1), firstEvent);
             if (!m_run.hasCurrentFailure()) // A missing job may exist by now.
                 m_playback.violation.reset();
         }
@@ -53,41 +48,66 @@ private:
     using LogEntry = InteractiveRun::LogEntry;
     using Step = Playback::Event;
 
-    std::optional<Step> eventFor(const LogEntry &logged)
+    void add(const LogEntry &logged)
     {
         const Attempt &attempt = m_run.attempts[logged.attempt];
-        if (logged.kind == LogEntry::Kind::Trace)
-            return traceEvent(logged);
+        const TableSnapshot &committed = m_run.tables[logged.tables];
+        const QList<TraceEntry> &trace = attempt.status.progress.trace;
+        const auto found = std::ranges::lower_bound(trace, logged.order, {}, &TraceEntry::order);
+        // An error that later ended the program is no longer in the trace.
+        const TraceEntry *entry = found != trace.end() && found->order == logged.order ? &*found : nullptr;
+        std::optional<Step> event = logged.kind != LogEntry::Kind::Trace ? ownEvent(logged)
+                                    : entry                              ? traceEvent(logged, *entry)
+                                                                         : std::nullopt;
+
+        bool isRolledBack = false;
+        if (logged.kind == LogEntry::Kind::Request)
+            m_uncommitted.forgetRolledBack();
+        else if (entry && entry->visibleRows)
+            m_uncommitted.see(attempt.process, *entry->visibleRows, committed);
+        else if (logged.kind == LogEntry::Kind::End || (entry && entry->kind == TraceEntry::Kind::Uncommitted))
+            isRolledBack = m_uncommitted.endTransaction(attempt.process, committed);
+        if (isRolledBack && !event && m_playback.events.constLast().label != u"ROLLBACK") {
+            event = m_traces[logged.attempt].event(Step::Kind::Commit, ProgramText::tr("rollback"),
+                                                   ProgramText::tr("The open transaction is rolled back."));
+        }
+        if (event) {
+            event->tables = logged.tables;
+            m_playback.append(*event);
+        }
+        m_playback.events.last().uncommitted = m_uncommitted.rows(committed);
+    }
+
+    std::optional<Step> ownEvent(const LogEntry &logged)
+    {
+        const Attempt &attempt = m_run.attempts[logged.attempt];
+        const TraceEvents &events = m_traces[logged.attempt];
         if (logged.kind == LogEntry::Kind::End)
             return endEvent(logged);
         if (logged.kind == LogEntry::Kind::Tables)
-            return Step{Step::Kind::State, attempt.process, {}, ProgramText::tr("These are the committed rows now.")};
-        const Request &request = attempt.exchange.request;
-        const QString label = requestLabel(request, m_requests, attempt.isConcurrent);
-        m_requests << request;
-        return Step{Step::Kind::Request, attempt.process, label, ProgramText::tr("Request %1").arg(requestText(request))};
+            return events.event(Step::Kind::State, {}, ProgramText::tr("These are the committed rows now."));
+        Step start = events.startEvent(attempt.exchange);
+        if (attempt.exchange.entry == EntryPoint::Submit) {
+            start.label = requestLabel(attempt.exchange.request, m_requests, attempt.isConcurrent);
+            m_requests << attempt.exchange.request;
+        }
+        return start;
     }
 
-    std::optional<Step> traceEvent(const LogEntry &logged)
+    std::optional<Step> traceEvent(const LogEntry &logged, const TraceEntry &entry)
     {
         const Attempt &attempt = m_run.attempts[logged.attempt];
-        const QList<TraceEntry> &trace = attempt.status.progress.trace;
-        const auto entry = std::ranges::find(trace, logged.order, &TraceEntry::order);
-        if (entry == trace.end()) // An error that later ended the program.
-            return std::nullopt;
-        if (&*entry == replyEntry(trace, attempt.exchange.reply))
-            return replyEvent(logged, entry->origin ? entry->origin : entry->source);
-        auto event = m_traces[logged.attempt].eventFor(*entry);
+        if (entry.kind == TraceEntry::Kind::Output && &entry == replyEntry(attempt.status.progress.trace, attempt.exchange))
+            return replyEvent(logged, entry.origin ? entry.origin : entry.source);
+        auto event = m_traces[logged.attempt].eventFor(entry);
         if (event && event->kind == Step::Kind::Caught) // The process may be paused before anything has caught it.
-            event->detail = entry->text;
+            event->detail = entry.text;
         return event;
     }
 
     Step replyEvent(const LogEntry &logged, const std::optional<SourceLine> &source) const
     {
-        const Attempt &attempt = m_run.attempts[logged.attempt];
-        const QString text = replyText(attempt.exchange.reply);
-        Step event{Step::Kind::Reply, attempt.process, text, ProgramText::tr("Reply: %1").arg(text), source};
+        Step event = m_traces[logged.attempt].resultEvent(m_run.attempts[logged.attempt].exchange, source);
         const bool isDecided = !m_run.error && (logged.attempt < m_run.firstCurrent || m_run.liveProcesses() == 0);
         event.isChecked = isDecided && (!m_run.failure || logged.attempt < m_run.failure->firstAttempt);
         return event;
@@ -97,22 +117,24 @@ private:
     {
         const Attempt &attempt = m_run.attempts[logged.attempt];
         const SteppedProcess::Status &status = attempt.status;
+        const TraceEvents &events = m_traces[logged.attempt];
         if (attempt.wasKilled()) {
-            return Step{Step::Kind::Kill, attempt.process,
-                        status.wasKilledBeforeLine ? ProgramText::tr("killed before this line")
-                                                   : ProgramText::tr("killed during this line"),
-                        ProgramText::tr("The process is killed."), status.progress.line};
+            return events.event(Step::Kind::Kill,
+                                status.wasKilledBeforeLine ? ProgramText::tr("killed before this line")
+                                                           : ProgramText::tr("killed during this line"),
+                                ProgramText::tr("The process is killed."), status.progress.line);
         }
-        if (!attempt.exchange.reply)
-            return Step{Step::Kind::NoReply, attempt.process, ProgramText::tr("no reply"), attempt.endDescription()};
+        if (!attempt.exchange.hasResult())
+            return events.event(Step::Kind::NoReply, missingResultLabel(attempt.exchange), attempt.endDescription());
         // A very long trace is cut off.
-        return replyEntry(status.progress.trace, attempt.exchange.reply) ? std::nullopt : std::optional(replyEvent(logged, {}));
+        return replyEntry(status.progress.trace, attempt.exchange) ? std::nullopt : std::optional(replyEvent(logged, {}));
     }
 
     const InteractiveRun &m_run;
     Playback m_playback;
     std::vector<TraceEvents> m_traces; ///< By attempt.
     QList<Request> m_requests;
+    UncommittedRows m_uncommitted;
 };
 
 } // namespace
@@ -146,6 +168,14 @@ const InteractiveRun::Attempt *InteractiveRun::killedBeforeRetry() const
 int InteractiveRun::liveProcesses() const
 {
     return int(std::ranges::count(attempts, false, &Attempt::hasEnded));
+}
+
+QList<Exchange> InteractiveRun::exchanges(qsizetype count) const
+{
+    QList<Exchange> all;
+    for (const Attempt &attempt : attempts.first(count))
+        all << attempt.exchange;
+    return all;
 }
 
 Playback InteractiveRun::playback() const

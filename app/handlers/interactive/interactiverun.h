@@ -6,6 +6,9 @@
 
 namespace retrylab {
 
+/// How the service treats the next call in Try it.
+enum class ServiceMode { Works, LosesNextReply, Down };
+
 /// The requests that a user has sent to a handler since its tables were last empty.
 struct InteractiveRun
 {
@@ -20,6 +23,7 @@ struct InteractiveRun
         bool isConcurrent = false; ///< It started while another process existed.
         SteppedProcess::Status status = {};
         qint64 addedJobs = 0, addedRecords = 0; ///< The rows that it committed.
+        int steppedLine = 0;                    ///< Where it was paused before its latest step.
 
         bool hasEnded() const { return status.state == SteppedProcess::State::Ended; }
         bool wasKilled() const;
@@ -43,6 +47,7 @@ struct InteractiveRun
         qsizetype firstAttempt = 0, lastAttempt = 0; ///< The attempts that overlapped at the time.
     };
 
+    const Assignment *assignment = &handlerAssignment();
     QList<Attempt> attempts;
     QList<LogEntry> log;
     QList<TableSnapshot> tables; ///< The first is the empty database. There is none until the file exists.
@@ -56,6 +61,8 @@ struct InteractiveRun
     /// The attempt before the latest, if it was killed and the latest is its retry. Otherwise null.
     const Attempt *killedBeforeRetry() const;
     int liveProcesses() const;
+    /// Those of the first `count` attempts.
+    QList<Exchange> exchanges(qsizetype count) const;
     bool isRace() const { return attempts.size() - firstCurrent > 1; }
     bool hasCurrentFailure() const { return failure && failure->firstAttempt == firstCurrent; }
     /// Texts are in the current language.

@@ -18,9 +18,11 @@ Result<> InteractiveSession::createDatabase()
     if (!m_root->isValid() || !QDir(m_root->path()).mkdir(u"data"_s))
         return Error{ErrorCode::CannotCreate, QDir::tempPath(), m_root->errorString()};
     m_folder = QDir(m_root->filePath(u"data"_s)).canonicalPath();
-    if (auto created = requestfile::create(m_folder + u'/' + requestfile::name, Journal::Delete); !created)
+    if (auto created = requestfile::create(m_folder + u'/' + requestfile::name, Journal::Delete, m_assignment.schema,
+                                           m_assignment.service.has_value());
+        !created)
         return created;
-    auto log = std::make_unique<InteractiveLog>(FolderState::read(m_folder));
+    auto log = std::make_unique<InteractiveLog>(FolderState::read(m_folder), m_assignment);
     if (const std::optional<Error> error = log->run().error)
         return *error;
     m_log = std::move(log);
@@ -30,6 +32,8 @@ Result<> InteractiveSession::createDatabase()
 void InteractiveSession::emptyTables()
 {
     m_slots = {};
+    m_clock.setOffsetUs(0);
+    m_idle.invalidate();
     const auto created = createDatabase();
     m_error = created ? std::nullopt : std::optional(created.error());
 }
@@ -50,7 +54,7 @@ std::optional<ProgramLaunch> InteractiveSession::launchFor(const InteractiveProg
     }
     if (!m_launcher)
         m_launcher.emplace();
-    const auto launch = m_launcher->launchFor(program);
+    const auto launch = m_launcher->launchFor(program, m_assignment);
     m_error = launch ? std::nullopt : std::optional(launch.error());
     if (launch)
         return *launch;
@@ -59,6 +63,25 @@ std::optional<ProgramLaunch> InteractiveSession::launchFor(const InteractiveProg
 }
 
 void InteractiveSession::send(const InteractiveProgram &program, const Request &request, bool startsStepping, int killLine)
+{
+    start(program, m_assignment.stepFor(request), startsStepping, killLine);
+}
+
+void InteractiveSession::runRelay(const InteractiveProgram &program, bool startsStepping, int killLine)
+{
+    start(program, {.entry = EntryPoint::Relay}, startsStepping, killLine);
+}
+
+/// Called in the thread of a process.
+SyscallAction InteractiveSession::serve()
+{
+    ServiceMode mode = ServiceMode::LosesNextReply;
+    const ServiceFault fault{.lostReply = m_serviceMode.compare_exchange_strong(mode, ServiceMode::Works) ? 0 : -1,
+                             .downSeconds = mode == ServiceMode::Down ? ServiceFault::forever : 0};
+    return ServiceFaultInjector(fault, m_clock).nextAction();
+}
+
+void InteractiveSession::start(const InteractiveProgram &program, const ProgramStep &step, bool startsStepping, int killLine)
 {
     const std::optional<ProgramLaunch> launch = launchFor(program);
     const int process = m_slots[0].process ? 1 : 0;
@@ -69,12 +92,12 @@ void InteractiveSession::send(const InteractiveProgram &program, const Request &
     if (!m_slots[1 - process].process && m_idle.isValid()) // A lease expires between requests, but not during a pause.
         m_clock.advance(m_idle.nsecsElapsed() / 1000);
 
-    TracedCommand command = launch->commandFor(
-        TracerKind::Python, {m_folder + u'/' + requestfile::name, request.scope, request.rid, request.payload});
+    TracedCommand command = m_assignment.commandFor(*launch, TracerKind::Python, step, m_folder + u'/' + requestfile::name);
+    command.onSyscall = [this](const InterceptedSyscall &) { return serve(); };
     command.folder = m_folder;
     command.workingDirectory = m_workingDirectory;
     command.clock = &m_clock;
-    const qsizetype attempt = m_log->begin({{request}, program.code, process, killLine});
+    const qsizetype attempt = m_log->begin({{.request = step.request, .entry = step.entry}, program.code, process, killLine});
     m_slots[process] = {std::make_unique<SteppedProcess>(command, startsStepping, killLine), attempt};
 }
 
@@ -161,6 +184,7 @@ bool InteractiveSession::settle()
 InteractiveRun InteractiveSession::run() const
 {
     InteractiveRun run = m_log ? m_log->run() : InteractiveRun();
+    run.assignment = &m_assignment;
     run.error = m_error ? m_error : run.error;
     return run;
 }

@@ -16,10 +16,17 @@ namespace retrylab {
 class InteractiveSession
 {
 public:
+    explicit InteractiveSession(const Assignment &assignment = handlerAssignment()) : m_assignment(assignment) {}
+
     /// Optional. Creates the file and installs the runner, so that the first request is as quick as the others.
     void prepare(const InteractiveProgram &program) { launchFor(program); }
     /// Ignored if InteractiveRun::maxProcesses exist. See StepHooks for the last two arguments.
     void send(const InteractiveProgram &program, const Request &request, bool startsStepping = false, int killLine = 0);
+    /// The same for a pass of the relay.
+    void runRelay(const InteractiveProgram &program, bool startsStepping = false, int killLine = 0);
+    /// These two may be called from any thread. After a lost reply, the service works again.
+    void setServiceMode(ServiceMode mode) { m_serviceMode = mode; }
+    ServiceMode serviceMode() const { return m_serviceMode; }
     /// Step and Continue are ignored unless the process is paused.
     void control(int process, StepAction action);
     void killAll();
@@ -40,11 +47,15 @@ private:
 
     Result<> createDatabase();
     std::optional<ProgramLaunch> launchFor(const InteractiveProgram &program);
+    void start(const InteractiveProgram &program, const ProgramStep &step, bool startsStepping, int killLine);
+    SyscallAction serve();
     const SteppedProcess::Status &statusOf(int process) const;
     bool isIn(int process, SteppedProcess::State state) const;
     void poll(int process, std::chrono::milliseconds timeout);
     bool wakeOne();
 
+    const Assignment &m_assignment;
+    std::atomic<ServiceMode> m_serviceMode = ServiceMode::Works;
     std::optional<InteractiveLauncher> m_launcher;
     std::unique_ptr<ScratchFolder> m_root;
     QString m_folder, m_workingDirectory;

@@ -21,7 +21,9 @@ void SteppedProcess::run(TracedCommand command, int killLine, const std::stop_to
     const StepHooks hooks{m_action == StepAction::Step, killLine,
                           [&](bool isKillPoint) { return onStatement(isKillPoint, stop); }, takeProgress};
     command.stepping = &hooks;
-    command.onSyscall = [&](const InterceptedSyscall &call) { return onSyscall(call, stop); };
+    command.onSyscall = [&, serve = command.onSyscall](const InterceptedSyscall &call) {
+        return call.kind == InterceptedSyscall::Kind::ServiceCall && serve ? serve(call) : onSyscall(call, stop);
+    };
     command.stop = stop;
     command.timeoutMs = command.totalMs = std::numeric_limits<int>::max(); // The user decides when to give up.
     const Result<ProgramEnd> end = runTraced(command);

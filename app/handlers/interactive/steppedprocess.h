@@ -31,6 +31,7 @@ public:
         std::optional<Error> error = {}; ///< Why it could not be run to its end.
     };
 
+    /// The command's `onSyscall` gets only the calls to a service.
     SteppedProcess(TracedCommand command, bool startsStepping, int killLine);
     /// Kills the process.
     ~SteppedProcess();

@@ -2,6 +2,7 @@
 
 #include "handlers/report/failuretext.h"
 #include "handlers/report/playback.h"
+#include "handlers/report/servicefailure.h"
 #include "handlers/tracing/tracerecorder.h"
 #include "support/i18n/contexts.h"
 
@@ -61,6 +62,8 @@ QString pragmaAdvice(const ProgramFailure &failure)
     }
     const bool isKnown = line ==
                          lineOfLastStatement(trace, setsLevel + uR"(\W*(OFF|NORMAL|FULL|EXTRA|ON|NO|YES|TRUE|FALSE|\d+)\b)"_s);
+    if (isKnown && cause.step.withholdsFix)
+        return {};
     return (isKnown ? ProgramText::tr("Line %1 sets the synchronous level.")
                     : ProgramText::tr("Line %1 sets an unknown level, which SQLite treats as NORMAL."))
         .arg(line);
@@ -146,8 +149,9 @@ QString misspeltReply(const ProgramFailure &failure)
     const ProgramRun &run = failure.lastRun();
     const QString line = lastLines(run.end.output, 1).value(0);
     const bool hasEndedNormally = run.end.reason == ProgramEnd::Reason::Exited && run.end.code == 0;
-    return !failure.cause().step.isFault() && !run.exchange.reply && hasEndedNormally && !line.contains(errorMessage) ? line
-                                                                                                                      : QString();
+    return !failure.cause().step.isFault() && !run.exchange.hasResult() && hasEndedNormally && !line.contains(errorMessage)
+               ? line
+               : QString();
 }
 
 QString adviceForError(const QString &message)
@@ -157,12 +161,30 @@ QString adviceForError(const QString &message)
                : QString();
 }
 
+QString instantLockErrorAdvice(const QList<TraceEntry> &trace)
+{
+    const auto error = std::ranges::find_if(trace, [](const TraceEntry &one) {
+        return one.kind >= TraceEntry::Kind::Exception && one.text.endsWith(u"database is locked");
+    });
+    const QList<TraceEntry> before(trace.begin(), error);
+    const bool hasWaited = std::ranges::any_of(before, [&](const TraceEntry &one) {
+        return one.kind == TraceEntry::Kind::LockWait && error != trace.end() && one.source == error->source;
+    });
+    const bool hasReadFirst = lineOfLastStatement(before, uR"(BEGIN(?!\s+(IMMEDIATE|EXCLUSIVE)))"_s) > 0 &&
+                              lineOfLastStatement(before, u"SELECT"_s) > 0;
+    return error != trace.end() && !hasWaited && hasReadFirst
+               ? ProgramText::tr("SQLite ignores the timeout here: this transaction has already read, so waiting for the write "
+                                 "lock could deadlock.")
+               : QString();
+}
+
 QString lookupText(const ProgramFailure &failure)
 {
     const QList<TraceEntry> &trace = failure.lastRun().end.trace;
     const auto query = std::find_if(trace.crbegin(), trace.crend(),
                                     [](const TraceEntry &one) { return one.rows && firstWordOf(one.text) == u"SELECT"; });
-    return query == trace.crend() || !failure.violation.exchange || failure.steps.constLast().step.isRace()
+    return query == trace.crend() || !failure.violation.exchange || failure.assignment->service ||
+                   failure.steps.constLast().step.isRace()
                ? QString()
                : queryResultText(*query);
 }
@@ -174,6 +196,10 @@ QString adviceFor(const ProgramFailure &failure)
     const auto reply = violation.exchange ? violation.exchange->reply : std::nullopt;
 
     const bool isConflict = reply && reply->kind == ReplyKind::PayloadConflict;
+    if (violation.isAboutService())
+        return serviceFailureText(failure).explanation;
+    if (QString advice = violation.exchange ? serviceErrorAdvice(exchangesOf(failure.steps)) : QString(); !advice.isEmpty())
+        return advice;
     if (QString traced = tracedCause(failure); !traced.isEmpty())
         return traced;
     if (failure.isUncommitted())

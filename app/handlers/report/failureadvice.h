@@ -10,6 +10,8 @@ QString adviceFor(const ProgramFailure &failure);
 QString misspeltReply(const ProgramFailure &failure);
 /// What the last lookup before a wrong reply found. Empty if that is unknown.
 QString lookupText(const ProgramFailure &failure);
+/// Why “database is locked” came without a wait. Empty if it did not.
+QString instantLockErrorAdvice(const QList<TraceEntry> &trace);
 /// What to do about an error message of SQLite that does not explain itself. Empty for any other.
 QString adviceForError(const QString &message);
 

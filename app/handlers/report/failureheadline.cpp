@@ -3,6 +3,8 @@
 #include "handlers/report/failureadvice.h"
 #include "handlers/report/failuretext.h"
 #include "handlers/report/playback.h"
+#include "handlers/report/servicefailure.h"
+#include "handlers/report/servicetext.h"
 #include "support/i18n/contexts.h"
 
 #include <algorithm>
@@ -26,12 +28,26 @@ QString requestPhrase(const ProgramFailure &failure)
     return earlier.isEmpty() ? ProgramText::tr("A new request") : ProgramText::tr("A request with another key");
 }
 
+/// A line in a helper function that ran more than once is named with the line that called it.
+QString lineText(const ExecutedStep &cause)
+{
+    const SourceLine source = cause.source.value_or(SourceLine());
+    for (const TraceEntry &entry : cause.result.runs.constLast().end.trace) {
+        if (!entry.source || entry.source->line != source.line)
+            continue;
+        const auto [own, other] = std::ranges::mismatch(source.callers, entry.source->callers);
+        if (own != source.callers.end() && other != entry.source->callers.end())
+            return ProgramText::tr("%1 (called from line %2)").arg(source.line).arg(*own);
+    }
+    return QString::number(source.line);
+}
+
 QString causePhrase(const ProgramFailure &failure)
 {
     using Kind = ProgramStep::Kind;
     const ExecutedStep &cause = failure.cause();
     const auto atLine = [&cause](const QString &withLine, const QString &without) {
-        return cause.source ? withLine.arg(cause.source->line) : without;
+        return cause.source ? withLine.arg(lineText(cause)) : without;
     };
     switch (cause.step.kind) {
     case Kind::Kill:
@@ -46,6 +62,7 @@ QString causePhrase(const ProgramFailure &failure)
     case Kind::LockTimeout:
     case Kind::LockHeld: return atLine(ProgramText::tr("A lock timeout at line %1"), ProgramText::tr("A lock timeout"));
     case Kind::PowerCut: return ProgramText::tr("A power cut");
+    case Kind::ServiceFault: return serviceFaultPhrase(cause.step.service);
     case Kind::Send:
     case Kind::Wait:
     case Kind::TimeZone: break;
@@ -59,6 +76,8 @@ QString failureHeadline(const ProgramFailure &failure)
 {
     const QString cause = causePhrase(failure);
     const Violation &violation = failure.violation;
+    if (violation.isAboutService())
+        return serviceFailureText(failure, failure.cause().step.isFault() ? cause : QString()).headline;
     if (violation.exchange && !violation.hasExtraJob()) {
         return (violation.exchange->reply ? ProgramText::tr("%1 leads to a wrong reply.")
                                           : ProgramText::tr("%1 leaves the client without a final reply."))
@@ -84,6 +103,8 @@ QString failureExplanation(const ProgramFailure &failure)
                isKill = cause.step.kind == ProgramStep::Kind::Kill;
     const requestfile::Contents &left = cause.result.contents;
     QString advice = adviceFor(failure);
+    if (failure.violation.isAboutService())
+        return advice;
     if (cause.result.runs.constLast().end.assumedTransaction && isKill && !advice.isEmpty())
         return advice;
     if (isDuplicate && isKill && cause.step.timedOutLock < 0 && commitLine > 0 && left.jobs.size() > left.records &&
@@ -94,6 +115,8 @@ QString failureExplanation(const ProgramFailure &failure)
         return ProgramText::tr("Process 2 handled the same request while process 1 was paused, and both inserted a job.");
     if (isKill && cause.result.runs.constFirst().exchange.reply && failure.violation.fault == ProgramFault::Lost)
         return ProgramText::tr("The client already had its reply, so it never retries. Reply only after COMMIT.");
+    if (cause.step.withholdsFix)
+        return QString(faultLines(cause).join(u' ') + u' ' + advice).trimmed();
     if (cause.step.kind == ProgramStep::Kind::PowerCut)
         return QStringList{commitSettingsText(cause.step.cut->settings), advice, faultLines(cause).constLast()}
             .join(u' ')

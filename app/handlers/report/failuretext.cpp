@@ -3,6 +3,8 @@
 #include "course/lessons/lessonreader.h"
 #include "handlers/report/failureadvice.h"
 #include "handlers/report/playback.h"
+#include "handlers/report/servicefailure.h"
+#include "handlers/report/servicetext.h"
 #include "handlers/tracing/tracerecorder.h"
 #include "model/design/verdict.h"
 #include "support/i18n/contexts.h"
@@ -29,11 +31,8 @@ std::optional<Verdict> verdictOf(ProgramFault fault)
     case ProgramFault::Half: return Verdict::Half;
     case ProgramFault::NotApplied: return Verdict::Nothing;
     case ProgramFault::Corrupt: return Verdict::Corrupt;
-    case ProgramFault::WrongJob:
-    case ProgramFault::WrongAnswer:
-    case ProgramFault::NoAnswer: break;
+    default: return std::nullopt;
     }
-    return std::nullopt;
 }
 
 QString jobsText(const requestfile::Contents &contents)
@@ -49,7 +48,7 @@ QString jobsText(const requestfile::Contents &contents)
     return jobs.isEmpty() ? ProgramText::tr("Jobs: none") : ProgramText::tr("Jobs: %1").arg(jobs.join(u", "_s));
 }
 
-QStringList powerCutLines(const PowerCutFinding &cut)
+QStringList powerCutLines(const PowerCutFinding &cut, bool withholdsFix)
 {
     if (!cut.lostFiles.isEmpty()) {
         return {ProgramText::tr("The power fails after the reply (simulated)."),
@@ -68,6 +67,10 @@ QStringList powerCutLines(const PowerCutFinding &cut)
     if (cut.hasIdleConnection)
         lines.prepend(
             ProgramText::tr("Another connection is open, as on any busy server, so closing the database does not sync it."));
+    if (withholdsFix && cut.restoresJournal)
+        return lines << ProgramText::tr("The deleted journal reappears and rolls back the last commit.");
+    if (withholdsFix)
+        return lines << ProgramText::tr("They were only in the page cache.");
     if (cut.settings)
         lines << commitSettingsText(cut.settings);
     if (cut.restoresJournal) {
@@ -135,6 +138,8 @@ QString killText(const StepResult &result)
                                            : ProgramText::tr("The process is killed before %1."))
             .arg(firstWordOf(statement->text));
     }
+    if (result.target && result.target->file == kLedgerName)
+        return ProgramText::tr("The process is killed before its call reaches the service.");
     if (result.op)
         return ProgramText::tr("The process is killed before this operation: %1.").arg(shortFileOpLabel(*result.op));
     return result.call ? ProgramText::tr("The process is killed.")
@@ -154,14 +159,43 @@ QStringList rawOutputLines(const ProgramRun &run)
     return lines;
 }
 
-/// The first line introduces the step, and the others are its details.
-QStringList stepLines(const ExecutedStep &executed)
+/// How a run of the relay or the client ended.
+QString resultLine(const ProgramRun &run)
+{
+    const Exchange &exchange = run.exchange;
+    return exchange.returned ? returnText(exchange)
+           : run.end.code != 0 && run.end.reason == ProgramEnd::Reason::Exited
+               ? ProgramText::tr("%1() stops with an error.").arg(entryPointName(exchange.entry))
+               : endText(run.end);
+}
+
+/// For a step that involves the relay or the client.
+QStringList functionLines(const ExecutedStep &executed, const Assignment &assignment)
+{
+    const QList<ProgramRun> &runs = executed.result.runs;
+    const auto linesOf = [&](const ProgramRun &run) {
+        QStringList lines = serviceCallLines(run.exchange, assignment);
+        if (run.end.reason != ProgramEnd::Reason::Killed)
+            lines << (run.exchange.entry == EntryPoint::Submit ? ProgramText::tr("Reply: %1").arg(runText(run))
+                                                               : resultLine(run));
+        return lines;
+    };
+    QStringList fault = faultLines(executed);
+    if (executed.source)
+        fault << sourceText(*executed.source);
+    if (!executed.step.isRace())
+        return executed.step.kind == ProgramStep::Kind::ServiceFault ? fault + linesOf(runs[0]) : linesOf(runs[0]) + fault;
+    return fault + QStringList{ProgramText::tr("Meanwhile, in a second process: %1").arg(invocationText(runs[0].exchange))} +
+           linesOf(runs[0]) + QStringList{ProgramText::tr("In the first process, before and after the pause:")} +
+           linesOf(runs[1]);
+}
+
+/// For a step that involves only submit().
+QStringList submitLines(const ExecutedStep &executed, const Assignment &assignment)
 {
     const auto &[step, before, result, source] = executed;
-    if (!step.runsProgram())
-        return faultLines(executed);
-    QStringList lines{ProgramText::tr("Request %1").arg(requestText(step.request))};
-    lines += faultLines(executed);
+    const QStringList calls = serviceCallLines(result.runs.constLast().exchange, assignment);
+    QStringList lines = step.kind == ProgramStep::Kind::Kill ? calls + faultLines(executed) : faultLines(executed) + calls;
     if (source)
         lines << sourceText(*source);
     if (const TraceEntry *caught = lastCaughtError(result.runs.constLast().end.trace))
@@ -171,6 +205,7 @@ QStringList stepLines(const ExecutedStep &executed)
         lines << ProgramText::tr("New files that it leaves: %1").arg(inOneLine(leftFiles.join(u", "_s)));
     if (step.isRace()) {
         lines << ProgramText::tr("Meanwhile, a second process handles %1").arg(requestText(step.rival))
+              << serviceCallLines(result.runs.constFirst().exchange, assignment)
               << ProgramText::tr("The second process replies: %1").arg(runText(result.runs.constFirst()))
               << rawOutputLines(result.runs.constFirst())
               << ProgramText::tr("The first process resumes and replies: %1").arg(runText(result.runs.constLast()));
@@ -183,7 +218,22 @@ QStringList stepLines(const ExecutedStep &executed)
         const bool isSilent = !run.exchange.reply && run.end.output.trimmed().isEmpty();
         lines << (isSilent ? ProgramText::tr("Reply: none") : ProgramText::tr("Reply: %1").arg(runText(run)));
     }
-    return lines << rawOutputLines(result.runs.constLast()) << jobsText(result.contents);
+    return lines << rawOutputLines(result.runs.constLast());
+}
+
+/// The first line introduces the step, and the others are its details.
+QStringList stepLines(const ExecutedStep &executed, const Assignment &assignment)
+{
+    if (!executed.step.runsProgram())
+        return faultLines(executed);
+    const StepResult &result = executed.result;
+    QStringList lines{invocationText(result.runs.constLast().exchange)};
+    lines += executed.step.entry == EntryPoint::Submit ? submitLines(executed, assignment) : functionLines(executed, assignment);
+    if (!assignment.schema.isEmpty())
+        lines << jobsText(result.contents);
+    if (assignment.service)
+        lines << effectListText(result.contents.effects, assignment);
+    return lines;
 }
 
 /// From the last step that has any.
@@ -247,6 +297,22 @@ QString requestText(const Request &request)
     return u"(%1, %2, %3)"_s.arg(quotedText(request.scope), quotedText(request.rid), quotedText(request.payload));
 }
 
+QString invocationText(const Exchange &exchange)
+{
+    const Request &request = exchange.request;
+    return exchange.entry == EntryPoint::Submit ? ProgramText::tr("Request %1").arg(requestText(request))
+           : exchange.entry == EntryPoint::Relay
+               ? ProgramText::tr("The relay starts a pass.")
+               : ProgramText::tr("Order (%1, %2)").arg(quotedText(request.scope), quotedText(request.payload));
+}
+
+QString returnText(const Exchange &exchange)
+{
+    return exchange.entry == EntryPoint::Relay
+               ? ProgramText::tr("The relay returns.")
+               : ProgramText::tr("send() returns %1.").arg(quotedText(exchange.returned.value_or(QString())));
+}
+
 QString replyText(const std::optional<Reply> &reply)
 {
     if (!reply)
@@ -258,7 +324,10 @@ QStringList faultLines(const ExecutedStep &executed)
 {
     const StepResult &result = executed.result;
     switch (executed.step.kind) {
-    case ProgramStep::Kind::Send: break;
+    case ProgramStep::Kind::Send:
+        if (executed.step.repeats > 1)
+            return {ProgramText::tr("This is order %1 of one process.").arg(executed.step.point)};
+        break;
     case ProgramStep::Kind::Wait:
         return {executed.step.point == 1 ? ProgramText::tr("An hour passes.")
                                          : ProgramText::tr("%1 hours pass.").arg(executed.step.point)};
@@ -277,6 +346,8 @@ QStringList faultLines(const ExecutedStep &executed)
                     : ProgramText::tr("A write fails because the disk is full.")};
     case ProgramStep::Kind::FullDisk: return {ProgramText::tr("Every write fails because the disk is full.")};
     case ProgramStep::Kind::Race:
+        if (result.target && result.target->kind == InterceptedSyscall::Kind::ServiceCall)
+            return {ProgramText::tr("The process is paused just before its call reaches the service.")};
         return {result.op ? ProgramText::tr("The process holds no file lock, and is paused before this operation: %1.")
                                 .arg(shortFileOpLabel(*result.op))
                           : ProgramText::tr("The process is paused just before it requests a lock.")};
@@ -284,7 +355,8 @@ QStringList faultLines(const ExecutedStep &executed)
         return {result.op ? ProgramText::tr("The process holds no file lock, and stalls for an hour before this operation: %1.")
                                 .arg(shortFileOpLabel(*result.op))
                           : ProgramText::tr("The process stalls for an hour just before it requests a lock.")};
-    case ProgramStep::Kind::PowerCut: return powerCutLines(*executed.step.cut);
+    case ProgramStep::Kind::PowerCut: return powerCutLines(*executed.step.cut, executed.step.withholdsFix);
+    case ProgramStep::Kind::ServiceFault: return serviceFaultLines(executed.step.service);
     }
     return {};
 }
@@ -318,6 +390,8 @@ QString commitSettingsText(const std::optional<CommitSettings> &settings)
 
 QString programFaultId(ProgramFault fault)
 {
+    if (const Violation violation{fault}; violation.isAboutService())
+        return serviceFailureText(violation, handlerAssignment(), {}).id;
     const auto verdict = verdictOf(fault);
     return verdict                              ? verdictId(*verdict)
            : fault == ProgramFault::WrongAnswer ? u"wrong-answer"_s
@@ -346,6 +420,8 @@ QString caughtErrorText(const TraceEntry &error)
 QString failureWords(const ProgramFailure &failure)
 {
     const Violation &violation = failure.violation;
+    if (violation.isAboutService())
+        return serviceFailureText(failure).words;
     if (const QString printed = misspeltReply(failure); violation.exchange && !printed.isEmpty())
         return ProgramText::tr("invalid reply %1").arg(quotedText(printed));
     if (violation.fault == ProgramFault::Lost && violation.expected == Violation::Expected::Conflict)
@@ -361,13 +437,15 @@ QString failureWords(const ProgramFailure &failure)
     case ProgramFault::WrongAnswer: return ProgramText::tr("wrong reply");
     case ProgramFault::NoAnswer: return ProgramText::tr("no reply");
     case ProgramFault::WrongJob: return ProgramText::tr("wrong payload in the job");
+    default: return {};
     }
-    return {};
 }
 
 QString expectedText(const ProgramFailure &failure)
 {
     const Violation &violation = failure.violation;
+    if (violation.isAboutService())
+        return serviceFailureText(failure).expected;
     switch (violation.expected) {
     case Violation::Expected::New: return ProgramText::tr("NEW with the ID of a new job");
     case Violation::Expected::Replay: return replyText(Reply{ReplyKind::Replay, violation.job, {}});
@@ -385,6 +463,8 @@ QString actualText(const ProgramFailure &failure)
 {
     const Violation &violation = failure.violation;
     const StepResult &last = failure.steps.constLast().result;
+    if (violation.isAboutService())
+        return serviceFailureText(failure).actual;
     if (violation.exchange && !violation.exchange->reply) {
         const ProgramRun &run = last.runs.constFirst();
         return run.endedByItself() && !run.end.output.trimmed().isEmpty() ? runText(run) : endText(run.end);
@@ -407,7 +487,7 @@ QStringList storyOf(const ProgramFailure &failure)
     QStringList lines;
     for (qsizetype i = 0; i < failure.steps.size(); ++i) {
         QString prefix = QString::number(i + 1) + u". "_s;
-        for (const QString &line : stepLines(failure.steps[i])) {
+        for (const QString &line : stepLines(failure.steps[i], *failure.assignment)) {
             lines << prefix + line;
             prefix.fill(u' ');
         }
@@ -450,6 +530,8 @@ QString endText(const ProgramEnd &end)
     case Reason::TooMuchMemory:
         return ProgramText::tr("The program used more than %1 GiB of memory.").arg(kMaxResidentBytes >> 30);
     case Reason::TooManyProcesses: return ProgramText::tr("The program started too many processes.");
+    case Reason::TooManyServiceCalls:
+        return ProgramText::tr("The program was stopped after %L1 calls to the service.").arg(kMaxServiceCalls);
     case Reason::WrongArchitecture:
         return ProgramText::tr("The program was built for a different architecture than Retry Lab (32-bit, for example).");
     case Reason::Killed:

@@ -15,6 +15,10 @@ QString queryResultText(const TraceEntry &statement);
 QString caughtErrorText(const TraceEntry &error);
 
 QString requestText(const Request &request);
+/// What a run was started for: a request, an order or a pass of the relay.
+QString invocationText(const Exchange &exchange);
+/// A sentence, for the relay or the client once it has returned.
+QString returnText(const Exchange &exchange);
 QString replyText(const std::optional<Reply> &reply); ///< As the program prints it.
 QString runText(const ProgramRun &run);               ///< The reply, or else the last output.
 QString timeZoneText(int hours);

@@ -26,7 +26,7 @@ struct PendingEvent
 {
     Playback::Event event;
     const FolderState *files = nullptr; ///< Set if the tables may have changed.
-    const Request *request = nullptr;
+    const Exchange *exchange = nullptr; ///< Set for its start.
 };
 /// By TraceEntry::order. Events with the same key keep the order in which they were added.
 using PendingEvents = std::multimap<quint64, PendingEvent>;
@@ -35,9 +35,10 @@ using PendingEvents = std::multimap<quint64, PendingEvent>;
 class ProcessEvents
 {
 public:
-    ProcessEvents(PendingEvents &events, const ExecutedStep &executed, int process)
+    ProcessEvents(PendingEvents &events, const ExecutedStep &executed, int process, const Assignment &assignment)
         : m_events(events), m_executed(executed), m_process(process),
-          m_run(process == 0 ? executed.result.runs.constLast() : executed.result.runs.constFirst())
+          m_run(process == 0 ? executed.result.runs.constLast() : executed.result.runs.constFirst()),
+          m_trace(process, m_run.exchange.entry, assignment)
     {
     }
 
@@ -46,11 +47,13 @@ public:
     {
         const ProgramStep &step = m_executed.step;
         const TraceEntry *interrupted = m_process == 0 ? interruptedStatement(m_executed.result) : nullptr;
-        const TraceEntry *reply = replyEntry(m_run.end.trace, m_run.exchange.reply);
+        const TraceEntry *reply = replyEntry(m_run.end.trace, m_run.exchange);
         bool isErrorPending = step.isFault() && !step.isRace() && step.kind != ProgramStep::Kind::Kill && m_executed.result.call;
         m_key = start;
-        const QString request = ProgramText::tr("Request %1").arg(requestText(m_run.exchange.request));
-        m_events.insert({m_key, {{PlaybackKind::Request, m_process, {}, request}, nullptr, &m_run.exchange.request}});
+        Playback::Event first = m_trace.startEvent(m_run.exchange);
+        if (step.kind == ProgramStep::Kind::ServiceFault || step.repeats > 1)
+            first.detail += u" · "_s + faultText(m_executed);
+        m_events.insert({m_key, {first, nullptr, &m_run.exchange}});
         for (const TraceEntry &entry : m_run.end.trace) {
             const bool isAfterError = entry.call > m_executed.result.call.value_or(0) && entry.kind != TraceEntry::Kind::LockWait;
             if (isAfterError && std::exchange(isErrorPending, false))
@@ -67,27 +70,26 @@ public:
             addInjectedError();
         if (step.isRace() && m_process == 0 && m_executed.result.target) {
             const bool isSlow = step.kind == ProgramStep::Kind::SlowRace;
-            m_events.insert({pause,
-                             {{PlaybackKind::Pause, 0, isSlow ? ProgramText::tr("stalls for an hour") : ProgramText::tr("paused"),
-                               faultText(m_executed), m_executed.result.target->source}}});
+            m_events.insert(
+                {pause,
+                 {m_trace.event(PlaybackKind::Pause, isSlow ? ProgramText::tr("stalls for an hour") : ProgramText::tr("paused"),
+                                faultText(m_executed), m_executed.result.target->source)}});
             m_key = std::max(m_key, resume);
         }
-        if (!reply && m_run.exchange.reply)
+        if (!reply && m_run.exchange.hasResult())
             addReply({});
         addEnd();
     }
 
 private:
-    Playback::Event &add(PlaybackKind kind, const QString &label, const QString &detail,
-                         const std::optional<SourceLine> &source = {})
+    void add(PlaybackKind kind, const QString &label, const QString &detail, const std::optional<SourceLine> &source = {})
     {
-        return m_events.insert({m_key, {{kind, m_process, label, detail, source}}})->second.event;
+        m_events.insert({m_key, {m_trace.event(kind, label, detail, source)}});
     }
 
     void addReply(const std::optional<SourceLine> &source)
     {
-        const QString text = replyText(m_run.exchange.reply);
-        add(PlaybackKind::Reply, text, ProgramText::tr("Reply: %1").arg(text), source);
+        m_events.insert({m_key, {m_trace.resultEvent(m_run.exchange, source)}});
     }
 
     void addInjectedError()
@@ -102,7 +104,7 @@ private:
     void addEntry(const TraceEntry &entry)
     {
         if (const auto event = m_trace.eventFor(entry))
-            m_events.insert({m_key, {*event, event->kind == PlaybackKind::Commit ? &entry.files : nullptr}});
+            m_events.insert({m_key, {*event, entry.files.files().isEmpty() ? nullptr : &entry.files}});
     }
 
     void addEnd()
@@ -116,10 +118,10 @@ private:
                 isKilledDuringLine(m_executed.result) ? ProgramText::tr("killed during this line")
                                                       : ProgramText::tr("killed before this line"),
                 faultText(m_executed), target->source);
-        } else if (kind == ProgramStep::Kind::Kill && !m_run.exchange.reply) {
+        } else if (kind == ProgramStep::Kind::Kill && !m_run.exchange.hasResult()) {
             add(PlaybackKind::NoReply, ProgramText::tr("reply lost"), faultText(m_executed));
-        } else if (!m_run.exchange.reply) {
-            add(PlaybackKind::NoReply, ProgramText::tr("no reply"),
+        } else if (!m_run.exchange.hasResult()) {
+            add(PlaybackKind::NoReply, missingResultLabel(m_run.exchange),
                 m_run.end.output.trimmed().isEmpty() ? endText(m_run.end) : ProgramText::tr("Reply: %1").arg(runText(m_run)),
                 kind == ProgramStep::Kind::Send ? m_executed.source : std::nullopt);
         }
@@ -130,10 +132,10 @@ private:
     int m_process;
     const ProgramRun &m_run;
     quint64 m_key = 0;
-    TraceEvents m_trace{m_process};
+    TraceEvents m_trace;
 };
 
-PendingEvents eventsOf(const ExecutedStep &executed)
+PendingEvents eventsOf(const ExecutedStep &executed, const Assignment &assignment)
 {
     PendingEvents events;
     if (!executed.step.runsProgram()) {
@@ -144,7 +146,7 @@ PendingEvents eventsOf(const ExecutedStep &executed)
         return events;
     }
     if (!executed.step.isRace()) {
-        ProcessEvents(events, executed, 0).collect(0, 0, 0);
+        ProcessEvents(events, executed, 0, assignment).collect(0, 0, 0);
         return events;
     }
     // The second process starts after the entries that precede the pause, and runs until the first continues.
@@ -156,25 +158,24 @@ PendingEvents eventsOf(const ExecutedStep &executed)
         pause = first[before - 1].order;
     if (before < first.size())
         resume = first[before].order;
-    ProcessEvents(events, executed, 0).collect(0, pause, resume);
-    ProcessEvents(events, executed, 1).collect(pause, 0, 0);
+    ProcessEvents(events, executed, 0, assignment).collect(0, pause, resume);
+    ProcessEvents(events, executed, 1, assignment).collect(pause, 0, 0);
     return events;
 }
 
 class PlaybackBuilder
 {
 public:
+    explicit PlaybackBuilder(const Assignment &assignment) { m_playback.assignment = &assignment; }
+
     Result<Playback> build(const QList<ExecutedStep> &steps, const std::optional<Violation> &violation)
     {
         if (steps.isEmpty())
             return m_playback;
         showTables(steps.constFirst().before.files);
-        QList<Exchange> exchanges;
         for (const ExecutedStep &step : steps) {
-            for (const ProgramRun &run : step.result.runs)
-                exchanges << run.exchange;
             m_lastStepStart = m_playback.events.size();
-            for (const auto &[key, pending] : eventsOf(step))
+            for (const auto &[key, pending] : eventsOf(step, *m_playback.assignment))
                 add(pending);
             if (step.step.runsProgram() && showTables(step.result.files))
                 add({{PlaybackKind::State,
@@ -184,7 +185,7 @@ public:
                                                              : QString()}});
         }
         if (violation && !m_error)
-            m_playback.blame(*violation, steps.constLast().result.contents.jobs, exchanges, m_lastStepStart);
+            m_playback.blame(*violation, steps.constLast().result.contents.jobs, exchangesOf(steps), m_lastStepStart);
         return m_error ? Result<Playback>(*m_error) : m_playback;
     }
 
@@ -204,12 +205,12 @@ private:
     void add(PendingEvent pending)
     {
         Playback::Event &event = pending.event;
-        if (pending.files && !showTables(*pending.files))
+        if (pending.files && !showTables(*pending.files) && event.kind == PlaybackKind::Commit)
             return;
         event.tables = int(m_playback.tables.size()) - 1;
-        if (pending.request) {
-            event.label = requestLabel(*pending.request, m_requests, event.process == 1);
-            m_requests << *pending.request;
+        if (pending.exchange && event.entry == EntryPoint::Submit) {
+            event.label = requestLabel(pending.exchange->request, m_requests, event.process == 1);
+            m_requests << pending.exchange->request;
         }
         m_playback.append(event);
     }
@@ -221,11 +222,24 @@ private:
     std::optional<Error> m_error;
 };
 
+bool isCallAtFault(const ServiceCall &call, const Violation &violation)
+{
+    if (violation.fault == ProgramFault::CallHoldsLock)
+        return call.holdsWriteLock;
+    if (violation.fault == ProgramFault::NeedlessCall)
+        return !violation.exchange || violation.exchange->entry == EntryPoint::Relay ||
+               call.startUs != violation.exchange->calls.value(0).startUs;
+    const bool isNew = call.outcome == ServiceCall::Outcome::New;
+    return !violation.effects.isEmpty() && call.id == violation.effects.constLast().id &&
+           isNew != (violation.fault == ProgramFault::SharedKey);
+}
+
 } // namespace
 
-Result<Playback> Playback::of(const QList<ExecutedStep> &steps, const std::optional<Violation> &violation)
+Result<Playback> Playback::of(const QList<ExecutedStep> &steps, const std::optional<Violation> &violation,
+                              const Assignment &assignment)
 {
-    return PlaybackBuilder().build(steps, violation);
+    return PlaybackBuilder(assignment).build(steps, violation);
 }
 
 void Playback::append(const Event &event)
@@ -240,6 +254,8 @@ void Playback::append(const Event &event)
 void Playback::blame(const Violation &found, QMap<qint64, QString> jobs, const QList<Exchange> &exchanges, qsizetype firstEvent)
 {
     violation = found;
+    for (const Effect &effect : found.fault == ProgramFault::DuplicateEffect ? found.effects : QList<Effect>())
+        duplicateEffects << effect.id;
     for (const Exchange &other : exchanges) { // Another key's job is no duplicate, even with the same payload.
         if (other.reply && other.reply->result &&
             !other.request.hasSameKey(found.exchange.value_or(exchanges.constLast()).request))
@@ -258,7 +274,9 @@ void Playback::blame(const Violation &found, QMap<qint64, QString> jobs, const Q
     for (qsizetype i = firstEvent; i < events.size(); ++i) {
         Playback::Event &event = events[i];
         event.isWrong = (isDuplicate && jobsAt(i) > jobsAt(i - 1) && jobsAt(i) == jobs.size()) ||
-                        (event.kind == PlaybackKind::Reply && event.label == wrongReply);
+                        (event.kind == PlaybackKind::Reply && event.label == wrongReply) ||
+                        (event.call && isCallAtFault(*event.call, found));
+        event.isChecked = false;
         isBlamed = isBlamed || event.isWrong;
     }
     events.last().isWrong |= !isBlamed;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "handlers/checks/programhistory.h"
+#include "handlers/checks/assignment.h"
 #include "handlers/report/tablesnapshot.h"
 
 namespace retrylab {
@@ -8,6 +8,14 @@ namespace retrylab {
 /// A history of a user's program as one list of events, for stepping through it.
 struct Playback
 {
+    struct UncommittedRow
+    {
+        QString table;
+        QStringList cells;
+        int process = 0;
+        bool isRolledBack = false;
+    };
+
     struct Event
     {
         enum class Kind {
@@ -24,6 +32,7 @@ struct Playback
             PowerCut,
             Time,
             State, ///< The tables after recovery, if they differ from those shown before.
+            Call,  ///< To the service.
         };
         Kind kind = Kind::Request;
         int process = 0;     ///< 1 for the second process of a race.
@@ -36,14 +45,20 @@ struct Playback
         QString found = {};           ///< Statement: the first row that it returned, or that there was none. Empty if unknown.
         bool isWrong = false;         ///< The specification is violated here.
         bool isChecked = true;        ///< Reply: it was compared with the specification.
+        EntryPoint entry = EntryPoint::Submit;
+        std::optional<ServiceCall> call = {};
+        QList<UncommittedRow> uncommitted = {}; ///< After this event. Only Try it knows them.
     };
+    const Assignment *assignment = &handlerAssignment();
     QList<Event> events;
     QList<TableSnapshot> tables; ///< The first is the empty database.
     std::optional<Violation> violation;
     QList<qint64> duplicateJobs; ///< The IDs of the jobs that one request created, if there are several.
+    QList<qint64> duplicateEffects;
 
     /// Reads the tables in a temporary folder. Blocks. Texts are in the current language.
-    static Result<Playback> of(const QList<ExecutedStep> &steps, const std::optional<Violation> &violation);
+    static Result<Playback> of(const QList<ExecutedStep> &steps, const std::optional<Violation> &violation,
+                               const Assignment &assignment = handlerAssignment());
     /// A commit that directly follows its statement becomes part of it.
     void append(const Event &event);
     /// Marks what went wrong from this event on: a change of the jobs, a reply, or else the last event.

@@ -45,7 +45,7 @@ QVariantList failureRow(const ProgramFailure &failure)
 /// What each process of a failure did, in order.
 QVariantList traceFacts(const ProgramFailure &failure)
 {
-    static const QStringList kinds = u"sql file unlock lock-wait sleep output exception caught"_s.split(
+    static const QStringList kinds = u"sql file unlock lock-wait sleep output service uncommitted exception caught"_s.split(
         u' '); // As TraceEntry::Kind.
     QMap<quint64, QVariant> byOrder;
     QVariantList all;

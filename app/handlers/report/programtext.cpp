@@ -3,6 +3,7 @@
 #include "handlers/checks/textvariants.h"
 #include "handlers/report/failureadvice.h"
 #include "handlers/report/failuretext.h"
+#include "handlers/report/servicetext.h"
 #include "handlers/tracing/tracerecorder.h"
 #include "model/design/request.h"
 #include "support/i18n/contexts.h"
@@ -81,6 +82,8 @@ QStringList passedLines(const CheckResult &result)
     QStringList lines{ProgramText::tr("No failure. Histories tested: %1.").arg(result.histories)};
     for (const ProgramCheck broken : result.limitedBy)
         lines << ProgramText::tr("Some histories are left out until “%1” passes.").arg(programCheckTitle(broken));
+    for (const ServiceAdvice advice : result.advice)
+        lines << serviceAdviceText(advice);
     return lines + refusalAdvice(result.refused);
 }
 
@@ -175,6 +178,18 @@ QStringList checkDetails(const CheckResult &result)
     return lines;
 }
 
+QStringList serviceRemarks(const ProgramReport &report)
+{
+    const auto &service = report.assignment->service;
+    QStringList lines = service && report.complete ? QStringList{ProgramText::tr(service->caveat)} : QStringList();
+    for (const CheckResult &result : report.checks) {
+        for (const ServiceAdvice advice : result.advice)
+            lines << serviceAdviceText(advice);
+    }
+    lines.removeDuplicates();
+    return lines;
+}
+
 QStringList programSummary(const ProgramReport &report)
 {
     using Status = CheckResult::Status;
@@ -193,7 +208,7 @@ QStringList programSummary(const ProgramReport &report)
     QList<Request> refused;
     for (const CheckResult &result : report.checks)
         refused += result.refused;
-    lines += refusalAdvice(refused);
+    lines += refusalAdvice(refused) + serviceRemarks(report);
     if (report.power && report.power->isSupported) {
         lines << ProgramText::tr("Power cuts were simulated with a disk model (cut points: %1, disk states: %2).")
                      .arg(locale.toString(report.power->cutPoints), locale.toString(report.power->states));
@@ -222,6 +237,8 @@ QString programErrorText(const ProgramError &error)
             text += u' ' + ProgramText::tr("It was at line %1: %2").arg(QString::number(place->line), inOneLine(place->text));
 
         break;
+    case ProgramError::Kind::NotFollowed:
+        return ProgramText::tr("Retry Lab cannot follow this program, so it cannot supply the services.") + u' ' + error.reason;
     case ProgramError::Kind::NoAnswer: return missingReplyText(error);
     case ProgramError::Kind::NeverWrote:
         text = ProgramText::tr("The program replied but never modified the SQLite file passed as its first argument.");

@@ -10,6 +10,8 @@ QString checkStatusText(CheckResult::Status status); ///< Translated, with a sym
 QString checkResultTitle(const CheckResult &result);
 /// A check's failures, its coverage, or the reason why it was not run. One entry per line.
 QStringList checkDetails(const CheckResult &result);
+/// For an assignment with a service in which nothing failed: what a pass does not show, and any advice.
+QStringList serviceRemarks(const ProgramReport &report);
 /// The totals, followed by the check to fix first or by findings that are not failures. One statement per line.
 QStringList programSummary(const ProgramReport &report);
 /// Why testing could not start or continue.

@@ -42,8 +42,10 @@ int scoreOfSurvivor(const QList<ExecutedStep> &steps, const QList<ExecutedStep> 
 
 QList<ExecutedStep> survivedHistory(const ProgramReport &report, ProgramStage stage, const std::optional<ProgramFailure> &earlier)
 {
-    const bool isSameStage = earlier && stageOf(earlier->check) == stage && earlier->check != ProgramCheck::NewRequest;
-    const ProgramCheck check = isSameStage ? earlier->check : mainCheckOf(stage);
+    const bool isSameStage = earlier && earlier->assignment == report.assignment &&
+                             report.assignment->stageOf(earlier->check) == stage &&
+                             earlier->check != report.checks.constFirst().check;
+    const ProgramCheck check = isSameStage ? earlier->check : report.assignment->stage(stage).mainCheck;
     if (report.resultOf(check).mayUndo) // The same cut can also lose the job.
         return {};
     const QList<ExecutedStep> earlierSteps = isSameStage ? earlier->steps : QList<ExecutedStep>();
@@ -55,7 +57,7 @@ QList<ExecutedStep> survivedHistory(const ProgramReport &report, ProgramStage st
     // A history ends with a second retry that only confirms the first.
     while (steps.size() > 2 && steps.constLast().step.kind == ProgramStep::Kind::Send &&
            steps[steps.size() - 2].step.kind == ProgramStep::Kind::Send &&
-           steps[steps.size() - 2].step.request == steps.constLast().step.request)
+           steps[steps.size() - 2].step.request == steps.constLast().step.request && steps.constLast().step.repeats == 1)
         steps.removeLast();
     if (steps.size() == 2 && steps.constFirst().step.isRace() && steps.constFirst().result.runs.constFirst().exchange.reply &&
         steps.constFirst().result.runs.constLast().exchange.reply)

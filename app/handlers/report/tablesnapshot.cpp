@@ -1,7 +1,5 @@
 #include "handlers/report/tablesnapshot.h"
 
-#include "handlers/checks/requestfile.h"
-
 #include <memory>
 #include <sqlite3.h>
 
@@ -13,7 +11,7 @@ namespace {
 
 TableSnapshot::Table queryAsText(sqlite3 *database, const QString &sql)
 {
-    constexpr int kMaxRows = 50, kLongestValue = 200;
+    constexpr int kMaxRows = 50;
     TableSnapshot::Table table;
     sqlite3_stmt *statement = nullptr;
     if (sqlite3_prepare_v2(database, sql.toUtf8().constData(), -1, &statement, nullptr) != SQLITE_OK)
@@ -32,7 +30,7 @@ TableSnapshot::Table queryAsText(sqlite3 *database, const QString &sql)
             const QString text = type == SQLITE_NULL   ? u"NULL"_s
                                  : type == SQLITE_BLOB ? u"x'%1'"_s.arg(QString::fromLatin1(bytes.toHex()))
                                                        : QString::fromUtf8(bytes);
-            row << (text.size() > kLongestValue ? text.first(kLongestValue / 2) + u'…' + text.last(kLongestValue / 2) : text);
+            row << TableSnapshot::cellText(text);
         }
     }
     sqlite3_finalize(statement);
@@ -46,7 +44,8 @@ Result<TableSnapshot> TableSnapshot::read(const FolderState &files, const QStrin
     if (const auto written = files.write(scratchFolder); !written)
         return written.error();
     const QString path = scratchFolder + u'/' + requestfile::name;
-    TableSnapshot snapshot{requestfile::inspect(path).intact, {}};
+    const requestfile::Contents contents = requestfile::inspect(path);
+    TableSnapshot snapshot{!contents.isDamaged, {}, contents.effects};
     if (!snapshot.isIntact)
         return snapshot;
     sqlite3 *handle = nullptr;
@@ -59,6 +58,12 @@ Result<TableSnapshot> TableSnapshot::read(const FolderState &files, const QStrin
         snapshot.tables.last().name = row[0];
     }
     return snapshot;
+}
+
+QString TableSnapshot::cellText(const QString &value)
+{
+    constexpr int kLongestValue = 200;
+    return value.size() > kLongestValue ? value.first(kLongestValue / 2) + u'…' + value.last(kLongestValue / 2) : value;
 }
 
 TableSnapshot::Table TableSnapshot::table(const QString &name) const

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "handlers/checks/requestfile.h"
 #include "handlers/tracing/folderstate.h"
 
 #include <QStringList>
@@ -19,9 +20,13 @@ struct TableSnapshot
     };
     bool isIntact = false;
     QList<Table> tables; ///< In the order of their creation, so `jobs` is first.
+    QList<Effect> effects = {};
 
     /// Writes the files into `scratchFolder` and lets SQLite recover them there. Blocks.
     static Result<TableSnapshot> read(const FolderState &files, const QString &scratchFolder);
+    /// The text of a cell with this value.
+    static QString cellText(const QString &value);
+    /// It has no columns if it does not exist.
     Table table(const QString &name) const;
     bool operator==(const TableSnapshot &) const = default;
 };

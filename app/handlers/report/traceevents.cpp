@@ -1,6 +1,7 @@
 #include "handlers/report/traceevents.h"
 
 #include "handlers/report/failuretext.h"
+#include "handlers/report/servicetext.h"
 #include "support/i18n/contexts.h"
 
 #include <algorithm>
@@ -9,38 +10,64 @@ namespace retrylab {
 
 using namespace Qt::StringLiterals;
 
+Playback::Event TraceEvents::event(Playback::Event::Kind kind, const QString &label, const QString &detail,
+                                   const std::optional<SourceLine> &source) const
+{
+    return {.kind = kind, .process = m_process, .label = label, .detail = detail, .source = source, .entry = m_entry};
+}
+
+Playback::Event TraceEvents::startEvent(const Exchange &exchange) const
+{
+    return event(Playback::Event::Kind::Request, m_entry == EntryPoint::Submit ? QString() : entryPointName(m_entry) + u"()"_s,
+                 invocationText(exchange));
+}
+
+Playback::Event TraceEvents::resultEvent(const Exchange &exchange, const std::optional<SourceLine> &source) const
+{
+    const QString label = resultLabel(exchange);
+    return event(Playback::Event::Kind::Reply, label,
+                 exchange.reply ? ProgramText::tr("Reply: %1").arg(label) : returnText(exchange), source);
+}
+
 std::optional<Playback::Event> TraceEvents::eventFor(const TraceEntry &entry)
 {
     using Kind = TraceEntry::Kind;
     using Shown = Playback::Event;
-    const auto event = [&](Shown::Kind kind, const QString &label, const QString &detail) {
-        return Shown{.kind = kind,
-                     .process = m_process,
-                     .label = label,
-                     .detail = detail,
-                     .source = entry.source,
-                     .isInTransaction = entry.kind == Kind::Unlock && m_isCommitting,
-                     .isException = entry.kind == Kind::Exception};
-    };
-    if (entry.kind == Kind::Unlock)
-        return event(Shown::Kind::Commit, ProgramText::tr("commit"), ProgramText::tr("A transaction commits."));
-    if (entry.kind == Kind::Exception)
-        return event(Shown::Kind::Error, entry.text.section(u':', 0, 0), entry.text);
-    if (entry.kind == Kind::FileOperation || entry.kind == Kind::Output || ++m_count > maxEvents)
+    if (entry.kind == Kind::Unlock) {
+        Shown commit = event(Shown::Kind::Commit, ProgramText::tr("commit"), ProgramText::tr("A transaction commits."),
+                             entry.source);
+        commit.isInTransaction = m_isCommitting;
+        return commit;
+    }
+    if (entry.kind == Kind::Exception) {
+        Shown error = event(Shown::Kind::Error, entry.text.section(u':', 0, 0), entry.text, entry.source);
+        error.isException = true;
+        return error;
+    }
+    const bool hasEffect = entry.service && entry.service->outcome == ServiceCall::Outcome::New;
+    if (entry.kind == Kind::FileOperation || entry.kind == Kind::Output || entry.kind == Kind::Uncommitted ||
+        (++m_count > maxEvents && !hasEffect))
         return std::nullopt;
+    if (entry.service) {
+        Shown call = event(Shown::Kind::Call, entry.text + u"()"_s, serviceCallText(*entry.service, m_assignment), entry.source);
+        call.call = entry.service;
+        call.isInTransaction = m_isInTransaction;
+        return call;
+    }
     if (entry.kind == Kind::CaughtError)
-        return event(Shown::Kind::Caught, entry.text.section(u':', 0, 0), ProgramText::tr("caught %1").arg(entry.text));
+        return event(Shown::Kind::Caught, entry.text.section(u':', 0, 0), ProgramText::tr("caught %1").arg(entry.text),
+                     entry.source);
     if (entry.kind == Kind::Statement)
         return statementEvent(entry);
     if (entry.kind == Kind::LockWait)
-        return event(Shown::Kind::Wait, ProgramText::tr("waits"), ProgramText::tr("The process waits for a lock."));
-    return event(Shown::Kind::Wait, ProgramText::tr("sleeps"), ProgramText::tr("The process sleeps."));
+        return event(Shown::Kind::Wait, ProgramText::tr("waits"), ProgramText::tr("The process waits for a lock."), entry.source);
+    return event(Shown::Kind::Wait, ProgramText::tr("sleeps"), ProgramText::tr("The process sleeps."), entry.source);
 }
 
 Playback::Event TraceEvents::statementEvent(const TraceEntry &entry)
 {
     const QString word = firstWordOf(entry.text);
-    Playback::Event event{Playback::Event::Kind::Statement, m_process, word, entry.text.simplified(), entry.source};
+    Playback::Event event = this->event(Playback::Event::Kind::Statement, word, entry.text.simplified(), entry.source);
     event.isInTransaction = m_isInTransaction || word == u"BEGIN";
     if (entry.rows) {
         event.found = entry.rows->isEmpty() ? ProgramText::tr("found no row")
@@ -53,10 +80,25 @@ Playback::Event TraceEvents::statementEvent(const TraceEntry &entry)
     return event;
 }
 
-const TraceEntry *replyEntry(const QList<TraceEntry> &trace, const std::optional<Reply> &reply)
+QString resultLabel(const Exchange &exchange)
 {
-    const auto found = std::find_if(trace.crbegin(), trace.crend(), [&reply](const TraceEntry &one) {
-        return reply && one.kind == TraceEntry::Kind::Output && one.text.contains(replyWord(reply->kind));
+    constexpr qsizetype kLongestResult = 20;
+    return exchange.reply ? replyText(exchange.reply)
+           : exchange.entry == EntryPoint::Relay
+               ? ProgramText::tr("returns")
+               : ProgramText::tr("returns %1").arg(inOneLine(exchange.returned.value_or(QString()), kLongestResult));
+}
+
+QString missingResultLabel(const Exchange &exchange)
+{
+    return exchange.entry == EntryPoint::Submit ? ProgramText::tr("no reply") : ProgramText::tr("no result");
+}
+
+const TraceEntry *replyEntry(const QList<TraceEntry> &trace, const Exchange &exchange)
+{
+    const auto found = std::find_if(trace.crbegin(), trace.crend(), [&exchange](const TraceEntry &one) {
+        return one.kind == TraceEntry::Kind::Output &&
+               (exchange.returned || (exchange.reply && one.text.contains(replyWord(exchange.reply->kind))));
     });
     return found == trace.crend() ? nullptr : &*found;
 }

@@ -10,24 +10,38 @@ namespace retrylab {
 class TraceEvents
 {
 public:
-    static constexpr int maxEvents = 60; ///< Not counting commits and the exception that ends the process.
+    static constexpr int maxEvents = 60; ///< Not counting commits, new effects and the exception that ends the process.
 
-    explicit TraceEvents(int process) : m_process(process) {}
+    TraceEvents(int process, EntryPoint entry, const Assignment &assignment)
+        : m_process(process), m_entry(entry), m_assignment(assignment)
+    {
+    }
 
     /// Pass the entries in order. File operations and output have no event.
     std::optional<Playback::Event> eventFor(const TraceEntry &entry);
+
+    Playback::Event event(Playback::Event::Kind kind, const QString &label, const QString &detail,
+                          const std::optional<SourceLine> &source = {}) const;
+    Playback::Event startEvent(const Exchange &exchange) const;
+    /// For an exchange that has a result.
+    Playback::Event resultEvent(const Exchange &exchange, const std::optional<SourceLine> &source) const;
 
 private:
     Playback::Event statementEvent(const TraceEntry &entry);
 
     int m_process;
+    EntryPoint m_entry;
+    const Assignment &m_assignment;
     int m_count = 0;
     bool m_isInTransaction = false;
     bool m_isCommitting = false; ///< The latest statement ends a transaction.
 };
 
-/// The output that contains the reply. Null if there is none.
-const TraceEntry *replyEntry(const QList<TraceEntry> &trace, const std::optional<Reply> &reply);
+/// The output that contains the result. Null if there is none.
+const TraceEntry *replyEntry(const QList<TraceEntry> &trace, const Exchange &exchange);
+/// The result in a word or two.
+QString resultLabel(const Exchange &exchange);
+QString missingResultLabel(const Exchange &exchange);
 /// Says how a request relates to the earlier ones.
 QString requestLabel(const Request &request, const QList<Request> &earlier, bool isConcurrent);
 

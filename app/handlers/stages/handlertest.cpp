@@ -1,5 +1,6 @@
 #include "handlers/stages/handlertest.h"
 
+#include "handlers/assignments/assignments.h"
 #include "handlers/report/failuretext.h"
 #include "handlers/stages/sourcetext.h"
 #include "handlers/tracing/tracerecorder.h"
@@ -20,7 +21,7 @@ namespace {
 
 std::optional<ProgramException> exceptionOf(const ProgramEnd &end)
 {
-    static const QRegularExpression error(QStringLiteral(R"(^[\w.]*(Error|Exception)\b.*$)"),
+    static const QRegularExpression error(QStringLiteral(R"(^(?:[\w.]*(Error|Exception)|services\.\w+)\b.*$)"),
                                           QRegularExpression::MultilineOption);
     constexpr qsizetype kMaxMessageLength = 300;
     const auto place = exceptionLine(end.errorOutput);
@@ -37,7 +38,7 @@ std::optional<ProgramException> exceptionOf(const HandlerTest &test)
 {
     if (const auto failure = test.firstFailure()) {
         for (const ProgramRun &run : failure->steps.constLast().result.runs) {
-            if (auto exception = run.exchange.reply ? std::nullopt : exceptionOf(run.end))
+            if (auto exception = run.exchange.hasResult() ? std::nullopt : exceptionOf(run.end))
                 return exception;
         }
     }
@@ -55,9 +56,22 @@ std::optional<ProgramException> exceptionOf(const HandlerTest &test)
     return exceptionOf(end);
 }
 
-HandlerTest testWithError(const Error &error)
+void withholdFix(CheckResult &result)
 {
-    HandlerTest test;
+    for (ProgramFailure &failure : result.failures) {
+        for (ExecutedStep &executed : failure.steps)
+            executed.step.withholdsFix = executed.step.kind == ProgramStep::Kind::PowerCut;
+    }
+}
+
+Request exampleRequest()
+{
+    return {QStringLiteral("reader-1"), QStringLiteral("request-7"), QStringLiteral("report")};
+}
+
+HandlerTest testWithError(const Error &error, const Assignment &assignment)
+{
+    HandlerTest test{ProgramReport(assignment)};
     test.report.error = error;
     return test;
 }
@@ -66,11 +80,10 @@ HandlerTest testInScratchFolder(ProgramAttackOptions options)
 {
     const ScratchFolder folder;
     if (!folder.isValid())
-        return testWithError({ErrorCode::CannotCreate, folder.path(), folder.errorString()});
+        return testWithError({ErrorCode::CannotCreate, folder.path(), folder.errorString()}, *options.assignment);
     options.folder = folder.path();
     options.keepsHistories = true;
     options.repeatsTimeouts = false; // The student is waiting, and can test again.
-    options.request = {QStringLiteral("reader-1"), QStringLiteral("request-7"), QStringLiteral("report")};
     HandlerTest test{attackProgram(options)};
     test.exception = exceptionOf(test);
     return test;
@@ -86,35 +99,40 @@ std::optional<ProgramFailure> HandlerTest::firstFailure() const
 
 QList<ProgramStage> HandlerTest::stagesWith(CheckResult::Status status) const
 {
-    QList<ProgramStage> stages = programStages();
+    QList<ProgramStage> stages = report.assignment->stages();
     stages.removeIf([&](ProgramStage stage) { return stageStatus(report, stage) != status; });
     return stages;
 }
 
 std::optional<ProgramStage> HandlerTest::firstOpenStage(ProgramStage last) const
 {
-    for (const ProgramStage stage : programStages()) {
+    for (const ProgramStage stage : report.assignment->stages()) {
         if (stage <= last && stageStatus(report, stage) != CheckResult::Status::Passed)
             return stage;
     }
     return std::nullopt;
 }
 
-QList<ProgramCheck> checksUpTo(ProgramStage stage)
+ProgramAttackOptions courseOptions(const Assignment &assignment, const QString &path)
 {
-    QList<ProgramCheck> checks = programChecks();
-    checks.removeIf([stage](ProgramCheck check) { return stageOf(check) > stage; });
-    return checks;
+    const QFileInfo file(path);
+    return {.command = {{QStringLiteral("python3"), file.absoluteFilePath()}, file.absolutePath()},
+            .request = exampleRequest(),
+            .folder = {},
+            .cutsPower = true,
+            .requiresStrictDurability = true,
+            .assignment = &assignment};
 }
 
 HandlerTest testStage(const QString &code, ProgramStage stage, const TestObserver &observer)
 {
+    const Assignment &assignment = assignmentOf(stage);
     const ScratchFolder folder;
     if (!folder.isValid())
-        return testWithError({ErrorCode::CannotCreate, folder.path(), folder.errorString()});
-    const QString path = folder.filePath(QStringLiteral("submit.py"));
+        return testWithError({ErrorCode::CannotCreate, folder.path(), folder.errorString()}, assignment);
+    const QString path = folder.filePath(assignment.fileName);
     if (const auto written = writeWhole(path, code.toUtf8()); !written)
-        return testWithError(written.error());
+        return testWithError(written.error(), assignment);
 
     const auto stop = std::make_unique<std::stop_source>(); // On the stack, GCC 12 warns falsely.
     const std::stop_callback forward(observer.stop, [&stop] { stop->request_stop(); });
@@ -122,28 +140,31 @@ HandlerTest testStage(const QString &code, ProgramStage stage, const TestObserve
     QList<ProgramCheck> pending;
     bool hasFailed = false;
     const auto checked = [&](const CheckResult &result) {
-        if (stageOf(result.check) <= stage && observer.checked)
-            observer.checked(result);
-        if (result.check == programChecksInRunOrder().constFirst()) { // The checker may start over.
-            pending = checksUpTo(stage);
+        const ProgramStage checkedStage = assignment.stageOf(result.check);
+        if (checkedStage <= stage && observer.checked) {
+            CheckResult shown = result;
+            withholdFix(shown);
+            observer.checked(shown);
+        }
+        if (result.check == assignment.checksInRunOrder().constFirst()) { // The checker may start over.
+            pending = assignment.checksUpTo(stage);
             hasFailed = false;
         }
         pending.removeOne(result.check);
         if (result.status == CheckResult::Status::Failed) {
             hasFailed = true;
-            pending.removeIf([&result](ProgramCheck check) { return stageOf(check) >= stageOf(result.check); });
+            pending.removeIf([&](ProgramCheck check) { return assignment.stageOf(check) >= checkedStage; });
         }
         if (hasFailed && pending.isEmpty())
             stop->request_stop();
     };
-    HandlerTest test = testInScratchFolder({.command = {{QStringLiteral("python3"), path}, folder.path()},
-                                            .request = {},
-                                            .folder = {},
-                                            .cutsPower = stage == ProgramStage::PowerCut,
-                                            .requiresStrictDurability = true,
-                                            .checks = checksUpTo(stage),
-                                            .stop = stop->get_token(),
-                                            .checked = checked});
+    ProgramAttackOptions options = courseOptions(assignment, path);
+    options.checks = assignment.checksUpTo(stage);
+    options.stop = stop->get_token();
+    options.checked = checked;
+    HandlerTest test = testInScratchFolder(options);
+    for (CheckResult &result : test.report.checks)
+        withholdFix(result);
     if (test.firstFailure()) // The checker reports the early stop as trouble.
         test.report.trouble.reset();
     if (test.report.trouble && code.contains(u"print(submit(")) // As in the starter.
@@ -154,7 +175,7 @@ HandlerTest testStage(const QString &code, ProgramStage stage, const TestObserve
 HandlerTest testCommand(const ProgramCommand &command, bool cutsPower, const TestObserver &observer)
 {
     return testInScratchFolder({.command = command,
-                                .request = {},
+                                .request = exampleRequest(),
                                 .folder = {},
                                 .cutsPower = cutsPower,
                                 .stop = observer.stop,

@@ -32,12 +32,12 @@ struct TestObserver
     std::function<void(const CheckResult &)> checked = {}; ///< Called on the testing thread for each requested check.
 };
 
-/// The checks of a stage and of all earlier ones.
-QList<ProgramCheck> checksUpTo(ProgramStage stage);
-/// Runs checksUpTo(stage) on a copy of Python code, so the student can go on editing. After a failure, only the checks of earlier
-/// stages are finished. Blocks.
+/// Runs the checks up to a stage on a copy of Python code, so the student can go on editing. After a failure, only the checks of
+/// earlier stages are finished. Blocks.
 HandlerTest testStage(const QString &code, ProgramStage stage, const TestObserver &observer = {});
-/// Runs every check, whatever fails. Blocks.
+/// How the course tests an assignment's file. The folder is not set.
+ProgramAttackOptions courseOptions(const Assignment &assignment, const QString &path);
+/// Runs every check of the handler, whatever fails. Blocks.
 HandlerTest testCommand(const ProgramCommand &command, bool cutsPower, const TestObserver &observer = {});
 
 /// The absolute path of the script that a command runs. Empty if it names no text file. Blocks.

@@ -1,5 +1,6 @@
 #include "handlers/stages/sourcefile.h"
 
+#include "handlers/assignments/assignments.h"
 #include "handlers/stages/sourcetext.h"
 #include "support/files/atomicwrite.h"
 #include "support/platform/datafolder.h"
@@ -10,15 +11,20 @@
 
 namespace retrylab {
 
-SourceFile SourceFile::ofCourse()
+SourceFile SourceFile::ofCourse(const Assignment &assignment)
 {
-    return {dataFolder() + QStringLiteral("/submit.py"), VersionStore(dataFolder() + QStringLiteral("/versions/course")), true};
+    // The handler's versions are where version 1.0 put them.
+    const QString versions = &assignment == &handlerAssignment() ? QStringLiteral("course") : assignment.id;
+    return {dataFolder() + u'/' + assignment.fileName, VersionStore(dataFolder() + QStringLiteral("/versions/") + versions),
+            true};
 }
 
 SourceFile SourceFile::at(const QString &file)
 {
-    if (file == ofCourse().path)
-        return ofCourse();
+    for (const Assignment *assignment : assignments()) {
+        if (file == ofCourse(*assignment).path)
+            return ofCourse(*assignment);
+    }
     const QByteArray hash = QCryptographicHash::hash(file.toUtf8(), QCryptographicHash::Sha256).toHex().first(16);
     return {file, VersionStore(dataFolder() + QStringLiteral("/versions/") + QString::fromLatin1(hash))};
 }

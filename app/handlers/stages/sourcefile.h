@@ -11,9 +11,9 @@ struct SourceFile
     VersionStore versions;
     bool isRecreated = false; ///< If it is deleted, it is written again even without an edit.
 
-    /// The student's submit.py in the data folder.
-    static SourceFile ofCourse();
-    /// A file of the user's. Its versions are in the data folder too.
+    /// The student's file for an assignment, in the data folder.
+    static SourceFile ofCourse(const Assignment &assignment = handlerAssignment());
+    /// One of those, or a file of the user's. Its versions are in the data folder too.
     static SourceFile at(const QString &file);
 
     enum class Change {

@@ -1,7 +1,8 @@
 #include "handlers/stages/stagetext.h"
 
+#include "handlers/stages/servicestagetext.h"
+
 #include <QCoreApplication>
-#include <QFile>
 
 namespace retrylab {
 
@@ -86,8 +87,8 @@ StageText raceStage()
     return {
         Stages::tr("Handle two copies of a request at once."),
         Stages::tr("Your handler survives concurrent requests."),
-        {Stages::tr("First do the race exercise on the tab “Try it”: step two processes of a supplied handler so that both "
-                    "insert a job. Then open your own handler and test it."),
+        {Stages::tr(
+             "In “4 Repair”, you race a supplied handler and repair it. This is your own handler: can it fail in the same way?"),
          Stages::tr("A retry can arrive while the first attempt is still running. The test now pauses your program at each "
                     "step and runs a second process meanwhile."),
          Stages::tr("In every interleaving there must be one job, and both clients must get its ID. A process that fails without "
@@ -120,37 +121,34 @@ StageText powerCutStage()
         QStringLiteral(R"py(    db.execute("PRAGMA synchronous=EXTRA"))py")};
 }
 
-/// Students may still have it as their file.
-constexpr QStringView kPreviousStarterBody = uR"py(import sqlite3
-import sys
-
-
-def submit(path, scope, rid, payload):
-    db = sqlite3.connect(
-        path, timeout=10, isolation_level=None)
-    try:
-        db.execute("PRAGMA synchronous=OFF")
-        job = db.execute(
-            "INSERT INTO jobs(payload) VALUES(?)",
-            (payload,)).lastrowid
-        return f"NEW {job}"
-    finally:
-        db.close()
-
-
-print(submit(*sys.argv[1:]))
-)py";
-
-QString afterDocstring(const QString &code)
+StageText repairStage()
 {
-    return code.startsWith(u"\"\"\"") ? code.section(QStringLiteral("\"\"\"\n"), 1) : code;
+    return {
+        Stages::tr("Race this handler into a duplicate job, then repair it."),
+        Stages::tr("Your repair survives concurrent requests."),
+        {Stages::tr("This handler deduplicates retries and survives crashes, but it has a race condition. On the tab “Try it”, "
+                    "press Send and step twice, and step the two processes so that both insert a job."),
+         Stages::tr("Then change the code so that every interleaving leaves one job, and press F5. The test pauses the handler "
+                    "at each step, and runs a second process meanwhile. The usual replies must still hold, also after a crash.")},
+        {Stages::tr("This is a check-then-act race: both processes can find no record before either has inserted one."),
+         Stages::tr("Step both processes past the SELECT before either commits. `INSERT OR IGNORE` then hides the primary key "
+                    "conflict. To repair it, make the lookup and the INSERTs one write transaction."),
+         Stages::tr("Move this line above the lookup:")},
+        QStringLiteral(R"py(    db.execute("BEGIN IMMEDIATE"))py"),
+        {},
+        true};
 }
 
-/// Without the header, which explains the command line.
-QString starterBody()
+InterfaceText submitInterface(const Assignment &assignment)
 {
-    QFile file(QStringLiteral(":/program-template/starter.py"));
-    return file.open(QIODevice::ReadOnly | QIODevice::Text) ? afterDocstring(QString::fromUtf8(file.readAll())) : QString();
+    QStringList items{Stages::tr("`path`: a SQLite database with the tables `jobs` and `requests` (see Schema)"),
+                      Stages::tr("`scope`, `rid`: the client and its request ID, which together are the idempotency key"),
+                      Stages::tr("`payload`: the work to do, stored in the job"),
+                      Stages::tr("Replies: `NEW n` for a new job with ID n, `REPLAY n` for a retry, or `PAYLOAD_CONFLICT`")};
+    items << (assignment.service
+                  ? Stages::tr("`submit()` returns the reply as a string. After an exception or a crash, the client may retry.")
+                  : Stages::tr("`submit()` returns the reply as a string, and the last line of the file prints it"));
+    return {QStringLiteral("submit(path, scope, rid, payload)"), items};
 }
 
 } // namespace
@@ -163,40 +161,22 @@ StageText stageText(ProgramStage stage)
     case ProgramStage::Crash: return crashStage();
     case ProgramStage::Race: return raceStage();
     case ProgramStage::PowerCut: return powerCutStage();
+    case ProgramStage::Repair: return repairStage();
+    case ProgramStage::Outbox: return outboxStageText();
+    case ProgramStage::Payment: return paymentStageText();
+    case ProgramStage::Client: return clientStageText();
     }
     return {};
 }
 
-QStringList handlerInterfaceText()
+QList<InterfaceText> interfaceText(const Assignment &assignment)
 {
-    return {Stages::tr("`path`: a SQLite database with the tables `jobs` and `requests` (see Schema)"),
-            Stages::tr("`scope`, `rid`: the client and its request ID, which together are the idempotency key"),
-            Stages::tr("`payload`: the work to do, stored in the job"),
-            Stages::tr("Replies: `NEW n` for a new job with ID n, `REPLAY n` for a retry, or `PAYLOAD_CONFLICT`"),
-            Stages::tr("`submit()` returns the reply as a string, and the last line of the file prints it")};
-}
-
-QString starterCode()
-{
-    const QStringList header{Stages::tr("Handles one request."), QString(), Stages::tr("You improve this file in every stage."),
-                             Stages::tr("Press F5 to test it.")};
-    return QStringLiteral("\"\"\"%1\n\"\"\"\n").arg(header.join(u'\n')) + starterBody();
-}
-
-bool isStarterCode(const QString &text)
-{
-    const QString body = afterDocstring(text);
-    return body == starterBody() || body == kPreviousStarterBody;
-}
-
-QString handlerSchema()
-{
-    return QStringLiteral("CREATE TABLE jobs(\n"
-                          "  id INTEGER PRIMARY KEY, payload TEXT NOT NULL);\n"
-                          "CREATE TABLE requests(\n"
-                          "  scope TEXT NOT NULL, rid TEXT NOT NULL,\n"
-                          "  payload TEXT NOT NULL, result INTEGER NOT NULL,\n"
-                          "  PRIMARY KEY(scope, rid));");
+    QList<InterfaceText> all;
+    if (assignment.service)
+        all << serviceInterfaceText(*assignment.service);
+    if (assignment.entry == EntryPoint::Submit)
+        all << submitInterface(assignment);
+    return all;
 }
 
 } // namespace retrylab

@@ -9,21 +9,21 @@ namespace retrylab {
 /// What a stage asks of the student, in the current language. Code within a text is between backticks.
 struct StageText
 {
-    QString goal;      ///< A headline.
-    QString success;   ///< The headline after a pass.
-    QStringList task;  ///< Paragraphs.
-    QStringList hints; ///< The idea, the approach, and where to put `code`.
-    QString code;      ///< Indented as in the starter.
+    QString goal;               ///< A headline.
+    QString success;            ///< The headline after a pass.
+    QStringList task;           ///< Paragraphs.
+    QStringList hints;          ///< The idea, the approach, and where to put `code`.
+    QString code;               ///< Indented as in the starter.
+    QStringList rules = {};     ///< They follow the task. Nothing else is tested.
+    bool opensWithRace = false; ///< The student first races the starter in Try it.
 };
 StageText stageText(ProgramStage stage);
-/// The handler's arguments and replies, one per entry.
-QStringList handlerInterfaceText();
-
-/// The program that a student starts with. Its header comment is in the current language.
-QString starterCode();
-/// Whether the text is the current or the previous starter, with any header comment.
-bool isStarterCode(const QString &text);
-/// The CREATE TABLE statements of the database that a handler is given.
-QString handlerSchema();
+/// The functions of an assignment's file, and what they can use.
+struct InterfaceText
+{
+    QString heading; ///< Code.
+    QStringList items;
+};
+QList<InterfaceText> interfaceText(const Assignment &assignment);
 
 } // namespace retrylab

@@ -206,6 +206,11 @@ Result<bool> ProgramLaunch::callSubmitFunction(const QString &folder)
     return true;
 }
 
+void ProgramLaunch::callFunctionsWith(const QString &service)
+{
+    m_runnerRequest = QStringList{u"assignment"_s, m_runnerRequest.value(1), service};
+}
+
 TracedCommand ProgramLaunch::commandFor(TracerKind tracer, const QStringList &arguments) const
 {
     // A result must not depend on the host's settings. Python ignores empty variables.

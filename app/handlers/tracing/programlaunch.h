@@ -21,6 +21,9 @@ public:
     /// If the Python script defines submit() and ignores its arguments, makes the launch call that function, and returns true.
     /// `folder` is as for installRunner().
     Result<bool> callSubmitFunction(const QString &folder);
+    /// After installRunner(), makes the runner call a function of the script, with this function of the module `services`. The
+    /// arguments of commandFor() then begin with the script's function and the number of times to call it.
+    void callFunctionsWith(const QString &service);
     /// Fills in the tracer, the arguments and the environment.
     TracedCommand commandFor(TracerKind tracer, const QStringList &arguments) const;
     /// The folders whose files the program may open by a relative path.

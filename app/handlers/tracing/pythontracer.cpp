@@ -32,9 +32,11 @@ struct RunnerMessage
         if (fields.size() != 7)
             return std::nullopt;
         const auto text = [&fields](int index) { return QString::fromUtf8(QByteArray::fromHex(fields[index])); };
-        const int sourceLine = fields[1].toInt();
+        QList<int> lines;
+        for (const QByteArray &number : fields[1].split(','))
+            lines << number.toInt();
         return RunnerMessage{fields[0],
-                             sourceLine > 0 ? std::optional(SourceLine{text(2), sourceLine, {}}) : std::nullopt,
+                             lines[0] > 0 ? std::optional(SourceLine{text(2), lines[0], {}, lines.sliced(1)}) : std::nullopt,
                              text(3),
                              fields[4].toLongLong(),
                              fields[5].toLongLong(),
@@ -45,11 +47,12 @@ struct RunnerMessage
     std::optional<InterceptedSyscall> toCall() const
     {
         using Kind = InterceptedSyscall::Kind;
-        static const QHash<QByteArray, Kind> kinds{{"output", Kind::Output},   {"write", Kind::Write},
-                                                   {"resize", Kind::Resize},   {"sync", Kind::Sync},
-                                                   {"syncall", Kind::SyncAll}, {"lock", Kind::Lock},
-                                                   {"unlock", Kind::Lock},     {"sleep", Kind::Sleep},
-                                                   {"path", Kind::PathChange}, {"failstatement", Kind::FailingStatement}};
+        static const QHash<QByteArray, Kind> kinds{{"output", Kind::Output},      {"write", Kind::Write},
+                                                   {"resize", Kind::Resize},      {"sync", Kind::Sync},
+                                                   {"syncall", Kind::SyncAll},    {"lock", Kind::Lock},
+                                                   {"unlock", Kind::Lock},        {"sleep", Kind::Sleep},
+                                                   {"path", Kind::PathChange},    {"failstatement", Kind::FailingStatement},
+                                                   {"service", Kind::ServiceCall}};
         if (!kinds.contains(kind))
             return std::nullopt;
         InterceptedSyscall call{.kind = kinds[kind], .file = file, .source = source};
@@ -71,6 +74,51 @@ struct RunnerMessage
         return call;
     }
 };
+
+/// Decodes hexadecimal texts that are separated by spaces.
+QStringList runnerFields(const QByteArray &line)
+{
+    QStringList fields;
+    for (const QByteArray &field : line.split(' '))
+        fields << QString::fromUtf8(QByteArray::fromHex(field));
+    return fields;
+}
+
+ServiceCall serviceCallIn(const RunnerMessage &message)
+{
+    static const QStringList outcomes = u"new replayed conflict rejected dropped"_s.split(u' '); // As ServiceCall::Outcome.
+    const QStringList fields = runnerFields(message.data);
+    return {.function = fields.value(0),
+            .outcome = ServiceCall::Outcome(std::max<qsizetype>(outcomes.indexOf(fields.value(1)), 0)),
+            .id = fields.value(2).toLongLong(),
+            .isReplyLost = fields.value(3) == u"1",
+            .holdsWriteLock = fields.value(4).toInt() == int(LockKind::Write),
+            .holdsReadLock = fields.value(4).toInt() == int(LockKind::Shared),
+            .scope = fields.value(5),
+            .payload = fields.value(6),
+            .key = fields.size() > 7 ? std::optional(fields[7]) : std::nullopt,
+            .startUs = message.first,
+            .endUs = message.second};
+}
+
+std::optional<QList<QStringList>> visibleRowsIn(const RunnerMessage &message)
+{
+    QList<QStringList> rows;
+    for (const QByteArray &line : message.data.isEmpty() ? QList<QByteArray>() : message.data.split('\n'))
+        rows << runnerFields(line);
+    return message.first != 0 ? std::optional(rows) : std::nullopt;
+}
+
+const char *runnerAnswerFor(SyscallAction action)
+{
+    switch (action) {
+    case SyscallAction::NoSpace: return "nospace ";
+    case SyscallAction::Busy: return "busy ";
+    case SyscallAction::Drop: return "drop ";
+    case SyscallAction::LoseReply: return "losereply ";
+    default: return "allow ";
+    }
+}
 
 QString unfollowedText(const RunnerMessage &message)
 {
@@ -116,6 +164,7 @@ private:
     QString m_unfollowed;
     RunProgress m_progress;
     int m_writeStatements = 0;
+    int m_serviceCalls = 0;
     std::optional<qint64> m_lastReadingUs;
     std::optional<SourceLine> m_lastLine, m_assumedTransaction;
 };
@@ -190,6 +239,10 @@ bool PythonTracer::handleStepping(const RunnerMessage &message)
             .insert(message.source->line, QString::fromUtf8(message.data));
         return true;
     }
+    if (message.kind == "uncommitted") {
+        m_recorder.noteUncommitted(visibleRowsIn(message));
+        return true;
+    }
     if (message.kind != "statement" && message.kind != "line")
         return false;
     m_progress.unlocks = std::max(m_progress.unlocks, int(message.second));
@@ -220,6 +273,8 @@ void PythonTracer::handleNote(const RunnerMessage &message)
         m_recorder.noteRows(message.first, QString::fromUtf8(message.data).split(u'\n', Qt::SkipEmptyParts));
     } else if (message.kind == "returned" && message.source) {
         m_recorder.noteReturn(QString::fromUtf8(message.data), *message.source);
+    } else if (message.kind == "served") {
+        m_recorder.noteServiceCall(serviceCallIn(message), message.source);
     } else if (message.kind == "writestatement") {
         ++m_writeStatements;
     } else if (message.kind == "notransaction") {
@@ -241,6 +296,8 @@ void PythonTracer::handleCall(InterceptedSyscall call, const QByteArray &printed
 {
     call.outputSize = m_output.size();
     countWritten(call.bytes);
+    if (call.kind == InterceptedSyscall::Kind::ServiceCall && ++m_serviceCalls > kMaxServiceCalls)
+        m_process.finish(Reason::TooManyServiceCalls);
     if (m_process.isFinished())
         return;
     QElapsedTimer paused;
@@ -258,25 +315,23 @@ void PythonTracer::handleCall(InterceptedSyscall call, const QByteArray &printed
     if (isSleep)
         simulateSleep(call.sleepUs, action);
     else
-        m_recorder.record(call, printed);
+        m_recorder.record(call, printed, m_command.clock ? m_command.clock->offsetUs() : 0);
     m_output += printed;
     if (m_output.size() > kMaxOutputBytes)
         m_process.finish(Reason::TooMuchOutput);
-    const char *answer = action == SyscallAction::NoSpace ? "nospace " : action == SyscallAction::Busy ? "busy " : "allow ";
     if (!m_process.isFinished())
-        m_process.write(answer + clockOffset() + '\n');
+        m_process.write(runnerAnswerFor(action) + clockOffset() + '\n');
 }
 
 /// No sleep takes real time, but those that would have count towards a limit.
 void PythonTracer::simulateSleep(qint64 microseconds, SyscallAction action)
 {
     constexpr qint64 kShortestCountedUs = 50'000;
-    constexpr int kMaxSleptSeconds = 120;
     if (m_command.clock)
         m_command.clock->advance(microseconds);
     m_sleptUs += action == SyscallAction::Allow ? std::max(microseconds, kShortestCountedUs) : 0;
-    if (m_sleptUs > kMaxSleptSeconds * qint64(1'000'000))
-        m_process.finish(Reason::SleptTooLong, kMaxSleptSeconds);
+    if (m_sleptUs > m_command.sleepSeconds * qint64(1'000'000))
+        m_process.finish(Reason::SleptTooLong, m_command.sleepSeconds);
 }
 
 void PythonTracer::countWritten(qint64 bytes)

@@ -243,6 +243,8 @@ void SyscallTracer::handleSyscall()
     if (m_isFinished) // Leave the call blocked until the process is killed.
         return;
     switch (action) {
+    case SyscallAction::Drop: // These two apply only to the Python runner.
+    case SyscallAction::LoseReply:
     case SyscallAction::Allow: return respond(notification);
     case SyscallAction::Skip: return respond(notification, 0, false);
     case SyscallAction::NoSpace: return respond(notification, ENOSPC, false);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "handlers/tracing/folderstate.h"
+#include "handlers/tracing/servicecall.h"
 #include "handlers/tracing/sourceline.h"
 #include "support/base/error.h"
 
@@ -51,6 +52,7 @@ struct InterceptedSyscall
         Sleep,            ///< By a main thread, or after a Lock or PathChange.
         PathChange,       ///< Creates, truncates, renames or removes a file by path. Only the Python runner sets `file`.
         FailingStatement, ///< TracedCommand::failingStatement is about to fail.
+        ServiceCall,      ///< To the module `services`.
     };
     Kind kind = Kind::Output;
     QString file = {};
@@ -71,10 +73,12 @@ struct InterceptedSyscall
 /// The tracer's response to an intercepted call.
 enum class SyscallAction {
     Allow,
-    Skip,    ///< Report success without executing it. A skipped sleep moves the clock.
-    NoSpace, ///< Fail with ENOSPC.
-    Busy,    ///< Refuse a lock, as if another process held it.
-    Kill,    ///< Kill the process tree before the call executes.
+    Skip,      ///< Report success without executing it. A skipped sleep moves the clock.
+    NoSpace,   ///< Fail with ENOSPC.
+    Busy,      ///< Refuse a lock, as if another process held it.
+    Kill,      ///< Kill the process tree before the call executes.
+    Drop,      ///< A service call times out without arriving.
+    LoseReply, ///< A service call arrives, and then times out.
 };
 
 struct TracedCommand
@@ -93,10 +97,12 @@ struct TracedCommand
     std::stop_token stop = {};
     int timeoutMs = 20'000; ///< The longest time without output or an intercepted call.
     int totalMs = 120'000;  ///< The longest run, not counting the time spent in `onSyscall`.
+    int sleepSeconds = 120; ///< For the Python runner: the limit on allowed sleeps, in simulated time.
 };
 
 /// The limits of one run, under every tracer.
 constexpr int kMaxProgramProcesses = 100; ///< Running at once.
+constexpr int kMaxServiceCalls = 2000;
 constexpr qint64 kMaxWrittenBytes = 64 << 20;
 constexpr qsizetype kMaxOutputBytes = 1 << 20;
 constexpr qint64 kMaxResidentBytes = 1 << 30;
@@ -111,6 +117,8 @@ struct TraceEntry
         LockWait,      ///< One or more consecutive sleeps while another connection has a lock.
         Sleep,
         Output,
+        Service,     ///< `service` is set, and so is `files` if the call has had an effect.
+        Uncommitted, ///< Only while stepping. `visibleRows` is set, unless the write transaction has ended.
         Exception,
         CaughtError, ///< An exception that did not end the program.
     };
@@ -122,6 +130,10 @@ struct TraceEntry
     FolderState files = {};
     std::optional<QStringList> rows = {};  ///< Statement: the first rows that the program fetched, if it tried to.
     std::optional<SourceLine> origin = {}; ///< Output: the `return` that produced the text.
+    std::optional<ServiceCall> service = {};
+    /// All rows that the open transaction sees. Each begins with the name of its table.
+    std::optional<QList<QStringList>> visibleRows = {};
+    qint64 timeUs = 0; ///< Output: the simulated time.
 };
 
 /// How a traced run ended.
@@ -137,6 +149,7 @@ struct ProgramEnd
         WroteTooMuch,
         TooMuchOutput,
         TooManyProcesses,
+        TooManyServiceCalls,
         TooMuchMemory,
         WrongArchitecture, ///< A 32-bit program, for example.
         Stopped,           ///< Through the stop token.

@@ -28,9 +28,13 @@ QString fileOperationText(const InterceptedSyscall &call)
 
 } // namespace
 
-void TraceRecorder::record(const InterceptedSyscall &call, const QByteArray &printed)
+void TraceRecorder::record(const InterceptedSyscall &call, const QByteArray &printed, qint64 timeUs)
 {
     using Kind = TraceEntry::Kind;
+    if (call.file == kLedgerName) { // The service writes it, not the program.
+        ++m_calls;
+        return;
+    }
     const auto follows = [&](Kind kind) {
         return !m_entries.isEmpty() && m_entries.constLast().kind == kind && m_entries.constLast().source == call.source;
     };
@@ -43,9 +47,9 @@ void TraceRecorder::record(const InterceptedSyscall &call, const QByteArray &pri
     } else if (call.holdsWriteLock == false && std::exchange(m_hasWritten, false) && m_entries.size() < kMaxTraceEntries) {
         note(Kind::Unlock, {}, call.source);
         m_entries.last().files = FolderState::read(m_folder);
-    } else if (!printed.isEmpty() && m_entries.size() < kMaxTraceEntries) {
-        note(Kind::Output, QString::fromUtf8(printed.left(kLongestTracedOutput)), call.source);
-        TraceEntry &output = m_entries.last();
+    } else if (!printed.isEmpty() && (m_entries.size() < kMaxTraceEntries || m_hasCalledService)) {
+        TraceEntry &output = append(Kind::Output, QString::fromUtf8(printed.left(kLongestTracedOutput)), call.source);
+        output.timeUs = timeUs;
         const auto returned = std::ranges::find_if(m_returns,
                                                    [&output](const auto &one) { return output.text.contains(one.first); });
         if (returned != m_returns.end())
@@ -56,14 +60,34 @@ void TraceRecorder::record(const InterceptedSyscall &call, const QByteArray &pri
 
 void TraceRecorder::note(TraceEntry::Kind kind, const QString &text, const std::optional<SourceLine> &source)
 {
-    static std::atomic<quint64> order = 0;
     if (kind == TraceEntry::Kind::Exception) { // An error is reported when it is raised, before its fate is known.
         m_entries.removeIf([&](const TraceEntry &one) {
             return one.kind == TraceEntry::Kind::CaughtError && one.text == text && one.source == source;
         });
     }
     if (m_entries.size() < kMaxTraceEntries || kind == TraceEntry::Kind::Exception)
-        m_entries.append({kind, text, source, m_calls, ++order});
+        append(kind, text, source);
+}
+
+TraceEntry &TraceRecorder::append(TraceEntry::Kind kind, const QString &text, const std::optional<SourceLine> &source)
+{
+    static std::atomic<quint64> order = 0;
+    return m_entries.emplaceBack(TraceEntry{kind, text, source, m_calls, ++order});
+}
+
+void TraceRecorder::noteServiceCall(const ServiceCall &call, const std::optional<SourceLine> &source)
+{
+    m_hasCalledService = true;
+    TraceEntry &entry = append(TraceEntry::Kind::Service, call.function, source);
+    entry.service = call;
+    if (call.outcome == ServiceCall::Outcome::New)
+        entry.files = FolderState::read(m_folder);
+}
+
+void TraceRecorder::noteUncommitted(const std::optional<QList<QStringList>> &rows)
+{
+    if (m_entries.size() < kMaxTraceEntries)
+        append(TraceEntry::Kind::Uncommitted, {}, {}).visibleRows = rows;
 }
 
 void TraceRecorder::noteRows(qint64 statement, const QStringList &rows)
@@ -82,7 +106,7 @@ void TraceRecorder::noteReturn(const QString &text, const SourceLine &source)
 QList<TraceEntry> traceBefore(QList<TraceEntry> trace, int call)
 {
     trace.removeIf([call](const TraceEntry &entry) {
-        const bool isNote = entry.kind == TraceEntry::Kind::Statement || entry.kind >= TraceEntry::Kind::Exception;
+        const bool isNote = entry.kind == TraceEntry::Kind::Statement || entry.kind >= TraceEntry::Kind::Service;
         return isNote ? entry.call > call : entry.call >= call;
     });
     return trace;

@@ -13,6 +13,7 @@
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "support/sample.h"
+#include "support/stagesolution.h"
 #include "support/terminal.h"
 
 #include <QJsonObject>
@@ -65,7 +66,7 @@ class TestGrade : public QObject
         const QDateTime at = QDateTime::fromSecsSinceEpoch(1'800'000'000).toUTC();
         Progress progress;
         if (!code.isEmpty())
-            progress.handler = SavedHandler{QString::fromUtf8(code), stages, at};
+            progress.handlers["handler"] = SavedHandler{QString::fromUtf8(code), stages, at};
         return reportHtml({}, handInOf({}, progress, name, at)).toUtf8();
     }
 
@@ -75,6 +76,30 @@ private Q_SLOTS:
         Language::use("en");
         m_folder = std::make_unique<QTemporaryDir>();
         QVERIFY(QDir().mkpath(path("tmp")));
+    }
+
+    void gradesOneAssignmentOfAClass()
+    {
+        const QByteArray correct = solutionOf(ProgramStage::Client).toUtf8(), starter = starterCode(clientAssignment()).toUtf8();
+        const QDateTime at = QDateTime::fromSecsSinceEpoch(1'800'000'000).toUTC();
+        Progress progress;
+        progress.handlers = {{"handler", {"pass", {}, at}}, {"client", {QString::fromUtf8(starter), {"client"}, at}}};
+        const QByteArray handIn = reportHtml({}, handInOf({}, progress, {}, at)).toUtf8();
+        const Ended ended = grade({{"ada/client.py", correct},
+                                   {"ada/outbox.py", "x"},
+                                   {"ada/services.py", "class KeyConflict: pass"},
+                                   {"ben.html", handIn},
+                                   {"cho.html", handInWith("pass")},
+                                   {"services.py", "class KeyConflict: pass"}},
+                                  {"--assignment", "client", "--format", "csv"});
+        const QStringList rows = QString(ended.out).trimmed().split(u'\n');
+        QCOMPARE(rows.size(), 4);
+        QVERIFY2(rows[0].startsWith("student,client,score,note,status"), qPrintable(rows[0]));
+        QVERIFY2(rows[1].startsWith("ada,passed,1,,graded"), qPrintable(rows[1]));
+        QVERIFY2(rows[2].startsWith("ben,failed,0,") && rows[2].contains("not confirmed") && rows[2].contains("duplicate job"),
+                 qPrintable(rows[2]));
+        QVERIFY2(rows[3].contains("no code for this assignment") && rows[3].contains("review"), qPrintable(rows[3]));
+        QVERIFY(isTemporaryFolderEmpty());
     }
 
     void layouts_data()

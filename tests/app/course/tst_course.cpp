@@ -5,6 +5,7 @@
 #include "course/progress/progressfile.h"
 #include "course/progress/progressmerge.h"
 #include "course/progress/report.h"
+#include "handlers/assignments/assignments.h"
 #include "handlers/checks/programstage.h"
 #include "support/files/damagedfile.h"
 #include "support/i18n/language.h"
@@ -27,7 +28,7 @@ class TestCourse : public QObject
     Progress withCode(const QString &code, const QStringList &stages, int seconds = 0) const
     {
         Progress progress;
-        progress.handler = SavedHandler{code, stages, m_at.addSecs(seconds)};
+        progress.handlers["handler"] = SavedHandler{code, stages, m_at.addSecs(seconds)};
         return progress;
     }
     const Lesson &lessonWith(const QString &id) const { return *std::ranges::find(m_lessons, id, &Lesson::id); }
@@ -36,7 +37,7 @@ class TestCourse : public QObject
 private Q_SLOTS:
     void cleanup() { Language::use("en"); }
 
-    void corePathTakesAboutTwoHours()
+    void corePathFitsTwoSittings()
     {
         const Course &course = builtInCourse();
         QStringList ids, stages;
@@ -48,7 +49,9 @@ private Q_SLOTS:
             minutes += item.minutes;
         }
         QVERIFY(ids.size() + 1 <= 25); // With the summary.
-        QVERIFY(minutes >= 110 && minutes <= 130);
+        QVERIFY(minutes <= 160 && course.minutesOf(1) <= 90 && course.minutesOf(2) <= 90);
+        QCOMPARE(course.minutesOf(1) + course.minutesOf(2), minutes);
+        QVERIFY(!ids.contains("14-outbox") && !ids.contains("47-too-late-to-ask"));
         for (const ProgramStage stage : programStages())
             stages << programStageId(stage);
         for (const QStringList &required : {stages, course.chapterExercises}) {
@@ -75,18 +78,20 @@ private Q_SLOTS:
     {
         QString text;
         for (const CourseItem &item : builtInCourse().coreItems()) {
-            if (!builtInCourse().stage(item.id))
-                text += lessonWith(item.id).proseIn("en").parts().join(u' ');
+            const CourseStage *stage = builtInCourse().stage(item.id);
+            text += stage ? stage->text.body() : lessonWith(item.id).proseIn("en").parts().join(u' ');
         }
         for (const char *term : {"idempotency key", "timeout", "atomicity", "write lock", "interleaving", "race condition",
                                  "check-then-act", "durability", "dual write", "transactional outbox", "deduplication"})
             QVERIFY2(text.contains(QString("**%1**").arg(term), Qt::CaseInsensitive), term);
     }
 
-    void powerCutLessonExplainsTheJournalChecksum()
+    void powerCutLessonExplainsTheJournalChecksumLast()
     {
-        QVERIFY(lessonWith("10-power-cut").proseIn("en").before.contains("checksum"));
-        QVERIFY(lessonWith("10-power-cut").proseIn("ko").before.contains("체크섬"));
+        for (const auto &[language, term] : {std::pair("en", "checksum"), {"ko", "체크섬"}}) {
+            const Prose &prose = lessonWith("10-power-cut").proseIn(language);
+            QVERIFY(!prose.before.contains(term) && prose.after.contains(term));
+        }
     }
 
     void textsExistInBothLanguages()
@@ -94,7 +99,9 @@ private Q_SLOTS:
         for (const QString &language : Language::all()) {
             Language::use(language);
             for (const ProgramStage stage : programStages()) {
-                const CourseStage &item = builtInCourse().stages[int(stage)];
+                const CourseStage &item = builtInCourse().stages[programStages().indexOf(stage)];
+                QCOMPARE(item.assignment, assignmentOf(stage).id);
+                QCOMPARE(item.number, programStageNumber(stage));
                 QCOMPARE(item.id, programStageId(stage));
                 QCOMPARE(item.text.title(), programStageTitle(stage));
                 QVERIFY(item.text.body().contains("**"));
@@ -124,7 +131,7 @@ private Q_SLOTS:
         mergeProgress(progress, withCode("broken", {}, 10));
         mergeProgress(progress, withCode("older", {"replay", "conflict"}, -10));
         mergeProgress(progress, {});
-        QCOMPARE(progress.handler->code, "two");
+        QCOMPARE(progress.handlers["handler"].code, "two");
         const Progress tidied = withCode("tidied", {"replay", "conflict"}, 20);
         QCOMPARE(changedLessons(tidied, progress), tidied);
         mergeProgress(progress, tidied);
@@ -137,13 +144,39 @@ private Q_SLOTS:
         const QByteArray old = R"({"format": 4, "lessons": [{"lesson": "41-one-kill-two-jobs", "answers": [],
             "activity": [{"question": "break", "attempts": 2, "hints": 1, "viewedSolution": false}]}]})";
         auto progress = Progress::fromJson(old, {});
-        QVERIFY(progress && !progress->handler);
+        QVERIFY(progress && progress->handlers.isEmpty());
         QCOMPARE(progress->activity["41-one-kill-two-jobs"]["break"].attempts, 2);
         QVERIFY(progress->toJson().contains("\"format\": 4") && handIn(*progress).toJson().contains("\"version\":3"));
-        progress->handler = withCode("pass", {"race"}).handler;
+        progress->handlers = withCode("pass", {"race"}).handlers;
         QVERIFY(progress->toJson().contains("\"format\": 5") && handIn(*progress).toJson().contains("\"version\":4"));
         for (const char *stages : {"\"rice\"", "\"race\", \"race\"", "4"})
             QVERIFY2(!Progress::fromJson(progress->toJson().replace("\"race\"", stages), {}), stages);
+    }
+
+    void eachAssignmentKeepsItsOwnCode()
+    {
+        auto progress = Progress::fromJson(R"({"format": 5, "handler": {"code": "five", "stages": ["replay", "race"],
+            "tested": "2026-03-01T10:00:00Z"}, "lessons": []})",
+                                           {});
+        QVERIFY(progress);
+        Progress added;
+        added.handlers = {{"outbox", {"# relay", {"outbox"}, m_at}}, {"client", {"# unfinished", {}, m_at}}};
+        mergeProgress(*progress, added);
+        QCOMPARE(progress->passedStages(), (QStringList{"replay", "race", "outbox"}));
+        QVERIFY(progress->toJson().contains("\"format\": 6") && handIn(*progress).toJson().contains("\"version\":5"));
+        QCOMPARE(*Progress::fromJson(progress->toJson(), {}), *progress);
+        QVERIFY(!Progress::fromJson(progress->toJson().replace("\"outbox\"", "\"race\""), {}));
+
+        const QString report = reportMarkdown(m_lessons, handIn(*progress));
+        for (const char *text : {"2 of 5 stages", "Assignment: Outbox (passed)", "Assignment: Client (not passed)", "# relay\n"})
+            QVERIFY2(report.contains(text), text);
+        QCOMPARE(readHandIn(report.toUtf8(), {})->progress.handlers, progress->handlers);
+
+        const QTemporaryDir folder;
+        stored::write(folder.filePath("progress.json"), progress->toJson().replace("unfinished", "\xff"));
+        const auto state = ProgressFile(folder.filePath("progress.json")).sync();
+        QCOMPARE(state.progress.handlers.keys(), (QStringList{"handler", "outbox"}));
+        QVERIFY(state.damage && state.damage->text().contains("Test your code again"));
     }
 
     void damageCostsOnlyTheDamagedPart()
@@ -159,11 +192,11 @@ private Q_SLOTS:
             stored::write(path, good.toJson().replace(text, "\xff"));
             return ProgressFile(path).sync();
         };
-        QCOMPARE(recover("my answer", false).progress.handler, good.handler);
+        QCOMPARE(recover("my answer", false).progress.handlers, good.handlers);
         QCOMPARE(recover("mine", true).progress, good);
         for (const char *text : {"mine", "handler", "replay"}) {
             const auto state = recover(text, false);
-            QVERIFY2(!state.progress.handler && state.progress.lessons == good.lessons, text);
+            QVERIFY2(state.progress.handlers.isEmpty() && state.progress.lessons == good.lessons, text);
             QVERIFY2(state.damage && state.damage->text().contains("Test your code again"), text);
         }
     }
@@ -180,7 +213,7 @@ private Q_SLOTS:
         QVERIFY(markdown.contains("\n````python\n" + code + "````\n"));
         for (const QString &report : {html, markdown}) {
             qsizetype at = 0;
-            for (const char *text : {"Core path: 3 of 21 done", "Not done: A request and its retry;", "Optional practice: 2 of",
+            for (const char *text : {"Core path: 3 of 23 done", "Not done: A request and its retry;", "Optional practice: 2 of",
                                      "Stage 1: Replay (passed)", "Stage 2: Conflict (not passed)", "Three jobs, one kill",
                                      "One kill, two jobs", "kill a process", "A fast COMMIT", "cut the power"}) {
                 at = report.indexOf(text, at);
@@ -189,7 +222,7 @@ private Q_SLOTS:
             QVERIFY(!report.sliced(at).contains("kill a process"));
             const auto read = readHandIn(report.toUtf8(), {});
             QVERIFY(read && read->isAsWritten);
-            QCOMPARE(read->progress.handler, progress.handler);
+            QCOMPARE(read->progress.handlers, progress.handlers);
         }
     }
 

@@ -78,7 +78,7 @@ private Q_SLOTS:
     void sqlBeforeTheLastStageWorksOnTheHandlersTables()
     {
         QSqlQuery query(open(QStringLiteral(":memory:")));
-        for (const QString &sql : handlerSchema().split(u';', Qt::SkipEmptyParts))
+        for (const QString &sql : QString(handlerAssignment().schema).split(u';', Qt::SkipEmptyParts))
             QVERIFY(query.exec(sql));
         const Course &course = builtInCourse();
         QStringList shown;

@@ -84,6 +84,95 @@ private Q_SLOTS:
         QVERIFY(childProcesses().isEmpty());
     }
 
+    void uncommittedRowsAppearAndAreRolledBack()
+    {
+        const auto uncommitted = [this] {
+            QStringList rows;
+            for (const Playback::UncommittedRow &row :
+                 m_run.playback().events.value(m_run.playback().events.size() - 1).uncommitted)
+                rows << (row.isRolledBack ? "-" : "") + row.table;
+            return rows.join(u' ');
+        };
+        m_code = codeAfterHints(4);
+        send(true);
+        stepTo(0, "db.execute(\"COMMIT");
+        QCOMPARE(uncommitted(), "jobs requests");
+        control(0, StepAction::Kill);
+        QCOMPARE(uncommitted(), "-jobs -requests");
+        for (const char *end : {"db.rollback()", "db.close()", "db.execute('ROLLBACK')"}) {
+            m_code = codeAfterHints(4).replace("db.execute(\"COMMIT\")", QString(end) + "; return");
+            send();
+            QCOMPARE(uncommitted(), "-jobs -requests");
+        }
+        m_code = codeAfterHints(4);
+        send();
+        QVERIFY(uncommitted().isEmpty() && rows("jobs") == 1 && !m_run.failure);
+        for (const TraceEntry &entry : attempt().status.progress.trace)
+            QVERIFY(!entry.text.contains("sqlite_master"));
+    }
+
+    void theRelaySurvivesAnOutageALostReplyAndAKill()
+    {
+        m_session = std::make_unique<InteractiveSession>(outboxAssignment());
+        m_code = solutionOf(ProgramStage::Outbox);
+        const auto relay = [this](ServiceMode mode, int killLine = 0) {
+            m_session->setServiceMode(mode);
+            m_session->runRelay({m_code}, false, killLine);
+            settle();
+            return attempt().exchange.calls;
+        };
+        send();
+        QCOMPARE(relay(ServiceMode::Down).value(0).outcome, ServiceCall::Outcome::Dropped);
+        QVERIFY(m_run.tables.constLast().effects.isEmpty());
+        QVERIFY(relay(ServiceMode::LosesNextReply).value(0).isReplyLost);
+        QCOMPARE(m_session->serviceMode(), ServiceMode::Works);
+        QCOMPARE(relay(ServiceMode::Works, lineOf("UPDATE") - 1).value(0).outcome, ServiceCall::Outcome::Replayed);
+        QVERIFY(attempt().wasKilled());
+        QCOMPARE(relay(ServiceMode::Works).size(), 1);
+        QCOMPARE(relay(ServiceMode::Works).size(), 0);
+        QVERIFY(m_run.tables.constLast().effects.size() == 1 && !m_run.failure);
+    }
+
+    void theClientWaitsOutAnOutageInSimulatedTime()
+    {
+        m_session = std::make_unique<InteractiveSession>(clientAssignment());
+        m_code = solutionOf(ProgramStage::Client);
+        m_session->setServiceMode(ServiceMode::Down);
+        send();
+        QCOMPARE(attempt().exchange.returned, std::optional<QString>("UNKNOWN"));
+        QVERIFY(attempt().exchange.returnedUs >= 300'000'000 && !m_run.failure);
+        m_code = starterCode(clientAssignment());
+        m_session->setServiceMode(ServiceMode::LosesNextReply);
+        send();
+        QVERIFY(hasFault(ProgramFault::DuplicateEffect));
+    }
+
+    void aKillPointWorksInAnyThread()
+    {
+        m_code = codeAfterHints(4).replace("print(submit(*sys.argv[1:]))",
+                                           "import threading\nthreading.Thread(target=submit, args=sys.argv[1:]).start()");
+        send(false, lineOf("db.execute(\"COMMIT"));
+        QVERIFY(attempt().wasKilled() && attempt().line() == lineOf("db.execute(\"COMMIT") && rows("jobs") == 0);
+    }
+
+    void aLineForgetsWhatItsEarlierExecutionDid()
+    {
+        m_code = "def find(n):\n    row = n\nfind(1)\nfind(2)\n";
+        send(true);
+        stepTo(0, "find(2)");
+        QCOMPARE(attempt().status.progress.variables.value(2), "row = 1");
+        control(0, StepAction::Continue);
+        QCOMPARE(attempt().status.progress.variables.value(2), "");
+    }
+
+    void aDroppedTableIsNotCorruption()
+    {
+        m_code = codeAfterHints(1).replace("return f\"NEW", "db.execute('DROP TABLE jobs'); return f\"NEW");
+        send();
+        QVERIFY(m_run.tables.constLast().isIntact && m_run.tables.constLast().table("jobs").columns.isEmpty());
+        QCOMPARE(rows("requests"), 1);
+    }
+
     void tablesPersistUntilTheyAreEmptied()
     {
         m_code = codeAfterHints(1);

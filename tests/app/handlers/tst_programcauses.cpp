@@ -101,7 +101,7 @@ private Q_SLOTS:
             "as ? parameters", "lesson");
         row("compares every column",
             edited({"payload, result FROM", "payload, result, rid FROM", "old[0] == payload", "payload in old"}),
-            checksOf(ProgramStage::Conflict), "Expected: PAYLOAD_CONFLICT", "Error");
+            handlerAssignment().stage(ProgramStage::Conflict).checks, "Expected: PAYLOAD_CONFLICT", "Error");
         row("no return", edited({m_lastLine, "", "return f\"NEW", "f\"NEW"}), {}, "submit() must return", "must print");
         row("kill inside a commit", edited({"    try:\n", "    db.execute('PRAGMA journal_mode=OFF')\n    try:\n"}),
             {ProgramCheck::Kill}, "killed during COMMIT.", "offset");
@@ -254,7 +254,8 @@ private Q_SLOTS:
         QFETCH(QString, advice);
         using enum ProgramCheck;
         const ProgramReport report = check(edited({m_lastLine, code + '\n' + m_lastLine}),
-                                           checksOf(ProgramStage::Replay) + checksOf(ProgramStage::Conflict));
+                                           handlerAssignment().stage(ProgramStage::Replay).checks +
+                                               handlerAssignment().stage(ProgramStage::Conflict).checks);
         QCOMPARE(stageLetters(report), advice.isEmpty() ? "FP---" : "PP---");
         QCOMPARE(report.resultOf(SpecialText).status == Status::Failed, advice.isEmpty());
         QVERIFY(programSummary(report).join(' ').contains(advice));
@@ -273,7 +274,8 @@ private Q_SLOTS:
 
     FULL_ONLY void randomSaysWhatItLeftOut()
     {
-        const CheckResult random = check(edited({"old[0] == payload", "True"}), programChecks()).resultOf(ProgramCheck::Random);
+        const CheckResult random = check(edited({"old[0] == payload", "True"}), handlerAssignment().checks())
+                                       .resultOf(ProgramCheck::Random);
         QCOMPARE(random.status, Status::Passed);
         QVERIFY(checkResultTitle(random).endsWith("(partly tested)"));
         QVERIFY(checkDetails(random).constLast().contains("A different payload is a conflict"));

@@ -254,7 +254,7 @@ private Q_SLOTS:
     {
         const QTemporaryDir folder;
         const QString file = folder.filePath(requestfile::name);
-        QVERIFY(requestfile::create(file, Journal::Delete));
+        QVERIFY(requestfile::create(file, Journal::Delete, handlerAssignment().schema));
         ObservedRun observed(folder.path());
         const auto command = ProgramCommand::fromText(programWith("py", {}));
         const auto end = runTraced({.argv = command->argv + QStringList{file, kAsked.scope, kAsked.rid, kAsked.payload},

@@ -106,7 +106,7 @@ private Q_SLOTS:
         QMap<QString, QString> statuses;
         for (const auto &check : QJsonDocument::fromJson(ended.out.toUtf8())["checks"].toArray())
             statuses[check[u"id"].toString()] = check[u"status"].toString();
-        QCOMPARE(statuses.size(), programChecks().size());
+        QCOMPARE(statuses.size(), handlerAssignment().checks().size());
         QCOMPARE(statuses["race"], "passed");
         QCOMPARE(statuses["kill"], "not-run");
         QCOMPARE(statuses["slow-worker"], "not-run");
@@ -119,7 +119,7 @@ private Q_SLOTS:
         const Ended failing = retrylabRun({"attack", "--program", noisy, "--format", "junit"});
         QCOMPARE(failing.code, 1);
         const auto cases = junitCasesIn(failing.out);
-        QCOMPARE(cases.size(), programChecks().size());
+        QCOMPARE(cases.size(), handlerAssignment().checks().size());
         QCOMPARE(cases["first"], "passed");
         QCOMPARE(cases["replay"], "failure A retry replays the result: duplicate job");
         QVERIFY2(cases["random"].startsWith("skipped “A retry replays the result” must pass"), qPrintable(cases["random"]));
@@ -188,7 +188,8 @@ private Q_SLOTS:
             compileWithSqlite(path, path + ".out");
             const ProgramReport report = testUntilFailure(path + ".out", options);
             QCOMPARE(failureIds(report).section(u' ', 0, 0), stage.firstFailure);
-            QCOMPARE(report.count(CheckResult::Status::Passed) == programChecks().size(), stage.firstFailure.isEmpty());
+            QCOMPARE(report.count(CheckResult::Status::Passed) == handlerAssignment().checks().size(),
+                     stage.firstFailure.isEmpty());
         }
     }
 };

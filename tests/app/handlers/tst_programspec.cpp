@@ -117,9 +117,9 @@ private Q_SLOTS:
 
     void everyLinkedLessonExists()
     {
-        const QList<ProgramCheck> order = programChecksInRunOrder();
+        const QList<ProgramCheck> order = handlerAssignment().checksInRunOrder();
         QSet<QString> ids, lessons;
-        for (const ProgramCheck check : programChecks()) {
+        for (const ProgramCheck check : handlerAssignment().checks()) {
             ids << programCheckId(check);
             for (const ProgramCheck earlier : prerequisitesOf(check))
                 QVERIFY(earlier < check && order.indexOf(earlier) < order.indexOf(check));

@@ -267,7 +267,7 @@ private Q_SLOTS:
     SAMPLED void reportsShowTheCause()
     {
         QFETCH(const QStringList, parts);
-        const ProgramReport report = check(kTestPrograms + "samples/" + QTest::currentDataTag(), programChecks());
+        const ProgramReport report = check(kTestPrograms + "samples/" + QTest::currentDataTag(), handlerAssignment().checks());
         QTEST(stageLetters(report), "stages");
         QCOMPARE(report.count(Status::Failed), stageLetters(report).count('F'));
         for (const QString &part : parts)

@@ -61,8 +61,9 @@ private Q_SLOTS:
         QVERIFY(launch);
         const auto installed = launch->installRunner(m_folder.filePath("hooks"), {});
         QVERIFY2(installed, installed ? "" : qPrintable(installed.error().text()));
-        m_runner = std::make_unique<ProgramWorkspace>(m_folder.filePath("runner"), *launch, TracerKind::Python);
-        m_plain = std::make_unique<ProgramWorkspace>(m_folder.filePath("plain"), *launch, TracerKind::None);
+        m_runner = std::make_unique<ProgramWorkspace>(m_folder.filePath("runner"), *launch, TracerKind::Python,
+                                                      handlerAssignment());
+        m_plain = std::make_unique<ProgramWorkspace>(m_folder.filePath("plain"), *launch, TracerKind::None, handlerAssignment());
         for (ProgramWorkspace *workspace : {m_runner.get(), m_plain.get()})
             workspace->setLimits({.replyMs = TracedCommand().timeoutMs});
         m_empty = *m_plain->createDatabase(Journal::Delete);

@@ -1,3 +1,4 @@
+#include "handlers/report/failureheadline.h"
 #include "handlers/stages/handlertest.h"
 #include "support/classfolder.h"
 #include "support/labtest.h"
@@ -25,7 +26,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("hints");
         Sample sample = Sample::of({"0", "1"});
-        for (int hints = 0; hints <= programStages().size(); ++hints)
+        for (int hints = 0; hints <= handlerAssignment().stages().size(); ++hints)
             sample.newRow(QString::number(hints)) << hints;
     }
     /// With the hints of the earlier stages, exactly those pass.
@@ -35,17 +36,18 @@ private Q_SLOTS:
         QString code = codeAfterHints(hints);
         if (hints == 3 || hints == 4) // Otherwise the primary key decides the race, with or without the hint.
             code.replace("INSERT INTO requests", "INSERT OR REPLACE INTO requests");
-        const HandlerTest test = run(code, programStages().value(hints, ProgramStage::PowerCut));
-        QVERIFY2(test.stagesWith(CheckResult::Status::Passed) == programStages().first(hints),
+        const HandlerTest test = run(code, handlerAssignment().stages().value(hints, ProgramStage::PowerCut));
+        QVERIFY2(test.stagesWith(CheckResult::Status::Passed) == handlerAssignment().stages().first(hints),
                  qPrintable(problemsOf(test.report)));
-        QCOMPARE(test.stagesWith(CheckResult::Status::Failed), programStages().mid(hints, 1));
+        QCOMPARE(test.stagesWith(CheckResult::Status::Failed), handlerAssignment().stages().mid(hints, 1));
         QVERIFY(!test.report.trouble);
     }
 
     /// The task of that stage says so.
     FULL_ONLY void primaryKeyAlonePassesTheRace()
     {
-        QCOMPARE(run(codeAfterHints(3), ProgramStage::Race).stagesWith(CheckResult::Status::Passed), programStages().first(4));
+        QCOMPARE(run(codeAfterHints(3), ProgramStage::Race).stagesWith(CheckResult::Status::Passed),
+                 handlerAssignment().stages().first(4));
     }
 
     /// The conflict check runs before the scope check, and fails too.
@@ -56,6 +58,29 @@ private Q_SLOTS:
         const HandlerTest test = run(code, ProgramStage::Conflict);
         QCOMPARE(test.firstFailure().value_or(ProgramFailure()).check, ProgramCheck::OtherScope);
         QCOMPARE(test.report.resultOf(ProgramCheck::SpecialText).status, CheckResult::Status::NotRun);
+    }
+
+    void aLineInAHelperIsNamedWithItsCaller()
+    {
+        QString code = codeAfterHints(2);
+        code.replace("job = db.execute(", "job = run(db,").replace("        db.execute(\n", "        run(db,\n");
+        code.replace("print(submit", "def run(db, *arguments):\n    return db.execute(*arguments)\nprint(submit");
+        const auto lineOf = [&code](const char *text) { return code.section(text, 0, 0).count(u'\n') + 1; };
+        QCOMPARE(failureHeadline(run(code, ProgramStage::Crash).firstFailure().value_or(ProgramFailure())),
+                 QString("A crash before line %1 (called from line %2) creates a duplicate job.")
+                     .arg(lineOf("return db.execute"))
+                     .arg(lineOf("        run(db,")));
+    }
+
+    FULL_ONLY void thePowerCutLeavesItsFixToTheHints()
+    {
+        for (const char *level : {"OFF", "FULL"}) {
+            const auto failure = run(codeAfterHints(4).replace("OFF", level), ProgramStage::PowerCut).firstFailure();
+            QVERIFY(failure);
+            const QString text = failureExplanation(failure.value_or(ProgramFailure())) +
+                                 storyOf(failure.value_or(ProgramFailure())).join(u' ');
+            QVERIFY2(text.contains("had not reached the disk") && !text.contains("synchronous"), qPrintable(text));
+        }
     }
 
     void findsAnExceptionInARetry()
@@ -70,7 +95,7 @@ private Q_SLOTS:
     FULL_ONLY void theExamplePassesEveryStage()
     {
         QCOMPARE(run(programTemplate("submit.py"), ProgramStage::PowerCut).stagesWith(CheckResult::Status::Passed),
-                 programStages());
+                 handlerAssignment().stages());
     }
 
     void beginMayFollowTry()
@@ -97,7 +122,7 @@ private Q_SLOTS:
     void schemaIsTheRealOne()
     {
         const QTemporaryDir folder;
-        QVERIFY(requestfile::create(folder.filePath("lab.sqlite"), Journal::Delete));
+        QVERIFY(requestfile::create(folder.filePath("lab.sqlite"), Journal::Delete, handlerAssignment().schema));
         QString real;
         {
             QSqlDatabase database = QSqlDatabase::addDatabase("QSQLITE", "schema");
@@ -108,7 +133,7 @@ private Q_SLOTS:
         }
         QSqlDatabase::removeDatabase("schema");
         const QRegularExpression space("\\s");
-        QCOMPARE(handlerSchema().remove(space), real.remove(space));
+        QCOMPARE(QString(handlerAssignment().schema).remove(space), real.remove(space));
     }
 };
 

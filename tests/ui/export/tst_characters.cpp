@@ -108,7 +108,7 @@ private Q_SLOTS:
         progress.note(lesson.id, "why", {"MyAnswer", {}, false, 0, at});
         QSet<qsizetype> pageCounts;
         for (int lines = 5; lines < 70; lines += 4) {
-            progress.handler = SavedHandler{"# 과제 " + (code + '\n').repeated(lines), {"replay"}, at};
+            progress.handlers["handler"] = SavedHandler{"# 과제 " + (code + '\n').repeated(lines), {"replay"}, at};
             QVERIFY(!firstPageOf(reportFile({lesson}, handInOf({lesson}, progress, "Ada", at), ReportFormat::Pdf)).isNull());
             const QString text = runProgram("pdftotext", {m_folder.filePath("a.pdf"), "-"}).out;
             QCOMPARE(text.count(code), lines);

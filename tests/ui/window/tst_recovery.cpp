@@ -101,7 +101,7 @@ class TestRecovery : public QObject, private WindowTest
     {
         m_window->showPage(MainWindow::Page::Lessons);
         find<LessonsView>()->showOwnProgram();
-        const QList<SourcePane *> panes{find<SourcePane>("courseSource"), find<SourcePane>("ownSource")};
+        const QList<SourcePane *> panes{find<SourcePane>("handlerSource"), find<SourcePane>("ownSource")};
         panes[0]->open(SourceFile::ofCourse(), "old");
         panes[1]->open(SourceFile::at(ownPath()), "old");
         QTRY_VERIFY(panes[0]->file().isSaved() && panes[1]->file().isSaved());
@@ -115,7 +115,7 @@ class TestRecovery : public QObject, private WindowTest
     }
     bool isCodeStored() const
     {
-        return stored::read(SourceFile::ofCourse().path) == "# 한 courseSource" && stored::read(ownPath()) == "# 한 ownSource";
+        return stored::read(SourceFile::ofCourse().path) == "# 한 handlerSource" && stored::read(ownPath()) == "# 한 ownSource";
     }
     void leaveCopy(const QString &name, const QString &words)
     {

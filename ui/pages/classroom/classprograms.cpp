@@ -63,7 +63,7 @@ ClassProgramsView::ClassProgramsView(QString download, QList<Submission> submiss
     m_status->setTextFormat(Qt::PlainText);
     m_status->setWordWrap(true);
     m_progress->setTextVisible(false);
-    m_progress->setRange(0, int(m_submissions.size() * programChecks().size()));
+    m_progress->setRange(0, int(m_submissions.size() * handlerAssignment().checks().size()));
     m_table->setRootIsDecorated(false);
     m_table->setAlternatingRowColors(true);
     m_table->setUniformRowHeights(true);
@@ -199,7 +199,7 @@ void ClassProgramsView::addGrade(qsizetype index, const Grade &grade)
     m_grades[index] = grade;
     m_hasUnsavedGrades = true;
     m_savedFolder.clear();
-    m_progress->setValue(int((index + 1) * programChecks().size()));
+    m_progress->setValue(int((index + 1) * handlerAssignment().checks().size()));
     QTreeWidgetItem *item = m_table->topLevelItem(int(m_areNamesHidden ? m_anonymousOrder.indexOf(index) : index));
     fillRow(*item);
     if (item == m_table->currentItem())
@@ -266,7 +266,7 @@ void ClassProgramsView::fillRow(QTreeWidgetItem &item) const
     const Colors &colors = colorsOf(palette());
     int column = 0;
     item.setText(column++, shownName(index));
-    for (const ProgramStage stage : programStages()) {
+    for (const ProgramStage stage : handlerAssignment().stages()) {
         const auto status = grade ? stageStatus(grade->report, stage) : CheckResult::Status::NotRun;
         item.setText(column, grade ? stageResultText(grade->report, stage) : QString());
         item.setForeground(column++, grade && passesWithRisk(grade->report, stage) ? colors.warn
@@ -307,7 +307,7 @@ void ClassProgramsView::fillTable()
     m_table->resizeColumnToContents(0);
     m_table->setColumnWidth(0, std::min(m_table->columnWidth(0) + em, 14 * em));
     for (int column = 1; column + 1 < titles.size(); ++column) {
-        const bool isScore = column == programStages().size() + 1;
+        const bool isScore = column == handlerAssignment().stages().size() + 1;
         m_table->setColumnWidth(column, std::max(m_table->header()->sectionSizeHint(column), isScore ? 0 : statusWidth));
     }
     showDetails();

@@ -39,7 +39,7 @@ bool isAboutProgram(const Classroom::Note &note)
 
 bool handedInCode(const Classroom::Learner &learner)
 {
-    return learner.handIn.progress.handler.has_value();
+    return learner.handIn.progress.handlers.contains(handlerAssignment().id);
 }
 
 /// Empty unless the download has a program, either inside a hand-in or as a file. Such a file has a note.

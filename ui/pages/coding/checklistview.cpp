@@ -19,8 +19,6 @@ CheckListView::CheckListView(QWidget *parent)
     m_list->setHeaderHidden(true);
     m_list->setAllColumnsShowFocus(true);
     m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
-    for (qsizetype row = 0; row < programChecks().size(); ++row)
-        m_list->addTopLevelItem(new QTreeWidgetItem);
     m_details->setObjectName(QStringLiteral("programStory"));
     m_details->setReadOnly(true);
     m_details->setTabChangesFocus(true);
@@ -34,11 +32,12 @@ CheckListView::CheckListView(QWidget *parent)
 
 void CheckListView::reset(const QList<ProgramCheck> &checks)
 {
-    for (const ProgramCheck check : programChecks())
-        m_list->topLevelItem(int(check))->setHidden(!checks.contains(check));
+    m_list->clear();
+    m_checks = checks;
+    for (qsizetype row = 0; row < checks.size(); ++row)
+        m_list->addTopLevelItem(new QTreeWidgetItem);
     m_results.clear();
     m_firstFailure.reset();
-    m_list->setCurrentItem(nullptr);
     refresh();
 }
 
@@ -47,7 +46,7 @@ void CheckListView::addResult(const CheckResult &result)
     m_results.insert(result.check, result);
     if (result.status == CheckResult::Status::Failed && (!m_firstFailure || result.check < *m_firstFailure)) {
         m_firstFailure = result.check;
-        m_list->setCurrentItem(m_list->topLevelItem(int(result.check)));
+        m_list->setCurrentItem(m_list->topLevelItem(int(m_checks.indexOf(result.check))));
     }
     refresh();
 }
@@ -68,8 +67,9 @@ void CheckListView::changeEvent(QEvent *event)
 void CheckListView::refresh()
 {
     const Colors &colors = colorsOf(palette());
-    for (const ProgramCheck check : programChecks()) {
-        QTreeWidgetItem *item = m_list->topLevelItem(int(check));
+    for (int row = 0; row < m_checks.size(); ++row) {
+        const ProgramCheck check = m_checks[row];
+        QTreeWidgetItem *item = m_list->topLevelItem(row);
         const CheckResult::Status status = m_results.value(check).status;
         const bool isStalePass = m_isOutdated && status == CheckResult::Status::Passed;
         item->setText(0, m_results.contains(check) && !isStalePass ? checkStatusText(status) : QString());
@@ -90,7 +90,7 @@ void CheckListView::refresh()
 void CheckListView::showDetails()
 {
     const int row = m_list->indexOfTopLevelItem(m_list->currentItem());
-    const auto result = row < 0 ? m_results.cend() : m_results.constFind(ProgramCheck(row));
+    const auto result = row < 0 ? m_results.cend() : m_results.constFind(m_checks.value(row));
     const QString text = result == m_results.cend() ? QString() : checkDetails(*result).join(u'\n');
     if (text != m_details->toPlainText()) // Keep the scroll position while other results arrive.
         m_details->setPlainText(text);

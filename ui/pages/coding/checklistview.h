@@ -32,6 +32,7 @@ private:
 
     QTreeWidget *m_list;
     QPlainTextEdit *m_details;
+    QList<ProgramCheck> m_checks; ///< By row.
     QMap<ProgramCheck, CheckResult> m_results;
     std::optional<ProgramCheck> m_firstFailure;
     bool m_isOutdated = false;

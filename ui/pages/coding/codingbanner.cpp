@@ -35,7 +35,8 @@ void CodingBanner::showHeadline(const CodingHeadline &headline)
     m_title->setText(headline.title);
     m_detail->setText(headline.detail);
     applyColors();
-    speak(*this, headline.title + u' ' + headline.detail, m_progress > 0 ? Speak::Debounced : Speak::AtOnce);
+    speak(*this, QStringList{headline.title, headline.spoken, headline.detail}.join(u' ').simplified(),
+          m_progress > 0 ? Speak::Debounced : Speak::AtOnce);
 }
 
 void CodingBanner::setProgress(qreal fraction)

@@ -55,7 +55,7 @@ QString lastCommitRisk()
 /// Why a stage neither passed nor failed.
 QString undecidedReason(const ProgramReport &report, ProgramStage stage)
 {
-    for (const ProgramCheck check : checksOf(stage)) {
+    for (const ProgramCheck check : report.assignment->stage(stage).checks) {
         const CheckResult &result = report.resultOf(check);
         if (result.status == CheckResult::Status::NotRun && result.reason != CheckResult::Reason::NoClock)
             return checkDetails(result).join(u' ');
@@ -80,6 +80,14 @@ bool losesRaceWith(const ProgramReport &report, const char *error)
 /// Explains an error in a race that passed. Empty if there is none.
 QString raceErrorAdvice(const ProgramReport &report)
 {
+    for (const QList<ExecutedStep> &steps : report.resultOf(ProgramCheck::Race).survived) {
+        for (const ProgramRun &run : steps.constFirst().result.runs) {
+            if (const QString why = run.exchange.reply ? QString() : instantLockErrorAdvice(run.end.trace); !why.isEmpty())
+                return CodingHeadlineText::tr(
+                           "One client gets “database is locked” and must retry, which is safe. %1 BEGIN IMMEDIATE would wait.")
+                    .arg(why);
+        }
+    }
     if (losesRaceWith(report, "database is locked")) {
         return CodingHeadlineText::tr("One client gets “database is locked” and must retry, which is safe. To make it wait "
                                       "instead, use BEGIN IMMEDIATE before the lookup, on a connection with a timeout.");
@@ -97,18 +105,23 @@ CodingHeadline stageHeadline(const HandlerTest &test, ProgramStage stage, const 
 {
     if (auto problem = problemHeadline(test)) {
         if (const auto failure = test.firstFailure()) {
-            const ProgramStage failed = stageOf(failure->check);
+            const ProgramStage failed = test.report.assignment->stageOf(failure->check);
             const QString earlier = passedBefore.contains(failed) ? CodingHeadlineText::tr("Stage %1 (%2) no longer passes.")
                                                                   : CodingHeadlineText::tr("Stage %1 (%2) must pass first.");
-            problem->detail.prepend(
-                (failed == stage ? stagePosition(stage) : earlier.arg(int(failed) + 1).arg(programStageTitle(failed))) + u' ');
+            if (test.report.assignment->stageList.size() > 1)
+                problem->detail.prepend((failed == stage
+                                             ? stagePosition(stage)
+                                             : earlier.arg(programStageNumber(failed)).arg(programStageTitle(failed))) +
+                                        u' ');
         }
         return *problem;
     }
     if (const auto open = test.firstOpenStage(stage))
-        return {CodingHeadlineText::tr("Stage %1 could not be decided.").arg(int(*open) + 1), undecidedReason(test.report, *open),
-                CodingHeadline::Tone::Warning};
-    if (const QString advice = stage == ProgramStage::Race ? raceErrorAdvice(test.report) : QString(); !advice.isEmpty())
+        return {CodingHeadlineText::tr("“%1” could not be decided.").arg(programStageTitle(*open)),
+                undecidedReason(test.report, *open), CodingHeadline::Tone::Warning};
+    const bool isAboutRaces = test.report.assignment->stage(stage).mainCheck == ProgramCheck::Race;
+    if (const QString advice = isAboutRaces ? raceErrorAdvice(test.report) : serviceRemarks(test.report).join(u' ');
+        !advice.isEmpty())
         return {stageText(stage).success, advice, CodingHeadline::Tone::Good};
     const QStringList detail{stagePosition(stage), commitSettingsText(test.report.resultOf(ProgramCheck::PowerCut).settings),
                              CodingHeadlineText::tr("Checks passed: %1. Runs of your program: %L2.")
@@ -132,9 +145,11 @@ CodingHeadline ownProgramHeadline(const HandlerTest &test)
 
 QString stagePosition(ProgramStage stage)
 {
+    if (programStageNumber(stage) == 0)
+        return CodingHeadlineText::tr("Assignment: %1.").arg(programStageTitle(stage));
     return CodingHeadlineText::tr("Stage %1 of %2: %3.")
-        .arg(int(stage) + 1)
-        .arg(programStages().size())
+        .arg(programStageNumber(stage))
+        .arg(handlerAssignment().stageList.size())
         .arg(programStageTitle(stage));
 }
 

@@ -12,6 +12,7 @@ struct CodingHeadline
     QString title;
     QString detail = {};
     Tone tone = Tone::Neutral;
+    QString spoken = {}; ///< What a screen reader says in addition, because others see it in the editor.
 };
 
 /// `passedBefore` distinguishes a regression from an earlier stage that was skipped.

@@ -1,5 +1,6 @@
 #include "pages/coding/codingpage.h"
 
+#include "handlers/assignments/assignments.h"
 #include "handlers/report/survivedhistory.h"
 #include "handlers/stages/stagetext.h"
 #include "handlers/tracing/pythonfinder.h"
@@ -12,7 +13,6 @@
 #include "pages/coding/resultpane.h"
 #include "pages/coding/stagebar.h"
 #include "pages/coding/stagehistory.h"
-#include "pages/coding/suppliedpane.h"
 #include "pages/coding/taskview.h"
 #include "pages/coding/testrunner.h"
 #include "pages/coding/trypane.h"
@@ -46,7 +46,6 @@ struct CodingPage::State
     std::optional<QString> testedCode;         ///< Set once a test has started, even if it was cancelled.
     bool isEdited = false;                     ///< The code differs from `testedCode`.
     std::optional<bool> earlierPass;           ///< passedEarlier() for the editor's code.
-    bool showsSupplied = false;                ///< Try it runs the handler of the race exercise.
     std::optional<ProgramFailure> lastFailure; ///< After a fix, the same fault is shown again.
     QList<ProgramStage> passedBeforeTest;
     std::optional<Error> error; ///< Why there is no test.
@@ -67,13 +66,16 @@ struct CodingPage::State
 CodingPage::CodingPage(QWidget *parent)
     : QWidget(parent), m_state(std::make_unique<State>()), m_runner(new TestRunner), m_banner(new CodingBanner),
       m_cancel(m_banner->addButton("cancelTest")), m_lookAgain(m_banner->addButton("lookForPython")),
-      m_hint(m_banner->addButton("codingHint")), m_switchHandler(m_banner->addButton("switchHandler")),
-      m_next(m_banner->addButton("codingNext")), m_course(new ChipButton("backToCourse", ChipButton::Look::Plain)),
-      m_stages(new StageBar), m_command(new CommandBar), m_sources(new QStackedWidget), m_courseSource(new CoursePane),
-      m_ownSource(new SourcePane), m_supplied(new SuppliedPane), m_report(new ReportTabs), m_status(new ElidedLabel)
+      m_hint(m_banner->addButton("codingHint")), m_next(m_banner->addButton("codingNext")),
+      m_course(new ChipButton("backToCourse", ChipButton::Look::Plain)), m_stages(new StageBar), m_command(new CommandBar),
+      m_sources(new QStackedWidget), m_ownSource(new SourcePane), m_report(new ReportTabs), m_status(new ElidedLabel)
 {
     m_runner->setParent(this);
-    m_courseSource->setObjectName(QStringLiteral("courseSource"));
+    for (const Assignment *one : assignments()) {
+        CoursePane *pane = m_courseSources[one] = new CoursePane(*one);
+        pane->setObjectName(one->id + QStringLiteral("Source"));
+        m_sources->addWidget(pane);
+    }
     m_ownSource->setObjectName(QStringLiteral("ownSource"));
     m_status->setObjectName(QStringLiteral("codingStatus"));
     m_next->setProperty(kPrimaryProperty, true);
@@ -95,9 +97,7 @@ void CodingPage::layOut()
     row->addWidget(m_course);
     row->addWidget(m_stages, 1);
     row->addWidget(m_command, 1);
-    m_sources->addWidget(m_courseSource);
     m_sources->addWidget(m_ownSource);
-    m_sources->addWidget(m_supplied);
     auto *halves = new QSplitter;
     halves->addWidget(m_sources);
     halves->addWidget(m_report);
@@ -126,23 +126,19 @@ void CodingPage::connectParts()
             showMarks();
         }
     });
-    connect(&m_report->tryPane(), &TryPane::requested, this, [this] {
-        m_state->showsSupplied = m_state->showsSupplied && isTrying();
-        m_report->showTab(ReportTabs::Tab::Try);
-    });
-    connect(m_switchHandler, &QPushButton::clicked, this, [this] { showSupplied(shownEditor() != &m_supplied->editor()); });
+    connect(&m_report->tryPane(), &TryPane::requested, this, [this] { m_report->showTab(ReportTabs::Tab::Try); });
     connect(&m_report->result(), &ResultPane::marksChanged, this, &CodingPage::showMarks);
     connect(m_hint, &QPushButton::clicked, this, &CodingPage::showHint);
     connect(m_next, &QPushButton::clicked, this, [this] {
         if (const auto stage = m_state->stage)
             Q_EMIT nextRequested(*stage);
     });
-    for (const SourcePane *pane : std::initializer_list<SourcePane *>{m_courseSource, m_ownSource}) {
+    for (const SourcePane *pane : findChildren<SourcePane *>()) {
+        connect(pane, &SourcePane::statusChanged, this, &CodingPage::refreshStages);
         connect(pane, &SourcePane::statusChanged, this, &CodingPage::refreshStatus);
         connect(&pane->editor(), &CodeEditor::codeChanged, this, &CodingPage::takeEdit);
     }
 
-    connect(m_courseSource, &SourcePane::statusChanged, this, &CodingPage::refreshStages);
     connect(m_command, &CommandBar::testRequested, this, [this] {
         m_runner->stop();
         test();
@@ -171,28 +167,32 @@ void CodingPage::connectParts()
 
 void CodingPage::showStage(ProgramStage stage)
 {
-    if (m_courseSource->load())
-        loadFailures();
+    const bool isFirstVisit = m_courseSources[&assignmentOf(stage)]->load();
     if (m_state->stage != stage)
         switchTo(stage);
+    if (isFirstVisit)
+        loadFailures();
     if (!m_state->python || m_state->lacksPython())
         lookForPython();
 }
 
 void CodingPage::loadFailures()
 {
-    m_courseSource->file().listVersions([this](const QList<SourceVersion> &versions) {
+    courseSource().file().listVersions([this](const QList<SourceVersion> &versions) {
         m_state->history.addStoredFailures(versions);
-        if (m_state->showsSupplied && hasShownCodeFailed())
-            showSupplied(false);
         refresh();
     });
 }
 
-bool CodingPage::hasShownCodeFailed() const
+/// The handler, for a program outside the course.
+const Assignment &CodingPage::assignment() const
 {
-    const auto stage = m_state->stage;
-    return stage && m_state->history.failedBy(m_courseSource->editor().code()).contains(*stage);
+    return m_state->stage ? assignmentOf(*m_state->stage) : handlerAssignment();
+}
+
+CoursePane &CodingPage::courseSource() const
+{
+    return *m_courseSources[&assignment()];
 }
 
 void CodingPage::showOwnProgram()
@@ -211,14 +211,9 @@ void CodingPage::switchTo(std::optional<ProgramStage> stage)
     m_report->task().setStage(stage);
     m_report->tryPane().endProcesses();
     clearResult();
-    showSupplied(stage == ProgramStage::Race && !m_state->passed.contains(ProgramStage::Race) && !hasShownCodeFailed() &&
-                 !m_state->lacksPython());
-}
-
-void CodingPage::showSupplied(bool showsSupplied)
-{
-    m_state->showsSupplied = showsSupplied;
-    m_report->showTab(showsSupplied ? ReportTabs::Tab::Try : ReportTabs::Tab::Task);
+    const bool opensWithRace = stage && stageText(*stage).opensWithRace && !m_state->passed.contains(*stage) &&
+                               !m_state->lacksPython();
+    m_report->showTab(opensWithRace ? ReportTabs::Tab::Try : ReportTabs::Tab::Task);
 }
 
 /// A running test is now about other code, so it ends, and F5 starts a new one.
@@ -239,26 +234,20 @@ void CodingPage::takeEdit()
 /// Whether the banner and the marks are those of Try it.
 bool CodingPage::isTrying() const
 {
-    const ReportTabs::Tab tab = m_report->currentTab();
-    return tab == ReportTabs::Tab::Try || (m_state->showsSupplied && tab == ReportTabs::Tab::Task);
+    return m_report->currentTab() == ReportTabs::Tab::Try;
 }
 
-/// Null if the command names no text file. The tabs with test results are about the student's own code.
-CodeEditor *CodingPage::shownEditor() const
+void CodingPage::setPassedStages(const QList<ProgramStage> &passed, const QString &code, const Assignment &assignment)
 {
-    return m_state->showsSupplied && isTrying() ? &m_supplied->editor() : source() ? &source()->editor() : nullptr;
-}
-
-void CodingPage::setPassedStages(const QList<ProgramStage> &passed, const QString &code)
-{
-    m_state->passed = passed;
+    m_state->passed.removeIf([&assignment](ProgramStage stage) { return assignment.stages().contains(stage); });
+    m_state->passed += passed;
     m_state->history.addStoredPasses(code, passed);
     refresh();
 }
 
-void CodingPage::offerCode(const QString &code)
+void CodingPage::offerCode(const QString &code, const Assignment &assignment)
 {
-    m_courseSource->offerCode(code);
+    m_courseSources[&assignment]->offerCode(code);
 }
 
 bool CodingPage::isTesting() const
@@ -269,13 +258,13 @@ bool CodingPage::isTesting() const
 /// Null if the command names no text file.
 SourcePane *CodingPage::source() const
 {
-    Q_ASSERT(m_courseSource && m_ownSource);
-    return m_state->stage ? m_courseSource : m_state->ownPath.isEmpty() ? nullptr : m_ownSource;
+    Q_ASSERT(m_ownSource);
+    return m_state->stage ? &courseSource() : m_state->ownPath.isEmpty() ? nullptr : m_ownSource;
 }
 
 QList<ProgramCheck> CodingPage::checks() const
 {
-    return m_state->stage ? checksUpTo(*m_state->stage) : programChecks();
+    return m_state->stage ? assignment().checksUpTo(*m_state->stage) : assignment().checks();
 }
 
 void CodingPage::clearResult()
@@ -288,7 +277,7 @@ void CodingPage::clearResult()
     m_report->reset(checks());
     if (m_report->currentTab() != ReportTabs::Tab::Checks)
         m_report->showTab(ReportTabs::Tab::Task);
-    m_courseSource->editor().setMarks({});
+    courseSource().editor().setMarks({});
     m_ownSource->editor().setMarks({});
     refresh();
 }
@@ -331,11 +320,10 @@ void CodingPage::test()
     clearResult();
     if (SourcePane *pane = source())
         pane->editor().finishComposing();
-    m_state->showsSupplied = false;
     m_report->tryPane().endProcesses();
     // Even if this test is cancelled, the failures of an earlier version no longer apply. None of them turns into a pass.
     m_state->failed.removeIf([this](ProgramStage stage) { return !m_state->passed.contains(stage); });
-    m_runner->begin(checks());
+    m_runner->begin(assignment(), checks());
     m_report->showTab(ReportTabs::Tab::Checks);
     const std::optional<ProgramStage> stage = m_state->stage;
     if (!stage) {
@@ -344,7 +332,7 @@ void CodingPage::test()
         return resolveCommand([this, run] { source() ? source()->file().sync(run) : run(); });
     }
     const auto saveAndRun = [this, run = m_runner->unlessStopped([this, stage = *stage] { testCourseFile(stage); })] {
-        m_courseSource->file().sync(run);
+        courseSource().file().sync(run);
     };
     if (m_state->python && *m_state->python)
         saveAndRun();
@@ -355,15 +343,15 @@ void CodingPage::test()
 /// It tests the editor's text, even if that could not be saved.
 void CodingPage::testCourseFile(ProgramStage stage)
 {
-    const std::optional<Error> unreadable = m_courseSource->file().isLoaded() ? std::nullopt : m_courseSource->file().error();
+    const std::optional<Error> unreadable = courseSource().file().isLoaded() ? std::nullopt : courseSource().file().error();
     if (unreadable)
         return abandonTest(*unreadable);
     if (!m_state->python || !*m_state->python) {
         m_runner->stop();
         return m_report->showTab(ReportTabs::Tab::Task);
     }
-    m_state->testedCode = m_courseSource->editor().code();
-    m_runner->run([code = m_courseSource->editor().code(), stage](const TestObserver &observer) {
+    m_state->testedCode = courseSource().editor().code();
+    m_runner->run([code = courseSource().editor().code(), stage](const TestObserver &observer) {
         return testStage(code, stage, observer);
     });
 }
@@ -400,7 +388,7 @@ void CodingPage::finishTest(const HandlerTest &outcome)
     const bool hasStagePassed = stage && passed.contains(*stage);
     // Outside the course, the summary of all checks matters more than one run, unless a failure has just been fixed.
     m_report->showTest(outcome, hasStagePassed || (!stage && fixed)
-                                    ? survivedHistory(outcome.report, stage ? *stage : stageOf(fixed->check), fixed)
+                                    ? survivedHistory(outcome.report, stage ? *stage : assignment().stageOf(fixed->check), fixed)
                                     : QList<ExecutedStep>());
     if (stage && !outcome.report.error) {
         m_state->failed = outcome.report.trouble ? QList{*stage} : outcome.stagesWith(CheckResult::Status::Failed);
@@ -419,21 +407,21 @@ void CodingPage::finishTest(const HandlerTest &outcome)
     if (hasFailed)
         source()->file().addVersion(
             {SourceVersion::Kind::Failed, code.toUtf8(), stage ? std::optional(m_state->failed.value(0, *stage)) : stage});
-    else if (open != programStages().constFirst()) // A stage that could not be decided has neither passed nor failed.
+    else if (open != assignment().stages().constFirst()) // A stage that could not be decided has neither passed nor failed.
         source()->file().addVersion({SourceVersion::Kind::Passed, code.toUtf8(), open ? ProgramStage(int(*open) - 1) : stage});
     if (stage)
-        Q_EMIT tested(code, passed);
+        Q_EMIT tested(code, passed, assignment().id);
 }
 
 /// Line numbers refer to the tested code, so nothing is marked once it has been edited.
 void CodingPage::showMarks()
 {
-    CodeEditor *editor = shownEditor();
-    if (!editor)
+    if (!source())
         return;
+    CodeEditor *editor = &source()->editor();
     if (isTrying())
         editor->setMarks(m_report->tryPane().marks());
-    else if (source() && editor->code() == m_state->testedCode)
+    else if (editor->code() == m_state->testedCode)
         editor->setMarks(m_report->result().marksIn(QFileInfo(source()->file().path()).fileName()));
     else
         editor->setMarks({});
@@ -493,7 +481,7 @@ QString CodingPage::trustWarning()
 void CodingPage::refresh()
 {
     m_state->isEdited = m_state->testedCode && source() && source()->editor().code() != m_state->testedCode;
-    m_state->earlierPass = m_state->passedEarlier(m_courseSource->editor().code());
+    m_state->earlierPass = m_state->passedEarlier(courseSource().editor().code());
     const State &state = *m_state;
     refreshSource();
     refreshBanner();
@@ -507,20 +495,26 @@ void CodingPage::refresh()
 void CodingPage::refreshStages()
 {
     const State &state = *m_state;
-    const QString code = m_courseSource->editor().code();
-    if (state.stage)
-        m_stages->showStages(*state.stage,
-                             {state.history.passedBy(code), state.failed + state.history.failedBy(code), state.passed});
+    if (!state.stage)
+        return;
+    StageBar::Results results{{}, state.failed, state.passed};
+    for (CoursePane *pane : std::as_const(m_courseSources)) {
+        const QString code = pane->editor().code();
+        results.failed += state.history.failedBy(code);
+        for (const ProgramStage stage : pane->assignment().stages()) { // A file that has not been opened is taken on trust.
+            if ((pane->file().path().isEmpty() ? state.passed : state.history.passedBy(code)).contains(stage))
+                results.passedByShownCode << stage;
+        }
+    }
+    m_stages->showStages(*state.stage, results);
 }
 
 void CodingPage::refreshSource()
 {
-    CodeEditor *editor = shownEditor();
+    CodeEditor *editor = source() ? &source()->editor() : nullptr;
     TryPane::Target target;
-    if (editor == &m_supplied->editor())
-        target = {editor};
-    else if (m_state->stage)
-        target = {editor, &m_courseSource->file(), {}, m_state->stage};
+    if (m_state->stage)
+        target = {editor, &courseSource().file(), {}, m_state->stage};
     else if (editor && editor->isPython() && m_state->command)
         target = {editor, &m_ownSource->file(), *m_state->command};
     m_sources->setVisible(editor != nullptr);
@@ -534,7 +528,6 @@ void CodingPage::refreshSource()
 
 void CodingPage::refreshBanner()
 {
-    const bool showsSupplied = shownEditor() == &m_supplied->editor();
     const State &state = *m_state;
     const bool isIdle = state.stage && !isTesting();
     const bool hasPassed = state.stage && state.earlierPass.value_or(state.test ? !state.test->firstOpenStage(*state.stage)
@@ -546,10 +539,7 @@ void CodingPage::refreshBanner()
     m_banner->showHeadline(headline());
     CodingBanner::offer(*m_cancel, isTesting(), tr("Cancel"));
     CodingBanner::offer(*m_lookAgain, isIdle && state.lacksPython(), tr("Look again"));
-    CodingBanner::offer(*m_hint, isIdle && hasHint && !showsSupplied && !(state.test && hasPassed), tr("Hint"));
-    m_switchHandler->setProperty(kPrimaryProperty, showsSupplied && m_report->tryPane().hasFailure());
-    CodingBanner::offer(*m_switchHandler, isIdle && state.stage == ProgramStage::Race && !state.lacksPython(),
-                        showsSupplied ? tr("Open my handler") : tr("Race exercise"));
+    CodingBanner::offer(*m_hint, isIdle && hasHint && !(state.test && hasPassed), tr("Hint"));
     CodingBanner::offer(*m_next, isIdle && (hasPassed || state.lacksPython()), hasPassed ? tr("Next") : tr("Skip for now"));
     if (hadFocus && !m_banner->isAncestorOf(QApplication::focusWidget())) // Its button was hidden.
         setFocus();

@@ -22,12 +22,11 @@ class ElidedLabel;
 class ReportTabs;
 class SourcePane;
 class StageBar;
-class SuppliedPane;
 class TestRunner;
 struct CodingHeadline;
 struct HandlerTest;
 
-/// The page on which a student writes a request handler and tests it. It touches no file until a show function is called.
+/// The page on which a student writes an assignment and tests it. It touches no file until a show function is called.
 class CodingPage : public QWidget
 {
     Q_OBJECT
@@ -35,14 +34,15 @@ public:
     explicit CodingPage(QWidget *parent = nullptr);
     ~CodingPage() override;
 
-    /// Shows a stage of the course, with the student's one Python file.
+    /// Shows a stage of the course, with the student's file for its assignment.
     void showStage(ProgramStage stage);
     /// Shows a program in any language, outside the course.
     void showOwnProgram();
     /// The stored progress, and the version of the code that achieved it.
-    void setPassedStages(const QList<ProgramStage> &passed, const QString &code);
+    void setPassedStages(const QList<ProgramStage> &passed, const QString &code,
+                         const Assignment &assignment = handlerAssignment());
     /// Code from stored or imported progress. It is used if the student has no file yet.
-    void offerCode(const QString &code);
+    void offerCode(const QString &code, const Assignment &assignment = handlerAssignment());
     /// Starts a test, or cancels the running one. An edit also cancels it.
     void test();
     bool isTesting() const;
@@ -54,8 +54,8 @@ Q_SIGNALS:
     void stageRequested(retrylab::ProgramStage stage);
     /// Also emitted to skip a stage that cannot be tested without Python, so only tested() says what has passed.
     void nextRequested(retrylab::ProgramStage passed);
-    /// Emitted after each finished test of the course file. Stages after the current one were not tested.
-    void tested(const QString &code, const QList<retrylab::ProgramStage> &passed);
+    /// Emitted after each finished test of a course file. Stages after the current one were not tested.
+    void tested(const QString &code, const QList<retrylab::ProgramStage> &passed, const QString &assignment);
     void testingChanged(bool isTesting);
 
 protected:
@@ -72,11 +72,10 @@ private:
     void switchTo(std::optional<ProgramStage> stage);
     void clearResult();
     void loadFailures();
-    bool hasShownCodeFailed() const;
+    const Assignment &assignment() const;
+    CoursePane &courseSource() const;
     SourcePane *source() const;
-    CodeEditor *shownEditor() const;
     bool isTrying() const;
-    void showSupplied(bool showsSupplied);
     void takeEdit();
     QList<ProgramCheck> checks() const;
     void lookForPython(const std::function<void()> &done = {});
@@ -98,14 +97,13 @@ private:
     std::unique_ptr<State> m_state;
     TestRunner *m_runner;
     CodingBanner *m_banner;
-    QPushButton *m_cancel, *m_lookAgain, *m_hint, *m_switchHandler, *m_next;
+    QPushButton *m_cancel, *m_lookAgain, *m_hint, *m_next;
     ChipButton *m_course;
     StageBar *m_stages;
     CommandBar *m_command;
     QStackedWidget *m_sources;
-    CoursePane *m_courseSource;
+    QHash<const Assignment *, CoursePane *> m_courseSources;
     SourcePane *m_ownSource;
-    SuppliedPane *m_supplied;
     ReportTabs *m_report;
     ElidedLabel *m_status;
 };

@@ -1,6 +1,6 @@
 #include "pages/coding/coursepane.h"
 
-#include "handlers/stages/stagetext.h"
+#include "handlers/stages/starter.h"
 #include "pages/coding/editor/codeeditor.h"
 
 #include <QEvent>
@@ -14,8 +14,8 @@ bool CoursePane::load()
 {
     if (!file().path().isEmpty())
         return false;
-    m_starter = starterCode();
-    open(SourceFile::ofCourse(), m_offered.isEmpty() ? m_starter : m_offered);
+    m_starter = starterCode(assignment());
+    open(SourceFile::ofCourse(assignment()), m_offered.isEmpty() ? m_starter : m_offered);
     offerCode(std::exchange(m_offered, {}));
     return true;
 }
@@ -34,7 +34,7 @@ void CoursePane::adopt(const QString &code, const QList<SourceVersion> &versions
 {
     if (editor().code() == code || std::ranges::count(versions, code.toUtf8(), &SourceVersion::bytes) > 0)
         return;
-    if (versions.isEmpty() && isStarterCode(editor().code()))
+    if (versions.isEmpty() && isStarterCode(editor().code(), assignment()))
         file().restore(code);
     else
         file().addVersion({SourceVersion::Kind::Imported, code.toUtf8()});
@@ -43,7 +43,7 @@ void CoursePane::adopt(const QString &code, const QList<SourceVersion> &versions
 void CoursePane::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::LanguageChange && file().isLoaded() &&
-        editor().code() == std::exchange(m_starter, starterCode()))
+        editor().code() == std::exchange(m_starter, starterCode(assignment())))
         editor().replaceCode(m_starter);
     SourcePane::changeEvent(event);
 }

@@ -4,10 +4,12 @@
 
 namespace retrylab {
 
-/// The editor for the student's file, which begins as the starter or as code from stored progress.
+/// The editor for the student's file of one assignment, which begins as the starter or as code from stored progress.
 class CoursePane : public SourcePane
 {
 public:
+    using SourcePane::SourcePane;
+
     /// Opens the file, and creates it if necessary. Does nothing the second time.
     /// Returns false if it was already open.
     bool load();

@@ -1,6 +1,6 @@
 #include "pages/coding/processbar.h"
 
-#include "handlers/report/failuretext.h"
+#include "handlers/report/traceevents.h"
 #include "pages/coding/chipbutton.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/theme.h"
@@ -39,7 +39,9 @@ QString ProcessBar::stateText(const InteractiveRun::Attempt &attempt)
     case SteppedProcess::State::Sleeping: return tr("waiting");
     case SteppedProcess::State::Ended: break;
     }
-    return attempt.wasKilled() ? tr("killed") : replyText(attempt.exchange.reply);
+    return attempt.wasKilled()            ? tr("killed")
+           : attempt.exchange.hasResult() ? resultLabel(attempt.exchange)
+                                          : missingResultLabel(attempt.exchange);
 }
 
 void ProcessBar::showAttempt(const InteractiveRun::Attempt *attempt)
@@ -48,7 +50,8 @@ void ProcessBar::showAttempt(const InteractiveRun::Attempt *attempt)
     if (!attempt)
         return;
     m_hasEnded = attempt->hasEnded();
-    const QString name = tr("process %1").arg(m_process + 1);
+    const QString name = tr("process %1").arg(m_process + 1) +
+                         (attempt->exchange.entry == EntryPoint::Relay ? QStringLiteral(" · relay()") : QString());
     const qint64 pid = attempt->status.progress.pid;
     m_text->setText(name + QStringLiteral(" · ") + stateText(*attempt) +
                     (pid > 0 ? QStringLiteral(" · PID %1").arg(pid) : QString()));

@@ -1,5 +1,6 @@
 #include "pages/coding/reporttabs.h"
 
+#include "handlers/report/failuretext.h"
 #include "pages/coding/checklistview.h"
 #include "pages/coding/chipbutton.h"
 #include "pages/coding/resultpane.h"
@@ -113,6 +114,11 @@ QString ReportTabs::outputText() const
     for (const ExecutedStep &step : failure ? failure->steps : passed) {
         for (const ProgramRun &run : step.result.runs) {
             const Request &request = run.exchange.request;
+            if (m_test->report.assignment->service) {
+                runs << QStringLiteral("# %1\n").arg(invocationText(run.exchange)) +
+                            QString::fromUtf8(run.end.errorOutput + run.end.output);
+                continue;
+            }
             runs << QStringLiteral("$ … %1 %2 %3\n")
                             .arg(shellWord(request.scope), shellWord(request.rid), shellWord(request.payload)) +
                         printedBy(run.end);

@@ -19,7 +19,7 @@ RequestBar::RequestBar() : m_send(new QPushButton), m_step(new QPushButton), m_e
         field->setObjectName(u"try-"_s + name);
         field->setAccessibleName(name);
         connect(field, &QLineEdit::returnPressed, m_send, &QPushButton::click);
-        fields->addWidget(new QLabel(name));
+        fields->addWidget(m_labels.emplace_back(new QLabel(name)));
         fields->addWidget(field, 1);
     }
     auto *buttons = new QHBoxLayout;
@@ -39,6 +39,12 @@ RequestBar::RequestBar() : m_send(new QPushButton), m_step(new QPushButton), m_e
     connect(m_step, &QPushButton::clicked, this, [this] { Q_EMIT sendRequested(true); });
     connect(m_empty, &QPushButton::clicked, this, &RequestBar::emptyingRequested);
     retranslate();
+}
+
+void RequestBar::setAssignment(const Assignment &assignment)
+{
+    m_labels[1]->setVisible(assignment.entry == EntryPoint::Submit);
+    m_fields[1]->setVisible(assignment.entry == EntryPoint::Submit);
 }
 
 Request RequestBar::request() const
@@ -67,7 +73,7 @@ void RequestBar::changeEvent(QEvent *event)
 void RequestBar::retranslate()
 {
     m_send->setText(tr("Send"));
-    m_send->setToolTip(tr("Run the handler with this request in a new process"));
+    m_send->setToolTip(tr("Run your code with this request in a new process"));
     m_step->setText(tr("Send and step"));
     m_step->setToolTip(tr("Start a process and pause it before each statement. Two can exist at a time."));
     m_empty->setText(tr("Empty tables"));

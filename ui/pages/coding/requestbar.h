@@ -1,9 +1,10 @@
 #pragma once
 
-#include "handlers/checks/specification.h"
+#include "handlers/checks/assignment.h"
 
 #include <QWidget>
 
+class QLabel;
 class QLineEdit;
 class QPushButton;
 
@@ -17,6 +18,8 @@ class RequestBar : public QWidget
 public:
     RequestBar();
 
+    /// A client chooses its own keys, so it gets no request ID.
+    void setAssignment(const Assignment &assignment);
     Request request() const;
     void setCanSend(bool canSend);
     void focusSend();
@@ -31,6 +34,7 @@ protected:
 private:
     void retranslate();
 
+    QList<QLabel *> m_labels;
     QList<QLineEdit *> m_fields;
     QPushButton *m_send, *m_step, *m_empty;
 };

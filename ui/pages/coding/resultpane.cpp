@@ -2,8 +2,8 @@
 
 #include "handlers/report/playback.h"
 #include "handlers/report/programtext.h"
-#include "pages/coding/playbackmarks.h"
-#include "pages/coding/playbackrun.h"
+#include "pages/coding/playback/playbackmarks.h"
+#include "pages/coding/playback/playbackrun.h"
 
 #include <QEvent>
 #include <QFileInfo>
@@ -78,8 +78,9 @@ void ResultPane::load(qsizetype position)
         return;
     const auto failure = m_test->firstFailure();
     const auto violation = failure ? std::optional(failure->violation) : std::nullopt;
-    m_task.restart([this, steps = m_steps, violation, position](const BackgroundTask::Context &context) {
-        context.post([this, position, playback = Playback::of(steps, violation)] {
+    m_task.restart([this, steps = m_steps, violation, position,
+                    assignment = m_test->report.assignment](const BackgroundTask::Context &context) {
+        context.post([this, position, playback = Playback::of(steps, violation, *assignment)] {
             if (!playback) { // The text says the same, without the tables.
                 m_text->appendPlainText(playback.error().text());
                 return m_text->show();

@@ -1,7 +1,7 @@
 #include "pages/coding/sourcepane.h"
 
 #include "handlers/stages/externaleditor.h"
-#include "handlers/stages/stagetext.h"
+#include "handlers/stages/starter.h"
 #include "pages/coding/chipbutton.h"
 #include "pages/coding/editor/codeeditor.h"
 #include "pages/coding/noticebar.h"
@@ -20,11 +20,12 @@
 
 namespace retrylab {
 
-SourcePane::SourcePane()
-    : Card({}), m_title(new ElidedLabel), m_schemaLink(new ChipButton("showSchema", ChipButton::Look::Link)),
+SourcePane::SourcePane(const Assignment &assignment)
+    : Card({}), m_assignment(assignment), m_title(new ElidedLabel),
+      m_schemaLink(new ChipButton("showSchema", ChipButton::Look::Link)),
       m_versionsLink(new ChipButton("showVersions", ChipButton::Look::Link)),
       m_elsewhereLink(new ChipButton("openInEditor", ChipButton::Look::Link)), m_notice(new NoticeBar), m_editor(new CodeEditor),
-      m_schema(new QLabel(handlerSchema())), m_sync(*m_editor)
+      m_schema(new QLabel(assignment.schema)), m_sync(*m_editor)
 {
     QFont bold;
     bold.setBold(true);
@@ -46,6 +47,7 @@ SourcePane::SourcePane()
     for (ChipButton *link : {m_schemaLink, m_versionsLink, m_elsewhereLink})
         header->addWidget(link);
     contents().addLayout(header);
+    m_schemaLink->setVisible(!assignment.schema.isEmpty());
     contents().addWidget(m_notice);
     contents().addWidget(m_editor, 1);
     contents().addWidget(m_schema);
@@ -124,7 +126,7 @@ void SourcePane::showState()
 void SourcePane::showVersions()
 {
     m_sync.listVersions([this](const QList<SourceVersion> &versions) {
-        auto *dialog = new VersionDialog(versions, m_hasStarter ? starterCode() : QString(), isPython(), this);
+        auto *dialog = new VersionDialog(versions, m_hasStarter ? starterCode(m_assignment) : QString(), isPython(), this);
         connect(dialog, &VersionDialog::restoreRequested, &m_sync, &SourceSync::restore);
         connect(dialog, &VersionDialog::restoreRequested, m_editor, qOverload<>(&QWidget::setFocus));
         dialog->open();

@@ -16,9 +16,10 @@ class SourcePane : public Card
 {
     Q_OBJECT
 public:
-    SourcePane();
+    explicit SourcePane(const Assignment &assignment = handlerAssignment());
     ~SourcePane() override;
 
+    const Assignment &assignment() const { return m_assignment; }
     CodeEditor &editor() const { return *m_editor; }
     SourceSync &file() { return m_sync; }
     /// See SourceSync::open(). A file with an initial text can be reset to the course's starter.
@@ -41,6 +42,7 @@ private:
     void openElsewhere();
     void retranslate();
 
+    const Assignment &m_assignment;
     ElidedLabel *m_title;
     ChipButton *m_schemaLink, *m_versionsLink, *m_elsewhereLink;
     NoticeBar *m_notice;

@@ -18,7 +18,7 @@ StageBar::StageBar() : m_legend(new ElidedLabel)
         chip->setCheckable(true);
         connect(chip, &QPushButton::clicked, this, [this, stage] { Q_EMIT stageRequested(stage); });
         row->addWidget(chip);
-        m_chips << chip;
+        m_chips.insert(stage, chip);
     }
     m_legend->setObjectName(QStringLiteral("stageLegend"));
     row->addWidget(m_legend, 1);
@@ -28,8 +28,12 @@ void StageBar::showStages(ProgramStage current, const Results &results)
 {
     QString legend;
     for (const ProgramStage stage : programStages()) {
-        ChipButton &chip = *m_chips[int(stage)];
-        const QString name = QStringLiteral("%1 %2").arg(int(stage) + 1).arg(programStageTitle(stage));
+        ChipButton &chip = *m_chips[stage];
+        const int number = programStageNumber(stage);
+        chip.setVisible((number > 0) == (programStageNumber(current) > 0));
+        if (chip.isHidden())
+            continue;
+        const QString name = (number > 0 ? QString::number(number) + u' ' : QString()) + programStageTitle(stage);
         const bool hasPassed = results.passedByShownCode.contains(stage),
                    hasFailed = !hasPassed && results.failed.contains(stage);
         chip.setText(hasFailed ? QStringLiteral("✕ ") + name : hasPassed ? QStringLiteral("✓ ") + name : name);

@@ -9,7 +9,7 @@ namespace retrylab {
 class ChipButton;
 class ElidedLabel;
 
-/// One chip for each stage, showing whether it has passed or failed.
+/// One chip for each stage in the current half of the course, showing whether it has passed or failed.
 class StageBar : public QWidget
 {
     Q_OBJECT
@@ -27,7 +27,7 @@ Q_SIGNALS:
     void stageRequested(retrylab::ProgramStage stage);
 
 private:
-    QList<ChipButton *> m_chips;
+    QMap<ProgramStage, ChipButton *> m_chips;
     ElidedLabel *m_legend;
 };
 

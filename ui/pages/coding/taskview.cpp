@@ -1,5 +1,6 @@
 #include "pages/coding/taskview.h"
 
+#include "handlers/assignments/assignments.h"
 #include "handlers/stages/stagetext.h"
 #include "widgets/codefont.h"
 #include "widgets/screenreader.h"
@@ -25,6 +26,14 @@ QString taskHtml(const QString &text)
 QString taskParagraph(const QString &text)
 {
     return QStringLiteral("<p>%1</p>").arg(taskHtml(text));
+}
+
+QString taskItems(const QStringList &items)
+{
+    QString html;
+    for (const QString &item : items)
+        html += QStringLiteral("<li>%1</li>").arg(taskHtml(item));
+    return html;
 }
 
 } // namespace
@@ -77,10 +86,11 @@ QString TaskView::stageHtml(ProgramStage stage) const
         html += QStringLiteral("<p class=warning>%1</p>").arg(m_warning.toHtmlEscaped());
     for (const QString &paragraph : text.task)
         html += taskParagraph(paragraph);
-    html += QStringLiteral("<p><b><code>submit(path, scope, rid, payload)</code></b></p><ul>");
-    for (const QString &item : handlerInterfaceText())
-        html += QStringLiteral("<li>%1</li>").arg(taskHtml(item));
-    html += u"</ul>";
+    if (!text.rules.isEmpty())
+        html += QStringLiteral("<ol>%1</ol>").arg(taskItems(text.rules));
+    for (const InterfaceText &function : interfaceText(assignmentOf(stage)))
+        html += QStringLiteral("<p><b><code>%1</code></b></p><ul>%2</ul>").arg(function.heading, taskItems(function.items));
+
     for (int i = 0; i < shownHints(); ++i) {
         html += QStringLiteral("<p><b class=hint>%1</b> %2</p>")
                     .arg(tr("Hint %1 of %2.").arg(i + 1).arg(text.hints.size()), taskHtml(text.hints[i]));
@@ -109,7 +119,7 @@ void TaskView::refresh()
                          "`REPLAY n` or `PAYLOAD_CONFLICT`.")) +
         taskParagraph(tr("A Python file may instead define `submit(path, scope, rid, payload)`. For Python, the tab “Try it” "
                          "appears, where you can send, kill and step requests by hand.")) +
-        QStringLiteral("<pre>%1</pre>").arg(handlerSchema().toHtmlEscaped()));
+        QStringLiteral("<pre>%1</pre>").arg(handlerAssignment().schema.toHtmlEscaped()));
 }
 
 void TaskView::changeEvent(QEvent *event)

@@ -4,9 +4,9 @@
 
 namespace retrylab {
 
-void TestRunner::begin(const QList<ProgramCheck> &checks)
+void TestRunner::begin(const Assignment &assignment, const QList<ProgramCheck> &checks)
 {
-    m_checks = programChecksInRunOrder();
+    m_checks = assignment.checksInRunOrder();
     m_checks.removeIf([&checks](ProgramCheck check) { return !checks.contains(check); });
     m_done = 0;
     setRunning(true);

@@ -11,7 +11,7 @@ class TestRunner : public QObject
     Q_OBJECT
 public:
     /// A test counts as running from here on, while its owner still prepares it.
-    void begin(const QList<ProgramCheck> &checks);
+    void begin(const Assignment &assignment, const QList<ProgramCheck> &checks);
     /// Wraps a step of the preparation, so that it is skipped if this test has been stopped by then.
     std::function<void()> unlessStopped(std::function<void()> step) const;
     /// `test` is called in another thread.

@@ -1,7 +1,10 @@
 #include "pages/coding/tryheadline.h"
 
 #include "handlers/interactive/interactiverun.h"
+#include "handlers/report/failureadvice.h"
 #include "handlers/report/failuretext.h"
+#include "handlers/report/servicefailure.h"
+#include "handlers/report/servicetext.h"
 #include "support/i18n/contexts.h"
 
 #include <QCoreApplication>
@@ -47,7 +50,33 @@ private:
     using State = SteppedProcess::State;
     using Tone = CodingHeadline::Tone;
 
-    static QString committedText(const Attempt &attempt)
+    /// What a killed process has left behind.
+    QString committedText(const Attempt &attempt) const
+    {
+        QStringList parts{attempt.exchange.entry == EntryPoint::Submit ? committedRowsText(attempt) : QString()};
+        const QList<ServiceCall> &calls = attempt.exchange.calls;
+        const auto effect = std::ranges::find(calls.crbegin(), calls.crend(), ServiceCall::Outcome::New, &ServiceCall::outcome);
+        if (effect != calls.crend())
+            parts << tr("No rollback undoes what the service has done: %1.").arg(callOutcomeText(*effect, *m_run.assignment));
+        return parts.join(u' ').trimmed();
+    }
+
+    /// For the relay or the client, once it has returned.
+    QString callsText() const
+    {
+        const QList<ServiceCall> &calls = m_attempt.exchange.calls;
+        const auto timeouts = std::ranges::count_if(calls, &ServiceCall::hasTimedOut);
+        const TableSnapshot &tables = m_run.tables.constLast();
+        const QString counts = tr("Calls: %1, of which timed out: %2.").arg(calls.size()).arg(timeouts) + u' ';
+        if (m_attempt.exchange.entry == EntryPoint::Relay)
+            return counts +
+                   tr("Jobs: %1, emails: %2.").arg(tables.table(QStringLiteral("jobs")).rowCount).arg(tables.effects.size());
+        return counts + tr("Time taken: %1. Jobs created: %2.")
+                            .arg(clockText(m_attempt.exchange.returnedUs - calls.value(0).startUs))
+                            .arg(std::ranges::count(calls, ServiceCall::Outcome::New, &ServiceCall::outcome));
+    }
+
+    static QString committedRowsText(const Attempt &attempt)
     {
         if (attempt.addedJobs > 0)
             return attempt.addedRecords > 0 ? tr("It had committed a job and a record.")
@@ -88,6 +117,9 @@ private:
         if (attempt.wasKilled())
             return attempt.line() > 0 ? atLine(tr("Process %1 was killed, last seen at line %2."))
                                       : tr("Process %1 was killed.").arg(attempt.process + 1);
+        if (attempt.exchange.entry != EntryPoint::Submit)
+            return attempt.exchange.returned ? returnText(attempt.exchange)
+                                             : tr("Process %1 ended without a result.").arg(attempt.process + 1);
         return attempt.exchange.reply
                    ? tr("Process %1 replied %2.").arg(attempt.process + 1).arg(replyText(attempt.exchange.reply))
                    : tr("Process %1 ended without a reply.").arg(attempt.process + 1);
@@ -105,7 +137,7 @@ private:
             return {stateText(m_attempt), tr("If it does not end, press Kill.")};
         const QString context = other ? stateText(*other) : earlierKillText();
         return {stateText(m_attempt), (context.isEmpty() ? tr("Sending now starts a second process.") : context) + u' ' +
-                                          tr("The tables show only committed rows.")};
+                                          tr("A row marked ◌ is not committed yet.")};
     }
 
     /// Empty for a process that has replied and exited normally, or was killed or still exists.
@@ -115,11 +147,14 @@ private:
             return {};
         for (const TraceEntry &entry : attempt.status.progress.trace) {
             if (entry.kind == TraceEntry::Kind::Exception)
-                return entry.source ? tr("Line %1: %2.").arg(QString::number(entry.source->line), entry.text) : entry.text;
+                return QString(
+                           (entry.source ? tr("Line %1: %2.").arg(QString::number(entry.source->line), entry.text) : entry.text) +
+                           u' ' + instantLockErrorAdvice(attempt.status.progress.trace))
+                    .trimmed();
         }
         if (attempt.status.error || attempt.status.end.reason != ProgramEnd::Reason::Exited)
             return attempt.endDescription();
-        if (attempt.exchange.reply)
+        if (attempt.exchange.reply || attempt.exchange.entry != EntryPoint::Submit)
             return {};
         const QString printed = lastLines(attempt.status.progress.output, 1).value(0);
         return printed.isEmpty() ? tr("A reply is NEW n, REPLAY n or PAYLOAD_CONFLICT.")
@@ -131,21 +166,34 @@ private:
     {
         const QString title = stateText(m_attempt);
         const Attempt *other = m_run.attemptOf(1 - m_attempt.process);
-        const QString retry = other ? u' ' + tr("A client that gets no reply retries. Press Send to do so.") : QString();
+        const QString retry = other && other->exchange.entry == EntryPoint::Submit &&
+                                      m_attempt.exchange.entry == EntryPoint::Submit
+                                  ? u' ' + tr("A client that gets no reply retries. Press Send to do so.")
+                                  : QString();
         if (const QString problem = problemText(m_attempt); !problem.isEmpty())
             return {title, problem + retry, Tone::Warning};
         if (const QString problem = other ? problemText(*other) : QString(); other && !problem.isEmpty())
             return {title, stateText(*other) + u' ' + problem + retry, Tone::Warning};
+        const EntryPoint entry = m_attempt.exchange.entry;
         if (m_attempt.wasKilled()) {
-            const QString next = other                      ? stateText(*other)
-                                 : m_attempt.exchange.reply ? tr("The client already has its reply.")
-                                                            : tr("The client got no reply. Press Send to retry.");
-            return {title, committedText(m_attempt) + u' ' + next, Tone::Warning};
+            const QString next = other                        ? stateText(*other)
+                                 : entry == EntryPoint::Relay ? tr("Press Run relay for the next pass.")
+                                 : entry == EntryPoint::Send  ? tr("The caller never learns the result.")
+                                 : m_attempt.exchange.reply   ? tr("The client already has its reply.")
+                                                              : tr("The client got no reply. Press Send to retry.");
+            return {title, QString(committedText(m_attempt) + u' ' + next).trimmed(), Tone::Warning};
         }
         if (other && !other->hasEnded())
             return {title, stateText(*other)};
+        if (entry != EntryPoint::Submit)
+            return {title, callsText()};
         if (m_attempt.killLine > 0)
             return {title, tr("To take the path of a new request, change rid or press Empty tables.")};
+        const TableSnapshot &tables = m_run.tables.constLast();
+        if (const qint64 jobs = tables.table(QStringLiteral("jobs")).rowCount;
+            m_run.assignment->hasRelay && tables.effects.size() < jobs)
+            return {title, tr("Jobs: %1, emails: %2.").arg(jobs).arg(tables.effects.size()) + u' ' +
+                               tr("Press Run relay for the next pass.")};
         if (const QString context = other ? stateText(*other) : earlierKillText(); !context.isEmpty())
             return {title, context + u' ' + tr("Nothing went wrong this time. Press Empty tables before you try another case.")};
         return {title, m_attempt.addedJobs > 0
@@ -182,7 +230,14 @@ private:
 
     CodingHeadline failed(const InteractiveRun::Failure &failure) const
     {
+        const QList<Exchange> exchanges = m_run.exchanges(failure.lastAttempt + 1);
+        if (failure.violation.isAboutService()) {
+            const ServiceFailureText text = serviceFailureText(failure.violation, *m_run.assignment, exchanges);
+            return {text.headline, text.explanation.isEmpty() ? problemText(m_attempt) : text.explanation, Tone::Bad};
+        }
         const QString title = failureTitle(failure.violation);
+        if (const QString advice = serviceErrorAdvice(exchanges); !advice.isEmpty())
+            return {title, advice, Tone::Bad};
         if (failure.violation.fault == ProgramFault::Lost && exitedWithoutCommit())
             return {
                 title,
@@ -212,6 +267,9 @@ CodingHeadline tryHeadline(const InteractiveRun &run, const QString &code)
 {
     if (run.error)
         return {TryHeadline::tr("The handler could not run."), interactiveErrorText(*run.error), CodingHeadline::Tone::Warning};
+    if (run.active < 0 && run.assignment->entry == EntryPoint::Send)
+        return {TryHeadline::tr("Place an order with your client."),
+                TryHeadline::tr("It runs in a real process, against a simulated server.")};
     if (run.active < 0)
         return {TryHeadline::tr("Send a request to your handler."),
                 TryHeadline::tr("It runs in a real process, on a real SQLite file.")};
@@ -231,9 +289,9 @@ CodingHeadline raceExerciseHeadline(const InteractiveRun &run, const QString &co
         return {TryHeadline::tr("Race this supplied handler into a duplicate job."),
                 TryHeadline::tr("Press Send and step twice to start two processes. Then choose which one takes each step.")};
     if (run.hasCurrentFailure()) {
-        headline.title = TryHeadline::tr("Solved: your race created a duplicate job.");
+        headline.title = TryHeadline::tr("Your race created a duplicate job.");
         headline.detail = TryHeadline::tr("Both looked up the key before either had committed, and INSERT OR IGNORE hid the "
-                                          "primary key conflict. Can this happen in your handler?");
+                                          "primary key conflict. Now repair the code, and press F5.");
         return headline;
     }
     if (run.liveProcesses() == 0 && headline.tone == CodingHeadline::Tone::Neutral)

@@ -1,7 +1,7 @@
 #include "pages/coding/trymarks.h"
 
 #include "handlers/interactive/interactiverun.h"
-#include "handlers/report/failuretext.h"
+#include "handlers/report/servicetext.h"
 #include "handlers/report/traceevents.h"
 
 #include <QCoreApplication>
@@ -16,8 +16,8 @@ class TryMarks
     Q_DECLARE_TR_FUNCTIONS(TryMarks)
 
 public:
-    TryMarks(const InteractiveRun::Attempt &attempt, QString fileName, bool isRace)
-        : m_attempt(attempt), m_fileName(std::move(fileName)), m_isRace(isRace)
+    TryMarks(const InteractiveRun &run, const InteractiveRun::Attempt &attempt, QString fileName, bool isRace)
+        : m_assignment(*run.assignment), m_attempt(attempt), m_fileName(std::move(fileName)), m_isRace(isRace)
     {
     }
 
@@ -73,7 +73,10 @@ private:
             const QString rows = entry.rows ? entry.rows->mid(0, 3).join(u", ") +
                                                   (entry.rows->size() > 3 ? QStringLiteral(", …") : QString())
                                             : QString();
-            if (entry.kind == TraceEntry::Kind::CaughtError)
+            if (entry.service)
+                results[line] = entry.service->hasTimedOut() ? QStringLiteral("Timeout")
+                                                             : callOutcomeText(*entry.service, m_assignment);
+            else if (entry.kind == TraceEntry::Kind::CaughtError)
                 results[line] = entry.text;
             else if (entry.rows && rows.isEmpty())
                 results[line] = tr("no row");
@@ -81,8 +84,8 @@ private:
                 results[line] = rows.isEmpty() || progress.variables.value(line).contains(rows) ? QString()
                                                                                                 : tr("found %1").arg(rows);
         }
-        if (const TraceEntry *reply = replyEntry(progress.trace, m_attempt.exchange.reply))
-            results[lineOf(reply->origin ? reply->origin : reply->source)] = replyText(m_attempt.exchange.reply);
+        if (const TraceEntry *reply = replyEntry(progress.trace, m_attempt.exchange))
+            results[lineOf(reply->origin ? reply->origin : reply->source)] = resultLabel(m_attempt.exchange);
         return results;
     }
 
@@ -92,6 +95,7 @@ private:
         return source && QFileInfo(source->file).fileName() == m_fileName ? source->line : 0;
     }
 
+    const Assignment &m_assignment;
     const InteractiveRun::Attempt &m_attempt;
     QString m_fileName;
     bool m_isRace;
@@ -106,11 +110,11 @@ QList<LineMark> tryMarks(const InteractiveRun &run, const QString &code, const Q
     QList<LineMark> positions, notes;
     for (int process = 0; process < InteractiveRun::maxProcesses; ++process) {
         if (const InteractiveRun::Attempt *attempt = run.attemptOf(process)) {
-            const TryMarks marks(*attempt, fileName, run.isRace());
+            const TryMarks marks(run, *attempt, fileName, run.isRace());
             positions = attempt == &run.attempts[run.active] ? marks.position() + positions : positions + marks.position();
             const InteractiveRun::Attempt *other = run.attemptOf(1 - process);
             const QMap<int, QString> own = marks.notes(),
-                                     others = other ? TryMarks(*other, fileName, true).notes() : QMap<int, QString>();
+                                     others = other ? TryMarks(run, *other, fileName, true).notes() : QMap<int, QString>();
             for (const auto &[line, text] : own.asKeyValueRange()) {
                 if (const bool isShared = others.value(line) == text; !isShared || process == 0)
                     notes.append(
@@ -119,7 +123,7 @@ QList<LineMark> tryMarks(const InteractiveRun &run, const QString &code, const Q
         }
     }
     if (const InteractiveRun::Attempt *killed = run.killedBeforeRetry(); killed && killed->code == code) {
-        for (LineMark mark : TryMarks(*killed, fileName, false).position()) {
+        for (LineMark mark : TryMarks(run, *killed, fileName, false).position()) {
             mark.kind = LineMark::Kind::Note;
             mark.label = QStringLiteral("✕ ") + TryMarks::tr("earlier kill");
             notes.prepend(mark);

@@ -1,10 +1,14 @@
 #include "pages/coding/trypane.h"
 
+#include "handlers/assignments/assignments.h"
+#include "handlers/stages/stagetext.h"
+#include "handlers/stages/starter.h"
 #include "pages/coding/editor/codeeditor.h"
 #include "pages/coding/processbar.h"
 #include "pages/coding/editor/pythonlines.h"
 #include "pages/coding/requestbar.h"
 #include "pages/coding/editor/sourcesync.h"
+#include "pages/coding/servicebar.h"
 #include "pages/coding/tryheadline.h"
 #include "pages/coding/trymarks.h"
 #include "pages/coding/tryrunview.h"
@@ -17,19 +21,25 @@
 
 namespace retrylab {
 
-TryPane::TryPane() : m_request(new RequestBar), m_processes{new ProcessBar(0), new ProcessBar(1)}, m_view(new TryRunView)
+TryPane::TryPane()
+    : m_request(new RequestBar), m_service(new ServiceBar), m_processes{new ProcessBar(0), new ProcessBar(1)},
+      m_view(new TryRunView)
 {
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(4, 0, 4, 4);
     layout->setSpacing(4);
     layout->addWidget(m_request);
+    layout->addWidget(m_service);
     for (int process = 0; process < InteractiveRun::maxProcesses; ++process) {
         layout->addWidget(m_processes[process]);
         connect(m_processes[process], &ProcessBar::actionRequested, this,
                 [this, process](StepAction action) { m_session->control(process, action); });
     }
     layout->addWidget(m_view, 1);
-    connect(m_request, &RequestBar::sendRequested, this, &TryPane::send);
+    connect(m_request, &RequestBar::sendRequested, this,
+            [this](bool startsStepping) { send(m_request->request(), startsStepping); });
+    connect(m_service, &ServiceBar::relayRequested, this, [this](bool startsStepping) { send({}, startsStepping); });
+    connect(m_service, &ServiceBar::modeChosen, this, [this](ServiceMode mode) { m_session->setServiceMode(mode); });
     connect(m_request, &RequestBar::emptyingRequested, this, [this] {
         m_announcesKillPoint = true;
         m_session->emptyTables();
@@ -40,7 +50,11 @@ TryPane::TryPane() : m_request(new RequestBar), m_processes{new ProcessBar(0), n
 
 void TryPane::setTarget(const Target &target)
 {
-    TrySession &session = m_sessions[{target.editor, target.command ? target.command->text() : QString(), target.stage}];
+    const Assignment &assignment = target.stage ? assignmentOf(*target.stage) : handlerAssignment();
+    TrySession &session = m_sessions
+                              .try_emplace({target.editor, target.command ? target.command->text() : QString(), target.stage},
+                                           assignment)
+                              .first->second;
     if (&session == m_session)
         return;
     if (m_target.editor) {
@@ -50,6 +64,8 @@ void TryPane::setTarget(const Target &target)
     }
     m_target = target;
     m_session = &session;
+    m_request->setAssignment(assignment);
+    m_service->setAssignment(assignment);
     m_killLine = m_sentKillLine = 0;
     if (target.editor) {
         connect(m_session, &TrySession::changed, this, &TryPane::showRun);
@@ -103,9 +119,9 @@ void TryPane::toggleKillPoint(int line)
     showRun();
 }
 
-void TryPane::send(bool startsStepping)
+void TryPane::send(const std::optional<Request> &request, bool startsStepping)
 {
-    const auto start = [this, startsStepping, request = m_request->request()] {
+    const auto start = [this, startsStepping, request] {
         m_announcesKillPoint = false;
         m_sentKillLine = m_killLine > 0 ? m_killLine : m_sentKillLine;
         m_session->send(program(), request, startsStepping, std::exchange(m_killLine, 0));
@@ -145,7 +161,10 @@ void TryPane::showRun()
     m_view->showRun(run);
     for (int process = 0; process < InteractiveRun::maxProcesses; ++process)
         m_processes[process]->showAttempt(run.attemptOf(process));
-    m_request->setCanSend(m_target.editor && run.liveProcesses() < InteractiveRun::maxProcesses);
+    const bool canStart = m_target.editor && run.liveProcesses() < InteractiveRun::maxProcesses;
+    m_request->setCanSend(canStart);
+    m_service->setCanStart(canStart);
+    m_service->showMode(m_session->serviceMode());
     // A disabled button would pass the focus to Kill or Empty tables, which the next key would then press.
     if (hadFocus && !focused->hasFocus() && !m_processes[0]->focusStep() && !m_processes[1]->focusStep())
         m_view->focusSlider();
@@ -162,18 +181,43 @@ CodingHeadline TryPane::headline() const
     if (m_killLine > 0 && m_announcesKillPoint) {
         const bool hasRows = run.tables.size() > 1;
         return {tr("The next process will be killed before line %1.").arg(m_killLine),
-                hasRows
+                run.assignment->hasRelay ? tr("Press Send or Run relay, whichever reaches that line.")
+                : hasRows
                     ? tr("The tables have rows from earlier requests. To crash a first attempt, press Empty tables before Send.")
                     : tr("Press Send, then Send again to retry. The retry is not killed.")};
     }
-    return m_target.file ? tryHeadline(run, program().code) : raceExerciseHeadline(run, program().code);
+    const QString code = program().code;
+    const bool isRaceExercise = m_target.stage && stageText(*m_target.stage).opensWithRace &&
+                                isStarterCode(code, *run.assignment);
+    CodingHeadline headline = isRaceExercise ? raceExerciseHeadline(run, code) : tryHeadline(run, code);
+    headline.spoken = spokenStep();
+    return headline;
+}
+
+/// The statement before which the process is paused, and what its last step did.
+QString TryPane::spokenStep() const
+{
+    const InteractiveRun &run = m_session->run();
+    const InteractiveRun::Attempt attempt = run.attempts.value(run.active);
+    if (attempt.status.state != SteppedProcess::State::Paused)
+        return {};
+    const QStringList lines = attempt.code.split(u'\n');
+    QStringList parts{lines.value(attempt.line() - 1)};
+    for (int line = attempt.line() + 1; line <= lines.size() && statementLineAt(attempt.code, line) == attempt.line(); ++line)
+        parts << lines[line - 1];
+    for (const LineMark &mark : marks()) {
+        if (mark.kind == LineMark::Kind::Note && mark.line > 0 && statementLineAt(attempt.code, mark.line) == attempt.steppedLine)
+            parts << tr("Line %1: %2.").arg(QString::number(mark.line), mark.label);
+    }
+    return parts.join(u' ');
 }
 
 QList<LineMark> TryPane::marks() const
 {
     using Kind = LineMark::Kind;
     const QString code = program().code;
-    const QString fileName = m_target.command ? QFileInfo(m_target.file->path()).fileName() : QStringLiteral("submit.py");
+    const QString fileName = m_target.command ? QFileInfo(m_target.file->path()).fileName()
+                                              : m_session->run().assignment->fileName;
     QList<LineMark> marks;
     if (const int line = std::max(m_killLine, m_sentKillLine); line > 0)
         marks.append({line, Kind::KillPoint, QStringLiteral("✕ ") + tr("kill before line %1").arg(line), true});

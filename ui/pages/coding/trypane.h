@@ -15,6 +15,7 @@ namespace retrylab {
 class CodeEditor;
 class ProcessBar;
 class RequestBar;
+class ServiceBar;
 class SourceSync;
 class TryRunView;
 
@@ -27,8 +28,8 @@ class TryPane : public QWidget
 public:
     struct Target
     {
-        CodeEditor *editor = nullptr;               ///< Null if there is no Python code to try.
-        SourceSync *file = nullptr;                 ///< Null for the supplied handler of the race exercise.
+        CodeEditor *editor = nullptr; ///< Null if there is no Python code to try.
+        SourceSync *file = nullptr;
         std::optional<ProgramCommand> command = {}; ///< Starts the file itself. Without it, a copy runs.
         std::optional<ProgramStage> stage = {};
     };
@@ -43,7 +44,6 @@ public:
 
     CodingHeadline headline() const;
     QList<LineMark> marks() const;
-    bool hasFailure() const { return m_session->run().failure.has_value(); }
     bool isBusy() const { return m_saving > 0 || m_session->isBusy(); }
 
 Q_SIGNALS:
@@ -60,11 +60,13 @@ private:
     InteractiveProgram program() const;
     void prepare();
     void toggleKillPoint(int line);
-    void send(bool startsStepping);
+    QString spokenStep() const;
+    void send(const std::optional<Request> &request, bool startsStepping);
     void keepUnreachedKillPoint();
     void showRun();
 
     RequestBar *m_request;
+    ServiceBar *m_service;
     std::array<ProcessBar *, InteractiveRun::maxProcesses> m_processes;
     TryRunView *m_view;
     Target m_target;

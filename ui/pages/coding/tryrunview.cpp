@@ -1,6 +1,6 @@
 #include "pages/coding/tryrunview.h"
 
-#include "pages/coding/playbackrun.h"
+#include "pages/coding/playback/playbackrun.h"
 #include "widgets/codefont.h"
 #include "widgets/scaledfont.h"
 
@@ -39,12 +39,27 @@ TryRunView::TryRunView() : m_instructions(new QLabel), m_output(new QPlainTextEd
     });
 }
 
+QStringList TryRunView::instructionsFor(const Assignment &assignment)
+{
+    const QString timeout = tr("<b>Timeout:</b> take the service down or let it lose a reply, and press Send.");
+    if (assignment.entry == EntryPoint::Send) {
+        return {tr("<b>Order:</b> press Send. Each attempt appears with its time, which is simulated."), timeout,
+                tr("<b>Recovery:</b> press Send and step, and change the server between two attempts.")};
+    }
+    QStringList all{tr("<b>Retry:</b> press Send twice. The tables keep their rows between requests."),
+                    tr("<b>Crash:</b> click a line number, or press F9 in the editor. The next process is killed "
+                       "before that line. Then send again."),
+                    tr("<b>Race:</b> press Send and step twice, and step the two processes in turn.")};
+    if (assignment.service)
+        all << timeout;
+    if (assignment.hasRelay)
+        all << tr("<b>Relay:</b> press Run relay for one pass. You can kill it or step it, like a request.");
+    return all;
+}
+
 void TryRunView::showRun(const InteractiveRun &run)
 {
-    const QStringList instructions{tr("<b>Retry:</b> press Send twice. The tables keep their rows between requests."),
-                                   tr("<b>Crash:</b> click a line number, or press F9 in the editor. The next process is killed "
-                                      "before that line. Then send again."),
-                                   tr("<b>Race:</b> press Send and step twice, and step the two processes in turn.")};
+    const QStringList instructions = instructionsFor(*run.assignment);
     m_instructions->setText(QStringLiteral("<p>%1</p>").arg(instructions.join(u"</p><p>")));
     m_instructions->setVisible(run.attempts.isEmpty());
 
@@ -94,9 +109,11 @@ void TryRunView::showOutput(const InteractiveRun &run)
     QStringList lines;
     for (const InteractiveRun::Attempt &attempt : run.attempts.mid(run.firstCurrent)) {
         const RunProgress &progress = attempt.status.progress;
-        const QString text = QString::fromUtf8(progress.output.right(kShownBytes) + progress.errorOutput.right(kShownBytes))
+        const bool isReturnValue = run.assignment->service && attempt.exchange.hasResult(); // The prints are in errorOutput.
+        const QString text = QString::fromUtf8(progress.output.right(isReturnValue ? 0 : kShownBytes) +
+                                               progress.errorOutput.right(kShownBytes))
                                  .trimmed();
-        if (text.isEmpty() || (attempt.exchange.reply && !text.contains(u'\n')))
+        if (text.isEmpty() || (attempt.exchange.reply && !isReturnValue && !text.contains(u'\n')))
             continue;
         for (const QString &line : text.split(u'\n'))
             lines << (run.isRace() ? tr("process %1: %2").arg(QString::number(attempt.process + 1), line) : line);

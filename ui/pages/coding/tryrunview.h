@@ -35,6 +35,7 @@ protected:
     bool event(QEvent *event) override;
 
 private:
+    static QStringList instructionsFor(const Assignment &assignment);
     void fitDiagram();
     void showOutput(const InteractiveRun &run);
 

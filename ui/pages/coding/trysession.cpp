@@ -35,11 +35,13 @@ void TrySession::prepare(const InteractiveProgram &program)
         queue([this, program] { m_session.prepare(program); });
 }
 
-void TrySession::send(const InteractiveProgram &program, const Request &request, bool startsStepping, int killLine)
+void TrySession::send(const InteractiveProgram &program, const std::optional<Request> &request, bool startsStepping, int killLine)
 {
     queue([=, this, seen = m_interruptions.load()] {
-        if (seen == m_interruptions)
-            m_session.send(program, request, startsStepping, killLine);
+        if (seen == m_interruptions && request)
+            m_session.send(program, *request, startsStepping, killLine);
+        else if (seen == m_interruptions)
+            m_session.runRelay(program, startsStepping, killLine);
     });
 }
 

@@ -13,11 +13,17 @@ class TrySession : public QObject
     Q_OBJECT
 
 public:
+    explicit TrySession(const Assignment &assignment) : m_session(assignment) { m_run.assignment = &assignment; }
+
     const InteractiveRun &run() const { return m_run; }
     bool isBusy() const { return m_pending > 0; }
 
     void prepare(const InteractiveProgram &program);
-    void send(const InteractiveProgram &program, const Request &request, bool startsStepping, int killLine);
+    /// Without a request, it starts a pass of the relay.
+    void send(const InteractiveProgram &program, const std::optional<Request> &request, bool startsStepping, int killLine);
+    /// Takes effect at once, even in a running process.
+    void setServiceMode(ServiceMode mode) { m_session.setServiceMode(mode); }
+    ServiceMode serviceMode() const { return m_session.serviceMode(); }
     void control(int process, StepAction action);
     void killAll();
     void emptyTables();

@@ -1,5 +1,6 @@
 #include "pages/lessons/codingpanel.h"
 
+#include "handlers/assignments/assignments.h"
 #include "pages/coding/codingpage.h"
 #include "pages/lessons/progressstore.h"
 
@@ -42,15 +43,18 @@ CodingPanel::CodingPanel(ProgressStore &store, QWidget *parent) : QWidget(parent
     connect(m_page, &CodingPage::nextRequested, this,
             [this](ProgramStage stage) { Q_EMIT nextRequested(programStageId(stage)); });
     connect(m_page, &CodingPage::tested, this,
-            [this](const QString &code, const QList<ProgramStage> &passed) { recordTest(code, courseIdsOf(passed)); });
+            [this](const QString &code, const QList<ProgramStage> &passed, const QString &assignment) {
+                recordTest(assignment, code, courseIdsOf(passed));
+            });
 }
 
 void CodingPanel::showStage(const QString &id)
 {
-    if (const auto &handler = m_store.progress().handler)
-        m_page->offerCode(handler->code);
+    const ProgramStage stage = programStagesWith({id}).value(0);
+    const Assignment &assignment = assignmentOf(stage);
+    m_page->offerCode(m_store.progress().handlers.value(assignment.id).code, assignment);
     showProgress();
-    m_page->showStage(programStagesWith({id}).value(0));
+    m_page->showStage(stage);
 }
 
 void CodingPanel::showOwnProgram()
@@ -60,8 +64,10 @@ void CodingPanel::showOwnProgram()
 
 void CodingPanel::showProgress()
 {
-    m_page->setPassedStages(programStagesWith(m_store.progress().passedStages()),
-                            m_store.progress().handler.value_or(SavedHandler()).code);
+    for (const Assignment *assignment : assignments()) {
+        const SavedHandler saved = m_store.progress().handlers.value(assignment->id);
+        m_page->setPassedStages(programStagesWith(saved.stages), saved.code, *assignment);
+    }
 }
 
 void CodingPanel::test()
@@ -79,7 +85,7 @@ bool CodingPanel::isTesting() const
     return m_page->isTesting();
 }
 
-void CodingPanel::recordTest(const QString &code, const QStringList &stages)
+void CodingPanel::recordTest(const QString &assignment, const QString &code, const QStringList &stages)
 {
     if (code.isEmpty())
         return;
@@ -88,7 +94,11 @@ void CodingPanel::recordTest(const QString &code, const QStringList &stages)
         return Q_EMIT failed({ErrorCode::BadArgument, text.arg(QLocale().toString(kMaxHandlerLength)), {}});
     }
     const SavedHandler handler{code, stages, QDateTime::fromSecsSinceEpoch(QDateTime::currentSecsSinceEpoch()).toUTC()};
-    m_store.edit({[handler](Progress &saved) { keepBestHandler(saved.handler, handler); }, {}, false});
+    m_store.edit({[assignment, handler](Progress &saved) {
+                      keepBestHandlers(saved.handlers, {{assignment, handler}});
+                  },
+                  {},
+                  false});
     showProgress();
     Q_EMIT progressChanged();
 }

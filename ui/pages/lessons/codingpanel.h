@@ -36,7 +36,7 @@ Q_SIGNALS:
     void failed(const retrylab::Error &error);
 
 private:
-    void recordTest(const QString &code, const QStringList &stages);
+    void recordTest(const QString &assignment, const QString &code, const QStringList &stages);
 
     ProgressStore &m_store;
     CodingPage *m_page;

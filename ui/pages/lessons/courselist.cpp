@@ -97,7 +97,7 @@ QTreeWidgetItem *CourseList::addGroup(Section section, int index)
     group->setFlags(Qt::ItemIsEnabled);
     group->setTextAlignment(1, Qt::AlignRight | Qt::AlignTop);
     QFont font;
-    font.setBold(section != Section::Practice);
+    font.setBold(section != Section::Practice && section != Section::Sitting);
     group->setFont(0, font);
     return group;
 }
@@ -122,6 +122,8 @@ void CourseList::addCourse(const QList<Lesson> &lessons)
     for (const Lesson &lesson : lessons)
         m_lessons.insert(lesson.id, std::make_shared<const Lesson>(lesson));
     for (int part = 0; part < course.core.size(); ++part) {
+        if (part == 0 || course.core[part].sitting != course.core[part - 1].sitting)
+            addGroup(Section::Sitting, course.core[part].sitting);
         QTreeWidgetItem *group = addGroup(Section::Core, part);
         for (const CourseItem &item : course.core[part].items)
             addItem(group, item.id)->setData(0, kMinutesRole, item.minutes);
@@ -226,6 +228,8 @@ QString CourseList::groupTitle(const QTreeWidgetItem &group) const
     switch (Section(group.data(0, kSectionRole).toInt())) {
     case Section::Own: return m_ownName;
     case Section::Core: return QStringLiteral("%1. %2").arg(QString::number(index + 1), builtInCourse().core[index].text.title());
+    case Section::Sitting:
+        return (index == 1 ? tr("First sitting · %1 min") : tr("Second sitting · %1 min")).arg(builtInCourse().minutesOf(index));
     case Section::Summary: return tr("Summary and hand-in");
     case Section::PracticeHeading: return tr("Optional practice");
     case Section::Practice: return builtInCourse().units[index].recap.proseIn(Language::current()).title;
@@ -240,7 +244,8 @@ void CourseList::showProgress(const Progress &progress)
         QTreeWidgetItem &group = *topLevelItem(i);
         group.setText(0, groupTitle(group));
         group.setToolTip(0, group.text(0));
-        if (Section(group.data(0, kSectionRole).toInt()) == Section::PracticeHeading) {
+        if (const auto section = Section(group.data(0, kSectionRole).toInt());
+            section == Section::PracticeHeading || section == Section::Sitting) {
             group.setForeground(0, c.dim);
             group.setTextAlignment(0, Qt::AlignLeft | Qt::AlignBottom);
         }

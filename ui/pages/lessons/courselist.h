@@ -38,7 +38,7 @@ public:
     Q_DECLARE_TR_FUNCTIONS(retrylab::CourseList)
 
 private:
-    enum class Section { Own, Core, Summary, PracticeHeading, Practice };
+    enum class Section { Own, Core, Summary, PracticeHeading, Practice, Sitting };
 
     QTreeWidgetItem *addGroup(Section section, int index = 0);
     static QTreeWidgetItem *addItem(QTreeWidgetItem *group, const QString &id);

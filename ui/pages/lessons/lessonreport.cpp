@@ -75,8 +75,8 @@ QStringList substituteCharacters(QTextDocument &document)
 QList<PlacedText> handInTexts(const QList<Lesson> &lessons, const HandIn &handIn)
 {
     QList<PlacedText> texts{{LessonText::tr("your name"), handIn.name}};
-    if (handIn.progress.handler)
-        texts.append({LessonText::tr("your code"), handIn.progress.handler->code});
+    for (const SavedHandler &handler : handIn.progress.handlers)
+        texts.append({LessonText::tr("your code"), handler.code});
     for (const Lesson &lesson : lessons) {
         const auto answers = handIn.progress.lessons.value(lesson.id);
         const Prose &prose = lesson.proseIn(Language::current());

@@ -21,6 +21,8 @@
 #include <QDir>
 #include <QEvent>
 #include <QFileDialog>
+#include <QGuiApplication>
+#include <QInputMethod>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -341,6 +343,7 @@ CodingPanel &LessonsView::coding()
 
 void LessonsView::showStage(const QString &id)
 {
+    QGuiApplication::inputMethod()->commit(); // While a written answer may still have the focus.
     m_list->open(id);
     CodingPanel &panel = coding();
     setCoding(true);
@@ -479,7 +482,7 @@ void LessonsView::takeExternalChanges(const Progress &before)
     const auto hasChanged = [&](const QString &id) { return before.ofLesson(id) != progress().ofLesson(id); };
     m_found.removeIf([&](const QHash<QString, Results>::iterator &it) { return hasChanged(it.key()); });
     updateScores();
-    if (m_coding && before.handler != progress().handler)
+    if (m_coding && before.handlers != progress().handlers)
         m_coding->showProgress();
     if (m_page->lesson() && hasChanged(m_page->lesson()->id))
         reloadLesson();

@@ -128,9 +128,11 @@ void MilestonePage::changeEvent(QEvent *event)
 
 QString MilestonePage::stageText(const CourseStage &stage) const
 {
+    const QString file = builtInCourse().stagesOf(stage.assignment).size() > 1
+                             ? tr("Each test also reruns the earlier stages.")
+                             : tr("It has a file of its own, so you can start without the earlier stages.");
     const QString note = m_status.isLeft(m_id)
-                             ? tr("Each test also reruns the earlier stages. You need Python 3; without it, skip the stage and "
-                                  "come back later.")
+                             ? file + u' ' + tr("You need Python 3; without it, skip the stage and come back later.")
                              : tr("✓ You have passed this stage. Your hand-in includes the code that passed it.");
     return stage.text.body() + QStringLiteral("\n\n") + note + progressText();
 }
@@ -157,18 +159,24 @@ QString MilestonePage::progressText() const
 
 QString MilestonePage::summaryText() const
 {
-    const Course &course = builtInCourse();
-    const auto passed = std::ranges::count_if(course.stages, [this](const CourseStage &one) { return !m_status.isLeft(one.id); });
-    return (passed == course.stages.size()
+    const QList<CourseStage> stages = builtInCourse().stagesOf(kHandlerAssignmentId);
+    QStringList others;
+    for (const CourseStage &stage : builtInCourse().stages) {
+        if (stage.assignment != kHandlerAssignmentId && !m_status.isLeft(stage.id))
+            others << stage.text.title();
+    }
+    const auto passed = std::ranges::count_if(stages, [this](const CourseStage &one) { return !m_status.isLeft(one.id); });
+    return (passed == stages.size()
                 ? tr("The best version of your handler passed all five stages. It replays retries, rejects conflicts, and keeps "
                      "exactly one job "
                      "through the crashes, races and power cuts that were tested.")
-                : tr("The best version of your handler passed %1 of %2 stages.").arg(passed).arg(course.stages.size())) +
+                : tr("The best version of your handler passed %1 of %2 stages.").arg(passed).arg(stages.size())) +
            (passed > 0 ? u' ' + tr("That version is handed in, even if you have changed the code since.") : QString()) +
+           (others.isEmpty() ? QString() : u' ' + tr("Also passed: %1.").arg(others.join(QStringLiteral(", ")))) +
            progressText() +
            bulletSection(tr("What comes next"),
                          {tr("Hand in your work. The file contains your answers, your code and the stages passed."),
-                          tr("Optional practice adds leases, payments, queues and harder puzzles (%1 of %2 done).")
+                          tr("Optional practice adds leases, reconciliation, queues and harder puzzles (%1 of %2 done).")
                               .arg(m_status.practiceDone)
                               .arg(m_status.practiceItems)}) +
            realSystemsSection();

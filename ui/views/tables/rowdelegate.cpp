@@ -82,7 +82,7 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, c
         paintText(*painter, option, index, ink);
     }
     const bool isOriginColumn = index.column() == index.model()->columnCount() - 1 &&
-                                !std::holds_alternative<OutboxRow>(row.facts);
+                                !std::holds_alternative<OutboxRow>(row.facts) && !std::holds_alternative<QStringList>(row.facts);
     if (isGone && index.column() != RowsModel::MarkColumn && !isOriginColumn) {
         painter->setPen(QPen(ink, 1.4));
         painter->drawLine(option.rect.left(), option.rect.center().y() + 1, option.rect.right(), option.rect.center().y() + 1);

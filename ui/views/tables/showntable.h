@@ -68,7 +68,8 @@ struct TableData
     QList<ShownTable::Row> rows = {};
     qint64 rowCount = 0; ///< `rows` may hold only the first ones.
     bool isCorrupt = false;
-    QString problem = {}; ///< Harm that no row can show, such as a missing row.
+    QString problem = {};    ///< Harm that no row can show, such as a missing row.
+    bool isExternal = false; ///< Its rows belong to a service, not to the database.
 };
 
 } // namespace retrylab

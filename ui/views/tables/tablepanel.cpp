@@ -200,6 +200,7 @@ void TablePanel::show(const TableData &table)
     m_damaged = table.isCorrupt;
     m_total = table.rowCount;
     m_problem = table.problem;
+    m_isExternal = table.isExternal;
     m_columns->reset();
     retranslate();
     findHarm();
@@ -426,7 +427,7 @@ void TablePanel::retranslate()
                                                  {Mails, tr("Each row is an email that was sent.")},
                                                  {Charges, tr("Each row is a payment that was taken.")},
                                                  {Numbers, tr("Each row is a cached request ID.")}}.value(m_table);
-    const bool isExternal = m_table == Mails || m_table == Charges || m_table == Numbers;
+    const bool isExternal = m_isExternal || m_table == Mails || m_table == Charges || m_table == Numbers;
     m_note->setText(m_deduplicates ? tr("(external, deduplicates)") : isExternal ? tr("(external)") : m_problem);
     m_note->setToolTip(isExternal ? tr("These rows belong to external services. Neither a rollback nor a power cut undoes them.") : m_problem);
     QPalette ink;

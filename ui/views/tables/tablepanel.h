@@ -103,6 +103,7 @@ private:
     bool m_mayFilter = false; ///< Until the user asks for all rows.
     bool m_isFiltered = false;
     bool m_damaged = false; ///< The table cannot be read.
+    bool m_isExternal = false; ///< For a custom table.
     bool m_followsEnd = false; ///< The last row was in view after the last update, and nobody has scrolled since.
 };
 

@@ -61,6 +61,8 @@ struct Sequence
             Harm,   ///< It repeats, loses or overwrites an effect.
             Check,  ///< What it finds decides how the request goes on.
             Result, ///< A reply that arrives, or a client that gives up.
+            Write,  ///< It changes rows, which may not be committed yet.
+            Turn,   ///< It waits for a lock, or rolls back.
         };
         Kind kind = Kind::Step;
         Tone tone = Tone::Plain;

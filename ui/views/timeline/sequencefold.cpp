@@ -39,10 +39,12 @@ Importance importanceOf(const FoldItem &item, const FoldItem &next)
     if (item.role == FoldItem::Role::Harm)
         return Harm;
     if (item.kind == FoldItem::Kind::Step && item.target >= 0 && next.role == FoldItem::Role::Fault)
-        return Evidence;                      // What the crash has left behind.
+        return Evidence; // What the crash has left behind.
+    if (item.role == FoldItem::Role::Turn)
+        return Evidence;
     if (item.kind == FoldItem::Kind::Message) // Without them, the steps of different attempts would seem to be one.
         return Message;
-    if (item.role == FoldItem::Role::Check || writtenLaneOf(item) >= 0)
+    if (item.role == FoldItem::Role::Check || item.role == FoldItem::Role::Write || writtenLaneOf(item) >= 0)
         return Write;
     if (item.kind == FoldItem::Kind::Wait || item.kind == FoldItem::Kind::Consequence)
         return Context;

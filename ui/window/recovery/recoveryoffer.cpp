@@ -86,7 +86,7 @@ QString RecoveryOffer::describe(const RecoveryFolder &folder)
     }
     if (!work.answers.lessons.isEmpty())
         parts << tr("Answers (lessons: %1)").arg(work.answers.lessons.size());
-    if (work.answers.handler)
+    if (!work.answers.handlers.isEmpty())
         parts << tr("Coding stages (passed: %1)").arg(work.answers.passedStages().size());
     for (const UnsavedCode &code : work.code)
         parts << tr("Code: %1").arg(inOneLine(QFileInfo(code.path).fileName()));

@@ -89,7 +89,7 @@ Result<> restoreCode(const UnsavedCode &code)
     if (const auto stored = readSourceBytes(code.path); stored && *stored == encodeSource(code.text, *stored))
         return Done{};
     const bool isUnchanged = code.modified.isValid() && QFileInfo(code.path).lastModified() == code.modified;
-    if (!isUnchanged && code.path != SourceFile::ofCourse().path)
+    if (!isUnchanged && !SourceFile::at(code.path).isRecreated)
         return failure(UnsavedCodeText::tr("%1 has been changed or removed.").arg(QDir::toNativeSeparators(code.path)));
     if (const auto replaced = SourceFile::at(code.path).replace(code.text); !replaced)
         return failure(replaced.error().text());

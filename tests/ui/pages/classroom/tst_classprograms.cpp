@@ -194,7 +194,7 @@ private Q_SLOTS:
         const QString marker = m_folder->filePath("ran");
         const QDateTime at = QDateTime::fromSecsSinceEpoch(1'800'000'000).toUTC();
         Progress progress;
-        progress.handler = SavedHandler{QString::fromUtf8(markerStatement(marker)), {"replay", "conflict"}, at};
+        progress.handlers["handler"] = SavedHandler{QString::fromUtf8(markerStatement(marker)), {"replay", "conflict"}, at};
         open({{"mine.html", reportHtml({}, handInOf({}, progress, "Ada", at)).toUtf8()}});
         const QTreeWidgetItem *learner = find<QTreeWidget>("classLearners")->topLevelItem(0);
         QCOMPARE(learner->text(5), "2");

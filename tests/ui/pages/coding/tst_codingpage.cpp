@@ -53,14 +53,14 @@ class TestCodingPage : public QObject
     {
         return m_page->findChild<T *>(name);
     }
-    CodeEditor &editor(const char *pane = "courseSource") const
+    CodeEditor &editor(const char *pane = "handlerSource") const
     {
         return *find<QWidget>(pane)->findChild<CodeEditor *>("codeEditor");
     }
     QString title() const { return find<QLabel>("codingTitle")->text(); }
     QString detail() const { return find<QLabel>("codingDetail")->text(); }
     QString statusLine() const { return static_cast<ElidedLabel *>(find<QLabel>("codingStatus"))->text(); }
-    QString notice() const { return find<QWidget>("courseSource")->findChild<QLabel *>("sourceNotice")->text(); }
+    QString notice() const { return find<QWidget>("handlerSource")->findChild<QLabel *>("sourceNotice")->text(); }
     QString result() const { return find<QPlainTextEdit>("codingResult")->toPlainText(); }
     QString story() const { return find<QPlainTextEdit>("programStory")->toPlainText(); }
     QString task() const { return find<QTextBrowser>("codingTask")->toPlainText(); }
@@ -387,7 +387,7 @@ private Q_SLOTS:
             QVERIFY(task().contains(text));
         }
         click("showSchema");
-        QVERIFY(find<QWidget>("courseSource")->findChild<QLabel *>("handlerSchema")->isVisible());
+        QVERIFY(find<QWidget>("handlerSource")->findChild<QLabel *>("handlerSchema")->isVisible());
         keepPicture("hints");
         Language::use("ko");
         applyScheme(Scheme::Dark);
@@ -437,7 +437,7 @@ private Q_SLOTS:
     void onlyTheCodeThatPassedHasGreenStages()
     {
         m_page->offerCode("passed\n");
-        m_page->setPassedStages(programStages(), "passed\n");
+        m_page->setPassedStages(handlerAssignment().stages(), "passed\n");
         openStage(ProgramStage::Replay);
         const auto *last = find<QPushButton>("stage5");
         QTRY_COMPARE(last->text(), "✓ 5 Power cut");
@@ -479,8 +479,8 @@ private Q_SLOTS:
         m_page->offerCode("racy\n");
         QVERIFY(SourceFile::ofCourse().versions.add({SourceVersion::Kind::Failed, "racy\n", ProgramStage::Race}));
         m_page->showStage(ProgramStage::Race);
-        QTRY_COMPARE(title(), "This version failed an earlier test."); // Instead of the race exercise.
-        m_page->setPassedStages(programStages(), "correct\n");
+        QTRY_COMPARE(title(), "This version failed an earlier test.");
+        m_page->setPassedStages(handlerAssignment().stages(), "correct\n");
         QCOMPARE(find<QPushButton>("stage4")->text(), "✕ 4 Race");
         QVERIFY(find<QPushButton>("codingNext")->isHidden());
         editor().selectAll();
@@ -621,7 +621,7 @@ private Q_SLOTS:
         QVERIFY(QFile::copy(RETRYLAB_SOURCE_DIR "/tests/programs/wrong.py", source));
         m_page->showOwnProgram();
         QVERIFY(detail().contains("your permissions"));
-        QCOMPARE(checks()->topLevelItemCount(), programChecks().size());
+        QCOMPARE(checks()->topLevelItemCount(), handlerAssignment().checks().size());
         testCommandText("python3 -S " + source + " each-alone");
         QCOMPARE(title(), "Testing…");
         QTRY_COMPARE(status(ProgramCheck::Kill), "✗ failed");
@@ -659,7 +659,7 @@ private Q_SLOTS:
         QTRY_VERIFY(!m_page->isTesting());
         QCOMPARE(title(), "No check failed, but one risk remains.");
         const QStringList lines = result().split(u'\n');
-        QCOMPARE(lines.constFirst(), QString("%1 passed, 0 failed, 0 not run.").arg(programChecks().size()));
+        QCOMPARE(lines.constFirst(), QString("%1 passed, 0 failed, 0 not run.").arg(handlerAssignment().checks().size()));
         QVERIFY2(lines.size() >= 4, qPrintable(result()));
         for (const QString &line : lines.mid(1))
             QVERIFY2(line.startsWith("• ") && line.size() < 200, qPrintable(line));
@@ -671,7 +671,7 @@ private Q_SLOTS:
         QTest::mouseClick(choice, Qt::LeftButton, {}, QPoint(8, choice->height() / 2));
         testCommandText("python3 -S " RETRYLAB_SOURCE_DIR "/tests/programs/wrong.py never-synced");
         QTRY_VERIFY(!m_page->isTesting());
-        QCOMPARE(detail(), QString("%1 passed, 0 failed, 1 not run.").arg(programChecks().size() - 1));
+        QCOMPARE(detail(), QString("%1 passed, 0 failed, 1 not run.").arg(handlerAssignment().checks().size() - 1));
         QCOMPARE(status(ProgramCheck::PowerCut), "– not run");
     }
 

@@ -1,14 +1,19 @@
 #include "pages/coding/editor/codeeditor.h"
+#include "handlers/stages/sourcefile.h"
 #include "pages/coding/codingpage.h"
 #include "pages/coding/editor/pythonlines.h"
+#include "pages/coding/playback/playbackmarks.h"
+#include "pages/coding/resultpane.h"
 #include "pages/coding/trypane.h"
 #include "support/files/atomicwrite.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "support/stagesolution.h"
+#include "views/tables/rowsmodel.h"
 #include "widgets/theme.h"
 
 #include <QApplication>
+#include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -76,6 +81,15 @@ class TestTryIt : public QObject
         m_page->showStage(ProgramStage::Crash);
         QTRY_VERIFY(!editor()->isReadOnly());
         editor()->replaceCode(code);
+    }
+    void openAssignment(ProgramStage stage)
+    {
+        m_page->showStage(stage);
+        QTRY_COMPARE(editor()->code(), starterCode(assignmentOf(stage)));
+    }
+    QVariant cell(const char *table, int column, int role) const
+    {
+        return pane().findChild<QTableView *>(table)->model()->index(0, column).data(role);
     }
     void checkFit(const QString &picture) const
     {
@@ -182,15 +196,14 @@ private Q_SLOTS:
         QCOMPARE(detail(), "Send the same request again to retry it.");
     }
 
-    void racesTheSuppliedHandlerThenTestsTheStudents()
+    void racesTheSuppliedHandlerThenRepairsIt()
     {
         const QSignalSpy tested(m_page.get(), &CodingPage::tested);
         openCode(codeAfterHints(4));
-        m_page->showStage(ProgramStage::Race);
+        m_page->showStage(ProgramStage::Repair);
         QVERIFY(pane().isVisible());
-        click("showTask");
-        QVERIFY(editor()->isReadOnly() && editor()->code().contains("INSERT OR IGNORE"));
-        click("showTry");
+        QTRY_VERIFY(editor()->code().contains("INSERT OR IGNORE"));
+        settle();
         click("trySendAndStep", 2);
         click("tryStep1", 6);
         click("tryStep2", 5);
@@ -206,11 +219,139 @@ private Q_SLOTS:
         click("tryContinue2");
         QVERIFY(rows("jobs") == 2 && rows("requests") == 1 && detail().contains("INSERT OR IGNORE"));
         checkFit("race");
+        editor()->replaceCode(solutionOf(ProgramStage::Repair));
         m_page->test();
         QTRY_COMPARE(tested.size(), 1);
-        QCOMPARE(tested[0][0].toString(), codeAfterHints(4));
+        QCOMPARE(tested[0][2].toString(), "repair");
+        QCOMPARE(title(), "Your repair survives concurrent requests.");
+        m_page->showStage(ProgramStage::Race);
         click("showTry");
         QVERIFY(rows("jobs") == 0 && editor()->code() == codeAfterHints(4));
+    }
+
+    void aKillStrikesOutTheRowsButNotTheCharge()
+    {
+        openAssignment(ProgramStage::Payment);
+        clickLineNumber(lineOf("services.charge") + 1);
+        click("trySend");
+        QVERIFY(rows("jobs") == 1 && cell("jobs", 0, RowsModel::GoneRole).toBool());
+        QVERIFY(rows("charges") == 1 && detail().contains("charge 1"));
+        checkFit("payment-killed");
+        click("trySend");
+        QCOMPARE(title(), "One request has a duplicate charge.");
+        QVERIFY(rows("jobs") == 1 && !cell("jobs", 0, RowsModel::GoneRole).toBool() && rows("charges") == 2);
+        checkFit("payment-twice");
+    }
+
+    void theRelayAndTheServiceWorkByKeyboard()
+    {
+        openAssignment(ProgramStage::Outbox);
+        editor()->replaceCode(solutionOf(ProgramStage::Outbox));
+        click("showTry");
+        checkFit("outbox-empty");
+        click("trySend");
+        QVERIFY(rows("outbox") == 1 && rows("emails") == 0);
+        m_page->findChild<QPushButton *>("tryEmpty")->setFocus();
+        press(Qt::Key_Tab, 3);
+        auto *service = m_page->findChild<QComboBox *>("tryService");
+        QVERIFY(service->hasFocus());
+        press(Qt::Key_Down);
+        press(Qt::Key_Backtab, 2);
+        press(Qt::Key_Return);
+        QVERIFY(rows("emails") == 1 && detail().contains("timed out: 1") && service->currentText() == "works");
+        click("tryRelayAndStep");
+        click("tryStep1", 4);
+        QVERIFY2(labelsAt(lineOf("services.mail")).contains("known key"), qPrintable(title()));
+        Language::use("ko");
+        applyScheme(Scheme::Dark);
+        checkFit("outbox-ko");
+        Language::use("en");
+        click("tryKill1");
+        click("tryRelay");
+        QVERIFY(rows("emails") == 1 && title() == "The relay returns.");
+        checkFit("outbox");
+    }
+
+    void theClientShowsItsAttemptsAndItsKeysExpiry()
+    {
+        openAssignment(ProgramStage::Client);
+        click("showTry");
+        QVERIFY(!m_page->findChild<QLineEdit *>("try-rid")->isVisible() &&
+                !m_page->findChild<QPushButton *>("tryRelay")->isVisible());
+        QTest::keyClick(m_page->findChild<QComboBox *>("tryService"), Qt::Key_Down);
+        click("trySend");
+        QCOMPARE(title(), "One request has a duplicate job.");
+        QCOMPARE(cell("jobs", 5, Qt::DisplayRole).toString(), "10:00");
+        checkFit("client");
+    }
+
+    void aFailureShowsTheEffectsAndEachFileIsKept()
+    {
+        for (const ProgramStage stage : {ProgramStage::Outbox, ProgramStage::Payment, ProgramStage::Client}) {
+            const QSignalSpy tested(m_page.get(), &CodingPage::tested);
+            openAssignment(stage);
+            editor()->replaceCode(editor()->code() + "# mine\n");
+            m_page->test();
+            QTRY_COMPARE(tested.size(), 1);
+            const Assignment &assignment = assignmentOf(stage);
+            const auto *result = m_page->findChild<ResultPane *>();
+            const QString table = assignment.service ? assignment.service->table : QString();
+            QTRY_VERIFY(std::ranges::any_of(result->findChildren<QTableView *>(table), &QWidget::isVisible));
+            QVERIFY(!editor()->marks().isEmpty());
+            checkFit("failure-" + assignment.id);
+            QFile file(SourceFile::ofCourse(assignment).path);
+            QVERIFY(file.open(QIODevice::ReadOnly) && file.readAll() == editor()->code().toUtf8());
+        }
+    }
+
+    void aPlainBeginIsExplainedAndStepsAreSpoken()
+    {
+        openCode(codeAfterHints(4).replace("BEGIN IMMEDIATE", "BEGIN"));
+        click("showTry");
+        click("trySendAndStep", 2);
+        for (const char *step : {"tryStep1", "tryStep2"}) {
+            while (!pane().headline().spoken.contains("INTO jobs") || !title().contains(QString(step).back()))
+                click(step);
+        }
+        click("tryStep1");
+        QVERIFY2(pane().headline().spoken.contains("job = 1"), qPrintable(pane().headline().spoken));
+        click("tryContinue2");
+        QVERIFY2(detail().contains("could deadlock"), qPrintable(detail()));
+        QVERIFY(editor()->accessibleDescription().contains("F9") && editor()->accessibleDescription().contains("Esc"));
+    }
+
+    void anInjectedErrorIsNotBlamedAfterAPass()
+    {
+        using Kind = Playback::Event::Kind;
+        const SourceLine line{"submit.py", 3, {}};
+        Playback playback{.events = {{.kind = Kind::Request},
+                                     {.kind = Kind::Error, .label = "disk full", .source = line},
+                                     {.kind = Kind::Error, .detail = "OperationalError", .source = line, .isException = true}},
+                          .tables = {TableSnapshot()},
+                          .violation = {},
+                          .duplicateJobs = {},
+                          .duplicateEffects = {}};
+        QCOMPARE(playbackMarks(playback, 3, "submit.py"),
+                 (QList<LineMark>{{3, LineMark::Kind::Current, "the test injected an error here: disk full"}}));
+        playback.violation = Violation();
+        QCOMPARE(playbackMarks(playback, 3, "submit.py").constLast().kind, LineMark::Kind::Fault);
+    }
+
+    void aSyllableFromAnotherFieldIsNotTyped()
+    {
+        openCode("pass");
+        const auto type = [this](const QString &preedit, const QString &commit) {
+            QInputMethodEvent event(preedit, {});
+            event.setCommitString(commit);
+            QCoreApplication::sendEvent(editor(), &event);
+        };
+        editor()->clearFocus();
+        editor()->setFocus();
+        type({}, "답");
+        QCOMPARE(editor()->code(), "pass");
+        type("한", {});
+        type({}, "한");
+        QVERIFY(editor()->code().contains("한"));
     }
 
     void worksByKeyboard()

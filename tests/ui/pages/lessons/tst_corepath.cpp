@@ -59,7 +59,7 @@ private Q_SLOTS:
     void nextFollowsThePathAndAStageCanBeSkipped()
     {
         openItem("01-first-request");
-        QCOMPARE(textOf("corePath"), "Core path: 0 of 21 done\nAbout 120 min left");
+        QCOMPARE(textOf("corePath"), "Core path: 0 of 23 done\nAbout 160 min left");
         QCOMPARE(list().currentItem()->text(1), "4 min");
         QVERIFY(!find<CodingPage>());
         picture("start");
@@ -175,8 +175,9 @@ private Q_SLOTS:
         QVERIFY(page && page->isVisible() && !list().isVisible());
         QCOMPARE(find<QAction>("run")->text(), "Test");
         picture("editor");
-        Q_EMIT page->tested("# good\n", {ProgramStage::Conflict, ProgramStage::Replay});
-        Q_EMIT page->tested("# broken\n", {});
+        Q_EMIT page->tested("# good\n", {ProgramStage::Conflict, ProgramStage::Replay}, "handler");
+        Q_EMIT page->tested("# relay\n", {ProgramStage::Outbox}, "outbox");
+        Q_EMIT page->tested("# broken\n", {}, "handler");
         Q_EMIT page->stageRequested(ProgramStage::Replay);
         Q_EMIT page->courseRequested();
         QVERIFY(!page->isVisible() && list().isVisible());
@@ -192,22 +193,24 @@ private Q_SLOTS:
 
         m_window.reset();
         openItem("summary");
-        QTRY_COMPARE(textOf("milestoneTitle"), "Core path: 2 of 21 done");
+        QTRY_COMPARE(textOf("milestoneTitle"), "Core path: 3 of 23 done");
         QSignalSpy saved(find<LessonsView>(), &LessonsView::handedIn);
         const QString path = m_folder->filePath("mine.pdf");
         find<LessonsView>()->writeReport(path);
         QVERIFY(saved.wait(waitLimitMs()));
-        const auto handler = readHandIn(*readWhole(path, 1'000'000), {})->progress.handler;
-        QVERIFY(handler);
-        QCOMPARE(handler->code, "# good\n");
-        QCOMPARE(handler->stages, (QStringList{"replay", "conflict"}));
+        const SavedHandlers handlers = readHandIn(*readWhole(path, 1'000'000), {})->progress.handlers;
+        QCOMPARE(handlers["handler"].code, "# good\n");
+        QCOMPARE(handlers["handler"].stages, (QStringList{"replay", "conflict"}));
+        QCOMPARE(handlers["outbox"].code, "# relay\n");
     }
 
     void finishedPathEndsWithTheHandIn()
     {
         const QDateTime at = QDateTime::fromSecsSinceEpoch(1'800'000'000).toUTC();
         Progress progress;
-        progress.handler = SavedHandler{"pass", {"replay", "conflict", "crash", "race", "power_cut"}, at};
+        progress.handlers["handler"] = SavedHandler{"pass", {"replay", "conflict", "crash", "race", "power_cut"}, at};
+        for (const char *id : {"repair", "client", "outbox", "payment"})
+            progress.handlers[id] = SavedHandler{"pass", {id}, at};
         for (const CourseItem &item : builtInCourse().coreItems()) {
             if (const auto lesson = readLesson(builtInLessons() + u'/' + item.id)) {
                 for (const Question &question : lesson->questions)

@@ -79,6 +79,7 @@ void CodeEditor::finishComposing()
 void CodeEditor::setPython(bool isPython)
 {
     m_highlighter->setDocument(isPython ? document() : nullptr);
+    setMarks(marks()); // Updates the accessible description.
 }
 
 bool CodeEditor::isPython() const
@@ -94,6 +95,9 @@ void CodeEditor::setMarks(const QList<LineMark> &marks)
     QStringList spoken;
     for (const LineMark &mark : shown)
         spoken << tr("Line %1: %2").arg(QString::number(mark.line), mark.label);
+    if (isPython())
+        spoken << tr("F9 sets a kill point on the current line.");
+    spoken << tr("To leave the editor, press Esc and then Tab.");
     setAccessibleDescription(spoken.join(u'\n'));
     shown.removeIf([](const LineMark &mark) { return mark.kind == LineMark::Kind::Note; });
     for (auto mark = shown.crbegin(); mark != shown.crend(); ++mark) // If they do not all fit, the first is visible.
@@ -134,6 +138,7 @@ bool CodeEditor::event(QEvent *event)
 void CodeEditor::keyPressEvent(QKeyEvent *event)
 {
     m_hasSeenEscape = event->key() == Qt::Key_Escape;
+    m_isUntouched = false;
     if (event->key() != Qt::Key_Shift)
         setTabChangesFocus(event->key() == Qt::Key_Escape);
     if (event->key() == Qt::Key_F9 && isPython())
@@ -145,7 +150,11 @@ void CodeEditor::keyPressEvent(QKeyEvent *event)
 /// Qt inserts committed text even into a read-only editor, if its text can be selected.
 void CodeEditor::inputMethodEvent(QInputMethodEvent *event)
 {
-    if (isReadOnly())
+    // An input method can deliver the syllable that was being composed in the previous field after the focus has moved.
+    const QString committed = event->commitString();
+    const bool isStray = std::exchange(m_isUntouched, false) && committed.size() == 1 &&
+                         committed[0].script() == QChar::Script_Hangul;
+    if (isReadOnly() || isStray)
         event->ignore();
     else
         QPlainTextEdit::inputMethodEvent(event);
@@ -186,6 +195,7 @@ void CodeEditor::focusInEvent(QFocusEvent *event)
 {
     setTabChangesFocus(event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason);
     m_hasSeenEscape = false;
+    m_isUntouched = event->reason() != Qt::ActiveWindowFocusReason && event->reason() != Qt::PopupFocusReason;
     QPlainTextEdit::focusInEvent(event);
     Q_EMIT focusChanged();
 }

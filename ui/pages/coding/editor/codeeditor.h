@@ -68,6 +68,7 @@ private:
     PythonHighlighter *m_highlighter;
     QString m_lastCode;
     bool m_hasSeenEscape = false; ///< It was the last key.
+    bool m_isUntouched = false;   ///< Nothing has been typed since it took the focus from another widget.
 };
 
 } // namespace retrylab

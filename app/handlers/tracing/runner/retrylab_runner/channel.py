@@ -1,7 +1,8 @@
 """The connection to Retry Lab.
 
 Each message is one line with the tab-separated fields kind, line, source, file, first, second and text. Source, file and text
-are hexadecimal UTF-8. A call is answered with an action and the clock's offset in microseconds; a note gets no answer.
+are hexadecimal UTF-8. The line is followed by those of its callers, separated by commas. A call is answered with an action and
+the clock's offset in microseconds; a note gets no answer.
 """
 from __future__ import annotations
 
@@ -19,6 +20,8 @@ if TYPE_CHECKING:
 # Answers that make a call fail.
 NO_SPACE = b"nospace"
 BUSY = b"busy"
+DROP = b"drop"
+LOSE_REPLY = b"losereply"
 
 # The first field of a "lock" call. The numbers are those of LockKind.
 OTHER_LOCK, SHARED_LOCK, WRITE_LOCK, EXCLUSIVE_LOCK, FILE_LOCK = range(5)
@@ -30,9 +33,10 @@ _LIBRARY_FOLDERS = (os.path.dirname(os.__file__) + os.sep, os.path.dirname(os.pa
 _NOTES_PER_WRITE = 100
 _SAMPLE_SECONDS = 0.1
 _LONGEST_ERROR = 500
+_REPORTED_FRAMES = 6
 
 
-def _hex(text: str) -> str:
+def to_hex(text: str) -> str:
     return text.encode("utf-8", "replace").hex()
 
 
@@ -81,19 +85,22 @@ class Channel:
 
     def location(self, frame: FrameType | None = None) -> tuple[str, int] | None:
         """The innermost line of the program's own code that is running."""
-        frame = frame or sys._getframe()
+        return next(iter(self._own_lines(frame or sys._getframe())), None)
+
+    def _own_lines(self, frame: FrameType | None) -> list[tuple[str, int]]:
+        lines = []
         while frame is not None:
             filename = frame.f_code.co_filename
             if filename not in self._is_own_source:
                 self._is_own_source[filename] = not is_library(filename)
             if self._is_own_source[filename]:
-                return filename, frame.f_lineno or 0
+                lines.append((filename, frame.f_lineno or 0))
             frame = frame.f_back
-        return None
+        return lines
 
     def note(self, kind: str, file: str = "", first: int = 0, second: int = 0, text: str = "",
              location: tuple[str, int] | None = None) -> None:
-        self._notes.append(self._message(kind, file, first, second, _hex(text), location))
+        self._notes.append(self._message(kind, file, first, second, to_hex(text), location))
         if len(self._notes) >= _NOTES_PER_WRITE:
             self.flush()
 
@@ -149,8 +156,10 @@ class Channel:
         _exit(code)
 
     def _message(self, kind: str, file: str, first: int, second: int, text: str, location: tuple[str, int] | None) -> str:
-        source, line = location or self.location() or ("", 0)
-        return f"{kind}\t{line}\t{_hex(source)}\t{_hex(file)}\t{first}\t{second}\t{text}\n"
+        stack = [location] if location else self._own_lines(sys._getframe())[:_REPORTED_FRAMES] or [("", 0)]
+        source = stack[0][0]
+        lines = ",".join([str(line) for filename, line in stack if filename == source])
+        return f"{kind}\t{lines}\t{to_hex(source)}\t{to_hex(file)}\t{first}\t{second}\t{text}\n"
 
     def _read_line(self) -> bytes:
         line = b""

@@ -50,17 +50,25 @@ def _without_demonstration(statements: list[Any]) -> list[Any]:
     return [statement for index, statement in enumerate(statements) if index <= definition or names[index][0] & needed]
 
 
+def import_script(path: str, tree: Any, arguments: list[str]) -> Any:
+    module = sys.modules["__handler__"] = type(sys)("__handler__")
+    module.__file__ = path
+    sys.argv = [path, *arguments]
+    sys.path[0] = os.path.dirname(os.path.realpath(path))
+    exec(compile_tree(tree, path), vars(module))
+    return module
+
+
+def awaited(result: Any) -> Any:
+    if hasattr(result, "cr_await"):
+        import asyncio
+        return asyncio.run(result)
+    return result
+
+
 def call_submit(path: str, request: list[str]) -> None:
     tree = parse(path)
     tree.body = _without_demonstration(tree.body)
-    module = sys.modules["__handler__"] = type(sys)("__handler__")
-    module.__file__ = path
-    sys.argv = [path, *request]
-    sys.path[0] = os.path.dirname(os.path.realpath(path))
-    exec(compile_tree(tree, path), vars(module))
-    reply = module.submit(*request)
-    if hasattr(reply, "cr_await"):
-        import asyncio
-        reply = asyncio.run(reply)
+    reply = awaited(import_script(path, tree, request).submit(*request))
     if reply is not None:
         print(reply)

@@ -70,10 +70,13 @@ def main() -> None:
     clock.install()
     vfs.install()
     files.install()
-    StatementHooks(channel, int(failing_write)).install()
-    Probes(channel).install()
+    statements, probes = StatementHooks(channel, int(failing_write)), Probes(channel)
+    statements.install()
+    probes.install()
     if pace:
         from .stepping import Stepper
+        from .uncommitted import UncommittedRows
+        statements.observer = UncommittedRows(channel, vfs).report
         transformers.append(Stepper(channel, vfs, pace == "step", int(kill_line)).instrument)
     redirect_warnings()
     replace(os, "_exit", channel.exit)
@@ -88,7 +91,11 @@ def main() -> None:
     gc.freeze()  # Collections then skip the objects that exist by now.
     code, is_interrupted = 0, False
     try:
-        _run(channel, mode, sys.argv[0])
+        if mode == "assignment":
+            from .assignment import call_entry_point
+            call_entry_point(channel, vfs, probes, folder_path)
+        else:
+            _run(channel, mode, sys.argv[0])
     except BaseException as error:
         code, is_interrupted = _report(channel, error), type(error) is KeyboardInterrupt
     run_exit_handlers()

@@ -59,12 +59,21 @@ class Probes:
     def __init__(self, channel: Channel) -> None:
         self._channel = channel
         self._notes = 0
+        self._last_return: tuple[int, tuple[str, int] | None] = (0, None)  # The value's id(), and the line.
+        self.tracks_returns = False
 
     def install(self) -> None:
         setattr(builtins, _RETURN_PROBE, self._on_return)
         setattr(builtins, _EXCEPT_PROBE, self._on_except)
 
+    def return_line_of(self, value: object) -> tuple[str, int] | None:
+        """None unless `value` is what the latest `return` produced."""
+        identity, line = self._last_return
+        return line if identity == id(value) else None
+
     def _on_return(self, value: Any) -> Any:
+        if self.tracks_returns:
+            self._last_return = id(value), self._channel.location()
         text = value[0] if type(value) in (tuple, list) and value else value
         if type(text) is str and text[:3].isupper() and len(text) <= _LONGEST_REPLY and self._notes < _MAX_PROBE_NOTES:
             self._notes += 1

@@ -53,6 +53,8 @@ class StatementHooks:
         self._channel = channel
         self._failing_write = failing_write
         self._statements = self._writes = 0
+        self.observer: Callable[[object], None] | None = None  # Gets the instance after each call. Its SQL is not reported.
+        self._is_observing = False
         self._queries: dict[int, tuple[int, int]] = {}  # By the cursor's id(): its statement's number and the rows reported.
         self._cursor_class = _subclass(sqlite3.Cursor, {
             "execute": self._execute, "executemany": self._execute, "executescript": self._call,
@@ -80,12 +82,17 @@ class StatementHooks:
             setattr(module, "Connection", self._connection_class)
             setattr(module, "Cursor", self._cursor_class)
 
-    def _call(self, real: Callable[..., Any], _instance: object, /, *args: Any, **keywords: Any) -> Any:
+    def _call(self, real: Callable[..., Any], instance: object, /, *args: Any, **keywords: Any) -> Any:
         try:
             return real(*args, **keywords)
         except sqlite3.Error as error:
             self._channel.note_error("caught", error)
             raise
+        finally:
+            if self.observer and not self._is_observing:
+                self._is_observing = True
+                self.observer(instance)
+                self._is_observing = False
 
     def _open(self, real: Callable[..., Any], connection: sqlite3.Connection, /, *args: Any, **keywords: Any) -> None:
         self._call(real, connection, *args, **keywords)
@@ -94,6 +101,8 @@ class StatementHooks:
     def _set_trace_callback(self, real: Callable[..., Any], _connection: object,
                             trace_callback: Callable[[str], object] | None) -> None:
         def note(statement: str) -> None:
+            if self._is_observing:
+                return
             self._note_statement(statement)
             if trace_callback:
                 trace_callback(statement)

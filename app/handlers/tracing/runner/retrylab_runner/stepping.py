@@ -1,4 +1,4 @@
-"""Lets Retry Lab pause or kill the main thread before a statement of the program's main file.
+"""Lets Retry Lab pause the main thread, or kill the process in any thread, before a statement of the program's main file.
 
 Probes are compiled in between the statements. Unlike the line events of sys.settrace(), they fire once for a statement that
 spans lines, and in the same places in every version of Python. The checks never import this module.
@@ -71,6 +71,7 @@ class Stepper:
         self._main_thread = _thread.get_ident()
         self._stops: list[int] = []
         self._known: dict[int, dict[str, str]] = {}  # By the frame's id(). Keeping the objects would keep their locks.
+        self._described_lines: set[int] = set()
         self._error_notes = 0
         setattr(builtins, _STEPPER, self)
 
@@ -81,13 +82,16 @@ class Stepper:
             self._kill_line = min((line for line in self._stops if line >= self._kill_line > 0), default=0)
 
     def before(self, line: int) -> None:
-        if (self._is_stepping or line == self._kill_line) and _thread.get_ident() == self._main_thread:
+        if line in self._described_lines:  # What it did last time no longer applies.
+            self._described_lines.discard(line)
+            self._channel.note("variables")
+        if line == self._kill_line or (self._is_stepping and _thread.get_ident() == self._main_thread):
             frame = sys._getframe(1)
             self._is_stepping = self._channel.call("statement", "", int(line == self._kill_line), self._vfs.unlocks) == _STEP
             if self._is_stepping:
                 self._known[id(frame)] = _variables(frame)
 
-    def after(self, _line: int) -> None:
+    def after(self, line: int) -> None:
         if not self._known or _thread.get_ident() != self._main_thread:
             return
         frame = sys._getframe(1)
@@ -97,6 +101,7 @@ class Stepper:
             self._known[id(frame)] = new
             changes = [f"{name} = {text}" for name, text in new.items() if old.get(name) != text]
             self._channel.note("variables", text=", ".join(changes))
+            self._described_lines.add(line)
 
     def on_except(self, _line: int) -> None:
         if self._may_note_error():

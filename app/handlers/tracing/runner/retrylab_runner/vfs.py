@@ -75,6 +75,7 @@ class _OpenFile:
         self.name = name
         self.needs_directory_sync = is_new_journal
         self.has_write_lock = False
+        self.has_read_lock = False
 
 
 class VfsHooks:
@@ -107,6 +108,14 @@ class VfsHooks:
                 for name, hook in hooks.items():
                     setattr(vfs, name, hook)
             address = vfs.pNext
+
+    def blocking_lock(self) -> int:
+        """The strongest lock with which this process keeps others from writing. In WAL mode, a reader does not."""
+        files = [file for file in self.open_files.values() if file.is_inside]
+        if any(file.has_write_lock for file in files):
+            return WRITE_LOCK
+        uses_wal = any(file.name.endswith("-wal") for file in files)
+        return SHARED_LOCK if not uses_wal and any(file.has_read_lock for file in files) else OTHER_LOCK
 
     def _name_of(self, path: int) -> tuple[bool, str]:
         return self._folder.name_of(ctypes.string_at(path).decode("utf-8", "surrogateescape"))
@@ -192,6 +201,7 @@ class VfsHooks:
         if target.is_inside and self._channel.call("lock", target.name, kind) == BUSY:
             return SQLITE_BUSY
         result = real()
+        target.has_read_lock |= kind == SHARED_LOCK and result == SQLITE_OK
         target.has_write_lock |= kind == WRITE_LOCK and result == SQLITE_OK
         return result
 
@@ -207,6 +217,7 @@ class VfsHooks:
 
     def _unlock(self, real: Callable[..., int], file: int, level: int) -> int:
         self._release_write_lock(self.open_files[file])
+        self.open_files[file].has_read_lock &= level >= LOCK_SHARED
         return real(file, level)
 
     def _shm_lock(self, real: Callable[..., int], file: int, first: int, count: int, flags: int) -> int:

@@ -1,6 +1,7 @@
-#include "pages/coding/playbackmarks.h"
+#include "pages/coding/playback/playbackmarks.h"
 
 #include "handlers/report/playback.h"
+#include "handlers/report/servicefailure.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -21,7 +22,8 @@ struct PlaybackMarkText
 const Playback::Event *clueToLastRequest(const Playback &playback)
 {
     using Kind = Playback::Event::Kind;
-    if (!playback.violation || std::ranges::any_of(playback.events, [](const Playback::Event &one) {
+    if (!playback.violation || playback.violation->isAboutService() ||
+        std::ranges::any_of(playback.events, [](const Playback::Event &one) {
             return one.kind == Kind::Kill || one.kind == Kind::Error || one.kind == Kind::PowerCut;
         }))
         return nullptr;
@@ -30,6 +32,11 @@ const Playback::Event *clueToLastRequest(const Playback &playback)
             return &*event;
     }
     return nullptr;
+}
+
+QString replyMarkText(const Playback::Event &reply)
+{
+    return reply.entry == EntryPoint::Submit ? PlaybackMarkText::tr("replied %1").arg(reply.label) : reply.detail;
 }
 
 } // namespace
@@ -51,6 +58,14 @@ QList<LineMark> playbackMarks(const Playback &playback, int position, const QStr
         if (event.source && QFileInfo(event.source->file).fileName() == fileName && !marks.contains(one))
             marks << one;
     };
+    // In a run that passed, an error is not the program's fault.
+    const bool isErrorInjected = std::ranges::any_of(
+        playback.events, [](const Playback::Event &one) { return one.kind == Kind::Error && !one.isException; });
+    const auto injected = [&](const Playback::Event &event) {
+        if (!event.isException)
+            mark(running, event, false, PlaybackMarkText::tr("the test injected an error here: %1").arg(event.label));
+    };
+
     std::array<const Playback::Event *, 2> latest{};
     for (int i = 0; i < position; ++i) {
         const Playback::Event &event = playback.events[i];
@@ -58,11 +73,13 @@ QList<LineMark> playbackMarks(const Playback &playback, int position, const QStr
             latest = {};
         const bool isFault = event.kind == Kind::Kill || event.kind == Kind::Error;
         latest[event.process] = isFault ? nullptr : &event;
-        if (isFault)
+        if (event.kind == Kind::Error && isErrorInjected && !playback.violation)
+            injected(event);
+        else if (isFault)
             mark(faults, event, true, event.isException ? event.detail : event.label);
         else if (isAtEnd && event.kind == Kind::Pause)
             mark(running, event, false, PlaybackMarkText::tr("was paused here"));
-        else if (isAtEnd && event.process == 1 && (playback.changesTables(i) || event.kind == Kind::Wait))
+        else if (isAtEnd && event.process == 1 && ((playback.changesTables(i) && !event.call) || event.kind == Kind::Wait))
             mark(running, event, false,
                  event.kind == Kind::Wait ? PlaybackMarkText::tr("waited here") : PlaybackMarkText::tr("committed here"));
     }
@@ -70,10 +87,11 @@ QList<LineMark> playbackMarks(const Playback &playback, int position, const QStr
         const Playback::Event &event = playback.events[i];
         if (event.isWrong)
             mark(faults, event, true,
-                 event.kind == Kind::Reply     ? PlaybackMarkText::tr("replied %1").arg(event.label)
-                 : event.kind == Kind::NoReply ? event.label
-                 : playback.changesTables(i)   ? PlaybackMarkText::tr("committed the duplicate")
-                                               : QString());
+                 event.kind == Kind::Reply          ? replyMarkText(event)
+                 : event.kind == Kind::NoReply      ? event.label
+                 : event.call && playback.violation ? serviceFailureText(*playback.violation, *playback.assignment, {}).words
+                 : playback.changesTables(i)        ? PlaybackMarkText::tr("committed the duplicate")
+                                                    : QString());
     }
     if (const Playback::Event *clue = isAtEnd && !isRace ? clueToLastRequest(playback) : nullptr)
         mark(running, *clue, false, clue->kind == Kind::Caught ? clue->detail : clue->found);

@@ -1,0 +1,137 @@
+#include "handlers/assignments/assignments.h"
+#include "handlers/assignments/effectrules.h"
+#include "handlers/assignments/faultplacement.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+using CallOutcome = ServiceCall::Outcome;
+
+/// The order has created at most one job, with its own key, scope and payload.
+std::optional<Violation> jobViolationOf(const Exchange &order, const QList<Effect> &jobs)
+{
+    QList<Effect> created;
+    for (const ServiceCall &call : order.calls) {
+        const Effect job = jobs.value(call.id - 1);
+        if (call.outcome == CallOutcome::New)
+            created << job;
+        else if (call.id > 0 && created.isEmpty())
+            return Violation::ofEffects(ProgramFault::SharedKey, {job});
+        if (created.size() > 1)
+            return Violation::ofEffects(ProgramFault::DuplicateEffect, created);
+        if (call.outcome == CallOutcome::New && !job.belongsTo(order.request))
+            return Violation::ofEffects(ProgramFault::WrongEffect, created);
+    }
+    return std::nullopt;
+}
+
+std::optional<Violation> resultViolationOf(const Exchange &order)
+{
+    constexpr qint64 kShortestPatienceUs = 120'000'000; // The task says about five minutes.
+    const QList<ServiceCall> &calls = order.calls;
+    const auto rejection = std::ranges::find_if(calls,
+                                                [](const ServiceCall &one) { return one.reported(CallOutcome::Rejected); });
+    const auto reply = std::ranges::find_if(calls, [](const ServiceCall &one) { return !one.hasTimedOut() && one.id > 0; });
+    if (rejection != calls.end() && rejection + 1 != calls.end())
+        return Violation::ofRun(ProgramFault::NeedlessCall, order);
+    if (!order.returned)
+        return order.isInterrupted ? std::nullopt : std::optional(Violation::ofRun(ProgramFault::NoReturn, order));
+    if (calls.isEmpty())
+        return Violation::ofMissingEffect(order.request);
+
+    const bool isUnknown = reply == calls.end() && rejection == calls.end();
+    const QString expected = isUnknown              ? QStringLiteral("UNKNOWN")
+                             : reply == calls.end() ? QStringLiteral("FAILED")
+                                                    : QString::number(reply->id);
+    if (order.returned != expected)
+        return Violation::ofRun(ProgramFault::WrongResult, order, expected);
+    if (isUnknown && order.returnedUs - calls.constFirst().startUs < kShortestPatienceUs)
+        return Violation::ofRun(ProgramFault::GaveUpEarly, order);
+    return std::nullopt;
+}
+
+std::optional<Violation> ordersAreSafe(const Specification &, const QList<Exchange> &orders,
+                                       const requestfile::Contents &contents)
+{
+    for (const Exchange &order : orders) {
+        if (auto violation = jobViolationOf(order, contents.effects))
+            return violation;
+        if (auto violation = resultViolationOf(order))
+            return violation;
+    }
+    return std::nullopt;
+}
+
+/// The task asks for twice the first wait, and for a second. The slack leaves room for jitter.
+std::optional<Violation> waitsGrow(const Specification &, const QList<Exchange> &orders, const requestfile::Contents &)
+{
+    constexpr qint64 kShortestUs = 750'000;
+    const QList<qint64> waits = orders.constFirst().waitsUs();
+    return !waits.isEmpty() && std::ranges::max(waits) >= std::max(waits.constFirst() * 3 / 2, kShortestUs)
+               ? std::nullopt
+               : std::optional(Violation::ofRun(ProgramFault::NoBackoff, orders.constFirst()));
+}
+
+QList<PlannedHistory> clientHistories(HistoryPlanner &planner, ProgramCheck check)
+{
+    using enum ProgramCheck;
+    constexpr int kKeySeconds = 600;
+    constexpr int kManyOrders = 120; // With only 1,000 possible keys, two of them collide with a probability of 99.9%.
+    const auto orderOf = [](const Request &request) { return clientAssignment().stepFor(request); };
+    const ProgramStep order = orderOf(planner.request(0, 0, 0)), rejected = orderOf({kRejectedScope, {}, order.request.payload});
+    const auto repeated = [&order](int times) {
+        return ProgramStep{.request = order.request, .entry = order.entry, .repeats = times};
+    };
+    QList<ProgramStep> faults;
+    switch (check) {
+    case OrderFirst: return {{{order}}, {{orderOf(unusualRequest({}))}}};
+    case OrderTimeout: faults = {withServiceFault(order, {.lostReply = 0}), withServiceFault(order, {.lostCall = 0})}; break;
+    case OrderKeys: return {{{order, order}}, {{repeated(2)}}, {{repeated(kManyOrders)}}};
+    case OrderRejection: return {{{rejected}}, {{withServiceFault(rejected, {.lostCall = 0})}}};
+    case OrderOutage:
+        faults = {withServiceFault(order, {.downSeconds = 60}), withServiceFault(order, {.lostReply = 0, .downSeconds = 60})};
+        break;
+    case OrderDeadline:
+        for (const int timeout : {1, 30, 90, kKeySeconds + 60})
+            faults << withServiceFault(order, {.lostReply = 0, .downSeconds = kKeySeconds, .timeoutSeconds = timeout});
+        break;
+    default: // Several runs, because jitter alone can make one wait longer than another.
+        for (const int payload : {0, 1, 2}) {
+            faults << withServiceFault(orderOf(planner.request(0, 0, payload)), {.downSeconds = ServiceFault::forever});
+            faults.last().rule = waitsGrow;
+        }
+    }
+    return historiesAround({}, faults, {});
+}
+
+} // namespace
+
+const Assignment &clientAssignment()
+{
+    using enum ProgramCheck;
+    static const Assignment assignment{
+        .id = QStringLiteral("client"),
+        .fileName = QStringLiteral("client.py"),
+        .starter = QStringLiteral("client.py"),
+        .entry = EntryPoint::Send,
+        .service = Assignment::Service{QStringLiteral("post"), QT_TRANSLATE_NOOP("Program", "server"),
+                                       QT_TRANSLATE_NOOP("Program", "job"), QStringLiteral("jobs"),
+                                       QStringLiteral("20b-backoff-and-jitter"),
+                                       QT_TRANSLATE_NOOP("Program",
+                                                         "The client is never killed in this test. To survive a crash, it "
+                                                         "would have to store its key before the first attempt."),
+                                       true},
+        .stageList = {{ProgramStage::Client,
+                       {OrderFirst, OrderTimeout, OrderKeys, OrderRejection, OrderOutage, OrderDeadline, OrderBackoff},
+                       OrderOutage}},
+        .histories = clientHistories,
+        .invariant = ordersAreSafe};
+    return assignment;
+}
+
+} // namespace retrylab

@@ -1,0 +1,15 @@
+#pragma once
+
+#include "handlers/checks/specification.h"
+
+// The rules that the outbox and the payment share.
+
+namespace retrylab {
+
+/// Every effect has the scope and payload of a request, and no two effects belong to the same scope and request ID.
+std::optional<Violation> atMostOneEffectPerKey(const Specification &requests, const QList<Effect> &effects);
+
+/// A request whose scope and payload break a program that packs them into one text.
+Request unusualRequest(const QString &rid);
+
+} // namespace retrylab

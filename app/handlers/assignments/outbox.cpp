@@ -1,0 +1,144 @@
+#include "handlers/assignments/assignments.h"
+#include "handlers/assignments/effectrules.h"
+#include "handlers/assignments/faultplacement.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+qsizetype emailsWithPayload(const requestfile::Contents &contents, const QString &payload)
+{
+    return std::ranges::count(contents.effects, payload, &Effect::payload);
+}
+
+std::optional<Violation> emailsHaveJobs(const Specification &requests, const QList<Exchange> &,
+                                        const requestfile::Contents &contents)
+{
+    if (auto violation = atMostOneEffectPerKey(requests, contents.effects))
+        return violation;
+    for (auto email = contents.effects.crbegin(); email != contents.effects.crend(); ++email) {
+        if (emailsWithPayload(contents, email->payload) > std::ranges::count(contents.jobs, email->payload))
+            return Violation::ofEffects(ProgramFault::EffectWithoutJob, {*email});
+    }
+    return std::nullopt;
+}
+
+/// The last pass has returned without a call, and every job has its email, unless the service rejects it.
+std::optional<Violation> relayIsFinished(const Specification &requests, const QList<Exchange> &exchanges,
+                                         const requestfile::Contents &contents)
+{
+    const Exchange &pass = exchanges.constFirst();
+    if (!pass.hasResult())
+        return Violation::ofRun(ProgramFault::NoReturn, pass);
+    for (const Request &request : requests.everSent()) {
+        const auto rejected = std::ranges::count_if(requests.everSent(), [&request](const Request &one) {
+            return one.scope == kRejectedScope && one.payload == request.payload;
+        });
+        if (emailsWithPayload(contents, request.payload) + rejected < std::ranges::count(contents.jobs, request.payload))
+            return Violation::ofMissingEffect(requests.requestWithoutEffect(contents.effects).value_or(request));
+    }
+    return pass.calls.isEmpty() ? std::nullopt : std::optional(Violation::ofRun(ProgramFault::NeedlessCall, pass));
+}
+
+std::optional<Violation> submitReplies(const Specification &requests, const QList<Exchange> &exchanges,
+                                       const requestfile::Contents &contents)
+{
+    const Exchange &only = exchanges.constFirst();
+    return only.reply ? std::nullopt : std::optional(requests.missingReply(only.request, contents));
+}
+
+std::optional<Violation> callsHoldNoWriteLock(const Specification &, const QList<Exchange> &exchanges,
+                                              const requestfile::Contents &)
+{
+    const Exchange &only = exchanges.constFirst();
+    return std::ranges::any_of(only.calls, &ServiceCall::holdsWriteLock)
+               ? std::optional(Violation::ofRun(ProgramFault::CallHoldsLock, only))
+               : std::nullopt;
+}
+
+/// The requests, with their emails left to the relay. A submit() that also tries to send them finds the service down.
+ProgramHistory queuing(HistoryPlanner &planner, ProgramHistory requests)
+{
+    const auto seen = planner.observeStep({}, requests.constFirst());
+    for (ProgramStep &step : requests) {
+        if (seen && !seen->result.runs.constFirst().exchange.calls.isEmpty())
+            step = withServiceFault(step, {.downSeconds = ServiceFault::forever});
+    }
+    return requests;
+}
+
+ProgramHistory withoutWriteLock(ProgramHistory steps)
+{
+    for (ProgramStep &step : steps)
+        step.rule = callsHoldNoWriteLock;
+    return steps;
+}
+
+QList<PlannedHistory> outboxHistories(HistoryPlanner &planner, ProgramCheck check)
+{
+    using enum ProgramCheck;
+    const auto submit = [&planner](int scope, int rid, int payload) {
+        return ProgramStep{.request = planner.request(scope, rid, payload)};
+    };
+    const ProgramStep a = submit(0, 0, 0), b = submit(0, 1, 1), relay{.entry = EntryPoint::Relay};
+    const ProgramStep finish{.entry = EntryPoint::Relay, .hourlyRuns = 24, .rule = relayIsFinished};
+    const ServiceFault outage{.downSeconds = ServiceFault::forever};
+    const ProgramHistory one = queuing(planner, {a}), two = queuing(planner, {a, b});
+    switch (check) {
+    case EmailFirst: return {{{a, finish}}};
+    case EmailCrash:
+        return historiesAround({}, crashesOf(planner, {}, a), {finish}) +
+               historiesAround({}, crashesOf(planner, {}, a), {a, finish});
+    case EmailReplies: return {{{a, a, submit(0, 0, 1), finish, a, finish}}};
+    case EmailPerRequest:
+        return {{{a, finish, submit(0, 1, 0), finish}},
+                {{a, submit(0, 1, 0), submit(1, 0, 0), {.request = unusualRequest(a.request.rid)}, finish}}};
+    case EmailRace: return historiesAround({}, racesOf(planner, {}, a, a), {a, finish});
+    case SubmitOutage: return {{{withServiceFault({.request = a.request, .rule = submitReplies}, outage), finish}}};
+    case RelayCrash: return historiesAround(two, crashesOf(planner, two, relay), {finish});
+    case RelayTimeout: return historiesAround(two, timeoutsOf(planner, two, relay), {finish});
+    case RelayOutage:
+        return historiesAround(one, {withServiceFault({.entry = EntryPoint::Relay, .hourlyRuns = 12}, outage)}, {finish});
+    case RelayRejection: {
+        const ProgramStep rejected{.request = {kRejectedScope, a.request.rid, b.request.payload}};
+        return {{{rejected, a, finish}}};
+    }
+    case RelayRequest: return historiesAround(one, racesOf(planner, one, relay, b), {b, finish});
+    case RelayRace: return historiesAround(one, racesOf(planner, one, relay, relay), {finish});
+    default: return {{withoutWriteLock(two + ProgramHistory{relay})}, {withoutWriteLock({a})}};
+    }
+}
+
+} // namespace
+
+const Assignment &outboxAssignment()
+{
+    using enum ProgramCheck;
+    static const Assignment assignment{
+        .id = QStringLiteral("outbox"),
+        .fileName = QStringLiteral("outbox.py"),
+        .starter = QStringLiteral("outbox.py"),
+        .schema = handlerAssignment().schema + QStringLiteral("\nCREATE TABLE outbox(\n"
+                                                              "  id INTEGER PRIMARY KEY AUTOINCREMENT,\n"
+                                                              "  scope TEXT NOT NULL, payload TEXT NOT NULL,\n"
+                                                              "  sent INTEGER NOT NULL DEFAULT 0);"),
+        .hasRelay = true,
+        .service = Assignment::Service{QStringLiteral("mail"), QT_TRANSLATE_NOOP("Program", "email service"),
+                                       QT_TRANSLATE_NOOP("Program", "email"), QStringLiteral("emails"),
+                                       QStringLiteral("14-outbox"),
+                                       QT_TRANSLATE_NOOP("Program", "The relay delivers at least once. Each email is sent only "
+                                                                    "once because this service deduplicates by key.")},
+        .stageList = {{ProgramStage::Outbox,
+                       {EmailFirst, EmailCrash, EmailReplies, EmailPerRequest, EmailRace, SubmitOutage, RelayCrash, RelayTimeout,
+                        RelayOutage, RelayRejection, RelayRequest, RelayRace, RelayLock},
+                       RelayCrash}},
+        .histories = outboxHistories,
+        .invariant = emailsHaveJobs};
+    return assignment;
+}
+
+} // namespace retrylab

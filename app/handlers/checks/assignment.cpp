@@ -1,0 +1,95 @@
+#include "handlers/checks/assignment.h"
+
+#include "handlers/checks/historyplanner.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+QList<ProgramStage> Assignment::stages() const
+{
+    QList<ProgramStage> ids;
+    for (const Stage &one : stageList)
+        ids << one.id;
+    return ids;
+}
+
+QList<ProgramCheck> Assignment::checksInRunOrder() const
+{
+    using enum ProgramCheck;
+    QList<ProgramCheck> all = checks();
+    std::stable_partition(all.begin(), all.end(),
+                          [](ProgramCheck check) { return check <= Replay || check == OtherPayload || check == Kill; });
+    return all;
+}
+
+QList<ProgramCheck> Assignment::checksUpTo(ProgramStage last) const
+{
+    QList<ProgramCheck> all;
+    for (const Stage &one : stageList)
+        all += one.id <= last ? one.checks : QList<ProgramCheck>();
+    return all;
+}
+
+const Assignment::Stage &Assignment::stage(ProgramStage wanted) const
+{
+    const auto found = std::ranges::find(stageList, wanted, &Stage::id);
+    return found == stageList.end() ? stageList.constFirst() : *found;
+}
+
+ProgramStage Assignment::stageOf(ProgramCheck check) const
+{
+    const auto found = std::ranges::find_if(stageList, [check](const Stage &one) { return one.checks.contains(check); });
+    return (found == stageList.end() ? stageList.constFirst() : *found).id;
+}
+
+ProgramStep Assignment::stepFor(const Request &request) const
+{
+    return {.request = {request.scope, entry == EntryPoint::Send ? QString() : request.rid, request.payload}, .entry = entry};
+}
+
+void Assignment::adapt(ProgramLaunch &launch) const
+{
+    if (service)
+        launch.callFunctionsWith(service->function);
+}
+
+TracedCommand Assignment::commandFor(const ProgramLaunch &launch, TracerKind tracer, const ProgramStep &step,
+                                     const QString &database) const
+{
+    constexpr int kClientSleepSeconds = 3600;
+    const Request &request = step.request;
+    const QStringList function = service ? QStringList{entryPointName(step.entry), QString::number(step.repeats)} : QStringList();
+    const QStringList arguments = step.entry == EntryPoint::Submit
+                                      ? QStringList{database, request.scope, request.rid, request.payload}
+                                  : step.entry == EntryPoint::Relay ? QStringList{database}
+                                                                    : QStringList{request.scope, request.payload};
+    TracedCommand command = launch.commandFor(tracer, function + arguments);
+    if (step.entry == EntryPoint::Send)
+        command.sleepSeconds = kClientSleepSeconds;
+    return command;
+}
+
+const Assignment &handlerAssignment()
+{
+    using enum ProgramCheck;
+    static const Assignment assignment{
+        .id = QStringLiteral("handler"),
+        .fileName = QStringLiteral("submit.py"),
+        .starter = QStringLiteral("starter.py"),
+        .schema = QStringLiteral("CREATE TABLE jobs(\n"
+                                 "  id INTEGER PRIMARY KEY, payload TEXT NOT NULL);\n"
+                                 "CREATE TABLE requests(\n"
+                                 "  scope TEXT NOT NULL, rid TEXT NOT NULL,\n"
+                                 "  payload TEXT NOT NULL, result INTEGER NOT NULL,\n"
+                                 "  PRIMARY KEY(scope, rid));"),
+        .stageList = {{ProgramStage::Replay, {NewRequest, Replay, OtherId, OtherScope, SimilarKeys, SpecialText}, Replay},
+                      {ProgramStage::Conflict, {OtherPayload, SimilarPayloads, LateRetry}, OtherPayload},
+                      {ProgramStage::Crash, {Kill, WriteError, KillSequences}, Kill},
+                      {ProgramStage::Race, {Race, RaceOtherPayload, RaceOtherKey, LockTimeout, SlowWorker, Random}, Race},
+                      {ProgramStage::PowerCut, {PowerCut}, PowerCut}},
+        .histories = [](HistoryPlanner &planner, ProgramCheck check) { return planner.handlerHistories(check); }};
+    return assignment;
+}
+
+} // namespace retrylab

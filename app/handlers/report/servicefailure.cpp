@@ -1,0 +1,290 @@
+#include "handlers/report/servicefailure.h"
+
+#include "handlers/report/failuretext.h"
+#include "handlers/report/programtext.h"
+#include "handlers/report/servicetext.h"
+#include "support/i18n/contexts.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString durationText(qint64 microseconds)
+{
+    return ProgramText::tr("%1 s").arg(QString::number(double(qRound64(double(microseconds) / 100'000)) / 10));
+}
+
+class ServiceFailureWriter
+{
+public:
+    ServiceFailureWriter(const Violation &violation, const Assignment &assignment, const QList<Exchange> &exchanges,
+                         QString cause)
+        : m_violation(violation), m_run(violation.exchange.value_or(Exchange())), m_effect(effectName(assignment)),
+          m_function(assignment.service ? assignment.service->function : QString()), m_cause(std::move(cause))
+    {
+        for (const Exchange &exchange : exchanges)
+            m_calls += exchange.calls;
+    }
+
+    ServiceFailureText text() const
+    {
+        switch (m_violation.fault) {
+        case ProgramFault::DuplicateEffect: return duplicate();
+        case ProgramFault::MissingEffect: return m_run.request.rid.isEmpty() && m_calls.isEmpty() ? noCall() : missing();
+        case ProgramFault::EffectWithoutJob: return withoutJob();
+        case ProgramFault::WrongEffect: return wrongEffect();
+        case ProgramFault::SharedKey: return sharedKey();
+        case ProgramFault::NeedlessCall: return m_run.entry == EntryPoint::Relay ? restlessRelay() : retriedRejection();
+        case ProgramFault::CallHoldsLock: return heldLock();
+        case ProgramFault::WrongResult: return wrongResult();
+        case ProgramFault::GaveUpEarly: return gaveUp();
+        case ProgramFault::NoBackoff: return noBackoff();
+        default: return noReturn();
+        }
+    }
+
+private:
+    QString effectText(const Effect &effect) const
+    {
+        return u"%1 %2 (%3, %4)"_s.arg(m_effect, QString::number(effect.id), quotedText(effect.scope),
+                                       quotedText(effect.payload));
+    }
+
+    QString whyDuplicate(const Effect &first, const Effect &second) const
+    {
+        if (!first.key || !second.key)
+            return ProgramText::tr("A call had no idempotency key, so the service could not recognise the repeat.");
+        if (first.key != second.key) {
+            return ProgramText::tr("The first call had %1, and the second had %2. The service took them for different requests.")
+                .arg(serviceKeyText(first.key), serviceKeyText(second.key));
+        }
+        const auto call = std::ranges::find(m_calls, second.id, &ServiceCall::id);
+        return ProgramText::tr("The server forgot the key at %1, and the last attempt started at %2.")
+            .arg(clockText(first.expiresUs), clockText(call == m_calls.end() ? 0 : call->startUs));
+    }
+
+    ServiceFailureText duplicate() const
+    {
+        const Effect first = m_violation.effects.value(0), second = m_violation.effects.value(1);
+        return {u"duplicate-effect"_s,
+                ProgramText::tr("duplicate %1").arg(m_effect),
+                m_cause.isEmpty() ? ProgramText::tr("One request has a duplicate %1.").arg(m_effect)
+                                  : ProgramText::tr("%1 creates a duplicate %2.").arg(m_cause, m_effect),
+                ProgramText::tr("at most one %1 for this request").arg(m_effect),
+                effectText(first) + u", "_s + effectText(second),
+                whyDuplicate(first, second)};
+    }
+
+    QString whyMissing() const
+    {
+        const auto last = std::find_if(m_calls.crbegin(), m_calls.crend(), [this](const ServiceCall &one) {
+            return one.scope == m_run.request.scope && one.payload == m_run.request.payload;
+        });
+        if (last == m_calls.crend())
+            return ProgramText::tr("The job %1 is committed, but no call to %2() was made for it.")
+                .arg(quotedText(m_run.request.payload), m_function);
+        if (last->outcome == ServiceCall::Outcome::Dropped)
+            return ProgramText::tr(
+                "Its last call timed out without arriving, and was never repeated. A timeout is not a success.");
+        return ProgramText::tr("The last call had %1, which another request had already used, so the service did nothing.")
+            .arg(serviceKeyText(last->key));
+    }
+
+    ServiceFailureText missing() const
+    {
+        return {u"missing-effect"_s,
+                ProgramText::tr("missing %1").arg(m_effect),
+                m_cause.isEmpty() ? ProgramText::tr("A job is left without its %1.").arg(m_effect)
+                                  : ProgramText::tr("%1 leaves a job without its %2.").arg(m_cause, m_effect),
+                ProgramText::tr("one %1 for the request %2").arg(m_effect, requestText(m_run.request)),
+                ProgramText::tr("nothing"),
+                whyMissing()};
+    }
+
+    ServiceFailureText noCall() const
+    {
+        return {u"missing-effect"_s,
+                ProgramText::tr("missing %1").arg(m_effect),
+                ProgramText::tr("%1() is never called.").arg(m_function),
+                ProgramText::tr("a call to %1()").arg(m_function),
+                ProgramText::tr("nothing"),
+                ProgramText::tr("Only the server can create the job.")};
+    }
+
+    ServiceFailureText withoutJob() const
+    {
+        return {u"effect-without-job"_s,
+                ProgramText::tr("email without a job"),
+                m_cause.isEmpty() ? ProgramText::tr("An email has no committed job.")
+                                  : ProgramText::tr("%1 leaves an email without a job.").arg(m_cause),
+                ProgramText::tr("emails only for committed jobs"),
+                effectText(m_violation.effects.value(0)),
+                ProgramText::tr("The email was sent before its job was committed, and no rollback can undo it.")};
+    }
+
+    ServiceFailureText wrongEffect() const
+    {
+        const Effect effect = m_violation.effects.value(0);
+        return {u"wrong-effect"_s,
+                ProgramText::tr("wrong scope or payload"),
+                ProgramText::tr("%1() gets the wrong scope or payload.").arg(m_function),
+                ProgramText::tr("the request’s scope and payload, unchanged"),
+                effectText(effect),
+                ProgramText::tr("No request has the scope %1 and the payload %2. Pass both unchanged.")
+                    .arg(quotedText(effect.scope), quotedText(effect.payload))};
+    }
+
+    ServiceFailureText sharedKey() const
+    {
+        const Effect job = m_violation.effects.value(0);
+        return {u"shared-key"_s,
+                ProgramText::tr("one key for two orders"),
+                ProgramText::tr("Two orders use the same key."),
+                ProgramText::tr("a new job for each order"),
+                ProgramText::tr("the key of an earlier order: %1").arg(effectText(job)),
+                ProgramText::tr("The server already knew %1, so the second order got no job of its own.")
+                    .arg(serviceKeyText(job.key))};
+    }
+
+    ServiceFailureText restlessRelay() const
+    {
+        const ServiceCall call = m_run.calls.value(0);
+        const bool isRejected = call.outcome == ServiceCall::Outcome::Rejected;
+        return {u"needless-call"_s,
+                ProgramText::tr("needless call"),
+                isRejected ? ProgramText::tr("The relay keeps retrying a rejected email.")
+                           : ProgramText::tr("The relay keeps calling after everything is delivered."),
+                ProgramText::tr("a pass without any call"),
+                ProgramText::tr("another call for %1").arg(quotedText(call.payload)),
+                isRejected
+                    ? ProgramText::tr("A rejected call will never succeed, so the relay must drop that email.")
+                    : ProgramText::tr("Nothing that the relay commits says that this email was sent, so every pass repeats it.")};
+    }
+
+    ServiceFailureText retriedRejection() const
+    {
+        return {u"needless-call"_s,
+                ProgramText::tr("needless call"),
+                ProgramText::tr("send() retries after a rejection."),
+                ProgramText::tr("no call after Rejected"),
+                ProgramText::tr("%1 calls").arg(m_run.calls.size()),
+                ProgramText::tr("The same call will always be rejected. Return FAILED at once.")};
+    }
+
+    ServiceFailureText heldLock() const
+    {
+        return {
+            u"lock-held"_s,
+            ProgramText::tr("call under the write lock"),
+            ProgramText::tr("%1() is called while the write lock is held.").arg(m_function),
+            ProgramText::tr("no open write transaction during a call"),
+            ProgramText::tr("call under the write lock"),
+            ProgramText::tr("A slow service would block every request. Commit before each call. Without isolation_level=None, "
+                            "an UPDATE begins a transaction by itself.")};
+    }
+
+    ServiceFailureText wrongResult() const
+    {
+        const QString &expected = m_violation.expectedResult;
+        const QString actual = quotedText(m_run.returned.value_or(QString()));
+        return {u"wrong-result"_s,
+                ProgramText::tr("wrong result"),
+                ProgramText::tr("send() returns %1 instead of %2.").arg(actual, quotedText(expected)),
+                expected,
+                actual,
+                expected == u"UNKNOWN"
+                    ? ProgramText::tr("Every attempt timed out, so the client cannot know whether the job exists.")
+                : expected == u"FAILED" ? ProgramText::tr("The server rejected the order, so no job exists.")
+                                        : ProgramText::tr("The server replied with the ID of the job. Return that ID.")};
+    }
+
+    ServiceFailureText gaveUp() const
+    {
+        const QString elapsed = durationText(m_run.returnedUs - m_run.calls.value(0).startUs);
+        return {u"gave-up-early"_s,
+                ProgramText::tr("gives up too early"),
+                ProgramText::tr("send() gives up after %1.").arg(elapsed),
+                ProgramText::tr("retries for about five minutes"),
+                ProgramText::tr("UNKNOWN after %1").arg(elapsed),
+                ProgramText::tr("A short outage should not lose an order. Keep retrying for about five minutes.")};
+    }
+
+    ServiceFailureText noBackoff() const
+    {
+        const QList<qint64> waits = m_run.waitsUs();
+        const QString actual = ProgramText::tr("first wait: %1, longest: %2")
+                                   .arg(durationText(waits.value(0)),
+                                        durationText(waits.isEmpty() ? 0 : std::ranges::max(waits)));
+        return {u"no-backoff"_s,
+                ProgramText::tr("no backoff"),
+                ProgramText::tr("The waits between attempts do not grow enough."),
+                ProgramText::tr("waits that grow to twice the first, and to at least a second"),
+                actual,
+                ProgramText::tr("Attempts: %1, %2. Without backoff, clients overload a server that is trying to recover.")
+                    .arg(QString::number(m_run.calls.size()), actual)};
+    }
+
+    ServiceFailureText noReturn() const
+    {
+        const bool isRelay = m_run.entry == EntryPoint::Relay;
+        return {u"no-return"_s,
+                ProgramText::tr("no result"),
+                ProgramText::tr("%1() does not return.").arg(entryPointName(m_run.entry)),
+                isRelay ? ProgramText::tr("one pass, and then a return") : ProgramText::tr("a job ID, FAILED or UNKNOWN"),
+                ProgramText::tr("no result"),
+                {}};
+    }
+
+    const Violation &m_violation;
+    Exchange m_run;
+    QString m_effect, m_function, m_cause;
+    QList<ServiceCall> m_calls;
+};
+
+} // namespace
+
+ServiceFailureText serviceFailureText(const Violation &violation, const Assignment &assignment, const QList<Exchange> &exchanges,
+                                      const QString &cause)
+{
+    return ServiceFailureWriter(violation, assignment, exchanges, cause).text();
+}
+
+ServiceFailureText serviceFailureText(const ProgramFailure &failure, const QString &cause)
+{
+    ServiceFailureText text = serviceFailureText(failure.violation, *failure.assignment, exchangesOf(failure.steps), cause);
+    if (failure.violation.fault != ProgramFault::NoReturn)
+        return text;
+    const ProgramEnd &end = failure.lastRun().end;
+    if (end.reason != ProgramEnd::Reason::Exited || end.errorOutput.trimmed().isEmpty()) {
+        text.explanation = endText(end);
+        return text;
+    }
+    text.headline = ProgramText::tr("%1() stops with an error.").arg(entryPointName(failure.lastRun().exchange.entry));
+    text.explanation = errorMessageIn(end.errorOutput);
+    return text;
+}
+
+QString serviceErrorAdvice(const QList<Exchange> &exchanges)
+{
+    const Exchange last = exchanges.value(exchanges.size() - 1);
+    const ServiceCall call = last.calls.value(last.calls.size() - 1);
+    if (call.reported(ServiceCall::Outcome::Conflict)) {
+        const bool isReusedId = std::ranges::any_of(exchanges, [&last](const Exchange &one) {
+            return one.request.hasSameKey(last.request) && one.request != last.request;
+        });
+        return (isReusedId
+                    ? ProgramText::tr("%1() raised KeyConflict, because an earlier attempt with this request ID had another "
+                                      "payload. Reply PAYLOAD_CONFLICT.")
+                    : ProgramText::tr("%1() raised KeyConflict, because another request had used the same key. Each scope and "
+                                      "request ID needs a key of its own."))
+            .arg(call.function);
+    }
+    return call.hasTimedOut() && !last.reply ? ProgramText::tr("%1() timed out, and submit() gave no reply.").arg(call.function)
+                                             : QString();
+}
+
+} // namespace retrylab

@@ -1,0 +1,141 @@
+#include "handlers/stages/servicestagetext.h"
+
+#include <QCoreApplication>
+
+namespace retrylab {
+
+namespace {
+
+struct ServiceStages
+{
+    Q_DECLARE_TR_FUNCTIONS(Stages)
+};
+
+} // namespace
+
+StageText outboxStageText()
+{
+    return {ServiceStages::tr("Send exactly one email for each job."),
+            ServiceStages::tr("Every job gets exactly one email."),
+            {ServiceStages::tr(
+                 "The starter sends an email after COMMIT, so a crash in between loses it. Replace this dual write with a "
+                 "transactional outbox: `submit()` stores what must be sent, and `relay(path)`, which runs in another process, "
+                 "sends it in one pass and returns. You may use the table `outbox` (see Schema); the test never reads it."),
+             ServiceStages::tr(
+                 "The test kills either function, loses calls and replies, and takes the service down for 12 hours. Two "
+                 "relays, or a relay and a request, may run at once. The relay runs hourly, in simulated time, during the "
+                 "outage and for up to a day after the last fault.")},
+            {ServiceStages::tr(
+                 "No transaction covers both the database and the email service. But a row that says “send this email” can "
+                 "be committed atomically with the job."),
+             ServiceStages::tr(
+                 "In `submit()`, INSERT an outbox row before COMMIT, in place of the call. The relay reads the unsent rows, "
+                 "and marks each one only after `mail()` has returned or was rejected. A crash in between repeats the "
+                 "call, so the key must be the same in every pass."),
+             ServiceStages::tr("The core of the relay, on a connection with `isolation_level=None`:")},
+            QStringLiteral(R"py(    rows = db.execute(
+        "SELECT id, scope, payload FROM outbox"
+        " WHERE sent=0").fetchall()
+    for row_id, scope, payload in rows:
+        try:
+            services.mail(scope, payload, key=row_id)
+        except services.Timeout:
+            continue
+        except services.Rejected:
+            pass
+        db.execute(
+            "UPDATE outbox SET sent=1 WHERE id=?",
+            (row_id,)))py"),
+            {ServiceStages::tr(
+                 "Each committed job gets exactly one email, with its request’s scope and payload unchanged, even if the "
+                 "client never retries. Nothing else is sent."),
+             ServiceStages::tr("`submit()` keeps its usual replies, even while the email service is down."),
+             ServiceStages::tr("A rejected email is dropped, and blocks no other."),
+             ServiceStages::tr("Once everything is delivered, the relay stops calling."),
+             ServiceStages::tr("No call to `mail()` holds the write lock.")}};
+}
+
+StageText paymentStageText()
+{
+    return {
+        ServiceStages::tr("Charge exactly once for each request."),
+        ServiceStages::tr("Every acknowledged request has exactly one charge."),
+        {ServiceStages::tr(
+             "The starter charges inside its transaction. A crash before COMMIT rolls back the job but not the charge, "
+             "so the retry charges again. Change `submit()` so that this cannot happen."),
+         ServiceStages::tr(
+             "The test kills `submit()`, loses calls and replies, takes the service down, and runs two requests at once. "
+             "Other requests may arrive before a retry, which can come up to a day later. Cards are never declined.")},
+        {ServiceStages::tr(
+             "After a rollback, your database remembers nothing. Only the payment service can recognise the retry."),
+         ServiceStages::tr(
+             "Derive the key from `scope` and `rid` alone. A random key or the job’s ID can differ in the retry. Let a "
+             "`Timeout` end the request without a reply, and turn a `KeyConflict` into `PAYLOAD_CONFLICT`."),
+         ServiceStages::tr("Replace the call with this. Closing the connection rolls back the open transaction:")},
+        QStringLiteral(R"py(        try:
+            services.charge(
+                scope, payload, key=repr((scope, rid)))
+        except services.KeyConflict:
+            return "PAYLOAD_CONFLICT")py"),
+        {ServiceStages::tr("A request that got `NEW` or `REPLAY` has exactly one charge, with its scope and payload unchanged."),
+         ServiceStages::tr("One `scope` and `rid` never have more than one charge, even if no reply was given."),
+         ServiceStages::tr(
+             "The usual replies hold. If a failed attempt has already charged, the same `scope` and `rid` with another "
+             "payload get `PAYLOAD_CONFLICT`."),
+         ServiceStages::tr("After a timeout, `submit()` may end without a reply, by raising the exception. Once the service "
+                           "works, a retry must get one.")}};
+}
+
+StageText clientStageText()
+{
+    return {
+        ServiceStages::tr("Retry safely, and know when to stop."),
+        ServiceStages::tr("Your client retries safely."),
+        {ServiceStages::tr(
+             "Now write the other side. `send(scope, payload)` places one order with `services.post()`, and returns the "
+             "job’s ID, `\"FAILED\"` or `\"UNKNOWN\"`. The starter uses a new key for each attempt, so a lost reply "
+             "creates two jobs."),
+         ServiceStages::tr(
+             "The test loses calls and replies, rejects an order, and takes the server down for a minute or for longer. "
+             "Time is simulated, so `time.sleep()` returns at once. The client is never killed.")},
+        {ServiceStages::tr("A timeout does not say whether the job was created. A retry is safe only with the same key, and only "
+                           "while the server remembers that key."),
+         ServiceStages::tr(
+             "Before the loop, create one key with `uuid.uuid4()`, and a deadline from `time.monotonic()`. Check the "
+             "clock before each attempt: counting attempts ignores slow timeouts. Double the wait up to a limit."),
+         ServiceStages::tr("With `import time`, the loop looks like this:")},
+        QStringLiteral(R"py(    key = uuid.uuid4()
+    deadline = time.monotonic() + 300
+    wait = 1
+    while time.monotonic() < deadline:
+        try:
+            return services.post(scope, payload, key)
+        except services.Rejected:
+            return "FAILED"
+        except services.Timeout:
+            time.sleep(wait)
+            wait = min(2 * wait, 30)
+    return "UNKNOWN")py"),
+        {ServiceStages::tr(
+             "Each call of `send()` is a new order, even with the same arguments, in the same process or another. It "
+             "creates at most one job, with its scope and payload unchanged."),
+         ServiceStages::tr("Return `\"FAILED\"` only after `Rejected`, and at once."),
+         ServiceStages::tr(
+             "After timeouts, retry for about five minutes, then return `\"UNKNOWN\"`. The server forgets a key after "
+             "ten minutes, and one timeout can take any time."),
+         ServiceStages::tr("The waits between attempts grow to at least twice the first, and to at least a second.")}};
+}
+
+InterfaceText serviceInterfaceText(const Assignment::Service &service)
+{
+    return {QStringLiteral("services.%1(scope, payload, key=None)").arg(service.function),
+            {ServiceStages::tr("Returns an ID. With a key that the service knows, it does nothing and returns the first ID."),
+             service.forgetsKeys ? ServiceStages::tr("All scopes share one set of keys.")
+                                 : ServiceStages::tr("All scopes share one set of keys, which never expire."),
+             ServiceStages::tr("`services.Timeout`: the call may or may not have taken effect"),
+             ServiceStages::tr("`services.Rejected`: it never will; the scope `nobody` causes this"),
+             ServiceStages::tr("`services.KeyConflict`: the key was used with another scope or payload"),
+             ServiceStages::tr("Retry Lab imports your file. Put your own experiments under `if __name__ == \"__main__\":`.")}};
+}
+
+} // namespace retrylab

@@ -1,0 +1,30 @@
+import sqlite3
+
+import services
+
+
+def submit(path, scope, rid, payload):
+    db = sqlite3.connect(
+        path, timeout=10, isolation_level=None)
+    try:
+        db.execute("BEGIN IMMEDIATE")
+        old = db.execute(
+            "SELECT payload, result FROM requests"
+            " WHERE scope=? AND rid=?",
+            (scope, rid)).fetchone()
+        if old:
+            db.execute("COMMIT")
+            if old[0] != payload:
+                return "PAYLOAD_CONFLICT"
+            return f"REPLAY {old[1]}"
+        job = db.execute(
+            "INSERT INTO jobs(payload) VALUES(?)",
+            (payload,)).lastrowid
+        db.execute(
+            "INSERT INTO requests VALUES(?, ?, ?, ?)",
+            (scope, rid, payload, job))
+        services.charge(scope, payload)
+        db.execute("COMMIT")
+        return f"NEW {job}"
+    finally:
+        db.close()

@@ -1,0 +1,262 @@
+#include "handlers/report/failureheadline.h"
+#include "handlers/report/playback.h"
+#include "handlers/stages/handlertest.h"
+#include "support/labtest.h"
+#include "support/programtest.h"
+#include "support/sample.h"
+#include "support/stagesolution.h"
+
+#include <QDir>
+#include <QFile>
+
+using namespace retrylab;
+
+/// The outbox, the payment, the client and the repair. The expected verdicts follow from the rules in their tasks.
+class TestAssignments : public QObject
+{
+    Q_OBJECT
+
+    /// Alternately a text of the solution and its replacement.
+    static QString edited(ProgramStage stage, const QStringList &edits)
+    {
+        QString code = solutionOf(stage);
+        for (qsizetype i = 0; i < edits.size(); i += 2) {
+            if (!code.contains(edits[i]))
+                qFatal("the solution lacks %s", qPrintable(edits[i]));
+            code.replace(edits[i], edits[i + 1]);
+        }
+        return code;
+    }
+
+    static void addMistake(Sample &sample, ProgramStage stage, const char *name, const char *verdict, const QStringList &edits)
+    {
+        sample.newRow(programStageId(stage) + ": " + name) << int(stage) << edited(stage, edits) << QString(verdict);
+    }
+
+    static void addOutboxMistakes(Sample &sample)
+    {
+        const auto add = [&](const char *name, const char *verdict, const QStringList &edits) {
+            addMistake(sample, ProgramStage::Outbox, name, verdict, edits);
+        };
+        const QString queue = "db.execute(\"INSERT INTO outbox(scope, payload) VALUES(?, ?)\", (scope, payload))";
+        const QString commit = "db.execute(\"COMMIT\")  # With the email.", loop = "    for row_id, scope, payload in rows:\n";
+        const QString
+            mark = "        db.execute(\n            \"UPDATE outbox SET sent=1 WHERE id=?\",\n            (row_id,))\n";
+        add("sends before COMMIT", "kill effect-without-job", {queue, "services.mail(scope, payload, repr((scope, rid)))"});
+        add("queues after COMMIT", "kill missing-effect", {queue, "pass", commit, commit + "\n        " + queue});
+        add("queues on a replay", "kill duplicate-effect", {"return f\"REPLAY", queue + "; return f\"REPLAY"});
+        add("marks before sending", "relay-kill missing-effect", {mark, "", loop, loop + mark});
+        add("no key", "relay-kill duplicate-effect", {", key=row_id", ""});
+        add("a new key", "relay-kill duplicate-effect", {"key=row_id", "key=__import__('os').urandom(8).hex()"});
+        add("the payload as the key", "other-keys missing-effect", {"key=row_id", "key=repr((scope, payload))"});
+        add("marks after a timeout", "relay-timeout missing-effect", {"continue", "pass"});
+        add("a blanket UPDATE", "relay-request missing-effect",
+            {"continue", "return", mark, "    db.execute('UPDATE outbox SET sent=1')\n"});
+        add("a rejection blocks", "rejection missing-effect", {"            pass\n", "            return\n"});
+        add("retries a rejection", "rejection needless-call", {"            pass\n", "            continue\n"});
+        add("never marks", "first needless-call", {mark, ""});
+        add("a row that no pass picks up", "relay-kill missing-effect",
+            {loop, loop + "        db.execute('UPDATE outbox SET sent=2 WHERE id=?', (row_id,))\n", "continue",
+             "db.execute('UPDATE outbox SET sent=0 WHERE id=?', (row_id,)); continue"});
+        add("gives up after five passes", "relay-outage missing-effect",
+            {"sent=0", "sent BETWEEN -4 AND 0", "continue",
+             "db.execute('UPDATE outbox SET sent=sent-1 WHERE id=?', (row_id,)); continue"});
+        add("holds the write lock", "lock lock-held",
+            {"(path, isolation_level=None)", "(path)", mark, mark + "    db.commit()\n"});
+        add("also sends in submit()", "submit-outage no-answer",
+            {queue, "row = " + queue + ".lastrowid", commit, commit + "\n        services.mail(scope, payload, row)"});
+        add("changes the payload", "other-keys wrong-effect", {"mail(scope, payload,", "mail(scope, payload.strip(),"});
+        add("never returns", "first no-return", {mark, mark + "    while True:\n        __import__('time').sleep(5)\n"});
+        add("does nothing", "first missing-effect", {loop, "    return\n" + loop});
+    }
+
+    static void addPaymentMistakes(Sample &sample)
+    {
+        const auto add = [&](const char *name, const char *verdict, const QStringList &edits) {
+            addMistake(sample, ProgramStage::Payment, name, verdict, edits);
+        };
+        const QString key = "repr((scope, rid))", call = stageText(ProgramStage::Payment).code + u'\n';
+        const QString commit = "        db.execute(\"COMMIT\")\n";
+        add("a new key", "kill duplicate-effect", {key, "__import__('os').urandom(8).hex()"});
+        add("the hour in the key", "kill duplicate-effect", {key, "(scope, rid, __import__('time').time() // 3600)"});
+        add("no scope in the key", "other-keys nothing", {key, "rid"});
+        add("a row ID as the key", "kill-sequences nothing", {key, "job"});
+        add("the payload in the key", "kill-conflict duplicate-effect", {key, "(scope, rid, payload)"});
+        add("charges after COMMIT", "kill missing-effect", {call + commit, commit + call});
+        add("a timeout is a success", "timeout missing-effect",
+            {call, call + "        except services.Timeout:\n            pass\n"});
+        add("lets KeyConflict escape", "kill-conflict nothing", {"except services.KeyConflict", "except KeyError"});
+        add("does nothing", "first missing-effect", {call, ""});
+    }
+
+    static void addClientMistakes(Sample &sample)
+    {
+        const auto add = [&](const char *name, const char *verdict, const QStringList &edits) {
+            addMistake(sample, ProgramStage::Client, name, verdict, edits);
+        };
+        const QString key = "    key = uuid.uuid4()\n", loop = "while time.monotonic() < deadline:";
+        add("the arguments as the key", "other-orders shared-key", {key, "    key = (scope, payload)\n"});
+        add("one key for a process", "other-orders shared-key", {key, "", "def send", "key = uuid.uuid4()\ndef send"});
+        add("a hundred keys", "other-orders shared-key", {"uuid.uuid4()", "uuid.uuid4().int % 100"});
+        add("no waits", "backoff no-backoff", {"time.sleep(wait)", "pass"});
+        add("a constant wait", "backoff no-backoff", {"min(2 * wait, 30)", "1"});
+        add("retries a rejection", "rejection needless-call", {"return \"FAILED\"", "time.sleep(9)"});
+        add("retries for ever", "deadline duplicate-effect", {loop, "while True:"});
+        add("counts attempts", "deadline duplicate-effect", {loop, "for _ in range(14):"});
+        add("gives up at once", "outage gave-up-early", {"+ 300", "+ 20"});
+        add("FAILED after timeouts", "deadline wrong-result", {"UNKNOWN", "FAILED"});
+        add("forgets the ID", "first wrong-result",
+            {"return services.post(scope, payload, key)", "services.post(scope, payload, key); return"});
+        add("does nothing", "first missing-effect", {loop, "while False:"});
+    }
+
+private Q_SLOTS:
+    void eachStarterFailsAsItsTaskSays_data()
+    {
+        QTest::addColumn<int>("stage");
+        QTest::addColumn<QString>("headline");
+        QTest::addColumn<QString>("line");
+        QTest::newRow("repair") << int(ProgramStage::Repair) << "creates a duplicate job."
+                                << "BEGIN IMMEDIATE";
+        QTest::newRow("outbox") << int(ProgramStage::Outbox) << "leaves a job without its email."
+                                << "services.mail";
+        QTest::newRow("payment") << int(ProgramStage::Payment) << "creates a duplicate charge."
+                                 << "COMMIT";
+        QTest::newRow("client") << int(ProgramStage::Client) << "A lost reply creates a duplicate job."
+                                << "";
+    }
+    void eachStarterFailsAsItsTaskSays()
+    {
+        QFETCH(int, stage);
+        QFETCH(QString, headline);
+        QFETCH(QString, line);
+        const Assignment &assignment = assignmentOf(ProgramStage(stage));
+        const auto failure = testStage(starterCode(assignment), ProgramStage(stage)).firstFailure();
+        QVERIFY(failure);
+        const ProgramFailure found = failure.value_or(ProgramFailure());
+        QVERIFY2(failureHeadline(found).endsWith(headline), qPrintable(failureHeadline(found)));
+        QVERIFY(found.cause().source.value_or(SourceLine()).text.contains(line));
+
+        const auto playback = Playback::of(found.steps, found.violation, assignment);
+        QVERIFY(playback);
+        QCOMPARE(playback->tables.constLast().effects, found.steps.constLast().result.contents.effects);
+        QCOMPARE(playback->duplicateEffects.size(), playback->tables.constLast().effects.size());
+        for (const Playback::Event &event : playback->events)
+            QVERIFY(!event.call || QFileInfo(event.source.value_or(SourceLine()).file).fileName() == assignment.fileName);
+    }
+
+    void correctProgramsPass_data()
+    {
+        QTest::addColumn<int>("stage");
+        QTest::addColumn<QString>("code");
+        Sample sample = Sample::of({"client"});
+        for (const ProgramStage stage :
+             {ProgramStage::Repair, ProgramStage::Outbox, ProgramStage::Payment, ProgramStage::Client}) {
+            const QString id = programStageId(stage);
+            sample.newRow(id) << int(stage) << solutionOf(stage);
+            const QFileInfoList files = QDir(kTestPrograms + "assignments").entryInfoList({id + "-*.py"});
+            QVERIFY(files.size() >= 3 || stage == ProgramStage::Repair);
+            for (const QFileInfo &info : files) {
+                QFile file(info.filePath());
+                QVERIFY(file.open(QIODevice::ReadOnly));
+                sample.newRow(info.baseName()) << int(stage) << QString::fromUtf8(file.readAll());
+            }
+        }
+    }
+    SAMPLED void correctProgramsPass()
+    {
+        QFETCH(int, stage);
+        QFETCH(QString, code);
+        const ProgramReport report = testStage(code, ProgramStage(stage)).report;
+        QVERIFY2(report.count(CheckResult::Status::Passed) == report.checks.size() && report.complete,
+                 qPrintable(problemsOf(report)));
+    }
+
+    void mistakesAreCaught_data()
+    {
+        QTest::addColumn<int>("stage");
+        QTest::addColumn<QString>("code");
+        QTest::addColumn<QString>("verdict");
+        Sample sample = Sample::of({"outbox: never marks", "payment: charges after COMMIT", "client: a hundred keys"});
+        addOutboxMistakes(sample);
+        addPaymentMistakes(sample);
+        addClientMistakes(sample);
+    }
+    SAMPLED void mistakesAreCaught()
+    {
+        QFETCH(int, stage);
+        QFETCH(QString, code);
+        QFETCH(QString, verdict);
+        const HandlerTest test = testStage(code, ProgramStage(stage));
+        QVERIFY2(failureIds(test.report).section(u',', 0, 0) == verdict,
+                 qPrintable(failureIds(test.report) + u'\n' + problemsOf(test.report)));
+        const ProgramFailure failure = test.report.failures().constFirst();
+        QVERIFY(!failureHeadline(failure).isEmpty() && !failureExplanation(failure).isEmpty());
+        QVERIFY(failure.steps.size() <= 20);
+        QVERIFY(Playback::of(failure.steps, failure.violation, *failure.assignment));
+    }
+
+    FULL_ONLY void aPassComesWithItsLimitsAndAdvice()
+    {
+        const auto summaryOf = [](ProgramStage stage, const QStringList &edits) {
+            const HandlerTest test = testStage(edited(stage, edits), stage);
+            return test.firstFailure() ? problemsOf(test.report) : programSummary(test.report).join(u'\n');
+        };
+        const QString payment = summaryOf(ProgramStage::Payment, {"repr((scope, rid))", "f'{scope}:{rid}'"});
+        for (const char *text : {"reconciliation", "holds the write lock", "joined keys"})
+            QVERIFY2(payment.contains(text), qPrintable(payment));
+        const QString outbox = summaryOf(ProgramStage::Outbox, {".fetchall()", ""});
+        QVERIFY2(outbox.contains("0 failed") && outbox.contains("fetchall()"), qPrintable(outbox));
+    }
+
+    void problemsOfTheFileItselfAreNamed()
+    {
+        const auto problemOf = [](ProgramStage stage, const QString &code) {
+            const HandlerTest test = testStage(code, stage);
+            return problemsOf(test.report) + test.exception.value_or(ProgramException()).message;
+        };
+        const QString client = solutionOf(ProgramStage::Client);
+        QVERIFY(problemOf(ProgramStage::Client, "").contains("does not define send()"));
+        QVERIFY(problemOf(ProgramStage::Client, client + "send('a', 'b')\n").contains("__main__"));
+        QVERIFY(problemOf(ProgramStage::Client, QString(client).replace(".post(", ".mail(")).contains("uses post()"));
+        QVERIFY(problemOf(ProgramStage::Client, "import os\nos.system('')\n" + client).contains("starts another process"));
+        QVERIFY(problemOf(ProgramStage::Outbox, edited(ProgramStage::Outbox, {"def relay", "def send"}))
+                    .contains("does not define relay()"));
+    }
+
+    /// The oracle is the module's documentation.
+    void theSuppliedModuleWorksInPlainPython()
+    {
+        const QTemporaryDir folder;
+        QCOMPARE(writeStarter(clientAssignment(), folder.filePath("mine.py"))->size(), 2);
+        QProcess python;
+        python.setWorkingDirectory(folder.path());
+        python.start("python3", {"-c", R"py(
+import mine, services as s, time
+def outcome(call, *arguments):
+    try:
+        return call(*arguments)
+    except Exception as error:
+        return type(error).__name__
+print(s.mail("a", "x", 1), s.mail("a", "x", "1"), s.mail("a", "x"), outcome(s.mail, "b", "x", 1), s.charge("a", "x", 1),
+      outcome(s.mail, "nobody", "x"), mine.send("a", "x"), s.post("a", "x", "k"), s.post("a", "x", "k"), end=" ")
+later = time.time() + 601
+time.time = lambda: later
+print(s.post("a", "x", "k"), s.mail("a", "x", 1))
+)py"});
+        QVERIFY(python.waitForFinished(waitLimitMs()));
+        QCOMPARE(python.readAllStandardOutput().trimmed(), "1 1 2 KeyConflict 3 Rejected 4 5 5 6 1");
+    }
+
+    void theStarterIsRecognisedInBothLanguages()
+    {
+        Language::use("ko");
+        const QString korean = starterCode();
+        Language::use("en");
+        QVERIFY(!korean.contains("each statement") && starterCode().contains("each statement"));
+        QVERIFY(isStarterCode(korean) && !isStarterCode(korean + "# mine\n"));
+    }
+};
+
+RETRYLAB_TEST(TestAssignments)
+#include "tst_assignments.moc"
