@@ -32,6 +32,7 @@ Q_SIGNALS:
 private:
     void startNext();
     void startProcesses(const Experiment &experiment);
+    void findCorruptingCut(int fileOp);
     Experiment experimentToShow() const;
     bool followUp(Run &run);
     void note(const Run &run, const QString &moment);

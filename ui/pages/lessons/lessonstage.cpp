@@ -22,12 +22,11 @@ namespace {
 
 constexpr int kLinesForRailWithRun = 56; ///< The height, in lines of text, at which the step diagram stays above a run.
 
-/// The step diagram shows neither constraints, nor a second design, nor the settings of a power cut.
+/// The step diagram shows neither constraints nor a second design.
 bool dependsOnSql(const LessonRun &run)
 {
     const Design &design = run.experiment.design;
-    return run.kind == LessonRun::Kind::PowerCut || !design.recordKey || design.hasKeyedJobs() ||
-           run.experiment.designOfTry(2) != design;
+    return !design.recordKey || design.hasKeyedJobs() || run.experiment.designOfTry(2) != design;
 }
 
 /// The SQL panel lists the later ones too.
@@ -44,12 +43,15 @@ QString firstBranchOf(const Design &design)
 
 LessonStage::LessonStage(QWidget *parent)
     : QWidget(parent), m_choice(new PlainCombo), m_showWhy(new QToolButton), m_sql(new QToolButton), m_wider(new QToolButton),
-      m_lab(new QToolButton), m_rail(new RailView), m_branches(new QLabel), m_guide(new StepGuide), m_why(new WhyPanel),
-      m_layers(new LayersView)
+      m_lab(new QToolButton), m_rail(new RailView), m_relay(new RailView), m_relayTitle(new QLabel), m_branches(new QLabel),
+      m_guide(new StepGuide), m_why(new WhyPanel), m_layers(new LayersView)
 {
     m_choice->setObjectName(QStringLiteral("lessonRuns"));
-    m_rail->setAttribute(Qt::WA_TransparentForMouseEvents); // A question has its own rail to click.
-    m_rail->setFocusPolicy(Qt::NoFocus);
+    for (RailView *rail : {m_rail, m_relay}) {
+        rail->setAttribute(Qt::WA_TransparentForMouseEvents); // A question has its own rail to click.
+        rail->setFocusPolicy(Qt::NoFocus);
+    }
+    m_relay->setObjectName(QStringLiteral("lessonRelay"));
     m_branches->setObjectName(QStringLiteral("lessonBranches"));
     m_branches->setTextFormat(Qt::PlainText);
     m_branches->setWordWrap(true);
@@ -70,6 +72,8 @@ LessonStage::LessonStage(QWidget *parent)
     layout->addLayout(buttons);
     layout->addWidget(m_rail);
     layout->addWidget(m_branches);
+    layout->addWidget(m_relayTitle);
+    layout->addWidget(m_relay);
     layout->addWidget(m_viewer.diagram(), 6);
     layout->addWidget(m_viewer.slider());
     layout->addWidget(m_layers, 5);
@@ -89,8 +93,10 @@ LessonStage::LessonStage(QWidget *parent)
         connect(toggle, &QToolButton::toggled, this, &LessonStage::showPanels);
     connect(m_wider, &QToolButton::toggled, this, &LessonStage::retranslate);
     connect(m_wider, &QToolButton::toggled, this, &LessonStage::widened);
-    connect(m_lab, &QToolButton::clicked, this,
-            [this] { Q_EMIT labRequested(currentRun().mends ? timeline().experiment() : currentRun().illustration()); });
+    connect(m_lab, &QToolButton::clicked, this, [this] {
+        Q_EMIT labRequested(currentRun().mends || m_findings.value(currentRun().id).cut ? timeline().experiment()
+                                                                                        : currentRun().illustration());
+    });
     retranslate();
 }
 
@@ -147,6 +153,8 @@ void LessonStage::showRun(const QString &moment)
         const FaultPlace &place = (run.mends ? timeline().experiment() : run.experiment).fault.place;
         m_rail->setDesign(run.experiment.design);
         m_rail->setKillGap(place.step(), place.fileOp().has_value());
+        m_relay->setRelayOf(run.experiment.design);
+        m_relay->setKillGap(place.relayStep());
     }
     m_showWhy->setChecked(m_wantsWhy || !isSingle); // The diagram shows only one example of a search.
     showPosition(found.events.value(m_moment, m_viewer.eventCount()));
@@ -164,8 +172,12 @@ void LessonStage::showPosition(qsizetype count)
     const bool isJudged = !found.cut && !dropsWork && (moment.hasEnded() || (moment.kill() && moment.kill()->counts));
     const bool isSummary = found.cut || dropsWork || (found.schedules && m_moment == u"all");
     Why why = isSummary ? explainFinding(found, m_moment) : explain(moment, timeline().events());
-    if (found.cut)
-        why.paragraphs.prepend(tr("This result covers every cut that was tested. The picture shows one: a cut after the reply."));
+    if (found.cut) {
+        why.paragraphs.prepend(
+            timeline().experiment().fault.place.fileOp()
+                ? tr("This result covers every cut that was tested. The picture shows one: a cut during COMMIT.")
+                : tr("This result covers every cut that was tested. The picture shows one: a cut after the reply."));
+    }
     why.verdict = isJudged ? std::optional(judgementOf(moment)) : std::nullopt;
     m_why->show(why);
 }
@@ -178,9 +190,15 @@ void LessonStage::showPanels()
     m_showWhy->setVisible(showsResults);
     m_rail->setVisible(hasSteps && (!showsResults || height() >= kLinesForRailWithRun * fontMetrics().height()));
     m_branches->setVisible(hasSteps && !showsResults && !showsSql && !m_branches->text().isEmpty());
-    m_viewer.diagram()->setVisible(!showsSql && (hasSteps || !showsResults));
+    m_relay->setVisible(hasSteps && !showsResults && !showsSql && !currentRun().experiment.design.relay.isEmpty());
+    m_relayTitle->setVisible(!m_relay->isHidden());
+    // Before a lesson on power cuts has run, the storage layers explain more than an empty diagram.
+    const bool showsLayers = showsResults
+                                 ? !hasSteps
+                                 : !showsSql && std::ranges::count(m_runs, LessonRun::Kind::PowerCut, &LessonRun::kind) > 0;
+    m_viewer.diagram()->setVisible(!showsSql && !showsLayers);
     m_viewer.slider()->setVisible(showsResults && hasSteps);
-    m_layers->setVisible(showsResults && !hasSteps);
+    m_layers->setVisible(showsLayers);
     m_viewer.tables()->setVisible(!showsSql);
     m_why->setVisible(showsResults && m_showWhy->isChecked());
     m_guide->setVisible(showsSql);
@@ -209,6 +227,7 @@ void LessonStage::retranslate()
     m_choice->setAccessibleName(tr("Lesson experiments"));
     m_choice->setWhatsThis(tr("The experiments in this lesson. The selected one is shown below."));
     m_choice->setToolTip(m_choice->currentText());
+    m_relayTitle->setText(tr("The relay, a separate process:"));
     m_lab->setText(tr("Step through it"));
     m_lab->setToolTip(tr("Open this experiment in “Crash and retry” to run it step by step"));
     m_showWhy->setText(tr("Why?"));

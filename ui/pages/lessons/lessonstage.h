@@ -63,7 +63,8 @@ private:
     RunViewer m_viewer{"lessonRewind"};
     PlainCombo *m_choice;
     QToolButton *m_showWhy, *m_sql, *m_wider, *m_lab;
-    RailView *m_rail;
+    RailView *m_rail, *m_relay;
+    QLabel *m_relayTitle;
     QLabel *m_branches; ///< When steps of m_rail are skipped.
     StepGuide *m_guide;
     WhyPanel *m_why;

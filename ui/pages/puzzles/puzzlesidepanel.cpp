@@ -56,8 +56,9 @@ void PuzzleSidePanel::retranslate()
     arrange();
 }
 
-void PuzzleSidePanel::setRecording(const Recording &recording)
+void PuzzleSidePanel::setRecording(const Recording &recording, bool isWon)
 {
+    m_viewer.diagram()->setFinal(isWon);
     m_viewer.showRecording(recording);
     for (QTableView *table : findChildren<QTableView *>())
         table->setFocusPolicy(Qt::TabFocus);

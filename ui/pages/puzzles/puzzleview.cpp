@@ -174,7 +174,7 @@ void PuzzleView::showSolution()
 void PuzzleView::takeState(const PuzzleState &state, const Recording &recording)
 {
     m_state = state;
-    m_side->setRecording(recording);
+    m_side->setRecording(recording, state.isWon);
     if (!m_followsSolution && !state.moves.isEmpty() && !std::exchange(m_isAttemptCounted, true))
         Q_EMIT worked(*m_question, {.attempts = 1});
     saveDraft();
@@ -237,10 +237,12 @@ QString PuzzleView::keysText() const
     return tr("Keys (in the list, press Enter first): %1").arg(keys.join(QStringLiteral(" · ")));
 }
 
-/// The history is below the board, and also below the tables unless they need the full height.
+/// The history is below the board, and also below the tables unless they need the full height. After a win, it replaces the
+/// board.
 void PuzzleView::placeHistory()
 {
-    const auto compact = m_side->compactHeight();
+    m_board->setVisible(!m_state.isWon);
+    const auto compact = m_state.isWon ? std::nullopt : m_side->compactHeight();
     m_play->setRowMinimumHeight(0, compact.value_or(0));
     if (std::exchange(m_isHistoryWide, compact.has_value()) == compact.has_value())
         return;

@@ -180,11 +180,17 @@ bool TimelineView::isBeforeFirstRun() const
     return marks.size() == 1 && marks.constFirst().tone == Tone::Plain;
 }
 
+void TimelineView::setFinal(bool isFinal)
+{
+    if (std::exchange(m_isFinal, isFinal) != isFinal)
+        invalidate();
+}
+
 bool TimelineView::hasEnded() const
 {
     if (m_data)
         return m_data->hasEnded;
-    return !m_timeline || (m_timeline->latest().hasEnded() && m_timeline->experiment().clients > 0);
+    return !m_timeline || m_isFinal || (m_timeline->latest().hasEnded() && m_timeline->experiment().clients > 0);
 }
 
 SceneOptions TimelineView::sceneOptions() const

@@ -47,6 +47,8 @@ public:
     /// Whether messages visibly travel along their arrows when the position advances by a step.
     void setAnimated(bool animated) { m_animation.setEnabled(animated); }
     bool isAnimating() const { return m_animation.isRunning(); }
+    /// Folds an unfinished run as if it had ended, because no more events will come.
+    void setFinal(bool isFinal);
     /// Points out the latest event to an audience.
     void setPointing(bool pointing);
     /// Makes tooltips say that a message can be dropped, duplicated or delayed.
@@ -120,6 +122,7 @@ private:
     mutable bool m_scrollsToPosition = false; ///< When the scene is next used.
     SceneScroller *m_scroller;
     QToolButton *m_refold;
+    bool m_isFinal = false;
     bool m_isUnfolded = false; ///< Until the position returns to the end.
     int m_neededHeight = 0;    ///< For full-size text in a run with many lanes. It does not shrink during a run.
     SceneFont m_font;

@@ -3,6 +3,7 @@
 #include "pages/lessons/lessonstage.h"
 #include "pages/lessons/lessonsview.h"
 #include "ui/window/windowtest.h"
+#include "views/durability/layersview.h"
 #include "views/questions/answerfield.h"
 #include "views/questions/questionbox.h"
 #include "views/tables/matrixpanel.h"
@@ -214,6 +215,22 @@ private Q_SLOTS:
         QVERIFY(!guide->isVisible());
         click<QToolButton>("lessonSql");
         QVERIFY(guide->isVisible() && !find<LessonStage>()->findChild<TimelineView *>()->isVisible());
+    }
+
+    void thePictureShowsWhatTheLessonAsksAbout()
+    {
+        openLessons();
+        choose("14-outbox");
+        QVERIFY(find<QWidget>("lessonRelay")->isVisible());
+        choose("10-power-cut");
+        auto *stage = find<LessonStage>();
+        QVERIFY(stage->findChild<LayersView *>()->isVisible() && !find<QWidget>("lessonRelay")->isVisible());
+        runLesson();
+        for (const auto &[run, verdict] :
+             {std::pair("normal", Verdict::Corrupt), {"full", Verdict::Lost}, {"extra", Verdict::Once}}) {
+            stage->show(run, {});
+            QCOMPARE(stage->timeline().latest().verdict(), verdict);
+        }
     }
 
     void stepsAreThoseOfTheServerInTheQuestion()

@@ -215,6 +215,23 @@ private Q_SLOTS:
     }
     void cleanup() { tidyUp(); }
 
+    void aSolvedPuzzleShowsItsWholeRun()
+    {
+        open();
+        m_window->resize(1024, 768);
+        Language::use("ko");
+        for (const auto &[id, moves] :
+             {std::pair("42-a-record-of-nothing", "1 1 k1 c1 2 2"), {"49-charged-twice", "1 2 2 2 2 2 2 2 1 1 1"}}) {
+            openPuzzle(id);
+            play(moves);
+            QVERIFY(puzzle().state().isWon);
+            const auto *history = find<TimelineView>("puzzleHistory");
+            QTRY_VERIFY(history->isVisible() && history->visibleRegion().boundingRect().size() == history->size());
+            QTRY_VERIFY(std::ranges::none_of(history->findChildren<QScrollBar *>(), &QWidget::isVisible));
+        }
+        QCOMPARE(find<TimelineView>("puzzleHistory")->scene().texts().filter(QRegularExpression("^결제 #?[12]")).size(), 2);
+    }
+
     void runTakesTheRoomOfTheList()
     {
         openWindow({1024, 768});
