@@ -32,10 +32,10 @@ QString shortcutRow(const QAction &action)
 
 QStringList manualPages()
 {
-    return QStringLiteral(
-               "experiments.md self-study.md teaching.md designs.md failure-model.md glossary.md testing-programs.md grading.md "
-               "writing-lessons.md install.md commands.md formats.md architecture.md subsystems.md contributing.md "
-               "benchmarks.md")
+    return QStringLiteral("experiments.md self-study.md teaching.md designs.md failure-model.md glossary.md testing-programs.md "
+                          "assignments.md grading.md writing-lessons.md install.md commands.md formats.md architecture.md "
+                          "subsystems.md contributing.md "
+                          "benchmarks.md")
         .split(u' ');
 }
 
