@@ -649,7 +649,7 @@ QList<CommandSpec> assignmentRows(const CommonOptions &common)
 CommandSpec gradeRow(const CommonOptions &common)
 {
     const OptionList own{
-        pathArgument(u"path"_s, u"PATH"_s, CommandLineText::tr("A folder or zip file of students’ programs."), true),
+        pathArgument(u"path"_s, u"PATH"_s, CommandLineText::tr("A folder or zip file of students’ programs or hand-ins."), true),
         {.name = u"output"_s,
          .type = Type::Path,
          .valueName = u"DIR"_s,

@@ -178,7 +178,8 @@ int gradeCommand(const Invocation &call, const Options &options)
         for (const Submission &submission : found->submissions)
             grades << gradeSubmission(submission, grading);
         printGrades(grades, call, options);
-        complain(CommandLineText::tr("no program was found in %1; for languages other than Python, use --command")
+        complain(CommandLineText::tr("no program was found in %1; for another assignment, use --assignment, and for languages "
+                                     "other than Python, use --command")
                      .arg(QDir::toNativeSeparators(path)));
         return found->damage ? runError(*found->damage) : ExitUnexpected;
     }

@@ -518,6 +518,10 @@
         <source>Assignment: %1.</source>
         <translation>과제: %1.</translation>
     </message>
+    <message>
+        <source>Stage %1, with a supplied handler: %2.</source>
+        <translation>%1단계(제공된 핸들러): %2.</translation>
+    </message>
 </context>
 <context>
     <name>CommandLine</name>
@@ -1878,10 +1882,6 @@
         <translation>프로그램을 추적하는 방법입니다. “portable”은 Windows와 macOS에서처럼 seccomp를 쓰지 않고, “seccomp”는 Python에도 seccomp를 씁니다.</translation>
     </message>
     <message>
-        <source>A folder or zip file of students’ programs.</source>
-        <translation>학생들의 프로그램이 든 폴더 또는 zip 파일.</translation>
-    </message>
-    <message>
         <source>Folder for the feedback pages.</source>
         <translation>피드백 페이지를 저장할 폴더.</translation>
     </message>
@@ -1924,10 +1924,6 @@
     <message>
         <source>--bom requires --format csv</source>
         <translation>--bom은 --format csv와 함께 사용해야 합니다</translation>
-    </message>
-    <message>
-        <source>no program was found in %1; for languages other than Python, use --command</source>
-        <translation>%1에서 프로그램을 찾지 못했습니다. Python 이외의 언어에는 --command를 사용하세요</translation>
     </message>
     <message>
         <source>cancelled; no program was run</source>
@@ -2036,6 +2032,14 @@
     <message>
         <source>wrote %1</source>
         <translation>만든 파일: %1</translation>
+    </message>
+    <message>
+        <source>A folder or zip file of students’ programs or hand-ins.</source>
+        <translation>학생들의 프로그램이나 제출 파일이 든 폴더 또는 zip 파일.</translation>
+    </message>
+    <message>
+        <source>no program was found in %1; for another assignment, use --assignment, and for languages other than Python, use --command</source>
+        <translation>%1에서 프로그램을 찾지 못했습니다. 다른 과제에는 --assignment를, Python 이외의 언어에는 --command를 사용하세요</translation>
     </message>
 </context>
 <context>
@@ -6791,6 +6795,14 @@ email</source>
         <source>no such table</source>
         <translation>테이블 없음</translation>
     </message>
+    <message>
+        <source>same key</source>
+        <translation>같은 키</translation>
+    </message>
+    <message>
+        <source>another key</source>
+        <translation>다른 키</translation>
+    </message>
 </context>
 <context>
     <name>PowerCut</name>
@@ -7725,7 +7737,7 @@ email</source>
     </message>
     <message>
         <source>New files that it leaves: %1</source>
-        <translation>새로 남은 파일: %1</translation>
+        <translation>새로 생긴 파일: %1</translation>
     </message>
     <message>
         <source>The program is still waiting, so the client gives up for now.</source>
@@ -8344,10 +8356,6 @@ email</source>
         <translation>%1 번호 하나에 서로 다른 두 내용의 작업이 남습니다.</translation>
     </message>
     <message>
-        <source>The hand-in contains no code for this assignment.</source>
-        <translation>제출물에 이 과제의 코드가 없습니다.</translation>
-    </message>
-    <message>
         <source>server</source>
         <translation>서버</translation>
     </message>
@@ -8381,7 +8389,7 @@ email</source>
     </message>
     <message>
         <source>A client that stops retrying can still leave charges and jobs unmatched. Only reconciliation finds those.</source>
-        <translation>클라이언트가 재시도를 그만두면 결제와 작업이 어긋난 채 남을 수 있습니다. 이런 경우는 대사로만 찾아냅니다.</translation>
+        <translation>클라이언트가 재시도를 그만두면 결제와 작업이 어긋난 채 남을 수 있습니다. 이런 경우는 대사(reconciliation)로만 찾아낼 수 있습니다.</translation>
     </message>
     <message>
         <source>A new request gets one job and one email</source>
@@ -8461,7 +8469,7 @@ email</source>
     </message>
     <message>
         <source>A different payload after a fault is a conflict</source>
-        <translation>장애 뒤에 온 다른 payload는 충돌이다</translation>
+        <translation>장애 후 payload가 다른 요청은 충돌로 처리한다</translation>
     </message>
     <message>
         <source>Concurrent requests are charged once each</source>
@@ -8592,10 +8600,6 @@ email</source>
         <translation>첫 호출(%1)과 두 번째 호출(%2)의 키가 달라, 서비스가 서로 다른 요청으로 처리했습니다.</translation>
     </message>
     <message>
-        <source>The server forgot the key at %1, and the last attempt started at %2.</source>
-        <translation>서버는 %1에 키를 잊었는데, 마지막 시도는 %2에 시작됐습니다.</translation>
-    </message>
-    <message>
         <source>duplicate %1</source>
         <translation>%1 중복</translation>
     </message>
@@ -8709,7 +8713,7 @@ email</source>
     </message>
     <message>
         <source>The server already knew %1, so the second order got no job of its own.</source>
-        <translation>서버가 이미 아는 키(%1)여서 두 번째 주문의 작업은 만들어지지 않았습니다.</translation>
+        <translation>이미 처리된 키(%1)여서 두 번째 주문의 작업은 만들어지지 않았습니다.</translation>
     </message>
     <message>
         <source>needless call</source>
@@ -8865,7 +8869,7 @@ email</source>
     </message>
     <message>
         <source>known key</source>
-        <translation>아는 키</translation>
+        <translation>처리된 키</translation>
     </message>
     <message>
         <source>never arrives</source>
@@ -8873,7 +8877,7 @@ email</source>
     </message>
     <message>
         <source>known key, returns ID %1</source>
-        <translation>아는 키, 번호 %1 반환</translation>
+        <translation>이미 처리된 키, ID %1 반환</translation>
     </message>
     <message>
         <source>%1, but the reply is lost</source>
@@ -8942,6 +8946,42 @@ email</source>
     <message>
         <source>returns %1</source>
         <translation>%1 반환</translation>
+    </message>
+    <message>
+        <source>The hand-in contains no code for this assignment, only for: %1.</source>
+        <translation>제출 파일에 이 과제의 코드가 없습니다. 들어 있는 과제: %1.</translation>
+    </message>
+    <message>
+        <source>The server forgot the key at %1, and the last attempt started at %2. Each timeout took %3.</source>
+        <translation>키는 %1에 만료됐는데, 마지막 시도는 %2에 시작됐습니다. 타임아웃마다 %3 걸렸습니다.</translation>
+    </message>
+    <message>
+        <source>A different payload does not get PAYLOAD_CONFLICT.</source>
+        <translation>payload가 다른 요청이 PAYLOAD_CONFLICT를 받지 못합니다.</translation>
+    </message>
+    <message>
+        <source>Two requests use the same key.</source>
+        <translation>서로 다른 두 요청이 같은 키를 씁니다.</translation>
+    </message>
+    <message>
+        <source>%1() raised KeyConflict. A rollback frees a row’s ID for the next request, so derive the key from the scope and the request ID.</source>
+        <translation>%1() 호출에서 KeyConflict가 발생했습니다. 롤백된 행의 ID는 다음 요청이 다시 쓰므로, 키는 scope와 요청 번호로 만드세요.</translation>
+    </message>
+    <message>
+        <source>more steps</source>
+        <translation>단계 생략</translation>
+    </message>
+    <message>
+        <source>Further steps are not shown.</source>
+        <translation>이어지는 단계는 생략했습니다.</translation>
+    </message>
+    <message>
+        <source>sleeps %1</source>
+        <translation>%1 대기</translation>
+    </message>
+    <message>
+        <source>The process sleeps for %1.</source>
+        <translation>프로세스가 %1 동안 대기합니다.</translation>
     </message>
 </context>
 <context>
@@ -10374,11 +10414,7 @@ email</source>
     </message>
     <message>
         <source>The starter charges inside its transaction. A crash before COMMIT rolls back the job but not the charge, so the retry charges again. Change `submit()` so that this cannot happen.</source>
-        <translation>시작 코드는 트랜잭션 안에서 결제합니다. COMMIT 전에 강제 종료되면 작업은 롤백되지만 결제는 남으므로, 재시도가 다시 결제합니다. 이런 일이 없도록 `submit()`을 고치세요.</translation>
-    </message>
-    <message>
-        <source>The test kills `submit()`, loses calls and replies, takes the service down, and runs two requests at once. Other requests may arrive before a retry, which can come up to a day later. Cards are never declined.</source>
-        <translation>테스트는 `submit()`을 강제 종료하고, 호출과 응답을 유실시키고, 서비스를 중단하고, 요청 두 개를 동시에 실행합니다. 재시도는 최대 하루 뒤에 올 수 있고, 그 전에 다른 요청이 올 수도 있습니다. 카드 승인이 거절되는 일은 없습니다.</translation>
+        <translation>시작 코드는 트랜잭션 안에서 결제합니다. COMMIT 전에 강제 종료되면 작업은 롤백되지만 결제는 남으므로, 재시도하면 또 결제됩니다. 이런 일이 없도록 `submit()`을 고치세요.</translation>
     </message>
     <message>
         <source>After a rollback, your database remembers nothing. Only the payment service can recognise the retry.</source>
@@ -10406,7 +10442,7 @@ email</source>
     </message>
     <message>
         <source>After a timeout, `submit()` may end without a reply, by raising the exception. Once the service works, a retry must get one.</source>
-        <translation>타임아웃이 나면 `submit()`은 예외를 그대로 올려 응답 없이 끝나도 됩니다. 서비스가 복구된 뒤의 재시도에는 반드시 응답합니다.</translation>
+        <translation>타임아웃이 나면 `submit()`은 예외를 그대로 던지고 응답 없이 끝나도 됩니다. 서비스가 복구된 뒤의 재시도에는 반드시 응답합니다.</translation>
     </message>
     <message>
         <source>Retry safely, and know when to stop.</source>
@@ -10419,10 +10455,6 @@ email</source>
     <message>
         <source>Now write the other side. `send(scope, payload)` places one order with `services.post()`, and returns the job’s ID, `&quot;FAILED&quot;` or `&quot;UNKNOWN&quot;`. The starter uses a new key for each attempt, so a lost reply creates two jobs.</source>
         <translation>이번에는 반대쪽을 작성합니다. `send(scope, payload)`는 `services.post()`로 주문 하나를 보내고 작업 번호, `&quot;FAILED&quot;`, `&quot;UNKNOWN&quot;` 중 하나를 반환합니다. 시작 코드는 시도할 때마다 새 키를 쓰므로, 응답이 유실되면 작업이 두 개 생깁니다.</translation>
-    </message>
-    <message>
-        <source>The test loses calls and replies, rejects an order, and takes the server down for a minute or for longer. Time is simulated, so `time.sleep()` returns at once. The client is never killed.</source>
-        <translation>테스트는 호출과 응답을 유실시키고, 주문을 거절하고, 서버를 1분 또는 그보다 오래 중단합니다. 시간은 시뮬레이션되므로 `time.sleep()`은 곧바로 반환합니다. 클라이언트를 강제 종료하지는 않습니다.</translation>
     </message>
     <message>
         <source>A timeout does not say whether the job was created. A retry is safe only with the same key, and only while the server remembers that key.</source>
@@ -10446,15 +10478,11 @@ email</source>
     </message>
     <message>
         <source>After timeouts, retry for about five minutes, then return `&quot;UNKNOWN&quot;`. The server forgets a key after ten minutes, and one timeout can take any time.</source>
-        <translation>타임아웃이 나면 약 5분 동안 재시도한 뒤 `&quot;UNKNOWN&quot;`을 반환합니다. 서버는 키를 10분 뒤에 잊고, 타임아웃 한 번에 걸리는 시간은 정해져 있지 않습니다.</translation>
-    </message>
-    <message>
-        <source>The waits between attempts grow to at least twice the first, and to at least a second.</source>
-        <translation>시도 사이의 대기 시간은 첫 대기의 두 배 이상, 그리고 1초 이상으로 늘어납니다.</translation>
+        <translation>타임아웃이 나면 약 5분 동안 재시도한 뒤 `&quot;UNKNOWN&quot;`을 반환합니다. 키는 10분 뒤 만료되고, 타임아웃 한 번에 걸리는 시간은 정해져 있지 않습니다.</translation>
     </message>
     <message>
         <source>Returns an ID. With a key that the service knows, it does nothing and returns the first ID.</source>
-        <translation>번호를 반환합니다. 서비스가 아는 키라면 아무것도 하지 않고 처음의 번호를 반환합니다.</translation>
+        <translation>ID를 반환합니다. 이미 처리된 키라면 아무것도 하지 않고 처음 발급한 ID를 반환합니다.</translation>
     </message>
     <message>
         <source>All scopes share one set of keys.</source>
@@ -10467,10 +10495,6 @@ email</source>
     <message>
         <source>`services.Timeout`: the call may or may not have taken effect</source>
         <translation>`services.Timeout`: 호출이 처리됐을 수도, 아닐 수도 있음</translation>
-    </message>
-    <message>
-        <source>`services.Rejected`: it never will; the scope `nobody` causes this</source>
-        <translation>`services.Rejected`: 다시 호출해도 처리되지 않음. scope가 `nobody`이면 발생</translation>
     </message>
     <message>
         <source>`services.KeyConflict`: the key was used with another scope or payload</source>
@@ -10495,10 +10519,6 @@ email</source>
     <message>
         <source>This handler deduplicates retries and survives crashes, but it has a race condition. On the tab “Try it”, press Send and step twice, and step the two processes so that both insert a job.</source>
         <translation>이 핸들러는 재시도의 중복을 제거하고 강제 종료도 견디지만, 경쟁 조건이 있습니다. ‘직접 실행’ 탭에서 ‘보내고 단계 실행’을 두 번 누른 뒤, 두 프로세스가 모두 작업을 넣도록 진행해 보세요.</translation>
-    </message>
-    <message>
-        <source>Then change the code so that every interleaving leaves one job, and press F5. The test pauses the handler at each step, and runs a second process meanwhile. The usual replies must still hold, also after a crash.</source>
-        <translation>그런 다음 어떤 실행 순서에서도 작업이 하나만 남도록 코드를 고치고 F5를 누르세요. 테스트는 단계마다 핸들러를 멈추고 그사이에 두 번째 프로세스를 실행합니다. 응답 규칙은 강제 종료 뒤에도 그대로 지켜야 합니다.</translation>
     </message>
     <message>
         <source>Step both processes past the SELECT before either commits. `INSERT OR IGNORE` then hides the primary key conflict. To repair it, make the lookup and the INSERTs one write transaction.</source>
@@ -10531,6 +10551,26 @@ email</source>
     <message>
         <source>services.py is the supplied module. Choose another name.</source>
         <translation>services.py는 제공되는 모듈의 이름입니다. 다른 이름을 고르세요.</translation>
+    </message>
+    <message>
+        <source>The test kills `submit()`, loses calls and replies, takes the service down, and runs two requests at once. Other requests may arrive before a retry, which can come up to a day later. You need not handle `Rejected`.</source>
+        <translation>테스트는 `submit()`을 강제 종료하고, 호출과 응답을 유실시키고, 서비스를 중단하고, 요청 두 개를 동시에 실행합니다. 재시도는 최대 하루 뒤에 올 수 있고, 그 전에 다른 요청이 올 수도 있습니다. `Rejected`는 처리하지 않아도 됩니다.</translation>
+    </message>
+    <message>
+        <source>The test loses calls and replies, rejects an order, and takes the server down for a minute or for longer. Time is simulated: `time.sleep()` returns at once, and sleeps and timeouts advance the clocks of `time` and `datetime`. The client is never killed.</source>
+        <translation>테스트는 호출과 응답을 유실시키고, 주문을 거절하고, 서버를 1분 또는 그보다 오래 중단합니다. 시간은 시뮬레이션됩니다. `time.sleep()`은 곧바로 반환하고, `time`과 `datetime`의 시계는 대기와 타임아웃만큼 흐릅니다. 클라이언트를 강제 종료하지는 않습니다.</translation>
+    </message>
+    <message>
+        <source>Back off: the longest wait between attempts is at least a second, and at least twice the first wait.</source>
+        <translation>백오프를 적용합니다. 시도 사이의 가장 긴 대기는 1초 이상이고, 첫 대기의 두 배 이상이어야 합니다.</translation>
+    </message>
+    <message>
+        <source>`services.Rejected`: the call can never succeed; the scope `nobody` causes this</source>
+        <translation>`services.Rejected`: 다시 호출해도 처리되지 않음. scope가 `nobody`이면 발생</translation>
+    </message>
+    <message>
+        <source>Then change the code so that every interleaving leaves one job, and press F5. The test pauses the handler at each step, and runs a second process meanwhile. Every reply must be correct, also after a crash. A process that fails without replying is retried.</source>
+        <translation>그런 다음 어떤 실행 순서에서도 작업이 하나만 남도록 코드를 고치고 F5를 누르세요. 테스트는 단계마다 핸들러를 멈추고 그사이에 두 번째 프로세스를 실행합니다. 강제 종료 뒤에도 모든 응답이 올바라야 합니다. 응답 없이 실패한 요청은 재시도됩니다.</translation>
     </message>
 </context>
 <context>
@@ -11857,6 +11897,14 @@ in progress</source>
     <message>
         <source>Both looked up the key before either had committed, and INSERT OR IGNORE hid the primary key conflict. Now repair the code, and press F5.</source>
         <translation>어느 쪽도 커밋하기 전에 둘 다 키를 조회했고, INSERT OR IGNORE가 기본 키 충돌을 숨겼습니다. 이제 코드를 고치고 F5를 누르세요.</translation>
+    </message>
+    <message>
+        <source>A job has no email, and the relay sent nothing.</source>
+        <translation>메일이 없는 작업이 있는데, 전달 프로세스는 아무것도 보내지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Unless a later pass sends it, the email is lost.</source>
+        <translation>다음 실행에서도 보내지 않으면 그 메일은 유실됩니다.</translation>
     </message>
 </context>
 <context>

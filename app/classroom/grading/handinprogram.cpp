@@ -30,7 +30,8 @@ std::optional<Result<QByteArray>> packedHandIn(const QByteArray &content, const 
     if (!handlers.contains(assignment)) {
         return Error{ErrorCode::BadArgument,
                      handlers.isEmpty() ? ProgramText::tr("The hand-in contains no code.")
-                                        : ProgramText::tr("The hand-in contains no code for this assignment."),
+                                        : ProgramText::tr("The hand-in contains no code for this assignment, only for: %1.")
+                                              .arg(handlers.keys().join(QStringLiteral(", "))),
                      {}};
     }
     HandIn packed{read->name, read->at, {}, {}, {}, {}};

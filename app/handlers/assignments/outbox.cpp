@@ -60,15 +60,29 @@ std::optional<Violation> callsHoldNoWriteLock(const Specification &, const QList
                : std::nullopt;
 }
 
-/// The requests, with their emails left to the relay. A submit() that also tries to send them finds the service down.
-ProgramHistory queuing(HistoryPlanner &planner, ProgramHistory requests)
+ProgramRun observedRun(HistoryPlanner &planner, const ProgramHistory &prefix, const ProgramStep &step)
 {
-    const auto seen = planner.observeStep({}, requests.constFirst());
-    for (ProgramStep &step : requests) {
-        if (seen && !seen->result.runs.constFirst().exchange.calls.isEmpty())
-            step = withServiceFault(step, {.downSeconds = ServiceFault::forever});
-    }
-    return requests;
+    const auto seen = planner.observeStep(prefix, step);
+    return seen ? seen->result.runs.constFirst() : ProgramRun();
+}
+
+/// The requests, and whatever else leaves their emails to the next pass. A submit() that also tries to send them finds the
+/// service down, and a relay that sends only older emails has to wait.
+ProgramHistory queuing(HistoryPlanner &planner, ProgramHistory steps)
+{
+    const bool sendsItself = !observedRun(planner, {}, steps.constFirst()).exchange.calls.isEmpty();
+    for (ProgramStep &step : steps)
+        step = sendsItself ? withServiceFault(step, {.downSeconds = ServiceFault::forever}) : step;
+    if (observedRun(planner, steps, {.entry = EntryPoint::Relay}).exchange.calls.isEmpty())
+        steps.append({ProgramStep::Kind::Wait, {}, 1});
+    return steps;
+}
+
+/// The passes after a fault. If the relay reads the clock, they start an hour later, when a key made from the time has changed.
+ProgramHistory recovery(HistoryPlanner &planner, const ProgramHistory &prefix, const ProgramStep &finish)
+{
+    const bool readsClock = observedRun(planner, prefix, finish.withoutFault()).end.lastReadingUs.has_value();
+    return readsClock ? ProgramHistory{{ProgramStep::Kind::Wait, {}, 1}, finish} : ProgramHistory{finish};
 }
 
 ProgramHistory withoutWriteLock(ProgramHistory steps)
@@ -87,7 +101,10 @@ QList<PlannedHistory> outboxHistories(HistoryPlanner &planner, ProgramCheck chec
     const ProgramStep a = submit(0, 0, 0), b = submit(0, 1, 1), relay{.entry = EntryPoint::Relay};
     const ProgramStep finish{.entry = EntryPoint::Relay, .hourlyRuns = 24, .rule = relayIsFinished};
     const ServiceFault outage{.downSeconds = ServiceFault::forever};
-    const ProgramHistory one = queuing(planner, {a}), two = queuing(planner, {a, b});
+    // Observing runs the program, so only the checks of the relay pay for it.
+    const bool needsTwo = check == RelayCrash || check == RelayTimeout || check == RelayLock;
+    const ProgramHistory queued = check < RelayCrash ? ProgramHistory()
+                                                     : queuing(planner, needsTwo ? ProgramHistory{a, b} : ProgramHistory{a});
     switch (check) {
     case EmailFirst: return {{{a, finish}}};
     case EmailCrash:
@@ -99,17 +116,17 @@ QList<PlannedHistory> outboxHistories(HistoryPlanner &planner, ProgramCheck chec
                 {{a, submit(0, 1, 0), submit(1, 0, 0), {.request = unusualRequest(a.request.rid)}, finish}}};
     case EmailRace: return historiesAround({}, racesOf(planner, {}, a, a), {a, finish});
     case SubmitOutage: return {{{withServiceFault({.request = a.request, .rule = submitReplies}, outage), finish}}};
-    case RelayCrash: return historiesAround(two, crashesOf(planner, two, relay), {finish});
-    case RelayTimeout: return historiesAround(two, timeoutsOf(planner, two, relay), {finish});
+    case RelayCrash: return historiesAround(queued, crashesOf(planner, queued, relay), recovery(planner, queued, finish));
+    case RelayTimeout: return historiesAround(queued, timeoutsOf(planner, queued, relay), recovery(planner, queued, finish));
     case RelayOutage:
-        return historiesAround(one, {withServiceFault({.entry = EntryPoint::Relay, .hourlyRuns = 12}, outage)}, {finish});
+        return historiesAround(queued, {withServiceFault({.entry = EntryPoint::Relay, .hourlyRuns = 12}, outage)}, {finish});
     case RelayRejection: {
         const ProgramStep rejected{.request = {kRejectedScope, a.request.rid, b.request.payload}};
         return {{{rejected, a, finish}}};
     }
-    case RelayRequest: return historiesAround(one, racesOf(planner, one, relay, b), {b, finish});
-    case RelayRace: return historiesAround(one, racesOf(planner, one, relay, relay), {finish});
-    default: return {{withoutWriteLock(two + ProgramHistory{relay})}, {withoutWriteLock({a})}};
+    case RelayRequest: return historiesAround(queued, racesOf(planner, queued, relay, b), {b, finish});
+    case RelayRace: return historiesAround(queued, racesOf(planner, queued, relay, relay), {finish});
+    default: return {{withoutWriteLock(queued + ProgramHistory{relay})}, {withoutWriteLock({a})}};
     }
 }
 

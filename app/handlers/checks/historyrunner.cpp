@@ -97,12 +97,14 @@ private:
             const ExecutedStep last = m_result.steps.constLast();
             const ProgramRun &run = last.result.runs.constFirst();
             const bool isIdle = last.result.files == last.before.files, readsClock = run.end.lastReadingUs.has_value();
+            // It takes a second run to show that a call is repeated.
+            const bool isSettled = isIdle && !readsClock && (runs > 1 || !step.rule || run.exchange.calls.isEmpty());
             const auto violation = violationOfRule(step);
             if (isIdle && followsIdleRun)
                 removePreviousRun();
-            if (step.rule && (!violation || runs == step.hourlyRuns || (isIdle && !readsClock) || !run.endedByItself()))
+            if (step.rule && (!violation || runs == step.hourlyRuns || isSettled || !run.endedByItself()))
                 return accept(violation);
-            if (runs == step.hourlyRuns || (isIdle && !readsClock))
+            if (runs == step.hourlyRuns || isSettled)
                 return wait(step.hourlyRuns - runs + 1);
             followsIdleRun = isIdle && runs > 1 && m_result.steps[m_result.steps.size() - 2].step.kind == Kind::Wait;
             if ((readsClock || !step.rule) && !wait(1))

@@ -99,7 +99,7 @@ private:
         const Attempt &attempt = m_run.attempts[logged.attempt];
         if (entry.kind == TraceEntry::Kind::Output && &entry == replyEntry(attempt.status.progress.trace, attempt.exchange))
             return replyEvent(logged, entry.origin ? entry.origin : entry.source);
-        auto event = m_traces[logged.attempt].eventFor(entry);
+        auto event = m_traces[logged.attempt].eventFor(entry, attempt.status.progress.trace);
         if (event && event->kind == Step::Kind::Caught) // The process may be paused before anything has caught it.
             event->detail = entry.text;
         return event;

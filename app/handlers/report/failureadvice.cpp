@@ -198,8 +198,8 @@ QString adviceFor(const ProgramFailure &failure)
     const bool isConflict = reply && reply->kind == ReplyKind::PayloadConflict;
     if (violation.isAboutService())
         return serviceFailureText(failure).explanation;
-    if (QString advice = violation.exchange ? serviceErrorAdvice(exchangesOf(failure.steps)) : QString(); !advice.isEmpty())
-        return advice;
+    if (const auto error = violation.exchange ? serviceErrorText(exchangesOf(failure.steps)) : std::nullopt)
+        return error->explanation;
     if (QString traced = tracedCause(failure); !traced.isEmpty())
         return traced;
     if (failure.isUncommitted())

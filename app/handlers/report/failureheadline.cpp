@@ -79,6 +79,8 @@ QString failureHeadline(const ProgramFailure &failure)
     if (violation.isAboutService())
         return serviceFailureText(failure, failure.cause().step.isFault() ? cause : QString()).headline;
     if (violation.exchange && !violation.hasExtraJob()) {
+        if (const auto error = serviceErrorText(exchangesOf(failure.steps)); error && !error->headline.isEmpty())
+            return error->headline;
         return (violation.exchange->reply ? ProgramText::tr("%1 leads to a wrong reply.")
                                           : ProgramText::tr("%1 leaves the client without a final reply."))
             .arg(cause);

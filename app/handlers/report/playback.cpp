@@ -103,7 +103,7 @@ private:
 
     void addEntry(const TraceEntry &entry)
     {
-        if (const auto event = m_trace.eventFor(entry))
+        if (const auto event = m_trace.eventFor(entry, m_run.end.trace))
             m_events.insert({m_key, {*event, entry.files.files().isEmpty() ? nullptr : &entry.files}});
     }
 
@@ -234,6 +234,20 @@ bool isCallAtFault(const ServiceCall &call, const Violation &violation)
            isNew != (violation.fault == ProgramFault::SharedKey);
 }
 
+/// Marks the first sleeps, or without any, the first retries. Returns whether it found some.
+bool blameWaits(QList<Playback::Event> &events, qsizetype firstEvent)
+{
+    constexpr int kMarked = 3;
+    const bool sleeps = std::any_of(events.cbegin() + firstEvent, events.cend(),
+                                    [](const Playback::Event &one) { return one.kind == PlaybackKind::Wait && one.source; });
+    int found = 0;
+    for (auto event = events.begin() + firstEvent; event != events.end() && found < kMarked; ++event) {
+        if (event->kind == (sleeps ? PlaybackKind::Wait : PlaybackKind::Call))
+            event->isWrong = ++found > 1 || sleeps;
+    }
+    return found > (sleeps ? 0 : 1);
+}
+
 } // namespace
 
 Result<Playback> Playback::of(const QList<ExecutedStep> &steps, const std::optional<Violation> &violation,
@@ -266,7 +280,15 @@ void Playback::blame(const Violation &found, QMap<qint64, QString> jobs, const Q
         if (job.value() == std::as_const(jobs).last() && std::ranges::count(std::as_const(jobs), job.value()) > 1)
             duplicateJobs << job.key();
     }
-    const QString wrongReply = found.exchange && found.exchange->reply ? replyText(found.exchange->reply) : QString();
+    std::optional<Reply> wrong = found.exchange ? found.exchange->reply : std::nullopt;
+    const auto announcesDuplicate = [this](const Exchange &one) {
+        return one.reply && one.reply->kind == ReplyKind::New && one.reply->result == duplicateJobs.constLast();
+    };
+    // Of two concurrent replies, the specification rejects either one.
+    if (const auto later = duplicateJobs.isEmpty() ? exchanges.end() : std::ranges::find_if(exchanges, announcesDuplicate);
+        wrong && later != exchanges.end())
+        wrong = later->reply;
+    const QString wrongReply = wrong ? replyText(wrong) : QString();
     const auto jobsAt = [this](qsizetype event) {
         return tables[event < 0 ? 0 : events[event].tables].table(u"jobs"_s).rowCount;
     };
@@ -279,6 +301,8 @@ void Playback::blame(const Violation &found, QMap<qint64, QString> jobs, const Q
         event.isChecked = false;
         isBlamed = isBlamed || event.isWrong;
     }
+    if (found.fault == ProgramFault::NoBackoff)
+        isBlamed = blameWaits(events, firstEvent);
     events.last().isWrong |= !isBlamed;
 }
 

@@ -13,11 +13,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString durationText(qint64 microseconds)
-{
-    return ProgramText::tr("%1 s").arg(QString::number(double(qRound64(double(microseconds) / 100'000)) / 10));
-}
-
 class ServiceFailureWriter
 {
 public:
@@ -63,8 +58,10 @@ private:
                 .arg(serviceKeyText(first.key), serviceKeyText(second.key));
         }
         const auto call = std::ranges::find(m_calls, second.id, &ServiceCall::id);
-        return ProgramText::tr("The server forgot the key at %1, and the last attempt started at %2.")
-            .arg(clockText(first.expiresUs), clockText(call == m_calls.end() ? 0 : call->startUs));
+        const ServiceCall firstCall = m_calls.value(0);
+        return ProgramText::tr("The server forgot the key at %1, and the last attempt started at %2. Each timeout took %3.")
+            .arg(clockText(first.expiresUs), clockText(call == m_calls.end() ? 0 : call->startUs),
+                 simulatedSecondsText(firstCall.endUs - firstCall.startUs));
     }
 
     ServiceFailureText duplicate() const
@@ -204,7 +201,7 @@ private:
 
     ServiceFailureText gaveUp() const
     {
-        const QString elapsed = durationText(m_run.returnedUs - m_run.calls.value(0).startUs);
+        const QString elapsed = simulatedSecondsText(m_run.returnedUs - m_run.calls.value(0).startUs);
         return {u"gave-up-early"_s,
                 ProgramText::tr("gives up too early"),
                 ProgramText::tr("send() gives up after %1.").arg(elapsed),
@@ -217,8 +214,8 @@ private:
     {
         const QList<qint64> waits = m_run.waitsUs();
         const QString actual = ProgramText::tr("first wait: %1, longest: %2")
-                                   .arg(durationText(waits.value(0)),
-                                        durationText(waits.isEmpty() ? 0 : std::ranges::max(waits)));
+                                   .arg(simulatedSecondsText(waits.value(0)),
+                                        simulatedSecondsText(waits.isEmpty() ? 0 : std::ranges::max(waits)));
         return {u"no-backoff"_s,
                 ProgramText::tr("no backoff"),
                 ProgramText::tr("The waits between attempts do not grow enough."),
@@ -268,23 +265,29 @@ ServiceFailureText serviceFailureText(const ProgramFailure &failure, const QStri
     return text;
 }
 
-QString serviceErrorAdvice(const QList<Exchange> &exchanges)
+std::optional<ServiceErrorText> serviceErrorText(const QList<Exchange> &exchanges)
 {
     const Exchange last = exchanges.value(exchanges.size() - 1);
     const ServiceCall call = last.calls.value(last.calls.size() - 1);
-    if (call.reported(ServiceCall::Outcome::Conflict)) {
-        const bool isReusedId = std::ranges::any_of(exchanges, [&last](const Exchange &one) {
-            return one.request.hasSameKey(last.request) && one.request != last.request;
-        });
-        return (isReusedId
-                    ? ProgramText::tr("%1() raised KeyConflict, because an earlier attempt with this request ID had another "
-                                      "payload. Reply PAYLOAD_CONFLICT.")
-                    : ProgramText::tr("%1() raised KeyConflict, because another request had used the same key. Each scope and "
-                                      "request ID needs a key of its own."))
-            .arg(call.function);
+    if (call.hasTimedOut() && !last.reply)
+        return ServiceErrorText{{}, ProgramText::tr("%1() timed out, and submit() gave no reply.").arg(call.function)};
+    if (!call.reported(ServiceCall::Outcome::Conflict))
+        return std::nullopt;
+    const bool isReusedId = std::ranges::any_of(
+        exchanges, [&last](const Exchange &one) { return one.request.hasSameKey(last.request) && one.request != last.request; });
+    if (isReusedId) {
+        return ServiceErrorText{ProgramText::tr("A different payload does not get PAYLOAD_CONFLICT."),
+                                ProgramText::tr("%1() raised KeyConflict, because an earlier attempt with this request ID had "
+                                                "another payload. Reply PAYLOAD_CONFLICT.")
+                                    .arg(call.function)};
     }
-    return call.hasTimedOut() && !last.reply ? ProgramText::tr("%1() timed out, and submit() gave no reply.").arg(call.function)
-                                             : QString();
+    const bool mayBeRowId = call.key.value_or(QString()).toInt() > 0;
+    return ServiceErrorText{ProgramText::tr("Two requests use the same key."),
+                            (mayBeRowId ? ProgramText::tr("%1() raised KeyConflict. A rollback frees a row’s ID for the next "
+                                                          "request, so derive the key from the scope and the request ID.")
+                                        : ProgramText::tr("%1() raised KeyConflict, because another request had used the same "
+                                                          "key. Each scope and request ID needs a key of its own."))
+                                .arg(call.function)};
 }
 
 } // namespace retrylab

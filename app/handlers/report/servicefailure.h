@@ -21,7 +21,13 @@ ServiceFailureText serviceFailureText(const Violation &violation, const Assignme
                                       const QString &cause = {});
 ServiceFailureText serviceFailureText(const ProgramFailure &failure, const QString &cause = {});
 
-/// Explains a wrong or missing reply of submit() that follows an error of the service. Empty for any other.
-QString serviceErrorAdvice(const QList<Exchange> &exchanges);
+struct ServiceErrorText
+{
+    QString headline; ///< Empty if the usual one fits.
+    QString explanation;
+};
+
+/// For a wrong or missing reply of submit() that follows an error of the service.
+std::optional<ServiceErrorText> serviceErrorText(const QList<Exchange> &exchanges);
 
 } // namespace retrylab

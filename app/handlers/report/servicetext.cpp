@@ -18,6 +18,11 @@ QString clockText(qint64 microseconds)
     return u"%1:%2"_s.arg(seconds / 60).arg(seconds % 60, 2, 10, '0'_L1);
 }
 
+QString simulatedSecondsText(qint64 microseconds)
+{
+    return ProgramText::tr("%1 s").arg(QString::number(double(qRound64(double(microseconds) / 100'000)) / 10));
+}
+
 QString shortKey(const QString &key)
 {
     constexpr qsizetype kLongest = 28, kKept = 6;

@@ -10,6 +10,8 @@ namespace retrylab {
 QString effectName(const Assignment &assignment);
 /// "1:05", from simulated time.
 QString clockText(qint64 microseconds);
+/// "1.5 s".
+QString simulatedSecondsText(qint64 microseconds);
 /// Without its middle, if it is long.
 QString shortKey(const QString &key);
 /// "key “…”", shortened, or "no key".

@@ -14,12 +14,19 @@ ExecutedStep firstFaultIn(const QList<ExecutedStep> &steps)
     return fault == steps.end() ? steps.constLast() : *fault;
 }
 
+bool isDeduplicatedByService(const ExecutedStep &step)
+{
+    return std::ranges::any_of(step.result.runs, [](const ProgramRun &run) {
+        return std::ranges::count(run.exchange.calls, ServiceCall::Outcome::Replayed, &ServiceCall::outcome) > 0;
+    });
+}
+
 /// Higher for a history that is more like the earlier one, and then for one in which the fault has more to undo or to block.
 int scoreOfSurvivor(const QList<ExecutedStep> &steps, const QList<ExecutedStep> &earlier)
 {
     const ExecutedStep fault = firstFaultIn(steps);
     const TraceEntry *statement = interruptedStatement(fault.result);
-    int score = steps.size() > 1 ? 500 : 0;
+    int score = (steps.size() > 1 ? 500 : 0) + (std::ranges::any_of(steps, isDeduplicatedByService) ? 300 : 0);
     if (!earlier.isEmpty()) {
         const ExecutedStep earlierFault = firstFaultIn(earlier);
         const TraceEntry *earlierStatement = interruptedStatement(earlierFault.result);
@@ -44,7 +51,8 @@ QList<ExecutedStep> survivedHistory(const ProgramReport &report, ProgramStage st
 {
     const bool isSameStage = earlier && earlier->assignment == report.assignment &&
                              report.assignment->stageOf(earlier->check) == stage &&
-                             earlier->check != report.checks.constFirst().check;
+                             earlier->check != report.checks.constFirst().check &&
+                             (!report.assignment->service || earlier->cause().step.isFault());
     const ProgramCheck check = isSameStage ? earlier->check : report.assignment->stage(stage).mainCheck;
     if (report.resultOf(check).mayUndo) // The same cut can also lose the job.
         return {};
@@ -54,6 +62,10 @@ QList<ExecutedStep> survivedHistory(const ProgramReport &report, ProgramStage st
         return steps.isEmpty() ? -1 : scoreOfSurvivor(steps, earlierSteps);
     });
     QList<ExecutedStep> steps = best == candidates.end() ? QList<ExecutedStep>() : *best;
+    if (const auto repeat = std::ranges::find_if(steps, isDeduplicatedByService);
+        repeat != steps.end() &&
+        std::any_of(steps.begin(), repeat + 1, [](const ExecutedStep &one) { return one.step.isFault(); }))
+        steps.erase(repeat + 1, steps.end());
     // A history ends with a second retry that only confirms the first.
     while (steps.size() > 2 && steps.constLast().step.kind == ProgramStep::Kind::Send &&
            steps[steps.size() - 2].step.kind == ProgramStep::Kind::Send &&

@@ -5,6 +5,7 @@
 #include "support/i18n/contexts.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace retrylab {
 
@@ -29,7 +30,7 @@ Playback::Event TraceEvents::resultEvent(const Exchange &exchange, const std::op
                  exchange.reply ? ProgramText::tr("Reply: %1").arg(label) : returnText(exchange), source);
 }
 
-std::optional<Playback::Event> TraceEvents::eventFor(const TraceEntry &entry)
+std::optional<Playback::Event> TraceEvents::eventFor(const TraceEntry &entry, const QList<TraceEntry> &trace)
 {
     using Kind = TraceEntry::Kind;
     using Shown = Playback::Event;
@@ -44,10 +45,17 @@ std::optional<Playback::Event> TraceEvents::eventFor(const TraceEntry &entry)
         error.isException = true;
         return error;
     }
-    const bool hasEffect = entry.service && entry.service->outcome == ServiceCall::Outcome::New;
-    if (entry.kind == Kind::FileOperation || entry.kind == Kind::Output || entry.kind == Kind::Uncommitted ||
-        (++m_count > maxEvents && !hasEffect))
+    if (entry.kind == Kind::FileOperation || entry.kind == Kind::Output || entry.kind == Kind::Uncommitted)
         return std::nullopt;
+    const auto isLaterCall = [&entry](const TraceEntry &one) { return one.service && one.order > entry.order; };
+    const bool isKeptCall = entry.service &&
+                            (entry.service->outcome == ServiceCall::Outcome::New || std::ranges::none_of(trace, isLaterCall));
+    const bool wasOmitting = std::exchange(m_isOmitting, ++m_count > maxEvents && !isKeptCall);
+    if (m_isOmitting) {
+        return wasOmitting ? std::nullopt
+                           : std::optional(event(Shown::Kind::Wait, ProgramText::tr("more steps"),
+                                                 ProgramText::tr("Further steps are not shown.")));
+    }
     if (entry.service) {
         Shown call = event(Shown::Kind::Call, entry.text + u"()"_s, serviceCallText(*entry.service, m_assignment), entry.source);
         call.call = entry.service;
@@ -61,6 +69,9 @@ std::optional<Playback::Event> TraceEvents::eventFor(const TraceEntry &entry)
         return statementEvent(entry);
     if (entry.kind == Kind::LockWait)
         return event(Shown::Kind::Wait, ProgramText::tr("waits"), ProgramText::tr("The process waits for a lock."), entry.source);
+    if (const QString length = simulatedSecondsText(entry.timeUs); m_entry == EntryPoint::Send)
+        return event(Shown::Kind::Wait, ProgramText::tr("sleeps %1").arg(length),
+                     ProgramText::tr("The process sleeps for %1.").arg(length), entry.source);
     return event(Shown::Kind::Wait, ProgramText::tr("sleeps"), ProgramText::tr("The process sleeps."), entry.source);
 }
 

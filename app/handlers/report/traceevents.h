@@ -10,15 +10,15 @@ namespace retrylab {
 class TraceEvents
 {
 public:
-    static constexpr int maxEvents = 60; ///< Not counting commits, new effects and the exception that ends the process.
+    static constexpr int maxEvents = 60; ///< Not counting commits, new effects, the last call and an uncaught exception.
 
     TraceEvents(int process, EntryPoint entry, const Assignment &assignment)
         : m_process(process), m_entry(entry), m_assignment(assignment)
     {
     }
 
-    /// Pass the entries in order. File operations and output have no event.
-    std::optional<Playback::Event> eventFor(const TraceEntry &entry);
+    /// Pass the entries of the trace in order. File operations and output have no event.
+    std::optional<Playback::Event> eventFor(const TraceEntry &entry, const QList<TraceEntry> &trace);
 
     Playback::Event event(Playback::Event::Kind kind, const QString &label, const QString &detail,
                           const std::optional<SourceLine> &source = {}) const;
@@ -33,6 +33,7 @@ private:
     EntryPoint m_entry;
     const Assignment &m_assignment;
     int m_count = 0;
+    bool m_isOmitting = false;
     bool m_isInTransaction = false;
     bool m_isCommitting = false; ///< The latest statement ends a transaction.
 };

@@ -65,7 +65,7 @@ StageText paymentStageText()
              "so the retry charges again. Change `submit()` so that this cannot happen."),
          ServiceStages::tr(
              "The test kills `submit()`, loses calls and replies, takes the service down, and runs two requests at once. "
-             "Other requests may arrive before a retry, which can come up to a day later. Cards are never declined.")},
+             "Other requests may arrive before a retry, which can come up to a day later. You need not handle `Rejected`.")},
         {ServiceStages::tr(
              "After a rollback, your database remembers nothing. Only the payment service can recognise the retry."),
          ServiceStages::tr(
@@ -97,7 +97,8 @@ StageText clientStageText()
              "creates two jobs."),
          ServiceStages::tr(
              "The test loses calls and replies, rejects an order, and takes the server down for a minute or for longer. "
-             "Time is simulated, so `time.sleep()` returns at once. The client is never killed.")},
+             "Time is simulated: `time.sleep()` returns at once, and sleeps and timeouts advance the clocks of `time` and "
+             "`datetime`. The client is never killed.")},
         {ServiceStages::tr("A timeout does not say whether the job was created. A retry is safe only with the same key, and only "
                            "while the server remembers that key."),
          ServiceStages::tr(
@@ -123,7 +124,8 @@ StageText clientStageText()
          ServiceStages::tr(
              "After timeouts, retry for about five minutes, then return `\"UNKNOWN\"`. The server forgets a key after "
              "ten minutes, and one timeout can take any time."),
-         ServiceStages::tr("The waits between attempts grow to at least twice the first, and to at least a second.")}};
+         ServiceStages::tr(
+             "Back off: the longest wait between attempts is at least a second, and at least twice the first wait.")}};
 }
 
 InterfaceText serviceInterfaceText(const Assignment::Service &service)
@@ -133,7 +135,7 @@ InterfaceText serviceInterfaceText(const Assignment::Service &service)
              service.forgetsKeys ? ServiceStages::tr("All scopes share one set of keys.")
                                  : ServiceStages::tr("All scopes share one set of keys, which never expire."),
              ServiceStages::tr("`services.Timeout`: the call may or may not have taken effect"),
-             ServiceStages::tr("`services.Rejected`: it never will; the scope `nobody` causes this"),
+             ServiceStages::tr("`services.Rejected`: the call can never succeed; the scope `nobody` causes this"),
              ServiceStages::tr("`services.KeyConflict`: the key was used with another scope or payload"),
              ServiceStages::tr("Retry Lab imports your file. Put your own experiments under `if __name__ == \"__main__\":`.")}};
 }

@@ -129,7 +129,8 @@ StageText repairStage()
         {Stages::tr("This handler deduplicates retries and survives crashes, but it has a race condition. On the tab “Try it”, "
                     "press Send and step twice, and step the two processes so that both insert a job."),
          Stages::tr("Then change the code so that every interleaving leaves one job, and press F5. The test pauses the handler "
-                    "at each step, and runs a second process meanwhile. The usual replies must still hold, also after a crash.")},
+                    "at each step, and runs a second process meanwhile. Every reply must be correct, also after a crash. A "
+                    "process that fails without replying is retried.")},
         {Stages::tr("This is a check-then-act race: both processes can find no record before either has inserted one."),
          Stages::tr("Step both processes past the SELECT before either commits. `INSERT OR IGNORE` then hides the primary key "
                     "conflict. To repair it, make the lookup and the INSERTs one write transaction."),

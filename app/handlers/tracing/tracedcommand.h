@@ -133,7 +133,7 @@ struct TraceEntry
     std::optional<ServiceCall> service = {};
     /// All rows that the open transaction sees. Each begins with the name of its table.
     std::optional<QList<QStringList>> visibleRows = {};
-    qint64 timeUs = 0; ///< Output: the simulated time.
+    qint64 timeUs = 0; ///< Output: the simulated time. Sleep: its length.
 };
 
 /// How a traced run ended.

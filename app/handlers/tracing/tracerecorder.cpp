@@ -44,6 +44,8 @@ void TraceRecorder::record(const InterceptedSyscall &call, const QByteArray &pri
     } else if (call.kind == InterceptedSyscall::Kind::Sleep) {
         if (const Kind kind = call.sleep == SleepKind::Own ? Kind::Sleep : Kind::LockWait; !follows(kind))
             note(kind, {}, call.source);
+        if (call.sleep == SleepKind::Own && follows(Kind::Sleep))
+            m_entries.last().timeUs += call.sleepUs;
     } else if (call.holdsWriteLock == false && std::exchange(m_hasWritten, false) && m_entries.size() < kMaxTraceEntries) {
         note(Kind::Unlock, {}, call.source);
         m_entries.last().files = FolderState::read(m_folder);

@@ -173,7 +173,7 @@ private Q_SLOTS:
 
     void newerFileIsNotDamage()
     {
-        const QByteArray newer = course().toJson().replace("\"format\": 4", "\"format\": 6");
+        const QByteArray newer = course().toJson().replace("\"format\": 4", "\"format\": 7");
         QVERIFY(course().save(backupPathOf(path())));
         for (const QByteArray &bytes : {newer, newer.first(200)}) {
             stored::write(path(), bytes);

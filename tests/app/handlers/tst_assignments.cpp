@@ -48,6 +48,8 @@ class TestAssignments : public QObject
         add("marks before sending", "relay-kill missing-effect", {mark, "", loop, loop + mark});
         add("no key", "relay-kill duplicate-effect", {", key=row_id", ""});
         add("a new key", "relay-kill duplicate-effect", {"key=row_id", "key=__import__('os').urandom(8).hex()"});
+        add("the hour in the key", "relay-kill duplicate-effect",
+            {"key=row_id", "key=(row_id, __import__('time').time() // 3600)"});
         add("the payload as the key", "other-keys missing-effect", {"key=row_id", "key=repr((scope, payload))"});
         add("marks after a timeout", "relay-timeout missing-effect", {"continue", "pass"});
         add("a blanket UPDATE", "relay-request missing-effect",
@@ -110,6 +112,18 @@ class TestAssignments : public QObject
         add("does nothing", "first missing-effect", {loop, "while False:"});
     }
 
+    static ProgramFailure failureOf(ProgramStage stage, const QStringList &edits)
+    {
+        return testStage(edited(stage, edits), stage).firstFailure().value_or(ProgramFailure());
+    }
+
+    static QList<Playback::Event> eventsOf(const ProgramFailure &failure, Playback::Event::Kind kind)
+    {
+        QList<Playback::Event> events = Playback::of(failure.steps, failure.violation, *failure.assignment)->events;
+        events.removeIf([kind](const Playback::Event &one) { return one.kind != kind; });
+        return events;
+    }
+
 private Q_SLOTS:
     void eachStarterFailsAsItsTaskSays_data()
     {
@@ -140,6 +154,7 @@ private Q_SLOTS:
         const auto playback = Playback::of(found.steps, found.violation, assignment);
         QVERIFY(playback);
         QCOMPARE(playback->tables.constLast().effects, found.steps.constLast().result.contents.effects);
+        QVERIFY(!playback->events.constLast().isChecked); // The reply of a run that failed is not drawn as correct.
         QCOMPARE(playback->duplicateEffects.size(), playback->tables.constLast().effects.size());
         for (const Playback::Event &event : playback->events)
             QVERIFY(!event.call || QFileInfo(event.source.value_or(SourceLine()).file).fileName() == assignment.fileName);
@@ -194,6 +209,43 @@ private Q_SLOTS:
         QVERIFY(!failureHeadline(failure).isEmpty() && !failureExplanation(failure).isEmpty());
         QVERIFY(failure.steps.size() <= 20);
         QVERIFY(Playback::of(failure.steps, failure.violation, *failure.assignment));
+    }
+
+    void aConstantWaitIsBlamedOnTheSleep()
+    {
+        using enum Playback::Event::Kind;
+        const ProgramFailure failure = failureOf(ProgramStage::Client, {"wait = 1", "wait = 5", "min(2 * wait, 30)", "5"});
+        const QList<Playback::Event> waits = eventsOf(failure, Wait);
+        QCOMPARE(waits.value(0).label, "sleeps 5 s");
+        QVERIFY(waits.value(0).isWrong && !eventsOf(failure, Reply).value(0).isWrong);
+        // 50 attempts, 6 s apart, are too many to list. The gap is marked, and the last one is there.
+        QCOMPARE(std::ranges::count(waits, "more steps", &Playback::Event::label), 2);
+        QVERIFY(eventsOf(failure, Call).constLast().detail.startsWith("4:54"));
+    }
+
+    FULL_ONLY void aFailureNamesItsOwnCause()
+    {
+        const ProgramFailure rowId = failureOf(ProgramStage::Payment, {"repr((scope, rid))", "job"});
+        QCOMPARE(failureHeadline(rowId), "Two requests use the same key.");
+        QVERIFY(failureExplanation(rowId).contains("rollback"));
+        QCOMPARE(failureHeadline(failureOf(ProgramStage::Payment, {"except services.KeyConflict", "except KeyError"})),
+                 "A different payload does not get PAYLOAD_CONFLICT.");
+        const ProgramFailure counting = failureOf(ProgramStage::Client,
+                                                  {"while time.monotonic() < deadline:", "for _ in range(14):"});
+        QVERIFY2(failureExplanation(counting).endsWith("Each timeout took 30 s."), qPrintable(failureExplanation(counting)));
+        const auto calls = eventsOf(failureOf(ProgramStage::Outbox, {"            pass\n", "            continue\n"}),
+                                    Playback::Event::Kind::Call);
+        QCOMPARE(calls.size(), 2);
+        QVERIFY(!calls[0].isWrong && calls[1].isWrong);
+    }
+
+    void inARaceTheReplyWithTheSecondJobIsWrong()
+    {
+        const auto failure = testStage(starterCode(assignmentOf(ProgramStage::Repair)), ProgramStage::Repair).firstFailure();
+        const auto replies = eventsOf(failure.value_or(ProgramFailure()), Playback::Event::Kind::Reply);
+        QCOMPARE(replies.size(), 2);
+        for (const Playback::Event &reply : replies)
+            QCOMPARE(reply.isWrong, reply.label == "NEW 2");
     }
 
     FULL_ONLY void aPassComesWithItsLimitsAndAdvice()

@@ -1,5 +1,6 @@
 import logging
 import sqlite3
+import time
 
 import services
 
@@ -18,7 +19,7 @@ def _deliver(db, n, scope, payload):
         log.warning("email %s timed out", n)
         return
     except services.Rejected:
-        status = -1
+        status = 2
     db.execute("UPDATE outbox SET sent=? WHERE id=?", (status, n))
 
 
@@ -32,7 +33,9 @@ def submit(path, scope, rid, payload):
             return "PAYLOAD_CONFLICT" if old[0] != payload else f"REPLAY {old[1]}"
         job = db.execute("INSERT INTO jobs(payload) VALUES(?)", (payload,)).lastrowid
         db.execute("INSERT INTO requests VALUES(?,?,?,?)", (scope, rid, payload, job))
-        n = db.execute("INSERT INTO outbox(scope, payload) VALUES(?,?)", (scope, payload)).lastrowid
+        # A negative `sent` is the time before which the relay leaves the email to this process.
+        n = db.execute("INSERT INTO outbox(scope, payload, sent) VALUES(?,?,?)",
+                       (scope, payload, -int(time.time() + 60))).lastrowid
         db.execute("COMMIT")
         try:
             _deliver(db, n, scope, payload)  # nobody likes waiting an hour for an email
@@ -46,7 +49,7 @@ def submit(path, scope, rid, payload):
 def relay(path):
     db = _open(path)
     try:
-        for row in db.execute("SELECT id, scope, payload FROM outbox WHERE sent=0").fetchall():
+        for row in db.execute("SELECT id, scope, payload FROM outbox WHERE sent BETWEEN ? AND 0", (-time.time(),)).fetchall():
             _deliver(db, *row)
     finally:
         db.close()

@@ -1,3 +1,4 @@
+#include "handlers/assignments/assignments.h"
 #include "pages/coding/editor/codeeditor.h"
 #include "pages/coding/sourcepane.h"
 #include "pages/crash/presentation/runlist.h"
@@ -225,6 +226,20 @@ private Q_SLOTS:
         tidyUp();
         QThreadPool::globalInstance()->waitForDone(); // Undelivered results hold locks in the test's folder.
         QCoreApplication::sendPostedEvents();
+    }
+
+    void everyCourseFileIsRestoredOverAChangedOne()
+    {
+        for (const Assignment *assignment : assignments()) {
+            const SourceFile file = SourceFile::ofCourse(*assignment);
+            const UnsavedCode code{file.path, "# unsaved " + assignment->id};
+            QVERIFY(QDir().mkpath(dataFolder()) && writeCodePart(code, m_folder->path()));
+            stored::write(file.path, "changed since");
+            const auto read = readCodePart(m_folder->filePath(codePartName(code)));
+            QVERIFY(read && restoreCode(*read));
+            QCOMPARE(stored::read(file.path), code.text.toUtf8());
+            QCOMPARE(file.versions.list().value(0).bytes, "changed since");
+        }
     }
 
     void everythingSurvivesAKill()

@@ -1,5 +1,6 @@
 #include "pages/coding/codingheadline.h"
 
+#include "handlers/assignments/assignments.h"
 #include "handlers/report/failureadvice.h"
 #include "handlers/report/failureheadline.h"
 #include "handlers/report/failuretext.h"
@@ -120,8 +121,10 @@ CodingHeadline stageHeadline(const HandlerTest &test, ProgramStage stage, const 
         return {CodingHeadlineText::tr("“%1” could not be decided.").arg(programStageTitle(*open)),
                 undecidedReason(test.report, *open), CodingHeadline::Tone::Warning};
     const bool isAboutRaces = test.report.assignment->stage(stage).mainCheck == ProgramCheck::Race;
-    if (const QString advice = isAboutRaces ? raceErrorAdvice(test.report) : serviceRemarks(test.report).join(u' ');
-        !advice.isEmpty())
+    QStringList remarks = serviceRemarks(test.report);
+    if (remarks.size() > 2) // The limit of the verdict and one piece of advice. All checks lists the rest.
+        remarks.remove(1, remarks.size() - 2);
+    if (const QString advice = isAboutRaces ? raceErrorAdvice(test.report) : remarks.join(u' '); !advice.isEmpty())
         return {stageText(stage).success, advice, CodingHeadline::Tone::Good};
     const QStringList detail{stagePosition(stage), commitSettingsText(test.report.resultOf(ProgramCheck::PowerCut).settings),
                              CodingHeadlineText::tr("Checks passed: %1. Runs of your program: %L2.")
@@ -147,6 +150,11 @@ QString stagePosition(ProgramStage stage)
 {
     if (programStageNumber(stage) == 0)
         return CodingHeadlineText::tr("Assignment: %1.").arg(programStageTitle(stage));
+    if (assignmentOf(stage).id != handlerAssignment().id) {
+        return CodingHeadlineText::tr("Stage %1, with a supplied handler: %2.")
+            .arg(programStageNumber(stage))
+            .arg(programStageTitle(stage));
+    }
     return CodingHeadlineText::tr("Stage %1 of %2: %3.")
         .arg(programStageNumber(stage))
         .arg(handlerAssignment().stageList.size())

@@ -76,6 +76,14 @@ private:
                             .arg(std::ranges::count(calls, ServiceCall::Outcome::New, &ServiceCall::outcome));
     }
 
+    bool hasUnsentEmail() const
+    {
+        qint64 expected = 0;
+        for (const Attempt &attempt : m_run.attempts)
+            expected += attempt.exchange.request.scope == kRejectedScope ? 0 : attempt.addedJobs;
+        return m_run.tables.constLast().effects.size() < expected;
+    }
+
     static QString committedRowsText(const Attempt &attempt)
     {
         if (attempt.addedJobs > 0)
@@ -185,13 +193,15 @@ private:
         }
         if (other && !other->hasEnded())
             return {title, stateText(*other)};
+        if (entry == EntryPoint::Relay && m_attempt.exchange.calls.isEmpty() && hasUnsentEmail())
+            return {tr("A job has no email, and the relay sent nothing."),
+                    callsText() + u' ' + tr("Unless a later pass sends it, the email is lost."), Tone::Warning};
         if (entry != EntryPoint::Submit)
             return {title, callsText()};
         if (m_attempt.killLine > 0)
             return {title, tr("To take the path of a new request, change rid or press Empty tables.")};
         const TableSnapshot &tables = m_run.tables.constLast();
-        if (const qint64 jobs = tables.table(QStringLiteral("jobs")).rowCount;
-            m_run.assignment->hasRelay && tables.effects.size() < jobs)
+        if (const qint64 jobs = tables.table(QStringLiteral("jobs")).rowCount; m_run.assignment->hasRelay && hasUnsentEmail())
             return {title, tr("Jobs: %1, emails: %2.").arg(jobs).arg(tables.effects.size()) + u' ' +
                                tr("Press Run relay for the next pass.")};
         if (const QString context = other ? stateText(*other) : earlierKillText(); !context.isEmpty())
@@ -236,8 +246,8 @@ private:
             return {text.headline, text.explanation.isEmpty() ? problemText(m_attempt) : text.explanation, Tone::Bad};
         }
         const QString title = failureTitle(failure.violation);
-        if (const QString advice = serviceErrorAdvice(exchanges); !advice.isEmpty())
-            return {title, advice, Tone::Bad};
+        if (const auto error = serviceErrorText(exchanges))
+            return {title, error->explanation, Tone::Bad};
         if (failure.violation.fault == ProgramFault::Lost && exitedWithoutCommit())
             return {
                 title,

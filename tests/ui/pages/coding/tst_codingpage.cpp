@@ -567,8 +567,7 @@ private Q_SLOTS:
         QCOMPARE(rowCounts(), "1 1");
         testCode(codeAfterHints(4).replace("synchronous=OFF", "syncronous=EXTRA"));
         QCOMPARE(title(), "A power cut loses an acknowledged job.");
-        QVERIFY2(detail().contains("synchronous=FULL, journal_mode=DELETE") && detail().contains("misspells"),
-                 qPrintable(detail()));
+        QVERIFY2(detail().contains("rolls back the last commit") && detail().contains("misspells"), qPrintable(detail()));
         QTRY_VERIFY(find<QSlider>("playbackPosition")->isVisible());
         QCOMPARE(rowCounts(), "0 0");
         keepPicture("power-full");

@@ -3,6 +3,7 @@
 #include "pages/coding/codingpage.h"
 #include "pages/coding/editor/pythonlines.h"
 #include "pages/coding/playback/playbackmarks.h"
+#include "pages/coding/playback/playbackrun.h"
 #include "pages/coding/resultpane.h"
 #include "pages/coding/trypane.h"
 #include "support/files/atomicwrite.h"
@@ -10,6 +11,7 @@
 #include "support/labtest.h"
 #include "support/stagesolution.h"
 #include "views/tables/rowsmodel.h"
+#include "views/timeline/sequencefold.h"
 #include "widgets/theme.h"
 
 #include <QApplication>
@@ -272,6 +274,16 @@ private Q_SLOTS:
         checkFit("outbox");
     }
 
+    void aRelayThatLeavesAJobWithoutItsEmailIsPointedOut()
+    {
+        openAssignment(ProgramStage::Outbox);
+        editor()->replaceCode(solutionOf(ProgramStage::Outbox).replace("WHERE sent=0", "WHERE sent=1"));
+        click("showTry");
+        click("trySend");
+        click("tryRelay");
+        QCOMPARE(title(), "A job has no email, and the relay sent nothing.");
+    }
+
     void theClientShowsItsAttemptsAndItsKeysExpiry()
     {
         openAssignment(ProgramStage::Client);
@@ -335,6 +347,20 @@ private Q_SLOTS:
                  (QList<LineMark>{{3, LineMark::Kind::Current, "the test injected an error here: disk full"}}));
         playback.violation = Violation();
         QCOMPARE(playbackMarks(playback, 3, "submit.py").constLast().kind, LineMark::Kind::Fault);
+    }
+
+    void foldingDropsThePragmaBeforeTheStepsThatMatter()
+    {
+        using Kind = Playback::Event::Kind;
+        const auto playback = std::make_shared<Playback>();
+        playback->tables << TableSnapshot();
+        playback->events.append({.kind = Kind::Request});
+        for (const char *word : {"PRAGMA", "BEGIN", "waits", "INSERT", "ROLLBACK"})
+            playback->events.append({.kind = word[0] == 'w' ? Kind::Wait : Kind::Statement, .label = word});
+        QStringList shown;
+        for (const Sequence::Item &item : SequenceFolder(runDataOf(playback).diagram(StepDetail::OneLine)).folded(4).items)
+            shown << (item.kind == Sequence::Item::Kind::Step ? QStringList{item.text} : QStringList());
+        QCOMPARE(shown, (QStringList{"BEGIN", "INSERT", "ROLLBACK"}));
     }
 
     void aSyllableFromAnotherFieldIsNotTyped()

@@ -772,7 +772,7 @@ private Q_SLOTS:
     {
         openLesson(QStringLiteral("01-first-request"));
         auto *list = find<QTreeWidget>("lessons");
-        QTreeWidgetItem *second = list->topLevelItem(1), *third = list->topLevelItem(2);
+        QTreeWidgetItem *second = list->topLevelItem(2), *third = list->topLevelItem(3); // Below the sitting's heading.
         list->scrollToItem(third);
         for (bool open : {true, false, true}) {
             QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->visualItemRect(third).center());

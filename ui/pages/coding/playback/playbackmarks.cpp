@@ -85,13 +85,15 @@ QList<LineMark> playbackMarks(const Playback &playback, int position, const QStr
     }
     for (int i = 0; i < position && isAtEnd && faults.isEmpty() && running.isEmpty(); ++i) {
         const Playback::Event &event = playback.events[i];
+        const bool isCallOrWait = event.call || event.kind == Kind::Wait;
         if (event.isWrong)
             mark(faults, event, true,
-                 event.kind == Kind::Reply          ? replyMarkText(event)
-                 : event.kind == Kind::NoReply      ? event.label
-                 : event.call && playback.violation ? serviceFailureText(*playback.violation, *playback.assignment, {}).words
-                 : playback.changesTables(i)        ? PlaybackMarkText::tr("committed the duplicate")
-                                                    : QString());
+                 event.kind == Kind::Reply     ? replyMarkText(event)
+                 : event.kind == Kind::NoReply ? event.label
+                 : isCallOrWait && playback.violation && playback.violation->isAboutService()
+                     ? serviceFailureText(*playback.violation, *playback.assignment, {}).words
+                 : playback.changesTables(i) ? PlaybackMarkText::tr("committed the duplicate")
+                                             : QString());
     }
     if (const Playback::Event *clue = isAtEnd && !isRace ? clueToLastRequest(playback) : nullptr)
         mark(running, *clue, false, clue->kind == Kind::Caught ? clue->detail : clue->found);

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace retrylab {
 
@@ -31,9 +32,25 @@ Sequence::Item::Role playbackRoleOf(const Playback::Event &event)
         return Role::Check;
     static const QStringList writes = QStringLiteral("INSERT REPLACE UPDATE DELETE").split(u' ');
     const bool isRollback = event.label == u"ROLLBACK" || (event.kind == Commit && !event.uncommitted.isEmpty());
-    return isRollback || (event.kind == Request && event.entry == EntryPoint::Relay) ? Role::Turn
-           : writes.contains(event.label)                                            ? Role::Write
-                                                                                     : Role::None;
+    return isRollback ? Role::Turn : writes.contains(event.label) ? Role::Write : Role::None;
+}
+
+/// With a service, folding keeps the calls, the requests that they belong to, and what the relay writes.
+Sequence::Item::Role roleWithService(const Playback::Event &event, const Playback::Event &previous, Sequence::Item::Role usual)
+{
+    using enum Playback::Event::Kind;
+    using Role = Sequence::Item::Role;
+    const bool isRelay = event.entry == EntryPoint::Relay;
+    if (event.isException && previous.call) // The service's lane shows it too.
+        return Role::None;
+    if (event.isWrong)
+        return usual;
+    if (isRelay && event.kind == Reply)
+        return Role::None;
+    const bool isEvidence = event.kind == Call      ? event.entry != EntryPoint::Send
+                            : event.kind == Request ? !event.label.isEmpty() && !isRelay
+                                                    : isRelay && usual == Role::Write;
+    return isEvidence ? Role::Turn : event.kind == Request && isRelay ? Role::Write : usual;
 }
 
 class PlaybackSequenceBuilder
@@ -107,18 +124,32 @@ private:
                                         .arg(snapshot.table(QStringLiteral("requests")).rowCount);
     }
 
+    /// A long key is cut short, so the label says how it compares with that of the previous call.
+    QString keyLabel(const std::optional<QString> &key)
+    {
+        constexpr qsizetype kLongestKey = 10;
+        const std::optional<QString> previous = std::exchange(m_key, key);
+        if (!key)
+            return serviceKeyText({});
+        if (previous && key->size() > kLongestKey)
+            return key == previous ? PlaybackRunText::tr("same key") : PlaybackRunText::tr("another key");
+        return PlaybackRunText::tr("key %1").arg(inOneLine(*key, kLongestKey));
+    }
+
     void addCall(int index, const ServiceCall &call, Sequence::Item &item)
     {
-        constexpr qsizetype kLongestKey = 12;
+        constexpr qint64 kLongCallUs = 2'000'000;
         const Assignment &assignment = *m_playback.assignment;
         addStep(index, item);
-        if (assignment.service && assignment.service->forgetsKeys)
-            item.text = clockText(call.startUs) + m_separator + call.function + QStringLiteral("()");
+        if (assignment.service && assignment.service->forgetsKeys) {
+            const QString end = call.endUs - call.startUs < kLongCallUs ? QString() : u'–' + clockText(call.endUs);
+            item.text = clockText(call.startUs) + end + m_separator + call.function + QStringLiteral("()");
+        }
         const QString outcome = callOutcomeText(call, assignment);
         const Tone tone = item.tone == Tone::Bad ? Tone::Bad : call.id > 0 && !call.hasTimedOut() ? Tone::Plain : Tone::Warn;
         item.target = int(m_sequence.lanes.size()) - 1;
-        item.effect = {call.key ? PlaybackRunText::tr("key %1").arg(inOneLine(*call.key, kLongestKey)) : serviceKeyText({}),
-                       item.tone, call.isReplyLost ? PlaybackRunText::tr("%1, reply lost").arg(outcome) : outcome, tone};
+        item.effect = {keyLabel(call.key), item.tone,
+                       call.isReplyLost ? PlaybackRunText::tr("%1, reply lost").arg(outcome) : outcome, tone};
         item.isExternal = true;
     }
 
@@ -212,6 +243,8 @@ private:
         if (event.kind == Kind::Wait)
             extendOpenTransaction(1 - event.process, index);
         item.role = playbackRoleOf(event);
+        if (m_playback.assignment->service)
+            item.role = roleWithService(event, m_playback.events.value(index - 1), item.role);
         if (event.kind == Kind::Statement && item.role != Sequence::Item::Role::Harm && isHeldUp(index))
             item.role = Sequence::Item::Role::Turn;
         m_sequence.items << item;
@@ -223,6 +256,7 @@ private:
     int m_database = 0;
     std::array<std::array<int, 2>, 2> m_lanes{{{1, 1}, {1, 1}}}; ///< By whether it is a relay, and by process.
     Sequence m_sequence;
+    std::optional<QString> m_key;              ///< Of the latest call.
     std::array<int, 2> m_transactions{-1, -1}; ///< The latest span of each process.
 };
 
