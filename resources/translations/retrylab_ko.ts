@@ -8736,10 +8736,6 @@ email</source>
         <translation>%1에 대한 재호출</translation>
     </message>
     <message>
-        <source>A rejected call will never succeed, so the relay must drop that email.</source>
-        <translation>거절된 호출은 다시 해도 성공하지 않으므로 그 메일은 버려야 합니다.</translation>
-    </message>
-    <message>
         <source>Nothing that the relay commits says that this email was sent, so every pass repeats it.</source>
         <translation>이 메일을 보냈다는 기록이 커밋되지 않아, 실행할 때마다 다시 호출합니다.</translation>
     </message>
@@ -8982,6 +8978,14 @@ email</source>
     <message>
         <source>The process sleeps for %1.</source>
         <translation>프로세스가 %1 동안 대기합니다.</translation>
+    </message>
+    <message>
+        <source>A rejected call will never succeed, so the relay must mark that email as done, or delete it.</source>
+        <translation>거절된 호출은 다시 해도 성공하지 않으므로, 그 메일은 완료로 표시하거나 삭제해야 합니다.</translation>
+    </message>
+    <message>
+        <source>%1 again</source>
+        <translation>%1 재시도</translation>
     </message>
 </context>
 <context>
@@ -11905,6 +11909,10 @@ in progress</source>
     <message>
         <source>Unless a later pass sends it, the email is lost.</source>
         <translation>다음 실행에서도 보내지 않으면 그 메일은 유실됩니다.</translation>
+    </message>
+    <message>
+        <source>Rejected: %1.</source>
+        <translation>거절: %1회.</translation>
     </message>
 </context>
 <context>

@@ -41,7 +41,7 @@ int main(int argc, char *argv[])
     CodingPage page;
     page.resize(1366, 700);
     page.show();
-    page.showStage(ProgramStage::Race);
+    page.showStage(ProgramStage::Repair);
     QList<double> sends, steps;
     for (int round = 0; round < kRounds; ++round) {
         timeOfClick(page, "tryEmpty");
@@ -53,7 +53,7 @@ int main(int argc, char *argv[])
             steps << timeOfClick(page, step < 3 ? "tryStep2" : "tryStep1");
         for (int step = 0; step < kSteps; ++step)
             steps << timeOfClick(page, step < 3 ? "tryStep1" : "tryStep2");
-        if (!page.findChild<TryPane *>()->hasFailure())
+        if (page.findChild<TryPane *>()->headline().tone != CodingHeadline::Tone::Bad)
             qFatal("the race created no duplicate");
     }
     heading();

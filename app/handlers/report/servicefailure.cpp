@@ -1,6 +1,7 @@
 #include "handlers/report/servicefailure.h"
 
 #include "handlers/report/failuretext.h"
+#include "handlers/report/playback.h"
 #include "handlers/report/programtext.h"
 #include "handlers/report/servicetext.h"
 #include "support/i18n/contexts.h"
@@ -12,6 +13,16 @@ namespace retrylab {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+bool endsInTransaction(const ProgramRun &run)
+{
+    bool isOpen = false;
+    for (const TraceEntry &entry : run.end.trace) {
+        const QString word = entry.kind == TraceEntry::Kind::Statement ? firstWordOf(entry.text) : QString();
+        isOpen = word == u"BEGIN" || (isOpen && word != u"COMMIT" && word != u"END" && word != u"ROLLBACK");
+    }
+    return isOpen;
+}
 
 class ServiceFailureWriter
 {
@@ -151,15 +162,16 @@ private:
     {
         const ServiceCall call = m_run.calls.value(0);
         const bool isRejected = call.outcome == ServiceCall::Outcome::Rejected;
-        return {u"needless-call"_s,
-                ProgramText::tr("needless call"),
-                isRejected ? ProgramText::tr("The relay keeps retrying a rejected email.")
-                           : ProgramText::tr("The relay keeps calling after everything is delivered."),
-                ProgramText::tr("a pass without any call"),
-                ProgramText::tr("another call for %1").arg(quotedText(call.payload)),
-                isRejected
-                    ? ProgramText::tr("A rejected call will never succeed, so the relay must drop that email.")
-                    : ProgramText::tr("Nothing that the relay commits says that this email was sent, so every pass repeats it.")};
+        return {
+            u"needless-call"_s,
+            ProgramText::tr("needless call"),
+            isRejected ? ProgramText::tr("The relay keeps retrying a rejected email.")
+                       : ProgramText::tr("The relay keeps calling after everything is delivered."),
+            ProgramText::tr("a pass without any call"),
+            ProgramText::tr("another call for %1").arg(quotedText(call.payload)),
+            isRejected
+                ? ProgramText::tr("A rejected call will never succeed, so the relay must mark that email as done, or delete it.")
+                : ProgramText::tr("Nothing that the relay commits says that this email was sent, so every pass repeats it.")};
     }
 
     ServiceFailureText retriedRejection() const
@@ -253,6 +265,10 @@ ServiceFailureText serviceFailureText(const Violation &violation, const Assignme
 ServiceFailureText serviceFailureText(const ProgramFailure &failure, const QString &cause)
 {
     ServiceFailureText text = serviceFailureText(failure.violation, *failure.assignment, exchangesOf(failure.steps), cause);
+    if (failure.violation.fault == ProgramFault::NeedlessCall && endsInTransaction(failure.lastRun())) {
+        text.explanation = ProgramText::tr(
+            "Is COMMIT missing? SQLite rolls back a transaction that is still open when the program exits.");
+    }
     if (failure.violation.fault != ProgramFault::NoReturn)
         return text;
     const ProgramEnd &end = failure.lastRun().end;

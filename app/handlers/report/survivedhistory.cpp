@@ -14,10 +14,11 @@ ExecutedStep firstFaultIn(const QList<ExecutedStep> &steps)
     return fault == steps.end() ? steps.constLast() : *fault;
 }
 
+/// Whether the service recognises a repeat of its first effect.
 bool isDeduplicatedByService(const ExecutedStep &step)
 {
-    return std::ranges::any_of(step.result.runs, [](const ProgramRun &run) {
-        return std::ranges::count(run.exchange.calls, ServiceCall::Outcome::Replayed, &ServiceCall::outcome) > 0;
+    return std::ranges::any_of(step.result.runs.value(0).exchange.calls, [](const ServiceCall &call) {
+        return call.outcome == ServiceCall::Outcome::Replayed && call.id == 1;
     });
 }
 
@@ -49,10 +50,10 @@ int scoreOfSurvivor(const QList<ExecutedStep> &steps, const QList<ExecutedStep> 
 
 QList<ExecutedStep> survivedHistory(const ProgramReport &report, ProgramStage stage, const std::optional<ProgramFailure> &earlier)
 {
+    // With a service, the main check is the one that shows it deduplicating.
     const bool isSameStage = earlier && earlier->assignment == report.assignment &&
                              report.assignment->stageOf(earlier->check) == stage &&
-                             earlier->check != report.checks.constFirst().check &&
-                             (!report.assignment->service || earlier->cause().step.isFault());
+                             earlier->check != report.checks.constFirst().check && !report.assignment->service;
     const ProgramCheck check = isSameStage ? earlier->check : report.assignment->stage(stage).mainCheck;
     if (report.resultOf(check).mayUndo) // The same cut can also lose the job.
         return {};

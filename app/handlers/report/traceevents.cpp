@@ -120,13 +120,16 @@ QString requestLabel(const Request &request, const QList<Request> &earlier, bool
     if (earlier.isEmpty())
         return {};
     const auto hasSameKey = [&request](const Request &other) { return other.scope == request.scope && other.rid == request.rid; };
-    if (const auto owner = std::ranges::find_if(earlier, hasSameKey); owner != earlier.end() && *owner == request)
+    const auto owner = std::ranges::find_if(earlier, hasSameKey);
+    if (owner != earlier.end() && *owner == request && (isConcurrent || owner == earlier.begin()))
         return isConcurrent ? ProgramText::tr("same request") : ProgramText::tr("retry");
     const Request &first = earlier.constFirst();
     const auto [name, value] = request.scope != first.scope ? std::pair(u"scope"_s, request.scope)
                                : request.rid != first.rid   ? std::pair(u"rid"_s, request.rid)
                                                             : std::pair(u"payload"_s, request.payload);
-    return u"%1 “%2”"_s.arg(name, inOneLine(value.size() > kLongestValue ? u'…' + value.last(kLongestValue) : value));
+    const QString label = u"%1 “%2”"_s.arg(name,
+                                           inOneLine(value.size() > kLongestValue ? u'…' + value.last(kLongestValue) : value));
+    return owner != earlier.end() && *owner == request ? ProgramText::tr("%1 again").arg(label) : label;
 }
 
 } // namespace retrylab

@@ -237,6 +237,8 @@ private Q_SLOTS:
                                     Playback::Event::Kind::Call);
         QCOMPARE(calls.size(), 2);
         QVERIFY(!calls[0].isWrong && calls[1].isWrong);
+        QVERIFY(failureExplanation(failureOf(ProgramStage::Outbox, {"(path, isolation_level=None)", "(path)"}))
+                    .startsWith("Is COMMIT missing?"));
     }
 
     void inARaceTheReplyWithTheSecondJobIsWrong()

@@ -67,7 +67,10 @@ private:
         const QList<ServiceCall> &calls = m_attempt.exchange.calls;
         const auto timeouts = std::ranges::count_if(calls, &ServiceCall::hasTimedOut);
         const TableSnapshot &tables = m_run.tables.constLast();
-        const QString counts = tr("Calls: %1, of which timed out: %2.").arg(calls.size()).arg(timeouts) + u' ';
+        QString counts = tr("Calls: %1, of which timed out: %2.").arg(calls.size()).arg(timeouts) + u' ';
+        if (const auto rejected = std::ranges::count_if(
+                calls, [](const ServiceCall &one) { return one.reported(ServiceCall::Outcome::Rejected); }))
+            counts += tr("Rejected: %1.").arg(rejected) + u' ';
         if (m_attempt.exchange.entry == EntryPoint::Relay)
             return counts +
                    tr("Jobs: %1, emails: %2.").arg(tables.table(QStringLiteral("jobs")).rowCount).arg(tables.effects.size());

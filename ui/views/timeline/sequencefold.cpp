@@ -6,6 +6,7 @@
 #include <QSet>
 
 #include <algorithm>
+#include <functional>
 #include <numeric>
 
 namespace retrylab {
@@ -227,12 +228,16 @@ SequenceFolder::SequenceFolder(Sequence sequence) : m_sequence(std::move(sequenc
     QHash<int, QList<qsizetype>> ranksByClient;
     for (qsizetype rank = 0; rank < m_order.size(); ++rank) {
         const FoldItem &item = m_sequence.items[m_order[rank]];
-        if (importances[m_order[rank]] == Importance::Message && isRequestArrow(item))
+        if ((importances[m_order[rank]] == Importance::Message || item.role == FoldItem::Role::Turn) && isRequestArrow(item))
             ranksByClient[item.lane] << rank;
     }
     for (const QList<qsizetype> &ranks : std::as_const(ranksByClient)) {
-        for (qsizetype i = 0; i < ranks.size() / 2; ++i)
-            m_order.swapItemsAt(ranks[i], ranks[ranks.size() - 1 - i]);
+        QList<int> arrows;
+        for (const qsizetype rank : ranks)
+            arrows << m_order[rank];
+        std::ranges::sort(arrows, std::greater());
+        for (qsizetype i = 0; i < ranks.size(); ++i)
+            m_order[ranks[i]] = arrows[i];
     }
 }
 

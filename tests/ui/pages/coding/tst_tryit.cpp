@@ -363,6 +363,27 @@ private Q_SLOTS:
         QCOMPARE(shown, (QStringList{"BEGIN", "INSERT", "ROLLBACK"}));
     }
 
+    /// Otherwise the steps of a later request would seem to belong to the one that is shown.
+    void foldingNeverShowsARequestWithoutTheLaterOnes()
+    {
+        using Kind = Playback::Event::Kind;
+        const auto playback = std::make_shared<Playback>();
+        playback->assignment = &assignmentOf(ProgramStage::Payment);
+        playback->tables << TableSnapshot();
+        const QStringList labels{"", "another payload", "retry"};
+        for (const QString &label : labels) {
+            playback->events.append({.kind = Kind::Request, .label = label});
+            playback->events.append({.kind = Kind::Call, .call = ServiceCall()});
+        }
+        const SequenceFolder folder(runDataOf(playback).diagram(StepDetail::OneLine));
+        for (int count = 0; count <= folder.itemCount(); ++count) {
+            QStringList shown;
+            for (const Sequence::Item &item : folder.folded(count).items)
+                shown << (item.kind == Sequence::Item::Kind::Message ? QStringList{item.text} : QStringList());
+            QCOMPARE(shown, labels.last(shown.size()));
+        }
+    }
+
     void aSyllableFromAnotherFieldIsNotTyped()
     {
         openCode("pass");

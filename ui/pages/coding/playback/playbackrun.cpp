@@ -45,12 +45,15 @@ Sequence::Item::Role roleWithService(const Playback::Event &event, const Playbac
         return Role::None;
     if (event.isWrong)
         return usual;
-    if (isRelay && event.kind == Reply)
-        return Role::None;
-    const bool isEvidence = event.kind == Call      ? event.entry != EntryPoint::Send
-                            : event.kind == Request ? !event.label.isEmpty() && !isRelay
-                                                    : isRelay && usual == Role::Write;
-    return isEvidence ? Role::Turn : event.kind == Request && isRelay ? Role::Write : usual;
+    if (event.entry == EntryPoint::Send)
+        return event.kind == Wait ? Role::Write : usual;
+    if (event.call)
+        return event.call->outcome == ServiceCall::Outcome::Replayed ? Role::Check : Role::Turn;
+    if (event.kind == Request)
+        return (isRelay ? previous.entry == EntryPoint::Relay : !event.label.isEmpty()) ? Role::Turn : Role::None;
+    if (isRelay && usual == Role::Write)
+        return Role::Turn;
+    return isRelay && (usual == Role::Check || usual == Role::Result) ? Role::None : usual;
 }
 
 class PlaybackSequenceBuilder
