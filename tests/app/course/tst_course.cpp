@@ -234,7 +234,9 @@ private Q_SLOTS:
         };
         HandIn later = handIn(withCode("on another computer", {"replay"}), "Ada");
         later.at = m_at.addDays(1);
-        submit("a1.html", handIn(withCode("pass", {"replay", "power_cut"}), "Ada"));
+        Progress fuller = withCode("pass", {"replay", "power_cut"});
+        fuller.handlers["outbox"] = SavedHandler{"pass", {"outbox"}, m_at};
+        submit("a1.html", handIn(fuller, "Ada"));
         submit("a2.html", later);
         submit("b.html", handIn({}, "Bo"));
         const auto classroom = readClassroom(folder.path(), m_lessons);
@@ -242,8 +244,8 @@ private Q_SLOTS:
         const Sheet sheet = learnersSheet(*classroom, m_lessons);
         QCOMPARE(sheet.columns[5].key, "stages_claimed");
         QCOMPARE(sheet.rows.size(), 2);
-        QCOMPARE(sheet.rows[0].mid(5), (QVariantList{2, "Replay; Power cut"}));
-        QCOMPARE(sheet.rows[1].mid(5), (QVariantList{0, ""}));
+        QCOMPARE(sheet.rows[0].mid(5), (QVariantList{2, "Replay; Power cut", "Outbox"}));
+        QCOMPARE(sheet.rows[1].mid(5), (QVariantList{0, "", ""}));
     }
 };
 

@@ -75,14 +75,15 @@ private Q_SLOTS:
         }
     }
 
-    void sqlBeforeTheLastStageWorksOnTheHandlersTables()
+    void sqlBeforeTheHandlersLastStageWorksOnItsTables()
     {
         QSqlQuery query(open(QStringLiteral(":memory:")));
         for (const QString &sql : QString(handlerAssignment().schema).split(u';', Qt::SkipEmptyParts))
             QVERIFY(query.exec(sql));
         const Course &course = builtInCourse();
         QStringList shown;
-        for (const QString &id : course.order().first(course.order().indexOf(course.stages.constLast().id))) {
+        const QString lastStage = course.stagesOf(handlerAssignment().id).constLast().id;
+        for (const QString &id : course.order().first(course.order().indexOf(lastStage))) {
             if (course.stage(id))
                 continue;
             const auto lesson = readLesson(builtInLessons() + u'/' + id);
