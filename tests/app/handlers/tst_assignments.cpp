@@ -1,6 +1,7 @@
 #include "handlers/report/failureheadline.h"
 #include "handlers/report/playback.h"
 #include "handlers/stages/handlertest.h"
+#include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "support/programtest.h"
 #include "support/sample.h"
