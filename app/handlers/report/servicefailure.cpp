@@ -69,7 +69,7 @@ private:
                 .arg(serviceKeyText(first.key), serviceKeyText(second.key));
         }
         const auto call = std::ranges::find(m_calls, second.id, &ServiceCall::id);
-        const ServiceCall firstCall = m_calls.value(0);
+        const ServiceCall firstCall = m_calls.value(std::ranges::find(m_calls, first.id, &ServiceCall::id) - m_calls.begin());
         return ProgramText::tr("The server forgot the key at %1, and the last attempt started at %2. Each timeout took %3.")
             .arg(clockText(first.expiresUs), clockText(call == m_calls.end() ? 0 : call->startUs),
                  simulatedSecondsText(firstCall.endUs - firstCall.startUs));
@@ -291,7 +291,7 @@ std::optional<ServiceErrorText> serviceErrorText(const QList<Exchange> &exchange
         return std::nullopt;
     const bool isReusedId = std::ranges::any_of(
         exchanges, [&last](const Exchange &one) { return one.request.hasSameKey(last.request) && one.request != last.request; });
-    if (isReusedId) {
+    if (isReusedId && !(last.reply && last.reply->kind == ReplyKind::PayloadConflict)) {
         return ServiceErrorText{ProgramText::tr("A different payload does not get PAYLOAD_CONFLICT."),
                                 ProgramText::tr("%1() raised KeyConflict, because an earlier attempt with this request ID had "
                                                 "another payload. Reply PAYLOAD_CONFLICT.")

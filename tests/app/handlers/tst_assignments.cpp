@@ -1,5 +1,6 @@
 #include "handlers/report/failureheadline.h"
 #include "handlers/report/playback.h"
+#include "handlers/report/servicefailure.h"
 #include "handlers/stages/handlertest.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
@@ -240,6 +241,26 @@ private Q_SLOTS:
         QVERIFY(!calls[0].isWrong && calls[1].isWrong);
         QVERIFY(failureExplanation(failureOf(ProgramStage::Outbox, {"(path, isolation_level=None)", "(path)"}))
                     .startsWith("Is COMMIT missing?"));
+    }
+
+    void anExplanationIsAboutTheFailingRequest()
+    {
+        Exchange earlier, failing;
+        earlier.calls = {{.id = 1}};
+        failing.calls = {{.id = 2, .isReplyLost = true, .endUs = 90'000'000}, {.id = 3}};
+        QList<Effect> jobs(2);
+        jobs[0].id = 2;
+        jobs[1].id = 3;
+        jobs[0].key = jobs[1].key = "k";
+        const Violation duplicate = Violation::ofEffects(ProgramFault::DuplicateEffect, jobs);
+        QVERIFY(serviceFailureText(duplicate, clientAssignment(), {earlier, failing}).explanation.endsWith("took 90 s."));
+
+        failing.request.payload = "another";
+        failing.calls = {{.outcome = ServiceCall::Outcome::Conflict}};
+        const auto headline = [&] { return serviceErrorText({earlier, failing}).value_or(ServiceErrorText()).headline; };
+        QCOMPARE(headline(), "A different payload does not get PAYLOAD_CONFLICT.");
+        failing.reply.emplace().kind = ReplyKind::PayloadConflict;
+        QCOMPARE(headline(), "Two requests use the same key.");
     }
 
     void inARaceTheReplyWithTheSecondJobIsWrong()
