@@ -53,6 +53,8 @@ int testAndReport(ProgramAttackOptions attack, const Invocation &call, const Opt
     } else if (!report.error && !report.trouble) {
         options.print(checkSheet(report));
     }
+    if (!report.skipped.isEmpty() && (report.trouble || options.format == Format::Csv))
+        complain(skippedStatementsText(report));
     if (report.error)
         return report.error->code == ErrorCode::BadArgument ? usageError(report.error->text()) : runError(*report.error);
     if (report.trouble) {

@@ -1,7 +1,8 @@
 // Handles one request: node submit.js FILE SCOPE RID PAYLOAD. Requires Node 22.13 or later, which includes SQLite.
 //
 // This program is not safe to retry yet. Fix it until every check passes, starting with the first that fails:
-//     retrylab attack --power-cut --program "node submit.js"
+//     retrylab attack --strict-durability --program "node submit.js"
+// Even the last commit must survive a power cut. For that, the chapter's code needs one more setting.
 //
 // FILE is a SQLite database with these tables:
 //     jobs(id INTEGER PRIMARY KEY, payload TEXT NOT NULL)

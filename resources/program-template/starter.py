@@ -1,7 +1,8 @@
 """Handles one request: python3 submit.py FILE SCOPE RID PAYLOAD.
 
 This program is not safe to retry yet. Fix it until every check passes, starting with the first that fails:
-    retrylab attack --power-cut --program "python3 submit.py"
+    retrylab attack --strict-durability --program "python3 submit.py"
+Even the last commit must survive a power cut. For that, the chapter's code needs one more setting.
 
 FILE is a SQLite database with these tables:
     jobs(id INTEGER PRIMARY KEY, payload TEXT NOT NULL)

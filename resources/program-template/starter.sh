@@ -2,7 +2,8 @@
 # Handles one request: sh submit.sh FILE SCOPE RID PAYLOAD. Requires the sqlite3 shell.
 #
 # This script is not safe to retry yet. Fix it until every check passes, starting with the first that fails:
-#     retrylab attack --power-cut --program "sh submit.sh"
+#     retrylab attack --strict-durability --program "sh submit.sh"
+# Even the last commit must survive a power cut. For that, the chapter's code needs one more setting.
 #
 # FILE is a SQLite database with these tables:
 #     jobs(id INTEGER PRIMARY KEY, payload TEXT NOT NULL)

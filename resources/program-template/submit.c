@@ -41,6 +41,7 @@ int main(int argc, char **argv)
     char *payload = argv[4];
     check(sqlite3_open(argv[1], &db) == SQLITE_OK);
     sqlite3_busy_timeout(db, 10000);
+    run("PRAGMA synchronous=EXTRA"); /* Even the last commit survives a power cut. */
     run("BEGIN IMMEDIATE");
     sqlite3_stmt *old = prepare("SELECT payload, result FROM requests WHERE scope=? AND rid=?", argv + 2, 2);
     const int found = sqlite3_step(old);

@@ -7,6 +7,7 @@ function submit(path, scope, rid, payload) {
     const db = new DatabaseSync(path);
     try {
         db.exec('PRAGMA busy_timeout=10000');
+        db.exec('PRAGMA synchronous=EXTRA'); // Even the last commit survives a power cut.
         db.exec('BEGIN IMMEDIATE'); // Take the write lock. Concurrent requests wait here.
         const old = db.prepare('SELECT payload, result FROM requests WHERE scope=? AND rid=?').get(scope, rid);
         if (old) {

@@ -11,7 +11,8 @@ if [ "$EACH_ALONE" ]; then
     commit=
 fi
 # The SQL goes to standard input, because -bail does not stop within an argument in every version.
-printf '%s\n' "$begin
+printf '%s\n' "PRAGMA synchronous=EXTRA;
+$begin
 CREATE TEMP TABLE old AS SELECT payload, result FROM requests WHERE $key;
 INSERT INTO jobs(payload) SELECT $(quoted "$4") WHERE NOT EXISTS (SELECT 1 FROM old);
 INSERT INTO requests SELECT $(quoted "$2"), $(quoted "$3"), $(quoted "$4"), last_insert_rowid() WHERE NOT EXISTS (SELECT 1 FROM old);

@@ -28,7 +28,7 @@ ProgramHistory offering(const QList<Request> &requests)
     ProgramHistory steps = sending(requests);
     for (ProgramStep &step : steps) {
         const Request &request = step.request;
-        step.mayBeRefused = hasVeryLongKey(request) || request.payload.trimmed().isEmpty() ||
+        step.mayBeRefused = hasVeryLongKey(request) || hasEmptyKey(request) || request.payload.trimmed().isEmpty() ||
                             QStringList{request.scope, request.rid, request.payload}.contains(kOptionLikeText);
     }
     return steps;
@@ -199,6 +199,10 @@ QList<PlannedHistory> HistoryPlanner::specialTexts() const
         requests.append({a.scope, a.rid, m_payloads.containing(text, ++fallback)});
     for (const QString &text : {quoted, option, QString(100, u'k')})
         requests.append({m_scopes.containing(text, 1), m_ids.containing(text, 1), a.payload});
+    if (m_ids.isFreeText())
+        requests.append({a.scope, u""_s, a.payload});
+    if (m_scopes.isFreeText())
+        requests.append({u""_s, a.rid, a.payload});
     QList<PlannedHistory> all;
     for (const Request &one : std::as_const(requests))
         all.append({offering({one, one})});

@@ -17,9 +17,10 @@ bool isRefusal(const ProgramRun &run)
 {
     static const QRegularExpression deliberate(QStringLiteral("\\b(?:raise|assert|throw)\\b"));
     const auto raised = exceptionLine(run.end.errorOutput);
-    // The limit on a key's length may be that of a file name or a constraint.
+    // The limits on a key's length may be those of a file name or a constraint.
     return run.end.reason == ProgramEnd::Reason::Exited &&
-           (!raised || raised->text.contains(deliberate) || hasVeryLongKey(run.exchange.request));
+           (!raised || raised->text.contains(deliberate) || hasVeryLongKey(run.exchange.request) ||
+            hasEmptyKey(run.exchange.request));
 }
 
 /// COMMIT reports an error but takes effect if its last fsync fails, as with synchronous=EXTRA. A program that tries again then

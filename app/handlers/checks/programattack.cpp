@@ -22,6 +22,7 @@ public:
         constexpr int kMaxThreads = 4;
         m_report.tracer = tracer;
         m_report.setResult({.check = ProgramCheck::PowerCut, .isStrict = options.requiresStrictDurability});
+        m_report.cutsPower = options.cutsPower && options.checks.contains(ProgramCheck::PowerCut);
         for (int i = 0; i < std::clamp(QThread::idealThreadCount(), 1, kMaxThreads); ++i) {
             m_workspaces.emplace_back(
                 QStringLiteral("%1/%2-%3").arg(options.folder, QString::number(int(tracer)), QString::number(i)), launch, tracer,
@@ -63,6 +64,7 @@ private:
     std::optional<CheckResult> skipped(ProgramCheck check) const;
     CheckResult withoutVacuousPass(const CheckResult &result) const;
     Result<QList<PlannedHistory>> planPowerCuts(HistoryRunner &observer, const QList<Request> &requests);
+    Result<CheckResult> runPowerCuts(CheckRunner &runner, const QList<PlannedHistory> &histories);
     void retryWithoutRecords();
 
     const ProgramAttackOptions &m_options;
@@ -167,7 +169,9 @@ Result<> ProgramChecker::runChecks()
             const auto histories = check == ProgramCheck::PowerCut
                                        ? planPowerCuts(observer, planner.powerCutRequests(brokenChecks()))
                                        : planner.historiesFor(check, brokenChecks());
-            auto result = histories ? runner.run(check, *histories) : histories.error();
+            auto result = !histories                        ? histories.error()
+                          : check == ProgramCheck::PowerCut ? runPowerCuts(runner, *histories)
+                                                            : runner.run(check, *histories);
             if (!result)
                 return result.error();
             result->limitedBy = planner.limitedBy();
@@ -175,8 +179,6 @@ Result<> ProgramChecker::runChecks()
             outcome = withoutVacuousPass(*result);
         }
         if (check == ProgramCheck::PowerCut && m_report.power) {
-            if (m_options.requiresStrictDurability && outcome->status == Status::Passed)
-                m_report.power->mayUndo = false; // The rollback was tested, and no reply depended on that commit.
             outcome->mayUndo = m_report.power->mayUndo;
             outcome->settings = m_commitSettings;
         }
@@ -294,7 +296,6 @@ Result<PowerCuts> ProgramChecker::powerCutsAfter(HistoryRunner &observer, const 
     for (PowerCutFinding &finding : shared->findings)
         finding.hasIdleConnection = true;
     cuts->needsSoleConnection = !shared->isSupported;
-    cuts->mayUndo |= shared->mayUndo;
     cuts->findings += shared->findings;
     cuts->cutPoints += shared->cutPoints;
     cuts->states += shared->states;
@@ -304,7 +305,10 @@ Result<PowerCuts> ProgramChecker::powerCutsAfter(HistoryRunner &observer, const 
 /// One history for each state that a power cut during one of the requests can leave and a kill cannot.
 Result<QList<PlannedHistory>> ProgramChecker::planPowerCuts(HistoryRunner &observer, const QList<Request> &requests)
 {
-    const auto losesEveryJob = [](const PowerCutFinding &one) { return one.reply && (!one.counts || one.counts->jobs == 0); };
+    const auto losesEveryJob = [this](const PowerCutFinding &one) {
+        return one.reply && (!one.counts || one.counts->jobs == 0) &&
+               (m_options.requiresStrictDurability || !one.restoresJournal);
+    };
     ProgramPower &power = m_report.power.emplace();
     QList<PlannedHistory> all;
     ProgramHistory prefix;
@@ -316,7 +320,7 @@ Result<QList<PlannedHistory>> ProgramChecker::planPowerCuts(HistoryRunner &obser
         m_unmodelledFiles = cuts.unsupportedFiles;
         m_commitSettings = cuts.settings;
         m_needsSoleConnection |= cuts.needsSoleConnection;
-        power = {cuts.isSupported, power.cutPoints + cuts.cutPoints, power.states + cuts.states, power.mayUndo || cuts.mayUndo};
+        power = {cuts.isSupported, power.cutPoints + cuts.cutPoints, power.states + cuts.states};
         QList<PowerCutFinding> findings = cuts.findings;
         if (m_options.keepsHistories && prefix.isEmpty() && cuts.harmless)
             findings << *cuts.harmless;
@@ -330,6 +334,29 @@ Result<QList<PlannedHistory>> ProgramChecker::planPowerCuts(HistoryRunner &obser
         prefix.append({.request = request});
     }
     return all;
+}
+
+/// Under the lenient rule, the histories that only the strict rule has are run too, but their failures only set `mayUndo`.
+Result<CheckResult> ProgramChecker::runPowerCuts(CheckRunner &runner, const QList<PlannedHistory> &histories)
+{
+    const auto restoresJournal = [](const ProgramStep &step) { return step.cut && step.cut->restoresJournal; };
+    QList<PlannedHistory> required, strictOnly;
+    for (const PlannedHistory &history : histories)
+        (!m_options.requiresStrictDurability && std::ranges::any_of(history.steps, restoresJournal) ? strictOnly : required)
+            << history;
+    auto result = runner.run(ProgramCheck::PowerCut, required);
+    if (!result)
+        return result;
+    m_report.power->mayUndo = std::ranges::any_of(result->failures, [&](const ProgramFailure &one) {
+        return std::ranges::any_of(one.steps, restoresJournal, &ExecutedStep::step);
+    });
+    if (result->status == Status::Passed && !strictOnly.isEmpty()) {
+        auto strict = CheckRunner(runner).run(ProgramCheck::PowerCut, strictOnly); // A copy, so that hangs do not count.
+        if (!strict)
+            return strict;
+        m_report.power->mayUndo = strict->status == Status::Failed;
+    }
+    return result;
 }
 
 /// Only for information, so an error is ignored.
@@ -412,6 +439,7 @@ ProgramReport attackProgram(const ProgramAttackOptions &options)
         inNewFolder.folder += QStringLiteral("/function");
         report = testUnderFirstSuitableTracer(inNewFolder, *launch, runnerFolder);
         report.callsFunction = true;
+        report.skipped = launch->skippedStatements();
         if (report.trouble)
             report.trouble->returnsReply = true;
     }

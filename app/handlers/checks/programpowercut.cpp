@@ -97,7 +97,9 @@ PowerCuts simulatePowerCuts(const ObservedRun &run, const QList<TraceEntry> &ent
             const bool isCorrupt = one.outcome.kind == OutcomeKind::Corrupt &&
                                    (!one.outcome.silent || (afterReply && !atEnd.altered));
             const auto counts = isCorrupt ? std::nullopt : std::optional(one.outcome.counts);
-            const bool isListed = std::ranges::any_of(result.findings, [&](const auto &other) { return other.counts == counts; });
+            const bool isListed = std::ranges::any_of(result.findings, [&](const PowerCutFinding &other) {
+                return other.counts == counts && (isStrict || !other.restoresJournal);
+            });
             const bool isLikeKill = counts && known.contains(*counts);
             const int cutCall = callOfOperation.value(one.story.cut.afterOps, int(run.calls().size()));
             const PowerCutFinding finding{afterReply ? std::optional(answer.reply) : std::nullopt,
@@ -118,16 +120,13 @@ PowerCuts simulatePowerCuts(const ObservedRun &run, const QList<TraceEntry> &ent
     // The program may recover from any other finding, so only a lost job makes the journal's deletion irrelevant.
     const bool losesJob = std::ranges::any_of(
         result.findings, [&atEnd](const PowerCutFinding &one) { return one.counts && one.counts->jobs < atEnd.counts.jobs; });
-    if (isStrict && !losesJob) {
+    if (!losesJob) {
         const qsizetype first = result.findings.size();
         addFindings(withUnsafeDeletions(trace), true);
         for (qsizetype i = first; i < result.findings.size(); ++i)
             result.findings[i].restoresJournal = true;
-        result.mayUndo = result.findings.size() > first;
     }
     addFindings(trace, false);
-    if (!isStrict && result.findings.isEmpty())
-        result.mayUndo = exploreCuts(withUnsafeDeletions(trace), 1).anyLost();
     result.settings = settingsOfLastCommit(run);
     for (PowerCutFinding &finding : result.findings)
         finding.settings = result.settings;

@@ -41,14 +41,14 @@ struct PowerCuts
     QList<PowerCutFinding> findings;
     std::optional<PowerCutFinding> harmless = {}; ///< A cut after the reply that leaves the same rows as a kill, to show.
     int cutPoints = 0;
-    quint64 states = 0;   ///< Disk states explored.
-    bool mayUndo = false; ///< A deleted journal can reappear and roll back the last acknowledged commit.
+    quint64 states = 0; ///< Disk states explored.
     std::optional<CommitSettings> settings = {};
     bool needsSoleConnection = false; ///< In WAL mode, it could not be tested with another connection open.
 };
 
 /// Replays a run without faults in the disk model. `classes` are the states that kills can leave; those are left out.
-/// Unless `isStrict`, deleting a journal counts as durable at once.
+/// Unless `isStrict`, findings in which a deleted journal reappears are in addition to all others, so the caller can set them
+/// aside.
 PowerCuts simulatePowerCuts(const ObservedRun &run, const QList<TraceEntry> &entries, const ProgramAnswer &answer,
                             const std::vector<CrashStateClass> &classes, bool isStrict, const std::stop_token &stop);
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "handlers/checks/assignment.h"
+#include "handlers/tracing/skippedstatement.h"
 
 namespace retrylab {
 
@@ -87,7 +88,7 @@ struct ProgramPower
     bool isSupported = false; ///< False if the disk model cannot represent the program's file use; nothing was tested.
     int cutPoints = 0;
     quint64 states = 0;
-    /// The program is correct, but its last acknowledged commit can be rolled back: SQLite needs synchronous=EXTRA to prevent it.
+    /// A history failed in which a deleted journal reappears. Under the lenient rule, that is not a failure of the check.
     bool mayUndo = false;
 };
 
@@ -99,13 +100,15 @@ struct ProgramReport
     const Assignment *assignment;
     QList<CheckResult> checks; ///< All of the assignment's, in its order.
     TracerKind tracer = TracerKind::None;
-    QString fallbackReason;     ///< Why a Python program was not followed by the runner. Empty if it was.
-    bool callsFunction = false; ///< The script ignores its arguments, so its submit() was called directly.
-    int killPoints = 0;         ///< Snapshots that a kill of the first request can leave.
-    int states = 0;             ///< Their equivalence classes after recovery.
-    int interleavings = 0;      ///< Races of two copies of the first request.
-    int runs = 0;               ///< Executions of the program.
-    bool complete = false;      ///< Testing did not stop early, and no check was left undecided.
+    QString fallbackReason;          ///< Why a Python program was not followed by the runner. Empty if it was.
+    bool cutsPower = false;          ///< The check was requested.
+    bool callsFunction = false;      ///< The script ignores its arguments, so its submit() was called directly.
+    QList<SkippedStatement> skipped; ///< What that call left out.
+    int killPoints = 0;              ///< Snapshots that a kill of the first request can leave.
+    int states = 0;                  ///< Their equivalence classes after recovery.
+    int interleavings = 0;           ///< Races of two copies of the first request.
+    int runs = 0;                    ///< Executions of the program.
+    bool complete = false;           ///< Testing did not stop early, and no check was left undecided.
     /// The reply and the rows after a retry with the records deleted. Not a failure: no program can detect that duplicate.
     std::optional<Reply> withoutRecords;
     Counts afterRecords;

@@ -106,6 +106,11 @@ QString TextVariants::containing(const QString &text, int fallback) const
     return edited.isUndefined() ? numbered(fallback) : jsonTextOf(edited);
 }
 
+bool hasEmptyKey(const Request &request)
+{
+    return request.scope.isEmpty() || request.rid.isEmpty();
+}
+
 bool hasVeryLongKey(const Request &request)
 {
     constexpr qsizetype kUsualLimit = 255;

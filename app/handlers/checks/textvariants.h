@@ -33,5 +33,6 @@ private:
 
 /// Whether the scope or request ID is longer than the 255 characters that many services allow.
 bool hasVeryLongKey(const Request &request);
+bool hasEmptyKey(const Request &request);
 
 } // namespace retrylab

@@ -1,5 +1,6 @@
 #include "handlers/report/failureadvice.h"
 
+#include "handlers/checks/textvariants.h"
 #include "handlers/report/failuretext.h"
 #include "handlers/report/playback.h"
 #include "handlers/report/servicefailure.h"
@@ -107,6 +108,9 @@ QString tracedCause(const ProgramFailure &failure)
 {
     const ExecutedStep &cause = failure.cause();
     const QList<TraceEntry> &trace = cause.result.runs.constLast().end.trace;
+    if (const int line = lineOfEarlyReply(failure); line > 0)
+        return ProgramText::tr("Line %1 prints the reply while the transaction is still open. Reply only after it has committed.")
+            .arg(line);
     if (cause.result.keepsWriteLock)
         return ProgramText::tr("After the error, the program never finishes and keeps the write lock, which blocks every other "
                                "request. Roll back before you try again.");
@@ -141,7 +145,38 @@ QString tracedCause(const ProgramFailure &failure)
     return cause.step.timedOutLock < 0 ? autocommitAdvice(failure) : QString();
 }
 
+/// For a retry that was taken for a conflict.
+QString falseConflictAdvice(const ProgramFailure &failure)
+{
+    static const QRegularExpression digest(uR"([0-9a-f]{8,})"_s);
+    const QString found = lookupText(failure);
+    const QString hint = found.contains(failure.lastRun().exchange.request.payload)
+                             ? ProgramText::tr("Check the comparison: values are compared with == or !=.")
+                         : found.contains(digest) ? ProgramText::tr("A hash of the payload must be the same in every process.")
+                                                  : ProgramText::tr("Check what you compare it with.");
+    return ProgramText::tr("The retry has the same payload, so it is not a conflict.") + u' ' + hint;
+}
+
 } // namespace
+
+int lineOfEarlyReply(const ProgramFailure &failure)
+{
+    static const QRegularExpression reply(uR"(\bNEW\b)"_s);
+    const ExecutedStep &cause = failure.cause();
+    const ProgramRun &run = cause.result.runs.constLast();
+    if (!cause.step.isFault() || failure.violation.fault != ProgramFault::Lost || !run.exchange.reply)
+        return 0;
+    bool hasOpenWrite = false;
+    for (const TraceEntry &entry : run.end.trace) {
+        const QString word = entry.kind == TraceEntry::Kind::Statement ? firstWordOf(entry.text) : QString();
+        if (entry.kind == TraceEntry::Kind::Output && entry.text.contains(reply))
+            return hasOpenWrite && entry.source ? entry.source->line : 0;
+        if (entry.kind >= TraceEntry::Kind::Exception)
+            return 0;
+        hasOpenWrite = (hasOpenWrite || word == u"INSERT") && entry.kind != TraceEntry::Kind::Unlock && word != u"COMMIT";
+    }
+    return 0;
+}
 
 QString misspeltReply(const ProgramFailure &failure)
 {
@@ -216,10 +251,8 @@ QString adviceFor(const ProgramFailure &failure)
             "If BEGIN fails, do not carry on without a transaction. Exit without a final reply, and the client will retry.");
     if (cause.isLockWait())
         return ProgramText::tr("After an error, roll back before you try again, and reply only after COMMIT has succeeded.");
-    if (isConflict && failure.check == ProgramCheck::Replay) {
-        return ProgramText::tr("The retry has the same payload, so it is not a conflict. Check what you compare it with; a hash "
-                               "must be the same in every process.");
-    }
+    if (isConflict && failure.check == ProgramCheck::Replay)
+        return falseConflictAdvice(failure);
     if (const QString printed = misspeltReply(failure); !printed.isEmpty())
         return ProgramText::tr("%1 is not a valid reply. Expected NEW n, REPLAY n or PAYLOAD_CONFLICT.").arg(quotedText(printed));
     const Request &first = failure.steps.constFirst().step.request;
@@ -232,6 +265,9 @@ QString adviceFor(const ProgramFailure &failure)
     if (const TraceEntry *error = failure.codingError();
         failure.check == ProgramCheck::SpecialText && error && error->text.startsWith(u"OperationalError"))
         return ProgramText::tr("Pass values to SQL as ? parameters, not as part of the statement’s text.");
+    if (failure.check == ProgramCheck::SpecialText && hasEmptyKey(cause.request) && violation.hasExtraJob())
+        return ProgramText::tr(
+            "An empty scope or request ID must be refused, or used as it is. A generated one differs in the retry.");
     if (failure.check == ProgramCheck::SpecialText && !reply && (cause.request.payload == u"-n" || cause.request.rid == u"-n"))
         return ProgramText::tr("An argument that begins with “-” is data here, not an option.");
     if (failure.steps.constFirst().step.kind == ProgramStep::Kind::TimeZone)

@@ -8,6 +8,8 @@ namespace retrylab {
 QString adviceFor(const ProgramFailure &failure);
 /// What the program printed in place of a reply, if it ran normally without a fault. Empty otherwise.
 QString misspeltReply(const ProgramFailure &failure);
+/// The line that acknowledged a lost job before its transaction was committed. 0 if there is none.
+int lineOfEarlyReply(const ProgramFailure &failure);
 /// What the last lookup before a wrong reply found. Empty if that is unknown.
 QString lookupText(const ProgramFailure &failure);
 /// Why “database is locked” came without a wait. Empty if it did not.

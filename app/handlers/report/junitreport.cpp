@@ -76,6 +76,13 @@ QByteArray junitReport(const ProgramReport &report, const QString &suiteName)
     xml.writeAttribute(u"errors"_s, QString::number(counts.value(u"error"_s)));
     xml.writeAttribute(u"skipped"_s, QString::number(counts.value(u"skipped"_s)));
     xml.writeAttribute(u"time"_s, secondsText(totalMs));
+    if (const auto isStrict = usesStrictDurability(report)) {
+        xml.writeStartElement(u"properties"_s);
+        xml.writeEmptyElement(u"property"_s);
+        xml.writeAttribute(u"name"_s, u"durability"_s);
+        xml.writeAttribute(u"value"_s, durabilityRuleId(*isStrict));
+        xml.writeEndElement();
+    }
     for (const auto &[result, element, message] : cases) {
         xml.writeStartElement(u"testcase"_s);
         xml.writeAttribute(u"classname"_s, u"retrylab"_s);
@@ -89,6 +96,8 @@ QByteArray junitReport(const ProgramReport &report, const QString &suiteName)
         }
         xml.writeEndElement();
     }
+    if (!report.skipped.isEmpty())
+        xml.writeTextElement(u"system-out"_s, skippedStatementsText(report));
     xml.writeEndDocument();
     return bytes;
 }

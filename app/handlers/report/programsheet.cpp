@@ -125,6 +125,10 @@ Sheet failureSheet(const ProgramReport &report, const ProgramCommand &command)
     sheet.facts[u"tracer"_s] = report.tracer == TracerKind::Python    ? u"python"_s
                                : report.tracer == TracerKind::Seccomp ? u"seccomp"_s
                                                                       : u"none"_s;
+    if (const auto isStrict = usesStrictDurability(report))
+        sheet.facts[u"durability"_s] = durabilityRuleId(*isStrict);
+    if (!report.skipped.isEmpty())
+        sheet.facts[u"skipped"_s] = skippedStatementsText(report);
     if (report.trouble)
         sheet.facts[u"error"_s] = programErrorText(*report.trouble);
     if (report.withoutRecords) {
@@ -157,6 +161,7 @@ Sheet withUndecidedChecks(Sheet sheet, const ProgramReport &report)
         if (report.trouble)
             break;
     }
+    appendFactColumn(sheet, u"durability"_s);
     return sheet;
 }
 

@@ -68,6 +68,9 @@ QStringList refusalAdvice(const QList<Request> &refused)
         lines << (hasVeryLongKey(request)
                       ? ProgramText::tr(
                             "Advice: the program refuses very long keys. That is safe, but clients need to know the limit.")
+                  : hasEmptyKey(request)
+                      ? ProgramText::tr("Advice: the program refuses an empty scope or request ID. That is safe, because it "
+                                        "changes nothing.")
                   : request.payload.trimmed().isEmpty()
                       ? ProgramText::tr("Advice: the program refuses an empty payload. That is safe, because it changes nothing.")
                       : ProgramText::tr("Advice: the program takes the value “-n” for an option and refuses the request. That is "
@@ -190,7 +193,42 @@ QStringList serviceRemarks(const ProgramReport &report)
     return lines;
 }
 
-QStringList programSummary(const ProgramReport &report)
+QString durabilityRuleId(bool isStrict)
+{
+    return isStrict ? QStringLiteral("strict") : QStringLiteral("lenient");
+}
+
+QString durabilityRuleText(bool isStrict)
+{
+    return isStrict
+               ? ProgramText::tr("Durability rule: strict. Every acknowledged job must survive a power cut.")
+               : ProgramText::tr("Durability rule: lenient. A power cut may undo the last commit, as SQLite’s defaults allow.");
+}
+
+std::optional<bool> usesStrictDurability(const ProgramReport &report)
+{
+    return report.cutsPower ? std::optional(report.resultOf(ProgramCheck::PowerCut).isStrict) : std::nullopt;
+}
+
+QString skippedStatementsText(const ProgramReport &report)
+{
+    QList<SkippedStatement> ranges;
+    for (const SkippedStatement &statement : report.skipped) {
+        if (!ranges.isEmpty() && statement.firstLine <= ranges.constLast().lastLine + 1)
+            ranges.last().lastLine = statement.lastLine;
+        else
+            ranges << statement;
+    }
+    QStringList numbers;
+    for (const SkippedStatement &range : std::as_const(ranges))
+        numbers << QString::number(range.firstLine) +
+                       (range.lastLine > range.firstLine ? u'–' + QString::number(range.lastLine) : QString());
+    return numbers.isEmpty() ? QString()
+                             : ProgramText::tr("submit() was called directly, without running these lines: %1.")
+                                   .arg(numbers.join(QStringLiteral(", ")));
+}
+
+QStringList programSummary(const ProgramReport &report, bool showsCoverage)
 {
     using Status = CheckResult::Status;
     const QLocale locale;
@@ -203,19 +241,22 @@ QStringList programSummary(const ProgramReport &report)
                      ProgramText::tr("It was traced with seccomp instead, which works only on Linux and shows no source lines.");
     if (report.callsFunction)
         lines << ProgramText::tr("The file does not read its arguments, so its function submit() was called directly.");
+    if (!report.skipped.isEmpty())
+        lines.last() = skippedStatementsText(report);
+    if (const auto isStrict = usesStrictDurability(report); isStrict && showsCoverage)
+        lines << durabilityRuleText(*isStrict);
     if (const auto first = std::ranges::find(report.checks, Status::Failed, &CheckResult::status); first != report.checks.end())
         return lines << ProgramText::tr("Start with “%1”.").arg(checkResultTitle(*first));
     QList<Request> refused;
     for (const CheckResult &result : report.checks)
         refused += result.refused;
     lines += refusalAdvice(refused) + serviceRemarks(report);
-    if (report.power && report.power->isSupported) {
+    if (showsCoverage && report.power && report.power->isSupported) {
         lines << ProgramText::tr("Power cuts were simulated with a disk model (cut points: %1, disk states: %2).")
                      .arg(locale.toString(report.power->cutPoints), locale.toString(report.power->states));
     }
     if (report.power && report.power->mayUndo)
-        lines << lastCommitWarning()
-              << ProgramText::tr("This program has that risk. The command-line option --strict-durability tests it.");
+        lines << lastCommitWarning() << ProgramText::tr("This program fails the strict rule (--strict-durability).");
     if (report.afterRecords.jobs > 1)
         lines << ProgramText::tr("As with any design, a retry repeats the job once its record is deleted, so keep records for "
                                  "longer than clients may retry.");

@@ -12,8 +12,15 @@ QString checkResultTitle(const CheckResult &result);
 QStringList checkDetails(const CheckResult &result);
 /// For an assignment with a service in which nothing failed: what a pass does not show, and any advice.
 QStringList serviceRemarks(const ProgramReport &report);
+/// Nothing if the test has no power cuts.
+std::optional<bool> usesStrictDurability(const ProgramReport &report);
+QString durabilityRuleId(bool isStrict);   ///< Not translated: "strict" or "lenient".
+QString durabilityRuleText(bool isStrict); ///< Names the rule and states it.
+/// Names the lines of the program that were never executed. Empty if there are none.
+QString skippedStatementsText(const ProgramReport &report);
 /// The totals, followed by the check to fix first or by findings that are not failures. One statement per line.
-QStringList programSummary(const ProgramReport &report);
+/// The coverage is the durability rule and the number of simulated power cuts.
+QStringList programSummary(const ProgramReport &report, bool showsCoverage = true);
 /// Why testing could not start or continue.
 QString programErrorText(const ProgramError &error);
 

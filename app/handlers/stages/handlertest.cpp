@@ -178,6 +178,7 @@ HandlerTest testCommand(const ProgramCommand &command, bool cutsPower, const Tes
                                 .request = exampleRequest(),
                                 .folder = {},
                                 .cutsPower = cutsPower,
+                                .requiresStrictDurability = true,
                                 .stop = observer.stop,
                                 .checked = observer.checked});
 }

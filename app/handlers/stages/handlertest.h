@@ -37,7 +37,7 @@ struct TestObserver
 HandlerTest testStage(const QString &code, ProgramStage stage, const TestObserver &observer = {});
 /// How the course tests an assignment's file. The folder is not set.
 ProgramAttackOptions courseOptions(const Assignment &assignment, const QString &path);
-/// Runs every check of the handler, whatever fails. Blocks.
+/// Runs every check of the handler, whatever fails. Durability is strict, as in the course. Blocks.
 HandlerTest testCommand(const ProgramCommand &command, bool cutsPower, const TestObserver &observer = {});
 
 /// The absolute path of the script that a command runs. Empty if it names no text file. Blocks.

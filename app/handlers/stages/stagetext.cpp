@@ -112,7 +112,7 @@ StageText powerCutStage()
                     "power cuts, in which writes without an fsync may be lost."),
          Stages::tr("Once your program has replied `NEW n`, that job must survive, and the database must never be corrupted. "
                     "Make each COMMIT durable.") +
-             u' ' + Stages::tr("SQLite’s default settings are not enough.")},
+             u' ' + strictDurabilityText()},
         {Stages::tr("A COMMIT is durable only if SQLite calls fsync before it returns. One line of the starter turns that off."),
          Stages::tr("`PRAGMA synchronous` controls fsync, and must be set before the transaction begins. With the default, "
                     "`FULL`, the deleted journal can reappear and roll back the last commit. `EXTRA` syncs the directory "
@@ -153,6 +153,13 @@ InterfaceText submitInterface(const Assignment &assignment)
 }
 
 } // namespace
+
+QString strictDurabilityText()
+{
+    return Stages::tr(
+        "This is the strict durability rule. SQLite’s defaults do not meet it, so the chapter’s code needs one more "
+        "setting.");
+}
 
 StageText stageText(ProgramStage stage)
 {

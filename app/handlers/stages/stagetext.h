@@ -25,5 +25,7 @@ struct InterfaceText
     QStringList items;
 };
 QList<InterfaceText> interfaceText(const Assignment &assignment);
+/// Follows the goal of the power-cut stage.
+QString strictDurabilityText();
 
 } // namespace retrylab

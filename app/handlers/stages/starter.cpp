@@ -89,7 +89,7 @@ QStringList taskDocstring(const Assignment &assignment, const QString &fileName)
     QStringList lines;
     for (const ProgramStage stage : assignment.stages()) {
         const StageText text = stageText(stage);
-        lines << text.goal;
+        lines << text.goal << (stage == ProgramStage::PowerCut ? wrappedTaskLines(strictDurabilityText()) : QStringList());
         for (const QString &paragraph : text.rules.isEmpty() ? QStringList() : text.task)
             lines << QString() << wrappedTaskLines(paragraph);
         for (qsizetype i = 0; i < text.rules.size(); ++i)

@@ -1,5 +1,7 @@
 #include "handlers/tracing/folderstate.h"
 
+#include "support/files/writeerror.h"
+
 #include <QDir>
 #include <QDirIterator>
 #include <QFile>
@@ -46,7 +48,7 @@ Result<> FolderState::write(const QString &folder) const
             continue;
         }
         QFile file(path);
-        if (!file.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered) || file.write(*one) != one->size()) {
+        if (!file.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered) || !writeAll(file, *one)) {
             const bool isFull = file.error() == QFileDevice::ResourceError;
             return Error{isFull ? ErrorCode::DiskFull : ErrorCode::CannotCreate, path, file.errorString()};
         }

@@ -206,6 +206,19 @@ Result<bool> ProgramLaunch::callSubmitFunction(const QString &folder)
     return true;
 }
 
+QList<SkippedStatement> ProgramLaunch::skippedStatements() const
+{
+    QProcess python;
+    python.start(m_argv.constFirst(), m_argv.sliced(1));
+    python.waitForFinished();
+    QList<SkippedStatement> all;
+    for (const QByteArray &line : python.readAllStandardOutput().split('\n')) {
+        if (const QList<QByteArray> fields = line.trimmed().split(' '); fields.size() == 3)
+            all.append({fields[0].toInt(), fields[1].toInt(), fields[2] == "1"});
+    }
+    return all;
+}
+
 void ProgramLaunch::callFunctionsWith(const QString &service)
 {
     m_runnerRequest = QStringList{u"assignment"_s, m_runnerRequest.value(1), service};

@@ -2,6 +2,7 @@
 
 #include "handlers/tracing/programcommand.h"
 #include "handlers/tracing/pythonfinder.h"
+#include "handlers/tracing/skippedstatement.h"
 #include "handlers/tracing/tracedcommand.h"
 
 namespace retrylab {
@@ -21,6 +22,8 @@ public:
     /// If the Python script defines submit() and ignores its arguments, makes the launch call that function, and returns true.
     /// `folder` is as for installRunner().
     Result<bool> callSubmitFunction(const QString &folder);
+    /// After callSubmitFunction() has returned true: the statements that the call leaves out. Runs none of the script. Blocks.
+    QList<SkippedStatement> skippedStatements() const;
     /// After installRunner(), makes the runner call a function of the script, with this function of the module `services`. The
     /// arguments of commandFor() then begin with the script's function and the number of times to call it.
     void callFunctionsWith(const QString &service);

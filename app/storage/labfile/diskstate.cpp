@@ -38,12 +38,7 @@ Result<QString> writeState(const DiskState &state, const QString &folder, const 
         const bool opened = file.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered);
         if (opened)
             written << file.fileName();
-        // A disk that gets full takes a part first; only the write of the rest tells why.
-        const QByteArray &bytes = *state.files[role];
-        qint64 done = 0, taken = opened ? 1 : 0;
-        for (; taken > 0 && done < bytes.size(); done += taken)
-            taken = std::max<qint64>(0, file.write(bytes.constData() + done, bytes.size() - done));
-        if (opened && done == bytes.size())
+        if (opened && writeAll(file, *state.files[role]))
             continue;
         const bool full = file.error() == QFileDevice::ResourceError;
         const Error why{full ? ErrorCode::DiskFull : ErrorCode::CannotCreate, full ? path : file.fileName(), file.errorString()};

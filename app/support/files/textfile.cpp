@@ -81,7 +81,7 @@ QString withLineFeeds(QString text)
 
 } // namespace
 
-Result<QString> textOf(const QByteArray &bytes)
+Result<QString> decodedText(const QByteArray &bytes)
 {
     QStringDecoder decoder(encodingOf(bytes), QStringConverter::Flag::Stateless);
     QString text = decoder(bytes);
@@ -91,7 +91,15 @@ Result<QString> textOf(const QByteArray &bytes)
             return Error{
                 ErrorCode::BadArgument, TextFileText::tr("The file is not valid UTF-8. Save it again with UTF-8 encoding."), {}};
     }
-    return withLineFeeds(std::move(text));
+    return text;
+}
+
+Result<QString> textOf(const QByteArray &bytes)
+{
+    auto text = decodedText(bytes);
+    if (!text)
+        return text;
+    return withLineFeeds(std::move(*text));
 }
 
 JsonText::JsonText(const QByteArray &bytes)

@@ -13,6 +13,8 @@ namespace retrylab {
 /// Decodes UTF-8, UTF-16 or UTF-32, with or without a byte-order mark, or Korean in CP949 (Notepad's "ANSI"), and converts line
 /// endings to LF. Rejects other encodings. An error gives only the reason; the caller names the file.
 Result<QString> textOf(const QByteArray &bytes);
+/// The same, but keeps the line endings.
+Result<QString> decodedText(const QByteArray &bytes);
 
 /// Decodes a file with textOf() and parses it as JSON. On failure, `trouble` describes the error.
 struct JsonText

@@ -48,6 +48,17 @@ Error writeError(const QString &path, const QString &systemMessage)
             explanation.isEmpty() ? systemMessage : QStringLiteral("%1: %2").arg(explanation, systemMessage)};
 }
 
+bool writeAll(QIODevice &file, const QByteArray &data)
+{
+    for (qsizetype done = 0; done < data.size();) {
+        const qint64 written = file.write(data.constData() + done, data.size() - done);
+        if (written <= 0)
+            return false;
+        done += written;
+    }
+    return true;
+}
+
 QString causeOfWriteFailure(const QString &path, qsizetype size)
 {
     QFileInfo target(path);
@@ -56,8 +67,7 @@ QString causeOfWriteFailure(const QString &path, qsizetype size)
     QSaveFile probe(target.filePath());        // Never committed.
     if (!probe.open(QIODevice::WriteOnly | QIODevice::Unbuffered))
         return writeError(target.filePath(), probe.errorString()).detail;
-    // A short write sets no error. The next write fails and reports the cause.
-    if (probe.write(QByteArray(size, ' ')) == size || probe.write(" ") == 1)
+    if (writeAll(probe, QByteArray(size, ' ')))
         return {};
     return writeError(target.filePath(), probe.errorString()).detail;
 }

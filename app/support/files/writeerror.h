@@ -4,10 +4,15 @@
 
 #include <QStringList>
 
+class QIODevice;
+
 namespace retrylab {
 
 /// The error for a file or folder that could not be written. Explains the usual causes, followed by the system's message.
 Error writeError(const QString &path, const QString &systemMessage);
+
+/// A short write to an unbuffered file sets no error. This continues until all is written, or the device knows why it cannot be.
+bool writeAll(QIODevice &file, const QByteArray &data);
 
 /// Why a file of this size cannot be written there, found by writing a temporary one. Empty if that succeeds.
 /// For QSettings and QLockFile, which do not report a cause.

@@ -102,6 +102,16 @@ private Q_SLOTS:
         row("compares every column",
             edited({"payload, result FROM", "payload, result, rid FROM", "old[0] == payload", "payload in old"}),
             handlerAssignment().stage(ProgramStage::Conflict).checks, "Expected: PAYLOAD_CONFLICT", "Error");
+        row("identity for equality", edited({"old[0] == payload", "old[0] is payload"}), {}, "compared with == or !=", "hash");
+        row("randomised hash",
+            edited({"old[0] == payload", "old[0] == str(hash(payload))", "rid, payload, job)", "rid, hash(payload), job)"}), {},
+            "A hash of the payload", "!=");
+        row("reply before the commit", edited({"db.execute(\"COMMIT\")  #", "print('NEW', job); db.commit(); sys.exit()  #"}),
+            {ProgramCheck::Kill}, "Line 19 prints the reply while the transaction is still open", "roll back");
+        row("generated request ID", first("rid = rid or __import__('uuid').uuid4().hex"), {ProgramCheck::SpecialText},
+            "must be refused, or used as it is", "option");
+        row("generated scope", first("scope = scope or __import__('uuid').uuid4().hex"), {ProgramCheck::SpecialText},
+            "must be refused, or used as it is", "option");
         row("no return", edited({m_lastLine, "", "return f\"NEW", "f\"NEW"}), {}, "submit() must return", "must print");
         row("kill inside a commit", edited({"    try:\n", "    db.execute('PRAGMA journal_mode=OFF')\n    try:\n"}),
             {ProgramCheck::Kill}, "killed during COMMIT.", "offset");
@@ -227,6 +237,62 @@ private Q_SLOTS:
         }
     }
 
+    void statementsRunOrAreNamed_data()
+    {
+        QTest::addColumn<QByteArray>("ending");
+        QTest::addColumn<bool>("runs");
+        QTest::addColumn<QString>("skipped");
+        QTest::addColumn<bool>("mayMatter");
+        const auto row = [](const char *name, const QByteArray &ending, bool runs, const QString &skipped = {},
+                            bool mayMatter = false) { QTest::newRow(name) << ending << runs << skipped << mayMatter; };
+        row("item", "WORDS['replay'] = 'NEW'", true);
+        row("method", "WORDS.update(replay='NEW')", true);
+        row("function", "def configure():\n    WORDS['replay'] = 'NEW'\nconfigure()", true);
+        row("global", "def configure():\n    global WORDS\n    WORDS = {'replay': 'NEW'}\nconfigure()", true);
+        row("argument", "dict.update(WORDS, replay='NEW')", false, "26", true);
+        row("main block", "if __name__ == '__main__':\n    WORDS['replay'] = 'NEW'", false, "26–27", true);
+        row("demonstration", "path = 'demo.db'\nprint(submit(path, 'a', 'b', 'c'))", false, "26–27");
+    }
+
+    /// If the last statement runs, a retry replies NEW.
+    void statementsRunOrAreNamed()
+    {
+        QFETCH(const QByteArray, ending);
+        QFETCH(const QString, skipped);
+        const ProgramReport report = check(
+            edited({m_lastLine, "WORDS = {'replay': 'REPLAY'}\n" + ending, "f\"REPLAY ", "f\"{WORDS['replay']} "}));
+        QVERIFY2(report.callsFunction && !report.trouble, qPrintable(problemsOf(report)));
+        QTEST(report.resultOf(ProgramCheck::Replay).status == Status::Failed, "runs");
+        QTEST(std::ranges::any_of(report.skipped, &SkippedStatement::mayMatter), "mayMatter");
+        QCOMPARE(programSummary(report).filter("without running").join(QString()).section(": ", 1),
+                 skipped.isEmpty() ? "" : skipped + '.');
+    }
+
+    void atRiskMeansThatTheStrictRuleFails_data()
+    {
+        QTest::addColumn<QByteArray>("code");
+        QTest::addColumn<bool>("isAtRisk");
+        const QByteArrayList hashed{"old[0] == payload", "old[0] == payload.encode().hex()", "rid, payload, job)",
+                                    "rid, payload.encode().hex(), job)"};
+        QTest::newRow("encoded payload") << edited(hashed) << false;
+        QTest::newRow("encoded payload, FULL") << edited(hashed + QByteArrayList{"=EXTRA", "=FULL"}) << true;
+    }
+
+    void atRiskMeansThatTheStrictRuleFails()
+    {
+        QFETCH(const QByteArray, code);
+        QFETCH(const bool, isAtRisk);
+        for (const bool isStrict : {false, true}) {
+            ProgramAttackOptions options;
+            options.cutsPower = true;
+            options.requiresStrictDurability = isStrict;
+            const ProgramReport report = check(code, {ProgramCheck::Kill, ProgramCheck::PowerCut}, options);
+            QCOMPARE(report.resultOf(ProgramCheck::PowerCut).status, isStrict && isAtRisk ? Status::Failed : Status::Passed);
+            QCOMPARE(report.resultOf(ProgramCheck::PowerCut).mayUndo, isAtRisk);
+            QVERIFY(programSummary(report).join(' ').contains(isStrict ? "rule: strict" : "rule: lenient"));
+        }
+    }
+
     void coroutineIsAwaited()
     {
         const ProgramReport report = check(edited({m_lastLine, "", "def submit", "async def submit"}));
@@ -242,6 +308,7 @@ private Q_SLOTS:
             << QByteArray("import argparse; p = argparse.ArgumentParser(); p.add_argument('a', nargs=4); p.parse_args()")
             << "for an option";
         sample.newRow("empty") << QByteArray("if not sys.argv[4]: raise ValueError('empty')") << "empty payload";
+        sample.newRow("empty ID") << QByteArray("if not sys.argv[3]: sys.exit('no ID')") << "empty scope or request ID";
         sample.newRow("long key") << QByteArray("if len(sys.argv[3]) > 255: sys.exit('too long')") << "very long keys";
         sample.newRow("crash") << QByteArray("sys.argv[4][0]") << "";
         sample.newRow("after storing") << QByteArray("if not sys.argv[4]: submit(*sys.argv[1:]); sys.exit(2)") << "";

@@ -36,7 +36,9 @@ class TestProgramPower : public QObject
         if (!original.open(QIODevice::ReadOnly))
             qFatal("%s", qPrintable(original.fileName()));
         QString text = QString::fromUtf8(original.readAll());
-        text.remove(R"(db.execute("PRAGMA synchronous=EXTRA"))"); // Every language starts from SQLite's defaults.
+        for (const char *setting :
+             {R"(db.execute("PRAGMA synchronous=EXTRA"))", R"(run("PRAGMA synchronous=EXTRA");)", "PRAGMA synchronous=EXTRA;"})
+            text.remove(setting); // Every language starts from SQLite's defaults.
         if (!pragma.isEmpty())
             text.replace(begin, before.arg(pragma) + begin);
         if (!beforeAnswer.isEmpty())

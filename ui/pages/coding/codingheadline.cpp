@@ -47,12 +47,6 @@ std::optional<CodingHeadline> problemHeadline(const HandlerTest &test)
     return std::nullopt;
 }
 
-QString lastCommitRisk()
-{
-    return CodingHeadlineText::tr("The test accepts FULL. In SQLite’s default journal mode, DELETE, only synchronous=EXTRA "
-                                  "also protects the last commit from a power cut just after it.");
-}
-
 /// Why a stage neither passed nor failed.
 QString undecidedReason(const ProgramReport &report, ProgramStage stage)
 {
@@ -120,6 +114,8 @@ CodingHeadline stageHeadline(const HandlerTest &test, ProgramStage stage, const 
     if (const auto open = test.firstOpenStage(stage))
         return {CodingHeadlineText::tr("“%1” could not be decided.").arg(programStageTitle(*open)),
                 undecidedReason(test.report, *open), CodingHeadline::Tone::Warning};
+    if (!test.report.skipped.isEmpty())
+        return {stageText(stage).success, skippedStatementsText(test.report), CodingHeadline::Tone::Good};
     const bool isAboutRaces = test.report.assignment->stage(stage).mainCheck == ProgramCheck::Race;
     QStringList remarks = serviceRemarks(test.report);
     if (remarks.size() > 2) // The limit of the verdict and one piece of advice. All checks lists the rest.
@@ -140,10 +136,9 @@ CodingHeadline ownProgramHeadline(const HandlerTest &test)
     const QString totals = programSummary(test.report).constFirst();
     if (!test.report.complete)
         return {CodingHeadlineText::tr("Some checks could not be decided."), totals, CodingHeadline::Tone::Warning};
-    if (test.report.resultOf(ProgramCheck::PowerCut).mayUndo)
-        return {CodingHeadlineText::tr("No check failed, but one risk remains."), lastCommitRisk(),
-                CodingHeadline::Tone::Warning};
-    return {CodingHeadlineText::tr("No check failed."), totals, CodingHeadline::Tone::Good};
+    const QStringList detail{totals, test.report.cutsPower ? durabilityRuleText(true) : QString(),
+                             skippedStatementsText(test.report)};
+    return {CodingHeadlineText::tr("No check failed."), detail.join(u' ').simplified(), CodingHeadline::Tone::Good};
 }
 
 QString stagePosition(ProgramStage stage)

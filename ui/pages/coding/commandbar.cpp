@@ -1,5 +1,6 @@
 #include "pages/coding/commandbar.h"
 
+#include "handlers/report/programtext.h"
 #include "handlers/tracing/programcommand.h"
 #include "session/backgroundtask.h"
 #include "support/files/typedpath.h"
@@ -168,7 +169,8 @@ void CommandBar::retranslate()
     m_newStarter->setText(tr("Starter for homework, without deduplication…"));
     m_newCorrect->setText(tr("Correct example…"));
     m_cutsPower->setText(tr("Test power cuts"));
-    m_cutsPower->setToolTip(tr("Simulate power cuts: data written without an fsync may be missing after the restart"));
+    m_cutsPower->setToolTip(tr("Simulate power cuts: data written without an fsync may be missing after the restart") + u'\n' +
+                            durabilityRuleText(true));
 }
 
 } // namespace retrylab

@@ -656,7 +656,8 @@ private Q_SLOTS:
         m_page->test();
         QCOMPARE(status(ProgramCheck::Replay), "");
         QTRY_VERIFY(!m_page->isTesting());
-        QCOMPARE(title(), "No check failed, but one risk remains.");
+        QCOMPARE(title(), "No check failed.");
+        QVERIFY(result().contains("Durability rule: strict"));
         const QStringList lines = result().split(u'\n');
         QCOMPARE(lines.constFirst(), QString("%1 passed, 0 failed, 0 not run.").arg(handlerAssignment().checks().size()));
         QVERIFY2(lines.size() >= 4, qPrintable(result()));
