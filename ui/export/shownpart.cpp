@@ -4,7 +4,6 @@
 #include "pages/break/coveragelist.h"
 #include "pages/crash/railrow.h"
 #include "pages/lessons/courselist.h"
-#include "pages/lessons/skillmap.h"
 #include "pages/puzzles/puzzleboard.h"
 #include "pages/retention/retentionband.h"
 #include "views/durability/cutoutcomelist.h"
@@ -37,7 +36,7 @@ bool isCopyablePart(const QWidget *widget)
         return false;
     return isWidgetOf<TablePanel, QTableView, QTreeView, ShareList, CutOutcomeList, LevelGridView>(widget) ||
            isWidgetOf<TimelineView, ComparisonView, RailRow, RailView, FileOpTrack, LayersView, InterleavingView, RetentionBand,
-                      ChaosPlot, CoverageList, PuzzleBoard, SkillMap>(widget);
+                      ChaosPlot, CoverageList, PuzzleBoard>(widget);
 }
 
 } // namespace

@@ -107,7 +107,7 @@ void LessonsMenu::retranslate()
     text(m_hide, tr("Hide outcomes until predicted"), tr("Require all predictions before showing the outcome table and "
                                                          "explanation, or running a lesson"));
     text(m_ownProgram, tr("Test my program…"), tr("Test your own program, written in any language"));
-    text(m_handIn, tr("Hand in…"), tr("Save your answers, your code and your score as PDF, HTML or Markdown"));
+    text(m_handIn, tr("Hand in…"), tr("Save your code and your answers as PDF, HTML or Markdown"));
     text(m_class, tr("Class results…"), tr("Show each learner’s predictions and the most common mistakes from a folder of "
                                                "hand-ins. You can also drop the folder onto the window."));
     text(m_classZip, tr("Class results from a zip file…"), tr("Read the hand-ins downloaded from a learning platform, without extracting them"));

@@ -101,6 +101,7 @@ Sheet learnersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
                            int(stages.size()), stages.join(QStringLiteral("; ")), others.join(QStringLiteral("; "))});
     }
     sheet.notes << LessonText::tr("“Not finished” covers only lessons that at least half the class has started.")
+                << LessonText::tr("The numbers of answers include optional practice, unlike those in the learner’s hand-in.")
                 << LessonText::tr(
                        "Stages are shown as the learner’s app reported them. “retrylab grade” runs the code to verify them.");
     return sheet;

@@ -120,10 +120,6 @@ struct Question
     bool isGraded() const { return kind != Kind::Explain && !isTask(); }
 };
 
-/// What a lesson is mostly about.
-enum class Skill { Commit, Record, Race, Outside, Retention, Power };
-constexpr int kSkills = int(Skill::Power) + 1;
-
 /// One idea: what to read, what to run, what to predict.
 struct Lesson
 {
@@ -131,7 +127,6 @@ struct Lesson
     QString folder;
     QString sum;  ///< Of what lesson.json says, however it is written: tells versions apart.
     int format = 0;
-    std::optional<Skill> skill;
     int level = 0; ///< 0: a lesson; 1 to 3: an exercise, easy to hard.
     QList<LessonRun> runs;
     QList<Question> questions;

@@ -4,7 +4,6 @@
 #include "course/lessons/jsonfields.h"
 #include "course/lessons/markdown.h"
 #include "course/lessons/runreader.h"
-#include "course/lessons/skills.h"
 #include "course/lessons/taskreader.h"
 #include "support/files/fileset.h"
 #include "support/files/textfile.h"
@@ -255,11 +254,10 @@ Result<Lesson> lessonFromTexts(const QString &folder, const QByteArray &json, co
         fields.refuse(u"format", LessonText::tr("expected format version %1").arg(kLessonFormat));
     lesson.format = int(format);
     lesson.level = fields.number(u"level", {0, 3}, 0);
-    if (const QString skill = fields.text(u"skill"); !skill.isEmpty()) {
-        lesson.skill = skillFromId(skill);
-        if (!lesson.skill)
-            fields.refuse(u"skill", LessonText::tr("unknown value “%1”").arg(skill));
-    }
+    // The field no longer has an effect, but stored lessons have it.
+    static const QStringList skills = QStringLiteral("commit record race outside retention power").split(u' ');
+    if (const QString skill = fields.text(u"skill"); !skill.isEmpty() && !skills.contains(skill))
+        fields.refuse(u"skill", LessonText::tr("unknown value “%1”").arg(skill));
     for (const auto &[value, place] : fields.list(u"runs", kMostRuns)) {
         const LessonRun run = readRun(value, place, problems);
         if (lesson.run(run.id))

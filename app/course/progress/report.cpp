@@ -47,6 +47,7 @@ QString activityText(const TaskActivity &activity)
 struct ReportRow
 {
     QString question, answer, note, result, mark;
+    bool isWritten = false; ///< It has free text, and no result.
 };
 
 QList<ReportRow> reportRows(const Lesson &lesson, const Progress &progress)
@@ -71,45 +72,34 @@ QList<ReportRow> reportRows(const Lesson &lesson, const Progress &progress)
                          record->right ? QStringLiteral("✓") : QStringLiteral("✗")});
             continue;
         }
-        rows.append({asked, answer, hints, {}, {}});
+        rows.append({asked, answer, hints, {}, {}, true});
         if (const QString last = progress.lastText(lesson.id, question.id); last != answer) {
             rows.append({LessonText::tr("Revised after the run"), last,
-                         last.isEmpty() ? LessonText::tr("text deleted") : QString(), {}, {}});
+                         last.isEmpty() ? LessonText::tr("text deleted") : QString(), {}, {}, true});
         }
     }
     return rows;
 }
 
-QString answersHtml(const Lesson &lesson, const Progress &progress)
+/// A lesson's written answers or predictions, or the code of an assignment.
+struct ReportSection
 {
-    QString html = row(columnTitles(), "th");
-    for (const ReportRow &one : reportRows(lesson, progress)) {
-        QString answer = QStringLiteral("<span style=\"white-space:pre-wrap\">%1</span>")
-                             .arg(one.answer.toHtmlEscaped().replace(u'\n', QStringLiteral("<br>")));
-        if (!one.note.isEmpty())
-            answer += QStringLiteral("<br><i>%1</i>").arg(one.note);
-        html += row({toHtml(one.question), answer, one.result.toHtmlEscaped(), one.mark}, "td");
-    }
-    return QStringLiteral("<table border=\"1\" cellspacing=\"0\" cellpadding=\"5\" width=\"100%\">%1</table>").arg(html);
-}
+    QString title;
+    QStringList lines = {};
+    std::optional<QString> code = {};
+    QList<ReportRow> rows = {};
+};
 
-Sheet answersSheet(const Lesson &lesson, const Progress &progress)
+struct ReportPart
 {
-    Sheet sheet;
-    for (const QString &title : columnTitles())
-        sheet.columns.append({{}, title});
-    for (const ReportRow &one : reportRows(lesson, progress)) {
-        QString answer = one.answer.simplified(); // A row is one line.
-        if (!one.note.isEmpty())
-            answer += QStringLiteral(" (%1)").arg(one.note);
-        sheet.rows.append({toPlainText(one.question), answer, one.result, one.mark});
-    }
-    return sheet;
-}
+    QString title;
+    QStringList lines;
+    QList<ReportSection> sections;
+};
 
 QString title()
 {
-    return LessonText::tr("Retry Lab: my predictions and results");
+    return LessonText::tr("Retry Lab hand-in");
 }
 
 QString nothingYet()
@@ -128,108 +118,160 @@ QString scoreOf(const Lesson &lesson, const HandIn &handIn)
     return parts.isEmpty() ? LessonText::tr("No graded answers") : parts.join(QStringLiteral(" · "));
 }
 
-/// Who, how well, when and with what.
-QStringList factsAbout(const QList<Lesson> &lessons, const HandIn &handIn)
+/// Who, how far, when and with what.
+QStringList factsAbout(const CourseStatus &status, const HandIn &handIn)
 {
     QStringList facts;
     if (!handIn.name.isEmpty())
         facts << LessonText::tr("Name: %1").arg(handIn.name);
-    const CourseStatus status = courseStatusOf(lessons, handIn.progress);
-    facts << status.coreText();
+    facts << passedStagesText(handIn.progress) << status.coreText();
     if (status.coreDone() > 0 && !status.left.isEmpty()) {
         QStringList titles;
         for (const CourseStatus::Item &item : status.left)
             titles << item.title;
         facts << LessonText::tr("Not done: %1").arg(titles.join(QStringLiteral("; ")));
     }
-    if (status.practiceDone > 0)
-        facts << status.practiceText();
-    return facts << totalScore(lessons, handIn.progress).text()
-                 << LessonText::tr("Date: %1").arg(QLocale().toString(handIn.at.toLocalTime().date(), QLocale::LongFormat))
+    return facts << LessonText::tr("Date: %1").arg(QLocale().toString(handIn.at.toLocalTime().date(), QLocale::LongFormat))
                  << LessonText::tr("Retry Lab %1, SQLite %2").arg(handIn.program, handIn.sqlite);
 }
 
-QString handlerTitle(const QString &assignment, const SavedHandler &handler)
+ReportSection codeSection(const QString &assignment, const SavedHandler &handler)
 {
     const QList<CourseStage> stages = builtInCourse().stagesOf(assignment);
-    return stages.size() == 1 ? builtInCourse().stageTitle(stages.constFirst())
-                              : LessonText::tr("My handler: %1 of %2 stages passed").arg(handler.stages.size()).arg(stages.size());
-}
-
-QStringList stageResults(const QString &assignment, const SavedHandler &handler)
-{
     QStringList lines;
-    for (const CourseStage &stage : builtInCourse().stagesOf(assignment)) {
+    for (const CourseStage &stage : stages) {
         const QString line = handler.stages.contains(stage.id) ? LessonText::tr("%1 (passed)") : LessonText::tr("%1 (not passed)");
         lines << line.arg(builtInCourse().stageTitle(stage));
     }
-    return lines;
+    if (stages.size() == 1)
+        return {lines.constFirst(), {}, handler.code};
+    return {LessonText::tr("My handler: %1 of %2 stages passed").arg(handler.stages.size()).arg(stages.size()),
+            lines << LessonText::tr("The course tests power cuts by the strict durability rule."), handler.code};
 }
 
-QString handlerHtml(const QString &assignment, const SavedHandler &handler)
+/// The student's own work comes first. Empty parts are left out.
+QList<ReportPart> reportParts(const QList<Lesson> &lessons, const HandIn &handIn, const CourseStatus &status)
 {
-    return QStringLiteral("<h2>%1</h2><p>%2</p><pre style=\"white-space:pre-wrap; font-size:small\">%3</pre>")
-        .arg(handlerTitle(assignment, handler), stageResults(assignment, handler).join(QStringLiteral("<br>")), handler.code.toHtmlEscaped());
+    const Course &course = builtInCourse();
+    ReportPart code{LessonText::tr("Code"), {}, {}}, written{LessonText::tr("Written answers"), {}, {}},
+        core{LessonText::tr("Predictions and puzzles"), {coreScore(lessons, handIn.progress).text()}, {}},
+        practice{status.practiceText(), {}, {}};
+    for (const QString &assignment : course.assignments()) {
+        if (handIn.progress.handlers.contains(assignment))
+            code.sections << codeSection(assignment, handIn.progress.handlers[assignment]);
+    }
+    const QStringList optional = course.order().mid(course.coreItems().size());
+    for (const Lesson &lesson : inCourseOrder(lessons)) {
+        const QString &name = lesson.proseIn(Language::current()).title;
+        ReportSection texts{name}, predictions{name, {scoreOf(lesson, handIn)}};
+        for (const ReportRow &one : reportRows(lesson, handIn.progress))
+            (one.isWritten ? texts : predictions).rows << one;
+        if (!texts.rows.isEmpty())
+            written.sections << texts;
+        if (!predictions.rows.isEmpty())
+            (optional.contains(lesson.id) ? practice : core).sections << predictions;
+    }
+    QList<ReportPart> parts{code, written, core, practice};
+    parts.removeIf([](const ReportPart &part) { return part.sections.isEmpty(); });
+    return parts;
 }
 
-QString handlerMarkdown(const QString &assignment, const SavedHandler &handler)
+QString linesHtml(const QStringList &lines)
+{
+    QStringList escaped;
+    for (const QString &line : lines)
+        escaped << line.toHtmlEscaped();
+    return lines.isEmpty() ? QString() : QStringLiteral("<p>%1</p>").arg(escaped.join(QStringLiteral("<br>")));
+}
+
+QString sectionHtml(const ReportSection &section)
+{
+    QString html = QStringLiteral("<h3>%1</h3>").arg(section.title.toHtmlEscaped()) + linesHtml(section.lines), table;
+    if (section.code)
+        html += QStringLiteral("<pre style=\"white-space:pre-wrap; font-size:small\">%1</pre>").arg(section.code->toHtmlEscaped());
+    for (const ReportRow &one : section.rows) {
+        QString answer = QStringLiteral("<span style=\"white-space:pre-wrap\">%1</span>")
+                             .arg(one.answer.toHtmlEscaped().replace(u'\n', QStringLiteral("<br>")));
+        if (!one.note.isEmpty())
+            answer += QStringLiteral("<br><i>%1</i>").arg(one.note);
+        if (one.isWritten)
+            html += QStringLiteral("<div style=\"font-style:italic\">%1</div><p style=\"margin-left:24px\">%2</p>").arg(toHtml(one.question), answer);
+        else
+            table += row({toHtml(one.question), answer, one.result.toHtmlEscaped(), one.mark}, "td");
+    }
+    return table.isEmpty() ? html
+                           : html + QStringLiteral("<table border=\"1\" cellspacing=\"0\" cellpadding=\"5\" width=\"100%\">%1</table>")
+                                        .arg(row(columnTitles(), "th") + table);
+}
+
+QString linesMarkdown(const QStringList &lines)
+{
+    QString text;
+    for (const QString &line : lines)
+        text += QStringLiteral("- %1\n").arg(markdownText(line.simplified()));
+    return text.isEmpty() ? text : u'\n' + text;
+}
+
+QString codeMarkdown(const QString &code)
 {
     qsizetype longest = 2, run = 0; // The fence must be longer than any run of backticks in the code.
-    for (const QChar c : handler.code) {
+    for (const QChar c : code) {
         run = c == u'`' ? run + 1 : 0;
         longest = std::max(longest, run);
     }
-    return QStringLiteral("\n## %1\n\n- %2\n\n%3python\n%4\n%3\n")
-        .arg(handlerTitle(assignment, handler), stageResults(assignment, handler).join(QStringLiteral("\n- ")), QString(longest + 1, u'`'),
-             handler.code.endsWith(u'\n') ? handler.code.chopped(1) : handler.code);
+    return QStringLiteral("\n%1python\n%2\n%1\n").arg(QString(longest + 1, u'`'), code.endsWith(u'\n') ? code.chopped(1) : code);
 }
 
-/// In course order.
-QString handlersText(const SavedHandlers &handlers, QString (*format)(const QString &, const SavedHandler &))
+void printSectionMarkdown(const ReportSection &section, QTextStream &out)
 {
-    QString text;
-    for (const QString &assignment : builtInCourse().assignments())
-        text += handlers.contains(assignment) ? format(assignment, handlers[assignment]) : QString();
-    return text;
+    out << "\n### " << markdownText(section.title) << '\n' << linesMarkdown(section.lines);
+    if (section.code)
+        out << codeMarkdown(*section.code);
+    Sheet sheet;
+    for (const QString &title : columnTitles())
+        sheet.columns.append({{}, title});
+    for (const ReportRow &one : section.rows) {
+        const QString answer = one.answer.simplified() + (one.note.isEmpty() ? QString() : QStringLiteral(" (%1)").arg(one.note));
+        if (one.isWritten) // The label keeps the answer from starting a line, where it could be read as a heading or a list.
+            out << '\n' << markdownText(toPlainText(one.question).simplified()) << "\n\n> **" << LessonText::tr("Answer:") << "** " << markdownText(answer) << '\n';
+        else
+            sheet.rows.append({toPlainText(one.question), answer, one.result, one.mark});
+    }
+    if (!sheet.rows.isEmpty())
+        print(sheet, Format::Markdown, out << '\n');
 }
 
 } // namespace
 
 QString reportHtml(const QList<Lesson> &lessons, const HandIn &handIn)
 {
-    QString body = handlersText(handIn.progress.handlers, handlerHtml);
-    for (const Lesson &lesson : inCourseOrder(lessons)) {
-        if (!reportRows(lesson, handIn.progress).isEmpty()) {
-            body += QStringLiteral("<h2>%1</h2><p>%2</p>%3")
-                        .arg(lesson.proseIn(Language::current()).title.toHtmlEscaped(), scoreOf(lesson, handIn),
-                             answersHtml(lesson, handIn.progress));
-        }
+    const CourseStatus status = courseStatusOf(lessons, handIn.progress);
+    QString body;
+    for (const ReportPart &part : reportParts(lessons, handIn, status)) {
+        body += QStringLiteral("<h2>%1</h2>").arg(part.title.toHtmlEscaped()) + linesHtml(part.lines);
+        for (const ReportSection &section : part.sections)
+            body += sectionHtml(section);
     }
     if (body.isEmpty())
-        body = QStringLiteral("<p>%1</p>").arg(nothingYet());
-    QStringList facts;
-    for (const QString &fact : factsAbout(lessons, handIn))
-        facts << fact.toHtmlEscaped();
+        body = linesHtml({nothingYet()});
     return QStringLiteral("<!DOCTYPE html><html lang=\"%1\"><head><meta charset=\"utf-8\"><title>%2</title>"
                           "<script type=\"application/json\">%5</script></head>"
-                          "<body><h1>%2</h1><p>%3</p>%4</body></html>")
-        .arg(Language::current(), title().toHtmlEscaped(), facts.join(QStringLiteral("<br>")), body, QString::fromLatin1(handIn.toJson()));
+                          "<body><h1>%2</h1>%3%4</body></html>")
+        .arg(Language::current(), title().toHtmlEscaped(), linesHtml(factsAbout(status, handIn)), body, QString::fromLatin1(handIn.toJson()));
 }
 
 QString reportMarkdown(const QList<Lesson> &lessons, const HandIn &handIn)
 {
-    QString text = QStringLiteral("# %1\n\n").arg(title());
-    for (const QString &fact : factsAbout(lessons, handIn))
-        text += QStringLiteral("- %1\n").arg(markdownText(fact.simplified()));
+    const CourseStatus status = courseStatusOf(lessons, handIn.progress);
+    QString text;
     QTextStream out(&text);
+    out << "# " << title() << '\n' << linesMarkdown(factsAbout(status, handIn));
     if (handIn.progress.isEmpty())
         out << '\n' << nothingYet() << '\n';
-    out << handlersText(handIn.progress.handlers, handlerMarkdown);
-    for (const Lesson &lesson : inCourseOrder(lessons)) {
-        if (reportRows(lesson, handIn.progress).isEmpty())
-            continue;
-        out << "\n## " << markdownText(lesson.proseIn(Language::current()).title) << "\n\n" << scoreOf(lesson, handIn) << "\n\n";
-        print(answersSheet(lesson, handIn.progress), Format::Markdown, out);
+    for (const ReportPart &part : reportParts(lessons, handIn, status)) {
+        out << "\n## " << markdownText(part.title) << '\n' << linesMarkdown(part.lines);
+        for (const ReportSection &section : part.sections)
+            printSectionMarkdown(section, out);
     }
     out << "\n<!-- " << handIn.toJson() << " -->\n";
     return text;

@@ -4,8 +4,8 @@
 
 namespace retrylab {
 
-// What a learner hands in: for each lesson that was worked on, what was predicted and what the runs showed, in the present
-// language. The same is in it as data, see readHandIn().
+// What a learner hands in, in the current language: the code, the written answers, and the predictions with their results.
+// The file also contains them as data; see readHandIn().
 
 /// A whole page with its texts escaped.
 QString reportHtml(const QList<Lesson> &lessons, const HandIn &handIn);

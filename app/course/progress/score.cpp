@@ -1,9 +1,11 @@
 #include "course/progress/score.h"
 
+#include "course/lessons/course.h"
 #include "support/i18n/contexts.h"
 
 #include <QSet>
 
+#include <algorithm>
 #include <utility>
 
 namespace retrylab {
@@ -12,9 +14,7 @@ QString Score::text() const
 {
     if (answered() == 0)
         return LessonText::tr("No graded answers");
-    return LessonText::tr("Score: %1 of %2 (first predictions: %3 of %4; puzzles solved: %5)")
-        .arg(right())
-        .arg(answered())
+    return LessonText::tr("First predictions correct: %1 of %2 · Puzzles solved: %3")
         .arg(rightPredictions)
         .arg(predictions)
         .arg(solvedTasks);
@@ -44,6 +44,23 @@ Score totalScore(const QList<Lesson> &lessons, const Progress &progress)
         }
     }
     return score;
+}
+
+Score coreScore(const QList<Lesson> &lessons, const Progress &progress)
+{
+    Progress core = progress;
+    for (const CourseUnit &unit : builtInCourse().units) {
+        for (const QString &id : builtInCourse().practiceOf(unit))
+            core.lessons.remove(id);
+    }
+    return totalScore(lessons, core);
+}
+
+QString passedStagesText(const Progress &progress)
+{
+    const QList<CourseStage> &stages = builtInCourse().stages;
+    const auto isPassed = [passed = progress.passedStages()](const CourseStage &stage) { return passed.contains(stage.id); };
+    return LessonText::tr("Coding stages passed: %1 of %2").arg(std::ranges::count_if(stages, isPassed)).arg(stages.size());
 }
 
 } // namespace retrylab

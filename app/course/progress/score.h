@@ -4,7 +4,7 @@
 
 namespace retrylab {
 
-/// A learner's totals. The window, the hand-in and the class results all use this definition.
+/// A learner's totals.
 /// A prediction counts once a run has graded it, even if it was left blank. A task counts once it is solved.
 /// Written answers, drafts and practice after starting over do not count.
 struct Score
@@ -15,7 +15,7 @@ struct Score
 
     int right() const { return rightPredictions + solvedTasks; }
     int answered() const { return predictions + solvedTasks; }
-    /// The totals and their breakdown, in the current language.
+    /// The predictions and the puzzles, in the current language.
     QString text() const;
     bool operator==(const Score &) const = default;
 };
@@ -23,5 +23,10 @@ struct Score
 /// Counts every lesson in `progress`. `lessons` only distinguishes tasks from predictions, so right() and answered()
 /// are the same on a computer that lacks some of them.
 Score totalScore(const QList<Lesson> &lessons, const Progress &progress);
+/// Leaves out the optional practice, so that trying it never lowers what the learner sees.
+Score coreScore(const QList<Lesson> &lessons, const Progress &progress);
+
+/// "Coding stages passed: 3 of 9"
+QString passedStagesText(const Progress &progress);
 
 } // namespace retrylab

@@ -183,7 +183,7 @@ private Q_SLOTS:
             const Condition jobs{{"a", "end", "jobs"}, QString::number(n)};
             const QList<Question> &q = lesson->questions;
             QCOMPARE(lesson->runs[0], run);
-            QVERIFY(lesson->level == level && lesson->skill == Skill::Race && lesson->claims == QList{jobs});
+            QVERIFY(lesson->level == level && lesson->claims == QList{jobs});
             QVERIFY(q[0].fact.text() == "a.end.verdict" && q[0].offer == QStringList({"once", "lost"}));
             const Mistake &mistake = q[0].mistakes[0];
             QVERIFY(mistake.answer == "lost" && mistake.run == "b" && mistake.moment == "end" && mistake.because == QList{jobs});

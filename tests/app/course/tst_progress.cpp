@@ -163,11 +163,24 @@ private Q_SLOTS:
         QCOMPARE(totalScore({}, handIn.progress).right(), 3);
         QCOMPARE(totalScore({}, handIn.progress).answered(), 4);
         for (const QString &report : {reportHtml(lessons, handIn), reportMarkdown(lessons, handIn)}) {
-            QVERIFY(report.contains(expected.text()));
+            QVERIFY(report.contains("Optional practice: "));
             QCOMPARE(report.count(u'✓'), 3);
             QCOMPARE(report.count(u'✗'), 1);
             QVERIFY(!report.contains("0 of 0"));
         }
+    }
+
+    void optionalPracticeLowersNoTotal()
+    {
+        const QList<Lesson> lessons{builtIn("01-first-request"), builtIn("29-changed-mind")};
+        Progress progress;
+        progress.note(lessons[0].id, "first", {"1,1", "1,1", true, 0, m_at});
+        progress.note(lessons[1].id, "before", {"REPLAY", "NEW", false, 0, m_at});
+        const HandIn handIn = handInOf(lessons, progress, {}, m_at);
+        for (const QString &report : {reportHtml(lessons, handIn), reportMarkdown(lessons, handIn)})
+            QVERIFY2(report.contains("First predictions correct: 1 of 1") && report.contains(u'✗'), qPrintable(report));
+        QCOMPARE(totalScore(lessons, progress).answered(), 2); // The class results keep counting it.
+        QVERIFY(lessons[0].proseIn("en").parts().join(' ').contains("first prediction for each question is recorded"));
     }
 
     void handInOfVersion1()

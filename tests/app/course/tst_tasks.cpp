@@ -2,9 +2,8 @@
 #include "course/lessons/lessonrunner.h"
 #include "course/lessons/repairmoves.h"
 #include "course/lessons/repairrules.h"
-#include "course/lessons/skills.h"
 #include "course/lessons/tasks.h"
-#include "course/progress/skillstate.h"
+#include "course/progress/coursestatus.h"
 #include "course/puzzles/puzzlecheck.h"
 #include "course/puzzles/tasksearch.h"
 #include "support/labtest.h"
@@ -335,19 +334,16 @@ private Q_SLOTS:
         QVERIFY(!effortOf(*lesson, *lesson->task(), recordOfBreak(*lesson, *lesson->task(), run)));
     }
 
-    void aFinishedLessonCountsForItsSkill()
+    void aLessonIsFinishedOnceEveryQuestionIsGraded()
     {
         const Lesson lesson = readLessons(builtInLessons()).lessons.constFirst();
         Progress progress;
         progress.note(lesson.id, "first", {"1,1", "1,1", true, 0, {}});
         progress.note(lesson.id, "again", {"2,2", "1,1", false, 0, {}});
-        const auto state = [&] { return skillsOf({lesson}, progress)[std::size_t(*lesson.skill)]; };
-        QCOMPARE(state().done, 0);
-        QCOMPARE(state().next, lesson.id);
+        QVERIFY(!isLessonFinished(lesson, progress));
         for (const Question &question : lesson.questions)
             progress.note(lesson.id, question.id, {"2,2", "1,1", false, 0, {}});
-        QCOMPARE(state().done, 1);
-        QCOMPARE(state().next, "replay");
+        QVERIFY(isLessonFinished(lesson, progress));
     }
 
     /// An easier way is kept, a harder one is not.

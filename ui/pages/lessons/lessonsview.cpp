@@ -10,7 +10,6 @@
 #include "pages/lessons/lessonpage.h"
 #include "pages/lessons/lessonstage.h"
 #include "pages/lessons/milestonepage.h"
-#include "pages/lessons/skillmap.h"
 #include "pages/puzzles/puzzleview.h"
 #include "support/i18n/language.h"
 #include "views/questions/questionbox.h"
@@ -23,6 +22,7 @@
 #include <QFileDialog>
 #include <QGuiApplication>
 #include <QInputMethod>
+#include <QInputDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -60,8 +60,8 @@ bool mentionsSql(const Prose &prose)
 }
 
 LessonsView::LessonsView(const QString &workerProgram, const QString &progressFile, QWidget *parent)
-    : PageView(parent), m_workerProgram(workerProgram), m_store(progressFile), m_skills(new SkillMap), m_path(new QLabel),
-      m_score(new QLabel), m_name(new QLineEdit), m_list(new CourseList), m_page(new LessonPage), m_stage(new LessonStage),
+    : PageView(parent), m_workerProgram(workerProgram), m_store(progressFile), m_path(new QLabel), m_score(new QLabel),
+      m_name(new QLineEdit), m_list(new CourseList), m_page(new LessonPage), m_stage(new LessonStage),
       m_milestone(new MilestonePage(workerProgram)), m_columns(new PageSplitter(Qt::Horizontal)),
       m_reading(new QSplitter(Qt::Horizontal)), m_content(new QWidget), m_session(workerProgram)
 {
@@ -79,7 +79,7 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     leftLayout->setSpacing(4);
     leftLayout->addWidget(m_path);
     leftLayout->addWidget(m_list, 1);
-    m_milestone->addToSummary({m_score, m_skills}, m_name);
+    m_milestone->addToSummary({m_score}, m_name);
     m_columns->addWidget(left);
     m_reading->addWidget(m_page);
     m_reading->addWidget(m_stage);
@@ -149,8 +149,7 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
         m_content->layout()->activate();
         m_reading->setSizes({text, m_reading->width() - m_reading->handleWidth() - text});
     });
-    connect(m_skills, &SkillMap::lessonWanted, this, &LessonsView::openItem);
-    connect(m_name, &QLineEdit::textEdited, this, [this] { QSettings().setValue(kNameSetting, m_name->text()); });
+    connect(m_name, &QLineEdit::textChanged, this, [this] { QSettings().setValue(kNameSetting, m_name->text()); });
     connect(&m_session, &LessonSession::failed, this, &LessonsView::failed);
     connect(&m_session, &LessonSession::made, this, &LessonsView::lessonMade);
     connect(&m_session, &LessonSession::wrote, this, [this](const QString &path, const QString &notice) {
@@ -248,12 +247,12 @@ void LessonsView::updateScores()
 {
     m_list->showProgress(progress());
     const QList<Lesson> lessons = allLessons();
-    m_skills->show(lessons, progress());
     const CourseStatus status = courseStatusOf(lessons, progress());
     m_path->setText(status.coreText() +
                     (status.left.isEmpty() ? QString() : u'\n' + tr("About %1 min left").arg(status.minutesLeft)));
     m_milestone->setStatus(status);
-    m_score->setText(totalScore(lessons, handInOf(lessons, progress(), {}, {}).progress).text());
+    const Progress handedIn = handInOf(lessons, progress(), {}, {}).progress;
+    m_score->setText(passedStagesText(handedIn) + u'\n' + coreScore(lessons, handedIn).text());
 }
 
 void LessonsView::openLesson(QTreeWidgetItem *item)
@@ -602,12 +601,22 @@ void LessonsView::restoreAnswers(const Progress &answers)
 
 void LessonsView::handIn()
 {
-    if (m_name->text().isEmpty() && !m_name->isVisibleTo(this)) {
-        setCoding(false);
-        m_lastLesson = kCourseSummaryId.toString(); // The list may still be loading.
-        m_list->open(m_lastLesson);
-        return m_name->setFocus();
-    }
+    if (!m_name->text().trimmed().isEmpty())
+        return chooseReportFile();
+    auto *question = new QInputDialog(window());
+    question->setAttribute(Qt::WA_DeleteOnClose);
+    question->setWindowTitle(tr("Hand in"));
+    question->setLabelText(tr("Your name, so that your teacher knows whose hand-in it is:"));
+    const auto takeName = [this](const QString &name) {
+        m_name->setText(name.trimmed());
+        chooseReportFile();
+    };
+    connect(question, &QInputDialog::textValueSelected, this, takeName, Qt::QueuedConnection); // After the question has closed.
+    question->open();
+}
+
+void LessonsView::chooseReportFile()
+{
     const QStringList filters{tr("PDF (*.pdf)"), tr("HTML (*.html)"), tr("Markdown (*.md)")}; // In the order of ReportFormat.
     QString chosen = filters.constFirst();
     QString name = QStringLiteral("retry-lab ") + m_name->text().left(40); // A whole class saves into one folder.

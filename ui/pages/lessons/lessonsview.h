@@ -21,7 +21,6 @@ class LessonStage;
 class MilestonePage;
 class PageSplitter;
 class PuzzleView;
-class SkillMap;
 
 /// The page "Lessons": the course with its scores, and the open lesson with its runs. The coding page replaces them all.
 class LessonsView : public PageView
@@ -83,6 +82,7 @@ private:
     void takeShelf(const QString &directory, const LessonShelf &shelf);
     void fillList();
     void updateScores();
+    void chooseReportFile();
     void openLesson(QTreeWidgetItem *item);
     void showLesson(const QString &id);
     void showMilestone(const QString &id);
@@ -120,7 +120,6 @@ private:
     QList<LessonRun> m_runs;         ///< In progress.
     bool m_isPreview = false;        ///< m_runs only shows how the design of a repair task fails, or its saved solution.
     qreal m_zoom = 1;                ///< Of the lesson's text; see updateZoom().
-    SkillMap *m_skills;
     QLabel *m_path, *m_score;
     QLineEdit *m_name;
     CourseList *m_list;

@@ -8,27 +8,37 @@
 #include <QTextDocument>
 
 #include <algorithm>
+#include <cmath>
 
 namespace retrylab {
 
 namespace {
 
+/// Starts a section on a new page if it would otherwise be split. A part's heading stays with its first section.
 void keepSectionsTogether(QTextDocument &document)
 {
     const QAbstractTextDocumentLayout &layout = *document.documentLayout();
-    const qreal pageHeight = document.pageSize().height();
-    const auto isHeading = [](const QTextBlock &block) { return block.blockFormat().headingLevel() == 2; };
-    for (QTextBlock heading = document.begin(); heading.isValid(); heading = heading.next()) {
-        if (!isHeading(heading))
-            continue;
-        const qreal top = layout.blockBoundingRect(heading).top();
+    const QSizeF page = document.pageSize();
+    QList<QTextBlock> starts;
+    int previousLevel = 0;
+    for (QTextBlock block = document.begin(); block.isValid(); block = block.next()) {
+        const int level = block.blockFormat().headingLevel();
+        if (level == 2 || (level == 3 && previousLevel != 2))
+            starts << block;
+        previousLevel = level > 0 ? level : previousLevel;
+    }
+    for (qsizetype i = 0; i < starts.size(); ++i) {
+        const qreal top = layout.blockBoundingRect(starts[i]).top();
         qreal bottom = top;
-        for (QTextBlock block = heading.next(); block.isValid() && !isHeading(block); block = block.next())
+        for (QTextBlock block = starts[i]; block.isValid() && block != starts.value(i + 1); block = block.next())
             bottom = std::max(bottom, layout.blockBoundingRect(block).bottom());
-        if (int(top / pageHeight) != int(bottom / pageHeight) && bottom - top < pageHeight) {
+        const qreal room = page.height() - std::fmod(top, page.height());
+        if (bottom - top > room && (bottom - top < page.height() / 2 || room < page.height() / 5)) {
             QTextBlockFormat format;
             format.setPageBreakPolicy(QTextFormat::PageBreak_AlwaysBefore);
-            QTextCursor(heading).mergeBlockFormat(format);
+            QTextCursor(starts[i]).mergeBlockFormat(format);
+            // After an edit, Qt lays out only part of the document, and then does not draw the paragraphs between later tables.
+            document.setPageSize(page);
         }
     }
 }

@@ -105,10 +105,10 @@ private Q_SLOTS:
         const QString progressFile = m_folder->filePath("progress.json"), pdf = m_folder->filePath("a.pdf"),
                       zip = m_folder->filePath("download");
         QVERIFY(writeWhole(progressFile, progress.toJson()));
-        const QString score = Score{2, 1, 1}.text();
+        const QString score = Score{2, 1, 0}.text(); // The puzzle is optional practice.
         LessonsView view(WorkerPool::defaultProgram(), progressFile);
         view.show();
-        QTRY_COMPARE(view.findChild<QLabel *>("score")->text(), score);
+        QTRY_COMPARE(view.findChild<QLabel *>("score")->text().section('\n', 1), score);
         QSignalSpy saved(&view, &LessonsView::handedIn);
         view.writeReport(pdf);
         QVERIFY(saved.wait(waitLimitMs()));

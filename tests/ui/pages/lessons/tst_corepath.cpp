@@ -1,11 +1,9 @@
 #include "course/lessons/course.h"
 #include "course/lessons/jsonfields.h"
-#include "course/progress/skillstate.h"
 #include "pages/coding/codingpage.h"
 #include "pages/coding/trypane.h"
 #include "pages/lessons/courselist.h"
 #include "pages/lessons/lessonsview.h"
-#include "pages/lessons/skillmap.h"
 #include "pages/puzzles/puzzleview.h"
 #include "support/platform/datafolder.h"
 #include "ui/window/windowtest.h"
@@ -156,9 +154,6 @@ private Q_SLOTS:
         QVERIFY(returnsToTheList());
         QTest::mouseClick(list().viewport(), Qt::LeftButton, {}, list().visualItemRect(list().currentItem()).center());
         QVERIFY(returnsToTheList());
-        openItem("summary");
-        Q_EMIT find<SkillMap>()->lessonWanted("conflict");
-        QVERIFY(returnsToTheList());
 
         m_window.reset();
         openWindow({1024, 768});
@@ -223,12 +218,7 @@ private Q_SLOTS:
         QVERIFY(textOf("milestoneText").contains("What you have covered") && !textOf("milestoneText").contains("Still to do"));
         QVERIFY(textOf("milestoneText").contains("Idempotency-Key") && textOf("milestoneText").contains("READ COMMITTED"));
         QVERIFY(find<QPushButton>("summaryHandIn")->property(kPrimaryProperty).toBool());
-        int counted = 0;
-        for (const SkillState &skill : skillsOf(readLessons(builtInLessons()).lessons, progress)) {
-            QCOMPARE(skill.done, skill.of);
-            counted += skill.of;
-        }
-        QCOMPARE(counted, builtInCourse().coreItems().size());
+        QVERIFY2(textOf("score").startsWith("Coding stages passed: 9 of 9"), qPrintable(textOf("score")));
         QVERIFY(!find<QPushButton>("continueCore")->isVisible() && !find<QPushButton>("lessonPrimary")->isVisible());
         picture("finished");
         Language::use("ko");

@@ -1,11 +1,18 @@
+#include "course/lessons/course.h"
 #include "course/lessons/lessonreader.h"
 #include "course/lessons/markdown.h"
 #include "pages/lessons/lessonreport.h"
 #include "support/files/textfile.h"
+#include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "support/randomprogress.h"
+#include "support/stagesolution.h"
+#include "support/terminal.h"
+#include "handlers/assignments/assignments.h"
 
+#include <QRegularExpression>
 #include <QStringEncoder>
+#include <QTextBlock>
 #include <QTextDocument>
 
 #include <array>
@@ -86,6 +93,79 @@ private Q_SLOTS:
                 QCOMPARE(comment.count('>'), 1);
                 QVERIFY(comment.endsWith("} -->\n"));
             }
+        }
+    }
+
+    void pdfHasEveryHeadingAndAnswer_data()
+    {
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<bool>("hasPractice");
+        for (const char *language : {"en", "ko"}) {
+            QTest::addRow("%s, core path", language) << language << false;
+            QTest::addRow("%s, every lesson", language) << language << true;
+        }
+    }
+    /// The expected texts come from the lessons, not from the report.
+    void pdfHasEveryHeadingAndAnswer()
+    {
+        QFETCH(const QString, language);
+        QFETCH(const bool, hasPractice);
+        Language::use(language);
+        const auto restore = qScopeGuard([] { Language::use("en"); });
+        const QDateTime at = QDateTime::fromSecsSinceEpoch(1'800'000'000).toUTC();
+        const QList<Lesson> lessons = inCourseOrder(readLessons(builtInLessons()).lessons);
+        const QStringList done = builtInCourse().order().mid(0, hasPractice ? -1 : builtInCourse().coreItems().size());
+        Progress progress;
+        QStringList code, written, predicted;
+        for (const CourseStage &stage : builtInCourse().stages) {
+            SavedHandler &handler = progress.handlers[stage.assignment];
+            handler = {solutionOf(assignmentWithId(stage.assignment).stages().constLast()) + "# end of " + stage.assignment,
+                       handler.stages << stage.id, at};
+        }
+        for (const QString &assignment : builtInCourse().assignments()) {
+            for (const CourseStage &stage : builtInCourse().stagesOf(assignment))
+                code << builtInCourse().stageTitle(stage);
+            code << "# end of " + assignment;
+        }
+        int number = 7000;
+        for (const Lesson &lesson : lessons) {
+            QStringList texts, predictions;
+            for (const Question &question : done.contains(lesson.id) ? lesson.questions : QList<Question>()) {
+                const bool isText = question.kind == Question::Kind::Explain;
+                const QString answer = isText ? QString("완료 기록 answer %1").arg(++number) : question.isTask() ? "kill" : "1";
+                progress.note(lesson.id, question.id, {answer, isText ? "" : "1", !isText, 0, at});
+                if (isText)
+                    texts << answer;
+                else
+                    predictions << toPlainText(lesson.proseIn(language).questions.value(question.id).text);
+            }
+            const QStringList title{lesson.proseIn(language).title};
+            written += texts.isEmpty() ? texts : title + texts;
+            predicted += predictions.isEmpty() ? predictions : title + predictions;
+        }
+        const QTemporaryDir folder;
+        const QString pictures = qEnvironmentVariable("RETRYLAB_PICTURES", folder.path());
+        const QString path = QString("%1/hand-in-%2-%3.pdf").arg(pictures, language).arg(int(hasPractice));
+        const HandIn handIn = handInOf(lessons, progress, "Ada", at);
+        QVERIFY(saveReport(path, ReportFormat::Pdf, reportFile(lessons, handIn, ReportFormat::Pdf)));
+        // The Korean font has one glyph for both of these quotation marks.
+        const auto compact = [](QString text) {
+            return text.remove(QRegularExpression("[\\s\\p{Z}\\p{Cf}‘ʻ]")).normalized(QString::NormalizationForm_KC);
+        };
+        const QString text = compact(runProgram("pdftotext", {"-raw", path, "-"}).out.remove(QRegularExpression("\\d+\\n?\\f")));
+        QVERIFY(written.size() >= 6 && predicted.size() >= 30);
+        qsizetype position = 0;
+        for (const QString &expected : code + written + predicted) {
+            position = text.indexOf(compact(expected), position);
+            QVERIFY2(position >= 0, qPrintable(expected));
+        }
+        QTextDocument page;
+        page.setHtml(QString::fromUtf8(reportFile(lessons, handIn, ReportFormat::Html)));
+        position = 0;
+        for (QTextBlock block = page.begin(); block.isValid(); block = block.next()) { // Each cell of each table, too.
+            if (block.blockFormat().headingLevel() > 0)
+                position = text.indexOf(compact(block.text()), position);
+            QVERIFY2(position >= 0 && text.indexOf(compact(block.text()), position) >= 0, qPrintable(block.text()));
         }
     }
 

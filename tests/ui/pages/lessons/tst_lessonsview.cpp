@@ -1,4 +1,5 @@
 #include "narration/storagelayers.h"
+#include "pages/lessons/courselist.h"
 #include "pages/lessons/lessonpage.h"
 #include "pages/lessons/lessonstage.h"
 #include "pages/lessons/lessonsview.h"
@@ -16,6 +17,8 @@
 
 #include <QAccessible>
 #include <QDir>
+#include <QFileDialog>
+#include <QInputDialog>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
@@ -25,6 +28,7 @@
 #include <QTableWidget>
 #include <QTextEdit>
 #include <QTextLayout>
+#include <QTimer>
 #include <QTreeWidget>
 
 using namespace retrylab;
@@ -267,7 +271,7 @@ private Q_SLOTS:
     {
         openLessons();
         choose("05-killed-before-commit");
-        for (const char *hidden : {"stepGuide", "score", "skills", "learner"})
+        for (const char *hidden : {"stepGuide", "score", "learner"})
             QVERIFY2(!find<QWidget>(hidden)->isVisible(), hidden);
         QVERIFY(!find<RunBar>()->buttonFor(find<QAction>("run"))->isVisible());
         const auto *primary = find<QPushButton>("lessonPrimary");
@@ -287,9 +291,31 @@ private Q_SLOTS:
         QVERIFY2(offered.count("Run and compare") == 1 && offered.constLast() == u"Next", qPrintable(offered.join(u'|')));
         QCOMPARE(scoreOf("05-killed-before-commit"), "1/2");
 
-        view().handIn(); // There is no name yet.
-        for (const char *shown : {"score", "skills", "learner", "summaryHandIn"})
+        find<CourseList>()->open("summary");
+        for (const char *shown : {"score", "learner", "summaryHandIn"})
             QVERIFY2(find<QWidget>(shown)->isVisible(), shown);
+    }
+
+    void handingInAsksForTheNameOnAnyPage()
+    {
+        openLessons();
+        m_window->showPage(MainWindow::Page::Break);
+        view().handIn();
+        QInputDialog *question = find<QInputDialog>();
+        QVERIFY(question && question->isVisible());
+        QTest::keyClicks(question->findChild<QLineEdit *>(), "Ada");
+        QString offered;
+        QTimer closer;
+        connect(&closer, &QTimer::timeout, this, [&] {
+            if (auto *dialog = qobject_cast<QFileDialog *>(QApplication::activeModalWidget())) {
+                offered = dialog->selectedFiles().value(0);
+                dialog->reject();
+            }
+        });
+        closer.start();
+        QTest::keyClick(question, Qt::Key_Return);
+        QTRY_VERIFY(offered.endsWith("retry-lab Ada.pdf"));
+        QCOMPARE(find<QLineEdit>("learner")->text(), "Ada");
     }
 
     void theJitterLessonShowsWhenClientsRetry()

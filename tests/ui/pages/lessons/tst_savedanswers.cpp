@@ -166,7 +166,7 @@ private Q_SLOTS:
         const Progress progress = handedIn();
         QCOMPARE(progress.lessons[m_essay]["why"].answer, "first");
         QCOMPARE(progress.lastText(m_essay, "why"), "first, revised");
-        QCOMPARE(label("score"), totalScore({}, progress).text());
+        QCOMPARE(label("score"), "Coding stages passed: 0 of 9\n" + coreScore({}, progress).text());
 
         QVERIFY(!find<QLabel>("tooLong")->isVisible());
         essay()->insertPlainText(QString(kMaxAnswerLength, u'x'));

@@ -4,7 +4,6 @@
 #include "pages/lessons/lessonpage.h"
 #include "pages/lessons/lessonstage.h"
 #include "pages/lessons/lessonsview.h"
-#include "pages/lessons/skillmap.h"
 #include "pages/puzzles/puzzleboard.h"
 #include "pages/puzzles/puzzlesidepanel.h"
 #include "pages/puzzles/puzzleview.h"
@@ -802,20 +801,6 @@ private Q_SLOTS:
             for (const char *name : {"puzzleBanner", "messageBar"})
                 QTRY_COMPARE(find<QWidget>(name)->grab().toImage().pixelColor(4, 10).lightness() < 128, scheme == Scheme::Dark);
         }
-    }
-
-    /// Each skill leads to the next that is open, and says how much is done.
-    void skillsLeadOn()
-    {
-        openLesson(QStringLiteral("41-one-kill-two-jobs"));
-        find<LessonsView>()->handIn();
-        auto *power = find<SkillTile>("skill5");
-        QVERIFY(power->isVisible());
-        QVERIFY2(power->accessibleName().contains(" 0 of "), qPrintable(power->accessibleName()));
-        QTest::mouseClick(power, Qt::LeftButton);
-        const Lesson &lesson = *find<LessonPage>()->lesson();
-        QCOMPARE(lesson.skill, Skill::Power);
-        QVERIFY(power->accessibleDescription().contains(lesson.proseIn("en").title));
     }
 };
 
