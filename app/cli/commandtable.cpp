@@ -663,7 +663,16 @@ CommandSpec gradeRow(const CommonOptions &common)
          CommandLineText::tr("A command that compiles each submission first, such as “cc -o submit {} -lsqlite3”.")},
         {u"main"_s, Type::Text, u"NAME"_s, CommandLineText::tr("The name of the main file, if a student submitted several.")},
         choiceOption(u"assignment"_s, u"NAME"_s, CommandLineText::tr("The assignment."), assignmentIds(), handlerAssignment().id),
-        strictDurabilityOption(),
+        {u"gradebook"_s, Type::Path, u"FILE"_s,
+         CommandLineText::tr("Moodle’s grading worksheet or Canvas’s gradebook export. A copy with the scores is written to "
+                             "gradebook.csv in the feedback folder.")},
+        {u"column"_s, Type::Text, u"TITLE"_s, CommandLineText::tr("The column of the gradebook to fill in, if it has several.")},
+        flagOption(u"strict-durability"_s,
+                   CommandLineText::tr("Require the last commit to survive a power cut too, as the course does. This is the "
+                                       "default with --gradebook or --assignment.")),
+        flagOption(u"lenient-durability"_s,
+                   CommandLineText::tr("Accept SQLite’s defaults, with which a power cut can undo the last commit. This is the "
+                                       "default otherwise.")),
         flagOption(u"yes"_s, CommandLineText::tr("Do not ask for confirmation in a terminal.")),
         flagOption(u"bom"_s, CommandLineText::tr("Start CSV output with a UTF-8 byte-order mark, for Excel.")),
         integerOption(u"seed"_s, CommandLineText::tr("Seed for the random histories."), {0, kLargestInteger}, 1)};

@@ -1,11 +1,13 @@
+#include "classroom/gradebook/gradebookfill.h"
 #include "classroom/grading/feedbackfolder.h"
 #include "classroom/grading/gradesheet.h"
-#include "classroom/grading/gradetext.h"
+#include "classroom/grading/gradestore.h"
 #include "classroom/grading/submissionreader.h"
 #include "cli/handlers.h"
 #include "cli/progressline.h"
 #include "handlers/assignments/assignments.h"
 #include "model/design/request.h"
+#include "support/files/atomicwrite.h"
 #include "support/files/typedpath.h"
 #include "support/files/writeerror.h"
 #include "support/i18n/contexts.h"
@@ -49,20 +51,80 @@ bool confirmGrading(const Invocation &call, qsizetype programs)
     return answer == u"y" || answer == u"yes";
 }
 
-void printGrades(const QList<Grade> &grades, const Invocation &call, const Options &options)
+void printGrades(const QList<GradeRecord> &grades, const Invocation &call, const Options &options)
 {
     if (call.has(u"bom"))
         QTextStream(stdout) << QChar(QChar::ByteOrderMark);
-    const Sheet sheet = gradeSheet(grades, true, assignmentWithId(call.value(u"assignment")));
+    const Sheet sheet = gradeSheet(grades, assignmentWithId(call.value(u"assignment")));
     options.print(options.format == Format::Csv ? forSpreadsheet(sheet) : sheet);
+}
+
+/// Released command lines keep the lenient rule.
+bool usesStrictRule(const Invocation &call)
+{
+    return call.has(u"strict-durability") ||
+           ((call.has(u"gradebook") || call.has(u"assignment")) && !call.has(u"lenient-durability"));
+}
+
+/// Includes what the teacher has entered in the window.
+GradeRecord gradeWithEdit(const Submission &submission, const GradingOptions &grading)
+{
+    GradeRecord record = recordOf(submission, gradeSubmission(submission, grading), grading.requiresStrictDurability);
+    const GradeStore::Entry stored = GradeStore(*grading.assignment).read(submission);
+    record.edit = stored.edit;
+    if (stored.damage)
+        complain(stored.damage->text());
+    return record;
+}
+
+struct GradebookTarget
+{
+    Gradebook book;
+    Gradebook::Column column;
+    QString path;
+};
+
+/// Finds every problem with --gradebook and --column before any program runs.
+Result<GradebookTarget> gradebookTarget(const Invocation &call, const QList<Submission> &submissions, const QString &pageFolder)
+{
+    const QString source = pathFromText(call.value(u"gradebook")),
+                  path = QDir(pageFolder).filePath(QStringLiteral("gradebook.csv"));
+    const auto book = readGradebook(source);
+    if (!book)
+        return book.error();
+    for (const Result<> &checked : {checkGradebookMatches(*book, submissions), checkGradebookTarget(source, path)}) {
+        if (!checked)
+            return checked.error();
+    }
+    const QList<Gradebook::Column> chosen = call.has(u"column") ? book->columnsNamed(call.value(u"column")) : book->columns;
+    if (chosen.size() == 1)
+        return GradebookTarget{*book, chosen.constFirst(), path};
+    QString text = chosen.isEmpty() ? CommandLineText::tr("the gradebook has no column “%1” for scores; use one of these:")
+                                          .arg(call.value(u"column"))
+                                    : CommandLineText::tr("which column of the gradebook gets the scores? Add one of these:");
+    for (const Gradebook::Column &column : chosen.isEmpty() ? book->columns : chosen)
+        text += QStringLiteral("\n  --column \"%1\"").arg(printableText(column.title).simplified());
+    return Error{ErrorCode::BadArgument, text, {}};
+}
+
+QString noProgramAdvice(const Invocation &call, const QString &path)
+{
+    QStringList parts{CommandLineText::tr("no program was found in %1").arg(QDir::toNativeSeparators(path))};
+    if (!call.has(u"assignment") && !call.has(u"command"))
+        parts << CommandLineText::tr("for another assignment, use --assignment");
+    if (!call.has(u"command") && !assignmentWithId(call.value(u"assignment")).service)
+        parts << CommandLineText::tr("for languages other than Python, use --command");
+    return parts.join(QStringLiteral("; "));
 }
 
 /// Grades a class, and reports the finished rows even if a signal ends the process.
 class GradingRun
 {
 public:
-    GradingRun(const Invocation &call, const Options &options, const QList<Submission> &submissions, const QString &pageFolder)
-        : m_call(call), m_options(options), m_submissions(submissions), m_pageFolder(pageFolder), m_pages(pageFolder)
+    GradingRun(const Invocation &call, const Options &options, const QList<Submission> &submissions, const QString &pageFolder,
+               std::optional<GradebookTarget> gradebook)
+        : m_call(call), m_options(options), m_submissions(submissions), m_pageFolder(pageFolder),
+          m_gradebook(std::move(gradebook)), m_pages(pageFolder)
     {
         setInterruptReport([this] { report(); });
     }
@@ -80,7 +142,7 @@ public:
                 showProgress(submission, checks, all.size());
             };
             showProgress(submission, 0, all.size());
-            add(gradeSubmission(submission, grading));
+            add(gradeWithEdit(submission, grading));
         }
         return report();
     }
@@ -98,7 +160,7 @@ private:
                          QStringLiteral(" (%1/%2)").arg(checks).arg(allChecks));
     }
 
-    void add(const Grade &grade)
+    void add(const GradeRecord &grade)
     {
         const std::lock_guard lock(m_mutex);
         if (m_isReported) // The signal's clean-up may have broken this test.
@@ -106,6 +168,18 @@ private:
         m_grades << grade;
         if (const auto written = m_pages.write(grade); !written && !m_writeError)
             m_writeError = written.error();
+    }
+
+    Result<> writeGradebook() const
+    {
+        if (!m_gradebook || m_grades.isEmpty())
+            return Done{};
+        const FilledGradebook filled = fillGradebook(m_gradebook->book, m_gradebook->column, m_submissions, m_grades);
+        if (const auto written = writeWhole(m_gradebook->path, filled.file); !written)
+            return written.error();
+        for (const QString &line : gradebookReport(filled, m_gradebook->column, m_gradebook->path))
+            complain(line);
+        return Done{};
     }
 
     int report()
@@ -117,6 +191,8 @@ private:
         printGrades(m_grades, m_call, m_options);
         std::fflush(stdout);
         complain(gradingTotalsText(m_grades, m_submissions.size()));
+        if (const auto edited = std::ranges::count_if(m_grades, [](const GradeRecord &one) { return !one.edit.isEmpty(); }))
+            complain(CommandLineText::tr("Submissions with a score or comment from the window: %1").arg(edited));
         if (m_grades.size() < m_submissions.size()) {
             QStringList names;
             for (const Submission &submission : m_submissions.sliced(m_grades.size()))
@@ -124,10 +200,12 @@ private:
             complain(
                 CommandLineText::tr("To finish, grade a folder with these students: %1").arg(names.join(QStringLiteral(", "))));
         }
+        if (const auto written = writeGradebook(); !written && !m_writeError)
+            m_writeError = written.error();
         const auto zip = m_pages.writeMoodleZip();
         if (m_writeError || !zip)
             return runError(m_writeError ? *m_writeError : zip.error());
-        const auto errors = std::ranges::count(m_grades, Grade::Status::Error, &Grade::status);
+        const auto errors = std::ranges::count(m_grades, Grade::Status::Error, &GradeRecord::status);
         if (errors < m_grades.size())
             complain(savedFeedbackText(m_pageFolder, m_grades.size() < m_submissions.size() ? QString() : *zip));
         return errors > 0 ? ExitCouldNotRun : ExitOk;
@@ -137,10 +215,11 @@ private:
     const Options &m_options;
     const QList<Submission> &m_submissions;
     const QString m_pageFolder;
+    const std::optional<GradebookTarget> m_gradebook;
     std::mutex m_mutex;
     FeedbackFolder m_pages;
     ProgressLine m_progress;
-    QList<Grade> m_grades;
+    QList<GradeRecord> m_grades;
     std::optional<Error> m_writeError; ///< The first one.
     bool m_isReported = false;
 };
@@ -153,6 +232,10 @@ int gradeCommand(const Invocation &call, const Options &options)
         return usageError(CommandLineText::tr("--bom requires --format csv"));
     if (const QString output = call.value(u"output"); output.isEmpty() || output == u"-")
         return usageError(CommandLineText::tr("--%1: “%2” is not a folder").arg(u"output", output));
+    if (call.has(u"strict-durability") && call.has(u"lenient-durability"))
+        return usageError(CommandLineText::tr("use either --strict-durability or --lenient-durability"));
+    if (call.has(u"column") && !call.has(u"gradebook"))
+        return usageError(CommandLineText::tr("--column requires --gradebook"));
     const Assignment &assignment = assignmentWithId(call.value(u"assignment"));
     if (assignment.service && (call.has(u"command") || call.has(u"build")))
         return usageError(
@@ -163,7 +246,7 @@ int gradeCommand(const Invocation &call, const Options &options)
                                  .request = options.base.request,
                                  .journal = options.base.file.journal,
                                  .seed = quint32(call.integer(u"seed")),
-                                 .requiresStrictDurability = call.has(u"strict-durability"),
+                                 .requiresStrictDurability = usesStrictRule(call),
                                  .assignment = &assignment};
     if (const auto checked = checkGradingOptions(grading); !checked)
         return usageError(checked.error().text());
@@ -171,16 +254,21 @@ int gradeCommand(const Invocation &call, const Options &options)
     const auto found = readSubmissions(path, {}, assignment);
     if (!found)
         return runError(found.error());
+    std::optional<GradebookTarget> gradebook;
+    if (call.has(u"gradebook")) {
+        const auto target = gradebookTarget(call, found->submissions, pageFolder);
+        if (!target)
+            return usageError(target.error().text());
+        gradebook = *target;
+    }
     const auto programs = std::ranges::count_if(
         found->submissions, [&grading](const Submission &submission) { return hasProgramToRun(submission, grading); });
     if (programs == 0) {
-        QList<Grade> grades;
+        QList<GradeRecord> grades;
         for (const Submission &submission : found->submissions)
-            grades << gradeSubmission(submission, grading);
+            grades << gradeWithEdit(submission, grading);
         printGrades(grades, call, options);
-        complain(CommandLineText::tr("no program was found in %1; for another assignment, use --assignment, and for languages "
-                                     "other than Python, use --command")
-                     .arg(QDir::toNativeSeparators(path)));
+        complain(noProgramAdvice(call, path));
         return found->damage ? runError(*found->damage) : ExitUnexpected;
     }
     if (!confirmGrading(call, programs)) {
@@ -189,7 +277,7 @@ int gradeCommand(const Invocation &call, const Options &options)
     }
     if (const auto created = createFolder(pageFolder); !created)
         return runError(created.error());
-    const int code = GradingRun(call, options, found->submissions, pageFolder).run(grading);
+    const int code = GradingRun(call, options, found->submissions, pageFolder, gradebook).run(grading);
     return found->damage ? runError(*found->damage) : code;
 }
 

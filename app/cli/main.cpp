@@ -92,6 +92,7 @@ int dispatch(const Invocation &call)
 int main(int argc, char *argv[])
 {
     const QCoreApplication app(argc, argv);
+    QCoreApplication::setOrganizationName(QStringLiteral("retrylab")); // As in the window, whose grades it reads.
     QCoreApplication::setApplicationName(QStringLiteral("retrylab"));
     QCoreApplication::setApplicationVersion(QStringLiteral(RETRYLAB_VERSION));
 #ifdef Q_OS_UNIX

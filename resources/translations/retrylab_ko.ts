@@ -471,10 +471,6 @@
         <translation>%1단계(%2)부터 통과해야 합니다.</translation>
     </message>
     <message>
-        <source>The test accepts FULL. In SQLite’s default journal mode, DELETE, only synchronous=EXTRA also protects the last commit from a power cut just after it.</source>
-        <translation>검사는 FULL을 인정합니다. 다만 SQLite의 기본 저널 모드인 DELETE에서 커밋 직후의 전원 차단까지 견디는 것은 synchronous=EXTRA뿐입니다.</translation>
-    </message>
-    <message>
         <source>A constraint stops the second INSERT, so one client gets an error and must retry. That is safe, but BEGIN IMMEDIATE before the lookup would make it wait instead.</source>
         <translation>제약 조건이 두 번째 INSERT를 막으므로 한 클라이언트는 오류를 받고 재시도해야 합니다. 안전하지만, 조회 전에 BEGIN IMMEDIATE를 실행하면 오류 없이 기다리게 할 수 있습니다.</translation>
     </message>
@@ -497,10 +493,6 @@
     <message>
         <source>The program did not finish.</source>
         <translation>프로그램이 끝나지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>No check failed, but one risk remains.</source>
-        <translation>실패한 검사는 없지만 위험이 하나 남아 있습니다.</translation>
     </message>
     <message>
         <source>One client gets “database is locked” and must retry, which is safe. To make it wait instead, use BEGIN IMMEDIATE before the lookup, on a connection with a timeout.</source>
@@ -2038,8 +2030,52 @@
         <translation>학생들의 프로그램이나 제출 파일이 든 폴더 또는 zip 파일.</translation>
     </message>
     <message>
-        <source>no program was found in %1; for another assignment, use --assignment, and for languages other than Python, use --command</source>
-        <translation>%1에서 프로그램을 찾지 못했습니다. 다른 과제에는 --assignment를, Python 이외의 언어에는 --command를 사용하세요</translation>
+        <source>Moodle’s grading worksheet or Canvas’s gradebook export. A copy with the scores is written to gradebook.csv in the feedback folder.</source>
+        <translation>Moodle의 채점 워크시트나 Canvas에서 내보낸 성적부. 점수를 채운 사본을 피드백 폴더의 gradebook.csv에 저장합니다.</translation>
+    </message>
+    <message>
+        <source>The column of the gradebook to fill in, if it has several.</source>
+        <translation>성적부에 점수 열이 여러 개일 때 채울 열.</translation>
+    </message>
+    <message>
+        <source>Require the last commit to survive a power cut too, as the course does. This is the default with --gradebook or --assignment.</source>
+        <translation>학습 과정에서처럼 전원 차단 뒤에 마지막 커밋까지 남아야 통과합니다. --gradebook이나 --assignment를 지정했을 때의 기본값입니다.</translation>
+    </message>
+    <message>
+        <source>Accept SQLite’s defaults, with which a power cut can undo the last commit. This is the default otherwise.</source>
+        <translation>전원 차단으로 마지막 커밋이 취소될 수 있는 SQLite의 기본 설정도 인정합니다. 그 밖의 경우의 기본값입니다.</translation>
+    </message>
+    <message>
+        <source>the gradebook has no column “%1” for scores; use one of these:</source>
+        <translation>성적부에 ‘%1’ 점수 열이 없습니다. 다음 중 하나를 지정하세요:</translation>
+    </message>
+    <message>
+        <source>which column of the gradebook gets the scores? Add one of these:</source>
+        <translation>성적부의 어느 열에 점수를 넣을까요? 다음 중 하나를 추가하세요:</translation>
+    </message>
+    <message>
+        <source>no program was found in %1</source>
+        <translation>%1에서 프로그램을 찾지 못했습니다</translation>
+    </message>
+    <message>
+        <source>for another assignment, use --assignment</source>
+        <translation>다른 과제는 --assignment로 지정하세요</translation>
+    </message>
+    <message>
+        <source>for languages other than Python, use --command</source>
+        <translation>Python이 아닌 언어는 --command로 지정하세요</translation>
+    </message>
+    <message>
+        <source>Submissions with a score or comment from the window: %1</source>
+        <translation>창에서 입력한 점수나 의견을 반영한 제출물: %1개</translation>
+    </message>
+    <message>
+        <source>use either --strict-durability or --lenient-durability</source>
+        <translation>--strict-durability와 --lenient-durability는 함께 쓸 수 없습니다</translation>
+    </message>
+    <message>
+        <source>--column requires --gradebook</source>
+        <translation>--column에는 --gradebook이 필요합니다</translation>
     </message>
 </context>
 <context>
@@ -6143,10 +6179,6 @@ email</source>
         <translation>사용한 힌트: %1</translation>
     </message>
     <message>
-        <source>Retry Lab: my predictions and results</source>
-        <translation>Retry Lab: 나의 예측과 결과</translation>
-    </message>
-    <message>
         <source>No lessons started yet.</source>
         <translation>아직 시작한 수업이 없습니다.</translation>
     </message>
@@ -6177,30 +6209,6 @@ email</source>
     <message>
         <source>only a run with worker processes can have follow-up actions</source>
         <translation>후속 동작은 worker 프로세스를 쓰는 실행에만 지정할 수 있습니다</translation>
-    </message>
-    <message>
-        <source>Atomic commits</source>
-        <translation>원자적 커밋</translation>
-    </message>
-    <message>
-        <source>Detecting duplicates</source>
-        <translation>중복 감지</translation>
-    </message>
-    <message>
-        <source>Race conditions</source>
-        <translation>경쟁 조건</translation>
-    </message>
-    <message>
-        <source>Emails and payments</source>
-        <translation>메일과 결제</translation>
-    </message>
-    <message>
-        <source>Record retention</source>
-        <translation>기록 보관 기간</translation>
-    </message>
-    <message>
-        <source>Durability</source>
-        <translation>지속성</translation>
     </message>
     <message>
         <source>unknown step “%1”</source>
@@ -6519,10 +6527,6 @@ email</source>
         <translation>내 코드</translation>
     </message>
     <message>
-        <source>Score: %1 of %2 (first predictions: %3 of %4; puzzles solved: %5)</source>
-        <translation>점수: %1/%2 (첫 예측 정답 %3/%4, 푼 퍼즐 %5개)</translation>
-    </message>
-    <message>
         <source>not finished (of those half the class started)</source>
         <translation>끝내지 않은 수업(절반 이상이 시작한 수업 중)</translation>
     </message>
@@ -6533,6 +6537,42 @@ email</source>
     <message>
         <source>Assignment: %1</source>
         <translation>과제: %1</translation>
+    </message>
+    <message>
+        <source>The numbers of answers include optional practice, unlike those in the learner’s hand-in.</source>
+        <translation>학습자의 제출 파일과 달리, 여기서는 답의 수에 선택 연습도 포함됩니다.</translation>
+    </message>
+    <message>
+        <source>Retry Lab hand-in</source>
+        <translation>Retry Lab 제출 파일</translation>
+    </message>
+    <message>
+        <source>The course tests power cuts by the strict durability rule.</source>
+        <translation>학습 과정은 엄격한 지속성 기준으로 전원 차단을 검사합니다.</translation>
+    </message>
+    <message>
+        <source>Code</source>
+        <translation>코드</translation>
+    </message>
+    <message>
+        <source>Written answers</source>
+        <translation>서술형 답</translation>
+    </message>
+    <message>
+        <source>Predictions and puzzles</source>
+        <translation>예측과 퍼즐</translation>
+    </message>
+    <message>
+        <source>Answer:</source>
+        <translation>답:</translation>
+    </message>
+    <message>
+        <source>First predictions correct: %1 of %2 · Puzzles solved: %3</source>
+        <translation>처음 예측 %2개 중 %1개 정답 · 해결한 퍼즐 %3개</translation>
+    </message>
+    <message>
+        <source>Coding stages passed: %1 of %2</source>
+        <translation>코딩 단계 %2개 중 %1개 통과</translation>
     </message>
 </context>
 <context>
@@ -7764,10 +7804,6 @@ email</source>
         <translation>오류가 나면 롤백한 뒤에 다시 시도하고, COMMIT이 성공한 뒤에만 응답하세요.</translation>
     </message>
     <message>
-        <source>The retry has the same payload, so it is not a conflict. Check what you compare it with; a hash must be the same in every process.</source>
-        <translation>재시도의 요청 내용이 같으므로 충돌이 아닙니다. 무엇과 비교하는지 확인하세요. 해시를 쓴다면 어느 프로세스에서나 값이 같아야 합니다.</translation>
-    </message>
-    <message>
         <source>The same request ID in another scope is a new request. Look up the scope and the request ID together.</source>
         <translation>요청 번호가 같아도 scope가 다르면 새 요청입니다. scope와 요청 번호를 함께 조회하세요.</translation>
     </message>
@@ -8212,10 +8248,6 @@ email</source>
         <translation>%1 (프로그램이 잡은 예외)</translation>
     </message>
     <message>
-        <source>%1 was saved as a text file. Its name must end in .py.</source>
-        <translation>%1 파일은 텍스트 파일로 저장되었습니다. 이름이 .py로 끝나야 합니다.</translation>
-    </message>
-    <message>
         <source>%1 (provisional: the teacher sets the final score)</source>
         <translation>%1 (임시 점수: 최종 점수는 교사가 정합니다)</translation>
     </message>
@@ -8272,10 +8304,6 @@ email</source>
         <translation>오류가 난 뒤 프로그램이 쓰기 잠금을 쥔 채 끝나지 않아 다른 요청이 모두 막힙니다. 다시 시도하기 전에 롤백하세요.</translation>
     </message>
     <message>
-        <source>This program has that risk. The command-line option --strict-durability tests it.</source>
-        <translation>이 프로그램에도 그 위험이 있습니다. 명령줄 옵션 --strict-durability로 검사할 수 있습니다.</translation>
-    </message>
-    <message>
         <source>The tests have changed, so an older Retry Lab may have given a different result.</source>
         <translation>테스트가 바뀌었으므로 이전 버전의 Retry Lab에서는 결과가 달랐을 수 있습니다.</translation>
     </message>
@@ -8324,10 +8352,6 @@ email</source>
         <translation>같은 이름으로 나중에 낸 제출물이 있습니다. 이 행의 파일: %1.</translation>
     </message>
     <message>
-        <source>A power cut can still undo the last commit; “retrylab grade --strict-durability” would fail this program.</source>
-        <translation>전원이 차단되면 마지막 커밋이 취소될 수 있습니다. ‘retrylab grade --strict-durability’로 채점하면 실패합니다.</translation>
-    </message>
-    <message>
         <source>△ at risk</source>
         <translation>△ 위험</translation>
     </message>
@@ -8338,10 +8362,6 @@ email</source>
     <message>
         <source>The py launcher is missing or has no Python %1. Use the path of that Python, or remove “%2”.</source>
         <translation>py 런처가 없거나 Python %1 버전을 찾지 못했습니다. 해당 Python의 경로를 쓰거나 ‘%2’ 옵션을 지우세요.</translation>
-    </message>
-    <message>
-        <source>%1, but Power cut is at risk and would fail the course’s stricter test</source>
-        <translation>%1. 단, 전원 차단은 위험이 남아 학습 과정의 더 엄격한 테스트에서는 실패합니다</translation>
     </message>
     <message>
         <source>This file was extracted from the student’s hand-in.</source>
@@ -8986,6 +9006,162 @@ email</source>
     <message>
         <source>%1 again</source>
         <translation>%1 재시도</translation>
+    </message>
+    <message>
+        <source>It is not a CSV file. In your spreadsheet, save it as CSV UTF-8.</source>
+        <translation>CSV 파일이 아닙니다. 스프레드시트에서 CSV UTF-8 형식으로 저장하세요.</translation>
+    </message>
+    <message>
+        <source>Row %1 has an unclosed quotation mark.</source>
+        <translation>%1행에 닫히지 않은 따옴표가 있습니다.</translation>
+    </message>
+    <message>
+        <source>No assignment has points in the row “Points Possible”, so the scores cannot be scaled.</source>
+        <translation>‘Points Possible’ 행에 배점이 있는 과제가 없어 점수를 환산할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>It is neither the grading worksheet of a Moodle assignment nor a gradebook export from Canvas.</source>
+        <translation>Moodle 과제의 채점 워크시트도, Canvas에서 내보낸 성적부도 아닙니다.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be filled in. %2</source>
+        <translation>%1에 점수를 채울 수 없습니다. %2</translation>
+    </message>
+    <message>
+        <source>No student of the download is in this sheet from %1. Is it for another assignment or course?</source>
+        <translation>제출한 학생 중 누구도 이 %1 성적부에 없습니다. 다른 과제나 강좌의 성적부가 아닌지 확인하세요.</translation>
+    </message>
+    <message>
+        <source>The sheet is from %1, but the file names of the download have no student IDs from there. Students are matched only by ID, so use the platform’s download without renaming its files.</source>
+        <translation>%1의 성적부이지만, 제출물의 파일 이름에는 그 플랫폼의 학생 ID가 없습니다. 학생은 ID로만 대조하므로, 플랫폼에서 내려받은 파일을 이름을 바꾸지 말고 사용하세요.</translation>
+    </message>
+    <message>
+        <source>The copy would replace the original, %1. Rename or move one of them.</source>
+        <translation>사본이 원본(%1)을 덮어쓰게 됩니다. 둘 중 하나의 이름이나 위치를 바꾸세요.</translation>
+    </message>
+    <message>
+        <source>Saved %1. Scores in the column “%2”: %3, scaled to a maximum of %4.</source>
+        <translation>%1에 저장했습니다. ‘%2’ 열에 %3명의 점수를 %4점 만점으로 환산해 넣었습니다.</translation>
+    </message>
+    <message>
+        <source>Left unchanged until you review them: %1</source>
+        <translation>검토가 필요해 그대로 둔 학생: %1</translation>
+    </message>
+    <message>
+        <source>Left unchanged, because they are not graded: %1</source>
+        <translation>채점되지 않아 그대로 둔 학생: %1</translation>
+    </message>
+    <message>
+        <source>Left unchanged, because several submissions have their ID: %1</source>
+        <translation>같은 ID의 제출물이 여러 개여서 그대로 둔 학생: %1</translation>
+    </message>
+    <message>
+        <source>Left unchanged, because their cell has text, such as EX for excused: %1</source>
+        <translation>칸에 EX(면제) 같은 글자가 있어 그대로 둔 학생: %1</translation>
+    </message>
+    <message>
+        <source>In the sheet, but not in the download: %1</source>
+        <translation>성적부에는 있지만 제출물이 없는 학생: %1</translation>
+    </message>
+    <message>
+        <source>In the download, but not in the sheet: %1</source>
+        <translation>제출물은 있지만 성적부에 없는 학생: %1</translation>
+    </message>
+    <message>
+        <source>Earlier scores replaced: %1</source>
+        <translation>기존 점수를 바꾼 학생: %1</translation>
+    </message>
+    <message>
+        <source>Teacher’s comment</source>
+        <translation>교사 의견</translation>
+    </message>
+    <message>
+        <source>Test results</source>
+        <translation>검사 결과</translation>
+    </message>
+    <message>
+        <source>reviewed</source>
+        <translation>검토 완료</translation>
+    </message>
+    <message>
+        <source>Score: %1 of %2, set by the teacher</source>
+        <translation>%2점 만점에 %1점(교사가 정한 점수)</translation>
+    </message>
+    <message>
+        <source>%1, but Power cut is at risk: it fails the strict rule, which the course uses</source>
+        <translation>%1. 다만 전원 차단에는 위험이 남아 있어, 학습 과정이 쓰는 엄격한 기준으로는 실패합니다</translation>
+    </message>
+    <message>
+        <source>Your score and comment for %1 cannot be read. The file %2 is damaged, or from a newer Retry Lab.</source>
+        <translation>%1 학생에게 입력한 점수와 의견을 읽을 수 없습니다. %2 파일이 손상되었거나 더 새로운 Retry Lab에서 만든 것입니다.</translation>
+    </message>
+    <message>
+        <source>The program is Retry Lab’s own example, unchanged.</source>
+        <translation>Retry Lab이 제공하는 예제를 고치지 않고 낸 프로그램입니다.</translation>
+    </message>
+    <message>
+        <source>The program is the starter, unchanged.</source>
+        <translation>시작 코드를 고치지 않고 낸 프로그램입니다.</translation>
+    </message>
+    <message>
+        <source>Line %1 replies before the commit, and that one mistake can cost several stages.</source>
+        <translation>%1행에서 커밋 전에 응답합니다. 이 실수 하나로 여러 단계를 잃을 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>That left most of the program untested.</source>
+        <translation>이 때문에 프로그램의 대부분을 검사하지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>A power cut can undo the last commit, so the program fails the strict durability rule.</source>
+        <translation>전원 차단으로 마지막 커밋이 취소될 수 있어 엄격한 지속성 기준으로는 실패합니다.</translation>
+    </message>
+    <message>
+        <source>Line %1 prints the reply while the transaction is still open. Reply only after it has committed.</source>
+        <translation>%1행은 트랜잭션이 아직 열려 있을 때 응답을 출력합니다. 커밋한 뒤에 응답하세요.</translation>
+    </message>
+    <message>
+        <source>Check the comparison: values are compared with == or !=.</source>
+        <translation>비교하는 부분을 확인하세요. 값은 ==나 !=로 비교합니다.</translation>
+    </message>
+    <message>
+        <source>A hash of the payload must be the same in every process.</source>
+        <translation>요청 내용의 해시는 어느 프로세스에서나 같아야 합니다.</translation>
+    </message>
+    <message>
+        <source>Check what you compare it with.</source>
+        <translation>무엇과 비교하는지 확인하세요.</translation>
+    </message>
+    <message>
+        <source>The retry has the same payload, so it is not a conflict.</source>
+        <translation>재시도의 요청 내용이 같으므로 충돌이 아닙니다.</translation>
+    </message>
+    <message>
+        <source>An empty scope or request ID must be refused, or used as it is. A generated one differs in the retry.</source>
+        <translation>빈 scope나 요청 번호는 거절하거나 그대로 써야 합니다. 새로 만든 값은 재시도할 때 달라집니다.</translation>
+    </message>
+    <message>
+        <source>Advice: the program refuses an empty scope or request ID. That is safe, because it changes nothing.</source>
+        <translation>참고: 프로그램이 빈 scope나 요청 번호를 거절합니다. 아무것도 바꾸지 않으므로 안전합니다.</translation>
+    </message>
+    <message>
+        <source>Durability rule: strict. Every acknowledged job must survive a power cut.</source>
+        <translation>지속성 기준: 엄격. 성공 응답을 보낸 작업은 전원이 끊겨도 모두 남아야 합니다.</translation>
+    </message>
+    <message>
+        <source>Durability rule: lenient. A power cut may undo the last commit, as SQLite’s defaults allow.</source>
+        <translation>지속성 기준: 완화. SQLite의 기본 설정에서처럼 전원 차단으로 마지막 커밋이 취소되어도 됩니다.</translation>
+    </message>
+    <message>
+        <source>submit() was called directly, without running these lines: %1.</source>
+        <translation>submit()을 직접 호출했으며, 다음 행은 실행하지 않았습니다: %1.</translation>
+    </message>
+    <message>
+        <source>This program fails the strict rule (--strict-durability).</source>
+        <translation>이 프로그램은 엄격한 기준(--strict-durability)으로는 실패합니다.</translation>
+    </message>
+    <message>
+        <source>Every row needs the same maximum grade in points. In Moodle, check that the assignment’s grade type is Point, and download the worksheet again.</source>
+        <translation>모든 행에 같은 최고 성적이 숫자로 있어야 합니다. Moodle에서 과제의 성적 유형이 점수(Point)인지 확인하고 워크시트를 다시 내려받으세요.</translation>
     </message>
 </context>
 <context>
@@ -10345,10 +10521,6 @@ email</source>
         <translation>시작 코드의 `isolation_level=None`은 자동 커밋 모드를 뜻합니다. 이 모드에서는 `with db:` 안에서도 Python이 트랜잭션을 대신 시작하지 않습니다. PRAGMA는 트랜잭션 밖에 두세요.</translation>
     </message>
     <message>
-        <source>SQLite’s default settings are not enough.</source>
-        <translation>SQLite의 기본 설정만으로는 부족합니다.</translation>
-    </message>
-    <message>
         <source>Change the line that sets `synchronous=OFF`, and keep its indentation:</source>
         <translation>`synchronous=OFF`를 설정하는 행을 들여쓰기는 그대로 두고 다음과 같이 고치세요.</translation>
     </message>
@@ -10575,6 +10747,10 @@ email</source>
     <message>
         <source>Then change the code so that every interleaving leaves one job, and press F5. The test pauses the handler at each step, and runs a second process meanwhile. Every reply must be correct, also after a crash. A process that fails without replying is retried.</source>
         <translation>그런 다음 어떤 실행 순서에서도 작업이 하나만 남도록 코드를 고치고 F5를 누르세요. 테스트는 단계마다 핸들러를 멈추고 그사이에 두 번째 프로세스를 실행합니다. 강제 종료 뒤에도 모든 응답이 올바라야 합니다. 응답 없이 실패한 요청은 재시도됩니다.</translation>
+    </message>
+    <message>
+        <source>This is the strict durability rule. SQLite’s defaults do not meet it, so the chapter’s code needs one more setting.</source>
+        <translation>이것이 엄격한 지속성 기준입니다. SQLite의 기본 설정으로는 부족하므로 교재의 코드에 설정을 하나 더 추가해야 합니다.</translation>
     </message>
 </context>
 <context>
@@ -13435,60 +13611,12 @@ in progress</source>
         <translation>피드백 페이지를 저장할 폴더 선택</translation>
     </message>
     <message>
-        <source>student %1</source>
-        <translation>학생 %1</translation>
-    </message>
-    <message>
-        <source>No readable files.</source>
-        <translation>읽을 수 있는 파일이 없습니다.</translation>
-    </message>
-    <message>
-        <source>Files: %1</source>
-        <translation>파일: %1</translation>
-    </message>
-    <message>
         <source>Not graded yet.</source>
         <translation>아직 채점하지 않았습니다.</translation>
     </message>
     <message>
         <source>Grade programs…</source>
         <translation>프로그램 채점…</translation>
-    </message>
-    <message>
-        <source>Command</source>
-        <translation>명령</translation>
-    </message>
-    <message>
-        <source>Python, or for example: node {}</source>
-        <translation>기본값은 Python, 예: node {}</translation>
-    </message>
-    <message>
-        <source>Starts a program in another language. It runs in the student’s folder; {} is the main file.</source>
-        <translation>다른 언어의 프로그램을 실행할 명령입니다. 학생의 폴더에서 실행되며, {}는 메인 파일입니다.</translation>
-    </message>
-    <message>
-        <source>Build</source>
-        <translation>빌드</translation>
-    </message>
-    <message>
-        <source>None, or for example: make</source>
-        <translation>기본값은 없음, 예: make</translation>
-    </message>
-    <message>
-        <source>Compiles a program before it is tested. It runs in the student’s folder; {} is the main file.</source>
-        <translation>검사하기 전에 프로그램을 컴파일할 명령입니다. 학생의 폴더에서 실행되며, {}는 메인 파일입니다.</translation>
-    </message>
-    <message>
-        <source>Main file</source>
-        <translation>메인 파일</translation>
-    </message>
-    <message>
-        <source>Automatic</source>
-        <translation>자동</translation>
-    </message>
-    <message>
-        <source>The name of the file to run if a student submitted several</source>
-        <translation>학생이 파일을 여러 개 제출했을 때 실행할 파일의 이름</translation>
     </message>
     <message>
         <source>Export CSV…</source>
@@ -13503,16 +13631,24 @@ in progress</source>
         <translation>채점 진행률</translation>
     </message>
     <message>
-        <source>Grades</source>
-        <translation>채점 결과</translation>
-    </message>
-    <message>
-        <source>Details of the selected student</source>
-        <translation>선택한 학생의 상세 결과</translation>
-    </message>
-    <message>
         <source>Continue grading…</source>
         <translation>이어서 채점…</translation>
+    </message>
+    <message>
+        <source>The grades could not be saved. %1</source>
+        <translation>채점 결과를 저장하지 못했습니다. %1</translation>
+    </message>
+    <message>
+        <source>These grades are for the previous settings. Grade again to apply the new ones.</source>
+        <translation>이전 설정으로 채점한 결과입니다. 새 설정을 적용하려면 다시 채점하세요.</translation>
+    </message>
+    <message>
+        <source>Fill in gradebook…</source>
+        <translation>성적부 채우기…</translation>
+    </message>
+    <message>
+        <source>Write the scores into a copy of Moodle’s grading worksheet or Canvas’s gradebook export</source>
+        <translation>Moodle의 채점 워크시트나 Canvas에서 내보낸 성적부의 사본에 점수를 넣습니다</translation>
     </message>
 </context>
 <context>
@@ -13613,10 +13749,6 @@ in progress</source>
         <translation>채점 결과를 버릴까요?</translation>
     </message>
     <message>
-        <source>The grades have not been exported. If you close this window, they will be lost.</source>
-        <translation>채점 결과를 아직 내보내지 않았습니다. 창을 닫으면 결과가 사라집니다.</translation>
-    </message>
-    <message>
         <source>Discard</source>
         <translation>버리기</translation>
     </message>
@@ -13627,6 +13759,10 @@ in progress</source>
     <message>
         <source>Students: %1 · with answers to lessons: %2</source>
         <translation>학생 %1명 · 수업 답안을 낸 학생 %2명</translation>
+    </message>
+    <message>
+        <source>Some grades or comments could not be saved. If you close this window, they may be lost.</source>
+        <translation>일부 채점 결과나 의견을 저장하지 못했습니다. 이 창을 닫으면 사라질 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -14869,6 +15005,111 @@ in progress</source>
     </message>
 </context>
 <context>
+    <name>retrylab::GradeSettingsBar</name>
+    <message>
+        <source>Assignment</source>
+        <translation>과제</translation>
+    </message>
+    <message>
+        <source>Handler</source>
+        <translation>핸들러</translation>
+    </message>
+    <message>
+        <source>Durability</source>
+        <translation>지속성</translation>
+    </message>
+    <message>
+        <source>Strict, as in the course</source>
+        <translation>엄격: 학습 과정과 같음</translation>
+    </message>
+    <message>
+        <source>Lenient: accept SQLite’s defaults</source>
+        <translation>완화: SQLite 기본 설정 인정</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>명령</translation>
+    </message>
+    <message>
+        <source>Python, or for example: node {}</source>
+        <translation>기본값은 Python, 예: node {}</translation>
+    </message>
+    <message>
+        <source>Starts a program in another language. It runs in the student’s folder; {} is the main file.</source>
+        <translation>다른 언어의 프로그램을 실행할 명령입니다. 학생의 폴더에서 실행되며, {}는 메인 파일입니다.</translation>
+    </message>
+    <message>
+        <source>Build</source>
+        <translation>빌드</translation>
+    </message>
+    <message>
+        <source>None, or for example: make</source>
+        <translation>기본값은 없음, 예: make</translation>
+    </message>
+    <message>
+        <source>Compiles a program before it is tested. It runs in the student’s folder; {} is the main file.</source>
+        <translation>검사하기 전에 프로그램을 컴파일할 명령입니다. 학생의 폴더에서 실행되며, {}는 메인 파일입니다.</translation>
+    </message>
+    <message>
+        <source>Main file</source>
+        <translation>메인 파일</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>자동</translation>
+    </message>
+    <message>
+        <source>The name of the file to run if a student submitted several</source>
+        <translation>학생이 파일을 여러 개 제출했을 때 실행할 파일의 이름</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::GradeTable</name>
+    <message>
+        <source>student %1</source>
+        <translation>학생 %1</translation>
+    </message>
+    <message>
+        <source>Grades</source>
+        <translation>채점 결과</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::GradebookExport</name>
+    <message>
+        <source>Choose Moodle’s grading worksheet or Canvas’s gradebook export</source>
+        <translation>Moodle의 채점 워크시트나 Canvas에서 내보낸 성적부 선택</translation>
+    </message>
+    <message>
+        <source>CSV files (*.csv *.tsv *.txt);;All files (*)</source>
+        <translation>CSV 파일 (*.csv *.tsv *.txt);;모든 파일 (*)</translation>
+    </message>
+    <message>
+        <source>Fill in the gradebook</source>
+        <translation>성적부 채우기</translation>
+    </message>
+    <message>
+        <source>Which column gets the scores?</source>
+        <translation>어느 열에 점수를 넣을까요?</translation>
+    </message>
+    <message>
+        <source>%1, out of %2</source>
+        <translation>%1, %2점 만점</translation>
+    </message>
+    <message>
+        <source>Save the copy with the scores</source>
+        <translation>점수를 채운 사본 저장</translation>
+    </message>
+    <message>
+        <source>CSV files (*.csv)</source>
+        <translation>CSV 파일 (*.csv)</translation>
+    </message>
+    <message>
+        <source>Upload the copy to your learning platform.</source>
+        <translation>이 사본을 학습 플랫폼에 올리세요.</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::GuaranteeChip</name>
     <message>
         <source>Click to play the counterexample.</source>
@@ -15711,8 +15952,8 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>직접 만든 프로그램을 테스트합니다. 작성한 언어는 상관없습니다</translation>
     </message>
     <message>
-        <source>Save your answers, your code and your score as PDF, HTML or Markdown</source>
-        <translation>답안, 코드, 점수를 PDF, HTML 또는 Markdown으로 저장합니다</translation>
+        <source>Save your code and your answers as PDF, HTML or Markdown</source>
+        <translation>코드와 답을 PDF, HTML 또는 Markdown으로 저장합니다</translation>
     </message>
 </context>
 <context>
@@ -15760,6 +16001,10 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>A written answer is empty in: %1. You can write it and hand in again.</source>
         <translation>서술형 답이 비어 있습니다: %1. 답을 쓴 뒤 다시 제출할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Your name, so that your teacher knows whose hand-in it is:</source>
+        <translation>누구의 제출 파일인지 알 수 있도록 이름을 입력하세요:</translation>
     </message>
 </context>
 <context>
@@ -17804,6 +18049,73 @@ end</source>
     </message>
 </context>
 <context>
+    <name>retrylab::ReviewPane</name>
+    <message>
+        <source>No readable files.</source>
+        <translation>읽을 수 있는 파일이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Files: %1</source>
+        <translation>파일: %1</translation>
+    </message>
+    <message>
+        <source>Stages passed: %1 of %2</source>
+        <translation>%2단계 중 %1단계 통과</translation>
+    </message>
+    <message>
+        <source>No check failed.</source>
+        <translation>실패한 검사가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Score: %1</source>
+        <translation>점수: %1</translation>
+    </message>
+    <message>
+        <source>Not applied: your review of a different submission by this student</source>
+        <translation>반영하지 않음: 이 학생의 다른 제출물을 검토한 내용</translation>
+    </message>
+    <message>
+        <source>Confirm score and go to next</source>
+        <translation>점수 확정하고 다음으로</translation>
+    </message>
+    <message>
+        <source>Confirm score</source>
+        <translation>점수 확정</translation>
+    </message>
+    <message>
+        <source>Details of the selected student</source>
+        <translation>선택한 학생의 상세 결과</translation>
+    </message>
+    <message>
+        <source>The student’s code</source>
+        <translation>학생의 코드</translation>
+    </message>
+    <message>
+        <source>Score</source>
+        <translation>점수</translation>
+    </message>
+    <message>
+        <source>Comment</source>
+        <translation>의견</translation>
+    </message>
+    <message>
+        <source>Appears on the student’s feedback page. Saved as you type.</source>
+        <translation>학생의 피드백 페이지에 표시됩니다. 입력하는 대로 저장됩니다.</translation>
+    </message>
+    <message>
+        <source>Mark this score as reviewed, so that it goes into the gradebook</source>
+        <translation>이 점수를 검토 완료로 표시해 성적부에 들어가게 합니다</translation>
+    </message>
+    <message>
+        <source>Undo my score</source>
+        <translation>내 점수 취소</translation>
+    </message>
+    <message>
+        <source>Next to review</source>
+        <translation>다음 검토 대상</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::RowsModel</name>
     <message>
         <source>earlier</source>
@@ -18563,32 +18875,6 @@ end</source>
     <message>
         <source>Add this comparison to the lecture as one step</source>
         <translation>이 비교를 강의에 한 항목으로 추가합니다</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::SkillMap</name>
-    <message>
-        <source>Finished, by skill</source>
-        <translation>주제별 진도</translation>
-    </message>
-    <message>
-        <source>The lessons and coding stages that you have finished, without the optional practice. Click a skill to open its next one.</source>
-        <translation>선택 연습을 제외하고, 마친 수업과 코딩 단계의 수입니다. 주제를 클릭하면 다음 항목이 열립니다.</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::SkillTile</name>
-    <message>
-        <source>Next: %1</source>
-        <translation>다음: %1</translation>
-    </message>
-    <message>
-        <source>%1: %2 of %3</source>
-        <translation>%1: %3개 중 %2개</translation>
-    </message>
-    <message>
-        <source>Complete</source>
-        <translation>완료</translation>
     </message>
 </context>
 <context>

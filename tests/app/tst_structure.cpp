@@ -41,7 +41,7 @@ class TestStructure : public QObject
           {"model"},
           {"storage"},
           {"support"}}},
-        {"app/classroom", {{"grading"}, {"results"}}},
+        {"app/classroom", {{"gradebook"}, {"grading"}, {"results"}}},
         {"app/handlers", {{"stages", "interactive"}, {"report"}, {"assignments"}, {"checks"}, {"tracing"}}},
         {"app/handlers/tracing", {{"preload"}}},
         {"app/course", {{"progress", "puzzles"}, {"lessons"}}},

@@ -1,8 +1,8 @@
 // Times the grading of a class: half correct handlers, and half the sample programs and the starter. Run it on a quiet machine.
-//   retrylab-bench-grade [HANDLERS]
+//   retrylab-bench-grade [HANDLERS [strict]]
 #include "classroom/grading/feedbackfolder.h"
 #include "classroom/grading/feedbackpage.h"
-#include "classroom/grading/grader.h"
+#include "classroom/grading/graderecord.h"
 #include "classroom/grading/submissionreader.h"
 #include "figures.h"
 #include "handlers/checks/programstage.h"
@@ -24,6 +24,7 @@ int main(int argc, char *argv[]) // NOLINT(bugprone-exception-escape): each Resu
 {
     const QCoreApplication app(argc, argv);
     const int handlers = argc > 1 ? std::max(1, std::atoi(argv[1])) : 60;
+    const bool isStrict = QCoreApplication::arguments().value(2) == u"strict";
     const QDir templates(QStringLiteral(RETRYLAB_SOURCE_DIR "/resources/program-template"));
     const QDir samples(QStringLiteral(RETRYLAB_SOURCE_DIR "/tests/programs/samples"), u"*.py"_s);
     QStringList others{templates.filePath(u"starter.py"_s)};
@@ -44,8 +45,9 @@ int main(int argc, char *argv[]) // NOLINT(bugprone-exception-escape): each Resu
     FeedbackFolder pages(output.path());
     int fullScores = 0;
     for (const Submission &submission : found->submissions) {
-        const Grade grade = gradeSubmission(submission, {.request = {u"reader-1"_s, u"request-7"_s, u"report"_s}});
-        if (!pages.write(grade))
+        const Grade grade = gradeSubmission(
+            submission, {.request = {u"reader-1"_s, u"request-7"_s, u"report"_s}, .requiresStrictDurability = isStrict});
+        if (!pages.write(recordOf(submission, grade, isStrict)))
             qFatal("cannot write a feedback page");
         fullScores += stagesPassed(grade.report) == handlerAssignment().stages().size() ? 1 : 0;
     }

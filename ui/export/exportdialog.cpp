@@ -58,7 +58,6 @@ ExportDialog::ExportDialog(QWidget *preview, QWidget *parent)
     layout->addWidget(preview, 1);
     layout->addLayout(side);
     connect(m_copy, &QPushButton::clicked, this, &ExportDialog::copy);
-    connect(m_copy, &QPushButton::clicked, this, &ExportDialog::exported);
     connect(m_save, &QPushButton::clicked, this, &ExportDialog::chooseFile);
 }
 
@@ -84,8 +83,6 @@ void ExportDialog::write(const QString &path, const QByteArray &bytes)
     };
     BackgroundTask::run(*this, save, [this, path](const Result<> &result) {
         tell(result ? tr("Saved: %1").arg(QDir::toNativeSeparators(path)) : recordError(result.error()));
-        if (result)
-            Q_EMIT exported();
     });
 }
 

@@ -19,10 +19,6 @@ public:
     /// Files that it refuses to replace. A path may lead into a zip file, which is then the input.
     void setInputs(const QStringList &paths) { m_inputs = paths; }
 
-Q_SIGNALS:
-    /// The content was saved or copied.
-    void exported();
-
 protected:
     /// Name of the file that is offered, and filters as QFileDialog has them.
     virtual QString suggestedName() const = 0;

@@ -400,11 +400,9 @@ void MainWindow::showClass(const QString &folder)
 {
     auto *window = new ClassWindow(folder, m_lessonsMenu->ownLessons(), this);
     new CopyController(window);
-    connect(window, &ClassWindow::tablesWanted, window, [window](const QList<std::pair<QString, Sheet>> &sheets, bool areGrades) {
+    connect(window, &ClassWindow::tablesWanted, window, [window](const QList<std::pair<QString, Sheet>> &sheets) {
         auto *dialog = new SheetDialog(sheets, window);
         dialog->setInputs(window->inputPaths());
-        if (areGrades)
-            connect(dialog, &ExportDialog::exported, window, &ClassWindow::markGradesExported);
         dialog->show();
     });
     window->show();

@@ -1,7 +1,7 @@
 #include "classroom/grading/feedbackfolder.h"
 
 #include "classroom/grading/feedbackpage.h"
-#include "classroom/grading/grader.h"
+#include "classroom/grading/graderecord.h"
 #include "classroom/grading/safenames.h"
 #include "classroom/results/classfiles.h"
 #include "classroom/results/zippacking.h"
@@ -18,35 +18,62 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-bool isFreeForFeedback(const QString &path)
+/// The student's ID in the feedback page at this path, which may be empty. Nothing if there is no such page.
+std::optional<QString> ownerOfPage(const QString &path)
 {
     const QFileInfo info(path);
-    if (info.isSymLink() || !info.isFile())
-        return !info.isSymLink() && !info.exists();
     QFile file(path);
-    return file.open(QIODevice::ReadOnly) && isFeedbackPage(file.read(feedbackPageHeaderSize));
+    const QByteArray header = !info.isSymLink() && info.isFile() && file.open(QIODevice::ReadOnly)
+                                  ? file.read(feedbackPageHeaderSize)
+                                  : QByteArray();
+    return isFeedbackPage(header) ? std::optional(studentIdIn(header)) : std::nullopt;
+}
+
+QString pageStem(const QString &student)
+{
+    return safeFileName(student.startsWith(u'.') ? u'_' + student : student);
 }
 
 } // namespace
 
-Result<> FeedbackFolder::write(const Grade &grade)
+QString FeedbackFolder::pageNameFor(const GradeRecord &record) const
 {
-    const QString &student = grade.student;
+    const QDir folder(m_path);
+    const QString idSuffix = u" (%1)"_s.arg(record.id), &student = record.student;
+    const QString plain = student.endsWith(idSuffix) ? student.chopped(idSuffix.size()) : student;
+    const QString html = u".html"_s, withId = pageStem(plain + idSuffix) + html, withoutId = pageStem(plain) + html;
+    const auto isAvailable = [&](const QString &name) {
+        const QFileInfo info(folder, name);
+        const auto owner = ownerOfPage(info.filePath());
+        return !m_usedNames.contains(name.toCaseFolded()) &&
+               (owner ? owner->isEmpty() || *owner == record.id : !info.isSymLink() && !info.exists());
+    };
+    if (!record.id.isEmpty()) { // An earlier page has either name, depending on who else was graded then.
+        if (folder.exists(withId) && isAvailable(withId))
+            return withId;
+        if (ownerOfPage(folder.filePath(withoutId)) == record.id && isAvailable(withoutId))
+            return withoutId;
+    }
+    QString name = pageStem(student) + html;
+    if (!record.id.isEmpty() && ownerOfPage(folder.filePath(name)) && !isAvailable(name))
+        name = withId;
+    for (int number = 2; !isAvailable(name); ++number)
+        name = u"%1-%2.html"_s.arg(pageStem(student), QString::number(number));
+    return name;
+}
+
+Result<> FeedbackFolder::write(const GradeRecord &record)
+{
     if (const auto created = createFolder(m_path); !created)
         return created.error();
-    const QDir folder(m_path);
-    const QString stem = safeFileName(student.startsWith(u'.') ? u'_' + student : student);
-    QString name = stem + u".html"_s;
-    for (int number = 2; m_usedNames.contains(name.toCaseFolded()) || !isFreeForFeedback(folder.filePath(name)); ++number)
-        name = u"%1-%2.html"_s.arg(stem, QString::number(number));
+    const QString name = pageNameFor(record);
     m_usedNames << name.toCaseFolded();
-    if (grade.status == Grade::Status::Error)
+    if (record.status() == Grade::Status::Error)
         return Done{};
-    const QByteArray page = feedbackPage(grade);
-
-    if (!grade.moodleFolder.isEmpty())
-        m_moodlePages.insert(grade.moodleFolder + u"/retry-lab-feedback.html"_s, page);
-    return writeWhole(folder.filePath(name), page);
+    const QByteArray page = feedbackPage(record);
+    if (!record.moodleFolder.isEmpty())
+        m_moodlePages.insert(record.moodleFolder + u"/retry-lab-feedback.html"_s, page);
+    return writeWhole(QDir(m_path).filePath(name), page);
 }
 
 Result<QString> FeedbackFolder::writeMoodleZip() const

@@ -11,9 +11,10 @@
 
 namespace retrylab {
 
-struct Grade;
+struct GradeRecord;
 
-/// Writes the feedback pages of one class, each under its own safe name. It replaces earlier feedback pages, but no other files.
+/// Writes the feedback pages of one class, each under its own safe name. It replaces a student's earlier page, but neither
+/// that of a namesake with another ID, nor any other file.
 class FeedbackFolder
 {
 public:
@@ -21,12 +22,14 @@ public:
 
     /// Creates the folder if necessary, and writes the page atomically. Blocks on the disk.
     /// After an error in grading, it leaves an earlier page as it is.
-    Result<> write(const Grade &grade);
+    Result<> write(const GradeRecord &record);
     /// Packs the pages written so far for Moodle's "Upload multiple feedback files in a zip". Like the folder, the zip file
     /// keeps the earlier pages of other students. Returns its name, or nothing without Moodle.
     Result<QString> writeMoodleZip() const;
 
 private:
+    QString pageNameFor(const GradeRecord &record) const;
+
     QString m_path;
     QSet<QString> m_usedNames; ///< Case-folded, because some file systems ignore case.
 

@@ -1,10 +1,11 @@
 #include "classroom/grading/feedbackpage.h"
 
-#include "classroom/grading/gradestatus.h"
-#include "classroom/grading/gradetext.h"
+#include "classroom/grading/graderecord.h"
 #include "export/sheet/sheet.h"
 #include "handlers/checks/programstage.h"
 #include "handlers/report/programtext.h"
+#include "handlers/stages/sourcetext.h"
+#include "model/design/request.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
 
@@ -15,7 +16,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr char kFeedbackHeader[] = "<!DOCTYPE html>\n<!-- Retry Lab feedback page -->\n";
-static_assert(sizeof kFeedbackHeader <= feedbackPageHeaderSize);
+constexpr char kIdPrefix[] = "<!-- student: ";
 
 constexpr QStringView kFeedbackTemplate = uR"(<html lang="%1">
 <head>
@@ -31,16 +32,14 @@ h2 { font-size: 1.1rem; margin: 1.8rem 0 .4rem; }
 table { border-collapse: collapse; }
 th, td { text-align: left; padding: .3rem 2rem .3rem 0; border-bottom: 1px solid #8886; }
 pre { white-space: pre-wrap; margin: 0; padding: .7rem; background: #8882; border-radius: .3rem; font-size: .9rem; }
+.comment { white-space: pre-wrap; margin: 0 0 1.5rem; padding-left: .8rem; border-left: .25rem solid #8888; }
 .passed { color: var(--good); }
 .failed { color: var(--bad); font-weight: bold; }
 </style>
 </head>
 <body>
 <h1>%2</h1>
-<p>%3</p>
-<table>
-%4</table>
-%5</body>
+%3%4%5</body>
 </html>
 )";
 
@@ -49,23 +48,63 @@ QString feedbackText(const QString &plain)
     return printableText(QString(plain).remove(u'\r')).toHtmlEscaped();
 }
 
+QString numberedCode(const QByteArray &bytes)
+{
+    constexpr qsizetype kMaxLines = 1000, kLongestLine = 300;
+    const auto code = decodeSource(bytes);
+    QStringList lines = code ? code->split(u'\n') : QStringList();
+    while (!lines.isEmpty() && lines.constLast().trimmed().isEmpty())
+        lines.removeLast();
+    const bool isCut = lines.size() > kMaxLines;
+    lines = lines.mid(0, kMaxLines);
+    for (qsizetype i = 0; i < lines.size(); ++i)
+        lines[i] = QString::number(i + 1).rightJustified(3) + u"  "_s + lines[i].left(kLongestLine).replace(u'\t', u"    "_s) +
+                   (lines[i].size() > kLongestLine ? u"…"_s : QString());
+    return lines.join(u'\n') + (isCut ? u"\n…"_s : QString());
+}
+
+QString stageTable(const GradeRecord &record)
+{
+    QString rows;
+    for (const ProgramStage stage : record.assignment->stages()) {
+        rows += u"<tr><th scope=\"row\">%1</th><td class=\"%2\">%3</td></tr>\n"_s.arg(
+            feedbackText(programStageTitle(stage)), record.isAtRiskIn(stage) ? u"risk"_s : checkStatusId(record.statusOf(stage)),
+            feedbackText(stageResultText(record, stage)));
+    }
+    return u"<table>\n%1</table>\n"_s.arg(rows) + (testsDurability(*record.assignment)
+                                                       ? u"<p>%1</p>\n"_s.arg(feedbackText(durabilityRuleText(record.isStrict)))
+                                                       : QString());
+}
+
 } // namespace
 
-QByteArray feedbackPage(const Grade &grade)
+QByteArray feedbackPage(const GradeRecord &record)
 {
-    QString stages, sections;
-    for (const ProgramStage stage : grade.report.assignment->stages()) {
-        const CheckResult::Status status = stageStatus(grade.report, stage);
-        stages += u"<tr><th scope=\"row\">%1</th><td class=\"%2\">%3</td></tr>\n"_s.arg(
-            feedbackText(programStageTitle(stage)), passesWithRisk(grade.report, stage) ? u"risk"_s : checkStatusId(status),
-            feedbackText(stageResultText(grade.report, stage)));
-    }
-    for (const GradeSection &section : gradeDetails(grade))
-        sections += u"<h2>%1</h2>\n<pre>%2</pre>\n"_s.arg(feedbackText(section.heading), feedbackText(section.text));
-    const QString title = ProgramText::tr("Feedback for %1").arg(grade.student);
-    return kFeedbackHeader +
-           kFeedbackTemplate.arg(Language::current(), feedbackText(title), feedbackText(scoreText(grade)), stages, sections)
+    const bool isTested = record.testStatus != Grade::Status::Error; // An error's text is only for the teacher.
+    QString verdict = u"<p>%1</p>\n"_s.arg(feedbackText(scoreText(record))), details;
+    if (const QString comment = record.edit.comment.trimmed(); !comment.isEmpty())
+        verdict += u"<h2>%1</h2>\n<p class=\"comment\">%2</p>\n"_s.arg(feedbackText(ProgramText::tr("Teacher’s comment")),
+                                                                       feedbackText(comment));
+    if (isTested && !record.edit.isEmpty())
+        verdict += u"<h2>%1</h2>\n"_s.arg(feedbackText(ProgramText::tr("Test results")));
+    QList<GradeSection> sections = isTested ? record.sections : QList<GradeSection>();
+    if (const QString code = numberedCode(record.code); !code.isEmpty())
+        sections.append({inOneLine(record.mainFile), code});
+    for (const GradeSection &section : std::as_const(sections))
+        details += u"<h2>%1</h2>\n<pre>%2</pre>\n"_s.arg(feedbackText(section.heading), feedbackText(section.text));
+    const QString title = ProgramText::tr("Feedback for %1").arg(record.student);
+    const QByteArray id = record.id.isEmpty() ? QByteArray() : kIdPrefix + record.id.toUtf8().toHex() + " -->\n";
+    return kFeedbackHeader + id +
+           kFeedbackTemplate
+               .arg(Language::current(), feedbackText(title), verdict, isTested ? stageTable(record) : QString(), details)
                .toUtf8();
+}
+
+QString studentIdIn(const QByteArray &page)
+{
+    const QByteArray prefix = QByteArray(kFeedbackHeader) + kIdPrefix;
+    return page.startsWith(prefix) ? QString::fromUtf8(QByteArray::fromHex(page.mid(prefix.size()).split(' ').constFirst()))
+                                   : QString();
 }
 
 bool isFeedbackPage(const QByteArray &content)

@@ -55,16 +55,16 @@ Result<ProgramCommand> commandInFolder(const QString &typed, const QString &fold
 }
 
 /// Names can collide once they are safe, or on a file system that ignores case. The main file is written first, so it wins.
-Result<> writeSubmittedFiles(QList<SubmittedFile> files, const QString &mainFile, const QString &folder)
+Result<> writeSubmittedFiles(QList<SubmittedFile> files, const QString &mainFile, const QString &mainPath, const QString &folder)
 {
     std::stable_partition(files.begin(), files.end(), [&mainFile](const SubmittedFile &file) { return file.path == mainFile; });
     for (const SubmittedFile &submitted : std::as_const(files)) {
-        QFile file(folder + u'/' + safeRelativePath(submitted.path));
+        QFile file(submitted.path == mainFile ? mainPath : folder + u'/' + safeRelativePath(runnablePath(submitted.path, false)));
         QDir().mkpath(QFileInfo(file).absolutePath());
         const bool isOpen = file.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered);
-        if (isOpen ? file.write(submitted.data) != submitted.data.size() : submitted.path == mainFile)
+        if (isOpen ? !writeAll(file, submitted.data) : submitted.path == mainFile)
             return writeError(file.fileName(), file.errorString());
-        if (isOpen && submitted.data.startsWith("#!") && !submitted.path.endsWith(u".py", Qt::CaseInsensitive))
+        if (isOpen && submitted.data.startsWith("#!") && !file.fileName().endsWith(u".py", Qt::CaseInsensitive))
             file.setPermissions(file.permissions() | QFile::ExeOwner); // For a command such as ./run.sh.
     }
     return Done{};
@@ -110,11 +110,9 @@ SubmittedFile submittedFileAt(const Submission &submission, const QString &path)
 Grade untestedGrade(const Submission &submission, const QString &mainFile, const Assignment &assignment)
 {
     const SubmittedFile file = submittedFileAt(submission, mainFile);
-    return {.student = submission.student,
-            .id = submission.id,
-            .moodleFolder = submission.moodleFolder,
-            .mainFile = mainFile,
+    return {.mainFile = mainFile,
             .code = file.data,
+            .supplied = suppliedProgramIn(file.data, assignment),
             .unreadable = submission.unreadable,
             .ambiguous = submission.ambiguous,
             .claimedStages = file.claimedStages,
@@ -137,12 +135,12 @@ Result<> buildAndTest(Grade &grade, const Submission &submission, const GradingO
         return Error{ErrorCode::CannotCreate, QDir::tempPath(), scratch.errorString()};
     grade.privateFolder = QFileInfo(scratch.path()).canonicalFilePath();
     const QString sources = grade.privateFolder + u"/submission"_s, checks = grade.privateFolder + u"/checks"_s;
-    const QString mainPath = sources + u'/' + safeRelativePath(grade.mainFile);
+    const QString mainPath = sources + u'/' + safeRelativePath(runnablePath(grade.mainFile, options.command.trimmed().isEmpty()));
     for (const QString &folder : {sources, checks}) {
         if (const auto created = createFolder(folder); !created)
             return created.error();
     }
-    if (const auto written = writeSubmittedFiles(submission.files, grade.mainFile, sources); !written)
+    if (const auto written = writeSubmittedFiles(submission.files, grade.mainFile, mainPath, sources); !written)
         return written.error();
     if (!options.build.trimmed().isEmpty()) {
         const auto build = commandInFolder(options.build, sources, mainPath);
@@ -170,7 +168,7 @@ Result<> buildAndTest(Grade &grade, const Submission &submission, const GradingO
                                   .timeoutMs = options.timeoutMs,
                                   .stop = options.stop,
                                   .checked = options.checked});
-    return grade.report.error ? Done{} : checkFolderIsWritable(checks);
+    return checkFolderIsWritable(checks);
 }
 
 Grade gradeMainFile(const Submission &submission, const QString &mainFile, const GradingOptions &options)
@@ -214,7 +212,8 @@ Grade gradeBestCandidate(const Submission &submission, const QStringList &candid
         Grade other = ranks.size() < kMaxTested ? gradeMainFile(submission, path, options) : Grade();
         other.isFromEarlierAttempt = isEarlier;
         ranks << rankOf(other);
-        if (rankOf(other) > rankOf(best) || other.status == Grade::Status::Error)
+        const bool replacesExample = rankOf(other) == rankOf(best) && best.supplied == SuppliedProgram::Example;
+        if (rankOf(other) > rankOf(best) || replacesExample || other.status == Grade::Status::Error)
             best = std::move(other);
     }
     best.hasOtherSolution = std::ranges::any_of(ranks, [&best](int rank) { return rank > 0 && rank != rankOf(best); });

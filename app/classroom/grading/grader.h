@@ -2,6 +2,7 @@
 
 #include "classroom/grading/buildstep.h"
 #include "classroom/grading/submission.h"
+#include "classroom/grading/suppliedprogram.h"
 #include "handlers/checks/programattack.h"
 
 #include <QStringList>
@@ -29,7 +30,7 @@ struct GradingOptions
     std::function<void(const CheckResult &)> checked = {}; ///< Called on the calling thread after each check.
 };
 
-/// The result of one submission. For its texts, see gradetext.h.
+/// The result of one submission. For what is shown and stored, see graderecord.h.
 struct Grade
 {
     /// Why the checker was not started.
@@ -42,13 +43,11 @@ struct Grade
         Error,  ///< A problem on this computer prevented grading.
     };
 
-    QString student;
-    QString id = {}; ///< See Submission, as for `moodleFolder`.
-    QString moodleFolder = {};
     Status status = Status::Review;
-    QString mainFile = {};             ///< For MainFileMissing, the name that was asked for.
-    bool wasMainChosen = false;        ///< There were several candidates.
-    QByteArray code = {};              ///< The contents of the main file.
+    QString mainFile = {};      ///< For MainFileMissing, the name that was asked for.
+    bool wasMainChosen = false; ///< There were several candidates.
+    QByteArray code = {};       ///< The contents of the main file.
+    SuppliedProgram supplied = SuppliedProgram::None;
     QStringList ignoredFiles = {};     ///< Other programs and notebooks. Without a program, all files.
     bool hasOtherSolution = false;     ///< One of them also passes a stage, but has a different score.
     bool hasUntestableProgram = false; ///< One of them could not be tested.

@@ -1,7 +1,5 @@
 #include "classroom/grading/gradesheet.h"
 
-#include "classroom/grading/gradestatus.h"
-#include "classroom/grading/gradetext.h"
 #include "handlers/checks/programstage.h"
 #include "handlers/report/programtext.h"
 #include "support/i18n/contexts.h"
@@ -10,7 +8,7 @@ namespace retrylab {
 
 using namespace Qt::StringLiterals;
 
-Sheet gradeSheet(const QList<Grade> &grades, bool showsNotes, const Assignment &assignment)
+Sheet gradeSheet(const QList<GradeRecord> &records, const Assignment &assignment)
 {
     Sheet sheet;
     sheet.name = u"grades"_s;
@@ -22,21 +20,21 @@ Sheet gradeSheet(const QList<Grade> &grades, bool showsNotes, const Assignment &
     sheet.columns.append({u"score"_s, ProgramText::tr("Score")});
     sheet.columns.append({{}, ProgramText::tr("Status"), Sheet::For::People});
     sheet.columns.append({u"note"_s, ProgramText::tr("Note")});
-    sheet.columns.append({u"status"_s, {}, Sheet::For::Machines});
-    sheet.columns.append({u"student_id"_s, {}, Sheet::For::Machines});
-    sheet.columns.append({u"at_risk"_s, {}, Sheet::For::Machines});
-    for (const Grade &grade : grades) {
-        QVariantList row{grade.student};
-        for (const ProgramStage stage : assignment.stages()) {
-            const CheckResult::Status status = stageStatus(grade.report, stage);
-            row << checkStatusId(status) << stageResultText(grade.report, stage);
-        }
-        const bool hasPassedCut = assignment.stages().contains(ProgramStage::PowerCut) &&
-                                  stageStatus(grade.report, ProgramStage::PowerCut) == CheckResult::Status::Passed;
-        sheet.rows.append(row << stagesPassed(grade.report) << gradeStatusText(grade.status)
-                              << (showsNotes ? gradeNote(grade) : QString()) << gradeStatusId(grade.status) << grade.id
-                              << (hasPassedCut ? QVariant(passesWithRisk(grade.report, ProgramStage::PowerCut)) : QVariant()));
+    for (const QString &key : u"status student_id at_risk durability test_score comment"_s.split(u' '))
+        sheet.columns.append({key, {}, Sheet::For::Machines});
+    for (const GradeRecord &record : records) {
+        QVariantList row{record.student};
+        for (const ProgramStage stage : assignment.stages())
+            row << checkStatusId(record.statusOf(stage)) << stageResultText(record, stage);
+        const bool hasPassedCut = record.statusOf(ProgramStage::PowerCut) == CheckResult::Status::Passed;
+        sheet.rows.append(row << (record.edit.score ? QVariant(record.score()) : QVariant(record.testScore()))
+                              << gradeStatusText(record) << record.note << gradeStatusId(record.status()) << record.id
+                              << (hasPassedCut ? QVariant(record.isAtRisk) : QVariant())
+                              << (testsDurability(assignment) ? QVariant(durabilityRuleId(record.isStrict)) : QVariant())
+                              << record.testScore() << record.edit.comment);
     }
+    if (testsDurability(assignment) && !records.isEmpty())
+        sheet.notes << durabilityRuleText(records.constFirst().isStrict);
     return sheet;
 }
 

@@ -1,11 +1,11 @@
 #pragma once
 
-#include "classroom/grading/grader.h"
+#include "classroom/grading/graderecord.h"
 #include "export/sheet/sheet.h"
 
 namespace retrylab {
 
-/// One row per student: the name, each stage, the score, the note, the status and the platform's ID.
-Sheet gradeSheet(const QList<Grade> &grades, bool showsNotes = true, const Assignment &assignment = handlerAssignment());
+/// One row per student: the name, each stage, the score, the note, the status, the platform's ID and the teacher's comment.
+Sheet gradeSheet(const QList<GradeRecord> &records, const Assignment &assignment);
 
 } // namespace retrylab

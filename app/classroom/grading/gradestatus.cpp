@@ -2,8 +2,6 @@
 
 #include "handlers/checks/programstage.h"
 #include "handlers/report/failureadvice.h"
-#include "handlers/report/programtext.h"
-#include "support/i18n/contexts.h"
 
 #include <algorithm>
 
@@ -17,7 +15,20 @@ bool needsReview(const Grade &grade)
                                     grade.hasUntestableProgram);
     return grade.obstacle != Grade::Obstacle::None || report.error || report.trouble || grade.hasOtherSolution ||
            grade.isFromEarlierAttempt || (grade.ambiguous && !grade.ambiguous->isLatest) || mayHaveBetterFile ||
-           likelySlipIn(report) || unexplainedOmissionIn(report);
+           likelySlipIn(report) || unexplainedOmissionIn(report) || grade.supplied == SuppliedProgram::Example ||
+           isMostlyUntested(grade) || std::ranges::any_of(report.skipped, &SkippedStatement::mayMatter);
+}
+
+bool isMostlyUntested(const Grade &grade)
+{
+    const ProgramReport &report = grade.report;
+    const QList<ProgramStage> stages = report.assignment->stages();
+    if (grade.supplied == SuppliedProgram::Starter || report.failures().isEmpty())
+        return false;
+    if (stages.size() == 1)
+        return 2 * qsizetype(report.count(CheckResult::Status::NotRun)) > report.checks.size();
+    const auto isUntested = [&report](ProgramStage stage) { return stageStatus(report, stage) == CheckResult::Status::NotRun; };
+    return 2 * std::ranges::count_if(stages, isUntested) > stages.size();
 }
 
 std::optional<ProgramFailure> likelySlipIn(const ProgramReport &report)
@@ -25,7 +36,7 @@ std::optional<ProgramFailure> likelySlipIn(const ProgramReport &report)
     for (const ProgramFailure &failure : report.failures()) {
         const bool isBasic = failure.check <= ProgramCheck::Replay || failure.check == ProgramCheck::OtherPayload ||
                              failure.check == report.checks.constFirst().check;
-        if (isBasic && (!misspeltReply(failure).isEmpty() || failure.codingError()))
+        if ((isBasic && (!misspeltReply(failure).isEmpty() || failure.codingError())) || lineOfEarlyReply(failure) > 0)
             return failure;
     }
     return std::nullopt;
@@ -46,29 +57,10 @@ bool isNotebook(const QString &path)
     return path.endsWith(u".ipynb", Qt::CaseInsensitive);
 }
 
-bool passesWithRisk(const ProgramReport &report, ProgramStage stage)
+bool isAtRisk(const ProgramReport &report)
 {
-    return stage == ProgramStage::PowerCut && stageStatus(report, stage) == CheckResult::Status::Passed &&
-           report.resultOf(ProgramCheck::PowerCut).mayUndo;
-}
-
-QString stageResultText(const ProgramReport &report, ProgramStage stage)
-{
-    return passesWithRisk(report, stage) ? ProgramText::tr("△ at risk") : checkStatusText(stageStatus(report, stage));
-}
-
-QString gradeStatusId(Grade::Status status)
-{
-    return status == Grade::Status::Graded   ? QStringLiteral("graded")
-           : status == Grade::Status::Review ? QStringLiteral("review")
-                                             : QStringLiteral("error");
-}
-
-QString gradeStatusText(Grade::Status status)
-{
-    return status == Grade::Status::Graded   ? ProgramText::tr("graded")
-           : status == Grade::Status::Review ? ProgramText::tr("review")
-                                             : ProgramText::tr("error");
+    const CheckResult &result = report.resultOf(ProgramCheck::PowerCut);
+    return result.status == CheckResult::Status::Passed && result.mayUndo;
 }
 
 } // namespace retrylab

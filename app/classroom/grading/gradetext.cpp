@@ -3,9 +3,9 @@
 #include "classroom/grading/gradestatus.h"
 #include "course/progress/handinfile.h"
 #include "handlers/checks/programstage.h"
+#include "handlers/report/failureadvice.h"
 #include "handlers/report/failuretext.h"
 #include "handlers/report/programtext.h"
-#include "handlers/stages/sourcetext.h"
 #include "model/design/request.h"
 #include "support/i18n/contexts.h"
 
@@ -70,8 +70,6 @@ QString noProgramText(const Grade &grade)
         return unreadableFileText(grade.unreadable.constFirst());
     if (!grade.ignoredFiles.filter(onlineText).isEmpty())
         return ProgramText::tr("The student submitted text or a link instead of a file.");
-    if (const QStringList misnamed = grade.ignoredFiles.filter(u".py.txt"_s, Qt::CaseInsensitive); !misnamed.isEmpty())
-        return ProgramText::tr("%1 was saved as a text file. Its name must end in .py.").arg(misnamed.constFirst());
     const QStringList documents = grade.ignoredFiles.filter(document);
     return documents.isEmpty() ? ProgramText::tr("No program was found.")
                                : unreadableFileText({documents.constFirst(), noHandInDataText()});
@@ -141,19 +139,20 @@ QStringList otherFileLines(const Grade &grade)
     return lines;
 }
 
-QString numberedCode(const QByteArray &bytes)
+/// What the tests alone do not show about the main file.
+QString originText(const Grade &grade)
 {
-    constexpr qsizetype kMaxLines = 1000, kLongestLine = 300;
-    const auto code = decodeSource(bytes);
-    QStringList lines = code ? code->split(u'\n') : QStringList();
-    while (!lines.isEmpty() && lines.constLast().trimmed().isEmpty())
-        lines.removeLast();
-    const bool isCut = lines.size() > kMaxLines;
-    lines = lines.mid(0, kMaxLines);
-    for (qsizetype i = 0; i < lines.size(); ++i)
-        lines[i] = QString::number(i + 1).rightJustified(3) + u"  "_s + lines[i].left(kLongestLine).replace(u'\t', u"    "_s) +
-                   (lines[i].size() > kLongestLine ? u"…"_s : QString());
-    return lines.join(u'\n') + (isCut ? u"\n…"_s : QString());
+    return grade.supplied == SuppliedProgram::Example   ? ProgramText::tr("The program is Retry Lab’s own example, unchanged.")
+           : grade.supplied == SuppliedProgram::Starter ? ProgramText::tr("The program is the starter, unchanged.")
+                                                        : QString();
+}
+
+QString slipText(const ProgramFailure &failure)
+{
+    const int line = lineOfEarlyReply(failure);
+    return line > 0
+               ? ProgramText::tr("Line %1 replies before the commit, and that one mistake can cost several stages.").arg(line)
+               : failedCheckText(failure);
 }
 
 /// A hand-in does not record which version of the tests it passed, but none has accepted synchronous=OFF.
@@ -180,21 +179,26 @@ QString unconfirmedStagesText(const Grade &grade)
     return text;
 }
 
+/// Each failure, and one line for each reason why a stage has no verdict.
 QList<GradeSection> checkSections(const ProgramReport &report)
 {
     QList<GradeSection> sections;
     QStringList reasons;
+    QHash<QString, QStringList> stagesByReason;
     for (const CheckResult &result : report.checks) {
-        const QString details = checkDetails(result).join(u'\n');
+        const ProgramStage stage = report.assignment->stageOf(result.check);
+        const QString details = checkDetails(result).join(u'\n'), title = programStageTitle(stage);
         if (result.status == CheckResult::Status::Failed) {
-            sections.append({u"✗ %1 (%2): %3"_s.arg(programStageTitle(report.assignment->stageOf(result.check)),
-                                                    programCheckId(result.check), checkResultTitle(result)),
-                             details});
-        } else if (result.status == CheckResult::Status::NotRun) {
-            reasons << programStageTitle(report.assignment->stageOf(result.check)) + u": "_s + details;
+            sections.append({u"✗ %1 (%2): %3"_s.arg(title, programCheckId(result.check), checkResultTitle(result)), details});
+        } else if (result.status == CheckResult::Status::NotRun && stageStatus(report, stage) != CheckResult::Status::Failed &&
+                   !stagesByReason[details].contains(title)) {
+            reasons << details;
+            stagesByReason[details] << title;
         }
     }
     reasons.removeDuplicates();
+    for (QString &reason : reasons)
+        reason.prepend(stagesByReason[reason].join(u", "_s) + u": "_s);
     if (!reasons.isEmpty())
         sections.append({ProgramText::tr("Stages that could not be fully tested"), reasons.join(u'\n')});
     return sections;
@@ -213,15 +217,17 @@ QString gradeNote(const Grade &grade)
 {
     constexpr qsizetype kLongestPart = 250, kMaxFileLines = 3;
     const QString untested = untestedText(grade);
-    QStringList parts{unconfirmedStagesText(grade)};
+    QStringList parts{originText(grade), unconfirmedStagesText(grade)};
     if (const QList<ProgramFailure> failures = grade.report.failures(); !failures.isEmpty())
         parts << failedCheckText(failures.constFirst());
     if (const auto slip = likelySlipIn(grade.report))
-        parts << failedCheckText(*slip);
+        parts << slipText(*slip);
+    if (isMostlyUntested(grade))
+        parts << ProgramText::tr("That left most of the program untested.");
+    parts << skippedStatementsText(grade.report);
     parts << (untested.isEmpty() ? omissionText(grade.report) : untested);
-    if (passesWithRisk(grade.report, ProgramStage::PowerCut))
-        parts << ProgramText::tr(
-            "A power cut can still undo the last commit; “retrylab grade --strict-durability” would fail this program.");
+    if (grade.report.resultOf(ProgramCheck::PowerCut).mayUndo)
+        parts << ProgramText::tr("A power cut can undo the last commit, so the program fails the strict durability rule.");
     if (grade.wasMainChosen)
         parts << ProgramText::tr("Main file: %1.").arg(grade.mainFile);
     parts += otherFileLines(grade).mid(0, kMaxFileLines);
@@ -232,25 +238,14 @@ QString gradeNote(const Grade &grade)
     return parts.join(u' ');
 }
 
-QString scoreText(const Grade &grade)
-{
-    QString score = ProgramText::tr("Stages passed: %1 of %2")
-                        .arg(stagesPassed(grade.report))
-                        .arg(grade.report.assignment->stages().size());
-    if (passesWithRisk(grade.report, ProgramStage::PowerCut))
-        score = ProgramText::tr("%1, but Power cut is at risk and would fail the course’s stricter test").arg(score);
-    return grade.status == Grade::Status::Error ? ProgramText::tr("Not graded")
-           : grade.status == Grade::Status::Review
-               ? ProgramText::tr("%1 (provisional: the teacher sets the final score)").arg(score)
-               : score;
-}
-
 QList<GradeSection> gradeDetails(const Grade &grade)
 {
     const bool hasResults = grade.report.count(CheckResult::Status::NotRun) < grade.report.checks.size();
     QStringList summary;
     if (!grade.mainFile.isEmpty() && grade.obstacle != Grade::Obstacle::MainFileMissing)
         summary << ProgramText::tr("Main file: %1.").arg(inOneLine(grade.mainFile));
+    if (const QString origin = originText(grade); !origin.isEmpty())
+        summary << origin;
     if (!grade.claimedStages.isEmpty())
         summary << ProgramText::tr("This file was extracted from the student’s hand-in.");
     if (const QString untested = untestedText(grade); !untested.isEmpty())
@@ -258,7 +253,9 @@ QList<GradeSection> gradeDetails(const Grade &grade)
     if (const QString unconfirmed = unconfirmedStagesText(grade); !unconfirmed.isEmpty())
         summary << unconfirmed;
     if (hasResults)
-        summary << programSummary(grade.report);
+        summary << programSummary(grade.report, false);
+    else if (!grade.report.skipped.isEmpty())
+        summary << skippedStatementsText(grade.report);
     summary += otherFileLines(grade);
     summary.removeDuplicates();
     QList<GradeSection> sections{{ProgramText::tr("Summary"), summary.join(u'\n')}};
@@ -273,25 +270,7 @@ QList<GradeSection> gradeDetails(const Grade &grade)
         sections += checkSections(grade.report);
     for (GradeSection &section : sections)
         section.text = withoutLocalPaths(section.text, grade);
-    if (const QString code = numberedCode(grade.code); !code.isEmpty())
-        sections.append({inOneLine(grade.mainFile), code});
     return sections;
-}
-
-QString gradingTotalsText(const QList<Grade> &grades, qsizetype students)
-{
-    const auto count = [&grades](Grade::Status status) { return std::ranges::count(grades, status, &Grade::status); };
-    QStringList parts{ProgramText::tr("Graded: %1 of %2").arg(count(Grade::Status::Graded)).arg(students)};
-    if (count(Grade::Status::Review) > 0)
-        parts << ProgramText::tr("to review: %1").arg(count(Grade::Status::Review));
-    const auto isAtRisk = [](const Grade &grade) { return passesWithRisk(grade.report, ProgramStage::PowerCut); };
-    if (const auto atRisk = std::ranges::count_if(grades, isAtRisk); atRisk > 0)
-        parts << ProgramText::tr("at risk: %1").arg(atRisk);
-    if (count(Grade::Status::Error) > 0)
-        parts << ProgramText::tr("errors on this computer: %1").arg(count(Grade::Status::Error));
-    if (grades.size() < students)
-        parts << ProgramText::tr("remaining: %1").arg(students - grades.size());
-    return parts.join(u", "_s);
 }
 
 QString savedFeedbackText(const QString &folder, const QString &moodleZip)

@@ -14,19 +14,14 @@ QString gradingWarning();
 /// One line: the first failure or the reason why the program was not tested, and what the stages alone do not show.
 QString gradeNote(const Grade &grade);
 
-/// For example "Stages passed: 3 of 5".
-QString scoreText(const Grade &grade);
-
 struct GradeSection
 {
     QString heading;
     QString text;
 };
-/// The summary, each failed check, the stages without a verdict, and the code.
+/// The summary, each failed check, and the stages without a verdict.
 QList<GradeSection> gradeDetails(const Grade &grade);
 
-/// How many of the students have each status, or none yet.
-QString gradingTotalsText(const QList<Grade> &grades, qsizetype students);
 /// `moodleZip` may be empty.
 QString savedFeedbackText(const QString &folder, const QString &moodleZip);
 

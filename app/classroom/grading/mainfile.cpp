@@ -36,14 +36,32 @@ constexpr std::array<SourceLanguage, 12> kSourceLanguages{{
     {u"sh|bash", u"sh|bash"},
 }};
 
+/// Notepad appends it to "homework.py".
+QString withoutTextExtension(const QString &path)
+{
+    return path.endsWith(u".txt", Qt::CaseInsensitive) ? path.chopped(4) : path;
+}
+
 bool isInLanguage(const QString &path, const SourceLanguage &language)
 {
-    return language.extensions.split(u'|').contains(QFileInfo(path).suffix().toLower());
+    return language.extensions.split(u'|').contains(QFileInfo(withoutTextExtension(path)).suffix().toLower());
+}
+
+/// Whether a file without a telling extension can be a program: with a command, any can; without, it must look like Python.
+bool isUnnamedProgram(const SubmittedFile &file, bool hasCommand)
+{
+    static const QRegularExpression otherName(uR"((?:^|/)(?:makefile|readme|licen[cs]e|dockerfile)$)"_s,
+                                              QRegularExpression::CaseInsensitiveOption),
+        python(uR"(^(?:import|from)[ \t].*\b(?:sqlite3|services|sys)\b)"_s, QRegularExpression::MultilineOption);
+    const bool hasExtension = !QFileInfo(file.path).suffix().isEmpty();
+    if (file.path.contains(otherName) || (hasExtension && (hasCommand || withoutTextExtension(file.path) == file.path)))
+        return false;
+    return hasCommand || QString::fromUtf8(file.data).contains(python);
 }
 
 QString moduleNameOf(const QString &path)
 {
-    return QFileInfo(path).completeBaseName();
+    return QFileInfo(withoutTextExtension(path)).completeBaseName();
 }
 
 /// Lower is better. Returns kUnusualName for any other name.
@@ -111,12 +129,24 @@ bool isSourceFile(const QString &path)
 
 bool hasSourceFile(const Submission &submission)
 {
-    return std::ranges::any_of(submission.files, isSourceFile, &SubmittedFile::path);
+    return std::ranges::any_of(
+        submission.files, [](const SubmittedFile &file) { return isSourceFile(file.path) || isUnnamedProgram(file, false); });
+}
+
+QString runnablePath(const QString &path, bool isPython)
+{
+    const QString plain = isSourceFile(path) || isPython ? withoutTextExtension(path) : path;
+    return isPython && !isSourceFile(plain) ? plain + u".py"_s : plain;
 }
 
 QStringList mainFileCandidates(const QList<SubmittedFile> &files, const QString &commands)
 {
-    const QList<SubmittedFile> sources = sourceFilesFor(files, commands.trimmed());
+    QList<SubmittedFile> sources = sourceFilesFor(files, commands.trimmed());
+    if (sources.isEmpty()) {
+        sources = files;
+        sources.removeIf(
+            [&commands](const SubmittedFile &file) { return !isUnnamedProgram(file, !commands.trimmed().isEmpty()); });
+    }
     const QSet<QString> imported = importedModules(sources);
     using Rank = std::tuple<bool, bool, int, bool, qsizetype, qsizetype, qsizetype>;
     QList<std::pair<Rank, QString>> ranked;

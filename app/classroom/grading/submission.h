@@ -1,5 +1,7 @@
 #pragma once
 
+#include "classroom/results/submitter.h"
+
 #include <QByteArray>
 #include <QList>
 #include <QStringList>
@@ -39,6 +41,7 @@ struct Submission
     QString id = {};           ///< The student's ID on the learning platform, if there is one.
     QString moodleFolder = {}; ///< See Submitter.
     std::optional<AmbiguousHandIn> ambiguous = {};
+    LearningPlatform platform = LearningPlatform::None; ///< It issued `id`.
 };
 
 } // namespace retrylab

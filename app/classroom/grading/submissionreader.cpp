@@ -8,6 +8,7 @@
 #include "model/design/request.h"
 #include "support/i18n/contexts.h"
 
+#include <QCryptographicHash>
 #include <QDir>
 #include <QFileInfo>
 #include <QMap>
@@ -45,8 +46,9 @@ Result<QByteArray> submittedContent(const QByteArray &content, const Assignment 
 {
     if (const auto handIn = isFeedbackPage(content) ? std::nullopt : packedHandIn(content, assignment.id))
         return *handIn;
-    if (content.startsWith("%PDF-")) // A report would only use up the memory limit of the class.
-        return QByteArray("%PDF-");
+    if (content.startsWith(
+            "%PDF-")) // A report would only use up the memory limit of the class. The digest shows when it changes.
+        return "%PDF-" + QCryptographicHash::hash(content, QCryptographicHash::Sha256).toHex();
     if (isFeedbackPage(content))
         return content.left(feedbackPageHeaderSize);
     if (content.size() <= kSubmittedFileMegabytes * 1'000'000)
@@ -192,6 +194,7 @@ struct StudentUploads
     QString moodleFolder;
     QMap<QString, Upload> uploads; ///< By time.
     HandInClaim handIn;            ///< Set if the name was taken from it.
+    LearningPlatform platform = LearningPlatform::None;
 
     void add(const QString &time, DownloadEntry entry, const QStringList &ownParts)
     {
@@ -209,7 +212,8 @@ struct StudentUploads
 /// A later upload replaces files of the same name and keeps the others.
 Submission submissionOf(const StudentUploads &student)
 {
-    Submission submission{.student = student.name, .id = student.id, .moodleFolder = student.moodleFolder};
+    Submission submission{
+        .student = student.name, .id = student.id, .moodleFolder = student.moodleFolder, .platform = student.platform};
     int attempt = 0;
     bool followsBundle = false;
     for (Upload upload : student.uploads) {
@@ -234,6 +238,7 @@ void addPlatformEntry(StudentUploads &student, const DownloadEntry &entry)
     student.name = submitter.name;
     student.id = submitter.id;
     student.moodleFolder = submitter.moodleFolder;
+    student.platform = submitter.platform;
     student.add(submitter.upload, entry, ownPartsOf(entry.file));
 }
 

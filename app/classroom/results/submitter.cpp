@@ -10,11 +10,8 @@ namespace retrylab {
 
 namespace {
 
-enum class LearningPlatform { None, Canvas, AnonymousCanvas, Moodle, Blackboard };
-
 struct PlatformName
 {
-    LearningPlatform platform = LearningPlatform::None;
     Submitter submitter; ///< For Blackboard, the ID is "title_user" until the two are separated.
     QString text;
 };
@@ -40,6 +37,7 @@ PlatformName platformNameIn(const QString &path)
     const QStringList parts = path.normalized(QString::NormalizationForm_C).split(u'/');
     const auto found = [&parts](LearningPlatform platform, const QRegularExpressionMatch &match, qsizetype depth) {
         Submitter submitter;
+        submitter.platform = platform;
         submitter.name = match.captured(u"name");
         submitter.id = match.captured(u"id");
         submitter.key = QStringLiteral("%1/%2/%3")
@@ -56,7 +54,7 @@ PlatformName platformNameIn(const QString &path)
                                                  QRegularExpression(QStringLiteral(R"([_<>:"\\|?*\p{C}])")), QStringLiteral(" ")),
                                              submitter.id, match.hasCaptured(u"file") ? u"_" : u"");
         }
-        return PlatformName{platform, submitter, parts[depth]};
+        return PlatformName{submitter, parts[depth]};
     };
     for (qsizetype i = 0; i < parts.size(); ++i) {
         const auto asMoodle = moodle.match(parts[i]), asBlackboard = matchBlackboardName(parts[i]);
@@ -143,9 +141,9 @@ QList<Submitter> submittersOf(const QStringList &paths, const QHash<QString, QSt
         names << platformNameIn(path);
     QList<PlatformName *> canvas, blackboard;
     for (PlatformName &name : names) {
-        if (name.platform == LearningPlatform::Canvas)
+        if (name.submitter.platform == LearningPlatform::Canvas)
             canvas << &name;
-        else if (name.platform == LearningPlatform::Blackboard)
+        else if (name.submitter.platform == LearningPlatform::Blackboard)
             blackboard << &name;
     }
     judgeCanvasNames(canvas);

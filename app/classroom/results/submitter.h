@@ -7,6 +7,9 @@
 
 namespace retrylab {
 
+/// Stored grades are found by these numbers, so append new ones.
+enum class LearningPlatform { None, Canvas, AnonymousCanvas, Moodle, Blackboard };
+
 /// The student who uploaded a file, according to the name that a learning platform gave it or its folder.
 ///
 ///     Canvas      name_[LATE_]userid_fileid_file
@@ -25,6 +28,7 @@ struct Submitter
     bool isCertain = true; ///< False if the name may resemble Canvas's by coincidence, as "lab_3_20261234_kim.pdf" does.
 
     QString moodleFolder = {}; ///< From Moodle: the folder in which its importer expects feedback for this student.
+    LearningPlatform platform = LearningPlatform::None;
 
     bool isKnown() const { return !key.isEmpty(); }
 };

@@ -1,6 +1,6 @@
 #include "classroom/grading/feedbackfolder.h"
 #include "classroom/grading/feedbackpage.h"
-#include "classroom/grading/gradetext.h"
+#include "classroom/grading/gradestore.h"
 #include "classroom/grading/mainfile.h"
 #include "classroom/grading/safenames.h"
 #include "classroom/grading/submissionreader.h"
@@ -12,10 +12,12 @@
 #include "support/disktrouble.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
+#include "support/platformsheets.h"
 #include "support/sample.h"
 #include "support/stagesolution.h"
 #include "support/terminal.h"
 
+#include <QDirIterator>
 #include <QJsonObject>
 #include <QProcess>
 
@@ -38,6 +40,8 @@ class TestGrade : public QObject
         writeClassFolder(path("class"), members);
         return retrylabRun(QStringList{"grade", path("class"), "-o", path("class/pages")} + options, {{"TMPDIR", path("tmp")}});
     }
+    /// Correct, and not the supplied example.
+    static QByteArray ownHandler() { return programTemplate("submit.py").replace("timeout=10", "timeout=9"); }
     bool isTemporaryFolderEmpty() const { return QDir(path("tmp")).isEmpty(); }
     static GradingOptions defaultOptions() { return {.request = Experiment().request}; }
 
@@ -76,6 +80,7 @@ private Q_SLOTS:
         Language::use("en");
         m_folder = std::make_unique<QTemporaryDir>();
         QVERIFY(QDir().mkpath(path("tmp")));
+        qputenv("XDG_DATA_HOME", path("data").toUtf8());
     }
 
     void gradesOneAssignmentOfAClass()
@@ -177,9 +182,9 @@ private Q_SLOTS:
         QTest::addColumn<ZipMembers>("members");
         QTest::addColumn<QString>("result");
         QTest::addColumn<QString>("note");
-        Sample sample = Sample::allBut({"imported", "renamed", "two solutions"});
-        const QByteArray correct = programTemplate("submit.py"), starter = programTemplate("starter.py"),
-                         handIn = handInWith(correct);
+        Sample sample = Sample::allBut(
+            {"imported", "renamed", "two solutions", "starter and example", "early reply", "skipped setting"});
+        const QByteArray correct = ownHandler(), starter = programTemplate("starter.py"), handIn = handInWith(correct);
         const auto with = [&correct](const char *before, const char *after) {
             return QByteArray(correct).replace(before, after);
         };
@@ -190,7 +195,19 @@ private Q_SLOTS:
         row("misspelt", {{"a/hw.py", with("f\"REPLAY", "f\"REPLY")}}, "0 review", "“REPLY 1”");
         row("typo", {{"a/hw.py", with("old[1]", "odl[1]")}}, "0 review", "NameError");
         row("empty", {{"a/hw.py", ""}}, "0 review", "hw.py is empty");
-        row("text file", {{"a/hw.py.txt", correct}}, "0 review", "must end in .py");
+        row("commented starter", {{"a/hw.py", "# Ada\n" + starter}}, "0 graded", "the starter, unchanged");
+        row("one slip", {{"a/hw.py", with("old[0] == payload", "old[0] is payload")}}, "0 review",
+            "most of the program untested");
+        row("starter and example", {{"a/hw.py", starter}, {"a/example.py", programTemplate("submit.py")}}, "5 review",
+            "own example");
+        row("early reply", {{"a/hw.py", with("db.execute(\"COMMIT\")  #", "print('NEW', job); db.commit(); sys.exit()  #")}},
+            "2 review", "Line 19 replies before the commit");
+        row("skipped setting",
+            {{"a/hw.py", with("timeout=9", "**OPTIONS")
+                             .replace("print(submit(*sys.argv[1:]))", "OPTIONS = {}\ndict.update(OPTIONS, timeout=9)")}},
+            "5 review", "without running these lines: 26.");
+        row("text file", {{"a/hw.py.txt", starter}}, "0 graded", "duplicate job");
+        row("no extension", {{"a/hw", starter}, {"a/README", "import sqlite3"}}, "0 graded", "duplicate job");
         row("notebook", {{"a/hw.ipynb", "{}"}}, "0 review", "hw.ipynb is a notebook");
         row("starter and notebook", {{"a/hw.py", starter}, {"a/hw.ipynb", "{}"}}, "0 review", "Ignored: hw.ipynb");
         row("starter and syntax error", {{"a/hw.py", starter}, {"a/mine.py", m_syntaxError}}, "0 review", "Ignored: mine.py");
@@ -224,9 +241,10 @@ private Q_SLOTS:
         const QByteArray handIn = handInWith(programTemplate("submit.py").replace("=EXTRA", "=FULL"), "Ada",
                                              {"replay", "conflict", "crash", "race", "power_cut"});
         const QJsonObject
-            row = rowsOf(grade({{"ada.html", handIn}}, {"--strict-durability", "--format", "json"})).first().toObject();
+            row = rowsOf(grade({{"ada.html", handIn}}, {"--assignment", "handler", "--format", "json"})).first().toObject();
         QCOMPARE(row["power_cut"].toString(), "failed");
         QCOMPARE(row["score"].toInt(), 4);
+        QVERIFY(bytesOfFile(path("class/pages/Ada.html")).contains("Durability rule: strict"));
         QVERIFY2(row["note"].toString().contains("Power cut. The tests have changed"), qPrintable(row["note"].toString()));
         const QJsonObject byDefault = rowsOf(grade({{"ada.html", handIn}}, {"--format", "json"})).first().toObject();
         QCOMPARE(byDefault["score"].toInt(), 5);
@@ -234,7 +252,106 @@ private Q_SLOTS:
         QVERIFY(bytesOfFile(path("class/pages/Ada.html")).contains("5 of 5, but Power cut is at risk"));
         QVERIFY(bytesOfFile(path("class/pages/Ada.html")).contains("△ at risk"));
         QCOMPARE(byDefault["note"].toString(),
-                 "A power cut can still undo the last commit; “retrylab grade --strict-durability” would fail this program.");
+                 "A power cut can undo the last commit, so the program fails the strict durability rule.");
+        QVERIFY(!bytesOfFile(path("class/pages/Ada.html")).contains("disk states"));
+    }
+
+    void everyReportNamesItsRule()
+    {
+        writeClassFolder(m_folder->path(), {{"sheet.csv", sheetWith(kMoodleWorksheet)}});
+        const ZipMembers members{{"Ada_7_assignsubmission_file/a.py", m_syntaxError}};
+        const QString sheet = "--gradebook=" + path("sheet.csv");
+        const QList<std::pair<QStringList, QString>> rules{{{}, "lenient"},
+                                                           {{"--strict-durability"}, "strict"},
+                                                           {{"--assignment=handler"}, "strict"},
+                                                           {{sheet}, "strict"},
+                                                           {{sheet, "--lenient-durability"}, "lenient"}};
+        for (const auto &[options, rule] : rules) {
+            QCOMPARE(rowsOf(grade(members, options + QStringList{"--format=json"})).first()[u"durability"].toString(), rule);
+            QVERIFY(bytesOfFile(path("class/pages/Ada.html")).contains("Durability rule: " + rule.toUtf8()));
+        }
+        QVERIFY(grade(members).out.contains("Durability rule: lenient"));
+        QCOMPARE(grade(members, {"--strict-durability", "--lenient-durability"}).code, 2);
+    }
+
+    void suppliedProgramsAreRecognised()
+    {
+        for (const char *suffix : {"py", "js", "c", "sh"}) {
+            const QByteArray example = programTemplate(QString("submit.") + suffix),
+                             starter = programTemplate(QString("starter.") + suffix);
+            QCOMPARE(suppliedProgramIn(QByteArray(example).replace("submit.", "hw.").replace("\n", "\r\n"), handlerAssignment()),
+                     SuppliedProgram::Example);
+            QCOMPARE(suppliedProgramIn(starter, handlerAssignment()), SuppliedProgram::Starter);
+            QCOMPARE(suppliedProgramIn(QByteArray(starter).replace("=OFF", "=EXTRA"), handlerAssignment()),
+                     SuppliedProgram::None);
+        }
+        QCOMPARE(suppliedProgramIn(codeAfterHints(5).toUtf8(), handlerAssignment()), SuppliedProgram::None);
+    }
+
+    void gradebookIsFilledIn()
+    {
+        writeClassFolder(m_folder->path(), {{"sheet.csv", sheetWith(kCanvasExport)}});
+        const ZipMembers members{
+            {"ada_7_1_hw.py", programTemplate("starter.py")}, {"ben_8_2_hw.py", m_syntaxError}, {"eve_55_3_hw.py", ""}};
+        const Ended ambiguous = grade(members, {"--gradebook", path("sheet.csv")});
+        QVERIFY2(ambiguous.code == 2 && ambiguous.err.contains("--column \"Handler (502)\""), qPrintable(ambiguous.err));
+        QVERIFY(!QFile::exists(path("class/pages")));
+
+        const QStringList options{"--gradebook", path("sheet.csv"), "--column", "Handler", "--format", "csv"};
+        const Ended ended = grade(members, options);
+        QCOMPARE(ended.code, 0);
+        QCOMPARE(bytesOfFile(path("class/pages/gradebook.csv")), sheetWith(kCanvasExport, "0.00"));
+        for (const char *line : {"review them: K, Ben (8)", "not in the download: 김, 하늘 (9)", "not in the sheet: eve (55)"})
+            QVERIFY2(ended.err.contains(line), qPrintable(ended.err));
+        const QByteArray page = bytesOfFile(path("class/pages/ada.html"));
+        QCOMPARE(page.count("must pass first"), 1);
+        QCOMPARE(grade(members, {"--gradebook", path("class/pages/gradebook.csv"), "--column", "502"}).code, 2);
+
+        const GradeStore store(handlerAssignment(), path("data/retrylab/retrylab/grades"));
+        QVERIFY(store.writeEdit(readSubmissions(path("class"))->submissions[1], {2.5, "=close"}));
+        QVERIFY(grade(members, options).out.contains(",graded,8,,strict,0,'=close"));
+        QCOMPARE(bytesOfFile(path("class/pages/gradebook.csv")), sheetWith(kCanvasExport, "0.00", "15.00"));
+    }
+
+    void aDamagedEditIsReportedAndKept()
+    {
+        const GradeStore store(handlerAssignment(), path("grades"));
+        const Submission submission{"ada", {{"a.py", "x"}}};
+        QVERIFY(store.writeEdit(submission, {2.5, "a"}));
+        const QString file = QDirIterator(path("grades"), QDir::Files, QDirIterator::Subdirectories).next();
+        const QByteArray newer = bytesOfFile(file).replace("\"version\": 1", "\"version\": 2");
+        writeClassFolder(QFileInfo(file).path(), {{QFileInfo(file).fileName().toUtf8(), newer}});
+        QVERIFY(store.read(submission).damage && store.read(submission).edit.isEmpty());
+        QVERIFY(store.writeEdit(submission, {1, "b"}));
+        QCOMPARE(store.read(submission).edit, (TeacherEdit{1, "b"}));
+        QCOMPARE(bytesOfFile(file.chopped(5) + "-damaged-1.json"), newer);
+    }
+
+    void namesakesKeepOnePageEach()
+    {
+        const auto write = [this](const QList<GradeRecord> &records) {
+            FeedbackFolder pages(path("out"));
+            for (const GradeRecord &record : records)
+                QVERIFY(pages.write(record));
+        };
+        write({{"Kim", "1"}, {"Lee (3)", "3"}, {"Lee (4)", "4"}});
+        write({{"Kim", "2"}});
+        write({{"Lee", "4"}});
+        write({{"Kim (1)", "1"}, {"Kim (2)", "2"}});
+        write({{"Kim", "2"}});
+        QStringList pages;
+        for (const QString &name : QDir(path("out")).entryList(QDir::Files, QDir::Name))
+            pages << name + ':' + studentIdIn(bytesOfFile(path("out/" + name)));
+        QCOMPARE(pages.join(' '), "Kim (2).html:2 Kim.html:1 Lee (3).html:3 Lee (4).html:4");
+    }
+
+    void aCommandRunsAFileWithoutAnExtension()
+    {
+        const Ended ended = grade({{"ada", "echo from the shell >&2; exit 4"}}, {"--command", "sh {}"});
+        QVERIFY2(ended.code == 0 && ended.out.contains("from the shell"), qPrintable(ended.out + ended.err));
+        QVERIFY(QFile::rename(path("class/ada"), path("class/ada.doc")));
+        const Ended none = grade({}, {"--command", "sh {}"});
+        QVERIFY2(none.code == 1 && !none.err.contains("use --command"), qPrintable(none.err));
     }
 
     /// The disk fills at a different point for each size.
@@ -244,12 +361,13 @@ private Q_SLOTS:
         QCOMPARE(grade({{"ada.py", programTemplate("starter.py")}}).code, 0);
         const QByteArray page = bytesOfFile(path("class/pages/ada.html"));
         QVERIFY2(page.contains("  def submit(") && !page.contains("similar-keys"), page);
-        for (const char *size : {"4k", "96k", "220k", "400k"}) {
+        for (const char *size : {"4k", "40k", "96k", "220k", "400k"}) {
             const Ended ended = onSmallDisk(path("tmp"), size,
                                             R"(cd "$D/.." && TMPDIR=$D "$R" grade class -o class/pages --format json)");
             QCOMPARE(ended.code, 3);
             QCOMPARE(rowsOf(ended).first()[u"status"].toString(), "error");
             QCOMPARE(rowsOf(ended).first()[u"score"], 0);
+            QVERIFY2(ended.out.contains("disk is full") && !ended.out.contains("Unknown error"), qPrintable(ended.out));
             QCOMPARE(bytesOfFile(path("class/pages/ada.html")), page);
         }
     }
@@ -337,7 +455,7 @@ private Q_SLOTS:
 
     void classGetsRowsAndPages()
     {
-        const QByteArray correct = programTemplate("submit.py");
+        const QByteArray correct = ownHandler();
         const Ended ended = grade({{"=ada/hw.py", "from logic import *\nprint(submit(*sys.argv[1:]))\n"},
                                    {"=ada/logic.py", correct.left(correct.lastIndexOf("print("))},
                                    {"ben.py", programTemplate("starter.py")},
@@ -348,13 +466,16 @@ private Q_SLOTS:
         QVERIFY2(ended.err.section('\n', 0, 0).contains("without a sandbox"), qPrintable(ended.err));
         const QStringList lines = ended.out.trimmed().remove('\r').split('\n');
         QCOMPARE(lines.size(), 5);
-        QCOMPARE(lines[0], "student,replay,conflict,crash,race,power_cut,score,note,status,student_id,at_risk");
-        QCOMPARE(lines[1], "'=ada,passed,passed,passed,passed,passed,5,Main file: hw.py.,graded,,false");
+        QCOMPARE(
+            lines[0],
+            "student,replay,conflict,crash,race,power_cut,score,note,status,student_id,at_risk,durability,test_score,comment");
+        QCOMPARE(lines[1], "'=ada,passed,passed,passed,passed,passed,5,Main file: hw.py.,graded,,false,lenient,5,");
         QVERIFY2(lines[2].startsWith("ben,failed,") && lines[2].contains("Check “replay” failed"), qPrintable(lines[2]));
         QVERIFY2(lines[3].startsWith("cho&<b>,not-run,not-run,not-run,not-run,not-run,0,") && lines[3].contains("SyntaxError") &&
                      lines[3].contains(".py:2)"),
                  qPrintable(lines[3]));
-        QCOMPARE(lines[4], "dan,not-run,not-run,not-run,not-run,not-run,0,No program was found. Ignored: report.txt.,review,,");
+        QCOMPARE(lines[4],
+                 "dan,not-run,not-run,not-run,not-run,not-run,0,No program was found. Ignored: report.txt.,review,,,lenient,0,");
         QVERIFY(isTemporaryFolderEmpty());
 
         QCOMPARE(QDir(path("class/pages")).entryList(QDir::Files).join(' '), "=ada.html ben.html cho&_b_.html dan.html");

@@ -1,41 +1,32 @@
 #pragma once
 
-#include "classroom/grading/grader.h"
 #include "export/sheet/sheet.h"
-#include "session/backgroundtask.h"
+#include "pages/classroom/gradingsession.h"
 
 #include <QWidget>
 
-#include <optional>
-
 class QLabel;
-class QLineEdit;
 class QProgressBar;
 class QPushButton;
-class QTreeWidget;
-class QTreeWidgetItem;
 
 namespace retrylab {
 
-class ClassTextList;
+class GradeSettingsBar;
+class GradeTable;
+class ReviewPane;
 
-/// Grades the programs in a class's download, and shows each student's stages and details. Nothing runs until the teacher has
-/// pressed the button and confirmed the warning.
+/// Leads from a class's download to its gradebook: grading, reviewing and exporting. Nothing runs until the teacher has pressed
+/// the button and confirmed the warning.
 class ClassProgramsView : public QWidget
 {
     Q_OBJECT
 public:
     /// `download` is the class's folder or zip file.
-    ClassProgramsView(QString download, QList<Submission> submissions, QWidget *parent = nullptr);
+    ClassProgramsView(const QString &download, const ClassGrades &grades, QWidget *parent = nullptr);
 
-    /// Numbers the students, and hides the notes and details, because file names and output can identify a student.
+    /// Numbers the students, and hides everything that can identify one.
     void setNamesHidden(bool areHidden);
-    bool isGrading() const { return m_isGrading; }
-    /// Whether there are grades that have been neither exported nor saved as feedback pages.
-    bool hasUnsavedGrades() const { return m_hasUnsavedGrades; }
-    void markExported() { m_hasUnsavedGrades = false; }
-    /// Keeps the grades that are finished.
-    void cancel();
+    GradingSession &session() { return m_session; }
 
 Q_SIGNALS:
     void tableWanted(const retrylab::Sheet &sheet);
@@ -45,40 +36,27 @@ protected:
 
 private:
     void createLayout();
+    void connectSession();
     void confirmGrading();
-    void startGrading();
-    QStringList settings() const;
-    /// The submissions that lack a grade for the current settings. If none does, all of them.
-    QList<qsizetype> submissionsToGrade() const;
-    void addGrade(qsizetype index, const Grade &grade);
-    void finishGrading(const std::optional<Error> &error);
+    /// The next row to review after the current one, wrapping around. -1 if there is no other.
+    qsizetype nextToReview() const;
     void choosePageFolder();
     void savePages(const QString &folder);
-    Sheet shownSheet() const;
-    QString shownName(qsizetype index) const;
-    void fillRow(QTreeWidgetItem &item) const;
-    void fillTable();
-    void showDetails();
+    void showRows();
+    void showCurrentRow();
     void updateControls();
     QString statusText() const;
     void retranslate();
 
-    QString m_download;
-    QList<Submission> m_submissions;
-    QList<Grade> m_grades;             ///< Of the first submissions, in the same order.
-    QList<qsizetype> m_anonymousOrder; ///< Indexes of the submissions, in an order that does not reveal the names.
-    bool m_isGrading = false, m_areNamesHidden = false, m_hasUnsavedGrades = false;
-    std::optional<Error> m_error;
-    QString m_savedFolder; ///< Where the current grades' pages were saved.
-    QString m_savedZip;
-    QStringList m_gradedSettings;
-    QLabel *m_commandLabel, *m_buildLabel, *m_mainLabel, *m_status;
-    QLineEdit *m_command, *m_build, *m_mainName;
-    QPushButton *m_grade, *m_exportTable, *m_savePages;
+    GradingSession m_session;
+    bool m_areNamesHidden = false, m_isEditing = false;
+    QString m_pagesMessage; ///< The result of saving the pages, until a grade changes.
+    QLabel *m_status;
+    QPushButton *m_grade, *m_exportTable, *m_savePages, *m_fillGradebook;
     QProgressBar *m_progress;
-    QTreeWidget *m_table;
-    ClassTextList *m_details;
-    BackgroundTask m_task{QStringLiteral("grading")};
+    GradeSettingsBar *m_settings;
+    GradeTable *m_table;
+    ReviewPane *m_review;
 };
 
 } // namespace retrylab

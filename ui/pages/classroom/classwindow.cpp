@@ -1,8 +1,8 @@
 #include "pages/classroom/classwindow.h"
 
 #include "classroom/grading/mainfile.h"
-#include "classroom/grading/submissionreader.h"
 #include "course/lessons/lessonreader.h"
+#include "handlers/assignments/assignments.h"
 #include "pages/classroom/classlists.h"
 #include "pages/classroom/classprograms.h"
 #include "pages/classroom/classtexts.h"
@@ -37,19 +37,24 @@ bool isAboutProgram(const Classroom::Note &note)
     return isSourceFile(note.file);
 }
 
-bool handedInCode(const Classroom::Learner &learner)
+/// Has no rows unless the download has a program, either inside a hand-in or as a file. Such a file has a note.
+ClassGrades programsIn(const QString &folder, const Result<Classroom> &classroom, const std::stop_token &stop)
 {
-    return learner.handIn.progress.handlers.contains(handlerAssignment().id);
-}
-
-/// Empty unless the download has a program, either inside a hand-in or as a file. Such a file has a note.
-QList<Submission> programsIn(const QString &folder, const Result<Classroom> &classroom, const std::stop_token &stop)
-{
-    if (!classroom ||
-        (std::ranges::none_of(classroom->notes, isAboutProgram) && std::ranges::none_of(classroom->learners, handedInCode)))
+    if (!classroom)
         return {};
-    const auto found = readSubmissions(folder, stop);
-    return found && std::ranges::any_of(found->submissions, hasSourceFile) ? found->submissions : QList<Submission>();
+    for (const Assignment *assignment : assignments()) {
+        const auto hasCode = [assignment](const Classroom::Learner &one) {
+            return one.handIn.progress.handlers.contains(assignment->id);
+        };
+        if (std::ranges::any_of(classroom->learners, hasCode))
+            return readClassGrades(folder, *assignment, stop);
+    }
+    const ClassGrades grades = classroom->notes.isEmpty() ? ClassGrades() : readClassGrades(folder, handlerAssignment(), stop);
+    const QList<Submission> submissions = grades.submissions();
+    if (std::ranges::none_of(submissions, hasSourceFile))
+        return {};
+    const Assignment &likely = likelyAssignmentOf(submissions);
+    return &likely == grades.assignment ? grades : readClassGrades(folder, likely, stop);
 }
 
 } // namespace
@@ -63,7 +68,7 @@ ClassWindow::ClassWindow(const QString &folder, const QString &ownLessons, QWidg
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(QStringLiteral("classWindow"));
     setWindowFlag(Qt::WindowMaximizeButtonHint);
-    resize(1000, 620);
+    resize(1000, 700);
     m_questions->setObjectName(QStringLiteral("classQuestions"));
     m_given->setObjectName(QStringLiteral("classAnswers"));
     m_learners->setObjectName(QStringLiteral("classLearners"));
@@ -128,15 +133,15 @@ void ClassWindow::read()
         return std::tuple(lessons, classroom, programsIn(folder, classroom, stop));
     };
     BackgroundTask::run(*this, load, [this](const auto &loaded) {
-        const auto &[lessons, classroom, submissions] = loaded;
+        const auto &[lessons, classroom, grades] = loaded;
         m_isRead = true;
         m_lessons = lessons;
         if (classroom)
             m_read = *classroom;
         else
             m_error = classroom.error();
-        if (!submissions.isEmpty())
-            addPrograms(submissions);
+        if (!grades.rows.isEmpty())
+            addPrograms(grades);
         fill();
         m_questions->setCurrentRow(0);
         m_tabs->setCurrentIndex(!m_answers.isEmpty()     ? QuestionsTab
@@ -148,14 +153,14 @@ void ClassWindow::read()
     });
 }
 
-void ClassWindow::addPrograms(const QList<Submission> &submissions)
+void ClassWindow::addPrograms(const ClassGrades &grades)
 {
     m_read.skipped = std::max(0, m_read.skipped - int(m_read.notes.removeIf(isAboutProgram)));
-    m_students = submissions.size();
-    m_programs = new ClassProgramsView(m_folder, submissions);
+    m_students = grades.rows.size();
+    m_programs = new ClassProgramsView(m_folder, grades);
     m_tabs->addTab(m_programs, QString());
     connect(m_programs, &ClassProgramsView::tableWanted, this, [this](const Sheet &sheet) {
-        Q_EMIT tablesWanted({{m_tabs->tabText(ProgramsTab), sheet}}, true);
+        Q_EMIT tablesWanted({{m_tabs->tabText(ProgramsTab), sheet}});
     });
     if (!hasOnlyPrograms())
         return;
@@ -239,21 +244,17 @@ void ClassWindow::changeEvent(QEvent *event)
 
 bool ClassWindow::hasUnsavedGrades() const
 {
-    return m_programs && m_programs->hasUnsavedGrades();
-}
-
-void ClassWindow::markGradesExported()
-{
-    m_programs->markExported();
+    return m_programs && m_programs->session().saves().error();
 }
 
 void ClassWindow::reject()
 {
     if (!hasUnsavedGrades())
         return QDialog::reject();
-    auto *question = new QMessageBox(QMessageBox::Warning, tr("Discard the grades?"),
-                                     tr("The grades have not been exported. If you close this window, they will be lost."),
-                                     QMessageBox::NoButton, this);
+    auto *question = new QMessageBox(
+        QMessageBox::Warning, tr("Discard the grades?"),
+        tr("Some grades or comments could not be saved. If you close this window, they may be lost."), QMessageBox::NoButton,
+        this);
     question->setAttribute(Qt::WA_DeleteOnClose);
     QPushButton *discard = question->addButton(tr("Discard"), QMessageBox::DestructiveRole);
     discard->setObjectName(QStringLiteral("discardGrades"));
@@ -264,8 +265,8 @@ void ClassWindow::reject()
 
 void ClassWindow::keyPressEvent(QKeyEvent *event)
 {
-    if (m_programs && m_programs->isGrading() && event->matches(QKeySequence::Cancel))
-        m_programs->cancel(); // Closing would discard the finished grades.
+    if (m_programs && m_programs->session().state() == GradingSession::State::Grading && event->matches(QKeySequence::Cancel))
+        m_programs->session().cancel();
     else
         QDialog::keyPressEvent(event);
 }

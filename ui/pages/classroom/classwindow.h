@@ -19,7 +19,7 @@ class ClassProgramsView;
 class ClassQuestionList;
 class ClassTextList;
 class ClassWrittenView;
-struct Submission;
+struct ClassGrades;
 
 /// Summarises the hand-ins in a folder or zip file: the hard questions, the common mistakes, and who has not finished. F2 hides
 /// the names, so it can be shown to the class. If the download has programs, a further tab grades them on request.
@@ -35,14 +35,14 @@ public:
     const Classroom &classroom() const { return m_shown; }
     /// The download and the hand-ins in it.
     QStringList inputPaths() const;
+    /// Grades are saved as they are made, so this is true only after that has failed.
     bool hasUnsavedGrades() const;
-    void markGradesExported();
     /// Asks first if grades would be lost.
     void reject() override;
 
 Q_SIGNALS:
     /// Asks to export these tables. Each has a display name.
-    void tablesWanted(const QList<std::pair<QString, retrylab::Sheet>> &sheets, bool areGrades = false);
+    void tablesWanted(const QList<std::pair<QString, retrylab::Sheet>> &sheets);
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -52,7 +52,7 @@ private:
     enum Tab { QuestionsTab, LearnersTab, WrittenTab, NotesTab, ProgramsTab };
 
     void read();
-    void addPrograms(const QList<Submission> &submissions);
+    void addPrograms(const ClassGrades &grades);
     bool hasOnlyPrograms() const { return m_programs && m_read.learners.isEmpty(); }
     void fill();
     void fillTable(QTreeWidget &table, const Sheet &sheet);

@@ -1,16 +1,23 @@
 #include "classroom/grading/feedbackpage.h"
 #include "course/progress/report.h"
-#include "export/sheetdialog.h"
+#include "handlers/assignments/assignments.h"
+#include "handlers/stages/starter.h"
+#include "pages/classroom/classprograms.h"
 #include "pages/classroom/classwindow.h"
+#include "pages/coding/editor/codeeditor.h"
 #include "support/classfolder.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
+#include "support/platformsheets.h"
 #include "window/mainwindow.h"
 
 #include <QCheckBox>
+#include <QComboBox>
+#include <QDoubleSpinBox>
 #include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
+#include <QListWidget>
 #include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPointer>
@@ -52,12 +59,29 @@ class TestClassPrograms : public QObject
         QTRY_VERIFY(!find<QMessageBox>());
     }
     void waitForGrades() const { QTRY_VERIFY(find<QLineEdit>("gradeCommand")->isEnabled()); }
+    void waitUntilSaved() const { QTRY_VERIFY(find<ClassProgramsView>()->session().saves().isIdle()); }
+    void chooseFile(const QString &path) const
+    {
+        QTRY_VERIFY(find<QFileDialog>());
+        const QPointer<QDialog> dialog = find<QFileDialog>();
+        dialog->findChild<QLineEdit *>("fileNameEdit")->setText(path);
+        dialog->accept();
+        QTRY_VERIFY(!dialog);
+    }
+    QString scoresAndStatuses() const
+    {
+        QStringList rows;
+        for (int row = 0; row < find<QTreeWidget>("gradeTable")->topLevelItemCount(); ++row)
+            rows << cell(row, 6) + ' ' + cell(row, 7);
+        return rows.join(';');
+    }
 
 private Q_SLOTS:
     void init()
     {
         Language::use("en");
         m_folder = std::make_unique<QTemporaryDir>();
+        qputenv("XDG_DATA_HOME", m_folder->filePath("data").toUtf8());
     }
     void cleanup()
     {
@@ -94,12 +118,10 @@ private Q_SLOTS:
         click("exportGrades");
         QCOMPARE(exported.rows.value(1).value(0).toString(), "ben");
         click("saveFeedback");
-        auto *dialog = find<QFileDialog>();
-        dialog->findChild<QLineEdit *>("fileNameEdit")->setText(m_folder->path());
-        static_cast<QDialog *>(dialog)->accept();
-        QTRY_VERIFY2(status().startsWith("Feedback pages were saved"), qPrintable(status()));
+        chooseFile(m_folder->path());
+        QTRY_VERIFY2(status().contains("Feedback pages were saved"), qPrintable(status()));
         QVERIFY(isFeedbackPage(bytesOfFile(m_folder->filePath("ben.html"))));
-        QVERIFY(m_window->hasUnsavedGrades()); // The pages are no substitute for the table.
+        QVERIFY(bytesOfFile(m_folder->filePath("ben.html")).contains("Durability rule: strict"));
 
         Language::use("ko");
         QTRY_COMPARE(table->headerItem()->text(0), "학생");
@@ -137,16 +159,85 @@ private Q_SLOTS:
         QCOMPARE(cell(0, 7), "review");
     }
 
-    void closingAsksBeforeGradesAreLost_data()
+    void reviewReachesThePagesAndTheGradebook()
     {
-        QTest::addColumn<bool>("isExported");
-        QTest::newRow("discarded") << false;
-        QTest::newRow("exported") << true;
+        writeClassFolder(m_folder->path(), {{"sheet.csv", sheetWith(kCanvasExport)}});
+        open({{"ada_7_1_hw.py", programTemplate("starter.py")}, {"ben_8_2_hw.py", "\nif True print()"}, {"kim_9_3_hw.py", "if"}});
+        startGrading();
+        waitForGrades();
+        click("nextToReview");
+        QCOMPARE(find<CodeEditor>()->code(), "\nif True print()");
+        QCOMPARE(find<CodeEditor>()->marks().value(0).line, 2);
+        QTest::keyClicks(find<QDoubleSpinBox>("gradeScore"), "2.5");
+        QTest::keyClicks(find<QPlainTextEdit>("gradeComment"), "<b>Close</b> %1");
+        click("confirmScore");
+        QCOMPARE(scoresAndStatuses(), "0 graded;2.5 reviewed;0 review");
+        QVERIFY(find<CodeEditor>()->code() == "if" && find<QPlainTextEdit>("gradeComment")->toPlainText().isEmpty());
+        click("confirmScore");
+        QCOMPARE(status(), "Graded: 3 of 3");
+        click("resetScore");
+        QCOMPARE(status(), "Graded: 2 of 3, to review: 1");
+
+        click("saveFeedback");
+        chooseFile(m_folder->path());
+        QTRY_VERIFY(status().contains("were saved"));
+        const QByteArray page = bytesOfFile(m_folder->filePath("ben.html"));
+        QVERIFY2(page.contains("Score: 2.5 of 5") && page.contains("&lt;b&gt;Close&lt;/b&gt; %1") &&
+                     !page.contains("provisional"),
+                 page);
+
+        click("fillGradebook");
+        chooseFile(m_folder->filePath("sheet.csv"));
+        QTRY_VERIFY(find<QListWidget>("gradebookColumns"));
+        find<QListWidget>("gradebookColumns")->setCurrentRow(1);
+        QTest::keyClick(find<QListWidget>("gradebookColumns")->window(), Qt::Key_Return);
+        chooseFile(m_folder->filePath("filled.csv"));
+        QTRY_VERIFY(find<QPlainTextEdit>("gradebookReport"));
+        QVERIFY(find<QPlainTextEdit>("gradebookReport")->toPlainText().contains("review them: 김, 하늘 (9)"));
+        QCOMPARE(bytesOfFile(m_folder->filePath("filled.csv")), sheetWith(kCanvasExport, "0.00", "15.00"));
     }
-    void closingAsksBeforeGradesAreLost()
+
+    void gradesAndEditsOutliveTheWindow()
     {
-        QFETCH(const bool, isExported);
-        writeClassFolder(m_folder->filePath("class"), {{"ada.py", "if"}});
+        open({{"ada.py", "if"}, {"ben.py", "else"}});
+        find<QComboBox>("gradeDurability")->setCurrentIndex(1);
+        startGrading();
+        waitForGrades();
+        for (const char *text : {"3", "4"}) {
+            find<QDoubleSpinBox>("gradeScore")->selectAll();
+            QTest::keyClicks(find<QDoubleSpinBox>("gradeScore"), text);
+            QTest::keyClicks(find<QPlainTextEdit>("gradeComment"), QString("comment ") + text);
+            click("confirmScore");
+        }
+        waitUntilSaved();
+        const auto crashed = std::move(m_window); // It stays open, so it saves nothing on closing.
+        open({});
+        QCOMPARE(scoresAndStatuses(), "3 reviewed;4 reviewed");
+        QCOMPARE(find<QComboBox>("gradeDurability")->currentIndex(), 1);
+        QVERIFY(find<QPlainTextEdit>("gradeDetails")->toPlainText().contains("SyntaxError") &&
+                find<CodeEditor>()->code() == "if");
+
+        find<QComboBox>("gradeDurability")->setCurrentIndex(0);
+        QVERIFY(status().contains("previous settings"));
+        startGrading();
+        waitForGrades();
+        QCOMPARE(scoresAndStatuses() + status(), "3 reviewed;4 reviewedGraded: 2 of 2");
+        QTest::keyClicks(find<QPlainTextEdit>("gradeComment"), "last ");
+        m_window.reset(); // Without waiting.
+
+        open({{"ben.py", "elif"}});
+        QCOMPARE(find<QPlainTextEdit>("gradeComment")->toPlainText(), "last comment 3");
+        QCOMPARE(find<QPushButton>("gradePrograms")->text(), "Continue grading…");
+        startGrading();
+        waitForGrades();
+        QCOMPARE(scoresAndStatuses(), "3 reviewed;0 review");
+        click("nextToReview");
+        QVERIFY(find<QPlainTextEdit>("gradeDetails")->toPlainText().contains("Score: 4\ncomment 4"));
+    }
+
+    void closingAsksOnlyIfSavingHasFailed()
+    {
+        writeClassFolder(m_folder->path(), {{"class/ada.py", "if"}, {"data", "A file in place of the folder."}});
         MainWindow main(WorkerPool::defaultProgram());
         main.show();
         main.showClass(m_folder->filePath("class"));
@@ -155,24 +246,36 @@ private Q_SLOTS:
         QTRY_VERIFY(main.findChild<QPushButton *>("gradePrograms"));
         press("gradePrograms");
         press("confirmGrading");
-        QTRY_VERIFY(main.findChild<QPushButton *>("exportGrades")->isEnabled() && !main.findChild<QMessageBox *>());
-
-        press("exportGrades");
-        main.findChild<SheetDialog *>()->close();
+        QTRY_VERIFY(main.findChild<QLabel *>("gradeStatus")->text().contains("could not be saved") &&
+                    !main.findChild<QMessageBox *>());
         QVERIFY(!main.close());
         QTest::keyClick(main.findChild<QMessageBox *>(), Qt::Key_Return); // The default is Cancel.
-        QTRY_VERIFY(!main.findChild<QMessageBox *>() && !main.findChild<SheetDialog *>());
+        QTRY_VERIFY(!main.findChild<QMessageBox *>());
         QVERIFY(results->isVisible());
 
-        if (isExported) {
-            press("exportGrades");
-            main.findChild<SheetDialog *>()->saveAs(m_folder->filePath("grades.csv"));
-            QTRY_VERIFY(!results->hasUnsavedGrades());
-        }
-        QCOMPARE(results->close(), isExported);
-        if (!isExported)
-            press("discardGrades");
-        QTRY_VERIFY(!results);
+        QVERIFY(QFile::remove(m_folder->filePath("data")));
+        press("confirmScore");
+        QTRY_VERIFY(!results->hasUnsavedGrades());
+        QVERIFY(results->close());
+        open({});
+        QCOMPARE(scoresAndStatuses(), "0 reviewed");
+    }
+
+    void anotherAssignmentIsRecognised()
+    {
+        open({{"ada/client.py", starterCode(clientAssignment()).toUtf8()}, {"ben/notes.txt", "x"}});
+        auto *assignment = find<QComboBox>("gradeAssignment");
+        QVERIFY(assignment->currentText() == "Client" && !find<QComboBox>("gradeDurability")->isVisible());
+        startGrading();
+        waitForGrades();
+        QCOMPARE(cell(0, 1) + cell(0, 3), "✗ failedgraded");
+        waitUntilSaved();
+        assignment->setCurrentIndex(0);
+        waitForGrades();
+        QCOMPARE(status(), "Not graded yet.");
+        assignment->setCurrentText("Client");
+        waitForGrades();
+        QCOMPARE(status(), "Graded: 1 of 2, to review: 1");
     }
 
     void commandForAnotherLanguage()

@@ -1,0 +1,41 @@
+#pragma once
+
+#include "classroom/grading/gradestore.h"
+
+#include <stop_token>
+
+namespace retrylab {
+
+/// The submissions of a class for one assignment, with the grades and edits that are stored for them.
+struct ClassGrades
+{
+    struct Row
+    {
+        Submission submission;
+        std::optional<GradeRecord> result = {}; ///< Without the edit.
+        TeacherEdit edit = {};
+        TeacherEdit outdatedEdit = {}; ///< See GradeStore::Entry.
+
+        /// The result with the edit.
+        std::optional<GradeRecord> record() const;
+    };
+
+    const Assignment *assignment = &handlerAssignment();
+    QList<Row> rows = {};
+    GradingSettings settings = {};     ///< All results were made with these.
+    std::optional<Error> problem = {}; ///< The download or a stored edit cannot be read.
+
+    QList<Submission> submissions() const;
+    /// Of the rows that have a result.
+    QList<GradeRecord> records() const;
+    /// The rows that lack a result for these settings, or have an error. If there are none, all rows.
+    QList<qsizetype> rowsToGrade(const GradingSettings &wanted) const;
+};
+
+/// Of stored results with different settings, those of the latest grading count. Runs nothing. Blocks.
+ClassGrades readClassGrades(const QString &download, const Assignment &assignment, const std::stop_token &stop = {});
+
+/// The assignment that most of the students' files seem to be for.
+const Assignment &likelyAssignmentOf(const QList<Submission> &submissions);
+
+} // namespace retrylab

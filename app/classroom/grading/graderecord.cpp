@@ -1,0 +1,123 @@
+#include "classroom/grading/graderecord.h"
+
+#include "classroom/grading/gradestatus.h"
+#include "classroom/grading/mainfile.h"
+#include "classroom/grading/safenames.h"
+#include "handlers/report/failureadvice.h"
+#include "handlers/report/programtext.h"
+#include "support/i18n/contexts.h"
+
+#include <QDir>
+
+#include <algorithm>
+
+namespace retrylab {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QList<int> failureLinesOf(const Grade &grade)
+{
+    QList<std::optional<SourceLine>> places;
+    if (const auto &trouble = grade.report.trouble)
+        places = {exceptionLine(trouble->end.errorOutput), trouble->end.lastLine};
+    QList<int> lines;
+    if (const QList<ProgramFailure> failures = grade.report.failures(); !failures.isEmpty()) {
+        for (const ExecutedStep &step : failures.constFirst().steps)
+            places << step.source;
+        if (const int line = lineOfEarlyReply(failures.constFirst()); line > 0)
+            return {line};
+    }
+    const QString mainFile = u'/' + safeRelativePath(runnablePath(grade.mainFile, true));
+    for (const auto &place : std::as_const(places)) {
+        if (place && QString(u'/' + QDir::fromNativeSeparators(place->file)).endsWith(mainFile) && !lines.contains(place->line))
+            lines << place->line;
+    }
+    return lines;
+}
+
+} // namespace
+
+CheckResult::Status GradeRecord::statusOf(ProgramStage stage) const
+{
+    return stages.value(assignment->stages().indexOf(stage), CheckResult::Status::NotRun);
+}
+
+GradeRecord emptyRecord(const Submission &submission, const Assignment &assignment)
+{
+    return {.student = submission.student,
+            .id = submission.id,
+            .moodleFolder = submission.moodleFolder,
+            .platform = submission.platform,
+            .assignment = &assignment};
+}
+
+GradeRecord recordOf(const Submission &submission, const Grade &grade, bool isStrict)
+{
+    GradeRecord record = emptyRecord(submission, *grade.report.assignment);
+    record.testStatus = grade.status;
+    for (const ProgramStage stage : record.assignment->stages())
+        record.stages << stageStatus(grade.report, stage);
+    record.isStrict = isStrict;
+    record.isAtRisk = isAtRisk(grade.report);
+    record.note = gradeNote(grade);
+    record.sections = gradeDetails(grade);
+    record.mainFile = grade.mainFile;
+    record.code = grade.code;
+    record.failureLines = failureLinesOf(grade);
+    return record;
+}
+
+bool testsDurability(const Assignment &assignment)
+{
+    return assignment.stages().contains(ProgramStage::PowerCut);
+}
+
+QString stageResultText(const GradeRecord &record, ProgramStage stage)
+{
+    return record.isAtRiskIn(stage) ? ProgramText::tr("△ at risk") : checkStatusText(record.statusOf(stage));
+}
+
+QString gradeStatusId(Grade::Status status)
+{
+    return status == Grade::Status::Graded ? u"graded"_s : status == Grade::Status::Review ? u"review"_s : u"error"_s;
+}
+
+QString gradeStatusText(const GradeRecord &record)
+{
+    return record.edit.score                            ? ProgramText::tr("reviewed")
+           : record.testStatus == Grade::Status::Graded ? ProgramText::tr("graded")
+           : record.testStatus == Grade::Status::Review ? ProgramText::tr("review")
+                                                        : ProgramText::tr("error");
+}
+
+QString scoreText(const GradeRecord &record)
+{
+    if (record.edit.score)
+        return ProgramText::tr("Score: %1 of %2, set by the teacher").arg(record.score()).arg(record.maxScore());
+    QString score = ProgramText::tr("Stages passed: %1 of %2").arg(record.testScore()).arg(record.maxScore());
+    if (record.isAtRisk)
+        score = ProgramText::tr("%1, but Power cut is at risk: it fails the strict rule, which the course uses").arg(score);
+    return record.testStatus == Grade::Status::Error ? ProgramText::tr("Not graded")
+           : record.testStatus == Grade::Status::Review
+               ? ProgramText::tr("%1 (provisional: the teacher sets the final score)").arg(score)
+               : score;
+}
+
+QString gradingTotalsText(const QList<GradeRecord> &records, qsizetype students)
+{
+    const auto count = [&records](Grade::Status status) { return std::ranges::count(records, status, &GradeRecord::status); };
+    QStringList parts{ProgramText::tr("Graded: %1 of %2").arg(count(Grade::Status::Graded)).arg(students)};
+    if (count(Grade::Status::Review) > 0)
+        parts << ProgramText::tr("to review: %1").arg(count(Grade::Status::Review));
+    if (const auto atRisk = std::ranges::count_if(records, &GradeRecord::isAtRisk); atRisk > 0)
+        parts << ProgramText::tr("at risk: %1").arg(atRisk);
+    if (count(Grade::Status::Error) > 0)
+        parts << ProgramText::tr("errors on this computer: %1").arg(count(Grade::Status::Error));
+    if (records.size() < students)
+        parts << ProgramText::tr("remaining: %1").arg(students - records.size());
+    return parts.join(u", "_s);
+}
+
+} // namespace retrylab

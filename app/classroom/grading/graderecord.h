@@ -1,0 +1,63 @@
+#pragma once
+
+#include "classroom/grading/gradetext.h"
+
+#include <optional>
+
+namespace retrylab {
+
+/// What the teacher has entered for one submission.
+struct TeacherEdit
+{
+    std::optional<double> score = {}; ///< Setting it marks the submission as reviewed.
+    QString comment = {};
+
+    bool isEmpty() const { return !score && comment.isEmpty(); }
+    bool operator==(const TeacherEdit &) const = default;
+};
+
+/// One student's row: all that the tables, the feedback page and the gradebook show. Unlike a Grade, it can be stored.
+struct GradeRecord
+{
+    QString student;
+    QString id = {}; ///< See Submission, as for the next two.
+    QString moodleFolder = {};
+    LearningPlatform platform = LearningPlatform::None;
+    const Assignment *assignment = &handlerAssignment();
+    Grade::Status testStatus = Grade::Status::Review;
+    QList<CheckResult::Status> stages = {}; ///< In the assignment's order.
+    bool isStrict = false;
+    bool isAtRisk = false;
+    QString note = {}; ///< In the language in which the record was made, as are the sections.
+    QList<GradeSection> sections = {};
+    QString mainFile = {};
+    QByteArray code = {};
+    QList<int> failureLines = {}; ///< The lines of the main file that the first failure names.
+    TeacherEdit edit = {};
+
+    int maxScore() const { return int(assignment->stageList.size()); }
+    int testScore() const { return int(stages.count(CheckResult::Status::Passed)); }
+    double score() const { return edit.score.value_or(testScore()); }
+    /// A score that the teacher has set can always be published.
+    Grade::Status status() const { return edit.score ? Grade::Status::Graded : testStatus; }
+    CheckResult::Status statusOf(ProgramStage stage) const;
+    bool isAtRiskIn(ProgramStage stage) const { return isAtRisk && stage == ProgramStage::PowerCut; }
+};
+
+/// Says only whose it is.
+GradeRecord emptyRecord(const Submission &submission, const Assignment &assignment);
+/// Its texts are in the current language.
+GradeRecord recordOf(const Submission &submission, const Grade &grade, bool isStrict);
+
+/// Whether the durability rule affects the assignment.
+bool testsDurability(const Assignment &assignment);
+
+QString stageResultText(const GradeRecord &record, ProgramStage stage);
+QString gradeStatusId(Grade::Status status);        ///< Not translated: "graded", "review" or "error".
+QString gradeStatusText(const GradeRecord &record); ///< Translated. It also shows whether the teacher set the score.
+/// For example "Stages passed: 3 of 5".
+QString scoreText(const GradeRecord &record);
+/// How many of the students have each status, or none yet.
+QString gradingTotalsText(const QList<GradeRecord> &records, qsizetype students);
+
+} // namespace retrylab

@@ -1,0 +1,42 @@
+#pragma once
+
+#include "classroom/grading/gradestore.h"
+
+#include <QWidget>
+
+class QComboBox;
+class QLabel;
+class QLineEdit;
+
+namespace retrylab {
+
+/// What to grade, by which durability rule, and how to run it.
+class GradeSettingsBar : public QWidget
+{
+    Q_OBJECT
+public:
+    /// Takes ownership of `actions`, and places them at the end of the first row.
+    explicit GradeSettingsBar(const QList<QWidget *> &actions);
+
+    /// Shows only the fields that apply to the assignment.
+    void setSettings(const Assignment &assignment, const GradingSettings &settings);
+    GradingSettings settings() const;
+    void setEditable(bool isEditable);
+
+Q_SIGNALS:
+    void assignmentChosen(const QString &id);
+    void settingsChanged();
+    void returnPressed();
+
+protected:
+    void changeEvent(QEvent *event) override;
+
+private:
+    void retranslate();
+
+    QLabel *m_assignmentLabel, *m_ruleLabel, *m_commandLabel, *m_buildLabel, *m_mainLabel;
+    QComboBox *m_assignment, *m_rule;
+    QLineEdit *m_command, *m_build, *m_mainName;
+};
+
+} // namespace retrylab

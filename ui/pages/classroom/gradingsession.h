@@ -1,0 +1,56 @@
+#pragma once
+
+#include "classroom/grading/classgrades.h"
+#include "pages/classroom/savequeue.h"
+
+#include <QHash>
+
+namespace retrylab {
+
+/// Grades a class in the background, and saves each grade and each edit as soon as it is made.
+class GradingSession : public QObject
+{
+    Q_OBJECT
+public:
+    enum class State { Idle, Reading, Grading };
+
+    GradingSession(QString download, ClassGrades grades);
+
+    const QString &download() const { return m_download; }
+    const ClassGrades &grades() const { return m_grades; }
+    State state() const { return m_state; }
+    const SaveQueue &saves() const { return m_saves; }
+
+    /// Reads the download again for another assignment.
+    void open(const Assignment &assignment);
+    /// Runs the students' code. See ClassGrades::rowsToGrade().
+    void grade(const GradingSettings &settings);
+    /// Keeps the grades that are finished.
+    void cancel() { m_task.requestStop(); }
+    void setEdit(qsizetype row, const TeacherEdit &edit);
+    /// Translates the results that were made by this object. Stored ones keep their language.
+    void retranslate();
+
+Q_SIGNALS:
+    /// Any row may have changed, and so may their number.
+    void reset();
+    void rowChanged(qsizetype row);
+    /// Also when ClassGrades::problem or the error of saves() changes.
+    void stateChanged();
+    void progressed(int checks, int allChecks);
+
+private:
+    void setState(State state, const std::optional<Error> &problem = {});
+    void useSettings(const GradingSettings &settings);
+    void addGrade(qsizetype row, const Grade &grade);
+    QString saveKey(qsizetype row, QStringView kind) const;
+
+    QString m_download;
+    ClassGrades m_grades;
+    QHash<qsizetype, Grade> m_tested; ///< By row.
+    State m_state = State::Idle;
+    SaveQueue m_saves;
+    BackgroundTask m_task{QStringLiteral("grading")};
+};
+
+} // namespace retrylab

@@ -1,0 +1,200 @@
+#include "pages/classroom/reviewpane.h"
+
+#include "export/sheet/sheet.h"
+#include "handlers/stages/sourcetext.h"
+#include "model/design/request.h"
+#include "pages/classroom/classtexts.h"
+#include "pages/coding/editor/codeeditor.h"
+
+#include <QDoubleSpinBox>
+#include <QEvent>
+#include <QGridLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QSplitter>
+
+namespace retrylab {
+
+ReviewPane::ReviewPane()
+    : m_details(new ClassTextList), m_code(new CodeEditor), m_fields(new QWidget), m_scoreLabel(new QLabel),
+      m_maximum(new QLabel), m_commentLabel(new QLabel), m_score(new QDoubleSpinBox), m_comment(new QPlainTextEdit),
+      m_confirm(new QPushButton), m_reset(new QPushButton), m_next(new QPushButton)
+{
+    m_details->setObjectName(QStringLiteral("gradeDetails"));
+    m_code->setObjectName(QStringLiteral("gradeCode"));
+    m_score->setObjectName(QStringLiteral("gradeScore"));
+    m_comment->setObjectName(QStringLiteral("gradeComment"));
+    m_confirm->setObjectName(QStringLiteral("confirmScore"));
+    m_reset->setObjectName(QStringLiteral("resetScore"));
+    m_next->setObjectName(QStringLiteral("nextToReview"));
+    m_code->setReadOnly(true);
+    m_code->setTabChangesFocus(true);
+    m_comment->setTabChangesFocus(true);
+    m_comment->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored); // The two rows of buttons set its height.
+    createLayout();
+    connect(m_score, &QDoubleSpinBox::valueChanged, this, [this](double score) { setScore(score); });
+    connect(m_comment, &QPlainTextEdit::textChanged, this, &ReviewPane::emitEdit);
+    connect(m_confirm, &QPushButton::clicked, this, [this] {
+        setScore(m_score->value());
+        Q_EMIT nextRequested();
+    });
+    connect(m_reset, &QPushButton::clicked, this, [this] {
+        setScore(std::nullopt);
+        const QSignalBlocker blocker(m_score);
+        m_score->setValue(m_record ? m_record->testScore() : 0);
+        focusScore();
+    });
+    connect(m_next, &QPushButton::clicked, this, &ReviewPane::nextRequested);
+    retranslate();
+}
+
+void ReviewPane::createLayout()
+{
+    auto *texts = new QSplitter;
+    texts->addWidget(m_details);
+    texts->addWidget(m_code);
+    texts->setChildrenCollapsible(false);
+    texts->setSizes({450, 550});
+    auto *fields = new QGridLayout(m_fields);
+    fields->setContentsMargins({});
+    fields->addWidget(m_scoreLabel, 0, 0);
+    fields->addWidget(m_score, 0, 1);
+    fields->addWidget(m_maximum, 0, 2);
+    fields->addWidget(m_reset, 1, 0, 1, 3);
+    fields->addWidget(m_commentLabel, 0, 3);
+    fields->addWidget(m_comment, 0, 4, 2, 1);
+    fields->addWidget(m_confirm, 0, 5);
+    fields->addWidget(m_next, 1, 5);
+    fields->setColumnStretch(4, 1);
+    m_scoreLabel->setBuddy(m_score);
+    m_commentLabel->setBuddy(m_comment);
+    m_commentLabel->setIndent(fontMetrics().height());
+    for (QPushButton *button : {m_confirm, m_reset, m_next})
+        button->setAutoDefault(false);
+    QSizePolicy policy = m_reset->sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    m_reset->setSizePolicy(policy);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins({});
+    layout->addWidget(texts, 1);
+    layout->addWidget(m_fields);
+    setTabOrder(m_score, m_comment);
+    setTabOrder(m_comment, m_confirm);
+    setTabOrder(m_confirm, m_next);
+    setTabOrder(m_next, m_reset);
+}
+
+void ReviewPane::setRow(const std::optional<ClassGrades::Row> &row)
+{
+    const QSignalBlocker scoreBlocker(m_score), commentBlocker(m_comment);
+    m_record = row ? row->record() : std::nullopt;
+    if (row)
+        showDetails(*row);
+    else
+        m_details->setItems({});
+    const GradeRecord record = m_record.value_or(GradeRecord());
+    showCode(record);
+    m_fields->setVisible(m_record.has_value());
+    m_score->setMaximum(record.maxScore());
+    m_score->setSingleStep(record.maxScore() > 1 ? 1 : 0.25);
+    m_score->setValue(record.score());
+    m_maximum->setText(QStringLiteral("/ %1").arg(record.maxScore()));
+    if (m_comment->toPlainText() != record.edit.comment)
+        m_comment->setPlainText(record.edit.comment);
+    updateButtons();
+}
+
+void ReviewPane::showDetails(const ClassGrades::Row &row)
+{
+    const QString &student = row.submission.student;
+    QList<ClassTextList::Item> items;
+    if (!m_record) {
+        QStringList paths;
+        for (const SubmittedFile &file : row.submission.files)
+            paths << inOneLine(file.path);
+        items.append(
+            {student, paths.isEmpty() ? tr("No readable files.") : tr("Files: %1").arg(paths.join(QStringLiteral(", ")))});
+    } else {
+        const QString passed = tr("Stages passed: %1 of %2").arg(m_record->testScore()).arg(m_record->maxScore());
+        items.append({m_record->testStatus == Grade::Status::Error ? student : student + QStringLiteral(" · ") + passed,
+                      m_record->note.isEmpty() ? tr("No check failed.") : printableText(m_record->note)});
+        QList<GradeSection> sections = m_record->sections;
+        if (!sections.isEmpty())
+            sections << sections.takeFirst(); // The failures matter more than the summary.
+        for (const GradeSection &section : std::as_const(sections))
+            items.append({section.heading, printableText(section.text)});
+    }
+    if (const TeacherEdit &old = row.outdatedEdit; !old.isEmpty()) {
+        const QStringList parts{old.score ? tr("Score: %1").arg(*old.score) : QString(), printableText(old.comment)};
+        items.insert(1, {tr("Not applied: your review of a different submission by this student"), parts.join(u'\n').trimmed()});
+    }
+    m_details->setItems(items);
+}
+
+void ReviewPane::showCode(const GradeRecord &record)
+{
+    const auto code = decodeSource(record.code);
+    m_code->setVisible(code && !code->isEmpty());
+    m_code->setPython(record.mainFile.contains(u".py", Qt::CaseInsensitive));
+    m_code->setPlainText(code ? printableText(*code) : QString());
+    QList<LineMark> marks;
+    for (const int line : record.failureLines)
+        marks.append({line, LineMark::Kind::Fault});
+    m_code->setMarks(marks);
+}
+
+void ReviewPane::setHasNext(bool hasNext)
+{
+    m_hasNext = hasNext;
+    updateButtons();
+}
+
+void ReviewPane::focusScore()
+{
+    m_score->setFocus();
+    m_score->selectAll();
+}
+
+void ReviewPane::setScore(std::optional<double> score)
+{
+    if (m_record)
+        m_record->edit.score = score;
+    emitEdit();
+    updateButtons();
+}
+
+void ReviewPane::emitEdit()
+{
+    if (m_record)
+        Q_EMIT edited({m_record->edit.score, m_comment->toPlainText()});
+}
+
+void ReviewPane::updateButtons()
+{
+    m_reset->setVisible(m_record && m_record->edit.score);
+    m_confirm->setText(m_hasNext ? tr("Confirm score and go to next") : tr("Confirm score"));
+    m_confirm->setEnabled(m_record && (m_record->testStatus != Grade::Status::Graded || m_record->edit.score));
+    m_next->setEnabled(m_hasNext);
+}
+
+void ReviewPane::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::LanguageChange)
+        retranslate();
+    QWidget::changeEvent(event);
+}
+
+void ReviewPane::retranslate()
+{
+    m_details->setAccessibleName(tr("Details of the selected student"));
+    m_code->setAccessibleName(tr("The student’s code"));
+    m_scoreLabel->setText(tr("Score"));
+    m_commentLabel->setText(tr("Comment"));
+    m_comment->setPlaceholderText(tr("Appears on the student’s feedback page. Saved as you type."));
+    m_confirm->setToolTip(tr("Mark this score as reviewed, so that it goes into the gradebook"));
+    m_reset->setText(tr("Undo my score"));
+    m_next->setText(tr("Next to review"));
+    updateButtons();
+}
+
+} // namespace retrylab

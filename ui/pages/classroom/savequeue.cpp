@@ -1,0 +1,45 @@
+#include "pages/classroom/savequeue.h"
+
+namespace retrylab {
+
+SaveQueue::~SaveQueue()
+{
+    if (!m_waiting.isEmpty() || m_error)
+        start();
+}
+
+void SaveQueue::add(const QString &key, Write write)
+{
+    m_waiting.insert(key, std::move(write));
+    if (!m_isRunning)
+        start();
+}
+
+void SaveQueue::start()
+{
+    m_isRunning = true;
+    m_unfinished.insert(std::exchange(m_waiting, {}));
+    m_task.queueAlways([this, writes = m_unfinished](const BackgroundTask::Context &context) {
+        QMap<QString, Write> failed;
+        std::optional<Error> error;
+        for (auto write = writes.cbegin(); write != writes.cend(); ++write) {
+            if (const Result<> written = (*write)(); !written) {
+                failed.insert(write.key(), *write);
+                error = written.error();
+            }
+        }
+        context.post([this, failed, error] { finish(failed, error); });
+    });
+}
+
+void SaveQueue::finish(const QMap<QString, Write> &failed, const std::optional<Error> &error)
+{
+    m_isRunning = false;
+    m_unfinished = failed;
+    if (std::exchange(m_error, error) != error)
+        Q_EMIT errorChanged();
+    if (!m_waiting.isEmpty())
+        start();
+}
+
+} // namespace retrylab
