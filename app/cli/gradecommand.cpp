@@ -66,6 +66,14 @@ bool usesStrictRule(const Invocation &call)
            ((call.has(u"gradebook") || call.has(u"assignment")) && !call.has(u"lenient-durability"));
 }
 
+/// With a gradebook, the teacher is likely to review in the window, which then need not grade again. It has no other options.
+bool sharesResults(const Invocation &call, const GradingOptions &grading)
+{
+    const GradingOptions usual{.request = Experiment().request};
+    return call.has(u"gradebook") && grading.request == usual.request && grading.journal == usual.journal &&
+           grading.seed == usual.seed;
+}
+
 /// Includes what the teacher has entered in the window.
 GradeRecord gradeWithEdit(const Submission &submission, const GradingOptions &grading)
 {
@@ -74,6 +82,7 @@ GradeRecord gradeWithEdit(const Submission &submission, const GradingOptions &gr
     record.edit = stored.edit;
     if (stored.damage)
         complain(stored.damage->text());
+    record.hasOutdatedEdit = !stored.outdatedEdit.isEmpty();
     return record;
 }
 
@@ -142,7 +151,7 @@ public:
                 showProgress(submission, checks, all.size());
             };
             showProgress(submission, 0, all.size());
-            add(gradeWithEdit(submission, grading));
+            add(submission, gradeWithEdit(submission, grading), grading);
         }
         return report();
     }
@@ -160,12 +169,17 @@ private:
                          QStringLiteral(" (%1/%2)").arg(checks).arg(allChecks));
     }
 
-    void add(const GradeRecord &grade)
+    void add(const Submission &submission, const GradeRecord &grade, const GradingOptions &grading)
     {
         const std::lock_guard lock(m_mutex);
         if (m_isReported) // The signal's clean-up may have broken this test.
             return;
         m_grades << grade;
+        if (sharesResults(m_call, grading) && grade.testStatus != Grade::Status::Error) {
+            const GradingSettings settings{grading.command.trimmed(), grading.build.trimmed(), grading.mainName, grade.isStrict};
+            static_cast<void>(
+                GradeStore(*grading.assignment).writeResult(submission, grade, settings)); // The window can grade again.
+        }
         if (const auto written = m_pages.write(grade); !written && !m_writeError)
             m_writeError = written.error();
     }
@@ -179,6 +193,9 @@ private:
             return written.error();
         for (const QString &line : gradebookReport(filled, m_gradebook->column, m_gradebook->path))
             complain(line);
+        if (!filled.toReview.isEmpty())
+            complain(CommandLineText::tr(
+                "To review them and fill in the rest, open the download in the window, under Lessons › Class results."));
         return Done{};
     }
 

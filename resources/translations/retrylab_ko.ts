@@ -2077,6 +2077,10 @@
         <source>--column requires --gradebook</source>
         <translation>--column에는 --gradebook이 필요합니다</translation>
     </message>
+    <message>
+        <source>To review them and fill in the rest, open the download in the window, under Lessons › Class results.</source>
+        <translation>검토하고 나머지를 채우려면 창의 ‘수업 › 학급 결과’에서 내려받은 파일을 여세요.</translation>
+    </message>
 </context>
 <context>
     <name>CommitPhase</name>
@@ -6544,7 +6548,7 @@ email</source>
     </message>
     <message>
         <source>Retry Lab hand-in</source>
-        <translation>Retry Lab 제출 파일</translation>
+        <translation>Retry Lab 제출용 문서</translation>
     </message>
     <message>
         <source>The course tests power cuts by the strict durability rule.</source>
@@ -8088,10 +8092,6 @@ email</source>
         <translation>제외한 프로그램 중에 검사하지 못한 것이 있습니다.</translation>
     </message>
     <message>
-        <source>Stages that could not be fully tested</source>
-        <translation>끝까지 검사하지 못한 단계</translation>
-    </message>
-    <message>
         <source>Not graded</source>
         <translation>채점하지 못함</translation>
     </message>
@@ -9040,10 +9040,6 @@ email</source>
         <translation>사본이 원본(%1)을 덮어쓰게 됩니다. 둘 중 하나의 이름이나 위치를 바꾸세요.</translation>
     </message>
     <message>
-        <source>Saved %1. Scores in the column “%2”: %3, scaled to a maximum of %4.</source>
-        <translation>%1에 저장했습니다. ‘%2’ 열에 %3명의 점수를 %4점 만점으로 환산해 넣었습니다.</translation>
-    </message>
-    <message>
         <source>Left unchanged until you review them: %1</source>
         <translation>검토가 필요해 그대로 둔 학생: %1</translation>
     </message>
@@ -9162,6 +9158,18 @@ email</source>
     <message>
         <source>Every row needs the same maximum grade in points. In Moodle, check that the assignment’s grade type is Point, and download the worksheet again.</source>
         <translation>모든 행에 같은 최고 성적이 숫자로 있어야 합니다. Moodle에서 과제의 성적 유형이 점수(Point)인지 확인하고 워크시트를 다시 내려받으세요.</translation>
+    </message>
+    <message>
+        <source>Saved %1. The column “%2” is out of %4. Number of scores written: %3.</source>
+        <translation>%1에 저장했습니다. ‘%2’ 열에 %3명의 점수를 %4점 만점으로 환산해 넣었습니다.</translation>
+    </message>
+    <message>
+        <source>The submission has changed since your review.</source>
+        <translation>검토한 뒤에 제출물이 바뀌었습니다.</translation>
+    </message>
+    <message>
+        <source>Stages with checks that were not run</source>
+        <translation>실행하지 못한 검사가 있는 단계</translation>
     </message>
 </context>
 <context>
@@ -13650,6 +13658,18 @@ in progress</source>
         <source>Write the scores into a copy of Moodle’s grading worksheet or Canvas’s gradebook export</source>
         <translation>Moodle의 채점 워크시트나 Canvas에서 내보낸 성적부의 사본에 점수를 넣습니다</translation>
     </message>
+    <message>
+        <source>The saved feedback pages lack your latest changes.</source>
+        <translation>저장한 피드백 페이지에는 최근 변경 사항이 없습니다.</translation>
+    </message>
+    <message>
+        <source>The saved gradebook may lack your latest changes.</source>
+        <translation>저장한 성적부에 최근 변경 사항이 빠져 있을 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Saved automatically. To continue later, open this class again.</source>
+        <translation>자동으로 저장됩니다. 나중에 이 학급을 다시 열면 이어서 할 수 있습니다.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::ClassQuestionList</name>
@@ -15876,10 +15896,6 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>zip 파일에서 학급 결과 보기…</translation>
     </message>
     <message>
-        <source>Read the hand-ins downloaded from a learning platform, without extracting them</source>
-        <translation>학습 플랫폼에서 내려받은 제출물을 압축을 풀지 않고 읽습니다</translation>
-    </message>
-    <message>
         <source>Choose the folder of hand-ins</source>
         <translation>제출물 폴더 선택</translation>
     </message>
@@ -15955,6 +15971,10 @@ MIT 라이선스로 배포합니다.</translation>
         <source>Save your code and your answers as PDF, HTML or Markdown</source>
         <translation>코드와 답을 PDF, HTML 또는 Markdown으로 저장합니다</translation>
     </message>
+    <message>
+        <source>Read and grade the hand-ins or programs downloaded from a learning platform, without extracting them</source>
+        <translation>학습 플랫폼에서 내려받은 제출 파일이나 프로그램을 압축을 풀지 않고 읽고 채점합니다</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::LessonsView</name>
@@ -16004,7 +16024,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Your name, so that your teacher knows whose hand-in it is:</source>
-        <translation>누구의 제출 파일인지 알 수 있도록 이름을 입력하세요:</translation>
+        <translation>누구의 문서인지 알 수 있도록 이름을 입력하세요:</translation>
     </message>
 </context>
 <context>

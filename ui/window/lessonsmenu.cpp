@@ -110,7 +110,7 @@ void LessonsMenu::retranslate()
     text(m_handIn, tr("Hand in…"), tr("Save your code and your answers as PDF, HTML or Markdown"));
     text(m_class, tr("Class results…"), tr("Show each learner’s predictions and the most common mistakes from a folder of "
                                                "hand-ins. You can also drop the folder onto the window."));
-    text(m_classZip, tr("Class results from a zip file…"), tr("Read the hand-ins downloaded from a learning platform, without extracting them"));
+    text(m_classZip, tr("Class results from a zip file…"), tr("Read and grade the hand-ins or programs downloaded from a learning platform, without extracting them"));
     text(m_forget, tr("Clear all answers…"), tr("Reset your progress in all lessons"));
     m_close->setEnabled(!m_directory.isEmpty());
 }

@@ -56,15 +56,14 @@ FilledGradebook fillGradebook(const Gradebook &book, const Gradebook::Column &co
         const auto isTheirs = [&](const Submission &one) { return isSameStudent(book, student, one); };
         const auto submission = std::ranges::find_if(submissions, isTheirs);
         const QString name = nameWithId(student.name, student.id), cell = table.cell(student.row, column.index);
-        if (submission == submissions.end()) {
-            result.withoutWork << name;
+        const bool isExempt = std::ranges::any_of(cell, [](QChar c) { return c.isLetter(); });
+        if (isExempt || submission == submissions.end()) {
+            (isExempt ? result.exempt : result.withoutWork) << name;
             continue;
         }
         const auto record = std::ranges::find(records, submission->student, &GradeRecord::student);
         if (std::ranges::count_if(submissions, isTheirs) > 1) {
             result.ambiguous << name;
-        } else if (std::ranges::any_of(cell, [](QChar c) { return c.isLetter(); })) {
-            result.exempt << name;
         } else if (record == records.end() || record->status() == Grade::Status::Error) {
             result.notGraded << name;
         } else if (record->status() == Grade::Status::Review) {
@@ -102,7 +101,7 @@ Result<> checkGradebookTarget(const QString &source, const QString &target)
 
 QStringList gradebookReport(const FilledGradebook &result, const Gradebook::Column &column, const QString &path)
 {
-    QStringList lines{ProgramText::tr("Saved %1. Scores in the column “%2”: %3, scaled to a maximum of %4.")
+    QStringList lines{ProgramText::tr("Saved %1. The column “%2” is out of %4. Number of scores written: %3.")
                           .arg(QDir::toNativeSeparators(path), inOneLine(column.title), QString::number(result.filled),
                                QString::number(column.maximum))};
     const std::initializer_list<std::pair<QString, QStringList>> groups{

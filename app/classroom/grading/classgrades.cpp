@@ -11,8 +11,10 @@ namespace retrylab {
 std::optional<GradeRecord> ClassGrades::Row::record() const
 {
     std::optional<GradeRecord> edited = result;
-    if (edited)
+    if (edited) {
         edited->edit = edit;
+        edited->hasOutdatedEdit = !outdatedEdit.isEmpty();
+    }
     return edited;
 }
 

@@ -74,6 +74,13 @@ bool testsDurability(const Assignment &assignment)
     return assignment.stages().contains(ProgramStage::PowerCut);
 }
 
+QString noteText(const GradeRecord &record)
+{
+    return record.hasOutdatedEdit && record.edit.isEmpty()
+               ? QString(ProgramText::tr("The submission has changed since your review.") + u' ' + record.note).trimmed()
+               : record.note;
+}
+
 QString stageResultText(const GradeRecord &record, ProgramStage stage)
 {
     return record.isAtRiskIn(stage) ? ProgramText::tr("△ at risk") : checkStatusText(record.statusOf(stage));

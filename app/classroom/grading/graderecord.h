@@ -34,6 +34,7 @@ struct GradeRecord
     QByteArray code = {};
     QList<int> failureLines = {}; ///< The lines of the main file that the first failure names.
     TeacherEdit edit = {};
+    bool hasOutdatedEdit = false; ///< The teacher has reviewed another version of the submission.
 
     int maxScore() const { return int(assignment->stageList.size()); }
     int testScore() const { return int(stages.count(CheckResult::Status::Passed)); }
@@ -52,6 +53,8 @@ GradeRecord recordOf(const Submission &submission, const Grade &grade, bool isSt
 /// Whether the durability rule affects the assignment.
 bool testsDurability(const Assignment &assignment);
 
+/// The note for the teacher.
+QString noteText(const GradeRecord &record);
 QString stageResultText(const GradeRecord &record, ProgramStage stage);
 QString gradeStatusId(Grade::Status status);        ///< Not translated: "graded", "review" or "error".
 QString gradeStatusText(const GradeRecord &record); ///< Translated. It also shows whether the teacher set the score.

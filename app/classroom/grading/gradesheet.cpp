@@ -28,7 +28,7 @@ Sheet gradeSheet(const QList<GradeRecord> &records, const Assignment &assignment
             row << checkStatusId(record.statusOf(stage)) << stageResultText(record, stage);
         const bool hasPassedCut = record.statusOf(ProgramStage::PowerCut) == CheckResult::Status::Passed;
         sheet.rows.append(row << (record.edit.score ? QVariant(record.score()) : QVariant(record.testScore()))
-                              << gradeStatusText(record) << record.note << gradeStatusId(record.status()) << record.id
+                              << gradeStatusText(record) << noteText(record) << gradeStatusId(record.status()) << record.id
                               << (hasPassedCut ? QVariant(record.isAtRisk) : QVariant())
                               << (testsDurability(assignment) ? QVariant(durabilityRuleId(record.isStrict)) : QVariant())
                               << record.testScore() << record.edit.comment);

@@ -200,7 +200,7 @@ QList<GradeSection> checkSections(const ProgramReport &report)
     for (QString &reason : reasons)
         reason.prepend(stagesByReason[reason].join(u", "_s) + u": "_s);
     if (!reasons.isEmpty())
-        sections.append({ProgramText::tr("Stages that could not be fully tested"), reasons.join(u'\n')});
+        sections.append({ProgramText::tr("Stages with checks that were not run"), reasons.join(u'\n')});
     return sections;
 }
 

@@ -308,7 +308,9 @@ private Q_SLOTS:
         QCOMPARE(grade(members, {"--gradebook", path("class/pages/gradebook.csv"), "--column", "502"}).code, 2);
 
         const GradeStore store(handlerAssignment(), path("data/retrylab/retrylab/grades"));
-        QVERIFY(store.writeEdit(readSubmissions(path("class"))->submissions[1], {2.5, "=close"}));
+        const Submission ben = readSubmissions(path("class"))->submissions[1];
+        QVERIFY(store.read(ben).result.value_or(GradeStore::TestResult()).record.note.contains("SyntaxError")); // For the window.
+        QVERIFY(store.writeEdit(ben, {2.5, "=close"}));
         QVERIFY(grade(members, options).out.contains(",graded,8,,strict,0,'=close"));
         QCOMPARE(bytesOfFile(path("class/pages/gradebook.csv")), sheetWith(kCanvasExport, "0.00", "15.00"));
     }

@@ -51,8 +51,13 @@ ClassProgramsView::ClassProgramsView(const QString &download, const ClassGrades 
     });
     connect(m_exportTable, &QPushButton::clicked, this, [this] { Q_EMIT tableWanted(m_table->sheet()); });
     connect(m_savePages, &QPushButton::clicked, this, &ClassProgramsView::choosePageFolder);
-    connect(m_fillGradebook, &QPushButton::clicked, this,
-            [this] { new GradebookExport(m_session.grades(), QFileInfo(m_session.download()).absolutePath(), this); });
+    connect(m_fillGradebook, &QPushButton::clicked, this, [this] {
+        const auto *steps = new GradebookExport(m_session.grades(), QFileInfo(m_session.download()).absolutePath(), this);
+        connect(steps, &GradebookExport::saved, this, [this] {
+            m_gradebook = Export::Current;
+            updateControls();
+        });
+    });
     m_settings->setSettings(*grades.assignment, grades.settings);
     retranslate();
 }
@@ -85,11 +90,12 @@ void ClassProgramsView::connectSession()
     });
     connect(&m_session, &GradingSession::reset, this, [this] {
         m_pagesMessage.clear();
+        m_pages = m_gradebook = Export::None;
         m_settings->setSettings(*m_session.grades().assignment, m_session.grades().settings);
         showRows();
     });
     connect(&m_session, &GradingSession::rowChanged, this, [this](qsizetype row) {
-        m_pagesMessage.clear();
+        markExportsOutdated();
         m_table->refreshRow(row);
         if (row == m_table->currentRow() && !m_isEditing)
             showCurrentRow();
@@ -158,9 +164,17 @@ void ClassProgramsView::savePages(const QString &folder)
         return pages.writeMoodleZip();
     };
     BackgroundTask::run(*this, write, [this, folder](const Result<QString> &zip) {
+        m_pages = zip ? Export::Current : m_pages;
         m_pagesMessage = zip ? savedFeedbackText(folder, *zip) : recordError(zip.error());
         updateControls();
     });
+}
+
+void ClassProgramsView::markExportsOutdated()
+{
+    m_pagesMessage.clear();
+    for (Export *state : {&m_pages, &m_gradebook})
+        *state = *state == Export::None ? Export::None : Export::Outdated;
 }
 
 void ClassProgramsView::showRows()
@@ -193,6 +207,12 @@ QString ClassProgramsView::statusText() const
         lines << tr("These grades are for the previous settings. Grade again to apply the new ones.");
     if (isIdle && !m_pagesMessage.isEmpty())
         lines << m_pagesMessage;
+    if (isIdle && m_pages == Export::Outdated)
+        lines << tr("The saved feedback pages lack your latest changes.");
+    if (isIdle && m_gradebook == Export::Outdated)
+        lines << tr("The saved gradebook may lack your latest changes.");
+    if (isIdle && lines.size() == 1)
+        lines << tr("Saved automatically. To continue later, open this class again.");
     return lines.join(u'\n');
 }
 

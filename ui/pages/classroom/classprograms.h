@@ -42,6 +42,7 @@ private:
     qsizetype nextToReview() const;
     void choosePageFolder();
     void savePages(const QString &folder);
+    void markExportsOutdated();
     void showRows();
     void showCurrentRow();
     void updateControls();
@@ -50,6 +51,8 @@ private:
 
     GradingSession m_session;
     bool m_areNamesHidden = false, m_isEditing = false;
+    enum class Export { None, Current, Outdated };
+    Export m_pages = Export::None, m_gradebook = Export::None;
     QString m_pagesMessage; ///< The result of saving the pages, until a grade changes.
     QLabel *m_status;
     QPushButton *m_grade, *m_exportTable, *m_savePages, *m_fillGradebook;

@@ -49,7 +49,12 @@ ClassGrades programsIn(const QString &folder, const Result<Classroom> &classroom
         if (std::ranges::any_of(classroom->learners, hasCode))
             return readClassGrades(folder, *assignment, stop);
     }
-    const ClassGrades grades = classroom->notes.isEmpty() ? ClassGrades() : readClassGrades(folder, handlerAssignment(), stop);
+    const auto mayBeProgram = [](const Classroom::Note &note) {
+        return isAboutProgram(note) || QFileInfo(note.file).suffix().isEmpty();
+    };
+    if (std::ranges::none_of(classroom->notes, mayBeProgram))
+        return {};
+    const ClassGrades grades = readClassGrades(folder, handlerAssignment(), stop);
     const QList<Submission> submissions = grades.submissions();
     if (std::ranges::none_of(submissions, hasSourceFile))
         return {};

@@ -114,6 +114,7 @@ void GradebookExport::write(const Gradebook &book, const Gradebook::Column &colu
 
 void GradebookExport::showReport(const QStringList &lines)
 {
+    Q_EMIT saved();
     auto *dialog = new QDialog(m_window);
     dialog->setWindowTitle(tr("Fill in the gradebook"));
     auto *text = new ClassTextList;

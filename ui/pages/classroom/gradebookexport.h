@@ -18,6 +18,9 @@ public:
     /// The file dialog starts in `folder`.
     GradebookExport(ClassGrades grades, const QString &folder, QWidget *parent);
 
+Q_SIGNALS:
+    void saved();
+
 private:
     void read(const QString &source);
     void chooseColumn(const Gradebook &book);

@@ -50,6 +50,7 @@ Sheet GradeTable::sheet() const
         if (auto record = m_grades.rows.at(row).record()) {
             record->student = shownName(row);
             record->id = record->note = record->edit.comment = QString();
+            record->hasOutdatedEdit = false;
             anonymous << *record;
         }
     }
@@ -111,8 +112,8 @@ void GradeTable::refreshRow(qsizetype row)
     item.setForeground(column++, status == Grade::Status::Graded   ? colors.dim
                                  : status == Grade::Status::Review ? colors.warn
                                                                    : colors.bad);
-    const QString note = m_areNamesHidden ? QString() : record->note;
-    item.setData(column, Qt::ForegroundRole, {});
+    const QString note = m_areNamesHidden ? QString() : noteText(*record);
+    item.setData(column, Qt::ForegroundRole, {}); // Another assignment may have had a stage here.
     item.setText(column, note);
     item.setToolTip(column, note.isEmpty() ? QString() : QStringLiteral("<p>%1</p>").arg(note.toHtmlEscaped()));
 }

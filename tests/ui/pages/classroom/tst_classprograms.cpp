@@ -43,7 +43,7 @@ class TestClassPrograms : public QObject
         return m_window->findChild<T *>(QString::fromUtf8(name));
     }
     QString cell(int row, int column) const { return find<QTreeWidget>("gradeTable")->topLevelItem(row)->text(column); }
-    QString status() const { return find<QLabel>("gradeStatus")->text(); }
+    QString status() const { return find<QLabel>("gradeStatus")->text().section("\nSaved automatically", 0, 0); }
     void click(const char *name) const { QTest::mouseClick(find<QPushButton>(name), Qt::LeftButton); }
     void open(const ZipMembers &members)
     {
@@ -195,6 +195,8 @@ private Q_SLOTS:
         QTRY_VERIFY(find<QPlainTextEdit>("gradebookReport"));
         QVERIFY(find<QPlainTextEdit>("gradebookReport")->toPlainText().contains("review them: 김, 하늘 (9)"));
         QCOMPARE(bytesOfFile(m_folder->filePath("filled.csv")), sheetWith(kCanvasExport, "0.00", "15.00"));
+        find<QDoubleSpinBox>("gradeScore")->setValue(1);
+        QVERIFY2(status().contains("pages lack") && status().contains("gradebook may lack"), qPrintable(status()));
     }
 
     void gradesAndEditsOutliveTheWindow()
@@ -231,6 +233,7 @@ private Q_SLOTS:
         startGrading();
         waitForGrades();
         QCOMPARE(scoresAndStatuses(), "3 reviewed;0 review");
+        QVERIFY(cell(1, 8).startsWith("The submission has changed"));
         click("nextToReview");
         QVERIFY(find<QPlainTextEdit>("gradeDetails")->toPlainText().contains("Score: 4\ncomment 4"));
     }
