@@ -194,8 +194,9 @@ private:
         for (const QString &line : gradebookReport(filled, m_gradebook->column, m_gradebook->path))
             complain(line);
         if (!filled.toReview.isEmpty())
-            complain(CommandLineText::tr(
-                "To review them and fill in the rest, open the download in the window, under Lessons › Class results."));
+            complain(
+                CommandLineText::tr("To review them, open this class in the window (Lessons › Class results, or Class results "
+                                    "from a zip file). Then fill in the gradebook there, and use that copy instead."));
         return Done{};
     }
 

@@ -2078,8 +2078,8 @@
         <translation>--column에는 --gradebook이 필요합니다</translation>
     </message>
     <message>
-        <source>To review them and fill in the rest, open the download in the window, under Lessons › Class results.</source>
-        <translation>검토하고 나머지를 채우려면 창의 ‘수업 › 학급 결과’에서 내려받은 파일을 여세요.</translation>
+        <source>To review them, open this class in the window (Lessons › Class results, or Class results from a zip file). Then fill in the gradebook there, and use that copy instead.</source>
+        <translation>검토하려면 창에서 이 학급을 여세요(‘수업 › 학급 결과’ 또는 ‘zip 파일에서 학급 결과 보기’). 그런 다음 창에서 성적부를 다시 채우고 그 사본을 쓰세요.</translation>
     </message>
 </context>
 <context>
@@ -6543,10 +6543,6 @@ email</source>
         <translation>과제: %1</translation>
     </message>
     <message>
-        <source>The numbers of answers include optional practice, unlike those in the learner’s hand-in.</source>
-        <translation>학습자의 제출 파일과 달리, 여기서는 답의 수에 선택 연습도 포함됩니다.</translation>
-    </message>
-    <message>
         <source>Retry Lab hand-in</source>
         <translation>Retry Lab 제출용 문서</translation>
     </message>
@@ -6571,12 +6567,24 @@ email</source>
         <translation>답:</translation>
     </message>
     <message>
-        <source>First predictions correct: %1 of %2 · Puzzles solved: %3</source>
-        <translation>처음 예측 %2개 중 %1개 정답 · 해결한 퍼즐 %3개</translation>
-    </message>
-    <message>
         <source>Coding stages passed: %1 of %2</source>
         <translation>코딩 단계 %2개 중 %1개 통과</translation>
+    </message>
+    <message>
+        <source>answered without practice</source>
+        <translation>답한 문제(선택 연습 제외)</translation>
+    </message>
+    <message>
+        <source>correct without practice</source>
+        <translation>정답 수(선택 연습 제외)</translation>
+    </message>
+    <message>
+        <source>For a grade, use the last two columns, which leave out optional practice, as the learner’s hand-in does.</source>
+        <translation>성적에는 학생의 제출용 문서처럼 선택 연습을 뺀 마지막 두 열을 쓰세요.</translation>
+    </message>
+    <message>
+        <source>First predictions correct: %1 of %2 · Puzzles solved: %3 (without optional practice)</source>
+        <translation>첫 예측 %2개 중 %1개 정답 · 해결한 퍼즐 %3개(선택 연습 제외)</translation>
     </message>
 </context>
 <context>
@@ -13659,16 +13667,16 @@ in progress</source>
         <translation>Moodle의 채점 워크시트나 Canvas에서 내보낸 성적부의 사본에 점수를 넣습니다</translation>
     </message>
     <message>
-        <source>The saved feedback pages lack your latest changes.</source>
-        <translation>저장한 피드백 페이지에는 최근 변경 사항이 없습니다.</translation>
+        <source>The saved feedback pages are out of date. Save them again.</source>
+        <translation>바뀐 내용이 피드백 페이지에 반영되지 않았습니다. 다시 저장하세요.</translation>
     </message>
     <message>
-        <source>The saved gradebook may lack your latest changes.</source>
-        <translation>저장한 성적부에 최근 변경 사항이 빠져 있을 수 있습니다.</translation>
+        <source>You have made changes since you filled in the gradebook.</source>
+        <translation>성적부를 채운 뒤에 내용이 바뀌었습니다.</translation>
     </message>
     <message>
-        <source>Saved automatically. To continue later, open this class again.</source>
-        <translation>자동으로 저장됩니다. 나중에 이 학급을 다시 열면 이어서 할 수 있습니다.</translation>
+        <source>Saved automatically for when you reopen this class. Export again after any change.</source>
+        <translation>자동 저장되어 학급을 다시 열면 이어집니다. 내용을 바꾸면 다시 내보내세요.</translation>
     </message>
 </context>
 <context>
@@ -16567,6 +16575,10 @@ end</source>
         <source>Optional practice adds leases, reconciliation, queues and harder puzzles (%1 of %2 done).</source>
         <translation>선택 연습에서는 임대, 대사, 큐와 더 어려운 퍼즐을 다룹니다(%2개 중 %1개 완료).</translation>
     </message>
+    <message>
+        <source>Your handler has not passed any of its five stages yet.</source>
+        <translation>핸들러의 다섯 단계 중 아직 통과한 단계가 없습니다.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::NextStepController</name>
@@ -18092,7 +18104,7 @@ end</source>
     </message>
     <message>
         <source>Not applied: your review of a different submission by this student</source>
-        <translation>반영하지 않음: 이 학생의 다른 제출물을 검토한 내용</translation>
+        <translation>이전 제출물의 검토 내용(반영 안 됨)</translation>
     </message>
     <message>
         <source>Confirm score and go to next</source>
@@ -18128,7 +18140,7 @@ end</source>
     </message>
     <message>
         <source>Undo my score</source>
-        <translation>내 점수 취소</translation>
+        <translation>점수 되돌리기</translation>
     </message>
     <message>
         <source>Next to review</source>

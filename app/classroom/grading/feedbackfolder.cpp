@@ -41,7 +41,8 @@ QString FeedbackFolder::pageNameFor(const GradeRecord &record) const
     const QDir folder(m_path);
     const QString idSuffix = u" (%1)"_s.arg(record.id), &student = record.student;
     const QString plain = student.endsWith(idSuffix) ? student.chopped(idSuffix.size()) : student;
-    const QString html = u".html"_s, withId = pageStem(plain + idSuffix) + html, withoutId = pageStem(plain) + html;
+    const QString html = u".html"_s;
+    QString withId = pageStem(plain + idSuffix) + html, withoutId = pageStem(plain) + html;
     const auto isAvailable = [&](const QString &name) {
         const QFileInfo info(folder, name);
         const auto owner = ownerOfPage(info.filePath());

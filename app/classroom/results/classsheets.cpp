@@ -80,10 +80,12 @@ Sheet learnersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
                            {QStringLiteral("unfinished"), LessonText::tr("not finished (of those half the class started)")},
                            {QStringLiteral("stages_claimed"), LessonText::tr("stages claimed")},
                            {QStringLiteral("stage_names"), LessonText::tr("which stages")},
-                           {QStringLiteral("assignments_claimed"), LessonText::tr("other assignments")}});
+                           {QStringLiteral("assignments_claimed"), LessonText::tr("other assignments")},
+                           {QStringLiteral("core_answered"), LessonText::tr("answered without practice")},
+                           {QStringLiteral("core_right"), LessonText::tr("correct without practice")}});
     const QList<Lesson> started = startedByHalfTheClass(classroom, lessons);
     for (const Classroom::Learner &learner : classroom.learners) {
-        const Score score = totalScore(lessons, learner.handIn.progress);
+        const Score score = totalScore(lessons, learner.handIn.progress), core = coreScore(lessons, learner.handIn.progress);
         QStringList unfinished;
         for (const Lesson &lesson : started) {
             const auto answers = learner.handIn.progress.lessons.value(lesson.id);
@@ -98,10 +100,12 @@ Sheet learnersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
                 (stage.assignment == kHandlerAssignmentId ? stages : others) << stage.text.title();
         }
         sheet.rows.append({learner.name, learner.file, score.answered(), score.right(), unfinished.join(QStringLiteral("; ")),
-                           int(stages.size()), stages.join(QStringLiteral("; ")), others.join(QStringLiteral("; "))});
+                           int(stages.size()), stages.join(QStringLiteral("; ")), others.join(QStringLiteral("; ")),
+                           core.answered(), core.right()});
     }
     sheet.notes << LessonText::tr("“Not finished” covers only lessons that at least half the class has started.")
-                << LessonText::tr("The numbers of answers include optional practice, unlike those in the learner’s hand-in.")
+                << LessonText::tr(
+                       "For a grade, use the last two columns, which leave out optional practice, as the learner’s hand-in does.")
                 << LessonText::tr(
                        "Stages are shown as the learner’s app reported them. “retrylab grade” runs the code to verify them.");
     return sheet;

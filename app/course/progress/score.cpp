@@ -14,7 +14,7 @@ QString Score::text() const
 {
     if (answered() == 0)
         return LessonText::tr("No graded answers");
-    return LessonText::tr("First predictions correct: %1 of %2 · Puzzles solved: %3")
+    return LessonText::tr("First predictions correct: %1 of %2 · Puzzles solved: %3 (without optional practice)")
         .arg(rightPredictions)
         .arg(predictions)
         .arg(solvedTasks);

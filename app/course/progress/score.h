@@ -15,7 +15,7 @@ struct Score
 
     int right() const { return rightPredictions + solvedTasks; }
     int answered() const { return predictions + solvedTasks; }
-    /// The predictions and the puzzles, in the current language.
+    /// Describes a coreScore(), in the current language.
     QString text() const;
     bool operator==(const Score &) const = default;
 };

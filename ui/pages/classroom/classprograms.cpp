@@ -208,11 +208,11 @@ QString ClassProgramsView::statusText() const
     if (isIdle && !m_pagesMessage.isEmpty())
         lines << m_pagesMessage;
     if (isIdle && m_pages == Export::Outdated)
-        lines << tr("The saved feedback pages lack your latest changes.");
+        lines << tr("The saved feedback pages are out of date. Save them again.");
     if (isIdle && m_gradebook == Export::Outdated)
-        lines << tr("The saved gradebook may lack your latest changes.");
+        lines << tr("You have made changes since you filled in the gradebook.");
     if (isIdle && lines.size() == 1)
-        lines << tr("Saved automatically. To continue later, open this class again.");
+        lines << tr("Saved automatically for when you reopen this class. Export again after any change.");
     return lines.join(u'\n');
 }
 

@@ -8,9 +8,9 @@ SaveQueue::~SaveQueue()
         start();
 }
 
-void SaveQueue::add(const QString &key, Write write)
+void SaveQueue::add(const QString &key, const Write &write)
 {
-    m_waiting.insert(key, std::move(write));
+    m_waiting.insert(key, write);
     if (!m_isRunning)
         start();
 }

@@ -22,7 +22,7 @@ public:
     Q_DISABLE_COPY_MOVE(SaveQueue)
 
     /// Replaces a waiting write with the same key.
-    void add(const QString &key, Write write);
+    void add(const QString &key, const Write &write);
     /// Set while a write that has failed remains.
     const std::optional<Error> &error() const { return m_error; }
     bool isIdle() const { return m_waiting.isEmpty() && m_unfinished.isEmpty(); }

@@ -170,7 +170,8 @@ QString MilestonePage::summaryText() const
                 ? tr("The best version of your handler passed all five stages. It replays retries, rejects conflicts, and keeps "
                      "exactly one job "
                      "through the crashes, races and power cuts that were tested.")
-                : tr("The best version of your handler passed %1 of %2 stages.").arg(passed).arg(stages.size())) +
+            : passed == 0 ? tr("Your handler has not passed any of its five stages yet.")
+                          : tr("The best version of your handler passed %1 of %2 stages.").arg(passed).arg(stages.size())) +
            (passed > 0 ? u' ' + tr("That version is handed in, even if you have changed the code since.") : QString()) +
            (others.isEmpty() ? QString() : u' ' + tr("Also passed: %1.").arg(others.join(QStringLiteral(", ")))) +
            progressText() +

@@ -196,7 +196,7 @@ private Q_SLOTS:
         QVERIFY(find<QPlainTextEdit>("gradebookReport")->toPlainText().contains("review them: 김, 하늘 (9)"));
         QCOMPARE(bytesOfFile(m_folder->filePath("filled.csv")), sheetWith(kCanvasExport, "0.00", "15.00"));
         find<QDoubleSpinBox>("gradeScore")->setValue(1);
-        QVERIFY2(status().contains("pages lack") && status().contains("gradebook may lack"), qPrintable(status()));
+        QVERIFY2(status().contains("pages are out of date") && status().contains("since you filled in"), qPrintable(status()));
     }
 
     void gradesAndEditsOutliveTheWindow()

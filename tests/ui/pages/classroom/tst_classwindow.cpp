@@ -122,6 +122,8 @@ private Q_SLOTS:
         const QJsonObject totals = rows("learners").at(0).toObject(), written = rows("answers").at(2).toObject();
         QCOMPARE(totals["answered"].toInt(), 3);
         QCOMPARE(totals["right"].toInt(), 2);
+        QCOMPARE(totals["core_answered"].toInt(), 2);
+        QCOMPARE(totals["core_right"].toInt(), 1);
         QCOMPARE(written["answer"].toString(), "<b>draft</b>");
         QCOMPARE(written["last_answer"].toString(), "revised");
 

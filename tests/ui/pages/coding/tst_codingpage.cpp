@@ -628,7 +628,8 @@ private Q_SLOTS:
                  qPrintable(story()));
         QTRY_VERIFY(!m_page->isTesting());
         QCOMPARE(title(), "A crash before line 32 creates a duplicate job.");
-        QCOMPARE(checks()->findItems("✗ failed", Qt::MatchExactly).size(), 2);
+        QCOMPARE(checks()->findItems("✗ failed", Qt::MatchExactly).size(), 3);
+        QCOMPARE(status(ProgramCheck::PowerCut), "✗ failed"); // SQLite's defaults do not meet the strict rule.
         QCOMPARE(status(ProgramCheck::Replay), "✓ passed");
         QCOMPARE(status(ProgramCheck::Random), "– not run");
         QCOMPARE(editor("ownSource").code(), stored(source));

@@ -50,8 +50,9 @@ class _Statement:
                 declared.update(part.names)
             elif isinstance(part, (_ast.Attribute, _ast.Subscript)) and not isinstance(part.ctx, _ast.Load):
                 self.modified.add(_owner(part))
-            elif isinstance(part, _ast.Expr) and isinstance(part.value, _ast.Call) and isinstance(part.value.func, _ast.Attribute):
-                self.receivers.add(_owner(part.value.func))
+            elif isinstance(part, _ast.Expr) and isinstance(part.value, _ast.Call):
+                if isinstance(part.value.func, _ast.Attribute):
+                    self.receivers.add(_owner(part.value.func))
         self.is_definition = isinstance(node, _DEFINITIONS)
         self.is_import = any(isinstance(part, _ast.alias) for part in _walk(node))
         self.is_main_block = isinstance(node, _ast.If) and "__name__" in _Statement(node.test).used
