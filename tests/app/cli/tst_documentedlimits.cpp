@@ -1,3 +1,4 @@
+#include "classroom/gradebook/gradebook.h"
 // Goes through the table of limits in formats.md. Each refusal must name its limit.
 #include "course/lessons/lessonreader.h"
 #include "course/progress/handin.h"
@@ -188,6 +189,8 @@ private Q_SLOTS:
         addRunLimits();
         addLessonLimits();
         addHandInLimits();
+        m_limits.append({"Gradebook", "20 MB", "20 MB",
+                         [this] { return messageOf(readGradebook(save("a.csv", QByteArray(20'000'001, ',')))); }});
         m_limits.append({"Worker protocol", "32 MiB per line", "32 MiB",
                          [] { return messageOf(protocol::decodeMessage(QByteArray((32 << 20) + 1, ' '))); }});
     }

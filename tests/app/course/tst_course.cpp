@@ -213,8 +213,8 @@ private Q_SLOTS:
         QVERIFY(markdown.contains("\n````python\n" + code + "````\n"));
         for (const QString &report : {html, markdown}) {
             qsizetype at = 0;
-            for (const char *text : {"Core path: 3 of 23 done", "Not done: A request and its retry;", "Optional practice: 2 of",
-                                     "Stage 1: Replay (passed)", "Stage 2: Conflict (not passed)", "Three jobs, one kill",
+            for (const char *text : {"Core path: 3 of 23 done", "Not done: A request and its retry;", "Stage 1: Replay (passed)",
+                                     "Stage 2: Conflict (not passed)", "Three jobs, one kill", "Optional practice: 2 of",
                                      "One kill, two jobs", "kill a process", "A fast COMMIT", "cut the power"}) {
                 at = report.indexOf(text, at);
                 QVERIFY2(at >= 0, text);
@@ -244,8 +244,8 @@ private Q_SLOTS:
         const Sheet sheet = learnersSheet(*classroom, m_lessons);
         QCOMPARE(sheet.columns[5].key, "stages_claimed");
         QCOMPARE(sheet.rows.size(), 2);
-        QCOMPARE(sheet.rows[0].mid(5), (QVariantList{2, "Replay; Power cut", "Outbox"}));
-        QCOMPARE(sheet.rows[1].mid(5), (QVariantList{0, "", ""}));
+        QCOMPARE(sheet.rows[0].mid(5), (QVariantList{2, "Replay; Power cut", "Outbox", 0, 0}));
+        QCOMPARE(sheet.rows[1].mid(5), (QVariantList{0, "", "", 0, 0}));
     }
 };
 

@@ -737,9 +737,10 @@ private Q_SLOTS:
         for (QTreeWidgetItemIterator it(&list()); *it; ++it) {
             if ((*it)->data(0, Qt::UserRole).isNull())
                 continue;
-            const QSizeF needs = wraps(*it);
-            QTRY_VERIFY2(needs.height() <= list().visualItemRect(*it).height(), qPrintable((*it)->text(0)));
-            QVERIFY2(needs.width() <= list().columnWidth(0) - indent - margins, qPrintable((*it)->text(0)));
+            // The columns are resized in later events, so measure again each time.
+            QTRY_VERIFY2(wraps(*it).height() <= list().visualItemRect(*it).height() &&
+                             wraps(*it).width() <= list().columnWidth(0) - indent - margins,
+                         qPrintable((*it)->text(0)));
         }
         const auto *runs = static_cast<PlainCombo *>(find<QComboBox>("lessonRuns"));
         QCOMPARE(runs->shownChoice(), runs->currentText());
