@@ -47,6 +47,12 @@ QString fingerprintOf(const Submission &submission)
     return digestOf(files);
 }
 
+/// A later download can add a newer hand-in with the same name. That changes the status, although the files are the same.
+bool isSupersededHandIn(const Submission &submission)
+{
+    return submission.ambiguous && !submission.ambiguous->isLatest;
+}
+
 /// Empty if the file is missing, damaged or of another version.
 QJsonObject readGradeFile(const QString &path)
 {
@@ -87,7 +93,7 @@ std::optional<GradeStore::TestResult> readResult(const QString &path, const Subm
                 record.stages << status;
         }
     }
-    if (record.stages.size() != record.maxScore())
+    if (record.stages.size() != record.maxScore() || json[u"superseded"].toBool() != isSupersededHandIn(submission))
         return std::nullopt;
     record.testStatus = json[u"status"].toString() == gradeStatusId(Grade::Status::Graded) ? Grade::Status::Graded
                                                                                            : Grade::Status::Review;
@@ -154,6 +160,7 @@ Result<> GradeStore::writeResult(const Submission &submission, const GradeRecord
                            {u"stages"_s, stages},
                            {u"strict"_s, settings.isStrict},
                            {u"atRisk"_s, record.isAtRisk},
+                           {u"superseded"_s, isSupersededHandIn(submission)},
                            {u"note"_s, record.note},
                            {u"sections"_s, sections},
                            {u"mainFile"_s, record.mainFile},

@@ -329,6 +329,16 @@ private Q_SLOTS:
         QCOMPARE(bytesOfFile(file.chopped(5) + "-damaged-1.json"), newer);
     }
 
+    void aLaterHandInInvalidatesTheStoredResult()
+    {
+        const GradeStore store(handlerAssignment(), path("grades"));
+        Submission submission{"ada", {{"a.py", "x"}}};
+        QVERIFY(store.writeResult(submission, recordOf(submission, {.status = Grade::Status::Graded}, true), {}));
+        QVERIFY(store.read(submission).result);
+        submission.ambiguous = Submission::AmbiguousHandIn{"a.html", false};
+        QVERIFY(!store.read(submission).result);
+    }
+
     void namesakesKeepOnePageEach()
     {
         const auto write = [this](const QList<GradeRecord> &records) {
