@@ -57,9 +57,7 @@ QList<FigurePart> panelsOf(const SlideOptions &options, const Recording &run)
     QList<FigurePart> parts;
     if (options.showsTimeline)
         parts << FigurePart::Timeline;
-    // The storage layers show the same rows, and the scoreboard of traffic counts them.
-    if (options.showsTables &&
-        !(options.showsTimeline && (options.showsStorage || (run.experiment.isTraffic() && options.request < 0))))
+    if (showsTables(options, run.experiment))
         parts << FigurePart::Tables;
     return parts;
 }

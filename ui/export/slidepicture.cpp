@@ -20,18 +20,6 @@ constexpr qreal kLargestSlideScale = 1.9, kSlideLabelScale = 1.6, kSmallestSlide
 constexpr qreal kSlidePartGap = 10;
 constexpr qreal kStepWidthInFigure = 68;
 
-/// For a question about emails or charges, that table and the one that should match it. Otherwise all tables.
-QList<ShownTable::Which> tablesAskedAbout(const Slide &slide, const Moment &moment)
-{
-    using Which = ShownTable::Which;
-    const Counted counted = slide.prediction ? slide.prediction->of : Counted::Jobs;
-    if (counted == Counted::Mails)
-        return {moment.hasOutbox() ? Which::Outbox : Which::Jobs, Which::Mails};
-    if (counted == Counted::Charges)
-        return {Which::Jobs, Which::Charges};
-    return QList{Which::Jobs, Which::Requests} + ShownTable::outsideOf(moment);
-}
-
 } // namespace
 
 SlidePicture SlidePicture::ofQuestion(const SavedRun &run, Scheme scheme, QSizeF size, const QStringList &settings)
@@ -65,9 +53,7 @@ void SlidePicture::addEvidence(const SavedRun &run, const Slide &slide, const Mo
 {
     const SlideOptions &options = slide.options;
     const bool isTraffic = moment.experiment().isTraffic();
-    // The storage layers show the same rows, and the grids of traffic count them.
-    const bool hasTables = options.showsTables &&
-                           !(options.showsTimeline && (options.showsStorage || (isTraffic && options.request < 0)));
+    const bool hasTables = showsTables(options, moment.experiment());
     if (options.showsStorage || !(options.showsTimeline || hasTables)) {
         const bool isAlone = isNarrow() || !(options.showsTimeline || hasTables);
         const QRectF whole = m_free;
@@ -82,7 +68,7 @@ void SlidePicture::addEvidence(const SavedRun &run, const Slide &slide, const Mo
         constexpr int maxRows = 4;
         const int request = isTraffic ? options.request : -1;
         std::vector<std::unique_ptr<FigureBlock>> tables;
-        for (const ShownTable::Which which : tablesAskedAbout(slide, moment))
+        for (const ShownTable::Which which : ShownTable::askedAbout(slide.prediction ? slide.prediction->of : Counted::Jobs, moment))
             tables.push_back(makeRunTableBlock(m_look, which, moment, {maxRows, request, momentName, !isNarrow()}));
         const bool isLow = isNarrow() && tables.size() == 2 && (isTraffic || moment.counts().jobs <= 2); // They fit side by side.
         addBlock(std::make_shared<RowBlock>(m_look, std::move(tables)), options.showsTimeline ? Qt::BottomEdge : Qt::TopEdge,

@@ -128,6 +128,12 @@ SlideOptions slideOptions(const SavedRun &run)
     return options;
 }
 
+bool showsTables(const SlideOptions &options, const Experiment &experiment)
+{
+    return options.showsTables &&
+           !(options.showsTimeline && (options.showsStorage || (experiment.isTraffic() && options.request < 0)));
+}
+
 QString slideTitle(const SavedRun &run)
 {
     if (!run.name.trimmed().isEmpty())

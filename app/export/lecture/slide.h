@@ -29,6 +29,9 @@ Slide printedSlideOf(const SavedRun &run);
 /// The same as slideOf(run).title and slideOf(run).options, but faster.
 QString slideTitle(const SavedRun &run);
 SlideOptions slideOptions(const SavedRun &run);
+/// Beside the timeline, the tables give way to the storage layers, which show their rows, and to the cells of traffic, which count
+/// them.
+bool showsTables(const SlideOptions &options, const Experiment &experiment);
 /// decidingSettings() and interventionsIn(), with the names of both runs if the step is a comparison.
 QStringList stepSettings(const SavedRun &run);
 /// The title with a note if the step is optional.

@@ -92,6 +92,7 @@ PairSide sideOfPair(const TrafficSummary &run, const TrafficSummary &otherRun)
     other.fault = own.fault;
     other.receiverRecognises = own.receiverRecognises;
     other.trafficRequests = own.trafficRequests;
+    other.emptyFirst = own.emptyFirst; // A run on a temporary file has nothing to empty.
     if (own.cutAfterRequests == 0 || other.cutAfterRequests == 0)
         other.cutAfterRequests = own.cutAfterRequests;
     if (other != own)

@@ -2,6 +2,7 @@
 #include "export/lecture/slide.h"
 #include "pages/crash/presentation/runlist.h"
 #include "ui/window/legibility.h"
+#include "ui/window/revealcheck.h"
 #include "ui/window/windowtest.h"
 #include "views/explanation/headlinebar.h"
 #include "views/steps/raillayout.h"
@@ -77,8 +78,8 @@ class TestProjector : public QObject, private WindowTest
         QStringList problems;
         const auto *picture = m_window->view().findChild<QSplitter *>();
         // The what-if controls take their room from the picture.
-        const int room = isShown("designs") ? m_window->height() - picture->mapTo(m_window.get(), QPoint()).y()
-                                            : picture->visibleRegion().boundingRect().height();
+        const int below = m_window->height() - picture->mapTo(m_window.get(), QPoint()).y();
+        const int room = isShown("designs") ? below : std::min(below, picture->height());
         if (picture->isVisible() && room * 100 < m_window->height() * 70)
             problems << QStringLiteral("the picture has only %1% of the height").arg(room * 100 / m_window->height());
         for (const RailView *rail : picture->findChildren<RailView *>()) {
@@ -107,6 +108,27 @@ class TestProjector : public QObject, private WindowTest
             m_problems << stop + ": " + problem;
     }
 
+    /// The text size of the picture that makes the step's point.
+    qreal labelPixels() const
+    {
+        if (const auto *layers = find<LayersView>(); layers->isVisible())
+            return layers->fontInfo().pixelSize();
+        const auto *diagram = m_window->view().findChild<TimelineView *>();
+        return diagram->scene().scale * diagram->fontInfo().pixelSize();
+    }
+
+    void inspectRun(const QString &stop, RevealCheck &reveal)
+    {
+        inspect(stop);
+        if (now().eventCount() <= 1) // It shows the steps of the design.
+            return;
+        for (const QString &problem : reveal.problemsAtNextStop(m_window->view(), m_window->session().timeline()).mid(0, 3))
+            m_problems << stop + ": " + problem;
+        const bool isRace = now().experiment().sharedRequest && now().experiment().clients > 1;
+        if (m_window->width() == 1280 && labelPixels() < (isRace ? 16 : 20) - 0.01)
+            m_problems << QStringLiteral("%1: labels of %2 pixels").arg(stop).arg(labelPixels());
+    }
+
     void visitRun(const Scenario &scenario, const QString &step)
     {
         QVERIFY2(waitForStart(scenario), qPrintable(scenario.id()));
@@ -118,19 +140,20 @@ class TestProjector : public QObject, private WindowTest
         }
         QTRY_VERIFY2(isAsking() && !now().kill(), qPrintable(scenario.id()));
         QCOMPARE(label("slideTitle"), markedTitle(scenario.title(), scenario.options()));
+        RevealCheck reveal;
         int presses = 0;
         for (; !now().hasEnded(); ++presses) {
             key(Qt::Key_Y);
             QVERIFY(!isShown("why") && isShown("caption"));
             QCOMPARE(label("caption"), scenario.caption());
             QVERIFY(isShown("slideSettings") && !isShown("designs"));
-            inspect(step + '-' + QString::number(presses));
+            inspectRun(step + '-' + QString::number(presses), reveal);
             QVERIFY(goToNextStop());
         }
         QVERIFY2(presses >= 2 && presses < 8, qPrintable(scenario.id() + ": " + QString::number(presses)));
         QVERIFY(QTest::qWaitFor([this] { return !m_window->view().awaitsResults(); },
                                 waitLimitMs())); // The headline may get a button.
-        inspect(step + "-end");
+        inspectRun(step + "-end", reveal);
         QCOMPARE(label("caption"), scenario.conclusion());
         QCOMPARE(isShown("layers"), scenario.options().showsStorage);
         if (scenario.experiment().design.hasOutbox() && !isShown("outbox"))
@@ -216,7 +239,12 @@ private Q_SLOTS:
         QVERIFY(!isShown("why"));
         QCOMPARE(label("emailService"), "The email service does not deduplicate.");
         inspect("what-if-question");
-        finishRun();
+        QTRY_VERIFY(!m_window->view().awaitsResults());
+        for (RevealCheck reveal; !now().hasEnded();) { // The lecture has no recording of this run.
+            QVERIFY(goToNextStop());
+            savePicture("what-if-stop");
+            m_problems += reveal.problemsAtNextStop(m_window->view(), m_window->session().timeline());
+        }
         QCOMPARE(column("mails", 1).size(), 2);
         savePicture("what-if-result");
         key(Qt::Key_PageDown);

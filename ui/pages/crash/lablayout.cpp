@@ -94,9 +94,12 @@ LabLayout::LabLayout(QWidget &page, const LabPanels &panels, PanelToggles &toggl
     m_columns->installEventFilter(this);
     panels.tables->addLayers(panels.layers);
 
-    connect(m_columns, &QSplitter::splitterMoved, this,
-            [this] { m_chosenShare = double(m_panels.tables->width()) / m_columns->width(); });
+    connect(m_columns, &QSplitter::splitterMoved, this, [this] {
+        if (m_columns->orientation() == Qt::Horizontal)
+            m_chosenShare = double(m_panels.tables->width()) / m_columns->width();
+    });
     connect(panels.tables, &TableColumn::needsChanged, this, [this] {
+        placeTables();
         placePanels();
         fitColumns();
     });
@@ -163,12 +166,30 @@ void LabLayout::fitHeader()
     m_caption->setPresentedHeight(m_panels.headline->isHidden() ? 0 : std::max(1, room));
 }
 
+/// On a slide, the diagram needs the whole width.
+void LabLayout::placeTables()
+{
+    const bool isRow = presentsLecture() && m_lectureView == View::Run && m_slideOptions.showsTimeline &&
+                       !m_toggles.isOpen(PanelToggles::Storage) && !m_panels.tables->hasManyRows();
+    const Counted counted = m_slideOptions.question == SlideOptions::Question::Emails    ? Counted::Mails
+                            : m_slideOptions.question == SlideOptions::Question::Charges ? Counted::Charges
+                                                                           : Counted::Jobs;
+    m_panels.tables->setSlideQuestion(isRow ? std::optional(counted) : std::nullopt);
+    m_columns->setOrientation(isRow ? Qt::Vertical : Qt::Horizontal);
+    m_columns->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred); // The orientation transposes it.
+}
+
 void LabLayout::fitColumns()
 {
+    if (m_columns->orientation() == Qt::Vertical) {
+        const int tables = m_panels.tables->wantedHeight();
+        return m_columns->setSizes({m_columns->height() - m_columns->handleWidth() - tables, tables});
+    }
     const int total = m_columns->width() - m_columns->handleWidth();
     const int most = std::max(total / 2, total - kMinCentreWidth * m_columns->fontMetrics().height());
-    const int tables = m_chosenShare ? qRound(*m_chosenShare * m_columns->width())
-                                     : std::min(most, m_panels.tables->wantedWidth(total));
+    const int wanted = m_panels.tables->wantedWidth(total);
+    const bool isForLayers = presentsLecture() && m_slideOptions.showsTimeline && m_toggles.isOpen(PanelToggles::Storage);
+    const int tables = isForLayers ? wanted : m_chosenShare ? qRound(*m_chosenShare * m_columns->width()) : std::min(most, wanted);
     m_columns->setSizes({total - tables, tables});
 }
 
@@ -254,7 +275,7 @@ void LabLayout::setPresenting(bool presenting)
     updateVisibility();
 }
 
-void LabLayout::setLectureView(View view, const std::optional<SlideOptions> &options)
+void LabLayout::setLectureView(View view, const SlideOptions &options)
 {
     if (view == m_lectureView && options == m_slideOptions)
         return;
@@ -343,8 +364,10 @@ void LabLayout::updateVisibility()
     m_panels.matrix->setVisible(isOpen(PanelToggles::Outcomes));
     m_panels.fileOps->setVisible(isOpen(PanelToggles::Details) && !m_showsGrid);
     const bool showsStorage = m_toggles.isOpen(PanelToggles::Storage);
-    const SlideOptions shown = m_lectureView == View::Run ? m_slideOptions.value_or(SlideOptions()) : SlideOptions();
-    m_panels.tables->setTablesShown(shown.showsTables);
+    const SlideOptions shown = m_lectureView == View::Run ? m_slideOptions : SlideOptions();
+    placeTables();
+    m_panels.tables->setTablesShown(shown.showsTables && !(presentsLecture() && shown.showsTimeline && showsStorage));
+    m_panels.outcomes->setSteady(m_isPresenting);
     m_panels.tables->setExtras(showsStorage, isOpen(PanelToggles::Details));
     m_panels.choices->setJournalShown(showsStorage || m_showsGrid || m_lectureView != View::None);
 

@@ -56,8 +56,8 @@ struct LabPanels
 ///                 | what happened     | explanation
 ///                 | code              | storage layers, files
 ///
-/// A presented lecture has its title, caption and result in the top 30%. On request, the set-up opens at the bottom, and the code
-/// or the explanation replaces the tables.
+/// A presented lecture has its title, caption and result in the top 30%, and its tables in a row below the diagram. On request,
+/// the set-up opens at the bottom, and the code or the explanation replaces the tables.
 class LabLayout : public QObject, public LectureStage
 {
     Q_OBJECT
@@ -72,7 +72,7 @@ public:
     /// The level grid replaces every panel that is about a single run.
     void setGridShown(bool shown);
 
-    void setLectureView(View view, const std::optional<SlideOptions> &options) override;
+    void setLectureView(View view, const SlideOptions &options) override;
     void addRunList(QWidget *list) override;
     void setRunListOpen(bool open) override;
     void addCaption(CaptionBar *caption) override;
@@ -95,6 +95,7 @@ protected:
 
 private:
     QWidget *makeCentre();
+    void placeTables();
     void fitColumns();
     void placePanels();
     void placeControls(bool showsRun);
@@ -115,7 +116,7 @@ private:
     QWidget *m_runList = nullptr, *m_fullPageView = nullptr, *m_textSlide = nullptr;
     std::optional<double> m_chosenShare; ///< The tables' share of the width, once the user has dragged the divider.
     View m_lectureView = View::None;
-    std::optional<SlideOptions> m_slideOptions;
+    SlideOptions m_slideOptions;
     bool m_isPresenting = false;
     bool m_showsGrid = false;
     bool m_isRunListOpen = false;

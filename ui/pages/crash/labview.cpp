@@ -74,7 +74,8 @@ LabView::LabView(LabSession &session, QWidget *parent)
       m_nextStep(m_settings, m_playback, m_tracker, m_predictions, m_cases, m_durability, *m_panels.headline),
       m_scenarios(session, m_settings, m_playback, m_predictions),
       m_lecture(session, m_settings, m_playback, m_predictions, m_scenarios, m_layout, *m_viewer.diagram()),
-      m_presenter(session, m_playback, m_predictions, m_lecture, m_tracker, *m_panels.headline)
+      m_presenter(session, m_playback, m_predictions, m_lecture, m_tracker, *m_panels.headline),
+      m_rehearsal(session.workerProgram(), m_playback, m_lecture)
 {
     connectSettings();
     connectPlayback();
@@ -155,6 +156,10 @@ void LabView::connectPlayback()
 {
     connect(&m_playback, &PlaybackModel::timelineReplaced, this, &LabView::updateHeading);
     connect(&m_playback, &PlaybackModel::subjectChanged, this, &LabView::updateSubject);
+    connect(&m_rehearsal, &Rehearsal::expected, this, [this](const Recording &run) {
+        m_viewer.diagram()->setExpectedEvents(run.events);
+        m_viewer.tables()->setExpectedRun(run);
+    });
     connect(&m_lecture, &LectureController::comparisonToggled, this, &LabView::updateSubject);
     connect(m_panels.rails, &RailDeck::gridToggled, &m_playback, &PlaybackModel::setGridShown);
     connect(&m_layout, &LabLayout::gridToggled, &m_playback, &PlaybackModel::setGridShown);
@@ -281,7 +286,8 @@ void LabView::updateStorageToggle()
 
 bool LabView::awaitsResults() const
 {
-    return m_cases.isRunningInBackground() || m_durability.levels().isLookingForFix() || m_panels.guarantees->isSearching();
+    return m_cases.isRunningInBackground() || m_durability.levels().isLookingForFix() || m_panels.guarantees->isSearching() ||
+           m_rehearsal.isRunning();
 }
 
 QList<QAction *> LabView::runActions() const
@@ -495,6 +501,7 @@ void LabView::setPresenting(bool presenting)
     m_panels.timeline->timeline().setPointing(presenting);
     m_layout.setPresenting(presenting);
     m_lecture.updatePresenting();
+    m_rehearsal.update();
     updateHeading();
     updateRaceBar();
     m_playback.refresh();

@@ -9,6 +9,7 @@
 #include "pages/crash/paneltoggles.h"
 #include "pages/crash/presentation/lecturecontroller.h"
 #include "pages/crash/presentation/presenter.h"
+#include "pages/crash/presentation/rehearsal.h"
 #include "pages/crash/presentation/scenariocontroller.h"
 #include "pages/crash/state/experimentmodel.h"
 #include "pages/crash/state/playbackmodel.h"
@@ -149,6 +150,7 @@ private:
     ScenarioController m_scenarios;
     LectureController m_lecture;
     Presenter m_presenter;
+    Rehearsal m_rehearsal;
 };
 
 } // namespace retrylab

@@ -49,6 +49,13 @@ void ReconcileBar::showMoment(const Moment &moment, bool canReconcile)
     m_reconcile->setEnabled(canReconcile && !lines.isEmpty());
 }
 
+void ReconcileBar::setNarrow(bool narrow)
+{
+    static_cast<QBoxLayout *>(layout())->setDirection(narrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    const QSizePolicy::Policy policy = narrow ? QSizePolicy::Ignored : QSizePolicy::Preferred;
+    setSizePolicy(policy, policy);
+}
+
 void ReconcileBar::updateColor()
 {
     QPalette ink = palette();

@@ -18,6 +18,8 @@ public:
 
     /// Uses the current language. It is hidden if the design makes no charges.
     void showMoment(const Moment &moment, bool canReconcile);
+    /// Puts the button below the text, and makes the size independent of that text.
+    void setNarrow(bool narrow);
     /// Otherwise a scroll area would scroll before it shrinks the tables.
     bool hasHeightForWidth() const override { return false; }
 

@@ -6,6 +6,7 @@
 #include "pages/crash/state/predictioncontroller.h"
 #include "pages/crash/subjectpanel.h"
 #include "session/labsession.h"
+#include "views/durability/layersview.h"
 #include "views/run/runtables.h"
 #include "views/tables/tablepanel.h"
 #include "views/timeline/model/timelinemodel.h"
@@ -23,7 +24,7 @@ namespace retrylab {
 namespace {
 
 constexpr int kFewRequests = 5;
-constexpr int kUsualPercent = 36; ///< Of the page's width.
+constexpr int kUsualPercent = 36, kLayersPercent = 56; ///< Of the page's width.
 
 } // namespace
 
@@ -52,7 +53,7 @@ TableColumn::TableColumn(LabSession &session, PlaybackModel &playback, const Pre
     retranslate();
 
     connect(&playback, &PlaybackModel::momentChanged, this, &TableColumn::showMoment);
-    connect(tables, &RunTables::wantedWidthChanged, this, &TableColumn::needsChanged);
+    connect(tables, &RunTables::wantedSizeChanged, this, &TableColumn::needsChanged);
     connect(m_reconcile, &ReconcileBar::reconcileRequested, this, [this] {
         m_playback.showLive();
         m_session.reconcile();
@@ -70,8 +71,28 @@ TableColumn::TableColumn(LabSession &session, PlaybackModel &playback, const Pre
     }
 }
 
-void TableColumn::addLayers(QWidget *layers)
+void TableColumn::setSlideQuestion(std::optional<Counted> counted)
 {
+    if (std::exchange(m_slideQuestion, counted) == counted)
+        return;
+    m_tables->setSlideQuestion(counted);
+    m_layout->setDirection(counted ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_layout->setStretchFactor(m_reconcile, counted ? 2 : 0);
+    m_reconcile->setNarrow(counted.has_value());
+    setVerticalScrollBarPolicy(counted ? Qt::ScrollBarAlwaysOff : Qt::ScrollBarAsNeeded);
+    updateGeometry();
+    m_tables->showMoment(m_playback.moment());
+    fitFont();
+}
+
+int TableColumn::wantedHeight() const
+{
+    return m_tables->sizeHint().height();
+}
+
+void TableColumn::addLayers(LayersView *layers)
+{
+    m_layersView = layers;
     m_layers = new Card({layers});
     m_layout->insertWidget(m_layout->indexOf(m_files), m_layers);
 }
@@ -133,21 +154,32 @@ void TableColumn::showMoment(const Moment &moment)
     }
 }
 
-/// An audience cannot scroll, so a presentation shrinks a full column instead.
+bool TableColumn::presentsLayersAlone() const
+{
+    return m_playback.isPresenting() && m_tables->isHidden() && !m_layers->isHidden();
+}
+
+/// An audience cannot scroll, so a presentation shrinks a full column instead. Layers that are alone in it fill it.
 void TableColumn::fitFont()
 {
     constexpr qreal tableHeight = 5.6, layersHeight = 16.5; // In line heights.
     constexpr qreal minScale = 0.7;
     const qreal lines = (m_tables->isHidden() ? 0 : qreal(m_tableCount) * tableHeight) +
                         (m_layers->isHidden() ? 0 : layersHeight);
-    const qreal scale = height() / std::max(1.0, lines * fontMetrics().height());
-    const int pixels = m_playback.isPresenting() && scale < 1 ? int(fontInfo().pixelSize() * std::max(scale, minScale)) : 0;
-    if (std::exchange(m_shrunkPixels, pixels) == pixels)
+    qreal scale = m_playback.isPresenting() && !m_slideQuestion ? std::min(1.0, height() / std::max(1.0, lines * fontMetrics().height())) : 1;
+    if (presentsLayersAlone()) {
+        const QSizeF room = size().shrunkBy(m_layers->layout()->contentsMargins() + m_layers->contentsMargins());
+        scale = std::min(room.width() / LayersView::steadySize.width(), room.height() / LayersView::steadySize.height()) /
+                QFontMetricsF(font()).height();
+    }
+    m_layersView->setSteady(presentsLayersAlone());
+    const int pixels = qFuzzyCompare(scale, 1) ? 0 : int(fontInfo().pixelSize() * std::max(scale, minScale));
+    if (std::exchange(m_fontPixels, pixels) == pixels)
         return;
-    QFont shrunk;
+    QFont fitted;
     if (pixels > 0)
-        shrunk.setPixelSize(pixels);
-    widget()->setFont(shrunk);
+        fitted.setPixelSize(pixels);
+    widget()->setFont(fitted);
     QMetaObject::invokeMethod(this, &TableColumn::needsChanged, Qt::QueuedConnection); // It may be being resized.
 }
 
@@ -159,6 +191,8 @@ void TableColumn::resizeEvent(QResizeEvent *event)
 
 int TableColumn::wantedWidth(int total) const
 {
+    if (presentsLayersAlone())
+        return total * kLayersPercent / 100;
     const int spare = m_playback.isPresenting() ? 2 * fontMetrics().height() : 0; // For the longest labels and rows.
     const int needed = std::max(m_layers->isHidden() ? 0 : m_layers->sizeHint().width() + spare,
                                 m_tables->isHidden() ? 0 : m_tables->sizeHint().width() + 2 * kPageSpacing);

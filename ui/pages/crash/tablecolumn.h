@@ -1,13 +1,17 @@
 #pragma once
 
+#include "model/design/verdict.h"
 #include "widgets/lazypanel.h"
 
 #include <QScrollArea>
+
+#include <optional>
 
 namespace retrylab {
 
 class FilesPanel;
 class LabSession;
+class LayersView;
 class Moment;
 class PlaybackModel;
 class PredictionController;
@@ -24,7 +28,9 @@ public:
     TableColumn(LabSession &session, PlaybackModel &playback, const PredictionController &predictions, RunTables *tables);
 
     /// Takes ownership of the picture of the storage layers, which goes below the tables.
-    void addLayers(QWidget *layers);
+    void addLayers(LayersView *layers);
+    /// For a slide: the tables that the question is about, in a row as low as they allow. Nothing returns to a column.
+    void setSlideQuestion(std::optional<Counted> counted);
     /// Without them, only the extras remain.
     void setTablesShown(bool shown);
     void setExtras(bool showsLayers, bool showsFiles);
@@ -40,10 +46,12 @@ public:
 
     /// How much of `total` it should get.
     int wantedWidth(int total) const;
-    QSize minimumSizeHint() const override { return QSize(12, 8) * fontMetrics().height(); }
+    /// The same for a row.
+    int wantedHeight() const;
+    QSize minimumSizeHint() const override { return QSize(12, m_slideQuestion ? 0 : 8) * fontMetrics().height(); }
 
 Q_SIGNALS:
-    /// wantedWidth(), hasSpareRoom() or hasTallDiagram() may have changed.
+    /// The wanted size, hasSpareRoom() or hasTallDiagram() may have changed.
     void needsChanged();
 
 protected:
@@ -52,6 +60,7 @@ protected:
 
 private:
     void showMoment(const Moment &moment);
+    bool presentsLayersAlone() const;
     void fitFont();
     void retranslate();
 
@@ -62,11 +71,13 @@ private:
     RunTables *m_tables;
     ReconcileBar *m_reconcile;
     SubjectPanel *m_subject;
-    QWidget *m_layers = nullptr;
+    LayersView *m_layersView = nullptr;
+    QWidget *m_layers = nullptr; ///< The card around it.
+    std::optional<Counted> m_slideQuestion;
     LazyPanel<FilesPanel> *m_files;
     QAction *m_delete;
     qsizetype m_tableCount = 0;
-    int m_shrunkPixels = 0; ///< The font size of the contents, or 0 if it is inherited.
+    int m_fontPixels = 0; ///< The font size of the contents, or 0 if it is inherited.
     bool m_hasTallDiagram = false;
     int m_requestCount = 0; ///< Of the run that is shown.
 };

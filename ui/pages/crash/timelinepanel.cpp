@@ -8,7 +8,6 @@
 #include "pages/crash/state/playbackmodel.h"
 #include "views/run/runviewer.h"
 #include "widgets/elidedlabel.h"
-#include "widgets/fittedlabel.h"
 #include "widgets/reservedplace.h"
 
 #include <QAction>
@@ -80,9 +79,6 @@ TimelinePanel::TimelinePanel(PlaybackModel &playback, const PanelToggles &toggle
     layout->addWidget(m_messages, 0, Qt::AlignLeft);
     layout->addWidget(m_timeline, 1);
     layout->addWidget(m_what);
-    m_presentedEvent = new FittedLabel;
-    m_presentedEvent->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    layout->addWidget(m_presentedEvent);
     layout->addWidget(m_footer);
 
     connect(&toggles, &PanelToggles::changed, this, &TimelinePanel::updateButtons);
@@ -106,7 +102,6 @@ void TimelinePanel::showPosition(const Moment &moment)
     const bool isOver = last && last->kind == EventKind::RunEnded && (moment.clients().isEmpty() || position == count);
     const bool isPresentedTraffic = m_playback.isPresenting() && timeline.experiment().isTraffic(); // Its picture says more.
     const QString what = last && !isOver && !isPresentedTraffic ? describe(*last, timeline.experiment()) : QString();
-    m_presentedEvent->setText(what);
     m_forward->setEnabled(position < count);
     const PageSubject subject = m_playback.subject();
     m_replay->setEnabled((subject == PageSubject::LiveRun || subject == PageSubject::Recording) && timeline.latest().hasEnded() &&
@@ -142,7 +137,6 @@ void TimelinePanel::updateButtons()
     reservePlace(*m_toggles[PanelToggles::Explanation], !m_isInLecture);
     m_heading->setVisible(!m_isInLecture || !m_backToLecture->isHidden() || !m_backToLive->isHidden());
     m_what->setVisible(!m_isInLecture);
-    m_presentedEvent->setVisible(m_isInLecture && !m_presentedEvent->text().isEmpty());
 }
 
 void TimelinePanel::setInLecture(bool inLecture)
@@ -195,8 +189,6 @@ void TimelinePanel::retranslate()
     m_resume->setToolTip(tr(
         "Re-execute the run up to this point with real workers. You can then step, kill a worker or send a different request."));
     m_heading->setToolTip(tr("The messages and steps of the run, in order from left to right"));
-    m_presentedEvent->setFixedHeight(fontMetrics().height() * 4 / 3);
-    m_presentedEvent->setPixelRange(fontInfo().pixelSize() / 2, fontInfo().pixelSize());
     m_forward->setText(tr("Step forward"));
     m_forward->setToolTip(tr("After rewinding, show the next event"));
     m_replay->setText(tr("Replay the crash"));
@@ -206,7 +198,7 @@ void TimelinePanel::retranslate()
 
 void TimelinePanel::changeEvent(QEvent *event)
 {
-    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::FontChange)
+    if (event->type() == QEvent::LanguageChange)
         retranslate();
     QWidget::changeEvent(event);
 }

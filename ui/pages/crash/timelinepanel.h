@@ -13,7 +13,6 @@ namespace retrylab {
 
 class ElidedLabel;
 class DeliveryBar;
-class FittedLabel;
 class PanelToggles;
 class PlaybackModel;
 class RaceBar;
@@ -77,7 +76,6 @@ private:
     QAction *m_forward, *m_replay;
     bool m_canAdd = false, m_canCompare = false;
     bool m_isInLecture = false;
-    FittedLabel *m_presentedEvent = nullptr; ///< Replaces m_what in a lecture, where text must not be shortened.
 };
 
 } // namespace retrylab

@@ -1,6 +1,7 @@
 #include "views/durability/cutoutcomelist.h"
 
 #include "narration/powercuttext.h"
+#include "widgets/reservedplace.h"
 #include "widgets/theme.h"
 #include "widgets/verdictpainting.h"
 
@@ -10,6 +11,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <utility>
 
 namespace retrylab {
 
@@ -53,6 +55,8 @@ void CutOutcomeList::setMoment(const Moment &moment)
     PowerCutReport report = *moment.cut();
     report.outcomes = cutOutcomesOf(moment);
     setVisible(!report.outcomes.isEmpty());
+    m_cutsPower = moment.experiment().fault.cutsPower() || moment.experiment().cutAfterRequests > 0;
+    reservePlace(*this, m_isSteady && m_cutsPower);
     m_isQueue = moment.experiment().design.isQueue();
     const bool wasExtended = std::exchange(m_isRunExtended, moment.cutResults().isRunExtended());
     const bool hasSameCauses = std::ranges::equal(m_report.outcomes, report.outcomes, {}, &CutOutcome::causes,
@@ -61,9 +65,20 @@ void CutOutcomeList::setMoment(const Moment &moment)
         fill();
 }
 
+void CutOutcomeList::setSteady(bool steady)
+{
+    if (std::exchange(m_isSteady, steady) == steady)
+        return;
+    reservePlace(*this, steady && m_cutsPower);
+    m_list->setWordWrap(steady);
+    m_title->setWordWrap(!steady);
+    m_title->setSizePolicy(steady ? QSizePolicy::Ignored : QSizePolicy::Preferred, QSizePolicy::Preferred);
+    fill();
+}
+
 void CutOutcomeList::fill()
 {
-    constexpr int maxVisibleRows = 5;
+    constexpr int maxVisibleRows = 5, steadyRows = 3;
     const int count = int(m_report.outcomes.size()), rowHeight = fontMetrics().height() + 6;
     while (m_list->count() > count)
         delete m_list->item(m_list->count() - 1);
@@ -84,10 +99,12 @@ void CutOutcomeList::fill()
         item->setData(Qt::AccessibleTextRole, (isShown ? tr("%1 (shown)").arg(label) : label) + QStringLiteral(". ") + detail);
         item->setForeground(ink);
         item->setBackground(isShown ? QBrush(paper) : QBrush());
-        item->setSizeHint({0, rowHeight});
+        item->setSizeHint(m_isSteady ? QSize() : QSize(0, rowHeight));
     }
     m_list->setCurrentRow(m_report.shown);
-    m_list->setFixedHeight(std::min(count, maxVisibleRows) * rowHeight + 2 * m_list->frameWidth());
+    m_list->setFixedHeight((m_isSteady ? steadyRows : std::min(count, maxVisibleRows)) * rowHeight + 2 * m_list->frameWidth());
+    m_title->setMaximumHeight(m_isSteady ? rowHeight : QWIDGETSIZE_MAX);
+    m_title->setMinimumHeight(m_isSteady ? rowHeight : 0);
     m_title->setText(count > 0 ? cutOutcomesTitle(m_report, m_isRunExtended) : QString());
     m_title->setToolTip(count > 0 ? cutCoverageText(m_report) : QString());
     m_list->setAccessibleName(m_title->text());

@@ -19,6 +19,8 @@ public:
     /// Lists the outcomes if the run has ended after a power cut, and hides the list otherwise. After the user has picked an
     /// outcome, the list stays until the next run ends, so that it keeps the focus.
     void setMoment(const Moment &moment);
+    /// For an audience: the list has a fixed height, and keeps it from the start of a run with a power cut.
+    void setSteady(bool steady);
 
 Q_SIGNALS:
     void picked(int outcome);
@@ -34,6 +36,7 @@ private:
     QListWidget *m_list;
     PowerCutReport m_report;
     bool m_isSwitching = false;
+    bool m_isSteady = false, m_cutsPower = false;
     bool m_isQueue = false;
     bool m_isRunExtended = false;      ///< The outcomes describe an earlier moment, so they have no colour.
     bool m_hasSeveralRequests = false; ///< Its outcomes differ mainly in how many rows are left.

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <utility>
 
 namespace retrylab {
 
@@ -17,6 +18,7 @@ using ChipState = StorageLayers::Item::State;
 
 // In line heights.
 constexpr qreal kLayerPadding = 0.45, kLayerHeader = 1.35, kChipHeight = 1.3, kChipPitch = 1.55, kLayerArrow = 1.4;
+constexpr qreal kSteadyNote = 3.3;
 constexpr int kBoxBorder = 4; ///< In pixels; it includes the rounded corners.
 
 QFont boldLayerFont(QFont font)
@@ -85,6 +87,14 @@ void LayersView::setLayers(const StorageLayers &layers)
         update(rect);
 }
 
+void LayersView::setSteady(bool steady)
+{
+    if (std::exchange(m_isSteady, steady) == steady)
+        return;
+    m_geometry.reset();
+    update();
+}
+
 /// Only if some row has changed its layer.
 void LayersView::startMotion(const Geometry &before, const Geometry &after)
 {
@@ -148,9 +158,11 @@ LayersView::Geometry LayersView::layOut(qreal width, qreal height) const
     geometry.font = font();
     geometry.title = {0, 0, width, wrappedHeight(boldLayerFont(font()), m_layers.title, width) + em * 0.3};
     qreal noteHeight = m_layers.note.isEmpty() ? 0 : wrappedHeight(font(), m_layers.note, width) + em * 0.3;
-    std::array<int, 3> lines{};
+    if (m_isSteady)
+        noteHeight = std::max(noteHeight, em * kSteadyNote);
+    std::array<int, 3> lines{1, 1, 1};
     TextWidths widths;
-    for (int level = 0; level < 3; ++level) {
+    for (int level = 0; level < 3 && !m_isSteady; ++level) {
         const QList<Chip> all = flowChips(LayerLevel(level), inner, std::numeric_limits<int>::max(), widths);
         lines[level] = all.isEmpty() ? 1 : qRound(all.constLast().rect.top() / (em * kChipPitch)) + 1;
     }
@@ -168,6 +180,8 @@ LayersView::Geometry LayersView::layOut(qreal width, qreal height) const
         --*std::ranges::max_element(lines);
     if (total() > height) // The headline and the explanation say the same.
         noteHeight = 0;
+    while (m_isSteady && total() + 3 * em * kChipPitch <= height)
+        lines.fill(lines[0] + 1);
     const qreal spare = std::clamp((height - total()) / 3, 0.0, em * 4);
     qreal y = geometry.title.bottom();
     for (int level = 0; level < 3; ++level) {
@@ -259,7 +273,7 @@ void LayersView::paintBackground(QPainter &painter, const Geometry &geometry) co
     painter.setPen(colors.text);
     painter.setFont(font());
     if (!geometry.note.isEmpty())
-        painter.drawText(geometry.note, Qt::TextWordWrap | Qt::AlignBottom, m_layers.note);
+        painter.drawText(geometry.note, Qt::TextWordWrap | (m_isSteady ? Qt::AlignVCenter : Qt::AlignBottom), m_layers.note);
 }
 
 void LayersView::paintBox(QPainter &painter, LayerLevel level, const QRectF &box) const

@@ -21,6 +21,10 @@ public:
     const StorageLayers &layers() const { return m_layers; }
     /// Whether rows slide to their new layer.
     void setAnimated(bool animated) { m_isAnimated = animated; }
+    /// For an audience: the layers keep their places and sizes, whatever they hold.
+    void setSteady(bool steady);
+    /// The room that steady layers need, in lines of text.
+    static constexpr QSizeF steadySize{29, 16.7};
     bool isMoving() const { return m_motion.state() == QAbstractAnimation::Running; }
 
     /// The height at which every row is visible.
@@ -67,7 +71,7 @@ private:
 
     StorageLayers m_layers;
     std::optional<Geometry> m_geometry;
-    bool m_isAnimated = false;
+    bool m_isAnimated = false, m_isSteady = false;
     QVariantAnimation m_motion;
     QHash<QString, QPointF> m_startOfMotion; ///< By the text of the chip.
 };

@@ -52,14 +52,30 @@ TablePanel &RunTables::panelAt(int place)
         setTabOrder((*std::prev(at))->view(), panel->view());
     connect(panel, &TablePanel::rowSelected, this,
             [this, panel](const std::optional<ShownTable::Row> &row) { select(*panel, row); });
+    if (!m_expectedRun.events.isEmpty())
+        panel->setExpectedRun(m_expectedRun);
     return *panel;
+}
+
+void RunTables::setSlideQuestion(std::optional<Counted> counted)
+{
+    m_slideQuestion = counted;
+    m_isCompact = m_isRow = counted.has_value();
+    m_arranged.clear();
+}
+
+void RunTables::setExpectedRun(const Recording &run)
+{
+    m_expectedRun = run;
+    for (TablePanel *panel : std::as_const(m_panels))
+        panel->setExpectedRun(run);
+    arrange();
 }
 
 void RunTables::showMoment(const Moment &moment)
 {
-    using enum ShownTable::Which;
     m_used.clear();
-    for (const ShownTable::Which which : QList{Jobs, Requests} + ShownTable::outsideOf(moment))
+    for (const ShownTable::Which which : ShownTable::askedAbout(m_slideQuestion.value_or(Counted::Jobs), moment))
         m_used.emplace_back(&table(which))->show(moment);
     m_requestCount = moment.experiment().design.steps.isEmpty() ? 0 : moment.experiment().plannedRequests();
     markUnused(m_requestCount > 0 ? moment.experiment() : m_next);
@@ -131,8 +147,8 @@ void RunTables::setAnimated(bool animated)
 /// Judged by the requests to come, so that the text rarely changes its size during a run.
 int RunTables::expectedRows(const TablePanel &panel) const
 {
-    return m_isCompact ? std::clamp(panel.rowCount(), 2, kMaxCompactRows)
-                       : std::clamp(std::max(panel.rowCount(), 2 * m_requestCount), 2, kMaxExpectedRows);
+    const int rows = std::max(panel.rowCount(), panel.expectedRowCount());
+    return m_isCompact ? std::clamp(rows, 2, kMaxCompactRows) : std::clamp(std::max(rows, 2 * m_requestCount), 2, kMaxExpectedRows);
 }
 
 QList<RunTables::Line> RunTables::lines(qreal scale) const
@@ -193,8 +209,8 @@ void RunTables::arrange()
     m_minHeight = heightOf(lines(1), 1, true);
     const QSize before = std::exchange(m_wanted, {widest, heightOf(lines(1), 1)});
     updateGeometry();
-    if (before.width() != widest)
-        Q_EMIT wantedWidthChanged();
+    if (before.width() != widest || (m_slideQuestion && before != m_wanted))
+        Q_EMIT wantedSizeChanged();
 }
 
 /// Each line gets its minimum, and a share of the rest by the rows that it expects.
@@ -215,7 +231,10 @@ void RunTables::place(const QList<Line> &lines, qreal scale)
         for (const TablePanel *panel : line)
             widths += panel->widthFor(scale) + kPageSpacing;
         for (TablePanel *panel : line) {
-            const int share = (width() + kPageSpacing) * (panel->widthFor(scale) + kPageSpacing) / std::max(1, widths);
+            const int needed = panel->widthFor(scale) + kPageSpacing, room = width() + kPageSpacing;
+            // On a slide, a narrow table then has room for its optional column too.
+            const int share = m_slideQuestion && widths < room ? needed + (room - widths) / int(line.size())
+                                                               : room * needed / std::max(1, widths);
             panel->setRowScale(scale);
             panel->setGeometry(x, y, share - kPageSpacing, lineHeight);
             x += share;

@@ -25,6 +25,10 @@ public:
     };
     explicit RunTables(Arrangement arrangement);
 
+    /// For a slide: in a row, and only the tables that the question is about. Nothing returns to a column.
+    void setSlideQuestion(std::optional<Counted> counted);
+    /// Reserves the room that the rows of this run need. One without events reserves none.
+    void setExpectedRun(const Recording &run);
     void showMoment(const Moment &moment);
     void showData(const QList<TableData> &tables);
     /// Until there is a run, this experiment decides which tables are unused.
@@ -44,7 +48,7 @@ public:
 Q_SIGNALS:
     /// The origin of the row that the user has selected; a default one if there is none.
     void rowSelected(const retrylab::Origin &origin);
-    void wantedWidthChanged();
+    void wantedSizeChanged();
 
 protected:
     bool event(QEvent *event) override;
@@ -64,6 +68,8 @@ private:
     bool m_isCompact, m_isRow;
     QMap<int, TablePanel *> m_panels; ///< By ShownTable::Which, then the custom ones. Each is created on first use.
     QList<TablePanel *> m_used;
+    std::optional<Counted> m_slideQuestion;
+    Recording m_expectedRun;
     Experiment m_next;
     int m_requestCount = 0;
     bool m_scopesVary = false, m_payloadsVary = false;

@@ -36,8 +36,16 @@ void ColumnFitter::reset()
         widen(column, model.headerData(column, Qt::Horizontal).toString());
         m_columns[column].longest = 0;
     }
+    for (const auto &[column, text] : std::as_const(m_expectedTexts))
+        widen(column, text);
     measure(0, model.rowCount() - 1);
     apply();
+}
+
+void ColumnFitter::setExpectedTexts(const QList<std::pair<int, QString>> &texts)
+{
+    if (std::exchange(m_expectedTexts, texts) != texts)
+        reset();
 }
 
 bool ColumnFitter::widen(int column, const QString &text)

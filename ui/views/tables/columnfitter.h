@@ -25,6 +25,8 @@ public:
     void measure(int firstRow, int lastRow);
     /// Makes room for a text that the column may get later.
     void reserve(int column, const QString &text);
+    /// The same for texts, by column, for which reset() keeps the room.
+    void setExpectedTexts(const QList<std::pair<int, QString>> &texts);
     /// Makes the last column optional: it is shown if it is wanted and there is room.
     void setLastColumnWanted(bool wanted);
     void apply();
@@ -48,6 +50,7 @@ private:
 
     QTableView &m_view;
     QList<Column> m_columns;
+    QList<std::pair<int, QString>> m_expectedTexts;
     std::optional<bool> m_isLastWanted; ///< Unset if the last column is always shown.
 };
 

@@ -338,6 +338,15 @@ QList<ShownTable::Which> ShownTable::outsideOf(const Moment &moment)
     return tables;
 }
 
+QList<ShownTable::Which> ShownTable::askedAbout(Counted counted, const Moment &moment)
+{
+    if (counted == Counted::Mails && moment.wantsMail())
+        return {moment.hasOutbox() ? Which::Outbox : Which::Jobs, Which::Mails};
+    if (counted == Counted::Charges && moment.wantsCharge())
+        return {Which::Jobs, Which::Charges};
+    return QList{Which::Jobs, Which::Requests} + outsideOf(moment);
+}
+
 ShownTable::Note ShownTable::noteOn(const Row &) const
 {
     return {};

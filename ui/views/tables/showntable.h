@@ -16,6 +16,8 @@ public:
     static std::unique_ptr<const ShownTable> make(Which which, const QStringList &columns = {});
     /// The tables other than jobs and requests that the run's designs use.
     static QList<Which> outsideOf(const Moment &moment);
+    /// For a question about emails or charges, that table and the one that should match it. Otherwise all tables.
+    static QList<Which> askedAbout(Counted counted, const Moment &moment);
     virtual ~ShownTable() = default;
 
     /// Holds data, not text, so it does not depend on the language.

@@ -207,6 +207,25 @@ void TablePanel::show(const TableData &table)
     m_view->viewport()->update();
 }
 
+void TablePanel::setExpectedRun(const Recording &run)
+{
+    RowsModel rows(m_table);
+    QList<std::pair<int, QString>> texts;
+    Moment moment(run.experiment);
+    m_expectedRowCount = 0;
+    for (const Event &event : run.events) {
+        moment.apply(event);
+        rows.show(moment);
+        m_expectedRowCount = std::max(m_expectedRowCount, rows.rowCount());
+        for (int cell = 0; cell < rows.rowCount() * rows.columnCount(); ++cell) {
+            const QModelIndex index = rows.index(cell / rows.columnCount(), cell % rows.columnCount());
+            if (const std::pair text(index.column(), index.data().toString()); !texts.contains(text))
+                texts << text;
+        }
+    }
+    m_columns->setExpectedTexts(texts);
+}
+
 /// Two rows, so that a duplicate is seen with its original if both fit.
 void TablePanel::findHarm()
 {

@@ -28,6 +28,10 @@ public:
     void show(const Moment &moment);
     /// For a custom table.
     void show(const TableData &table);
+    /// Makes the columns wide enough for every moment of this run, so that they do not move while it is presented.
+    void setExpectedRun(const Recording &run);
+    /// The most rows that the table has in that run.
+    int expectedRowCount() const { return m_expectedRowCount; }
     /// Leaves out columns of the requests table.
     void setOmitted(bool omitsScope, bool omitsPayload);
     /// Where there is little room: without the column that tells which worker inserted a row.
@@ -90,6 +94,7 @@ private:
     QList<QPersistentModelIndex> m_harm; ///< Harmful rows that stay in view until the user scrolls or selects.
     QList<qint64> m_lookedAt;
     qint64 m_total = 0;
+    int m_expectedRowCount = 0;
     RowDelegate *m_delegate = nullptr;
     ColumnFitter *m_columns = nullptr;
     quint64 m_fold = 0;

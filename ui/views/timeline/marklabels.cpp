@@ -34,6 +34,7 @@ QString findingLabel(const Mark &mark)
     case Mark::Finding::Failed: return TimelineText::tr("failed");
     case Mark::Finding::RolledBack: return TimelineText::tr("rolled back");
     case Mark::Finding::WriteLock: return TimelineText::tr("write lock");
+    case Mark::Finding::Interrupted: return TimelineText::tr("interrupted");
     case Mark::Finding::None: break;
     }
     return {};
@@ -93,6 +94,11 @@ QString stateLabel(const TimelineModel &model, const Mark &mark, int row)
         return TimelineText::tr("error");
     if (mark.isOutsideDeletion)
         return TimelineText::tr("records deleted by another program");
+    if (mark.restoredPages > 0) {
+        const QString recovery = mark.restoredPages == 1 ? TimelineText::tr("recovery: journal restores 1 page")
+                                                         : TimelineText::tr("recovery: journal restores %1 pages").arg(mark.restoredPages);
+        return event.changes ? changeLabel(recovery, rowCountsLabel(model, mark.event, row)) : recovery;
+    }
     // After a kill, whether SQLite has a journal to roll back depends on the synchronous level, but the outcome does not.
     if (mark.uncommittedRows > 0 && event.kind == EventKind::FileRead) {
         return mark.uncommittedRows == 1 ? TimelineText::tr("1 row never committed")

@@ -42,6 +42,12 @@ void Scene::translate(qreal dy)
     size.rheight() += dy;
 }
 
+void Scene::truncate(qsizetype count)
+{
+    shapes.removeIf([count](const SceneShape &shape) { return shape.source.event >= count; });
+    anchors.removeIf([count](const SceneAnchor &anchor) { return anchor.event >= count; });
+}
+
 const SceneShape *Scene::shapeAt(const QPointF &pixel) const
 {
     const QPointF point = pixel / scale;

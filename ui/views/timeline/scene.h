@@ -80,6 +80,8 @@ struct Scene
 
     QSizeF pixelSize() const { return size * scale; }
     void translate(qreal dy);
+    /// Removes whatever belongs to later events than the first `count`.
+    void truncate(qsizetype count);
     /// The frontmost shape at a pixel position that can be clicked or has a tooltip, or null.
     const SceneShape *shapeAt(const QPointF &pixel) const;
     /// The event that is drawn closest to a pixel position, or -1.
@@ -150,6 +152,9 @@ struct SceneOptions
     TrafficOptions traffic = {};
     bool keepsTransactionsWhole = false; ///< See SequenceFrame.
     Overflow overflow = Overflow::Fold;
+    /// The run is presented to an audience. Its layout does not depend on the position, and shows nothing of later events.
+    bool isRevealed = false;
+    qreal wantedScale = 0; ///< Steps share boxes, or wrap, if that achieves this scale.
 
     bool hasHeight() const { return size.height() > 0; }
 };

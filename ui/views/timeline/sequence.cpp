@@ -46,18 +46,6 @@ QList<int> shownMarks(const SequenceSource &source)
     return shown;
 }
 
-/// The marks without the blame that events at or after `position` put on earlier ones.
-QList<Mark> marksAt(QList<Mark> marks, qsizetype position)
-{
-    for (qsizetype i = 0; i < marks.size() && marks.at(i).event < position; ++i) {
-        if (const Mark::Blame blame = marks.at(i).blame; blame.event >= position) {
-            marks[i].tone = blame.earlierTone;
-            marks[i].finding = blame.earlierFinding;
-        }
-    }
-    return marks;
-}
-
 Sequence::Item::Role roleOfMark(const Mark &mark, EventKind event)
 {
     using enum Sequence::Item::Role;
@@ -71,8 +59,12 @@ Sequence::Item::Role roleOfMark(const Mark &mark, EventKind event)
         return event == EventKind::ClientGaveUp ? Result : event == EventKind::ClientTimedOut ? None : Fault;
     case Mark::Kind::Service: return mark.tone == Tone::Bad || mark.tone == Tone::Warn ? Fault : Check;
     case Mark::Kind::State:
-        return mark.tone == Tone::Bad ? Harm : mark.uncommittedRows == 0 && mark.tone == Tone::Warn ? Fault : None;
+        if (mark.tone == Tone::Bad)
+            return Harm;
+        return mark.restoredPages > 0 || (mark.uncommittedRows == 0 && mark.tone == Tone::Warn) ? Fault : None;
     case Mark::Kind::Step:
+        if (mark.finding == Finding::Interrupted)
+            return Fault;
         if (mark.tone == Tone::Bad && mark.finding != Finding::NoRecord)
             return Harm;
         return mark.finding == Finding::None || mark.finding == Finding::WriteLock ? None : Check;
@@ -84,9 +76,11 @@ class SequenceBuilder
 {
 public:
     SequenceBuilder(const SequenceSource &source, StepDetail detail, const SceneOptions &options)
-        : m_model(*source.model), m_marks(marksAt(m_model.marks().marks(), options.position)), m_detail(detail),
+        : m_model(*source.model), m_marks(m_model.marks().marks()), m_detail(detail), m_position(options.position),
           m_row(source.row), m_divergence(source.divergence), m_shown(shownMarks(source)), m_lanes(source, m_shown, options)
     {
+        if (options.isRevealed)
+            m_sequence.revealed = options.position;
     }
 
     Sequence build()
@@ -105,7 +99,7 @@ public:
                 continue;
             add(mark, m_shown[i]);
             if (Item::Role &role = m_sequence.items.last().role; role == Item::Role::None)
-                role = roleOfMark(m_model.marks().marks()[m_shown[i]], m_model.event(mark.event).kind);
+                role = roleOfMark(mark, m_model.event(mark.event).kind);
         }
         if (!m_shown.isEmpty())
             addClockMoves(m_marks[m_shown.constLast()].event, m_model.eventCount());
@@ -242,9 +236,12 @@ private:
                                 mark.step != Step::Commit;
         if (isFoldable && !m_folded.isEmpty() && m_folded.size() < kMaxFoldedSteps && m_foldedHandling == mark.handling &&
             m_sequence.items.constLast().tone == mark.tone) {
+            Item &box = m_sequence.items.last();
+            if (m_sequence.revealed && mark.event >= m_position && !box.lookSoFar)
+                box.lookSoFar = {foldedStepsLabel(m_folded), box.tone};
             m_folded << mark.step;
-            m_sequence.items.last().text = foldedStepsLabel(m_folded);
-            m_sequence.items.last().source.pick = mark.event;
+            box.text = foldedStepsLabel(m_folded);
+            box.source.pick = box.lookSoFar ? box.source.pick : mark.event;
         } else {
             if (mark.inTransaction && (beginsTransaction(mark.step) || !m_transactions.contains(mark.handling)))
                 openSpan(m_transactions, mark.handling, Span::Kind::Transaction, lane);
@@ -252,6 +249,11 @@ private:
                 m_sequence.spans[m_transactions.value(mark.handling)].last = nextItem();
             Item &item = append(Item::Kind::Step, mark, lane);
             item.isExternal = callsService(mark.step);
+            if (mark.blame.event >= m_position) {
+                Mark unblamed = mark;
+                unblamed.finding = mark.blame.earlierFinding;
+                item.lookSoFar = {markLabel(m_model, unblamed, m_detail == StepDetail::OneLine, m_row), mark.blame.earlierTone};
+            }
             if (mark.effect >= 0)
                 addEffect(item, mark);
             if (isFoldable)
@@ -282,6 +284,7 @@ private:
     const TimelineModel &m_model;
     const QList<Mark> m_marks;
     StepDetail m_detail;
+    qsizetype m_position;
     int m_row;
     int m_divergence;
     QList<int> m_shown;

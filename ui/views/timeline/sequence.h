@@ -6,6 +6,7 @@
 #include <QString>
 
 #include <functional>
+#include <optional>
 
 namespace retrylab {
 
@@ -28,6 +29,8 @@ struct Sequence
         QString title;
         QString toolTip = {};
         bool hasLabelsAbove = true; ///< If not, it moves close to the lane above.
+        QString titleSoFar = {};    ///< Drawn in the room of `title`, if that names a process that is still to come.
+        int firstEvent = -1;        ///< The lane is hidden until this event has happened.
     };
     /// An arrow from a step to a box on the lane of the database or of a service.
     struct Effect
@@ -73,6 +76,8 @@ struct Sequence
         Effect effect = {};      ///< Of a step with a target.
         bool isExternal = false; ///< A step that no rollback can undo.
         Role role = Role::None;
+        /// The text and tone of a step at the position, if later events change them. Its box has the final size.
+        std::optional<std::pair<QString, Tone>> lookSoFar = {};
     };
     /// A background that stretches along a lane from one item to another.
     struct Span
@@ -88,6 +93,9 @@ struct Sequence
     QList<Item> items;
     QList<Span> spans;
     int stepLines = 1; ///< The lines of text in the highest step.
+    bool isDense = false; ///< It has less padding, to leave the height to its text.
+    /// With SceneOptions::isRevealed, the number of events that the spans and bands may show.
+    std::optional<qsizetype> revealed = {};
 };
 
 /// The diagram of a run that has no Timeline. Its texts are already translated.

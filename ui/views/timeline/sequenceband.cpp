@@ -1,16 +1,21 @@
 #include "views/timeline/sequenceband.h"
 
 #include <algorithm>
+#include <tuple>
 
 namespace retrylab {
 
 namespace {
 // In lines of text.
-constexpr qreal kLabelGap = 1.15, kEmptyGap = 0.55;
+constexpr qreal kLabelGap = 1.15, kDenseLabelGap = 1, kEmptyGap = 0.55;
 constexpr qreal kLabelMargin = 0.3;
-constexpr qreal kBoxPadding = 0.45;
 constexpr qreal kBoxDistance = 0.2;
 constexpr qreal kMessageSlant = 0.9;
+
+qreal boxPaddingOf(const Sequence &sequence)
+{
+    return sequence.isDense ? 0.15 : 0.45;
+}
 } // namespace
 
 SequenceBand::SequenceBand(const Sequence &sequence, const SceneFont &font, const SequenceFrame &frame, qreal top)
@@ -19,11 +24,11 @@ SequenceBand::SequenceBand(const Sequence &sequence, const SceneFont &font, cons
 {
     for (const Sequence::Lane &lane : sequence.lanes) {
         const bool isFirst = m_edges.size() == 1;
-        qreal gap = lane.hasLabelsAbove ? kLabelGap : kEmptyGap, height = 0.5;
+        qreal gap = !lane.hasLabelsAbove ? kEmptyGap : sequence.isDense ? kDenseLabelGap : kLabelGap, height = 0.5;
         switch (lane.role) {
         case Sequence::Lane::Role::Client: break;
-        case Sequence::Lane::Role::Worker: height = sequence.stepLines + kBoxPadding + 2 * kBoxDistance; break;
-        case Sequence::Lane::Role::Database: height = lane.title.contains(u'\n') ? 2.1 : 1.1 + kBoxPadding; break;
+        case Sequence::Lane::Role::Worker: height = sequence.stepLines + boxPaddingOf(sequence) + 2 * kBoxDistance; break;
+        case Sequence::Lane::Role::Database: height = lane.title.contains(u'\n') ? 2.1 : 1.1 + boxPaddingOf(sequence); break;
         case Sequence::Lane::Role::Service:
             gap = 0.4; // It holds no labels.
             height = 2.1;
@@ -71,7 +76,7 @@ QRectF SequenceBand::addBox(int lane, qreal left, const QString &text, Tone tone
                             QList<SceneShape> &shapes)
 {
     const int lines = m_sequence->lanes[lane].role == Sequence::Lane::Role::Worker ? m_sequence->stepLines : 1;
-    const qreal height = em() * (lines + kBoxPadding);
+    const qreal height = em() * (lines + boxPaddingOf(*m_sequence));
     const QRectF box(left, laneY(lane) - height / 2, m_font->boxWidth(text, tone), height);
     shapes << SceneShape{SceneShape::Kind::Box, tone, box, text, source};
     reserve(laneTrack(lane), laneTrack(lane), box.right() + em() * kBoxDistance);
@@ -150,6 +155,8 @@ SequenceBand::Extent SequenceBand::placeStep(const Sequence::Item &item, QList<S
     }
     const QRectF box = addBox(item.lane, left, item.text, item.tone, item.source, shapes);
     shapes.last().isDashed = item.isExternal;
+    if (item.lookSoFar)
+        std::tie(shapes.last().text, shapes.last().tone) = *item.lookSoFar;
     m_now = box.right() + em() * kBoxDistance;
     if (item.target >= 0) {
         const Sequence::Effect &effect = item.effect;

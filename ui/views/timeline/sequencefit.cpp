@@ -168,6 +168,25 @@ std::optional<SequenceSet> foldedSet(const SequenceFactory &build, const SceneFo
     return best;
 }
 
+/// The best layout that shows every item, with the scale of its set. With a score of 0, none is legible.
+std::pair<std::optional<SequenceSet>, SequenceChoice> bestUnfolded(const SequenceFactory &build, const SceneFont &font,
+                                                                   const SceneOptions &options)
+{
+    std::optional<SequenceSet> chosen;
+    SequenceChoice best;
+    for (const auto &[detail, weight] : kDetailWeights) {
+        if (best.score >= weight * options.maxScale)
+            break;
+        SequenceSet set(build(detail), font, options);
+        const SequenceChoice choice = bestScale(set, weight, best.score, options);
+        if (choice.score > best.score)
+            best = choice;
+        if (choice.score > 0 || best.score == 0)
+            chosen = std::move(set);
+    }
+    return {chosen, best};
+}
+
 QList<SequenceLayout> layOutAt(const SequenceSet &set, qreal scale, QSizeF size, const SceneFont &font)
 {
     QList<SequenceLayout> layouts = set.layOut(size.width() / scale,
@@ -175,6 +194,31 @@ QList<SequenceLayout> layOutAt(const SequenceSet &set, qreal scale, QSizeF size,
     for (SequenceLayout &layout : layouts)
         layout.scene.scale = std::min(scale, size.width() / layout.scene.size.width());
     return layouts;
+}
+
+/// Gives up spacing for SceneOptions::wantedScale. Nothing if that is not enough.
+std::optional<QList<SequenceLayout>> layOutAtWantedScale(const SequenceFactory &build, const SceneFont &font,
+                                                         const SceneOptions &options)
+{
+    if (options.wantedScale <= 0)
+        return std::nullopt;
+    SceneOptions wanted = options;
+    wanted.minScale = options.wantedScale;
+    wanted.maxScale = std::max(options.maxScale, options.wantedScale);
+    wanted.size.rheight() += font.em() * 0.9 * wanted.minScale; // The last band needs no distance to another.
+    for (const bool isDense : {false, true}) {
+        const auto buildTight = [&](StepDetail detail) {
+            QList<Sequence> sequences = build(detail);
+            for (Sequence &sequence : sequences) {
+                sequence = withTightLanes(sequence);
+                sequence.isDense = isDense;
+            }
+            return sequences;
+        };
+        if (const auto [set, choice] = bestUnfolded(buildTight, font, wanted); set && choice.score > 0)
+            return layOutAt(*set, choice.scale, options.size, font);
+    }
+    return std::nullopt;
 }
 
 /// For diagrams that do not fit at any legible scale.
@@ -221,18 +265,9 @@ QList<SequenceLayout> fitSequences(const QList<SequenceSource> &sources, const S
 
 QList<SequenceLayout> fitSequences(const SequenceFactory &build, const SceneFont &font, const SceneOptions &options)
 {
-    std::optional<SequenceSet> chosen;
-    SequenceChoice best;
-    for (const auto &[detail, weight] : kDetailWeights) {
-        if (best.score >= weight * options.maxScale)
-            break;
-        SequenceSet set(build(detail), font, options);
-        const SequenceChoice choice = bestScale(set, weight, best.score, options);
-        if (choice.score > best.score)
-            best = choice;
-        if (choice.score > 0 || best.score == 0)
-            chosen = std::move(set);
-    }
+    if (const auto layouts = layOutAtWantedScale(build, font, options))
+        return *layouts;
+    const auto [chosen, best] = bestUnfolded(build, font, options);
     if (!chosen)
         return {};
     if (best.score == 0 && options.hasHeight())

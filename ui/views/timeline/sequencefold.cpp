@@ -113,6 +113,7 @@ public:
     Sequence build()
     {
         m_result.lanes = m_whole.lanes;
+        m_result.revealed = m_whole.revealed;
         int lane = int(std::ranges::count(m_whole.lanes, Sequence::Lane::Role::Client, &Sequence::Lane::role));
         for (int i = 0; i < m_whole.items.size(); ++i) {
             const FoldItem &item = m_whole.items[i];

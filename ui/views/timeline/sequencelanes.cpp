@@ -19,6 +19,7 @@ struct WorkerLane
     const Handling *latest = nullptr;
     QList<int> workers = {};
     QStringList processIds = {};
+    QList<int> firstEvents = {}; ///< Of each worker.
 };
 
 /// The lane that a handling can continue, or -1.
@@ -48,7 +49,7 @@ QString serviceTitle(const Design &design)
 } // namespace
 
 SequenceLanes::SequenceLanes(const SequenceSource &source, const QList<int> &marks, const SceneOptions &options)
-    : m_showsProcessIds(options.showsProcessIds)
+    : m_showsProcessIds(options.showsProcessIds), m_revealed(options.isRevealed ? std::optional(options.position) : std::nullopt)
 {
     using Role = Sequence::Lane::Role;
     const TimelineModel &model = *source.model;
@@ -110,6 +111,7 @@ void SequenceLanes::addWorkers(const TimelineModel &model, const QList<int> &han
         lane.latest = &handling;
         if (!lane.workers.contains(number)) {
             lane.workers << number;
+            lane.firstEvents << model.marks().marks()[handling.marks.constFirst()].event;
             lane.processIds << QString::number(model.event(handling.firstEvent).pid);
         }
         m_laneOfHandling.insert(index, int(m_lanes.size() + at));
@@ -117,22 +119,34 @@ void SequenceLanes::addWorkers(const TimelineModel &model, const QList<int> &han
     const auto wording = [&](const QString &relay, const QString &consumer, const QString &worker) {
         return areRelays ? relay : model.isQueue() ? consumer : worker;
     };
-    if (lanes.isEmpty() && isExpected)
-        m_lanes.append({Sequence::Lane::Role::Worker,
-                        wording(TimelineText::tr("relay"), TimelineText::tr("consumer"), TimelineText::tr("worker"))});
-    for (const WorkerLane &lane : std::as_const(lanes)) {
+    const auto titleOf = [&](const QList<int> &workers) {
+        if (workers.isEmpty())
+            return wording(TimelineText::tr("relay"), TimelineText::tr("consumer"), TimelineText::tr("worker"));
+        if (workers.size() > kMaxNumbersInTitle)
+            return wording(TimelineText::tr("%1 relays"), TimelineText::tr("%1 consumers"), TimelineText::tr("%1 workers"))
+                .arg(workers.size());
         QStringList numbers;
-        for (const int number : lane.workers)
+        for (const int number : workers)
             numbers << QString::number(number);
-        QString title = wording(TimelineText::tr("relay %1"), TimelineText::tr("consumer %1"), TimelineText::tr("worker %1"))
-                            .arg(numbers.join(u", "));
-        if (numbers.size() > kMaxNumbersInTitle)
-            title = wording(TimelineText::tr("%1 relays"), TimelineText::tr("%1 consumers"), TimelineText::tr("%1 workers"))
-                        .arg(numbers.size());
-        else if (m_showsProcessIds && model.event(lane.latest->firstEvent).pid > lane.latest->worker + 1) // See masked().
-            title += QStringLiteral("\n(%1)").arg(lane.processIds.join(u", "));
-        m_lanes.append(
-            {Sequence::Lane::Role::Worker, title, TimelineText::tr("Process ID: %1").arg(lane.processIds.join(u", "))});
+        return wording(TimelineText::tr("relay %1"), TimelineText::tr("consumer %1"), TimelineText::tr("worker %1"))
+            .arg(numbers.join(u", "));
+    };
+    if (lanes.isEmpty() && isExpected)
+        m_lanes.append({Sequence::Lane::Role::Worker, titleOf({})});
+    for (const WorkerLane &lane : std::as_const(lanes)) {
+        const QString processIds = lane.processIds.join(u", ");
+        Sequence::Lane &drawn = m_lanes.emplace_back(
+            Sequence::Lane{Sequence::Lane::Role::Worker, titleOf(lane.workers), TimelineText::tr("Process ID: %1").arg(processIds)});
+        const bool isMasked = model.event(lane.latest->firstEvent).pid <= lane.latest->worker + 1; // See masked().
+        if (m_showsProcessIds && !isMasked && lane.workers.size() <= kMaxNumbersInTitle)
+            drawn.title += QStringLiteral("\n(%1)").arg(processIds);
+        if (!m_revealed)
+            continue;
+        const qsizetype started = std::ranges::lower_bound(lane.firstEvents, *m_revealed) - lane.firstEvents.begin();
+        drawn.titleSoFar = titleOf(lane.workers.first(started));
+        drawn.toolTip = started > 0 ? TimelineText::tr("Process ID: %1").arg(lane.processIds.first(started).join(u", ")) : QString();
+        if (&lane != &lanes.constFirst() || !isExpected)
+            drawn.firstEvent = lane.firstEvents.constFirst();
     }
 }
 

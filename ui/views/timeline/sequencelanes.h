@@ -27,6 +27,7 @@ private:
     QHash<int, int> m_laneOfClient, m_laneOfHandling;
     int m_database = 0;
     bool m_showsProcessIds;
+    std::optional<qsizetype> m_revealed; ///< See Sequence::revealed.
 };
 
 } // namespace retrylab

@@ -14,10 +14,12 @@ struct PlacedItem
 {
     SequenceBand::Extent extent;
     int band = 0;
+    qreal now = 0; ///< See SequenceBand::now(). Just after the item.
 };
 
+/// They are hidden until `firstEvent` has happened.
 void addLanes(const Sequence &sequence, const SequenceBand &band, const SceneFont &font, const SequenceFrame &frame, qreal width,
-              QList<SceneShape> &shapes)
+              int firstEvent, QList<SceneShape> &shapes)
 {
     for (int i = 0; i < sequence.lanes.size(); ++i) {
         const Sequence::Lane &lane = sequence.lanes[i];
@@ -34,25 +36,45 @@ void addLanes(const Sequence &sequence, const SequenceBand &band, const SceneFon
                                  .line = QLineF(frame.titleWidth, y, width, y),
                                  .lineWidth = 1};
         }
-        shapes << font.label(lane.title, Tone::Plain, frame.titleWidth - font.em() * 0.5 - font.width(lane.title), y);
+        const ShapeSource source = shapes.last().source = {.event = std::max(firstEvent, lane.firstEvent)};
+        shapes << font.label(lane.titleSoFar.isEmpty() ? lane.title : lane.titleSoFar, Tone::Plain,
+                             frame.titleWidth - font.em() * 0.5 - font.width(lane.title), y, source);
         shapes.last().toolTip = lane.toolTip;
     }
 }
 
+/// The span as far as the revealed items show it, and the number of those items.
+std::pair<Sequence::Span, int> revealedPartOf(Sequence::Span span, const Sequence &sequence)
+{
+    const auto isLater = [&](const Sequence::Item &item) { return sequence.revealed && item.source.event >= *sequence.revealed; };
+    const int count = int(std::ranges::find_if(sequence.items, isLater) - sequence.items.begin());
+    if (span.last < count)
+        return {span, count};
+    span.last = -1;
+    for (int i = span.first; i < count && span.kind == Sequence::Span::Kind::Transaction; ++i) {
+        if (sequence.items[i].lane == span.lane && sequence.items[i].kind == Sequence::Item::Kind::Step)
+            span.last = i;
+    }
+    return {span, count};
+}
+
 /// Adds one shape for each band that the span touches.
-void addSpan(const Sequence::Span &span, const Sequence &sequence, const QList<PlacedItem> &placed,
+void addSpan(const Sequence::Span &whole, const Sequence &sequence, const QList<PlacedItem> &placed,
              const QList<SequenceBand> &bands, qreal em, qreal bandLeft, QList<SceneShape> &shapes)
 {
     using Kind = Sequence::Span::Kind;
-    const PlacedItem &first = placed[span.first];
-    const int lastBand = span.last < 0 ? int(bands.size()) - 1 : placed[span.last].band;
+    const auto [span, itemCount] = revealedPartOf(whole, sequence);
+    if (span.first >= itemCount)
+        return;
+    const PlacedItem &first = placed[span.first], &last = placed[span.last < 0 ? itemCount - 1 : span.last];
+    const int lastBand = last.band;
     const ShapeSource source{.event = sequence.items[span.first].source.event};
     for (int i = first.band; i <= lastBand; ++i) {
         const SequenceBand &band = bands[i];
         const qreal left = i == first.band ? first.extent.left : bandLeft + em * 0.2, y = band.laneY(span.lane);
-        qreal right = band.now() - em * 0.2;
+        qreal right = (i == lastBand ? last.now : band.now()) - em * 0.2;
         if (i == lastBand && span.last >= 0)
-            right = span.kind == Kind::Transaction ? placed[span.last].extent.right : placed[span.last].extent.left - em * 0.3;
+            right = span.kind == Kind::Transaction ? last.extent.right : last.extent.left - em * 0.3;
         if (i == first.band)
             right = std::max(right, first.extent.right);
         if (right <= left)
@@ -126,7 +148,7 @@ SequenceLayout layOutSequence(const Sequence &sequence, const SceneFont &font, c
             extent = band.place(item, foreground);
         }
         bands.last() = band;
-        placed.append({extent, int(bands.size()) - 1});
+        placed.append({extent, int(bands.size()) - 1, band.now()});
         layout.usedWidth = std::max(layout.usedWidth, band.usedWidth());
         if (item.kind == Sequence::Item::Kind::Divergence) {
             layout.divergenceX = extent.left;
@@ -139,15 +161,19 @@ SequenceLayout layOutSequence(const Sequence &sequence, const SceneFont &font, c
     layout.bandCount = int(bands.size());
     Scene &scene = layout.scene;
     scene.size = QSizeF(std::max(frame.width, layout.usedWidth), bands.constLast().bottom());
-    for (const SequenceBand &band : std::as_const(bands))
-        addLanes(sequence, band, font, frame, scene.size.width() - 1, scene.shapes);
-    for (qsizetype i = 1; i < bands.size(); ++i) {
+    for (int i = 0; i < bands.size(); ++i) {
+        const qsizetype firstItem = std::ranges::find(placed, i, &PlacedItem::band) - placed.begin();
+        const int firstEvent = i > 0 && sequence.revealed ? sequence.items[firstItem].source.event : -1;
+        addLanes(sequence, bands[i], font, frame, scene.size.width() - 1, firstEvent, scene.shapes);
         const qreal y = bands[i].top() - font.em() * 0.2;
-        scene.shapes << SceneShape{.kind = SceneShape::Kind::Line,
-                                   .tone = Tone::Dim,
-                                   .line = QLineF(0, y, scene.size.width() - 1, y),
-                                   .lineWidth = 0.7,
-                                   .isDashed = true};
+        if (i > 0) {
+            scene.shapes << SceneShape{.kind = SceneShape::Kind::Line,
+                                       .tone = Tone::Dim,
+                                       .source = {.event = firstEvent},
+                                       .line = QLineF(0, y, scene.size.width() - 1, y),
+                                       .lineWidth = 0.7,
+                                       .isDashed = true};
+        }
     }
     for (const Sequence::Span &span : sequence.spans) {
         addSpan(span, sequence, placed, bands, font.em(), frame.titleWidth, scene.shapes);

@@ -51,14 +51,16 @@ Scene layOutTimeline(const TimelineModel &model, const SceneFont &font, const Sc
     if (!model.hasManyRequests()) {
         Scene scene = fitSequences({{&model}}, font, options).value(0).scene;
         const auto isBlamedLater = [](const Mark &mark) { return mark.blame.event > mark.event; };
-        scene.followsPosition = scene.followsPosition || std::ranges::any_of(model.marks().marks(), isBlamedLater);
+        scene.followsPosition = options.isRevealed || std::ranges::any_of(model.marks().marks(), isBlamedLater);
         return scene;
     }
+    SceneOptions whole = options; // The diagram of one request appears at once.
+    whole.isRevealed = false;
     if (openRow >= 0 && openRow < model.requests().rows().size())
-        return layOutRequest(model, font, options, openRow, true);
+        return layOutRequest(model, font, whole, openRow, true);
     if (const int request = requestShownAtEnd(model.momentAt(options.position));
         request >= 0 && options.traffic.showsHistogram != true)
-        return layOutRequest(model, font, options, request, false);
+        return layOutRequest(model, font, whole, request, false);
     return layOutTraffic(model, font, options);
 }
 

@@ -29,6 +29,7 @@ constexpr int kFastRefreshMs = 100, kFastBatch = 40; ///< For runs that deliver 
 constexpr qreal kUsualViewWidth = 44;                ///< In lines of text. A wider view enlarges the diagram.
 constexpr qreal kMaxViewScale = 1.4;
 constexpr qreal kMinPresentedScale = 0.7; ///< A presentation's text is at least half as large again as the usual one.
+constexpr qreal kRaceTextScale = 0.8;     ///< Times the text size for an audience. A race has twice the lanes.
 } // namespace
 
 TimelineView::TimelineView(QWidget *parent)
@@ -54,6 +55,7 @@ void TimelineView::setTimeline(const Timeline *timeline)
     m_timeline = timeline;
     m_data = nullptr;
     m_model = TimelineModel(timeline);
+    m_forecast.reset();
     m_eventCount = m_position = timeline ? timeline->events().size() : 0;
     m_state = {};
     m_openedRequest = -1;
@@ -74,6 +76,7 @@ void TimelineView::setData(const DiagramData *run)
 void TimelineView::eventsAppended()
 {
     const qsizetype count = m_timeline ? m_timeline->events().size() : 0;
+    m_forecast.reset();
     if (count == m_eventCount && count > 0) { // The last event was replaced: see Timeline::folded().
         if (!m_refresh.isActive())
             m_refresh.start(kRefreshMs);
@@ -106,7 +109,7 @@ void TimelineView::setPosition(qsizetype count)
         return;
     const qsizetype before = std::exchange(m_position, count);
     const SceneAnchor *anchor = m_scene ? m_scene->anchorAt(count) : nullptr;
-    const bool unfolds = count < m_eventCount && (m_isUnfolded || !m_scene || (anchor && anchor->isFold));
+    const bool unfolds = count < m_eventCount && (m_isUnfolded || (!forecast() && (!m_scene || (anchor && anchor->isFold))));
     if (std::exchange(m_isUnfolded, unfolds) != unfolds || (m_scene && m_scene->followsPosition))
         m_scene.reset();
     m_scrollsToPosition = true;
@@ -153,6 +156,20 @@ void TimelineView::setPointing(bool pointing)
     invalidate();
 }
 
+void TimelineView::setExpectedEvents(const QList<Event> &events)
+{
+    m_expectedEvents = events;
+    m_forecast.reset();
+    invalidate();
+}
+
+const Forecast *TimelineView::forecast() const
+{
+    if (!m_forecast)
+        m_forecast = m_timeline && !m_expectedEvents.isEmpty() ? Forecast::of(*m_timeline, m_expectedEvents) : nullptr;
+    return m_forecast->get();
+}
+
 void TimelineView::setFileName(const QString &name)
 {
     if (std::exchange(m_fileName, name) != name)
@@ -196,6 +213,9 @@ bool TimelineView::hasEnded() const
 SceneOptions TimelineView::sceneOptions() const
 {
     const QSizeF room = diagramRect().size().expandedTo({1, 1});
+    const bool isRace = m_timeline && m_timeline->experiment().clients > 1 && !hasManyRequests();
+    const qreal audiencePixels = std::min(window()->width() / 64.0, window()->height() / 36.0); // 20 at 1280 by 720.
+    const qreal wantedScale = audiencePixels * (isRace ? kRaceTextScale : 1) / fontInfo().pixelSize();
     return {.size = room,
             .position = m_position,
             .fileName = m_fileName,
@@ -204,7 +224,9 @@ SceneOptions TimelineView::sceneOptions() const
             .minScale = m_isPointing ? kMinPresentedScale : 1,
             .traffic = m_traffic,
             .keepsTransactionsWhole = m_isPointing,
-            .overflow = hasEnded() && !m_isUnfolded ? Overflow::FoldOrScroll : Overflow::Scroll};
+            .overflow = (hasEnded() || forecast()) && !m_isUnfolded ? Overflow::FoldOrScroll : Overflow::Scroll,
+            .isRevealed = forecast() || (m_isPointing && hasManyRequests()),
+            .wantedScale = m_isPointing && 2 * width() > window()->width() ? wantedScale : 0}; // If it is the main picture.
 }
 
 Scene TimelineView::layOut(const SceneOptions &options) const
@@ -213,7 +235,11 @@ Scene TimelineView::layOut(const SceneOptions &options) const
         return layOutSystem(m_font, options);
     if (m_data)
         return fitSequences([this](StepDetail detail) { return QList{m_data->diagram(detail)}; }, m_font, options).value(0).scene;
-    return layOutTimeline(model(), m_font, options, openedRequest());
+    if (!forecast())
+        return layOutTimeline(model(), m_font, options, openedRequest());
+    Scene scene = layOutTimeline(forecast()->model(), m_font, options);
+    scene.truncate(m_eventCount);
+    return scene;
 }
 
 const Scene &TimelineView::scene() const

@@ -2,7 +2,7 @@
 
 #include "model/history/timeline.h"
 #include "views/timeline/messageanimation.h"
-#include "views/timeline/model/timelinemodel.h"
+#include "views/timeline/model/forecast.h"
 #include "views/timeline/scene.h"
 #include "views/timeline/scenepainter.h"
 #include "widgets/accessibleitemlist.h"
@@ -51,6 +51,8 @@ public:
     void setFinal(bool isFinal);
     /// Points out the latest event to an audience.
     void setPointing(bool pointing);
+    /// The events that a presented run is expected to have. While it has them, its diagram is laid out once and then revealed.
+    void setExpectedEvents(const QList<Event> &events);
     /// Makes tooltips say that a message can be dropped, duplicated or delayed.
     void offerMessageFaults() { m_offersMessageFaults = true; }
     /// The title of the database lane.
@@ -90,6 +92,7 @@ protected:
 
 private:
     const TimelineModel &model() const;
+    const Forecast *forecast() const;
     QRectF diagramRect() const;
     bool isBeforeFirstRun() const;
     bool hasEnded() const;
@@ -113,10 +116,12 @@ private:
 
     const Timeline *m_timeline = nullptr;
     const DiagramData *m_data = nullptr;
+    QList<Event> m_expectedEvents;
     qsizetype m_eventCount = 0;
     qsizetype m_position = 0;
-    // Both are brought up to date on demand, so that a hidden view costs nothing.
+    // These are brought up to date on demand, so that a hidden view costs nothing.
     mutable TimelineModel m_model;
+    mutable std::optional<std::unique_ptr<Forecast>> m_forecast; ///< Unset if it is out of date.
     mutable std::optional<Scene> m_scene;
     mutable QSize m_sceneSize;
     mutable bool m_scrollsToPosition = false; ///< When the scene is next used.

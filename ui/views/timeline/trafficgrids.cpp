@@ -21,10 +21,10 @@ constexpr qsizetype kMaxGridCells = 500, kMaxCaptionLines = 12;
 
 } // namespace
 
-TrafficGrids::TrafficGrids(QList<TrafficSummary> runs, const SceneFont &font, qreal width)
-    : m_runs(std::move(runs)), m_captions(trafficCaptions(m_runs)), m_font(font), m_width(width),
+TrafficGrids::TrafficGrids(QList<TrafficSummary> runs, const SceneFont &font, qreal width, qsizetype expectedRequests)
+    : m_runs(std::move(runs)), m_expectedRequests(expectedRequests), m_captions(trafficCaptions(m_runs)), m_font(font), m_width(width),
       m_columnWidth(m_runs.size() > 1 ? (width - font.em() * kGridGap) / 2 : width),
-      m_wrapsTotals(m_columnWidth < font.em() * kWidthForTotals)
+      m_wrapsTotals(m_columnWidth < font.em() * kWidthForTotals || (expectedRequests > 0 && m_runs.size() > 1))
 {
     if (m_runs.size() > 1 && m_captions.constFirst().settings == m_captions.constLast().settings) {
         m_sharedLines = font.wrapped(m_captions.constFirst().settings, width);
@@ -41,7 +41,20 @@ TrafficGrids::TrafficGrids(QList<TrafficSummary> runs, const SceneFont &font, qr
         m_wrapsTotals = m_wrapsTotals || font.width(caption.result + caption.totals, Tone::Bad) > m_columnWidth;
     }
     Scene unused;
-    m_legendHeight = addLegend(unused, 0, legendCells(m_runs), notes(2));
+    m_legendHeight = addLegend(unused, 0, legend(), notes(expectedRequests > 0 ? 1 : 2));
+}
+
+/// With expected requests, the layout is that of a run under way, even at its end.
+bool TrafficGrids::isFinal() const
+{
+    return m_runs.constLast().score.hasEnded && m_expectedRequests == 0;
+}
+
+QList<RequestCell> TrafficGrids::legend() const
+{
+    QList<TrafficSummary> runs = m_runs;
+    runs.last().score.hasEnded = isFinal();
+    return legendCells(runs);
 }
 
 qreal TrafficGrids::captionHeight() const
@@ -69,8 +82,8 @@ QRectF TrafficGrids::columnOf(qsizetype run, qreal top, qreal height) const
 /// The cells shrink in a few steps and then merge in pairs, so that they rarely move.
 TrafficGrids::Geometry TrafficGrids::geometryFor(qreal height) const
 {
-    const qsizetype requests = std::max(m_runs.constFirst().cells.size(), m_runs.constLast().cells.size());
-    for (std::size_t step = m_runs.constLast().score.hasEnded ? 0 : 2;; ++step) {
+    const qsizetype requests = std::max({m_runs.constFirst().cells.size(), m_runs.constLast().cells.size(), m_expectedRequests});
+    for (std::size_t step = isFinal() || m_expectedRequests > 0 ? 0 : 2;; ++step) {
         const std::size_t size = std::min(step, kGridPitches.size() - 1);
         Geometry grid{.pitch = m_font.em() * kGridPitches[size], .requestsPerCell = qsizetype(1) << (step - size)};
         const qsizetype cells = (requests + grid.requestsPerCell - 1) / grid.requestsPerCell;
@@ -95,7 +108,7 @@ void TrafficGrids::addTo(Scene &scene, qreal top, qreal height) const
             .rect = columnOf(0, cellsTop, grid.pitch * qreal(grid.lines)),
             .toolTip = TimelineText::tr("The earlier run keeps only its results. To see its steps, run its settings again.")};
     }
-    addLegend(scene, cellsTop + (m_runs.constLast().score.hasEnded ? grid.pitch * qreal(grid.lines) : room), legendCells(m_runs),
+    addLegend(scene, cellsTop + (isFinal() ? grid.pitch * qreal(grid.lines) : room), legend(),
               notes(grid.requestsPerCell));
 }
 
@@ -196,7 +209,7 @@ QStringList TrafficGrids::notes(qsizetype requestsPerCell) const
     QStringList notes{requestsPerCell > 1 ? TimelineText::tr("Each cell shows the worst of %1 requests.").arg(requestsPerCell)
                                           : TimelineText::tr("One cell per request.")};
     if (const TrafficSummary &run = m_runs.constLast();
-        run.score.hasEnded && run.experiment.fault.place && !run.experiment.fault.cutsPower())
+        (run.score.hasEnded || m_expectedRequests > 0) && run.experiment.fault.place && !run.experiment.fault.cutsPower())
         notes << killRateCaveat();
     return notes;
 }

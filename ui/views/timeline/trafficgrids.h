@@ -10,8 +10,8 @@ namespace retrylab {
 class TrafficGrids
 {
 public:
-    /// The font must outlive the object.
-    TrafficGrids(QList<TrafficSummary> runs, const SceneFont &font, qreal width);
+    /// The font must outlive the object. With `expectedRequests`, each cell has its final place from the start.
+    TrafficGrids(QList<TrafficSummary> runs, const SceneFont &font, qreal width, qsizetype expectedRequests = 0);
 
     qreal minHeight() const;
     /// With cells that are as large as is useful.
@@ -30,6 +30,8 @@ private:
         qsizetype columns = 1, lines = 0, requestsPerCell = 1;
     };
 
+    bool isFinal() const;
+    QList<RequestCell> legend() const;
     Geometry geometryFor(qreal height) const;
     qreal captionHeight() const;
     void addCaption(Scene &scene, qsizetype run, qreal top) const;
@@ -40,6 +42,7 @@ private:
     qreal addLegend(Scene &scene, qreal top, const QList<RequestCell> &cells, const QStringList &notes) const;
 
     QList<TrafficSummary> m_runs;
+    qsizetype m_expectedRequests;
     QList<TrafficCaption> m_captions;
     QStringList m_sharedLines; ///< The settings of both runs of a pair, above their captions.
     const SceneFont &m_font;

@@ -25,34 +25,37 @@ Scene layOutTraffic(const TimelineModel &model, const SceneFont &font, const Sce
     const Moment now = model.momentAt(options.position);
     const QList<TrafficSummary> runs = withBaseline(options.traffic.baseline, summarizeTraffic(now));
     const bool hasHistogram = options.traffic.showsHistogram.value_or(now.hasEnded() && isAboutRetryTiming(runs));
-    const bool hasDiagram = !hasHistogram && !now.hasEnded();
-    qreal extra = hasDiagram ? em * trafficDiagramHeight + gap : hasHistogram ? em * kMinTrafficHistogram + gap : 0;
+    // A revealed run keeps the room above its cells, for the system or for the histogram.
+    const qsizetype expected = options.isRevealed && now.experiment().isTraffic() ? now.experiment().plannedRequests() : 0;
+    const bool hasTop = expected > 0 || !(hasHistogram || now.hasEnded());
+    qreal extra = hasTop ? em * trafficDiagramHeight + gap : hasHistogram ? em * kMinTrafficHistogram + gap : 0;
 
     Scene scene;
     scene.followsPosition = true;
     scene.scale = std::min(options.maxScale, std::max(options.minScale, options.size.width() / (em * kTrafficWidth)));
-    const auto layOutGrids = [&] { return TrafficGrids(runs, font, options.size.width() / scene.scale - 2); };
+    const auto layOutGrids = [&] { return TrafficGrids(runs, font, options.size.width() / scene.scale - 2, expected); };
     if (options.hasHeight()) {
         scene.minHeight = (extra + layOutGrids().minHeight()) * std::min(kLegibleScale, options.minScale);
         const auto fits = [&](qreal spare) {
             return (extra + layOutGrids().minHeight() + spare) * scene.scale <= options.size.height();
         };
-        while (scene.scale > 1 && !fits(em * kWantedCellRoom))
-            scene.scale = std::max(1.0, scene.scale * kShrinkStep);
+        const qreal usualScale = std::max(1.0, options.wantedScale);
+        while (scene.scale > usualScale && !fits(em * kWantedCellRoom))
+            scene.scale = std::max(usualScale, scene.scale * kShrinkStep);
         while (scene.scale > kSmallestScale && !fits(0))
             scene.scale *= kShrinkStep;
     }
     const TrafficGrids grids = layOutGrids();
     scene.size = QSizeF(options.size.width() / scene.scale,
                         options.hasHeight() ? options.size.height() / scene.scale : extra + grids.preferredHeight());
-    if (hasDiagram && options.hasHeight())
+    if (hasTop && options.hasHeight())
         extra += std::clamp((scene.size.height() - extra - grids.minHeight()) / 5, 0.0, 3 * em);
-    if (hasHistogram)
+    if (hasHistogram && !hasTop)
         extra = std::clamp(scene.size.height() - grids.preferredHeight(), extra, em * kMaxTrafficHistogram);
 
     const qreal gridHeight = scene.size.height() - extra, right = scene.size.width() - 1;
-    grids.addTo(scene, hasDiagram ? extra : 0, gridHeight);
-    if (hasDiagram) {
+    grids.addTo(scene, hasTop ? extra : 0, gridHeight);
+    if (hasTop && !hasHistogram) {
         addTrafficDiagram(scene, QRectF(1, 0, right - 1, extra - gap), model, now, runs.constLast().cells, font, options);
         scene.shapes << SceneShape{.kind = SceneShape::Kind::Line,
                                    .tone = Tone::Faint,
@@ -64,7 +67,7 @@ Scene layOutTraffic(const TimelineModel &model, const SceneFont &font, const Sce
         if (runs.size() > 1)
             times.prepend(runs.constFirst().times);
         for (qsizetype run = 0; run < runs.size(); ++run)
-            addAttemptHistogram(scene, grids.columnOf(run, gridHeight + gap, extra - gap), times[run], times, font);
+            addAttemptHistogram(scene, grids.columnOf(run, hasTop ? 0 : gridHeight + gap, extra - gap), times[run], times, font);
     }
     return scene;
 }

@@ -327,7 +327,12 @@ void LectureController::showMoment()
                       : !isPresenting || (!m_isOpen && !isCrowded) ? View::None
                       : isAtStart                                  ? View::Question
                                                                    : View::Run;
-    m_stage.setLectureView(view, isInRun ? std::optional(slide.options) : std::nullopt);
+    SlideOptions options = isInRun ? slide.options : SlideOptions();
+    if (const SavedRun *left = canReturn() ? m_list->lastShown() : nullptr)
+        options.question = slideOptions(*left).question;
+    options.showsStorage = false; // The user can toggle them, so the stage decides.
+    options.showsTables = !m_isOpen || showsTables(options, end.experiment());
+    m_stage.setLectureView(view, options);
     showCaption(showsText() ? Slide() : slide);
 }
 
@@ -373,6 +378,11 @@ void LectureController::showCaption(const Slide &slide)
 bool LectureController::isInLecture() const
 {
     return m_list && m_list->current();
+}
+
+const SavedRun *LectureController::currentStep() const
+{
+    return m_list ? m_list->current() : nullptr;
 }
 
 bool LectureController::showsText() const

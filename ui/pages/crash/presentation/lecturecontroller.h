@@ -37,6 +37,8 @@ public:
 
     /// Whether the run on the page belongs to the lecture.
     bool isInLecture() const;
+    /// Null outside the lecture.
+    const SavedRun *currentStep() const;
     bool showsText() const;
     /// Whether a presentation shows a step of the lecture, with no setting changed.
     bool isPresentingStep() const;

@@ -22,8 +22,8 @@ public:
     };
 
     virtual ~LectureStage() = default;
-    /// `options` are those of the lecture's step, if one is shown.
-    virtual void setLectureView(View view, const std::optional<SlideOptions> &options) = 0;
+    /// `options` select the panels of View::Run.
+    virtual void setLectureView(View view, const SlideOptions &options) = 0;
     virtual void addRunList(QWidget *list) = 0;
     virtual void setRunListOpen(bool open) = 0;
     virtual void addCaption(CaptionBar *caption) = 0;

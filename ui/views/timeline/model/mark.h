@@ -37,7 +37,8 @@ struct Mark
         Stale,
         Failed,
         RolledBack,
-        WriteLock
+        WriteLock,
+        Interrupted, ///< Its process died between two of its file operations.
     };
     static constexpr int everyRow = -1, noRow = -2;
 
@@ -68,6 +69,7 @@ struct Mark
     Blame blame = {};
     bool isOutsideDeletion = false; ///< State: its event was the first to miss the records that another program deleted.
     int uncommittedRows = 0;        ///< State: the rows that a kill or a rollback discarded.
+    int restoredPages = 0;          ///< State: the pages that SQLite copied back from the journal of an interrupted step.
 };
 
 /// One attempt handled by one worker, or one pass of a relay.

@@ -64,7 +64,10 @@ void MarkLog::add(const Input &input)
     case EventKind::ServiceEnded:
     case EventKind::Refunded: addCall(input); break;
     case EventKind::Killed:
-    case EventKind::WorkerEnded: event.powerCut ? addPowerCut(input) : addDeath(input); break;
+    case EventKind::WorkerEnded:
+        addInterruptedStep(input);
+        event.powerCut ? addPowerCut(input) : addDeath(input);
+        break;
     case EventKind::ClientTimedOut: appendForClient(Mark::Kind::ClientNote, input, Tone::Warn); break;
     case EventKind::ClientGaveUp: appendForClient(Mark::Kind::ClientNote, input, Tone::Bad); break;
     case EventKind::RunStarted:
@@ -288,6 +291,19 @@ bool MarkLog::addRows(const Input &input)
     return !input.moment.assessment().repetitions().isEmpty();
 }
 
+void MarkLog::addInterruptedStep(const Input &input)
+{
+    const Event &event = input.event();
+    if (event.op < 0 || event.worker < 0)
+        return;
+    const int handling = handlingOf(input);
+    Mark &mark = append(Mark::Kind::Step, input, handling, Tone::Warn);
+    mark.step = stepOfEvent(event, input.moment.experiment());
+    mark.finding = Mark::Finding::Interrupted;
+    mark.inTransaction = m_handlings[handling].inTransaction;
+    m_hasInterruptedStep = true;
+}
+
 void MarkLog::addDeath(const Input &input)
 {
     const int handling = handlingOf(input);
@@ -369,7 +385,10 @@ void MarkLog::addState(const Input &input)
     }
     const int discarded = std::exchange(m_discardedRows, 0);
     const bool isRecovery = event.cut.has_value();
-    if (!hasChanged && !isDamaged && !isRecovery && discarded == 0)
+    const bool mayHaveJournal = std::exchange(m_hasInterruptedStep, false) && experiment.file.journal != Journal::Wal;
+    const auto isRestoredPage = [](const FileOp &op) { return op.kind == FileOpKind::Write && op.role == FileRole::Database; };
+    const int restored = mayHaveJournal && !isDamaged ? int(std::ranges::count_if(event.ops, isRestoredPage)) : 0;
+    if (!hasChanged && !isDamaged && !isRecovery && discarded == 0 && restored == 0)
         return;
     const bool losesRows = isRecovery && hasChanged && removesRows(event.changes->rows);
     if (losesRows || (discarded > 0 && input.moment.verdict() == Verdict::Lost))
@@ -378,6 +397,7 @@ void MarkLog::addState(const Input &input)
         tone = Tone::Plain;
     Mark &mark = append(Mark::Kind::State, input, -1, tone);
     mark.row = m_rowOfLastDeath;
+    mark.restoredPages = restored;
     mark.uncommittedRows = hasChanged || isDamaged || isRecovery ? 0 : discarded;
 }
 

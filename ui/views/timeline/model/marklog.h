@@ -47,6 +47,7 @@ private:
     void addCall(const Input &input);
     void addStep(const Input &input);
     void addCommit(const Input &input, Mark &mark);
+    void addInterruptedStep(const Input &input);
     void addDeath(const Input &input);
     void addPowerCut(const Input &input);
     void interrupt(const Input &input, int handling);
@@ -61,6 +62,7 @@ private:
     QSet<int> m_queued;                        ///< The Send marks of requests that had to wait for a worker.
     std::multimap<MessageKey, int> m_inFlight; ///< The Send marks of messages that have not arrived.
     int m_deletedRecords = 0;
+    bool m_hasInterruptedStep = false; ///< Until the file is read again.
     int m_discardedRows = 0; ///< By the last death, until the file is read again.
     int m_rowOfLastDeath = Mark::everyRow;
 };
