@@ -1,6 +1,7 @@
 # The files that are embedded in the programs. The worker needs none of them.
 file(GLOB_RECURSE app_files CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} course/* lessons/* lesson-template/*)
-file(GLOB templates CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} program-template/*.* webpage/*.css webpage/*.js)
+file(GLOB templates CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} program-template/*.* webpage/*.css webpage/*.js
+    office/*.xml)
 # A new lesson gets the manual's page on writing lessons as its README. It is copied, because a file can have only one alias.
 set(guide ${CMAKE_CURRENT_BINARY_DIR}/README)
 configure_file(docs/writing-lessons.md ${guide}.md COPYONLY)

@@ -781,26 +781,29 @@ CommandSpec lectureRow()
 {
     return {
         .name = u"lecture"_s,
-        .summary = CommandLineText::tr("export a lecture as slides, notes, a worksheet, figures or a web page"),
+        .summary = CommandLineText::tr("export a lecture as slides, a handout, a worksheet, figures or a web page"),
         .description = CommandLineText::tr("Exports a lecture. Slides are 16:9, with a question and an answer for each run. A "
-                                           "worksheet NAME.pdf gets its answer key in NAME-answers.pdf. Notes are a folder with "
-                                           "notes.md for PowerPoint, handout.md for Word, and their figures."),
+                                           "worksheet NAME.pdf gets its answer key in NAME-answers.pdf. PowerPoint and Word "
+                                           "files need Pandoc. Notes are a folder with notes.md for slides, handout.md for a "
+                                           "document, and their figures."),
         .example = u"-o slides.pdf"_s,
-        .options = {pathArgument(u"file"_s, u"FILE"_s,
-                                 CommandLineText::tr("A file of saved runs. Default: the supplied lecture."), false),
-                    outputOption(CommandLineText::tr("Output file, or a folder for figures or notes.")),
-                    choiceOption(u"as"_s, u"KIND"_s,
-                                 CommandLineText::tr("What to export. Default: slides for .pdf, page for .html, runs for "
-                                                     ".retrylab, and figures for a name without an extension."),
-                                 {u"slides"_s, u"notes"_s, u"worksheet"_s, u"figures"_s, u"page"_s, u"runs"_s}),
-                    choiceOption(u"format"_s, u"FORMAT"_s, CommandLineText::tr("Image format of the figures."),
-                                 {u"png"_s, u"pdf"_s, u"svg"_s}, u"png"_s),
-                    choiceOption(
-                        u"preset"_s, u"PRESET"_s,
-                        CommandLineText::tr("Size: a page (160 mm wide), a 16:9 slide or a printed column (85 mm wide)."),
-                        {u"page"_s, u"slide"_s, u"column"_s}, u"page"_s),
-                    choiceOption(u"theme"_s, u"THEME"_s, CommandLineText::tr("Colour theme of slides and figures."),
-                                 {u"light"_s, u"dark"_s, u"print"_s}, u"light"_s)},
+        .options =
+            {pathArgument(u"file"_s, u"FILE"_s, CommandLineText::tr("A file of saved runs. Default: the supplied lecture."),
+                          false),
+             outputOption(CommandLineText::tr("Output file, or a folder for figures or notes.")),
+             choiceOption(
+                 u"as"_s, u"KIND"_s,
+                 CommandLineText::tr(
+                     "What to export. Default: slides for .pdf, powerpoint for .pptx, word "
+                     "for .docx, page for .html, runs for .retrylab, and figures for a name without an extension."),
+                 {u"slides"_s, u"notes"_s, u"worksheet"_s, u"figures"_s, u"page"_s, u"runs"_s, u"powerpoint"_s, u"word"_s}),
+             choiceOption(u"format"_s, u"FORMAT"_s, CommandLineText::tr("Image format of the figures."),
+                          {u"png"_s, u"pdf"_s, u"svg"_s}, u"png"_s),
+             choiceOption(u"preset"_s, u"PRESET"_s,
+                          CommandLineText::tr("Size: a page (160 mm wide), a 16:9 slide or a printed column (85 mm wide)."),
+                          {u"page"_s, u"slide"_s, u"column"_s}, u"page"_s),
+             choiceOption(u"theme"_s, u"THEME"_s, CommandLineText::tr("Colour theme of slides and figures."),
+                          {u"light"_s, u"dark"_s, u"print"_s}, u"light"_s)},
         .runsInWindow = true};
 }
 

@@ -65,7 +65,7 @@ Headline headlineOfPowerCut(const Moment &now, const Moment::Kill &kill)
                                         : HeadlineText::tr("Simulated power cut before the reply arrived.");
     return {Kind::PowerCut, text,
             now.cut() ? cutEffectSentence(now.cut()->effect())
-                      : HeadlineText::tr("Memory and the page cache are gone. The tables show the rows before the cut.")};
+                      : HeadlineText::tr("Memory and the page cache are gone. The rows shown are from before the cut.")};
 }
 
 } // namespace

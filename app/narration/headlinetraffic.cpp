@@ -129,7 +129,7 @@ Headline headlineOfTraffic(const Moment &now)
         return headlineOfFinishedTraffic(now, scoreOf(now));
     if (now.hasLostPower() && !now.cut()) {
         return {Headline::Kind::PowerCut, HeadlineText::tr("Simulated power cut under load."),
-                HeadlineText::tr("Memory and the page cache are gone. The tables show the rows before the cut.")};
+                HeadlineText::tr("Memory and the page cache are gone. The rows shown are from before the cut.")};
     }
     return headlineOfRunningTraffic(now, scoreOf(now));
 }

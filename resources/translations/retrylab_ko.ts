@@ -1746,10 +1746,6 @@
         <translation>저장한 실행 파일. 기본값: 기본 제공 강의.</translation>
     </message>
     <message>
-        <source>What to export. Default: slides for .pdf, page for .html, runs for .retrylab, and figures for a name without an extension.</source>
-        <translation>내보낼 종류. 기본값: .pdf는 slides, .html은 page, .retrylab은 runs, 확장자가 없으면 figures.</translation>
-    </message>
-    <message>
         <source>Image format of the figures.</source>
         <translation>그림의 이미지 형식.</translation>
     </message>
@@ -1922,10 +1918,6 @@
         <translation>취소했습니다. 프로그램을 실행하지 않았습니다</translation>
     </message>
     <message>
-        <source>export a lecture as slides, notes, a worksheet, figures or a web page</source>
-        <translation>강의를 슬라이드, 노트, 학습지, 그림 또는 웹 페이지로 내보내기</translation>
-    </message>
-    <message>
         <source>Output file, or a folder for figures or notes.</source>
         <translation>출력 파일. 그림과 노트는 폴더를 지정합니다.</translation>
     </message>
@@ -1960,10 +1952,6 @@
     <message>
         <source>To finish, grade a folder with these students: %1</source>
         <translation>마저 채점하려면 다음 학생만 모은 폴더를 채점하세요: %1</translation>
-    </message>
-    <message>
-        <source>Exports a lecture. Slides are 16:9, with a question and an answer for each run. A worksheet NAME.pdf gets its answer key in NAME-answers.pdf. Notes are a folder with notes.md for PowerPoint, handout.md for Word, and their figures.</source>
-        <translation>강의를 내보냅니다. 슬라이드는 16:9이며 실행마다 질문과 답이 한 장씩 나옵니다. 학습지 NAME.pdf의 정답지는 NAME-answers.pdf에 저장됩니다. 노트는 PowerPoint용 notes.md, Word용 handout.md와 그림이 든 폴더입니다.</translation>
     </message>
     <message>
         <source>worker %1: receives %4 “%5” from client %2, attempt %3</source>
@@ -2080,6 +2068,18 @@
     <message>
         <source>To review them, open this class in the window (Lessons › Class results, or Class results from a zip file). Then fill in the gradebook there, and use that copy instead.</source>
         <translation>검토하려면 창에서 이 학급을 여세요(‘수업 › 학급 결과’ 또는 ‘zip 파일에서 학급 결과 보기’). 그런 다음 창에서 성적부를 다시 채우고 그 사본을 쓰세요.</translation>
+    </message>
+    <message>
+        <source>export a lecture as slides, a handout, a worksheet, figures or a web page</source>
+        <translation>강의를 슬라이드, 유인물, 학습지, 그림 또는 웹 페이지로 내보내기</translation>
+    </message>
+    <message>
+        <source>Exports a lecture. Slides are 16:9, with a question and an answer for each run. A worksheet NAME.pdf gets its answer key in NAME-answers.pdf. PowerPoint and Word files need Pandoc. Notes are a folder with notes.md for slides, handout.md for a document, and their figures.</source>
+        <translation>강의를 내보냅니다. 슬라이드는 16:9이며 실행마다 질문과 답이 한 장씩 나옵니다. 학습지 NAME.pdf의 정답지는 NAME-answers.pdf에 저장됩니다. PowerPoint와 Word 파일을 만들려면 Pandoc이 필요합니다. 노트는 슬라이드용 notes.md, 문서용 handout.md와 그림이 든 폴더입니다.</translation>
+    </message>
+    <message>
+        <source>What to export. Default: slides for .pdf, powerpoint for .pptx, word for .docx, page for .html, runs for .retrylab, and figures for a name without an extension.</source>
+        <translation>내보낼 종류. 기본값: .pdf는 slides, .pptx는 powerpoint, .docx는 word, .html은 page, .retrylab은 runs, 확장자가 없으면 figures.</translation>
     </message>
 </context>
 <context>
@@ -3733,6 +3733,10 @@ email</source>
         <source>Guarantees of each design</source>
         <translation>설계별 보장</translation>
     </message>
+    <message>
+        <source>title of the answer</source>
+        <translation>정답 제목</translation>
+    </message>
 </context>
 <context>
     <name>FileOp</name>
@@ -4976,10 +4980,6 @@ email</source>
         <translation>한 번 처리되었지만, 종료 지점 %2개 중 %1개에서 큐가 ack를 받지 못합니다.</translation>
     </message>
     <message>
-        <source>Memory and the page cache are gone. The tables show the rows before the cut.</source>
-        <translation>메모리와 페이지 캐시가 사라졌습니다. 테이블에는 전원 차단 전의 행이 표시됩니다.</translation>
-    </message>
-    <message>
         <source>The simulated copy is corrupt after the restart.</source>
         <translation>재시작해 보니 시뮬레이션용 사본이 손상되었습니다.</translation>
     </message>
@@ -5367,6 +5367,10 @@ email</source>
         <source>The power cut did not happen.</source>
         <translation>전원 차단은 일어나지 않았습니다.</translation>
     </message>
+    <message>
+        <source>Memory and the page cache are gone. The rows shown are from before the cut.</source>
+        <translation>메모리와 페이지 캐시가 사라졌습니다. 표시된 행은 전원 차단 전의 것입니다.</translation>
+    </message>
 </context>
 <context>
     <name>InterventionText</name>
@@ -5512,6 +5516,10 @@ email</source>
         <source>this request</source>
         <translation>이 요청</translation>
     </message>
+    <message>
+        <source>Step %1 of the lecture</source>
+        <translation>강의의 %1번 항목</translation>
+    </message>
 </context>
 <context>
     <name>LecturePages</name>
@@ -5540,10 +5548,6 @@ email</source>
         <translation>실행 %1</translation>
     </message>
     <message>
-        <source>Answer: %1</source>
-        <translation>정답: %1</translation>
-    </message>
-    <message>
         <source>Page %1 of %2</source>
         <translation>%1 / %2쪽</translation>
     </message>
@@ -5554,10 +5558,6 @@ email</source>
     <message>
         <source>The tables %1:</source>
         <translation>%1의 테이블:</translation>
-    </message>
-    <message>
-        <source>%1 (run B)</source>
-        <translation>%1 (실행 B)</translation>
     </message>
 </context>
 <context>
@@ -6725,6 +6725,33 @@ email</source>
     <message>
         <source>10</source>
         <translation>열</translation>
+    </message>
+</context>
+<context>
+    <name>Pandoc</name>
+    <message>
+        <source>Pandoc failed, so nothing was written: %1</source>
+        <translation>Pandoc이 실패해 아무것도 저장하지 않았습니다: %1</translation>
+    </message>
+    <message>
+        <source>it did not finish in %1 minutes</source>
+        <translation>%1분 안에 끝나지 않았습니다</translation>
+    </message>
+    <message>
+        <source>exit code %1</source>
+        <translation>종료 코드 %1</translation>
+    </message>
+    <message>
+        <source>it produced no document</source>
+        <translation>문서가 만들어지지 않았습니다</translation>
+    </message>
+    <message>
+        <source>Exporting to PowerPoint or Word needs Pandoc, a free converter. Install it from https://pandoc.org/installing.html (on Debian or Ubuntu: sudo apt install pandoc), and export again.</source>
+        <translation>PowerPoint나 Word로 내보내려면 무료 변환 프로그램인 Pandoc이 필요합니다. https://pandoc.org/installing.html 에서 설치한 뒤 다시 내보내세요(Debian, Ubuntu: sudo apt install pandoc).</translation>
+    </message>
+    <message>
+        <source>The installed Pandoc lacks a layout that this export needs. Install version 2.15 or later from pandoc.org, or export the notes as Markdown.</source>
+        <translation>설치된 Pandoc에는 이 내보내기에 필요한 레이아웃이 없습니다. pandoc.org에서 2.15 이상 버전을 설치하거나, 노트를 Markdown으로 내보내세요.</translation>
     </message>
 </context>
 <context>
@@ -10280,10 +10307,6 @@ email</source>
         <translation>유실된 요청이 있습니다.</translation>
     </message>
     <message>
-        <source>The worst outcome is “%1”.</source>
-        <translation>최악의 결과는 “%1”입니다.</translation>
-    </message>
-    <message>
         <source>The first request of client %1 ends with %2.</source>
         <translation>클라이언트 %1의 첫 요청 결과는 %2입니다.</translation>
     </message>
@@ -10306,6 +10329,22 @@ email</source>
     <message>
         <source>After: %1</source>
         <translation>변경 후: %1</translation>
+    </message>
+    <message>
+        <source>Before: %1. After: %2.</source>
+        <translation>변경 전: %1. 변경 후: %2.</translation>
+    </message>
+    <message>
+        <source>Answer for run B: %1</source>
+        <translation>실행 B의 정답: %1</translation>
+    </message>
+    <message>
+        <source>Answer after the change: %1</source>
+        <translation>변경 후의 정답: %1</translation>
+    </message>
+    <message>
+        <source>Answer: %1</source>
+        <translation>정답: %1</translation>
     </message>
 </context>
 <context>
@@ -11733,6 +11772,18 @@ in progress</source>
         <source>queued request lost</source>
         <translation>대기 중인 요청 유실</translation>
     </message>
+    <message>
+        <source>interrupted</source>
+        <translation>중단됨</translation>
+    </message>
+    <message>
+        <source>recovery: journal restores 1 page</source>
+        <translation>복구: 저널로 페이지 1개 복원</translation>
+    </message>
+    <message>
+        <source>recovery: journal restores %1 pages</source>
+        <translation>복구: 저널로 페이지 %1개 복원</translation>
+    </message>
 </context>
 <context>
     <name>TraceAlignment</name>
@@ -12427,10 +12478,6 @@ in progress</source>
         <translation>이 파일을 Retry Lab 창에 끌어다 놓으면 이 실행을 다시 열 수 있습니다.</translation>
     </message>
     <message>
-        <source>These runs exceed the %1 limit for a web page. Save them as a .retrylab file instead.</source>
-        <translation>실행이 웹 페이지의 크기 한도(%1)를 넘습니다. 대신 .retrylab 파일로 저장하세요.</translation>
-    </message>
-    <message>
         <source>Simulated power cut: %1</source>
         <translation>전원 차단(시뮬레이션): %1</translation>
     </message>
@@ -12465,6 +12512,18 @@ in progress</source>
     <message>
         <source>Design</source>
         <translation>설계</translation>
+    </message>
+    <message>
+        <source>step %1, “%2” (events: %3)</source>
+        <translation>%1번 항목 “%2”(이벤트 %3개)</translation>
+    </message>
+    <message>
+        <source>These runs exceed the %1 limit for a web page. The largest is %2. Remove or shorten it, or save the runs as a .retrylab file.</source>
+        <translation>실행이 웹 페이지의 크기 한도(%1)를 넘습니다. 가장 큰 항목: %2. 이 항목을 빼거나 줄이세요. 대신 .retrylab 파일로 저장할 수도 있습니다.</translation>
+    </message>
+    <message>
+        <source>A run that is not traffic exceeds its %1 limit for a web page: %2. Remove or shorten it, or save the runs as a .retrylab file.</source>
+        <translation>트래픽이 아닌 실행 하나가 웹 페이지의 크기 한도(%1)를 넘습니다: %2. 이 항목을 빼거나 줄이세요. 대신 .retrylab 파일로 저장할 수도 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -15695,16 +15754,36 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>노트를 저장할 폴더</translation>
     </message>
     <message>
-        <source>A folder of Markdown and figures, which Pandoc converts to PowerPoint, Word or Beamer</source>
-        <translation>Markdown 파일과 그림이 든 폴더입니다. Pandoc으로 PowerPoint, Word, Beamer 문서로 바꿀 수 있습니다</translation>
+        <source>Slides (PowerPoint)…</source>
+        <translation>슬라이드(PowerPoint)…</translation>
     </message>
     <message>
-        <source>Exported to %1. There, run “pandoc notes.md -o notes.pptx” or “pandoc handout.md -o handout.docx”.</source>
-        <translation>내보낸 위치: %1. 그 폴더에서 ‘pandoc notes.md -o notes.pptx’ 또는 ‘pandoc handout.md -o handout.docx’를 실행하세요.</translation>
+        <source>The same slides, with text that you can edit. This needs Pandoc.</source>
+        <translation>글을 고칠 수 있는 슬라이드입니다. Pandoc이 필요합니다.</translation>
     </message>
     <message>
-        <source>Notes for PowerPoint and Word (Markdown)…</source>
-        <translation>PowerPoint·Word용 노트(Markdown)…</translation>
+        <source>Handout (Word)…</source>
+        <translation>유인물(Word)…</translation>
+    </message>
+    <message>
+        <source>Each question with its answer and evidence, in a document that you can edit. This needs Pandoc.</source>
+        <translation>질문마다 정답과 근거를 실은, 편집할 수 있는 문서입니다. Pandoc이 필요합니다.</translation>
+    </message>
+    <message>
+        <source>Notes (Markdown)…</source>
+        <translation>노트(Markdown)…</translation>
+    </message>
+    <message>
+        <source>A folder of Markdown and figures, for Beamer or for your own template</source>
+        <translation>Beamer나 직접 만든 서식에 쓸 Markdown과 그림이 든 폴더</translation>
+    </message>
+    <message>
+        <source>PowerPoint files (*.pptx)</source>
+        <translation>PowerPoint 파일 (*.pptx)</translation>
+    </message>
+    <message>
+        <source>Word files (*.docx)</source>
+        <translation>Word 파일 (*.docx)</translation>
     </message>
 </context>
 <context>
@@ -16345,6 +16424,10 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>Present with large text, high contrast and fewer controls</source>
         <translation>큰 글자, 높은 대비, 간소한 컨트롤로 발표합니다</translation>
+    </message>
+    <message>
+        <source>The run was added to the lecture, which is on the “Crash and retry” page.</source>
+        <translation>실행을 강의에 추가했습니다. 강의는 “장애와 재시도” 화면에 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -18710,16 +18793,16 @@ end</source>
         <translation>무엇을 언제 묻고 무엇을 보여 줄지 고릅니다</translation>
     </message>
     <message>
-        <source>Export the lecture as slides, notes, a worksheet, figures or a web page</source>
-        <translation>강의를 슬라이드, 노트, 학습지, 그림 또는 웹 페이지로 내보냅니다</translation>
-    </message>
-    <message>
         <source>%1 (comparison)</source>
         <translation>%1 (비교)</translation>
     </message>
     <message>
         <source>%1 (selected request)</source>
         <translation>%1 (선택한 요청)</translation>
+    </message>
+    <message>
+        <source>Export the lecture as slides, a handout, a worksheet, figures or a web page</source>
+        <translation>강의를 슬라이드, 유인물, 학습지, 그림 또는 웹 페이지로 내보냅니다</translation>
     </message>
 </context>
 <context>
@@ -18962,6 +19045,14 @@ end</source>
     <message>
         <source>Show the conclusion</source>
         <translation>결론 보기</translation>
+    </message>
+    <message>
+        <source>Title of the answer</source>
+        <translation>정답 제목</translation>
+    </message>
+    <message>
+        <source>The lesson in a few words. It replaces the name when the run has ended.</source>
+        <translation>이 실행의 요점을 짧게 적습니다. 실행이 끝나면 이름 대신 표시됩니다.</translation>
     </message>
 </context>
 <context>

@@ -391,10 +391,11 @@ function draw() {
     document.documentElement.lang = shown.language;
     document.documentElement.dataset.theme = shown.isDark ? 'dark' : 'light';
     document.title = texts[told().name];
+    const title = shown.at === last() && texts[told().answerTitle] || texts[told().title];
     const caption = shown.at === last() && texts[told().conclusion] || texts[told().caption];
     const settingsLine = !run.isText && (shown.at === 0 || isAsking()) && texts[told().settings];
     Object.assign(document.documentElement.dataset, {started: shown.at > 0, text: !!run.isText, lecture: !areOnRail(), traffic: !!told().traffic});
-    show(parts.head, el('header', {}, el('h1', {}, texts[told().title]), chooser(texts, words), tools(words)),
+    show(parts.head, el('header', {}, el('h1', {}, title), chooser(texts, words), tools(words)),
          caption ? el('p', {className: 'words'}, caption) : null, settingsLine ? el('p', {className: 'settings'}, settingsLine) : null,
          run.isText ? null : headline(texts, words), ...told().guarantees ? guarantees(told().guarantees, texts) : []);
     controls.show(texts, words);

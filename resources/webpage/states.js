@@ -1,8 +1,9 @@
 'use strict';
 // Looks up the state of a run after some of its events. app/export/webpage/pagestates.h describes the data.
 
-const {languages, states} = JSON.parse(document.getElementById('display').textContent);
-const entries = JSON.parse(document.querySelector('[id^=retrylab-runs-]').textContent).runs
+const dataOf = element => JSON.parse(element.decompressed || element.textContent); // See decompress.js.
+const {languages, states} = dataOf(document.getElementById('display'));
+const entries = dataOf(document.querySelector('[id^=retrylab-runs-]')).runs
     .map(run => run.text ? {isText: true, events: [], experiment: {}} : run);
 const runs = entries.filter(run => !run.comparedWithNext);
 /// The steps, and then the runs that they are compared with. The functions below take an index into this list.

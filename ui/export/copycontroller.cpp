@@ -1,6 +1,6 @@
 #include "export/copycontroller.h"
 
-#include "export/partimage.h"
+#include "export/partfigure.h"
 #include "export/parttext.h"
 #include "export/shownpart.h"
 #include "widgets/screenreader.h"
@@ -91,9 +91,9 @@ void CopyController::copy()
         return;
     QWidget *part = partContaining(focus);
     if (const PartText text = part && part->isVisible() ? PartText::of(*part) : PartText(); part && !text.rows.isEmpty())
-        putOnClipboard(imageOfPart(*part), text);
+        putOnClipboard(clipboardImage(figureOfPart(*part)), text);
     else
-        putOnClipboard(imageOfPage(*m_window), {});
+        putOnClipboard(clipboardImage(figureOfPage(*m_window)), {});
 }
 
 bool CopyController::showMenu(const QContextMenuEvent &event)
@@ -106,7 +106,7 @@ bool CopyController::showMenu(const QContextMenuEvent &event)
     auto *menu = new QMenu(m_window);
     menu->setObjectName(u"copyMenu"_s);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->addAction(tr("Copy as picture"), part, [this, part] { putOnClipboard(imageOfPart(*part), {}); });
+    menu->addAction(tr("Copy as picture"), part, [this, part] { putOnClipboard(clipboardImage(figureOfPart(*part)), {}); });
     if (!PartText::of(*part).rows.isEmpty()) // Offered both, an office program pastes the picture.
         menu->addAction(tr("Copy as text"), part, [this, part] { putOnClipboard({}, PartText::of(*part)); });
     if (const QAbstractItemView *view = itemViewOf(*part); view && !view->actions().isEmpty()) {
@@ -126,6 +126,10 @@ void CopyController::putOnClipboard(const QImage &image, const PartText &text)
         copied->setText(text.tabSeparated());
         copied->setHtml(text.html());
         copied->setData(u"text/rtf"_s, text.rtf());
+#ifdef Q_OS_WIN
+        // Qt registers a MIME type under its own name, but Office looks for this one.
+        copied->setData(uR"(application/x-qt-windows-mime;value="Rich Text Format")"_s, text.rtf());
+#endif
     }
     if (!image.isNull())
         copied->setImageData(image);

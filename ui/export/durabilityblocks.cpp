@@ -9,6 +9,15 @@
 
 namespace retrylab {
 
+std::unique_ptr<FigureBlock> makeLayersBlock(const FigureLook &look, const StorageLayers &picture)
+{
+    auto layers = std::make_unique<LayersView>();
+    layers->setLayers(picture);
+    const auto height = [view = layers.get()] { return view->fullHeight(view->width()); };
+    const qreal width = std::clamp(layers->fullWidth(look.font), look.em() * 19, look.em() * 28);
+    return std::make_unique<PanelBlock>(look, std::move(layers), height, width);
+}
+
 std::unique_ptr<FigureBlock> makeLayersBlock(const FigureLook &look, const Recording &run, qsizetype position, bool listsOutcomes)
 {
     Timeline timeline;
@@ -16,12 +25,8 @@ std::unique_ptr<FigureBlock> makeLayersBlock(const FigureLook &look, const Recor
     for (const Event &event : position < 0 ? run.events : run.events.mid(0, position))
         timeline.append(event);
     const Moment &now = timeline.latest();
-    auto layers = std::make_unique<LayersView>();
-    layers->setLayers(storageLayersAt(timeline, timeline.events().size(), now));
-    const auto height = [view = layers.get()] { return view->fullHeight(view->width()); };
-    const qreal width = std::clamp(layers->fullWidth(look.font), look.em() * 19, look.em() * 28);
     std::vector<std::unique_ptr<FigureBlock>> blocks;
-    blocks.push_back(std::make_unique<PanelBlock>(look, std::move(layers), height, width));
+    blocks.push_back(makeLayersBlock(look, storageLayersAt(timeline, timeline.events().size(), now)));
     const QList<CutOutcome> outcomes = cutOutcomesOf(now);
     if (outcomes.isEmpty() || !listsOutcomes)
         return std::move(blocks.front());

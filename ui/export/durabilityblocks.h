@@ -5,6 +5,9 @@
 
 namespace retrylab {
 
+struct StorageLayers;
+
+std::unique_ptr<FigureBlock> makeLayersBlock(const FigureLook &look, const StorageLayers &picture);
 /// The storage layers of the run after `position` events, or at its end if that is negative, and the outcomes of its power cut.
 std::unique_ptr<FigureBlock> makeLayersBlock(const FigureLook &look, const Recording &run, qsizetype position,
                                              bool listsOutcomes);

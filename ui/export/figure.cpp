@@ -106,7 +106,7 @@ bool isUsualPart(FigurePart part, const FigureContent &content)
     if (content.showsComparison())
         return part == FigurePart::Timeline || part == FigurePart::Tables;
     if (part == FigurePart::Matrix && content.run) // It would give away the end of a rewound run.
-        return content.position == kNoPosition;
+        return content.position == kNoPosition && content.outcomes.size() >= content.cases.size();
     if (part == FigurePart::Tables && content.run && content.run->experiment.isTraffic()) // The grid sums up their rows.
         return content.request >= 0;
     if (part == FigurePart::Layers)
@@ -175,6 +175,18 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
         addGuarantees(*content.guarantees);
     if (!m_caption.isEmpty())
         add(std::make_unique<TextBlock>(m_look, m_caption, TextBlock::Rank::Caption));
+    layOut(options);
+}
+
+Figure::Figure(std::vector<std::unique_ptr<FigureBlock>> blocks, const FigureOptions &options)
+    : m_look(options.scheme), m_title(options.title), m_caption(options.caption), m_maxRunRows(0)
+{
+    if (!m_title.isEmpty())
+        add(std::make_unique<TextBlock>(m_look, m_title, TextBlock::Rank::Title));
+    if (!m_caption.isEmpty())
+        add(std::make_unique<TextBlock>(m_look, m_caption, TextBlock::Rank::Caption));
+    for (std::unique_ptr<FigureBlock> &block : blocks)
+        add(std::move(block));
     layOut(options);
 }
 

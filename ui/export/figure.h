@@ -50,6 +50,8 @@ class Figure
 {
 public:
     Figure(const FigureContent &content, const FigureOptions &options);
+    /// These blocks, below the title and the caption of `options`.
+    Figure(std::vector<std::unique_ptr<FigureBlock>> blocks, const FigureOptions &options);
     /// One block that fills the figure.
     Figure(std::unique_ptr<FigureBlock> block, qreal width, Scheme scheme);
     Figure(Figure &&) = default;

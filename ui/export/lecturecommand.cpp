@@ -9,6 +9,7 @@
 #include "export/lecture/slide.h"
 #include "export/lecturefiles.h"
 #include "export/lecturepages.h"
+#include "export/office/pandoc.h"
 #include "export/runfile/runfile.h"
 #include "export/webpage/webpage.h"
 #include "simulation/worker/workerpool.h"
@@ -51,6 +52,8 @@ QString lectureKindFor(const QString &output)
 {
     const QString suffix = QFileInfo(output).suffix().toLower();
     return output == u"-" || suffix == u"pdf" ? u"slides"_s
+           : suffix == u"pptx"                ? u"powerpoint"_s
+           : suffix == u"docx"                ? u"word"_s
            : isPageName(output)               ? u"page"_s
            : suffix == u"retrylab"            ? u"runs"_s
            : suffix.isEmpty()                 ? u"figures"_s
@@ -71,14 +74,19 @@ public:
             m_errors << data.error();
     }
 
-    QList<Error> write(bool createsFolder)
+    QList<Error> errors() const
     {
         constexpr qsizetype maxFiles = 20;
-        m_missingCharacters.removeDuplicates();
-        if (!m_missingCharacters.isEmpty())
-            m_errors << Error{ErrorCode::LettersMissing, abridgedList(m_missingCharacters, maxFiles, u"; "), {}};
-        if (!m_errors.isEmpty())
-            return m_errors;
+        QStringList missing = m_missingCharacters;
+        missing.removeDuplicates();
+        return missing.isEmpty() ? m_errors
+                                 : m_errors + QList{Error{ErrorCode::LettersMissing, abridgedList(missing, maxFiles, u"; "), {}}};
+    }
+
+    QList<Error> write(bool createsFolder)
+    {
+        if (!errors().isEmpty())
+            return errors();
         if (const OutputFile &first = m_set.files.constFirst(); first.path == u"-") {
             const auto written = writeOutput(first.path, first.data);
             return written ? QList<Error>() : QList{written.error()};
@@ -114,6 +122,30 @@ void warnOfShortenedTexts(const QList<SavedRun> &runs)
                          .arg(i + 1)
                          .arg(maxSlideTextLength));
     }
+}
+
+bool isOfficeKind(const QString &kind)
+{
+    return kind == u"powerpoint" || kind == u"word";
+}
+
+QList<Error> writeOfficeFile(const QList<SavedRun> &runs, OfficeFormat format, const QString &pandoc, const QString &path)
+{
+    const bool isDeck = format == OfficeFormat::PowerPoint;
+    LectureOutput pictures, output;
+    const auto addPicture = [&](qsizetype index, NotesFigure which) {
+        const QSizeF size = (which == NotesFigure::Guarantees ? slideBodyArea : slidePictureArea).size();
+        const Figure figure = isDeck ? slideFigure(runs[index], index + 1, which, Scheme::Light, size)
+                                     : wordFigure(runs[index], index + 1, which);
+        QString name = figureFileName(index + 1, runs.size(), u"png"_s, notesFigureId(which));
+        pictures.add(name, figureData(figure, u"png", 2));
+        return name;
+    };
+    const QString markdown = (isDeck ? lectureDeck : lectureHandout)(runs, addPicture);
+    if (!pictures.errors().isEmpty())
+        return pictures.errors();
+    output.add(path, convertWithPandoc(pandoc, format, markdown, pictures.files()));
+    return output.write(false);
 }
 
 QList<Error> writeLecture(const QList<SavedRun> &runs, const QString &kind, const Invocation &call)
@@ -184,17 +216,25 @@ int lectureCommand(const Invocation &call, const Options &)
     if (call.has(u"theme") && !exportsFolder(kind) && kind != u"slides")
         warnIgnored(u"theme"_s, u"--as "_s + kind);
 
+    const Result<QString> pandoc = isOfficeKind(kind) ? findPandoc() : QString();
+    if (!pandoc)
+        return runError(pandoc.error());
+
     auto runs = call.has(u"file") ? loadRuns(input) : runSuppliedLecture();
     if (!runs)
         return call.has(u"file") ? usageError(runs.error().text()) : runError(runs.error());
-    if (kind == u"slides" || kind == u"notes" || kind == u"page") // The other kinds leave out text slides.
+    if (kind == u"slides" || kind == u"notes" || kind == u"page" || isOfficeKind(kind)) // The other kinds leave out text slides.
         runs = withGuaranteeTables(*runs);
     if (!runs)
         return runError(runs.error());
-    const QList<Error> errors = writeLecture(*runs, kind, call);
+    const OfficeFormat format = kind == u"word" ? OfficeFormat::Word : OfficeFormat::PowerPoint;
+    const QList<Error> errors = isOfficeKind(kind) ? writeOfficeFile(*runs, format, *pandoc, output)
+                                                   : writeLecture(*runs, kind, call);
     for (const Error &error : errors)
         complain(error.text());
-    return errors.isEmpty() ? ExitOk : errors.constFirst().code == ErrorCode::BadArgument ? ExitBadArguments : ExitCouldNotRun;
+    if (errors.isEmpty())
+        return ExitOk;
+    return errors.constFirst().code == ErrorCode::BadArgument && !isOfficeKind(kind) ? ExitBadArguments : ExitCouldNotRun;
 }
 
 } // namespace retrylab

@@ -40,12 +40,6 @@ QString choicesText(const Slide &slide)
     return slide.prediction ? u"○ "_s + choicesOf(*slide.prediction).join(u"      ○ "_s) : QString();
 }
 
-QString answerText(const Slide &slide, const SavedRun &run)
-{
-    const QString text = LecturePagesText::tr("Answer: %1").arg(resultText(*slide.prediction, endOf(run.recording)));
-    return run.comparedRun ? LecturePagesText::tr("%1 (run B)").arg(text) : text;
-}
-
 QString settingsText(const SavedRun &run)
 {
     return settingsLine(stepSettings(run));
@@ -77,6 +71,7 @@ QList<PlacedText> userTextsOfRun(const SavedRun &run, qsizetype number)
     QList<PlacedText> texts{{FigureText::tr("title"), run.name},
                             {FigureText::tr("caption"), run.words},
                             {FigureText::tr("question"), run.question},
+                            {FigureText::tr("title of the answer"), run.answerTitle},
                             {FigureText::tr("conclusion"), run.conclusion}};
     texts += userTextsOf(run.recording.experiment);
     if (run.comparedRun)
@@ -173,7 +168,8 @@ PageColumn answerPage(Scheme scheme, const Slide &slide, const SavedRun &run, co
 {
     const SlideAnswer answer = slideAnswerOf(run);
     PageColumn page(scheme, kSlideWidth);
-    page.addText(u"%1 · %2"_s.arg(number, slide.title), {18, 1});
+    page.addText(u"%1 · %2"_s.arg(number, slide.title) + (answer.choice.isEmpty() ? QString() : u" · "_s + answer.choice),
+                 {18, 1});
     page.addText(answer.title, {44, 1, QFont::Bold});
     page.addText(answer.explanation, {26, 2});
     page.addSpace(8);
@@ -197,6 +193,16 @@ Figure withOrigin(Figure figure, const SavedRun &run, qsizetype number)
 {
     figure.setOrigin(runPlace(number), userTextsOfRun(run, number));
     return figure;
+}
+
+Figure handoutFigure(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, FigurePreset preset, double widthMm)
+{
+    const FigurePart part = which == NotesFigure::Steps      ? FigurePart::Rail
+                            : which == NotesFigure::Timeline ? FigurePart::Timeline
+                                                             : FigurePart::Layers;
+    FigureOptions options = optionsFor({part}, scheme, preset);
+    options.widthMm = widthMm;
+    return withOrigin({figureContentOf(run), options}, run, number);
 }
 
 Figure paperFigure(const SavedRun &run, FigurePart part, qsizetype position)
@@ -254,13 +260,15 @@ Document lectureAnswerKey(const QList<SavedRun> &runs)
     PageColumn heading(Scheme::Print, kPaperSize.width() / 2);
     heading.addText(LecturePagesText::tr("Answer key"), {13, 1});
     return paginate(heading, runs, [](PageColumn &item, const Slide &slide, const SavedRun &run) {
+        const SlideAnswer answer = slideAnswerOf(run);
         if (slide.prediction) {
             item.addText(questionText(slide), {13, 4});
-            item.addText(answerText(slide, run), {13, 1, QFont::Bold});
+            item.addText(answer.choice, {13, 1, QFont::Bold});
         }
+        if (!slide.answerTitle.isEmpty())
+            item.addText(slide.answerTitle, {13, 2, QFont::Bold});
         item.addText(slide.conclusion, {13, 10});
         const bool isTraffic = run.recording.experiment.isTraffic(); // Its tables would fill a page.
-        const SlideAnswer answer = slideAnswerOf(run);
         if (run.comparedRun)
             item.addFigure(figureOfPicture(SlidePicture::ofAnswer(run, answer, Scheme::Print, {kPaperWidth, 380}), kPaperWidth,
                                            Scheme::Print));
@@ -281,23 +289,33 @@ Figure lectureFigure(const SavedRun &run, qsizetype number, Scheme scheme, Figur
     return withOrigin({figureContentOf(run), options}, run, number);
 }
 
+Figure slideFigure(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, QSizeF size)
+{
+    if (which == NotesFigure::Guarantees)
+        return withOrigin(guaranteeFigure(run, scheme, size), run, number);
+    const QStringList settings = size.width() > kHalfSlideSize.width() ? QStringList{settingsText(run)} : stepSettings(run);
+    SlidePicture picture = which == NotesFigure::Question ? SlidePicture::ofQuestion(run, scheme, size, settings)
+                                                          : SlidePicture::ofAnswer(run, slideAnswerOf(run), scheme, size);
+    return withOrigin(figureOfPicture(std::move(picture), size.width(), scheme), run, number);
+}
+
 Figure notesFigure(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, FigurePreset preset)
 {
     if (which == NotesFigure::Guarantees)
-        return withOrigin(guaranteeFigure(run, scheme, {kSlideWidth, kHalfSlideSize.height()}), run, number);
-    if (which == NotesFigure::Question || which == NotesFigure::Answer) {
-        SlidePicture picture = which == NotesFigure::Question
-                                   ? SlidePicture::ofQuestion(run, scheme, kHalfSlideSize, stepSettings(run))
-                                   : SlidePicture::ofAnswer(run, slideAnswerOf(run), scheme, kHalfSlideSize);
-        return withOrigin(figureOfPicture(std::move(picture), kHalfSlideSize.width(), scheme), run, number);
-    }
-    const FigurePart part = which == NotesFigure::Steps      ? FigurePart::Rail
-                            : which == NotesFigure::Timeline ? FigurePart::Timeline
-                                                             : FigurePart::Layers;
-    FigureOptions options = optionsFor({part}, scheme, preset);
-    if (run.comparedRun && part == FigurePart::Timeline && preset == FigurePreset::Page)
-        options.widthMm = 220; // Two usual runs then do not wrap. Pandoc scales the picture to the page.
-    return withOrigin({figureContentOf(run), options}, run, number);
+        return slideFigure(run, number, which, scheme, {kSlideWidth, kHalfSlideSize.height()});
+    if (which == NotesFigure::Question || which == NotesFigure::Answer)
+        return slideFigure(run, number, which, scheme, kHalfSlideSize);
+    // Two usual runs do not wrap in 220 mm. Pandoc scales the picture to the page.
+    const bool isPair = run.comparedRun && which == NotesFigure::Timeline && preset == FigurePreset::Page;
+    return handoutFigure(run, number, which, scheme, preset, isPair ? 220 : figurePresetWidthMm(preset));
+}
+
+Figure wordFigure(const SavedRun &run, qsizetype number, NotesFigure which)
+{
+    constexpr double widthMm = 210; // On 180 mm of paper, its text has almost 8 pt, and a usual run does not wrap.
+    if (which == NotesFigure::Guarantees)
+        return slideFigure(run, number, which, Scheme::Light, {kSlideWidth, kSlideSize.height()});
+    return handoutFigure(run, number, which, Scheme::Light, FigurePreset::Page, widthMm);
 }
 
 } // namespace retrylab

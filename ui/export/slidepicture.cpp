@@ -68,7 +68,8 @@ void SlidePicture::addEvidence(const SavedRun &run, const Slide &slide, const Mo
         constexpr int maxRows = 4;
         const int request = isTraffic ? options.request : -1;
         std::vector<std::unique_ptr<FigureBlock>> tables;
-        for (const ShownTable::Which which : ShownTable::askedAbout(slide.prediction ? slide.prediction->of : Counted::Jobs, moment))
+        for (const ShownTable::Which which :
+             ShownTable::askedAbout(slide.prediction ? slide.prediction->of : Counted::Jobs, moment))
             tables.push_back(makeRunTableBlock(m_look, which, moment, {maxRows, request, momentName, !isNarrow()}));
         const bool isLow = isNarrow() && tables.size() == 2 && (isTraffic || moment.counts().jobs <= 2); // They fit side by side.
         addBlock(std::make_shared<RowBlock>(m_look, std::move(tables)), options.showsTimeline ? Qt::BottomEdge : Qt::TopEdge,

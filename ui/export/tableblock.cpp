@@ -11,6 +11,7 @@
 #include <QPainter>
 #include <QStyleOptionViewItem>
 #include <QTableView>
+#include <QTreeView>
 
 #include <algorithm>
 #include <numeric>
@@ -19,21 +20,35 @@ namespace retrylab {
 
 namespace {
 constexpr int kPadding = 6; ///< Before and behind the words of a cell.
+
+const QHeaderView *headerOf(const QAbstractItemView &view)
+{
+    const auto *table = qobject_cast<const QTableView *>(&view);
+    const auto *tree = qobject_cast<const QTreeView *>(&view);
+    return table ? table->horizontalHeader() : tree ? tree->header() : nullptr;
 }
+} // namespace
 
 TableBlock::TableBlock(const FigureLook &look, std::unique_ptr<QWidget> panel, const QAbstractItemView *view, const QString &title,
                        QList<int> rows)
-    : m_look(look), m_bold(look.font), m_panel(std::move(panel)), m_view(view), m_title(title), m_rows(std::move(rows))
+    : m_look(look), m_bold(look.font), m_panel(std::move(panel)), m_view(view), m_title(title),
+      m_emptyText(QCoreApplication::translate("retrylab::TablePanel", "no rows"))
 {
     m_bold.setBold(true);
-    const auto *table = qobject_cast<const QTableView *>(m_view);
+    const QHeaderView *header = headerOf(*m_view);
     for (int column = 0; column < m_view->model()->columnCount(); ++column) {
-        if (!table || !table->isColumnHidden(column))
+        if (!header || !header->isSectionHidden(column))
             m_columns << column;
     }
-    if (const int all = m_view->model()->rowCount(); m_rows.isEmpty()) {
-        m_rows.resize(std::min(all, usualMaxRows));
-        std::iota(m_rows.begin(), m_rows.end(), all - rowCount());
+    if (const int all = m_view->model()->rowCount(); rows.isEmpty()) {
+        rows.resize(std::min(all, usualMaxRows));
+        std::iota(rows.begin(), rows.end(), all - int(rows.size()));
+    }
+    const auto *tree = qobject_cast<const QTreeView *>(m_view);
+    for (const int row : std::as_const(rows)) {
+        m_rows << m_view->model()->index(row, 0);
+        while (tree && tree->indexBelow(m_rows.constLast()).parent().isValid())
+            m_rows << tree->indexBelow(m_rows.constLast());
     }
     m_omitted = omittedText();
     const QFontMetrics metrics(m_bold);
@@ -43,7 +58,8 @@ TableBlock::TableBlock(const FigureLook &look, std::unique_ptr<QWidget> panel, c
     for (int column = 0; column < columnCount(); ++column) {
         int width = columnTitle(column).isEmpty() ? 0 : QFontMetrics(m_look.font).size(0, columnTitle(column)).width() + kPadding;
         for (int row = 0; row < rowCount(); ++row)
-            width = std::max(width, m_view->itemDelegate()->sizeHint(option(cell(row, column)), cell(row, column)).width() + 2);
+            width = std::max(width, m_view->itemDelegate()->sizeHint(option(cell(row, column)), cell(row, column)).width() + 2 +
+                                        indentOf(cell(row, column)));
         m_natural.append(width);
     }
     for (int row = 0; row < rowCount(); ++row)
@@ -56,12 +72,13 @@ TableBlock::~TableBlock() = default;
 QString TableBlock::omittedText() const
 {
     const QAbstractItemModel *model = m_view->model();
-    const int omitted = model->rowCount() - rowCount();
+    const auto isTopLevel = [](const QModelIndex &row) { return !row.parent().isValid(); };
+    const int omitted = model->rowCount() - int(std::ranges::count_if(m_rows, isTopLevel));
     if (omitted == 0)
         return {};
     int bad = 0;
     for (int row = 0; qobject_cast<const RowsModel *>(model) && row < model->rowCount(); ++row)
-        bad += !m_rows.contains(row) && model->index(row, 0).data(RowsModel::BadRole).toBool();
+        bad += !m_rows.contains(model->index(row, 0)) && model->index(row, 0).data(RowsModel::BadRole).toBool();
     const QString text = omitted == 1 ? FigureText::tr("+ 1 more row") : FigureText::tr("+ %L1 more rows").arg(omitted);
     return bad == 0 ? text : FigureText::tr("%1 (%L2 duplicated or lost)").arg(text).arg(bad);
 }
@@ -78,18 +95,28 @@ int TableBlock::rowCount() const
 
 QModelIndex TableBlock::cell(int row, int column) const
 {
-    return m_view->model()->index(m_rows[row], m_columns[column]);
+    return m_rows[row].siblingAtColumn(m_columns[column]);
+}
+
+int TableBlock::indentOf(const QModelIndex &index) const
+{
+    return index.column() == 0 && index.parent().isValid() ? 3 * kPadding : 0;
+}
+
+bool TableBlock::isSelected(int row) const
+{
+    return !m_panel && m_view->selectionModel()->rowIntersectsSelection(m_rows[row].row(), m_rows[row].parent());
 }
 
 QString TableBlock::columnTitle(int column) const
 {
-    return qobject_cast<const QTableView *>(m_view) ? m_view->model()->headerData(m_columns[column], Qt::Horizontal).toString() : QString();
+    return headerOf(*m_view) ? m_view->model()->headerData(m_columns[column], Qt::Horizontal).toString() : QString();
 }
 
 QString TableBlock::rowTitle(int row) const
 {
     const auto *table = qobject_cast<const QTableView *>(m_view);
-    return table && !table->verticalHeader()->isHidden() ? m_view->model()->headerData(m_rows[row], Qt::Vertical).toString() : QString();
+    return table && !table->verticalHeader()->isHidden() ? m_view->model()->headerData(m_rows[row].row(), Qt::Vertical).toString() : QString();
 }
 
 /// A sign needs no more than its own room.
@@ -113,6 +140,7 @@ QStyleOptionViewItem TableBlock::option(const QModelIndex &index, const QRect &r
     option.index = index;
     if (rect.isValid())
         option.features |= QStyleOptionViewItem::WrapText;
+    option.rect.adjust(rect.isValid() ? indentOf(index) : 0, 0, 0, 0);
     return option;
 }
 
@@ -192,8 +220,15 @@ void TableBlock::paint(QPainter &painter, const QRectF &area)
         int x = m_rowTitles;
         for (int column = 0; column < columnCount(); ++column) {
             const QRect rect(x, y, m_widths[column], m_heights[row]);
-            m_view->itemDelegate()->paint(&painter, option(cell(row, column), rect), cell(row, column));
+            // An outcome that is still to be predicted stays blank.
+            if (cell(row, column).data() != QStringLiteral("?") || qobject_cast<const RowsModel *>(m_view->model()))
+                m_view->itemDelegate()->paint(&painter, option(cell(row, column), rect), cell(row, column));
             x += m_widths[column];
+        }
+        if (isSelected(row)) {
+            painter.setPen(QPen(m_look.palette.color(QPalette::Highlight), 2));
+            painter.setBrush(Qt::NoBrush);
+            painter.drawRect(QRectF(1, y + 1, area.width() - 2, m_heights[row] - 2));
         }
         y += m_heights[row];
         if (row + 1 < rowCount() || !m_omitted.isEmpty()) {
@@ -205,7 +240,7 @@ void TableBlock::paint(QPainter &painter, const QRectF &area)
         painter.setFont(m_look.font);
         painter.setPen(c.dim);
         painter.drawText(QRectF(0, y, area.width(), area.height() - y), Qt::AlignCenter,
-                         rowCount() == 0 ? QCoreApplication::translate("retrylab::TablePanel", "no rows") : m_omitted);
+                         rowCount() == 0 ? m_emptyText : m_omitted);
     }
     if (m_columnTitles > 0)
         rule(m_head, 1);

@@ -3,10 +3,10 @@
 #include "export/figureblock.h"
 
 #include <QList>
+#include <QModelIndex>
 #include <QString>
 
 class QAbstractItemView;
-class QModelIndex;
 class QStyleOptionViewItem;
 
 namespace retrylab {
@@ -17,11 +17,13 @@ class TableBlock : public FigureBlock
 public:
     static constexpr int usualMaxRows = 40; ///< More would not fit on a page.
 
-    /// view: in panel, which is shown nowhere. `rows` are those to show; by default, the last usualMaxRows. A last line counts
-    /// the others.
+    /// `view` is in `panel`, which is shown nowhere. For a view on screen, `panel` is null, and the selection is outlined. `rows`
+    /// are those to show; by default, the last usualMaxRows. A last line counts the others. A tree has its expanded rows too.
     TableBlock(const FigureLook &look, std::unique_ptr<QWidget> panel, const QAbstractItemView *view, const QString &title,
                QList<int> rows = {});
     ~TableBlock() override;
+    /// Replaces "no rows".
+    void setEmptyText(const QString &text) { m_emptyText = text; }
     qreal heightFor(qreal width) override;
     qreal wantedWidth() const override { return m_wanted; }
     void paint(QPainter &painter, const QRectF &area) override;
@@ -35,15 +37,17 @@ private:
     int columnCount() const;
     int rowCount() const;
     QModelIndex cell(int row, int column) const;
+    int indentOf(const QModelIndex &index) const;
+    bool isSelected(int row) const;
     void paintTitles(QPainter &painter) const;
 
     FigureLook m_look;
     QFont m_bold;
     std::unique_ptr<QWidget> m_panel;
     const QAbstractItemView *m_view;
-    QString m_title;
+    QString m_title, m_emptyText;
     QList<int> m_columns;   ///< Those of the model that the view does not hide.
-    QList<int> m_rows;      ///< Those of the model that are shown.
+    QModelIndexList m_rows; ///< The first cell of each row that is shown.
     QString m_omitted;      ///< The last line; empty if every row is shown.
     qreal m_wanted = 0;
     int m_rowTitles = 0;    ///< Width of the column of the rows' titles; 0: they have none.

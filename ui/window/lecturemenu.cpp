@@ -43,9 +43,13 @@ LectureMenu::LectureMenu(QWidget *window, RunFiles &files, QString workerProgram
     addMenu(m_export);
     add(*m_export, u"exportSlides"_s, {}, QT_TR_NOOP("Slides (PDF)…"),
         QT_TR_NOOP("16:9 slides, with a question and an answer for each run"), [this] { exportAs(u"slides"_s); });
-    add(*m_export, u"exportNotes"_s, {}, QT_TR_NOOP("Notes for PowerPoint and Word (Markdown)…"),
-        QT_TR_NOOP("A folder of Markdown and figures, which Pandoc converts to PowerPoint, Word or Beamer"),
-        [this] { exportAs(u"notes"_s); });
+    add(*m_export, u"exportPowerPoint"_s, {}, QT_TR_NOOP("Slides (PowerPoint)…"),
+        QT_TR_NOOP("The same slides, with text that you can edit. This needs Pandoc."), [this] { exportAs(u"powerpoint"_s); });
+    add(*m_export, u"exportWord"_s, {}, QT_TR_NOOP("Handout (Word)…"),
+        QT_TR_NOOP("Each question with its answer and evidence, in a document that you can edit. This needs Pandoc."),
+        [this] { exportAs(u"word"_s); });
+    add(*m_export, u"exportNotes"_s, {}, QT_TR_NOOP("Notes (Markdown)…"),
+        QT_TR_NOOP("A folder of Markdown and figures, for Beamer or for your own template"), [this] { exportAs(u"notes"_s); });
     add(*m_export, u"exportWorksheet"_s, {}, QT_TR_NOOP("Worksheet and answer key (PDF)…"), QT_TR_NOOP("Two files for printing"),
         [this] { exportAs(u"worksheet"_s); });
     add(*m_export, u"exportFigures"_s, {}, QT_TR_NOOP("Folder of figures…"), QT_TR_NOOP("One PNG image for each run"),
@@ -95,6 +99,10 @@ QString LectureMenu::askForPath(const QString &kind)
         return QFileDialog::getExistingDirectory(parentWidget(), tr("Folder for the figures"), m_files.folder());
     if (kind == u"notes")
         return QFileDialog::getExistingDirectory(parentWidget(), tr("Folder for the notes"), m_files.folder());
+    if (kind == u"powerpoint")
+        return m_files.pathFor(tr("Export the lecture"), u"slides.pptx"_s, tr("PowerPoint files (*.pptx)"));
+    if (kind == u"word")
+        return m_files.pathFor(tr("Export the lecture"), u"handout.docx"_s, tr("Word files (*.docx)"));
     if (kind == u"page")
         return m_files.pathFor(tr("Export the lecture"), u"lecture.html"_s, RunFiles::tr("Web pages (*.html)"));
     return m_files.pathFor(tr("Export the lecture"), kind + u".pdf"_s, tr("PDF files (*.pdf)"));
@@ -113,11 +121,7 @@ void LectureMenu::exportAs(const QString &kind, const QString &preset)
     const auto report = [this, kind, shown = QDir::toNativeSeparators(path)](const Result<QDateTime> &done) {
         if (!done)
             return Q_EMIT m_files.failed(done.error());
-        const QString
-            text = kind == u"worksheet" ? tr("Exported to %1. The answer key is beside it.")
-                   : kind == u"notes"
-                       ? tr("Exported to %1. There, run “pandoc notes.md -o notes.pptx” or “pandoc handout.md -o handout.docx”.")
-                       : tr("Exported to %1");
+        const QString text = kind == u"worksheet" ? tr("Exported to %1. The answer key is beside it.") : tr("Exported to %1");
         Q_EMIT m_files.hintWanted(text.arg(shown));
     };
     const auto *exporter = LectureExporter::start(*this, parentWidget(), {runs, kind, path, m_files.lecture().path(), preset},

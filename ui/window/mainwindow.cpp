@@ -149,9 +149,21 @@ void MainWindow::connectLecture()
         if (m_router.isLabShown() && view().subject() == PageSubject::Grid)
             m_messages->hint(tr("This grid cannot be a lecture step. Add a power-cut run instead: “Compare levels” opens the "
                                 "grid while you present it."));
-        else if (!m_router.isLabShown() || !view().lecture().addShownRun())
+        else if (!(m_router.isLabShown() ? view().lecture().addShownRun() : addPageRunToLecture()))
             m_messages->hint(tr("Finish a run on the “Crash and retry” page, and add it from there."));
     });
+}
+
+/// Returns false unless the current page shows one finished run.
+bool MainWindow::addPageRunToLecture()
+{
+    const PageView *page = m_router.pages().current();
+    const QList<Recording> runs = page ? page->runs() : QList<Recording>();
+    if (runs.size() != 1 || !endOf(runs.constFirst()).hasEnded())
+        return false;
+    view().lecture().add({runs.constFirst()});
+    m_messages->hint(tr("The run was added to the lecture, which is on the “Crash and retry” page."));
+    return true;
 }
 
 void MainWindow::connectKeeper()

@@ -80,6 +80,7 @@ private:
     void connectLecture();
     void adoptLecture(RunList &list, const QString &path = {}, const QDateTime &modified = {});
     void connectKeeper();
+    bool addPageRunToLecture();
     void saveSettings();
     void makeMenus();
     void retranslate();

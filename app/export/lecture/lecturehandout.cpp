@@ -20,6 +20,12 @@ struct HandoutText
     Q_DECLARE_TR_FUNCTIONS(LectureNotes)
 };
 
+/// See resources/office/handout-styles.xml.
+QString inWordStyle(const QString &style, const QString &markdown)
+{
+    return u"::: {custom-style=\"%1\"}\n%2:::\n\n"_s.arg(style, markdown);
+}
+
 /// Only the SQL columns, and only the first rows of a long table.
 QString tableOf(const Sheet &sheet)
 {
@@ -59,19 +65,23 @@ QString handoutTables(const SavedRun &run, const SlideOptions &options, const Sl
     for (const Sheet &sheet : tableSheets(answer.moment, isTraffic ? options.request : -1)) {
         const QString name = scope.isEmpty() ? sheet.name : u"%1 (%2)"_s.arg(sheet.name, scope);
         const QString count = plainLine(HandoutText::tr("Rows in %1: %2").arg(name).arg(sheet.rows.size()));
-        // A caption before its table would be taken for that of the previous table.
-        markdown += sheet.rows.isEmpty() ? u"*%1*\n\n"_s.arg(count) : tableOf(sheet) + u"Table: %1\n\n"_s.arg(count);
+        // With real captions, Pandoc would put an empty paragraph between two tables, at which Word may end the page.
+        markdown += inWordStyle(u"Table Caption"_s, count + u'\n') + (sheet.rows.isEmpty() ? QString() : tableOf(sheet));
     }
     return markdown;
 }
 
-QString handoutRun(const SavedRun &run, const Slide &slide, const std::function<QString(NotesFigure)> &image)
+QString handoutRun(const SavedRun &run, const Slide &slide, const QStringList &settings,
+                   const std::function<QString(NotesFigure)> &image)
 {
-    QString markdown = paragraphsOf(stepSettings(run).join(u" · "_s)) + image(NotesFigure::Steps);
+    QString markdown = inWordStyle(u"Settings"_s, paragraphsOf(settings.join(u" · "_s))) + image(NotesFigure::Steps);
     if (slide.prediction)
-        markdown += pollOf(*slide.prediction);
+        markdown += questionOf(*slide.prediction) + inWordStyle(u"Choices"_s, choiceLinesOf(*slide.prediction, false));
     const SlideAnswer answer = slideAnswerOf(run);
-    markdown += u"## %1\n\n"_s.arg(plainLine(answer.title)) + paragraphsOf(answer.explanation);
+    markdown += u"## %1\n\n"_s.arg(plainLine(answer.title));
+    if (!answer.choice.isEmpty())
+        markdown += u"**%1**\n\n"_s.arg(plainLine(answer.choice));
+    markdown += paragraphsOf(answer.explanation);
     if (slide.options.showsTimeline || run.comparedRun)
         markdown += image(NotesFigure::Timeline);
     if (slide.options.showsStorage)
@@ -92,16 +102,24 @@ QString handoutRun(const SavedRun &run, const Slide &slide, const std::function<
 QString lectureHandout(const QList<SavedRun> &runs, const NotesFigureSource &figureFile)
 {
     QString markdown = titleBlock(runs);
+    qsizetype runCount = 0; // Only the runs have numbers, as on the worksheet.
     for (qsizetype i = hasTitleSlide(runs) ? 1 : 0; i < runs.size(); ++i) {
         const Slide slide = slideOf(runs[i]);
         const auto image = [&](NotesFigure which) { // Without the space, Pandoc would print the alternative text as a caption.
             return u"![%1](%2)&#8203;\n\n"_s.arg(plainLine(alternativeTextOf(runs[i], which)), figureFile(i, which));
         };
-        markdown += stepHeading(i, markedTitle(slide.title, slide.options)) + paragraphsOf(slide.caption);
-        if (!runs[i].isText())
-            markdown += handoutRun(runs[i], slide, image);
-        else if (runs[i].guarantees)
-            markdown += image(NotesFigure::Guarantees);
+        const QString title = markedTitle(slide.title, slide.options);
+        if (runs[i].isText()) {
+            markdown += u"# %1\n\n"_s.arg(plainLine(title)) + paragraphsOf(slide.caption);
+            markdown += runs[i].guarantees ? image(NotesFigure::Guarantees) : QString();
+        } else {
+            QStringList settings = stepSettings(runs[i]);
+            if (runCount != i)
+                settings.prepend(HandoutText::tr("Step %1 of the lecture").arg(i + 1));
+            markdown += stepHeading(runCount++, title) + paragraphsOf(slide.caption) +
+                        handoutRun(runs[i], slide, settings, image);
+        }
+        markdown += inWordStyle(u"Step End"_s, u"&#8203;\n"_s);
     }
     return markdown;
 }

@@ -18,7 +18,7 @@ struct NotesText
     Q_DECLARE_TR_FUNCTIONS(LectureNotes)
 };
 
-/// A text box of Pandoc's PowerPoint template, which does not shrink text, down to the edge of the slide.
+/// A text box on a slide. PowerPoint shrinks its text only once that is edited.
 struct SlideTextBox
 {
     qsizetype columns; ///< A Korean syllable takes two.
@@ -38,16 +38,17 @@ struct SlideTextBox
     bool holds(const QString &text) const { return linesOf(text) <= lines; }
 };
 
-constexpr SlideTextBox kWholeSlideBox{58, 9}, kHalfSlideBox{32, 11};
+constexpr SlideTextBox kWholeSlideBox{58, 9}, kHalfSlideBox{32, 11}; ///< Of Pandoc's own template.
+constexpr SlideTextBox kDeckBodyBox{72, 10}, kDeckCaptionBox{96, 4};
 
 /// The paragraphs of a text. One that is too long for a slide is divided between words.
-QStringList slideParagraphs(const QString &text)
+QStringList slideParagraphs(const QString &text, const SlideTextBox &box)
 {
     QStringList paragraphs;
     for (const QString &line : text.split(u'\n', Qt::SkipEmptyParts)) {
         paragraphs << QString();
         for (const QString &word : line.split(u' ')) {
-            if (!paragraphs.constLast().isEmpty() && !kWholeSlideBox.holds(paragraphs.constLast() + word))
+            if (!paragraphs.constLast().isEmpty() && !box.holds(paragraphs.constLast() + word))
                 paragraphs << QString();
             paragraphs.last() += word + u' ';
         }
@@ -57,12 +58,12 @@ QStringList slideParagraphs(const QString &text)
 }
 
 /// A long text is divided evenly among several slides.
-QString textSlides(qsizetype index, const QString &title, const QString &text)
+QString textSlides(qsizetype index, const QString &title, const QString &text, const SlideTextBox &box)
 {
-    const qsizetype lines = kWholeSlideBox.linesOf(text), count = 1 + std::max<qsizetype>(0, lines - 1) / kWholeSlideBox.lines;
+    const qsizetype lines = box.linesOf(text), count = 1 + std::max<qsizetype>(0, lines - 1) / box.lines;
     QString markdown = stepHeading(index, title), page;
-    for (const QString &paragraph : slideParagraphs(text)) {
-        if (!page.isEmpty() && (kWholeSlideBox.linesOf(page) * count >= lines || !kWholeSlideBox.holds(page + paragraph))) {
+    for (const QString &paragraph : slideParagraphs(text, box)) {
+        if (!page.isEmpty() && (box.linesOf(page) * count >= lines || !box.holds(page + paragraph))) {
             markdown += paragraphsOf(page) + stepHeading(index, NotesText::tr("%1 (continued)").arg(title));
             page.clear();
         }
@@ -71,38 +72,87 @@ QString textSlides(qsizetype index, const QString &title, const QString &text)
     return markdown + paragraphsOf(page);
 }
 
+QString withoutMarkup(QString markdown)
+{
+    return markdown.remove(u'*').remove(u'\\');
+}
+
 QString textBesidePicture(const QString &text, const QString &picture, bool needsRoom = false)
 {
-    if (needsRoom || text.isEmpty() || !kHalfSlideBox.holds(QString(text).remove(u'*').remove(u'\\')))
+    if (needsRoom || text.isEmpty() || !kHalfSlideBox.holds(withoutMarkup(text)))
         return text + picture; // Pandoc then chooses a layout with smaller text and a larger picture.
     return u":::: columns\n::: {.column width=40%}\n\n"_s + text + u":::\n::: {.column width=58%}\n\n"_s + picture +
            u":::\n::::\n\n"_s;
+}
+
+QString choiceOf(const SlideAnswer &answer)
+{
+    return answer.choice.isEmpty() ? QString() : u"**%1**\n\n"_s.arg(plainLine(answer.choice));
+}
+
+/// Returns the Markdown of a picture of the step.
+using StepPicture = std::function<QString(NotesFigure)>;
+
+QString slidesWithColumns(qsizetype index, const SavedRun &run, const Slide &slide, const StepPicture &picture)
+{
+    const QString poll = slide.prediction ? questionOf(*slide.prediction) + choiceLinesOf(*slide.prediction, true) : QString();
+    const SlideAnswer answer = slideAnswerOf(run);
+    QString markdown = stepHeading(index, markedTitle(slide.title, slide.options));
+    markdown += textBesidePicture(paragraphsOf(slide.caption) + poll, picture(NotesFigure::Question));
+    return markdown + stepHeading(index, answer.title) +
+           textBesidePicture(choiceOf(answer) + paragraphsOf(answer.explanation), picture(NotesFigure::Answer),
+                             run.comparedRun.has_value());
+}
+
+/// A caption that does not fit above its picture gets slides before it, and such a conclusion gets slides after it.
+QString wideSlides(qsizetype index, const SavedRun &run, const Slide &slide, const StepPicture &picture)
+{
+    const auto fitsWith = [](const QString &text, const QString &markdown) {
+        return kDeckCaptionBox.holds(withoutMarkup(markdown) + text);
+    };
+    const QString title = markedTitle(slide.title, slide.options);
+    const QString poll = slide.prediction ? questionOf(*slide.prediction) + choiceLinesOf(*slide.prediction, false) : QString();
+    QString markdown = fitsWith(slide.caption, poll) ? stepHeading(index, title) + paragraphsOf(slide.caption)
+                       : slide.caption.isEmpty()
+                           ? stepHeading(index, title)
+                           : textSlides(index, title, slide.caption, kDeckBodyBox) + stepHeading(index, title);
+    markdown += poll + picture(NotesFigure::Question);
+    const SlideAnswer answer = slideAnswerOf(run);
+    markdown += stepHeading(index, answer.title) + choiceOf(answer);
+    if (fitsWith(answer.explanation, choiceOf(answer)))
+        return markdown + paragraphsOf(answer.explanation) + picture(NotesFigure::Answer);
+    return markdown + picture(NotesFigure::Answer) + textSlides(index, answer.title, answer.explanation, kDeckBodyBox);
+}
+
+QString slidesOf(const QList<SavedRun> &runs, const NotesFigureSource &figureFile, bool isWide)
+{
+    QString markdown = titleBlock(runs);
+    for (qsizetype i = hasTitleSlide(runs) ? 1 : 0; i < runs.size(); ++i) {
+        const Slide slide = slideOf(runs[i]);
+        const QString title = markedTitle(slide.title, slide.options);
+        const StepPicture picture = [&](NotesFigure which) { // The title becomes PowerPoint's alternative text.
+            return u"![](%1 \"%2\")\n\n"_s.arg(figureFile(i, which), plainLine(alternativeTextOf(runs[i], which)));
+        };
+        if (runs[i].guarantees) // As text, a table of this size would not fit on a slide.
+            markdown += stepHeading(i, title) + picture(NotesFigure::Guarantees);
+        else if (runs[i].isText())
+            markdown += textSlides(i, title, slide.caption, isWide ? kDeckBodyBox : kWholeSlideBox);
+        else
+            markdown += (isWide ? wideSlides : slidesWithColumns)(i, runs[i], slide, picture);
+    }
+    return markdown;
 }
 
 } // namespace
 
 QString lectureNotes(const QList<SavedRun> &runs, const NotesFigureSource &figureFile)
 {
-    QString markdown = titleBlock(runs);
-    for (qsizetype i = hasTitleSlide(runs) ? 1 : 0; i < runs.size(); ++i) {
-        const Slide slide = slideOf(runs[i]);
-        const QString title = markedTitle(slide.title, slide.options);
-        const auto picture = [&](NotesFigure which) { // The title becomes PowerPoint's alternative text.
-            return u"![](%1 \"%2\")\n\n"_s.arg(figureFile(i, which), plainLine(alternativeTextOf(runs[i], which)));
-        };
-        if (runs[i].isText()) { // A table of this size would not fit on a slide of Pandoc's template.
-            markdown += runs[i].guarantees ? stepHeading(i, title) + picture(NotesFigure::Guarantees)
-                                           : textSlides(i, title, slide.caption);
-            continue;
-        }
-        const QString question = paragraphsOf(slide.caption) + (slide.prediction ? pollOf(*slide.prediction) : QString());
-        markdown += stepHeading(i, title) + textBesidePicture(question, picture(NotesFigure::Question));
-        const SlideAnswer answer = slideAnswerOf(runs[i]);
-        markdown += stepHeading(i, answer.title) + textBesidePicture(paragraphsOf(answer.explanation),
-                                                                     picture(NotesFigure::Answer),
-                                                                     runs[i].comparedRun.has_value());
-    }
-    return markdown;
+    return slidesOf(runs, figureFile, false);
+}
+
+QString lectureDeck(const QList<SavedRun> &runs, const NotesFigureSource &figureFile)
+{
+    return slidesOf(runs, figureFile, true);
 }
 
 } // namespace retrylab

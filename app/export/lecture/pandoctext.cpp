@@ -71,15 +71,22 @@ QString stepHeading(qsizetype index, const QString &title)
     return u"# %1. %2\n\n"_s.arg(QString::number(index + 1), plainLine(title));
 }
 
-QString pollOf(const CrashQuestion &question)
+QString questionOf(const CrashQuestion &question)
 {
     const auto [text, detail] = wordsOf(question);
-    QString markdown = (u"**%1** "_s.arg(plainLine(text)) + plainLine(detail)).trimmed() + u"\n\n"_s;
+    return (u"**%1** "_s.arg(plainLine(text)) + plainLine(detail)).trimmed() + u"\n\n"_s;
+}
+
+QString choiceLinesOf(const CrashQuestion &question, bool isNarrow)
+{
     const QStringList choices = choicesOf(question);
-    const qsizetype perLine = choices.size() == 4 ? 2 : 3; // More would wrap in a column of a slide.
+    const qsizetype perLine = !isNarrow ? choices.size() : choices.size() == 4 ? 2 : 3;
+    QString markdown;
     for (qsizetype i = 0; i < choices.size(); ++i) {
         markdown += plainLine(u"○ "_s + choices[i]);
-        markdown += i + 1 == choices.size() ? u"\n\n"_s : (i + 1) % perLine == 0 ? u"\\\n"_s : u" \u00a0\u00a0"_s;
+        markdown += i + 1 == choices.size()  ? u"\n\n"_s
+                    : (i + 1) % perLine == 0 ? u"\\\n"_s
+                                             : u" \u00a0"_s.repeated(isNarrow ? 1 : 3) + u'\u00a0';
     }
     return markdown;
 }

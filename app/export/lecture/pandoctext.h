@@ -16,7 +16,9 @@ QString pipeTable(const QStringList &titles, const QList<QStringList> &rows);
 QString titleBlock(const QList<SavedRun> &runs);
 /// `index` counts from 0.
 QString stepHeading(qsizetype index, const QString &title);
-/// The question in bold, and its choices.
-QString pollOf(const CrashQuestion &question);
+/// The question in bold.
+QString questionOf(const CrashQuestion &question);
+/// `isNarrow` breaks the line for half a slide.
+QString choiceLinesOf(const CrashQuestion &question, bool isNarrow);
 
 } // namespace retrylab

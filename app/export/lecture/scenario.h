@@ -24,7 +24,8 @@ public:
     QString title() const { return text(u"title"); }
     /// Describes the set-up without revealing the result.
     QString caption() const { return text(u"caption"); }
-    /// Show it only if holdsFor() the run.
+    /// Show these two only if holdsFor() the run. The first states the lesson in a few words.
+    QString answerTitle() const { return text(u"answerTitle"); }
     QString conclusion() const { return text(u"conclusion"); }
     SlideOptions options() const;
 

@@ -158,8 +158,13 @@ Slide slideOf(const SavedRun &run)
         return slide;
     slide.interventions = interventionsIn(run.recording);
     const Moment end = endOf(run.recording);
-    if (scenario && slide.conclusion.isEmpty() && scenario->holdsFor(end))
-        slide.conclusion = scenario->conclusion();
+    slide.answerTitle = run.answerTitle.simplified();
+    if (scenario && scenario->holdsFor(end)) {
+        if (slide.conclusion.isEmpty())
+            slide.conclusion = scenario->conclusion();
+        if (slide.answerTitle.isEmpty())
+            slide.answerTitle = scenario->answerTitle();
+    }
     if (auto question = end.hasEnded() ? questionAbout(run.recording.experiment, slide.options.question) : std::nullopt) {
         question->wording = run.question.simplified();
         question->powerCut = question->powerCut || end.hasLostPower();
@@ -223,7 +228,8 @@ QString shortenedForSlide(const QString &text)
 
 bool hasOverlongText(const SavedRun &run)
 {
-    return std::max({run.name.size(), run.words.size(), run.question.size(), run.conclusion.size()}) > maxSlideTextLength;
+    return std::max({run.name.size(), run.words.size(), run.question.size(), run.conclusion.size(), run.answerTitle.size()}) >
+           maxSlideTextLength;
 }
 
 QString withBullets(QString text)

@@ -21,6 +21,7 @@ struct Slide
     std::optional<CrashQuestion> prediction = {};
     qsizetype askedAt = 1;          ///< The number of events before the question. It is 1 or a key moment.
     QStringList interventions = {}; ///< Shown with the settings.
+    QString answerTitle = {};       ///< The lesson, which replaces the title at the end. May be empty.
 };
 
 Slide slideOf(const SavedRun &run);
@@ -29,8 +30,8 @@ Slide printedSlideOf(const SavedRun &run);
 /// The same as slideOf(run).title and slideOf(run).options, but faster.
 QString slideTitle(const SavedRun &run);
 SlideOptions slideOptions(const SavedRun &run);
-/// Beside the timeline, the tables give way to the storage layers, which show their rows, and to the cells of traffic, which count
-/// them.
+/// Beside the timeline, the tables give way to the storage layers, which show their rows, and to the cells of traffic, which
+/// count them.
 bool showsTables(const SlideOptions &options, const Experiment &experiment);
 /// decidingSettings() and interventionsIn(), with the names of both runs if the step is a comparison.
 QStringList stepSettings(const SavedRun &run);

@@ -1,5 +1,6 @@
 #include "export/lecture/slideanswer.h"
 
+#include "export/lecture/trafficcaption.h"
 #include "model/history/masked.h"
 #include "narration/prediction.h"
 
@@ -42,7 +43,7 @@ QString rowsSentence(const Moment &end)
     return SlideAnswerText::tr("The crash leaves %1 and %2.").arg(countedEffects(Counted::Jobs, rows->jobs), records);
 }
 
-QString answerSentence(const CrashQuestion &question, const Moment &end)
+QString answerSentence(const CrashQuestion &question, const Moment &end, const Headline &headline)
 {
     const QString result = resultText(question, end);
     if (result == verdictWord(Verdict::Corrupt))
@@ -56,7 +57,7 @@ QString answerSentence(const CrashQuestion &question, const Moment &end)
         return result == verdictWord(Verdict::Once)        ? SlideAnswerText::tr("Each request took effect once.")
                : result == verdictWord(Verdict::Duplicate) ? SlideAnswerText::tr("At least one request was duplicated.")
                : result == verdictWord(Verdict::Lost)      ? SlideAnswerText::tr("At least one request was lost.")
-                                                           : SlideAnswerText::tr("The worst outcome is “%1”.").arg(result);
+                                                           : headline.said();
     case CrashQuestion::Topic::Count: break;
     }
     const QString count = countedEffects(question.of, answerTo(question, end));
@@ -64,6 +65,20 @@ QString answerSentence(const CrashQuestion &question, const Moment &end)
         return SlideAnswerText::tr("The first request of client %1 ends with %2.").arg(question.client + 1).arg(count);
     return (question.powerCut ? SlideAnswerText::tr("The worst case leaves %1.") : SlideAnswerText::tr("The run ends with %1."))
         .arg(count);
+}
+
+/// For a step that states no lesson.
+QString generatedTitle(const SavedRun &run, const Slide &slide, const Moment &end, const Headline &headline)
+{
+    const bool isAboutOutcome = !slide.prediction || slide.prediction->topic == CrashQuestion::Topic::Outcome;
+    if (run.recording.baseline && isAboutOutcome) {
+        const QList<TrafficCaption> pair = trafficCaptions(withBaseline(run.recording.baseline, summarizeTraffic(end)));
+        return SlideAnswerText::tr("Before: %1. After: %2.").arg(pair.constFirst().result, pair.constLast().result);
+    }
+    const QString sentence = slide.prediction ? answerSentence(*slide.prediction, end, headline) : headline.said();
+    return run.comparedRun          ? SlideAnswerText::tr("Run B: %1").arg(sentence)
+           : run.recording.baseline ? SlideAnswerText::tr("After: %1").arg(sentence)
+                                    : sentence;
 }
 
 /// The position at which the file was first read after the last crash, or 0.
@@ -85,23 +100,21 @@ qsizetype positionAfterCrash(const Timeline &timeline)
 
 SlideAnswer slideAnswerOf(const SavedRun &run)
 {
-    const Slide slide = printedSlideOf(run);
+    const Slide slide = slideOf(run);
     const Timeline timeline = maskedTimelineOf(run.recording);
     const Moment &end = timeline.latest();
     const Headline headline = headlineAt(timeline, timeline.events().size(), end);
-    SlideAnswer answer{slide.prediction ? answerSentence(*slide.prediction, end) : headline.said(),
-                       slide.conclusion,
-                       timeline.events().size(),
-                       end,
-                       {}};
-    if (answer.explanation.startsWith(answer.title))
-        answer.explanation = answer.explanation.sliced(answer.title.size()).trimmed();
-    if (!slide.prediction && !answer.explanation.contains(headline.detail)) // The conclusion is the teacher's.
-        answer.explanation = QString(headline.detail + u' ' + answer.explanation).trimmed();
-    if (run.comparedRun)
-        answer.title = SlideAnswerText::tr("Run B: %1").arg(answer.title);
-    else if (run.recording.baseline)
-        answer.title = SlideAnswerText::tr("After: %1").arg(answer.title);
+    SlideAnswer answer{slide.answerTitle, slide.conclusion, {}, timeline.events().size(), end, {}};
+    if (answer.title.isEmpty())
+        answer.title = generatedTitle(run, slide, end, headline);
+    if (answer.explanation.isEmpty())
+        answer.explanation = answer.title.endsWith(headline.said()) ? headline.detail : headline.whole();
+    if (slide.prediction) {
+        answer.choice = (run.comparedRun          ? SlideAnswerText::tr("Answer for run B: %1")
+                         : run.recording.baseline ? SlideAnswerText::tr("Answer after the change: %1")
+                                                  : SlideAnswerText::tr("Answer: %1"))
+                            .arg(resultText(*slide.prediction, end));
+    }
     const bool isAboutCrash = slide.prediction && slide.prediction->topic == CrashQuestion::Topic::RowsAfterCrash;
     if (const qsizetype crash = isAboutCrash ? positionAfterCrash(timeline) : 0; crash > 0) {
         answer.position = crash;

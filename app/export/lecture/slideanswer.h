@@ -8,8 +8,9 @@ namespace retrylab {
 /// The answer to a step's question as handouts print it, in the current language.
 struct SlideAnswer
 {
-    QString title;       ///< One sentence. For a step without a question, the result of the run.
-    QString explanation; ///< The conclusion, without repeating the title. May be empty.
+    QString title;       ///< The lesson, if the step states one. Otherwise the answer, or the result of the run, in a sentence.
+    QString explanation; ///< The conclusion, or else the result, without repeating the title. May be empty.
+    QString choice;      ///< "Answer: 2". Empty if there is no question.
     qsizetype position;  ///< The number of events before the state that the question is about.
     Moment moment;       ///< That state.
     QString momentName;  ///< Empty if that is the end of the run.

@@ -35,6 +35,7 @@ struct RunFileText
 constexpr QByteArrayView kElement = pageRunsMark, kElementEnd{"</script>"};
 /// Bytes in one part, before and after compression.
 constexpr qsizetype kPart = 256 * 1024, kLongestPart = kPart + 1024;
+constexpr int kCompressedPageVersion = 11;
 constexpr qsizetype kMaxParts = maxRunFileBytes / kPart;
 
 Error loadError(const QString &path, const QString &why)
@@ -52,6 +53,7 @@ struct RunPayload
 {
     int version = 0;
     QByteArray data = {};
+    bool isCompressed = true;
 };
 
 RunPayload payloadOfPage(const QByteArray &page)
@@ -62,7 +64,10 @@ RunPayload payloadOfPage(const QByteArray &page)
     const qsizetype text = bytes.indexOf("\">", from), to = bytes.indexOf(kElementEnd, text);
     if (from < kElement.size() || text < 0 || to < 0)
         return {};
-    return {bytes.mid(from, text - from).toInt(), bytes.mid(text + 2, to - text - 2)};
+    const int version = bytes.mid(from, text - from).toInt();
+    const QByteArray data = bytes.mid(text + 2, to - text - 2);
+    const bool isCompressed = version >= kCompressedPageVersion && data.startsWith('"');
+    return {version, isCompressed ? QByteArray::fromBase64(data) : data, isCompressed}; // Decoding skips the quotes.
 }
 
 RunPayload payloadOfFile(const QByteArray &bytes)
@@ -109,14 +114,16 @@ bool needsVersion9(const Recording &run)
 /// Version 7 added comparisons and the selected request. Version 8 added the causes of power-cut outcomes, and reused IDs and
 /// several harms in those and in a baseline, which can also have unanswered requests. Version 9 added the follow-up
 /// "retry-alone", a checkpoint after each commit, and the slide with the table of guarantees. Version 10 added repaired,
-/// uncertain and deleted requests in a baseline.
+/// uncertain and deleted requests in a baseline. Version 11 added the title of an answer, and compression in a web page.
 QByteArray versionFor(const QList<SavedRun> &runs)
 {
     int version = 2;
     for (const SavedRun &run : runs) {
         const Experiment &experiment = run.recording.experiment;
-        if (baselineHas(run.recording, {RequestState::Repaired, RequestState::Uncertain, RequestState::Deleted}))
-            version = 10;
+        if (!run.answerTitle.isEmpty())
+            version = 11;
+        else if (baselineHas(run.recording, {RequestState::Repaired, RequestState::Uncertain, RequestState::Deleted}))
+            version = std::max(version, 10);
         else if (run.isGuaranteeTable() || needsVersion9(run.recording) || (run.comparedRun && needsVersion9(*run.comparedRun)))
             version = std::max(version, 9);
         else if (needsVersion8(run.recording) || (run.comparedRun && needsVersion8(*run.comparedRun)))
@@ -136,13 +143,18 @@ QByteArray versionFor(const QList<SavedRun> &runs)
     return QByteArray::number(version);
 }
 
-QByteArray packedFile(const QByteArray &json, const QByteArray &version)
+QByteArray packedParts(const QByteArray &json)
 {
-    QByteArray bytes = runFileMark.toByteArray() + version + '\n';
+    QByteArray bytes;
     QDataStream out(&bytes, QIODevice::Append);
     for (qsizetype at = 0; at < json.size(); at += kPart)
         out << qCompress(json.mid(at, kPart));
     return bytes;
+}
+
+QByteArray packedFile(const QByteArray &json, const QByteArray &version)
+{
+    return runFileMark.toByteArray() + version + '\n' + packedParts(json);
 }
 
 /// False unless the stream has exactly this size. qUncompress() would grow its buffer without limit, and print warnings.
@@ -230,13 +242,18 @@ QByteArray writeRuns(const QList<SavedRun> &runs)
     return packedFile(runsToJson(runs, std::numeric_limits<qsizetype>::max()).value_or(QByteArray()), versionFor(runs));
 }
 
-std::optional<QByteArray> runsElement(const QList<SavedRun> &runs, qsizetype maxBytes)
+QByteArray compressedJson(const QByteArray &json)
 {
-    auto json = runsToJson(runs, maxBytes);
-    if (!json)
-        return std::nullopt;
+    return '"' + packedParts(json).toBase64() + '"';
+}
+
+QByteArray runsElement(const QList<SavedRun> &runs, QByteArray json, bool isCompressed)
+{
+    const QByteArray version = isCompressed ? QByteArray::number(std::max(kCompressedPageVersion, versionFor(runs).toInt()))
+                                            : versionFor(runs);
     // Escaping "<" prevents a JSON string from closing the element.
-    return kElement.toByteArray() + versionFor(runs) + "\">" + json->replace('<', "\\u003c") + kElementEnd.toByteArray();
+    return kElement.toByteArray() + version + "\">" + (isCompressed ? compressedJson(json) : json.replace('<', "\\u003c")) +
+           kElementEnd.toByteArray();
 }
 
 Result<QList<SavedRun>> readRuns(const QByteArray &bytes, const QString &path)
@@ -250,7 +267,7 @@ Result<QList<SavedRun>> readRuns(const QByteArray &bytes, const QString &path)
             return loadError(path, RunFileText::tr("not a file of saved runs"));
         if (found.version > runFileVersion)
             return Error{ErrorCode::NewerLabFile, path, {}};
-        const Result<QByteArray> json = isPage ? Result<QByteArray>(found.data) : unpacked(found.data, path);
+        const Result<QByteArray> json = found.isCompressed ? unpacked(found.data, path) : Result<QByteArray>(found.data);
         if (!json)
             return json.error();
         auto runs = runsFromJson(*json);

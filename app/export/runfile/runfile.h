@@ -19,7 +19,7 @@ namespace retrylab {
 class Moment;
 
 /// The newest version. A file gets the oldest version, from 2, that can hold it, so that earlier releases can open it.
-inline constexpr int runFileVersion = 10;
+inline constexpr int runFileVersion = 11;
 /// Limits for one file, applied when saving and when opening. The size limit also applies after decompression.
 inline constexpr qsizetype maxRunFileBytes = qsizetype(256) << 20;
 inline constexpr qsizetype maxRunFileRuns = 10'000, maxRunFileEvents = 500'000, maxRunFileValues = 10'000'000;
@@ -37,6 +37,7 @@ struct SavedRun
     std::optional<Recording> comparedRun = {}; ///< The other run of a comparison, shown first. Traffic has a baseline instead.
     /// The results on a slide with the table of guarantees. They are searched for each export, and never saved.
     std::optional<GuaranteeTable> guarantees = {};
+    QString answerTitle = {};
 
     bool isText() const { return recording.events.isEmpty(); }
     bool isGuaranteeTable() const { return isText() && scenario == u"guarantees"; }
@@ -51,8 +52,11 @@ QString labelOf(const Moment &moment);
 
 /// For privacy, stores the lab file's name without its folder.
 QByteArray writeRuns(const QList<SavedRun> &runs);
-/// The runs as a script element for a web page. Returns nothing if the JSON is longer than maxBytes.
-std::optional<QByteArray> runsElement(const QList<SavedRun> &runs, qsizetype maxBytes);
+/// For a web page: the JSON as a JSON string with its compressed parts in Base64. Each part has its length and its uncompressed
+/// length, as 32-bit big-endian numbers, and a zlib stream. The first length includes the second.
+QByteArray compressedJson(const QByteArray &json);
+/// The runs as a script element for a web page. `json` is the result of runsToJson().
+QByteArray runsElement(const QList<SavedRun> &runs, QByteArray json, bool isCompressed);
 /// Accepts a run file or a web page. path is used only in error messages.
 Result<QList<SavedRun>> readRuns(const QByteArray &bytes, const QString &path);
 

@@ -54,6 +54,7 @@ void fields(Archive &archive, SavedRun &run)
     archive(u"scenario", run.scenario);
     archive(u"name", run.name);
     archive(u"question", run.question);
+    archive(u"answerTitle", run.answerTitle);
     archive(u"options", run.options);
     archive(u"file", run.recording.file);
     archive(u"experiment", run.recording.experiment);

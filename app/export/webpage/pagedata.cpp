@@ -186,6 +186,7 @@ QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
          texts(isSweep ? QString() : (decidingSettings(run.experiment) + slide.interventions).join(QStringLiteral(" · ")))},
         {QStringLiteral("panels"), QJsonArray{slide.options.showsTimeline, slide.options.showsTables}},
         {QStringLiteral("caption"), texts(slide.caption)},
+        {QStringLiteral("answerTitle"), texts(slide.answerTitle)},
         {QStringLiteral("conclusion"), texts(slide.conclusion)},
         {QStringLiteral("steps"), texts(labelsOf(design, design.steps))},
         {QStringLiteral("retrySteps"), texts(labelsOf(retry, retry.steps))},

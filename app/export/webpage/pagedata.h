@@ -13,7 +13,7 @@ namespace retrylab {
 ///   every    {text, tone}: the summary, if the runs are one design killed at each of its kill points
 ///   runs     for each run:
 ///     name, title, caption               a text slide has only these, and no moments
-///     conclusion, settings, steps, relay
+///     answerTitle, conclusion, settings, steps, relay
 ///     panels            whether the timeline and the tables are shown
 ///     storage           [number of events, [title, fsync, note, [name, subtitle, is wiped, [text, state]…]…]] for each change
 ///     retryTitle, retrySteps             if another design handles the retries

@@ -95,7 +95,7 @@ QByteArray staticStep(const SavedRun &run)
         return html + textElement("p", withBullets(slide.caption)) + (run.guarantees ? staticGuarantees(*run.guarantees) : "");
     html += textElement("p", slide.caption) +
             textElement("p", (decidingSettings(run.recording.experiment) + slide.interventions).join(u" · "));
-    QByteArray answer = textElement("p", slide.conclusion);
+    QByteArray answer = textElement("h3", slide.answerTitle) + textElement("p", slide.conclusion);
     if (run.comparedRun) {
         const auto heading = [](int side, const Recording &one) {
             return textElement("h3", TraceAlignment::nameOf(side) + QStringLiteral(": ") + nameOf(one));

@@ -1,6 +1,7 @@
 #include "export/webpage/webpage.h"
 
 #include "export/lecture/slide.h"
+#include "export/runfile/runjson.h"
 #include "export/webpage/pagedata.h"
 #include "export/webpage/pagestates.h"
 #include "export/webpage/staticpage.h"
@@ -11,6 +12,8 @@
 #include <QFile>
 #include <QJsonDocument>
 #include <QLocale>
+
+#include <algorithm>
 
 namespace retrylab {
 
@@ -28,27 +31,84 @@ QByteArray cspSourceOf(const QByteArray &text)
     return "'sha256-" + QCryptographicHash::hash(text, QCryptographicHash::Sha256).toBase64() + '\'';
 }
 
-QByteArray dataElement(const char *id, const QJsonObject &json)
+QString stepName(const QList<SavedRun> &runs, qsizetype index)
 {
-    return QByteArrayLiteral("<script type=\"application/json\" id=\"") + id + "\">" +
-           QJsonDocument(json).toJson(QJsonDocument::Compact).replace('<', "\\u003c") + "</script>\n";
+    constexpr int maxTitleLength = 80;
+    return WebPageText::tr("step %1, “%2” (events: %3)")
+        .arg(QString::number(index + 1), inOneLine(slideTitle(runs[index]), maxTitleLength),
+             QLocale().toString(runs[index].recording.events.size()));
 }
 
-Error tooLong()
+QString limitText(qsizetype bytes)
 {
+    return QLocale().formattedDataSize(bytes, 0, QLocale::DataSizeSIFormat);
+}
+
+Error tooLarge(const QList<SavedRun> &runs, qsizetype limit)
+{
+    QList<qsizetype> sizes;
+    for (const SavedRun &run : runs) {
+        const auto json = runsToJson({run}, maxWebPageRunBytes);
+        sizes << (json ? json->size() : maxWebPageRunBytes);
+    }
     return {ErrorCode::BadArgument,
-            WebPageText::tr("These runs exceed the %1 limit for a web page. Save them as a .retrylab file instead.")
-                .arg(QLocale().formattedDataSize(maxWebPageBytes, 0, QLocale::DataSizeSIFormat)),
+            WebPageText::tr("These runs exceed the %1 limit for a web page. The largest is %2. Remove or shorten it, or save the "
+                            "runs as a .retrylab file.")
+                .arg(limitText(limit), stepName(runs, std::ranges::max_element(sizes) - sizes.begin())),
             {}};
+}
+
+Result<> checkDiagramSizes(const QList<SavedRun> &runs)
+{
+    for (qsizetype i = 0; i < runs.size(); ++i) {
+        if (!runs[i].recording.experiment.isTraffic() && !runsToJson({runs[i]}, maxPlainPageBytes)) {
+            return Error{
+                ErrorCode::BadArgument,
+                WebPageText::tr("A run that is not traffic exceeds its %1 limit for a web page: %2. Remove or shorten it, or "
+                                "save the runs as a .retrylab file.")
+                    .arg(limitText(maxPlainPageBytes), stepName(runs, i)),
+                {}};
+        }
+    }
+    return Done{};
+}
+
+struct PageContent
+{
+    QByteArray stories; ///< The text version.
+    QByteArray runs, display;
+};
+
+QByteArray assemblePage(const QList<SavedRun> &runs, const PageContent &content, bool isCompressed)
+{
+    const QByteArray style = part("style.css"), loader = part("decompress.js");
+    const QByteArray player = part("states.js") + part("diagram.js") + part("traffic.js") + part("page.js");
+    QByteArray sources = cspSourceOf(player), scripts = "<script>" + player + "</script>\n";
+    if (isCompressed) {
+        sources += ' ' + cspSourceOf(loader);
+        scripts = R"(<script type="text/plain" id="player">)" + player + "</script>\n<script>" + loader + "</script>\n";
+    }
+    const QByteArray display = isCompressed ? compressedJson(content.display)
+                                            : QByteArray(content.display).replace('<', "\\u003c");
+    return "<!doctype html>\n<html lang=\"" + Language::current().toLatin1() + "\">\n<head>\n<meta charset=\"utf-8\">\n" +
+           "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; base-uri 'none'; " +
+           "form-action 'none'; style-src " + cspSourceOf(style) + "; script-src " + sources + "\">\n" +
+           "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n" +
+           "<meta name=\"generator\" content=\"Retry Lab\">\n" + "<title>" +
+           slideTitle(runs.constFirst()).toHtmlEscaped().toUtf8() + "</title>\n<style>" + style + "</style>\n</head>\n" +
+           "<body>\n<main id=\"story\">\n" + content.stories + "</main>\n" + runsElement(runs, content.runs, isCompressed) +
+           '\n' + R"(<script type="application/json" id="display">)" + display + "</script>\n" + scripts + "</body>\n</html>\n";
 }
 
 } // namespace
 
 Result<QByteArray> webPage(const QList<SavedRun> &runs)
 {
-    const auto kept = runsElement(runs, maxWebPageBytes);
-    if (!kept) // Fail early, before generating the text of every moment.
-        return tooLong();
+    if (const auto fits = checkDiagramSizes(runs); !fits)
+        return fits.error();
+    const auto json = runsToJson(runs, maxWebPageRunBytes);
+    if (!json) // Fail early, before generating the text of every moment.
+        return tooLarge(runs, maxWebPageRunBytes);
     if (const auto readable = runFileData(runs, WebPageText::tr("The web page")); !readable)
         return readable.error();
     const QString current = Language::current();
@@ -66,18 +126,12 @@ Result<QByteArray> webPage(const QList<SavedRun> &runs)
     Language::use(current);
 
     const QJsonObject display{{QStringLiteral("languages"), words}, {QStringLiteral("states"), pageStates(runs)}};
-    const QByteArray style = part("style.css");
-    const QByteArray script = part("states.js") + part("diagram.js") + part("traffic.js") + part("page.js");
-    const QByteArray page = "<!doctype html>\n<html lang=\"" + current.toLatin1() + "\">\n<head>\n<meta charset=\"utf-8\">\n" +
-                            "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; base-uri 'none'; " +
-                            "form-action 'none'; style-src " + cspSourceOf(style) + "; script-src " + cspSourceOf(script) +
-                            "\">\n" + "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n" +
-                            "<meta name=\"generator\" content=\"Retry Lab\">\n" + "<title>" +
-                            slideTitle(runs.constFirst()).toHtmlEscaped().toUtf8() + "</title>\n<style>" + style +
-                            "</style>\n</head>\n" + "<body>\n<main id=\"story\">\n" + stories + "</main>\n" + *kept + '\n' +
-                            dataElement("display", display) + "<script>" + script + "</script>\n</body>\n</html>\n";
+    const PageContent content{stories, *json, QJsonDocument(display).toJson(QJsonDocument::Compact)};
+    QByteArray page = assemblePage(runs, content, false);
+    if (page.size() > maxPlainPageBytes)
+        page = assemblePage(runs, content, true);
     if (page.size() > maxWebPageBytes)
-        return tooLong();
+        return tooLarge(runs, maxWebPageBytes);
     return page;
 }
 

@@ -95,9 +95,15 @@ class TestDocumentedLimits : public QObject
 
         m_limits.append(
             {"Live traffic", "10,000 requests", "10000", [] { return retrylabRun(words("run traffic --requests 10001")).err; }});
-        m_limits.append({"Web page", "2 MB when writing (a few thousand events)", "2 MB", [this] {
-                             return messageOf(webPage({{m_run, QString(2'000'001, 'x')}}));
-                         }});
+        const auto addPage = [this](const char *phrase, const char *expected, int steps, int bytesEach) {
+            m_limits.append({"Web page", phrase, expected, [steps, bytesEach] {
+                                 const SavedRun slide{.recording = {}, .words = QString(bytesEach, 'x'), .name = "a"};
+                                 return messageOf(webPage(QList<SavedRun>(steps, slide)));
+                             }});
+        };
+        addPage("8 MB when writing", "8 MB", 3, 1'500'000); // The text version has each slide in both languages.
+        addPage("25 MB of runs before compression (about 2,000 requests of traffic)", "25 MB", 17, 1'500'000);
+        addPage("2 MB for one run that is not traffic", "2 MB", 1, 2'000'001);
         m_limits.append({"Web page", "16 MiB when reading", "16 MiB",
                          [this] { return messageOf(loadRuns(save("a.html", "<html>" + QByteArray(16 << 20, ' ')))); }});
     }

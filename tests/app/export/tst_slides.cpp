@@ -63,6 +63,61 @@ private Q_SLOTS:
         QVERIFY(!answer(1, Question::None).explanation.contains(answer(1, Question::None).title));
     }
 
+    void aTeacherWritesTheAnswer()
+    {
+        for (const auto question : {SlideOptions::Question::None, SlideOptions::Question::Jobs}) {
+            SavedRun step{.recording = m_own[1].recording, .options = SlideOptions{.question = question}};
+            QVERIFY(!slideAnswerOf(step).explanation.isEmpty());
+            step.conclusion = "Commit both together.";
+            QCOMPARE(slideAnswerOf(step).explanation, step.conclusion);
+            QVERIFY(writeRuns({step}).startsWith("retrylab-runs 4\n"));
+            step.answerTitle = "Two commits leave a gap";
+            QVERIFY(writeRuns({step}).startsWith("retrylab-runs 11\n"));
+            for (const QByteArray &bytes : {writeRuns({step}), *webPage({step})}) {
+                const SlideAnswer answer = slideAnswerOf(readRuns(bytes, "lecture")->constFirst());
+                QCOMPARE(answer.title, step.answerTitle);
+                QCOMPARE(answer.choice, question == SlideOptions::Question::None ? "" : "Answer: 2");
+            }
+        }
+    }
+
+    void aScenarioStatesItsLessonOnlyIfItsRunShowsIt()
+    {
+        for (const QString &language : Language::all()) {
+            Language::use(language);
+            QSet<QString> titles;
+            for (const Scenario &scenario : scenarios()) {
+                QVERIFY2(scenario.answerTitle().size() > 10 && !scenario.answerTitle().contains(QRegularExpression("\\d")),
+                         qPrintable(scenario.id()));
+                titles << scenario.answerTitle();
+            }
+            QCOMPARE(titles.size(), scenarios().size());
+        }
+        Language::use("en");
+        SavedRun step = recordedStep(findScenario(u"delete-full")->experiment(), {});
+        step.scenario = "delete-full";
+        QCOMPARE(slideAnswerOf(step).title, "FULL can lose the last commit");
+        step.recording.events = recordedStep(findScenario(u"delete-extra")->experiment(), {}).recording.events;
+        QCOMPARE(slideAnswerOf(step).title, "The worst case leaves 1 job.");
+    }
+
+    void aTrafficPairIsTitledWithBothResults()
+    {
+        SavedRun after = recordedStep(findScenario(u"traffic-fixed")->experiment(), "Pair");
+        after.recording.baseline = asBaseline(recordedStep(findScenario(u"traffic-duplicates")->experiment(), {}).recording);
+        QCOMPARE(slideAnswerOf(after).title, "Before: 3 duplicated. After: 0 duplicated, 0 lost.");
+    }
+
+    void aDeckGivesLongTextsTheirOwnSlides()
+    {
+        SavedRun step = m_own[1];
+        QCOMPARE(lectureDeck({step}, figureName).count("\n# 1. "), 2);
+        step.words = step.conclusion = QString("A long sentence. ").repeated(30);
+        const QString deck = lectureDeck({step}, figureName);
+        QCOMPARE(deck.count("\n# 1. "), 4);
+        QCOMPARE(deck.count("sentence"), 60);
+    }
+
     void everyQuestionHasACorrectChoice()
     {
         for (SavedRun step : m_own.sliced(1, 4)) {

@@ -264,7 +264,31 @@ private Q_SLOTS:
         const Timeline ran = lab.run(experiment);
         const auto page = webPage({SavedRun{{experiment, lab.file(), ran.events()}}});
         QVERIFY(!page);
-        QVERIFY2(page.error().text().contains("limit for a web page"), qPrintable(page.error().text()));
+        QVERIFY2(page.error().text().contains("limit for a web page: step 1"), qPrintable(page.error().text()));
+    }
+
+    void tenStepsOfTrafficFit()
+    {
+        SKIP_WITHOUT("chromium");
+        Experiment traffic = findScenario(u"traffic-duplicates")->experiment();
+        traffic.trafficRequests = 100;
+        QList<SavedRun> steps(10, recordedStep(traffic, "Orders"));
+        steps.last().answerTitle = "</script>간격";
+        const QByteArray bytes = pageOf(steps);
+        QVERIFY(bytes.size() < maxPlainPageBytes);
+        const QString page = write("traffic.html", bytes);
+        const auto read = loadRuns(page);
+        QVERIFY(read && writeRuns(*read) == writeRuns(steps));
+        QStringList signs;
+        for (const RequestCell &cell : requestCells(endOf(steps.constLast().recording)))
+            signs << cellSign(cell);
+        node({kScripts + "compressed.js", page, steps.constLast().answerTitle, signs.join(u',')});
+
+        steps[6].name = "The long one";
+        steps[6].words.fill('x', maxWebPageRunBytes);
+        const auto refused = webPage(steps);
+        QVERIFY2(!refused && refused.error().text().contains("step 7, “The long one”"),
+                 refused ? "" : qPrintable(refused.error().text()));
     }
 };
 

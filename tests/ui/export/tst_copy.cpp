@@ -1,9 +1,11 @@
 // What is on screen reaches the clipboard, a figure and the lecture.
 #include "export/figuredialog.h"
 #include "export/figurefile.h"
-#include "export/partimage.h"
+#include "export/lecture/scenario.h"
+#include "export/partfigure.h"
 #include "export/parttext.h"
 #include "export/shownpart.h"
+#include "export/textprobe.h"
 #include "model/experiment/clientmode.h"
 #include "pages/crash/presentation/runlist.h"
 #include "pages/crash/presentation/sidebyside.h"
@@ -16,8 +18,10 @@
 #include <QMimeData>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QStatusBar>
 #include <QTableWidget>
+#include <QTreeWidget>
 
 using namespace retrylab;
 
@@ -26,6 +30,8 @@ class TestCopy : public QObject, private WindowTest
     Q_OBJECT
 
     static const QMimeData &copied() { return *QGuiApplication::clipboard()->mimeData(); }
+    static QImage imageOfPart(QWidget &part) { return clipboardImage(figureOfPart(part)); }
+    static QImage imageOfPage(const QWidget &window) { return clipboardImage(figureOfPage(window)); }
     TimelineView &diagram() const { return *m_window->view().findChild<TimelineView *>(); }
     LectureController &lecture() const { return m_window->view().lecture(); }
 
@@ -48,6 +54,34 @@ class TestCopy : public QObject, private WindowTest
         focus->setFocus();
         QTest::keySequence(m_window.get(), QKeySequence::Copy);
         return QGuiApplication::clipboard()->image();
+    }
+
+    /// The texts of the page's copy. Fails the test if one is cut, or if copying changes the window.
+    QStringList copiedWords(const QString &name) const
+    {
+        const auto geometries = [this] {
+            QList<QRect> places;
+            for (int pass = 0; pass < 8; ++pass) // Each level of nested layouts takes one pass.
+                QCoreApplication::sendPostedEvents();
+            for (const QWidget *part : shownPartsOf(*m_window))
+                places << part->geometry();
+            return places;
+        };
+        const QList<QRect> before = geometries();
+        const std::optional<Figure> figure = figureOfPage(*m_window);
+        if (!QTest::qVerify(figure.has_value(), "there is a figure", qPrintable(name), __FILE__, __LINE__))
+            return {};
+        if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty())
+            clipboardImage(figure).save(folder + "/copy-" + name + ".png");
+        const auto probe = TextProbe::of(figure->size(), [&figure](QPainter &painter) { figure->paint(painter); });
+        QStringList words;
+        for (const TextProbe::Word &word : probe->words()) {
+            const bool isWhole = QRectF({}, figure->size()).contains(word.box) && word.text != "…" && word.text != "?";
+            QTest::qVerify(isWhole, "the text is whole", qPrintable(name + ": " + word.text), __FILE__, __LINE__);
+            words << word.text;
+        }
+        QTest::qVerify(geometries() == before, "the window is unchanged", qPrintable(name), __FILE__, __LINE__);
+        return words;
     }
 
     /// Chooses an entry of the context menu, and returns all entries.
@@ -173,6 +207,102 @@ private Q_SLOTS:
         m_window->view().setHidesOutcomes(true);
         pressCopy(find<QTableView>("matrix"));
         QCOMPARE(copied().text().count("\t?\t?\n"), 5);
+    }
+
+    void aCopyHasEveryStepAndNoControls()
+    {
+        m_window->resize(1024, 768);
+        Experiment race = LabTest::experiment(u"effect-first", "before-reply");
+        race.clients = race.workers = 3;
+        race.sharedRequest = true;
+        m_window->view().setExperiment(race);
+        fullSpeed();
+        press("run");
+        settle();
+        QVERIFY(std::ranges::any_of(diagram().scene().anchors, &SceneAnchor::isFold));
+        const auto isLookup = [](const Event &event) { return event.kind == EventKind::StepDone && event.step == 0; };
+        const QStringList words = copiedWords("race");
+        // The step diagram has one more.
+        QCOMPARE(words.filter("SELECT").size(), 1 + std::ranges::count_if(m_window->session().timeline().events(), isLookup));
+
+        runWith(u"effect-first", ClientMode::Continuous, 5);
+        auto *jobs = find<QTableView>("jobs");
+        jobs->verticalScrollBar()->setValue(0);
+        const QString text = copiedWords("traffic").join(u' ');
+        QVERIFY2(text.contains("more rows") && !text.contains("Kill"), qPrintable(text));
+        const QImage top = imageOfPart(*jobs->parentWidget());
+        jobs->scrollToBottom();
+        QVERIFY(imageOfPart(*jobs->parentWidget()) != top);
+    }
+
+    void aCopyKeepsTheSelectionAndTheMoment()
+    {
+        runWith(u"effect-first");
+        QVERIFY(copiedWords("end").join(u' ').contains("duplicate"));
+        auto *jobs = find<QTableView>("jobs");
+        const QImage plainTable = imageOfPart(*jobs->parentWidget()), plainDiagram = imageOfPart(diagram());
+        jobs->selectRow(1);
+        QVERIFY(imageOfPart(*jobs->parentWidget()) != plainTable && imageOfPart(diagram()) != plainDiagram);
+        copiedWords("selected");
+        find<QSlider>("rewind")->setValue(int(m_window->view().playback().crashPosition()));
+        const QString text = copiedWords("crash").join(u' ');
+        QVERIFY2(text.contains("killed") && !text.contains("duplicate") && !text.contains("1, 2"), qPrintable(text));
+    }
+
+    void everyPageCanBeCopied()
+    {
+        copiedWords("first");
+        m_window->view().setExperiment(findScenario(u"delete-full")->experiment());
+        fullSpeed();
+        press("run");
+        settle();
+        QVERIFY(copiedWords("power-cut").join(u' ').contains("page cache"));
+        openPanel("details");
+        m_window->view().setHidesOutcomes(true);
+        copiedWords("panels");
+        trigger("compareLevels");
+        QTRY_VERIFY(m_window->view().figureContent().grid);
+        copiedWords("grid");
+        m_window->view().setExperiment(LabTest::experiment(u"effect-first"));
+        for (const auto page : {MainWindow::Page::Break, MainWindow::Page::PowerCut, MainWindow::Page::Retention}) {
+            m_window->showPage(page);
+            if (page == MainWindow::Page::Break)
+                press("run");
+            const QList<PageView *> pages = m_window->findChildren<PageView *>();
+            const PageView *shown = *std::ranges::find_if(pages, &QWidget::isVisible);
+            QTRY_VERIFY(!shown->runs().isEmpty() && shown->startAction() != PageView::StartAction::Stop);
+            QVERIFY(copiedWords(QString("page-%1").arg(int(page))).size() > 10);
+        }
+    }
+
+    void aFigureLeavesOutOutcomesThatWereNotRun()
+    {
+        runWith(u"effect-first");
+        QTRY_VERIFY(!m_window->view().awaitsResults());
+        FigureContent content = m_window->view().figureContent();
+        QVERIFY(content.parts().contains(FigurePart::Matrix) && !isUsualPart(FigurePart::Matrix, content));
+        for (int row = 0; row < content.cases.size(); ++row)
+            content.outcomes[row] = outcomeOf(now());
+        QVERIFY(isUsualPart(FigurePart::Matrix, content));
+    }
+
+    void aCutInsideCommitBecomesALectureStep()
+    {
+        m_window->showPage(MainWindow::Page::PowerCut);
+        auto *phases = find<QTreeWidget>("phases");
+        QTRY_VERIFY(phases->topLevelItemCount() > 3);
+        phases->setCurrentItem(phases->topLevelItem(phases->topLevelItemCount() - 3)); // The journal still exists.
+        const QList<PageView *> pages = m_window->findChildren<PageView *>();
+        const PageView *page = *std::ranges::find_if(pages, &QWidget::isVisible);
+        QTRY_VERIFY(!page->runs().isEmpty());
+        const Experiment cut = page->runs().constFirst().experiment;
+        trigger("addToLecture");
+        QVERIFY(page->isVisible());
+        QCOMPARE(find<RunList>()->count(), 1);
+        QCOMPARE(find<RunList>()->current()->recording.experiment, cut);
+        m_window->showPage(MainWindow::Page::Lab);
+        const QString text = copiedWords("inside-commit").join(u' ');
+        QVERIFY2(text.contains("interrupted") && text.contains("recovery: journal restores"), qPrintable(text));
     }
 
     void cellsStayText()

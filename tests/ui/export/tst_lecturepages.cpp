@@ -199,8 +199,8 @@ private Q_SLOTS:
             QCOMPARE(own.size(), 2);
             const SlideAnswer answer = slideAnswerOf(steps[i]);
             QVERIFY(own[0].text.contains(slide.caption) && own[0].text.contains(wordsOf(*slide.prediction).first));
-            QCOMPARE(own[1].text, QString("%1. ").arg(i + 1) + answer.title + answer.explanation);
-            QVERIFY(word.text.contains(answer.title + answer.explanation));
+            QCOMPARE(own[1].text, QString("%1. ").arg(i + 1) + answer.title + answer.choice + answer.explanation);
+            QVERIFY(word.text.contains(answer.title + answer.choice + answer.explanation));
             for (const OfficePart &one : own) { // The title, one text box and one picture.
                 QCOMPARE((QList{one.counts["sp"], one.counts["pic"], one.counts["tbl"]}), (QList{2, 1, 0}));
                 QVERIFY2(one.descriptions.value(0).section("run-", 0, 0).size() > 40, qPrintable(slide.title));

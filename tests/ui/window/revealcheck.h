@@ -28,7 +28,8 @@ public:
             places.insert(placesIn(*layers));
         for (auto before = m_places.cbegin(); before != m_places.cend(); ++before) {
             const QRectF now = places.value(before.key());
-            if (QLineF(now.topLeft(), before->topLeft()).length() + QLineF(now.bottomRight(), before->bottomRight()).length() > 0.5)
+            if (QLineF(now.topLeft(), before->topLeft()).length() + QLineF(now.bottomRight(), before->bottomRight()).length() >
+                0.5)
                 problems << "moved: " + before.key();
         }
         m_places = places;
@@ -46,7 +47,8 @@ private:
         QMap<QString, QRectF> places;
         for (const QTableView *table : page.findChildren<QTableView *>()) {
             for (int column = 0; table->isVisible() && column < table->model()->columnCount(); ++column) {
-                const QRectF cell(table->columnViewportPosition(column), 0, table->columnWidth(column), table->fontMetrics().height());
+                const QRectF cell(table->columnViewportPosition(column), 0, table->columnWidth(column),
+                                  table->fontMetrics().height());
                 places[QStringLiteral("column %1 of %2").arg(column).arg(table->objectName())] = inWindow(*table, cell);
             }
         }

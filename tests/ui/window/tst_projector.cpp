@@ -155,6 +155,7 @@ class TestProjector : public QObject, private WindowTest
                                 waitLimitMs())); // The headline may get a button.
         inspectRun(step + "-end", reveal);
         QCOMPARE(label("caption"), scenario.conclusion());
+        QCOMPARE(label("slideTitle"), scenario.answerTitle());
         QCOMPARE(isShown("layers"), scenario.options().showsStorage);
         if (scenario.experiment().design.hasOutbox() && !isShown("outbox"))
             m_problems << step + ": no outbox table";

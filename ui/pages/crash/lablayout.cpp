@@ -173,7 +173,7 @@ void LabLayout::placeTables()
                        !m_toggles.isOpen(PanelToggles::Storage) && !m_panels.tables->hasManyRows();
     const Counted counted = m_slideOptions.question == SlideOptions::Question::Emails    ? Counted::Mails
                             : m_slideOptions.question == SlideOptions::Question::Charges ? Counted::Charges
-                                                                           : Counted::Jobs;
+                                                                                         : Counted::Jobs;
     m_panels.tables->setSlideQuestion(isRow ? std::optional(counted) : std::nullopt);
     m_columns->setOrientation(isRow ? Qt::Vertical : Qt::Horizontal);
     m_columns->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred); // The orientation transposes it.
@@ -189,7 +189,9 @@ void LabLayout::fitColumns()
     const int most = std::max(total / 2, total - kMinCentreWidth * m_columns->fontMetrics().height());
     const int wanted = m_panels.tables->wantedWidth(total);
     const bool isForLayers = presentsLecture() && m_slideOptions.showsTimeline && m_toggles.isOpen(PanelToggles::Storage);
-    const int tables = isForLayers ? wanted : m_chosenShare ? qRound(*m_chosenShare * m_columns->width()) : std::min(most, wanted);
+    const int tables = isForLayers     ? wanted
+                       : m_chosenShare ? qRound(*m_chosenShare * m_columns->width())
+                                       : std::min(most, wanted);
     m_columns->setSizes({total - tables, tables});
 }
 

@@ -166,7 +166,9 @@ void TableColumn::fitFont()
     constexpr qreal minScale = 0.7;
     const qreal lines = (m_tables->isHidden() ? 0 : qreal(m_tableCount) * tableHeight) +
                         (m_layers->isHidden() ? 0 : layersHeight);
-    qreal scale = m_playback.isPresenting() && !m_slideQuestion ? std::min(1.0, height() / std::max(1.0, lines * fontMetrics().height())) : 1;
+    qreal scale = m_playback.isPresenting() && !m_slideQuestion
+                      ? std::min(1.0, height() / std::max(1.0, lines * fontMetrics().height()))
+                      : 1;
     if (presentsLayersAlone()) {
         const QSizeF room = size().shrunkBy(m_layers->layout()->contentsMargins() + m_layers->contentsMargins());
         scale = std::min(room.width() / LayersView::steadySize.width(), room.height() / LayersView::steadySize.height()) /

@@ -1,6 +1,7 @@
 #include "pages/retention/retentionband.h"
 
 #include "support/i18n/duration.h"
+#include "widgets/printing.h"
 #include "widgets/theme.h"
 #include "widgets/verdictpainting.h"
 
@@ -245,7 +246,7 @@ void RetentionBand::paintRetry(QPainter &p, const Colors &c) const
     p.setFont(bold);
     const qreal wide = QFontMetricsF(bold).horizontalAdvance(text) + em();
     const QRectF pill(std::clamp(x(m_at) - wide / 2, 1.0, width() - wide - 1), kPill * em(), wide, em() * 1.4);
-    p.setPen(hasFocus() ? QPen(palette().color(QPalette::Highlight), 3) : QPen(Qt::NoPen));
+    p.setPen(hasFocus() && !isBeingPrinted(*this) ? QPen(palette().color(QPalette::Highlight), 3) : QPen(Qt::NoPen));
     p.setBrush(c.text);
     p.drawRoundedRect(pill, pill.height() / 2, pill.height() / 2);
     p.setPen(c.base);

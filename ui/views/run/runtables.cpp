@@ -148,7 +148,8 @@ void RunTables::setAnimated(bool animated)
 int RunTables::expectedRows(const TablePanel &panel) const
 {
     const int rows = std::max(panel.rowCount(), panel.expectedRowCount());
-    return m_isCompact ? std::clamp(rows, 2, kMaxCompactRows) : std::clamp(std::max(rows, 2 * m_requestCount), 2, kMaxExpectedRows);
+    return m_isCompact ? std::clamp(rows, 2, kMaxCompactRows)
+                       : std::clamp(std::max(rows, 2 * m_requestCount), 2, kMaxExpectedRows);
 }
 
 QList<RunTables::Line> RunTables::lines(qreal scale) const

@@ -20,7 +20,7 @@ public:
     {
         const int em = option.fontMetrics.height();
         const Row row = m_list->m_rows.value(index.row());
-        if (!m_list->parentWidget()) // A figure, which has room for the note on one line.
+        if (!option.widget) // A figure, which has room for the note on one line.
             return {std::max(em * 16, option.fontMetrics.horizontalAdvance(row.note) + em * 9 / 2), em * 2 + 22};
         return {em * 16, em + noteHeight(option.fontMetrics, row, m_list->viewport()->width()) + 22};
     }

@@ -1,5 +1,6 @@
 // Painting of FileOpTrack.
 #include "views/steps/fileoptrack.h"
+#include "widgets/printing.h"
 #include "widgets/theme.h"
 
 #include <QPainter>
@@ -97,7 +98,7 @@ void FileOpTrack::paintEvent(QPaintEvent *)
         p.drawLine(at - QPointF(s, s), at + QPointF(s, s));
         p.drawLine(at - QPointF(s, -s), at + QPointF(s, -s));
     };
-    if (m_hovered && m_hovered != m_kill)
+    if (m_hovered && m_hovered != m_kill && !isBeingPrinted(*this))
         line(*m_hovered, c.ghost, 1.4, Qt::DashLine);
     if (m_worker)
         line(*m_worker, m_dead ? c.bad : c.transaction, m_dead ? 3.0 : 2.6, Qt::SolidLine);
@@ -107,7 +108,7 @@ void FileOpTrack::paintEvent(QPaintEvent *)
     }
     if (m_worker && m_dead)
         cross(*m_worker, c.bad);
-    if (hasFocus()) {
+    if (hasFocus() && !isBeingPrinted(*this)) {
         p.setPen(QPen(palette().color(QPalette::Highlight), 1.5));
         p.setBrush(Qt::NoBrush);
         p.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 4, 4);

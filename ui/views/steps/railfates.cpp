@@ -1,5 +1,6 @@
 // Paints the outcome markers between the steps of a rail.
 #include "views/steps/railpainting.h"
+#include "widgets/printing.h"
 #include "widgets/signpainting.h"
 #include "widgets/theme.h"
 #include "widgets/verdictpainting.h"
@@ -83,7 +84,7 @@ void RailView::paintFates(QPainter &p, const Colors &c) const
             paintCross(p, at, r * 0.45, roundPen(m_flag.isPending() ? c.warn : c.bad, r * 0.22), roundPen(c.base, r * 0.6));
             continue;
         }
-        if (m_pointing && m_covered) // Only the planned kill point matters to a class.
+        if (isBeingPrinted(*this) || (m_pointing && m_covered)) // Only the planned kill point matters to a class.
             continue;
         p.setPen(QPen(c.ghost, 1.2));
         p.setBrush(palette().color(QPalette::Window));

@@ -1,5 +1,6 @@
 #include "views/steps/railpainting.h"
 
+#include "widgets/printing.h"
 #include "widgets/signpainting.h"
 #include "widgets/theme.h"
 
@@ -62,12 +63,15 @@ void RailView::paintEvent(QPaintEvent *)
         return;
     paintTitle(p, c);
     paintGroups(p, c);
+    KillFlag flag = m_flag;
+    if (isBeingPrinted(*this))
+        flag.hovered.reset();
     if (!m_other)
-        m_flag.paint(p, m_layout, palette());
+        flag.paint(p, m_layout, palette());
     paintSteps(p, c);
     if ((m_killPointResults || m_flag.isAnywhere) && !m_other)
         paintFates(p, c);
-    if (m_focusRing) {
+    if (m_focusRing && !isBeingPrinted(*this)) {
         p.setPen(QPen(palette().color(QPalette::Highlight), 2));
         p.setBrush(Qt::NoBrush);
         p.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 5, 5);

@@ -11,7 +11,7 @@ namespace retrylab {
 namespace {
 
 /// Draws this cell's part of an outline around its row.
-void outlineRow(QPainter &painter, const QRect &cell, const QPen &pen, const QTableView &view)
+void outlineRow(QPainter &painter, const QRect &cell, const QPen &pen, const QWidget *view)
 {
     const QRect rect = cell.adjusted(0, 1, 0, -2);
     painter.setPen(pen);
@@ -19,7 +19,7 @@ void outlineRow(QPainter &painter, const QRect &cell, const QPen &pen, const QTa
     painter.drawLine(rect.bottomLeft(), rect.bottomRight());
     if (cell.left() <= 0)
         painter.drawLine(rect.topLeft(), rect.bottomLeft());
-    if (cell.right() >= view.viewport()->width() - 1)
+    if (view && cell.right() >= view->width() - 1)
         painter.drawLine(rect.topRight(), rect.bottomRight());
 }
 
@@ -61,7 +61,7 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, c
                        : row.fresh        ? colors.good
                                           : colors.text;
     const bool isFading = m_fade.state() == QAbstractAnimation::Running && index.row() >= m_fadingRows.first &&
-                          index.row() <= m_fadingRows.second;
+                          index.row() <= m_fadingRows.second && option.widget; // A figure has none.
     if (isFading)
         painter->setOpacity(m_fade.currentValue().toReal());
     if (isSelected) {
@@ -87,10 +87,11 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, c
         painter->setPen(QPen(ink, 1.4));
         painter->drawLine(option.rect.left(), option.rect.center().y() + 1, option.rect.right(), option.rect.center().y() + 1);
     }
+    const QWidget *viewport = option.widget ? m_view.viewport() : nullptr;
     if (isHighlighted(row))
-        outlineRow(*painter, option.rect, QPen(option.palette.color(QPalette::Highlight), 2), m_view);
+        outlineRow(*painter, option.rect, QPen(option.palette.color(QPalette::Highlight), 2), viewport);
     else if (isUncommitted)
-        outlineRow(*painter, option.rect, QPen(ink, 1, Qt::DashLine), m_view);
+        outlineRow(*painter, option.rect, QPen(ink, 1, Qt::DashLine), viewport);
     if (isFading)
         painter->setOpacity(1);
 }

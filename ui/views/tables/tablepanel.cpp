@@ -372,6 +372,16 @@ QString TablePanel::incompleteText() const
     return m_damaged || m_isFiltered || m_total > rowCount() ? m_count->text() : QString();
 }
 
+QString TablePanel::titleText() const
+{
+    return QString(m_title->text() + u' ' + m_note->text()).trimmed();
+}
+
+QString TablePanel::emptyText() const
+{
+    return m_damaged ? tr("cannot be read: corrupt") : m_isBeforeRun ? m_meaning : tr("no rows");
+}
+
 void TablePanel::showCount()
 {
     int committed = m_model->rowCount(), ghosts = 0;
@@ -404,8 +414,7 @@ bool TablePanel::eventFilter(QObject *watched, QEvent *event)
         if (m_isBeforeRun)
             painter.setFont(scaledFont(font(), std::min(m_rowScale, 1.2)));
         painter.setPen(m_damaged ? colorsOf(palette()).bad : colorsOf(palette()).dim);
-        painter.drawText(m_view->viewport()->rect(), Qt::AlignCenter | Qt::TextWordWrap,
-                         m_damaged ? tr("cannot be read: corrupt") : m_isBeforeRun ? m_meaning : tr("no rows"));
+        painter.drawText(m_view->viewport()->rect(), Qt::AlignCenter | Qt::TextWordWrap, emptyText());
     }
     // The focus makes the first row current without selecting it, so Down would skip it.
     if (watched == m_view && event->type() == QEvent::KeyPress && static_cast<QKeyEvent *>(event)->key() == Qt::Key_Down &&

@@ -48,6 +48,10 @@ public:
     int rowCount() const { return m_model->rowCount(); }
     /// Says so if the table is corrupt, or only some of its rows are shown. Otherwise empty.
     QString incompleteText() const;
+    /// The name, with its note.
+    QString titleText() const;
+    /// What is shown while there are no rows.
+    QString emptyText() const;
     /// Outlines the rows for which this is true, and hides the others if they keep these out of view. Empty: none.
     void setHighlight(std::function<bool(const ShownTable::Row &)> isRelated);
     QList<int> highlightedRows() const;

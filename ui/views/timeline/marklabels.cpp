@@ -95,8 +95,9 @@ QString stateLabel(const TimelineModel &model, const Mark &mark, int row)
     if (mark.isOutsideDeletion)
         return TimelineText::tr("records deleted by another program");
     if (mark.restoredPages > 0) {
-        const QString recovery = mark.restoredPages == 1 ? TimelineText::tr("recovery: journal restores 1 page")
-                                                         : TimelineText::tr("recovery: journal restores %1 pages").arg(mark.restoredPages);
+        const QString recovery = mark.restoredPages == 1
+                                     ? TimelineText::tr("recovery: journal restores 1 page")
+                                     : TimelineText::tr("recovery: journal restores %1 pages").arg(mark.restoredPages);
         return event.changes ? changeLabel(recovery, rowCountsLabel(model, mark.event, row)) : recovery;
     }
     // After a kill, whether SQLite has a journal to roll back depends on the synchronous level, but the outcome does not.

@@ -92,7 +92,7 @@ struct Sequence
     QList<Lane> lanes; ///< From top to bottom: clients, workers, relays, the database, external services.
     QList<Item> items;
     QList<Span> spans;
-    int stepLines = 1; ///< The lines of text in the highest step.
+    int stepLines = 1;    ///< The lines of text in the highest step.
     bool isDense = false; ///< It has less padding, to leave the height to its text.
     /// With SceneOptions::isRevealed, the number of events that the spans and bands may show.
     std::optional<qsizetype> revealed = {};

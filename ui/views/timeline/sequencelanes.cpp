@@ -135,8 +135,8 @@ void SequenceLanes::addWorkers(const TimelineModel &model, const QList<int> &han
         m_lanes.append({Sequence::Lane::Role::Worker, titleOf({})});
     for (const WorkerLane &lane : std::as_const(lanes)) {
         const QString processIds = lane.processIds.join(u", ");
-        Sequence::Lane &drawn = m_lanes.emplace_back(
-            Sequence::Lane{Sequence::Lane::Role::Worker, titleOf(lane.workers), TimelineText::tr("Process ID: %1").arg(processIds)});
+        Sequence::Lane &drawn = m_lanes.emplace_back(Sequence::Lane{Sequence::Lane::Role::Worker, titleOf(lane.workers),
+                                                                    TimelineText::tr("Process ID: %1").arg(processIds)});
         const bool isMasked = model.event(lane.latest->firstEvent).pid <= lane.latest->worker + 1; // See masked().
         if (m_showsProcessIds && !isMasked && lane.workers.size() <= kMaxNumbersInTitle)
             drawn.title += QStringLiteral("\n(%1)").arg(processIds);
@@ -144,7 +144,8 @@ void SequenceLanes::addWorkers(const TimelineModel &model, const QList<int> &han
             continue;
         const qsizetype started = std::ranges::lower_bound(lane.firstEvents, *m_revealed) - lane.firstEvents.begin();
         drawn.titleSoFar = titleOf(lane.workers.first(started));
-        drawn.toolTip = started > 0 ? TimelineText::tr("Process ID: %1").arg(lane.processIds.first(started).join(u", ")) : QString();
+        drawn.toolTip = started > 0 ? TimelineText::tr("Process ID: %1").arg(lane.processIds.first(started).join(u", "))
+                                    : QString();
         if (&lane != &lanes.constFirst() || !isExpected)
             drawn.firstEvent = lane.firstEvents.constFirst();
     }

@@ -229,24 +229,26 @@ SceneOptions TimelineView::sceneOptions() const
             .wantedScale = m_isPointing && 2 * width() > window()->width() ? wantedScale : 0}; // If it is the main picture.
 }
 
-Scene TimelineView::layOut(const SceneOptions &options) const
+Scene TimelineView::layOut(const SceneFont &font, const SceneOptions &options) const
 {
     if (isBeforeFirstRun())
-        return layOutSystem(m_font, options);
-    if (m_data)
-        return fitSequences([this](StepDetail detail) { return QList{m_data->diagram(detail)}; }, m_font, options).value(0).scene;
-    if (!forecast())
-        return layOutTimeline(model(), m_font, options, openedRequest());
-    Scene scene = layOutTimeline(forecast()->model(), m_font, options);
-    scene.truncate(m_eventCount);
-    return scene;
+        return layOutSystem(font, options);
+    if (!m_data)
+        return layOutTimeline(model(), font, options, openedRequest());
+    const auto build = [&](StepDetail detail) {
+        Sequence sequence = m_data->diagram(detail);
+        sequence.revealed = options.isRevealed ? std::optional(options.position) : std::nullopt;
+        return QList{sequence};
+    };
+    return fitSequences(build, font, options).value(0).scene;
 }
 
 const Scene &TimelineView::scene() const
 {
     if (!m_scene || m_sceneSize != size()) {
         m_sceneSize = size();
-        m_scene = layOut(sceneOptions());
+        m_scene = forecast() ? layOutTimeline(forecast()->model(), m_font, sceneOptions()) : layOut(m_font, sceneOptions());
+        m_scene->truncate(m_eventCount);
         m_scroller->setScene(*m_scene, diagramRect().width());
         m_scrollsToPosition = true;
     }
@@ -270,18 +272,23 @@ SceneState TimelineView::sceneState() const
     return state;
 }
 
-Scene TimelineView::printedScene() const
+Scene TimelineView::figureScene(const SceneFont &font, qreal width) const
 {
-    SceneOptions options = sceneOptions();
-    options.isInteractive = options.traffic.canKill = false;
-    if (!scene().scrollArea.isEmpty())
-        options.size.setHeight(0);
-    return layOut(options);
-}
-
-void TimelineView::paintPrinted(QPainter &painter, const Scene &printed) const
-{
-    paintScene(painter, printed, m_font, colorsOf(palette()), sceneState());
+    constexpr qreal systemHeight = 12; // In lines of text.
+    SceneOptions options{.size = {width, isBeforeFirstRun() ? systemHeight * font.em() : 0},
+                         .position = m_position,
+                         .fileName = m_fileName,
+                         .traffic = m_traffic,
+                         .keepsTransactionsWhole = true,
+                         .isRevealed = m_position < m_eventCount && !hasManyRequests()};
+    options.traffic.canKill = false;
+    Scene scene = layOut(font, options);
+    scene.truncate(m_position);
+    qreal bottom = 0;
+    for (const SceneShape &shape : std::as_const(scene.shapes))
+        bottom = std::max(bottom, shape.bounds().bottom());
+    scene.size.setHeight(std::min(scene.size.height(), bottom + font.em() / 2));
+    return scene;
 }
 
 QPointF TimelineView::mapFromScene(const QPointF &point) const

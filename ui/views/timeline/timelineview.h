@@ -60,9 +60,10 @@ public:
 
     /// The diagram as it is painted.
     const Scene &scene() const;
-    /// The same without the controls. A diagram that scrolls is wrapped instead.
-    Scene printedScene() const;
-    void paintPrinted(QPainter &painter, const Scene &printed) const;
+    /// The same moment and request for a figure: without controls or later events, and wrapped instead of folded.
+    Scene figureScene(const SceneFont &font, qreal width) const;
+    /// Has the highlighted attempt.
+    const SceneState &selection() const { return m_state; }
     /// Converts a point of the scene to widget coordinates.
     QPointF mapFromScene(const QPointF &point) const;
 
@@ -97,7 +98,7 @@ private:
     bool isBeforeFirstRun() const;
     bool hasEnded() const;
     SceneOptions sceneOptions() const;
-    Scene layOut(const SceneOptions &options) const;
+    Scene layOut(const SceneFont &font, const SceneOptions &options) const;
     SceneState sceneState() const;
     /// Converts widget coordinates to pixels of the scene.
     QPointF scenePixel(const QPointF &point) const;

@@ -22,8 +22,8 @@ constexpr qsizetype kMaxGridCells = 500, kMaxCaptionLines = 12;
 } // namespace
 
 TrafficGrids::TrafficGrids(QList<TrafficSummary> runs, const SceneFont &font, qreal width, qsizetype expectedRequests)
-    : m_runs(std::move(runs)), m_expectedRequests(expectedRequests), m_captions(trafficCaptions(m_runs)), m_font(font), m_width(width),
-      m_columnWidth(m_runs.size() > 1 ? (width - font.em() * kGridGap) / 2 : width),
+    : m_runs(std::move(runs)), m_expectedRequests(expectedRequests), m_captions(trafficCaptions(m_runs)), m_font(font),
+      m_width(width), m_columnWidth(m_runs.size() > 1 ? (width - font.em() * kGridGap) / 2 : width),
       m_wrapsTotals(m_columnWidth < font.em() * kWidthForTotals || (expectedRequests > 0 && m_runs.size() > 1))
 {
     if (m_runs.size() > 1 && m_captions.constFirst().settings == m_captions.constLast().settings) {
@@ -108,8 +108,7 @@ void TrafficGrids::addTo(Scene &scene, qreal top, qreal height) const
             .rect = columnOf(0, cellsTop, grid.pitch * qreal(grid.lines)),
             .toolTip = TimelineText::tr("The earlier run keeps only its results. To see its steps, run its settings again.")};
     }
-    addLegend(scene, cellsTop + (isFinal() ? grid.pitch * qreal(grid.lines) : room), legend(),
-              notes(grid.requestsPerCell));
+    addLegend(scene, cellsTop + (isFinal() ? grid.pitch * qreal(grid.lines) : room), legend(), notes(grid.requestsPerCell));
 }
 
 qreal TrafficGrids::addStrip(Scene &scene, int outlined) const

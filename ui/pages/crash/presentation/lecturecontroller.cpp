@@ -121,6 +121,15 @@ SavedRun LectureController::shownRun() const
     return run;
 }
 
+void LectureController::add(const SavedRun &step)
+{
+    const bool isNew = !m_isOpen;
+    openList();
+    m_list->add({step}, false);
+    if (isNew)
+        Q_EMIT created(*m_list);
+}
+
 bool LectureController::addShownRun()
 {
     const SavedRun step = shownRun();
@@ -355,7 +364,8 @@ void LectureController::showTextSlide(const Slide &slide)
 
 void LectureController::showCaption(const Slide &slide)
 {
-    const bool isPresenting = m_playback.isPresenting(), isConcluded = !slide.conclusion.isEmpty() && hasReachedConclusion();
+    const bool isAnswered = !(slide.conclusion.isEmpty() && slide.answerTitle.isEmpty()) && hasReachedConclusion();
+    const bool isPresenting = m_playback.isPresenting(), isConcluded = isAnswered && !slide.conclusion.isEmpty();
     const QString &text = isConcluded ? slide.conclusion : slide.caption;
     const int count = isPresenting && m_isOpen ? m_list->count() : 0;
     if (!m_caption && text.isEmpty() && count == 0)
@@ -369,7 +379,7 @@ void LectureController::showCaption(const Slide &slide)
     }
     const bool showsSettings = count > 0 && !showsText() && !m_comparisons.showsStep();
     m_caption->setText(text, isConcluded);
-    m_caption->setTitle(markedTitle(slide.title, slide.options));
+    m_caption->setTitle(isAnswered && !slide.answerTitle.isEmpty() ? slide.answerTitle : markedTitle(slide.title, slide.options));
     m_caption->setSettings(showsSettings ? std::optional(m_playback.timeline().experiment()) : std::nullopt, slide.interventions);
     m_caption->setPlace(isInLecture() ? m_list->currentRow() : -1, count);
     m_caption->setVisible(!m_caption->isEmpty() && (!comparison() || m_comparisons.showsStep()));

@@ -29,6 +29,8 @@ public:
     SavedRun shownRun() const;
     /// Appends it, to a new lecture if none is open. Returns false if there is no finished run.
     bool addShownRun();
+    /// The same for a run of another page.
+    void add(const SavedRun &step);
     /// Call when a presentation starts or ends. A presentation shows the current run from its start.
     void updatePresenting();
     /// Whether F5 should present instead of run: the page has an unchanged step, or is as a presentation left it. In the second
@@ -57,7 +59,7 @@ public:
 Q_SIGNALS:
     /// A failure was clicked in the table of guarantees.
     void counterexampleChosen(const retrylab::Experiment &experiment);
-    /// addShownRun() has begun a lecture that has no file yet.
+    /// Adding a run has begun a lecture that has no file yet.
     void created(retrylab::RunList &list);
     /// Whether addShownRun() and compareWithPrevious() should be offered.
     void runActionsChanged(bool canAdd, bool canCompare);

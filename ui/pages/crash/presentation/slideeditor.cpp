@@ -13,10 +13,11 @@
 namespace retrylab {
 
 SlideEditor::SlideEditor(QWidget *parent)
-    : QWidget(parent), m_name(new QLineEdit), m_caption(new SentenceField), m_conclusion(new SentenceField),
-      m_reveal(new QPushButton), m_warning(new QLabel)
+    : QWidget(parent), m_name(new QLineEdit), m_answerTitle(new QLineEdit), m_caption(new SentenceField),
+      m_conclusion(new SentenceField), m_reveal(new QPushButton), m_warning(new QLabel)
 {
     m_name->setObjectName(QStringLiteral("slideName"));
+    m_answerTitle->setObjectName(QStringLiteral("answerTitle"));
     m_caption->setObjectName(QStringLiteral("wordsForClass"));
     m_conclusion->setObjectName(QStringLiteral("conclusion"));
     m_reveal->setObjectName(QStringLiteral("showConclusion"));
@@ -25,9 +26,10 @@ SlideEditor::SlideEditor(QWidget *parent)
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(3);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_name, m_caption, m_conclusion, m_reveal, m_warning})
+    for (QWidget *part : std::initializer_list<QWidget *>{m_name, m_caption, m_answerTitle, m_conclusion, m_reveal, m_warning})
         layout->addWidget(part);
     connect(m_reveal, &QPushButton::clicked, this, [this] {
+        m_answerTitle->show();
         m_conclusion->show();
         m_conclusion->setFocus();
         m_reveal->hide();
@@ -40,6 +42,7 @@ SlideEditor::SlideEditor(QWidget *parent)
     };
     connect(m_name, &QLineEdit::textEdited, this, reportAs(&SavedRun::name));
     connect(m_caption, &SentenceField::textEdited, this, reportAs(&SavedRun::words));
+    connect(m_answerTitle, &QLineEdit::textEdited, this, reportAs(&SavedRun::answerTitle));
     connect(m_conclusion, &SentenceField::textEdited, this, reportAs(&SavedRun::conclusion));
 }
 
@@ -59,6 +62,12 @@ void SlideEditor::setStep(const SavedRun *step, bool isFirst)
     m_caption->setAccessibleName(caption);
     m_caption->setToolTip(isText ? tr("Start a line with a hyphen and a space for a bullet")
                                  : tr("This caption appears above the run"));
+    m_answerTitle->setText(slide.answerTitle);
+    m_answerTitle->setCursorPosition(0);
+    m_answerTitle->setPlaceholderText(tr("Title of the answer"));
+    m_answerTitle->setAccessibleName(m_answerTitle->placeholderText());
+    m_answerTitle->setToolTip(tr("The lesson in a few words. It replaces the name when the run has ended."));
+    m_answerTitle->setVisible(!isText);
     m_conclusion->setText(slide.conclusion);
     m_conclusion->setPlaceholderText(tr("Conclusion"));
     m_conclusion->setAccessibleName(tr("Conclusion"));
@@ -72,8 +81,9 @@ void SlideEditor::setStep(const SavedRun *step, bool isFirst)
 
 void SlideEditor::hideConclusion()
 {
-    if (m_conclusion->isHidden() || m_conclusion->toPlainText().isEmpty())
+    if (m_conclusion->isHidden() || (m_conclusion->toPlainText().isEmpty() && m_answerTitle->text().isEmpty()))
         return;
+    m_answerTitle->hide();
     m_conclusion->hide();
     m_reveal->show();
 }
@@ -86,8 +96,8 @@ void SlideEditor::focusName()
 void SlideEditor::updateWarning()
 {
     m_warning->setText(tr("Slides show only the first %L1 characters.").arg(maxSlideTextLength));
-    m_warning->setVisible(std::max({m_name->text().size(), m_caption->toPlainText().size(), m_conclusion->toPlainText().size()}) >
-                          maxSlideTextLength);
+    m_warning->setVisible(std::max({m_name->text().size(), m_answerTitle->text().size(), m_caption->toPlainText().size(),
+                                    m_conclusion->toPlainText().size()}) > maxSlideTextLength);
 }
 
 } // namespace retrylab

@@ -12,7 +12,7 @@ namespace retrylab {
 
 class SentenceField;
 
-/// The fields for the name, the caption and the conclusion of one step of a lecture.
+/// The fields for the name, the caption, the title of the answer and the conclusion of one step of a lecture.
 class SlideEditor : public QWidget
 {
     Q_OBJECT
@@ -23,7 +23,7 @@ public:
 
     /// Null disables the fields. A scenario's texts appear in them, so that they can be edited.
     void setStep(const SavedRun *step, bool isFirst);
-    /// Puts a button in its place until the next setStep(), because the class may still see the window.
+    /// Puts a button in the place of the answer until the next setStep(), because the class may still see the window.
     void hideConclusion();
     void focusName();
 
@@ -33,7 +33,7 @@ Q_SIGNALS:
 private:
     void updateWarning();
 
-    QLineEdit *m_name;
+    QLineEdit *m_name, *m_answerTitle;
     SentenceField *m_caption, *m_conclusion;
     QPushButton *m_reveal;
     QLabel *m_warning;

@@ -63,7 +63,7 @@ private:
     std::multimap<MessageKey, int> m_inFlight; ///< The Send marks of messages that have not arrived.
     int m_deletedRecords = 0;
     bool m_hasInterruptedStep = false; ///< Until the file is read again.
-    int m_discardedRows = 0; ///< By the last death, until the file is read again.
+    int m_discardedRows = 0;           ///< By the last death, until the file is read again.
     int m_rowOfLastDeath = Mark::everyRow;
 };
 

@@ -1,0 +1,125 @@
+#include "export/office/pandoc.h"
+
+#include "storage/labfile/scratchfolder.h"
+#include "support/files/writeerror.h"
+#include "support/platform/death.h"
+
+#include <QCoreApplication>
+#include <QFile>
+#include <QFileInfo>
+#include <QProcess>
+#include <QStandardPaths>
+
+#ifdef Q_OS_LINUX
+#include <csignal>
+#include <sys/prctl.h>
+#endif
+
+using namespace Qt::StringLiterals;
+
+namespace retrylab {
+
+namespace {
+
+struct PandocText
+{
+    Q_DECLARE_TR_FUNCTIONS(Pandoc)
+};
+
+constexpr int kPandocMinutes = 5;
+
+Error pandocError(const QString &reason)
+{
+    constexpr qsizetype maxReasonLength = 500;
+    return {ErrorCode::BadArgument,
+            PandocText::tr("Pandoc failed, so nothing was written: %1").arg(reason.simplified().right(maxReasonLength)),
+            {}};
+}
+
+/// Returns the content of `output`, a file name in the folder.
+Result<QByteArray> runPandoc(const QString &program, const ScratchFolder &folder, const QString &output,
+                             const QStringList &arguments)
+{
+    QProcess process;
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    if (const QString date = u"SOURCE_DATE_EPOCH"_s; !environment.contains(date))
+        environment.insert(date, u"315619200"_s); // So that the same input gives the same bytes. Zip dates start in 1980.
+    process.setProcessEnvironment(environment);
+    process.setWorkingDirectory(folder.path());
+    bindToThisProcess(process);
+#ifdef Q_OS_LINUX
+    process.setChildProcessModifier([] { prctl(PR_SET_PDEATHSIG, SIGKILL); });
+#endif
+    process.start(program, QStringList{u"-o"_s, output} + arguments, QIODevice::ReadOnly);
+    if (!process.waitForFinished(kPandocMinutes * 60'000)) {
+        const bool isStuck = process.state() != QProcess::NotRunning;
+        const QString reason = isStuck ? PandocText::tr("it did not finish in %1 minutes").arg(kPandocMinutes)
+                                       : process.errorString();
+        process.kill();
+        process.waitForFinished();
+        return pandocError(reason);
+    }
+    const QString complaint = QString::fromUtf8(process.readAllStandardError());
+    if (process.exitStatus() != QProcess::NormalExit)
+        return pandocError(complaint + u' ' + process.errorString());
+    if (process.exitCode() != 0)
+        return pandocError(complaint.isEmpty() ? PandocText::tr("exit code %1").arg(process.exitCode()) : complaint);
+    QFile file(folder.filePath(output));
+    const QByteArray data = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    return data.startsWith("PK") ? Result<QByteArray>(data) : pandocError(PandocText::tr("it produced no document"));
+}
+
+/// Without syncs, because they are temporary.
+Result<> writeInputs(const ScratchFolder &folder, const QList<OutputFile> &files)
+{
+    for (const OutputFile &input : files) {
+        QFile file(folder.filePath(QFileInfo(input.path).fileName()));
+        if (!file.open(QIODevice::WriteOnly) || file.write(input.data) != input.data.size() || !file.flush())
+            return writeError(file.fileName(), file.errorString());
+    }
+    return Done{};
+}
+
+} // namespace
+
+Result<QString> findPandoc()
+{
+    QString program = QStandardPaths::findExecutable(u"pandoc"_s);
+#ifdef Q_OS_WIN
+    for (const char *variable :
+         {"LOCALAPPDATA", "ProgramFiles"}) { // Its installer changes PATH only for programs that start later.
+        if (program.isEmpty() && qEnvironmentVariableIsSet(variable))
+            program = QStandardPaths::findExecutable(u"pandoc"_s, {qEnvironmentVariable(variable) + u"/Pandoc"_s});
+    }
+#endif
+    if (!program.isEmpty())
+        return program;
+    return Error{
+        ErrorCode::BadArgument,
+        PandocText::tr("Exporting to PowerPoint or Word needs Pandoc, a free converter. Install it from "
+                       "https://pandoc.org/installing.html (on Debian or Ubuntu: sudo apt install pandoc), and export again."),
+        {}};
+}
+
+Result<QByteArray> convertWithPandoc(const QString &program, OfficeFormat format, const QString &markdown,
+                                     const QList<OutputFile> &pictures)
+{
+    const ScratchFolder folder;
+    if (!folder.isValid())
+        return Error{ErrorCode::CannotCreate, folder.path(), folder.errorString()};
+    const QString suffix = format == OfficeFormat::PowerPoint ? u".pptx"_s : u".docx"_s;
+    const QString source = u"lecture.md"_s, reference = u"reference"_s + suffix;
+    Result<QByteArray> styles = runPandoc(program, folder, u"default"_s + suffix, {u"--print-default-data-file"_s, reference});
+    if (styles)
+        styles = restyledReference(format, *styles);
+    if (!styles)
+        return styles;
+    if (const auto written = writeInputs(folder, pictures + QList<OutputFile>{{source, markdown.toUtf8()}, {reference, *styles}});
+        !written)
+        return written.error();
+    const Result<QByteArray> converted = runPandoc(program, folder, u"lecture"_s + suffix,
+                                                   {u"--reference-doc"_s, reference, u"--slide-level=1"_s, source});
+    return converted && format == OfficeFormat::Word ? withTablesKept(*converted) : converted;
+}
+
+} // namespace retrylab

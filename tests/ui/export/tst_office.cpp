@@ -1,0 +1,172 @@
+#include "export/lecture/scenario.h"
+#include "export/lecture/slideanswer.h"
+#include "export/zippacking.h"
+#include "support/i18n/language.h"
+#include "support/samplelecture.h"
+#include "support/terminal.h"
+#include "support/tools.h"
+
+#include <QDir>
+#include <QRegularExpression>
+#include <QXmlStreamReader>
+
+using namespace retrylab;
+
+/// PowerPoint and Word files, made by the installed Pandoc.
+class TestOffice : public QObject
+{
+    Q_OBJECT
+
+    QList<SavedRun> m_steps;
+    QTemporaryDir m_folder;
+
+    QString path(const QString &name) const { return m_folder.filePath(name); }
+    QByteArray read(const QString &name) const
+    {
+        QFile file(path(name));
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+    void write(const QString &name, const QByteArray &data) const
+    {
+        QFile file(path(name));
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(data) == data.size());
+        QVERIFY(file.setPermissions(file.permissions() | QFile::ExeOwner));
+    }
+    Ended exportTo(const QString &name) const
+    {
+        return retrylabRun({"lecture", path("steps.retrylab"), "-o", path(name), "--lang", Language::current()});
+    }
+
+    /// Fails the test if the XML is not well formed.
+    static QString textOf(const QByteArray &xml)
+    {
+        QString text;
+        QXmlStreamReader reader(xml);
+        while (!reader.atEnd()) {
+            if (reader.readNext() == QXmlStreamReader::StartElement && reader.name() == u"t")
+                text += reader.readElementText();
+        }
+        QTest::qVerify(!reader.hasError(), "well formed", qPrintable(reader.errorString()), __FILE__, __LINE__);
+        return text;
+    }
+    static QString captured(const QString &xml, const QString &pattern)
+    {
+        return QRegularExpression(pattern, QRegularExpression::DotMatchesEverythingOption).match(xml).captured(1);
+    }
+
+    /// As Word decides it: by the paragraph's style, or by the nearest base style that has a value.
+    static bool keepsWithNext(const QString &styles, const QString &id)
+    {
+        const QString style = captured(styles, QString("(<w:style [^>]*w:styleId=\"%1\".*?</w:style>)").arg(id));
+        if (const QString keep = captured(style, "(<w:keepNext[^>]*>)"); !keep.isEmpty())
+            return !keep.contains("\"0\"");
+        const QString base = captured(style, "<w:basedOn w:val=\"(\\w+)\"");
+        return !base.isEmpty() && keepsWithNext(styles, base);
+    }
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        m_steps = sampleLecture().first(2);
+        m_steps[1].answerTitle = "It's <b>$x$</b> & more";
+        for (const char *id : {"delete-full", "payment"}) {
+            m_steps << recordedStep(findScenario(QString(id))->experiment(), {});
+            m_steps.last().scenario = id;
+        }
+        QVERIFY(saveRuns(m_steps, path("steps.retrylab")));
+    }
+    void cleanup() { Language::use("en"); }
+
+    void slidesHaveEditableTextAboveAWidePicture()
+    {
+        SKIP_WITHOUT("pandoc");
+        Language::use("ko");
+        QCOMPARE(exportTo("slides.pptx").err, "");
+        const auto parts = unpackZip(read("slides.pptx"));
+        QVERIFY(parts && !parts->contains("ppt/slides/slide8.xml"));
+        const double slideWidth = captured(parts->value("ppt/presentation.xml"), "<p:sldSz cx=\"(\\d+)\"").toDouble();
+        for (int number = 2; number <= 7; ++number) {
+            const SavedRun &step = m_steps[number / 2];
+            const QByteArray slide = parts->value(QString("ppt/slides/slide%1.xml").arg(number));
+            const SlideAnswer answer = slideAnswerOf(step);
+            const QString text = number % 2 == 0 ? markedTitle(slideTitle(step), slideOptions(step)) + slideOf(step).caption
+                                                 : answer.title + answer.choice + answer.explanation;
+            QVERIFY2(textOf(slide).contains(text), qPrintable(textOf(slide)));
+            QVERIFY(captured(slide, "<p:pic>.*?<a:ext cx=\"(\\d+)\"").toDouble() > 0.9 * slideWidth);
+
+            const QString layoutName = captured(parts->value(QString("ppt/slides/_rels/slide%1.xml.rels").arg(number)),
+                                                "(slideLayout\\d+.xml)");
+            const QByteArray layout = parts->value("ppt/slideLayouts/" + layoutName);
+            textOf(layout);
+            const QString box = captured(layout, "<p:ph [^>]*type=\"body\".*?(<a:xfrm>.*?</a:xfrm>)");
+            const int textBottom = captured(box, " y=\"(\\d+)").toInt() + captured(box, " cy=\"(\\d+)").toInt();
+            QVERIFY(textBottom > 0 && textBottom <= captured(slide, "<p:pic>.*?<a:off [^>]*y=\"(\\d+)").toInt());
+        }
+        const QByteArray first = read("slides.pptx");
+        QCOMPARE(exportTo("slides.pptx").code, 0);
+        QVERIFY(read("slides.pptx") == first);
+    }
+
+    void anAnswerStaysOnThePageOfItsEvidence()
+    {
+        SKIP_WITHOUT("pandoc");
+        QCOMPARE(exportTo("handout.docx").err, "");
+        const auto parts = unpackZip(read("handout.docx"));
+        QVERIFY(parts);
+        const QString styles = parts->value("word/styles.xml"), body = parts->value("word/document.xml");
+        textOf(styles.toUtf8());
+        QVERIFY(textOf(body.toUtf8()).contains("1. Two commits") && body.contains("w:w=\"11906\""));
+        QStringList blocks{QString()}; // A page can end only between two of them.
+        const QRegularExpression paragraph("<w:p ?/>|<w:p>.*?</w:p>", QRegularExpression::DotMatchesEverythingOption);
+        for (const QRegularExpressionMatch &match : paragraph.globalMatch(body)) {
+            blocks.last() += match.captured();
+            if (!keepsWithNext(styles, captured(match.captured(), "<w:pStyle w:val=\"(\\w+)\"")))
+                blocks << QString();
+        }
+        const QStringList answers = blocks.filter("\"Heading2\"");
+        QCOMPARE(answers.size(), 3);
+        for (const QString &answer : answers)
+            QVERIFY(answer.contains("<pic:pic") && answer.contains("Rows in jobs") && !answer.contains("\"Heading1\""));
+        QVERIFY(answers.constLast().contains("Rows in charges: 2"));
+        QVERIFY(captured(body, "(<w:tc>.*?</w:tc>)").contains("<w:keepNext/>")); // For LibreOffice.
+    }
+
+    void aMissingOrFailingPandocLeavesTheFile()
+    {
+        const QString pandoc = QStandardPaths::findExecutable("pandoc");
+        SKIP_WITHOUT("pandoc");
+        QVERIFY(QDir().mkpath(path("bin")));
+        write("kept.docx", "my edits");
+        const auto variables = withVariables({{"PATH", path("bin").toUtf8()}});
+        const QByteArray start = "#!/bin/sh\n[ \"$3\" != --print-default-data-file ] || exec '" + pandoc.toUtf8() + "' \"$@\"\n";
+        const QList<std::pair<QByteArray, QString>> failures{
+            {{}, "pandoc.org/installing"},
+            {start + "echo PK half >\"$2\"; echo no space >&2; exit 1", "no space"},
+            {start + "echo PK half >\"$2\"; kill -9 $$", "Pandoc failed"},
+            {start + "exit 0", "no document"},
+            {"#!/bin/sh\necho PK >\"$2\"", "2.15 or later"},
+        };
+        for (const auto &[script, message] : failures) {
+            if (!script.isEmpty())
+                write("bin/pandoc", script);
+            const Ended ended = exportTo("kept.docx");
+            QVERIFY2(ended.code == 3 && ended.err.contains(message), qPrintable(ended.err));
+            QCOMPARE(read("kept.docx"), "my edits");
+        }
+
+        write("bin/pandoc",
+              start + "echo PK half >\"$2\"; echo $$ >'" + path("pid").toUtf8() + "'; kill $PPID; exec /bin/sleep 600");
+        QVERIFY(exportTo("kept.docx").code != 0);
+        QCOMPARE(read("kept.docx"), "my edits");
+        QFile state("/proc/" + read("pid").trimmed() + "/stat");
+        QVERIFY(!read("pid").isEmpty());
+        const auto isGone = [&state] {
+            state.close();
+            return !state.open(QIODevice::ReadOnly) || state.readAll().contains(") Z");
+        };
+        QTRY_VERIFY(isGone());
+    }
+};
+
+RETRYLAB_TEST(TestOffice)
+#include "tst_office.moc"
