@@ -197,7 +197,7 @@ static QString sentenceOf(const Event &e, const Experiment &experiment)
     case EventKind::WorkerEnded:
         return EventText::tr("Worker %1 exited on its own.").arg(process);
     case EventKind::FilesSeen:
-        return EventText::tr("Recovery has not run yet. The rows shown are from before the crash.");
+        return EventText::tr("Recovery has not run yet. The committed rows shown are from before the crash.");
     case EventKind::FileRead: {
         if (!e.changes)
             return EventText::tr("The lab file could not be read.");

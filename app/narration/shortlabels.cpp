@@ -4,6 +4,7 @@
 #include "support/i18n/ordinal.h"
 #include "support/platform/death.h"
 
+#include <algorithm>
 #include <tuple>
 
 namespace retrylab {
@@ -116,6 +117,19 @@ QStringList countLabels(const Event &event)
     const QString jobs = damage.jobs ? QStringLiteral("?") : QString::number(counts.jobs);
     const QString records = damage.records ? QStringLiteral("?") : QString::number(counts.records);
     return {TimelineText::tr("jobs %1 · records %2").arg(jobs, records), QStringLiteral("%1 · %2").arg(jobs, records)};
+}
+
+int restoredPages(const Event &event, const Experiment &experiment)
+{
+    const auto isPage = [](const FileOp &op) { return op.kind == FileOpKind::Write && op.role == FileRole::Database; };
+    const bool isRecovery = event.kind == EventKind::FileRead && event.intact && experiment.file.journal != Journal::Wal;
+    return isRecovery ? int(std::ranges::count_if(event.ops, isPage)) : 0;
+}
+
+QString recoveryLabel(int restoredPages)
+{
+    return restoredPages == 1 ? TimelineText::tr("recovery: journal restores 1 page")
+                              : TimelineText::tr("recovery: journal restores %1 pages").arg(restoredPages);
 }
 
 QString changeLabel(const QString &change, const QString &counts)

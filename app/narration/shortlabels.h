@@ -12,5 +12,8 @@ QStringList shortLabels(const Event &event, const Experiment &experiment);
 QStringList countLabels(const Event &event);
 /// What happened to the file, followed by the row counts that it left.
 QString changeLabel(const QString &change, const QString &counts);
+/// The pages that SQLite copied back from its journal when the file was first read after a crash.
+int restoredPages(const Event &event, const Experiment &experiment);
+QString recoveryLabel(int restoredPages);
 
 } // namespace retrylab

@@ -3419,10 +3419,6 @@ email</source>
         <translation>worker %1: 준비됨.</translation>
     </message>
     <message>
-        <source>Recovery has not run yet. The rows shown are from before the crash.</source>
-        <translation>아직 복구하기 전입니다. 표시된 행은 장애 이전의 것입니다.</translation>
-    </message>
-    <message>
         <source>After the restart, the simulated copy of the database is corrupt.</source>
         <translation>재시작해 보니 시뮬레이션용 데이터베이스 사본이 손상되었습니다.</translation>
     </message>
@@ -3461,6 +3457,10 @@ email</source>
     <message>
         <source>Relay %1 starts a pass over the outbox.</source>
         <translation>전달 프로세스 %1: 아웃박스를 확인하기 시작합니다.</translation>
+    </message>
+    <message>
+        <source>Recovery has not run yet. The committed rows shown are from before the crash.</source>
+        <translation>아직 복구하기 전입니다. 커밋된 행은 장애 이전의 모습으로 표시됩니다.</translation>
     </message>
 </context>
 <context>
@@ -3736,6 +3736,10 @@ email</source>
     <message>
         <source>title of the answer</source>
         <translation>정답 제목</translation>
+    </message>
+    <message>
+        <source>The run is rewound to event %L1 of %L2.</source>
+        <translation>이벤트 %L2개 중 %L1번째로 되감은 시점입니다.</translation>
     </message>
 </context>
 <context>
@@ -4797,7 +4801,7 @@ email</source>
     </message>
     <message>
         <source>Assume the worst outcome of the power cut.</source>
-        <translation>전원 차단의 가장 나쁜 결과를 가정하세요.</translation>
+        <translation>전원 차단이 낼 수 있는 최악의 결과를 가정하세요.</translation>
     </message>
     <message>
         <source>The server found this request ID with another payload.</source>
@@ -7010,7 +7014,7 @@ email</source>
     </message>
     <message>
         <source>Only 1 outcome is possible</source>
-        <translation>가능한 결과는 1가지뿐입니다</translation>
+        <translation>가능한 결과는 한 가지뿐입니다</translation>
     </message>
     <message>
         <source>%1 outcomes are possible</source>
@@ -10097,10 +10101,6 @@ email</source>
         <translation>재시도 전송 방식</translation>
     </message>
     <message>
-        <source>Attempts</source>
-        <translation>시도 횟수</translation>
-    </message>
-    <message>
         <source>Timeout</source>
         <translation>타임아웃</translation>
     </message>
@@ -10207,6 +10207,10 @@ email</source>
     <message>
         <source>no waiting for locks</source>
         <translation>잠금 대기 없음</translation>
+    </message>
+    <message>
+        <source>Most attempts per request</source>
+        <translation>요청당 최대 시도 횟수</translation>
     </message>
 </context>
 <context>
@@ -12525,6 +12529,10 @@ in progress</source>
         <source>A run that is not traffic exceeds its %1 limit for a web page: %2. Remove or shorten it, or save the runs as a .retrylab file.</source>
         <translation>트래픽이 아닌 실행 하나가 웹 페이지의 크기 한도(%1)를 넘습니다: %2. 이 항목을 빼거나 줄이세요. 대신 .retrylab 파일로 저장할 수도 있습니다.</translation>
     </message>
+    <message>
+        <source>%1 inside %2</source>
+        <translation>%2 도중 %1</translation>
+    </message>
 </context>
 <context>
     <name>WholeFile</name>
@@ -14252,6 +14260,10 @@ in progress</source>
     <message>
         <source>Table copied.</source>
         <translation>표를 복사했습니다.</translation>
+    </message>
+    <message>
+        <source>Copy the whole page</source>
+        <translation>화면 전체 복사</translation>
     </message>
 </context>
 <context>

@@ -26,8 +26,8 @@ function labelsOf(number, event, [label, counts], words, request) {
         const countOf = name => tables.flatMap(table => table.name === name ? table.rows : []).filter(row => row.committed).length;
         counts = fill(words.counts, countOf('jobs'), countOf('requests'));
     }
-    const isChange = ['records-deleted', 'records-purged', 'file-changed'].includes(recordings[number].events[event].kind);
-    return [isChange && counts ? fill(words.change, label, counts) : label, counts];
+    const isChange = ['records-deleted', 'records-purged', 'file-changed', 'file-read'].includes(recordings[number].events[event].kind);
+    return [isChange && label && counts ? fill(words.change, label, counts) : label, counts];
 }
 
 /// The marks and arrows in the row of an event. Empty if the diagram does not show the event.
@@ -67,7 +67,7 @@ function marksOf(event, before, label, counts, lanes) {
         return worker < 0 ? [mark(outside, 'boxed')] : [arrow(worker, outside, 'plain onto'), mark(outside, 'boxed')];
     case 'service-ended': return [mark(outside, 'bad dead', '✕ ' + label)];
     case 'run-started':
-    case 'file-read': return counts ? [mark(file, 'boxed', counts)] : [];
+    case 'file-read': return label ? [mark(file, 'warn boxed')] : counts ? [mark(file, 'boxed', counts)] : [];
     case 'records-deleted':
     case 'records-purged':
     case 'file-changed': return [mark(file, 'warn boxed')];

@@ -38,7 +38,7 @@ bool copyFromEditor(QWidget *widget)
     return true;
 }
 
-/// Returns false unless the widget is a text field or has selected text.
+/// Returns false unless the widget has selected text.
 bool copyTextOf(QWidget *widget)
 {
     if (const auto *label = qobject_cast<const QLabel *>(widget); label && label->hasSelectedText()) {
@@ -47,9 +47,10 @@ bool copyTextOf(QWidget *widget)
     }
     const auto *line = qobject_cast<QAbstractSpinBox *>(widget) ? widget->findChild<QLineEdit *>()
                                                                 : qobject_cast<QLineEdit *>(widget);
-    if (line)
+    const bool hasSelection = line && line->hasSelectedText();
+    if (hasSelection)
         line->copy();
-    return line || copyFromEditor<QTextEdit>(widget) || copyFromEditor<QPlainTextEdit>(widget);
+    return hasSelection || copyFromEditor<QTextEdit>(widget) || copyFromEditor<QPlainTextEdit>(widget);
 }
 
 } // namespace
@@ -65,7 +66,9 @@ CopyController::CopyController(QWidget *window)
     window->addAction(m_copy);
     window->installEventFilter(this);
     connect(qApp, &QApplication::focusChanged, this, [this](QWidget *, QWidget *now) {
-        if (qobject_cast<QPlainTextEdit *>(now) && now->window() == m_window)
+        const bool isEditor = qobject_cast<QPlainTextEdit *>(now) || qobject_cast<QLineEdit *>(now) ||
+                              qobject_cast<QAbstractSpinBox *>(now);
+        if (isEditor && now->window() == m_window)
             now->installEventFilter(this);
     });
 }
@@ -107,8 +110,11 @@ bool CopyController::showMenu(const QContextMenuEvent &event)
     menu->setObjectName(u"copyMenu"_s);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->addAction(tr("Copy as picture"), part, [this, part] { putOnClipboard(clipboardImage(figureOfPart(*part)), {}); });
-    if (!PartText::of(*part).rows.isEmpty()) // Offered both, an office program pastes the picture.
+    if (!PartText::of(*part).rows.isEmpty()) { // Offered both, an office program pastes the picture.
         menu->addAction(tr("Copy as text"), part, [this, part] { putOnClipboard({}, PartText::of(*part)); });
+        // While a table has the focus, the shortcut copies only that.
+        menu->addAction(tr("Copy the whole page"), part, [this] { putOnClipboard(clipboardImage(figureOfPage(*m_window)), {}); });
+    }
     if (const QAbstractItemView *view = itemViewOf(*part); view && !view->actions().isEmpty()) {
         menu->addSeparator();
         menu->addActions(view->actions());

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "export/figureblock.h"
+#include "export/blocks/figureblock.h"
 #include "session/exportable.h"
 #include "widgets/glyphs.h"
 

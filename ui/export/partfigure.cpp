@@ -3,8 +3,10 @@
 #include "export/shownblocks.h"
 #include "export/shownpart.h"
 #include "pages/crash/presentation/sidebyside.h"
+#include "support/i18n/contexts.h"
 #include "views/explanation/headlinebar.h"
 #include "views/tables/tablepanel.h"
+#include "views/timeline/timelineview.h"
 
 #include <QPainter>
 
@@ -47,6 +49,13 @@ std::optional<Figure> figureOfParts(const QList<QWidget *> &parts, const FigureO
     for (QWidget *part : parts) {
         if (auto block = makeShownBlock(look, *part))
             (qobject_cast<TablePanel *>(part) ? tables : blocks).push_back(std::move(block));
+        if (const auto *diagram = qobject_cast<const TimelineView *>(part);
+            diagram && diagram->position() < diagram->eventCount()) {
+            const QString note = FigureText::tr("The run is rewound to event %L1 of %L2.")
+                                     .arg(diagram->position())
+                                     .arg(diagram->eventCount());
+            blocks.push_back(std::make_unique<TextBlock>(look, note, TextBlock::Rank::Caption));
+        }
         if (tables.size() == 2)
             endLine();
     }

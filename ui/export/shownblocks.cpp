@@ -1,8 +1,8 @@
 #include "export/shownblocks.h"
 
-#include "export/durabilityblocks.h"
+#include "export/blocks/durabilityblocks.h"
 #include "export/shownpart.h"
-#include "export/tableblock.h"
+#include "export/blocks/tableblock.h"
 #include "views/durability/cutoutcomelist.h"
 #include "views/durability/layersview.h"
 #include "views/durability/levelgridview.h"

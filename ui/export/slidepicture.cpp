@@ -1,7 +1,7 @@
 #include "export/slidepicture.h"
 
-#include "export/durabilityblocks.h"
-#include "export/runtableblock.h"
+#include "export/blocks/durabilityblocks.h"
+#include "export/blocks/runtableblock.h"
 #include "model/history/masked.h"
 #include "views/timeline/comparison.h"
 #include "views/timeline/scenepainter.h"

@@ -4,7 +4,7 @@
 #include "classroom/grading/graderecord.h"
 #include "classroom/grading/safenames.h"
 #include "classroom/results/classfiles.h"
-#include "export/zippacking.h"
+#include "export/zip/zippacking.h"
 #include "support/files/atomicwrite.h"
 #include "support/files/writeerror.h"
 

@@ -127,7 +127,7 @@ QList<NamedSetting> otherSettings(const Experiment &e)
         {SettingsText::tr("Retry after"), period(e.retryAfterSeconds, SettingsText::tr("the backoff")),
          bool(e.retryAfterSeconds)},
         {SettingsText::tr("Retries are sent"), retrySetting(e.policy.retryAs), e.policy.retryAs != RetryAs::Same},
-        {SettingsText::tr("Attempts"), number(e.policy.tries), e.policy.tries != usual.policy.tries},
+        {SettingsText::tr("Most attempts per request"), number(e.policy.tries), e.policy.tries != usual.policy.tries},
         {SettingsText::tr("Timeout"), durationText(e.policy.timeoutMs), e.firstTryDelayMs > 0},
         {SettingsText::tr("First attempt delayed by"), durationText(e.firstTryDelayMs), e.firstTryDelayMs > 0},
         {SettingsText::tr("Lock timeout"), durationText(e.file.lockWaitMs), e.file.lockWaitMs != usual.file.lockWaitMs},

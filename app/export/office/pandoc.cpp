@@ -119,7 +119,7 @@ Result<QByteArray> convertWithPandoc(const QString &program, OfficeFormat format
         return written.error();
     const Result<QByteArray> converted = runPandoc(program, folder, u"lecture"_s + suffix,
                                                    {u"--reference-doc"_s, reference, u"--slide-level=1"_s, source});
-    return converted && format == OfficeFormat::Word ? withTablesKept(*converted) : converted;
+    return converted && format == OfficeFormat::Word ? withAnswersKept(*converted) : converted;
 }
 
 } // namespace retrylab

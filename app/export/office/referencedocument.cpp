@@ -1,6 +1,6 @@
 #include "export/office/referencedocument.h"
 
-#include "export/zippacking.h"
+#include "export/zip/zippacking.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -67,9 +67,9 @@ bool restyleSlides(OfficeParts &parts)
     const QList<PlaceholderStyle> styles{
         {u"Title Slide"_s, uR"(type="ctrTitle")"_s, {48, 140, 1184, 180}, 36, true},
         {u"Title Slide"_s, uR"(type="subTitle" idx="1")"_s, {48, 340, 1184, 300}, 17},
-        {u"Title and Content"_s, title, slideTitleArea, 24, true},
+        {u"Title and Content"_s, title, slideTitleArea, 22, true},
         {u"Title and Content"_s, content, slideBodyArea, 20, false, 8},
-        {u"Content with Caption"_s, title, slideTitleArea, 24, true},
+        {u"Content with Caption"_s, title, slideTitleArea, 22, true},
         {u"Content with Caption"_s, uR"(type="body"[^>]*idx="2")"_s, slideCaptionArea, 15, false, 2},
         {u"Content with Caption"_s, content, slidePictureArea, 18},
     };
@@ -121,14 +121,17 @@ Result<QByteArray> restyledReference(OfficeFormat format, const QByteArray &orig
     return packZip(*parts, false);
 }
 
-Result<QByteArray> withTablesKept(const QByteArray &wordFile)
+Result<QByteArray> withAnswersKept(const QByteArray &wordFile)
 {
     static const QRegularExpression cellStyle(uR"((<w:pStyle w:val="Compact"\s*/>))"_s);
     Result<OfficeParts> parts = unpackZip(wordFile);
     if (!parts)
         return parts.error();
     QByteArray &document = (*parts)[u"word/document.xml"_s];
-    document = QString::fromUtf8(document).replace(cellStyle, uR"(\1<w:keepNext/>)"_s).toUtf8();
+    QString xml = QString::fromUtf8(document);
+    xml.replace(cellStyle, uR"(\1<w:keepNext/>)"_s); // In a cell, it ignores the style's setting.
+    xml.replace(u">\u200b</w:t>"_s, u"></w:t>"_s);   // The handout's space after a picture would wrap to a line of its own.
+    document = xml.toUtf8();
     return packZip(*parts, false);
 }
 

@@ -172,6 +172,20 @@ QJsonObject textsOfTextSlide(const SavedRun &saved, Texts &texts)
     return step;
 }
 
+/// `now` is the state after the event.
+QString diagramLabel(const Event &event, const Moment &now)
+{
+    const Experiment &experiment = now.experiment();
+    QString label = shortLabels(event, experiment).value(0);
+    if (!now.kill() || now.kill()->op < 0)
+        return label;
+    const QList<Step> &steps = event.relay ? experiment.design.relay : experiment.designOfTry(event.tryNo).steps;
+    if (event.kind == EventKind::Killed && event.step >= 0 && event.step < steps.size())
+        return WebPageText::tr("%1 inside %2").arg(label, stepLine(steps[event.step]));
+    const int pages = restoredPages(event, experiment);
+    return pages > 0 ? recoveryLabel(pages) : label;
+}
+
 /// In a sweep, the reader picks a kill point and is asked after the crash, as in the app.
 QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
 {
@@ -214,7 +228,7 @@ QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
         const Event *last = count > 0 ? &run.events[count - 1] : nullptr;
         if (last) {
             now.apply(*last);
-            const QString label = shortLabels(*last, run.experiment).value(0), counts = countLabels(*last).value(0);
+            const QString label = diagramLabel(*last, now), counts = countLabels(*last).value(0);
             marks.append(QJsonArray{texts(label), texts(counts)});
         }
         Headline headline = headlineAt(timeline, count, now);

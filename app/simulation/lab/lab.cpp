@@ -122,8 +122,11 @@ Experiment Lab::withKnownJobs(Experiment experiment) const
 
 void Lab::begin(const Experiment &wanted, int pace)
 {
-    if (const Run *run = runOnFile())
+    if (const Run *run = runOnFile()) {
         m_jobsInFile = run->timeline().latest().jobs();
+        if (!run->isSettled()) // The next run may be on a copy, and only the one after it asks whose rows these are.
+            m_own.learn(m_file, run->timeline().latest());
+    }
     const Experiment experiment = withKnownJobs(wanted);
     const bool usesCopy = WorkingCopy::isNeededFor(experiment);
     const bool otherJournal = m_run && m_run->timeline().experiment().file.journal != experiment.file.journal;

@@ -108,6 +108,14 @@ private Q_SLOTS:
         QCOMPARE(slideAnswerOf(after).title, "Before: 3 duplicated. After: 0 duplicated, 0 lost.");
     }
 
+    void aWebPageNamesAnInterruptedCommitAndItsRecovery()
+    {
+        Experiment experiment = LabTest::experiment(u"one-commit");
+        experiment = killedWhere(experiment, int(experiment.design.steps.indexOf(Step::Commit)), 10, false);
+        const QByteArray page = *webPage({recordedStep(experiment, "Half a commit")});
+        QVERIFY(page.contains("inside COMMIT\"") && page.contains("\"recovery: journal restores"));
+    }
+
     void aDeckGivesLongTextsTheirOwnSlides()
     {
         SavedRun step = m_own[1];

@@ -14,6 +14,7 @@
 #include "views/timeline/timelineview.h"
 
 #include <QClipboard>
+#include <QLineEdit>
 #include <QListWidget>
 #include <QMimeData>
 #include <QPlainTextEdit>
@@ -186,6 +187,8 @@ private Q_SLOTS:
 
         QVERIFY(rightClick(find<QTableView>("requests")->viewport(), 1).contains(find<QAction>("deleteRecords")));
         QVERIFY(copied().text().contains("\trid\t") && !copied().hasImage());
+        rightClick(jobs->viewport(), 2);
+        QVERIFY(QGuiApplication::clipboard()->image().height() >= page.height() && !copied().hasText());
         QCOMPARE(rightClick(&diagram()).size(), 1);
         QVERIFY(copied().hasImage() && !copied().hasText());
     }
@@ -246,7 +249,8 @@ private Q_SLOTS:
         copiedWords("selected");
         find<QSlider>("rewind")->setValue(int(m_window->view().playback().crashPosition()));
         const QString text = copiedWords("crash").join(u' ');
-        QVERIFY2(text.contains("killed") && !text.contains("duplicate") && !text.contains("1, 2"), qPrintable(text));
+        QVERIFY2(text.contains("killed") && !text.contains("duplicate") && !text.contains("1, 2") && text.contains("rewound"),
+                 qPrintable(text));
     }
 
     void everyPageCanBeCopied()
@@ -271,8 +275,15 @@ private Q_SLOTS:
             const QList<PageView *> pages = m_window->findChildren<PageView *>();
             const PageView *shown = *std::ranges::find_if(pages, &QWidget::isVisible);
             QTRY_VERIFY(!shown->runs().isEmpty() && shown->startAction() != PageView::StartAction::Stop);
+            if (page == MainWindow::Page::PowerCut)
+                QTRY_VERIFY(!PartText::of(*find<QTreeWidget>("phases")).tabSeparated().contains(u'…'));
             QVERIFY(copiedWords(QString("page-%1").arg(int(page))).size() > 10);
         }
+        const QList<QLineEdit *> fields = m_window->findChildren<QLineEdit *>();
+        QLineEdit *field = *std::ranges::find_if(fields, [](const QLineEdit *one) { return one->isVisible(); });
+        field->setFocus();
+        field->deselect();
+        QVERIFY(!pressCopy(field).isNull());
     }
 
     void aFigureLeavesOutOutcomesThatWereNotRun()

@@ -1,5 +1,5 @@
 #include "export/figurefile.h"
-#include "export/rowchoice.h"
+#include "export/blocks/rowchoice.h"
 #include "export/runfile/runfile.h"
 #include "export/textprobe.h"
 #include "pages/retention/retentionband.h"
@@ -266,7 +266,9 @@ private Q_SLOTS:
     /// Where the relay died, which of them is which, what was sent, and that it is the mail that came twice.
     void outsideWorldIsTold()
     {
-        const QStringList words = wordsOf(Figure(m_contents["relay killed"], options()));
+        FigureOptions withOutcomes = options();
+        withOutcomes.parts = {FigurePart::Rail, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix};
+        const QStringList words = wordsOf(Figure(m_contents["relay killed"], withOutcomes));
         for (const char *word : {"✕ kill here", "relay 1, 2", "outbox", "mails", "1 · 1  ×2 duplicate, emails: 2"})
             QVERIFY2(words.contains(QString::fromUtf8(word)), word);
         QVERIFY(wordsOf(Figure(m_contents["payment"], options())).contains("charges"));

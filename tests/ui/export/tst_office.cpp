@@ -1,6 +1,6 @@
 #include "export/lecture/scenario.h"
 #include "export/lecture/slideanswer.h"
-#include "export/zippacking.h"
+#include "export/zip/zippacking.h"
 #include "support/i18n/language.h"
 #include "support/samplelecture.h"
 #include "support/terminal.h"
@@ -128,7 +128,8 @@ private Q_SLOTS:
         for (const QString &answer : answers)
             QVERIFY(answer.contains("<pic:pic") && answer.contains("Rows in jobs") && !answer.contains("\"Heading1\""));
         QVERIFY(answers.constLast().contains("Rows in charges: 2"));
-        QVERIFY(captured(body, "(<w:tc>.*?</w:tc>)").contains("<w:keepNext/>")); // For LibreOffice.
+        QVERIFY(captured(body, "(<w:tc>.*?</w:tc>)").contains("<w:keepNext/>") &&
+                !body.contains(QChar(0x200b))); // For LibreOffice.
     }
 
     void aMissingOrFailingPandocLeavesTheFile()

@@ -20,8 +20,9 @@ public:
         QStringList problems;
         QMap<QString, QRectF> places = placesOfTables(page);
         if (const auto *diagram = page.findChild<TimelineView *>(); diagram->isVisible()) {
-            places.insert(placesIn(*diagram, run.experiment().isTraffic()));
-            if (!run.experiment().isTraffic())
+            const bool hasCells = TimelineModel::hasManyRequests(run.experiment());
+            places.insert(placesIn(*diagram, hasCells));
+            if (!hasCells)
                 problems += hintsIn(*diagram, run);
         }
         if (auto *layers = page.findChild<LayersView *>(); layers->isVisible())
@@ -56,7 +57,7 @@ private:
     }
 
     /// The frame of a transaction, the line of a message in flight and the title of a lane grow to the right.
-    static QMap<QString, QRectF> placesIn(const TimelineView &diagram, bool isTraffic)
+    static QMap<QString, QRectF> placesIn(const TimelineView &diagram, bool hasCells)
     {
         using Kind = SceneShape::Kind;
         QMap<QString, QRectF> places;
@@ -66,7 +67,7 @@ private:
             if (shape.kind == Kind::Frame || shape.kind == Kind::Line || shape.kind == Kind::Text)
                 rect.setWidth(1);
             const QString name = QStringLiteral("shape %1 of event %2").arg(int(shape.kind)).arg(shape.source.event);
-            if (!isTraffic)
+            if (!hasCells)
                 places[QStringLiteral("%1, number %2").arg(name).arg(++counts[name])] = inWindow(diagram, rect);
             else if (shape.source.row >= 0 && (shape.kind == Kind::Cell || shape.kind == Kind::Bar))
                 places[QStringLiteral("cell %1").arg(shape.source.row)] = inWindow(diagram, rect);
@@ -104,7 +105,7 @@ private:
                                            {.size = {1e5, 0}, .position = diagram.position(), .fileName = "lab.sqlite"});
         QStringList hints;
         for (const QString &word : wordsIn(diagram.scene()) - wordsIn(known)) {
-            if (word != QCoreApplication::translate("Timeline", "database"))
+            if (word != QCoreApplication::translate("Timeline", "database") && word != "…")
                 hints << "gives away: " + word;
         }
         if (std::ranges::count(diagram.scene().shapes, Tone::Bad, &SceneShape::tone) >

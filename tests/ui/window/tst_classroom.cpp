@@ -49,8 +49,8 @@ private Q_SLOTS:
         QVERIFY(dialog && dialog->isVisible());
         QTRY_VERIFY(previewSize(*dialog).height() > 200);
         const QSize whole = previewSize(*dialog);
-        for (const char *part : {"matrix", "tables"})
-            QTest::mouseClick(dialog->findChild<QCheckBox *>(part), Qt::LeftButton, {}, {8, 8});
+        QVERIFY(!dialog->findChild<QCheckBox *>("matrix") || !dialog->findChild<QCheckBox *>("matrix")->isChecked());
+        QTest::mouseClick(dialog->findChild<QCheckBox *>("tables"), Qt::LeftButton, {}, {8, 8});
         QTRY_VERIFY(previewSize(*dialog).height() < whole.height());
 
         QTest::mouseClick(dialog->findChild<QPushButton *>("copy"), Qt::LeftButton);

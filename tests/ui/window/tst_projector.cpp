@@ -1,6 +1,8 @@
 #include "export/lecture/scenario.h"
 #include "export/lecture/slide.h"
+#include "model/experiment/clientmode.h"
 #include "pages/crash/presentation/runlist.h"
+#include "support/samplelecture.h"
 #include "ui/window/legibility.h"
 #include "ui/window/revealcheck.h"
 #include "ui/window/windowtest.h"
@@ -9,6 +11,7 @@
 #include "window/appearance.h"
 
 #include <QCheckBox>
+#include <QSignalSpy>
 #include <QSplitter>
 
 using namespace retrylab;
@@ -208,6 +211,56 @@ private Q_SLOTS:
         QVERIFY(isShown("textSlideTitle") && isResting()); // The last slide stays.
         QCOMPARE(label("textSlideTitle"), markedTitle(steps.constLast().title(), steps.constLast().options()));
         QCOMPARE(m_window->size(), size);
+    }
+
+    /// Each step has a conclusion but no caption.
+    void aTeachersOwnStepsStayStill()
+    {
+        const Experiment safe = LabTest::experiment(u"one-commit");
+        Experiment cut = killedWhere(safe, int(safe.design.steps.indexOf(Step::Commit)), 10, false);
+        cut.fault.kind = Fault::Kind::PowerCut;
+        Experiment crowd = LabTest::experiment(u"effect-first", "before-insert-record");
+        Experiment traffic = findScenario(u"traffic-duplicates")->experiment();
+        setClientsWithDefaults(crowd, 3, ClientMode::DifferentRequests);
+        QList<SavedRun> steps{recordedStep(cut, "Cut"), recordedStep(crowd, "Crowd"), recordedStep(traffic, "Traffic"),
+                              longRaceStep()};
+        steps[2].recording.experiment.trafficRequests = 10'000; // As if the teacher had stopped it.
+        for (SavedRun &step : steps)
+            step.conclusion = "A conclusion.";
+        present("en", {1280, 720});
+        find<RunList>()->add(steps, true);
+        const PlaybackModel &playback = m_window->view().playback();
+        for (int row = find<RunList>()->count() - int(steps.size()); row < find<RunList>()->count(); ++row) {
+            find<RunList>()->start(row);
+            RevealCheck reveal;
+            for (int stop = 0; playback.hasUnrevealed(); ++stop) {
+                key(Qt::Key_PageDown);
+                const QString name = QString("own-%1-%2").arg(row).arg(stop);
+                savePicture(name);
+                for (const QString &problem : reveal.problemsAtNextStop(m_window->view(), playback.timeline()).mid(0, 3))
+                    m_problems << name + ": " + problem;
+            }
+            const Scene &scene = m_window->view().findChild<TimelineView *>()->scene();
+            QVERIFY(scene.scrollArea.isEmpty() && scene.texts().filter("worst of").isEmpty());
+        }
+    }
+
+    void leavingTrafficEarlyDoesNotAskAboutItsRows()
+    {
+        present("en", {1280, 720});
+        startStep("traffic-duplicates");
+        QVERIFY(goToNextStop() && now().counts().jobs > 0 && !now().hasEnded());
+        startStep("power-cut");
+        const QSignalSpy questions(&m_window->session(), &LabSession::othersRows);
+        QTimer dismissal;
+        dismissal.callOnTimeout([] {
+            if (QWidget *question = QApplication::activeModalWidget())
+                question->close();
+        });
+        dismissal.start(0);
+        find<RunList>()->start(2);
+        QTRY_VERIFY(!questions.isEmpty() || (!now().experiment().fault.cutsPower() && now().eventCount() == 1));
+        QCOMPARE(questions.size(), 0);
     }
 
     void panelsOpenOnRequest()

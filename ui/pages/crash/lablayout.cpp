@@ -166,11 +166,17 @@ void LabLayout::fitHeader()
     m_caption->setPresentedHeight(m_panels.headline->isHidden() ? 0 : std::max(1, room));
 }
 
+bool LabLayout::layersReplaceTables() const
+{
+    return presentsLecture() && m_slideOptions.showsTimeline && m_slideOptions.showsStorage &&
+           m_toggles.isOpen(PanelToggles::Storage);
+}
+
 /// On a slide, the diagram needs the whole width.
 void LabLayout::placeTables()
 {
     const bool isRow = presentsLecture() && m_lectureView == View::Run && m_slideOptions.showsTimeline &&
-                       !m_toggles.isOpen(PanelToggles::Storage) && !m_panels.tables->hasManyRows();
+                       !m_toggles.isOpen(PanelToggles::Storage) && m_panels.tables->hasFewRequests();
     const Counted counted = m_slideOptions.question == SlideOptions::Question::Emails    ? Counted::Mails
                             : m_slideOptions.question == SlideOptions::Question::Charges ? Counted::Charges
                                                                                          : Counted::Jobs;
@@ -188,10 +194,9 @@ void LabLayout::fitColumns()
     const int total = m_columns->width() - m_columns->handleWidth();
     const int most = std::max(total / 2, total - kMinCentreWidth * m_columns->fontMetrics().height());
     const int wanted = m_panels.tables->wantedWidth(total);
-    const bool isForLayers = presentsLecture() && m_slideOptions.showsTimeline && m_toggles.isOpen(PanelToggles::Storage);
-    const int tables = isForLayers     ? wanted
-                       : m_chosenShare ? qRound(*m_chosenShare * m_columns->width())
-                                       : std::min(most, wanted);
+    const int tables = layersReplaceTables() ? wanted
+                       : m_chosenShare       ? qRound(*m_chosenShare * m_columns->width())
+                                             : std::min(most, wanted);
     m_columns->setSizes({total - tables, tables});
 }
 
@@ -368,7 +373,7 @@ void LabLayout::updateVisibility()
     const bool showsStorage = m_toggles.isOpen(PanelToggles::Storage);
     const SlideOptions shown = m_lectureView == View::Run ? m_slideOptions : SlideOptions();
     placeTables();
-    m_panels.tables->setTablesShown(shown.showsTables && !(presentsLecture() && shown.showsTimeline && showsStorage));
+    m_panels.tables->setTablesShown(shown.showsTables && !layersReplaceTables());
     m_panels.outcomes->setSteady(m_isPresenting);
     m_panels.tables->setExtras(showsStorage, isOpen(PanelToggles::Details));
     m_panels.choices->setJournalShown(showsStorage || m_showsGrid || m_lectureView != View::None);

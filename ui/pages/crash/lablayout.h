@@ -95,6 +95,7 @@ protected:
 
 private:
     QWidget *makeCentre();
+    bool layersReplaceTables() const;
     void placeTables();
     void fitColumns();
     void placePanels();

@@ -156,8 +156,8 @@ void LabView::connectPlayback()
 {
     connect(&m_playback, &PlaybackModel::timelineReplaced, this, &LabView::updateHeading);
     connect(&m_playback, &PlaybackModel::subjectChanged, this, &LabView::updateSubject);
-    connect(&m_rehearsal, &Rehearsal::expected, this, [this](const Recording &run) {
-        m_viewer.diagram()->setExpectedEvents(run.events);
+    connect(&m_rehearsal, &Rehearsal::expected, this, [this](const Recording &run, qsizetype requests) {
+        m_viewer.diagram()->setExpectedRun(run.events, requests);
         m_viewer.tables()->setExpectedRun(run);
     });
     connect(&m_lecture, &LectureController::comparisonToggled, this, &LabView::updateSubject);

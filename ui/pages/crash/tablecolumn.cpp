@@ -17,6 +17,7 @@
 #include <QTableView>
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 namespace retrylab {
@@ -139,10 +140,11 @@ void TableColumn::showMoment(const Moment &moment)
     m_tableCount = 2 + ShownTable::outsideOf(moment).size();
     fitFont();
     const Experiment &run = moment.experiment();
-    const auto before = std::pair(m_requestCount, m_hasTallDiagram);
+    const auto before = std::tuple(m_requestCount, m_hasTallDiagram, m_hasFewRequests);
     m_requestCount = run.plannedRequests();
-    m_hasTallDiagram = run.clients > 1 && !TimelineModel::hasManyRequests(run);
-    if (before != std::pair(m_requestCount, m_hasTallDiagram))
+    m_hasFewRequests = !TimelineModel::hasManyRequests(run);
+    m_hasTallDiagram = run.clients > 1 && m_hasFewRequests;
+    if (before != std::tuple(m_requestCount, m_hasTallDiagram, m_hasFewRequests))
         Q_EMIT needsChanged();
 
     if (FilesPanel *files = m_files->openPanel()) {

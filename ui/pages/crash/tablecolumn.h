@@ -38,6 +38,8 @@ public:
     bool hasSpareRoom() const;
     /// The tables scroll anyway.
     bool hasManyRows() const;
+    /// Whether the run has one sequence diagram, and so only a few rows.
+    bool hasFewRequests() const { return m_hasFewRequests; }
     /// Whether the run has a lane for each of several clients, so that its diagram leaves no room below.
     bool hasTallDiagram() const { return m_hasTallDiagram; }
     /// Takes ownership of the panel, which goes below the tables.
@@ -78,7 +80,7 @@ private:
     QAction *m_delete;
     qsizetype m_tableCount = 0;
     int m_fontPixels = 0; ///< The font size of the contents, or 0 if it is inherited.
-    bool m_hasTallDiagram = false;
+    bool m_hasTallDiagram = false, m_hasFewRequests = true;
     int m_requestCount = 0; ///< Of the run that is shown.
 };
 

@@ -114,7 +114,7 @@ void HeadlineBar::setNextStep(const QString &text, const QString &toolTip)
 void HeadlineBar::fitToWindow()
 {
     const int row = std::clamp(window()->height() * 2 / 19, 56, 220);
-    setFixedHeight(!m_hasChoicesBelow ? row : m_isCompact ? row * 6 / 5 : (row * 3 + 1) / 2);
+    setFixedHeight(m_isCompact ? row * 6 / 5 : m_hasChoicesBelow ? (row * 3 + 1) / 2 : row); // On a slide, nothing may move.
 }
 
 void HeadlineBar::setCompact(bool compact)

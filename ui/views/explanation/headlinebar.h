@@ -63,7 +63,7 @@ private:
     void speakText();
     void showVotes();
     void placeChoices();
-    int rowHeight() const { return m_hasChoicesBelow ? height() * 2 / 3 : height(); }
+    int rowHeight() const { return m_hasChoicesBelow ? height() * 2 / 3 : m_isCompact ? height() * 5 / 6 : height(); }
     std::pair<QColor, QColor> colours() const;
 
     QLabel *m_sign;

@@ -95,10 +95,8 @@ QString stateLabel(const TimelineModel &model, const Mark &mark, int row)
     if (mark.isOutsideDeletion)
         return TimelineText::tr("records deleted by another program");
     if (mark.restoredPages > 0) {
-        const QString recovery = mark.restoredPages == 1
-                                     ? TimelineText::tr("recovery: journal restores 1 page")
-                                     : TimelineText::tr("recovery: journal restores %1 pages").arg(mark.restoredPages);
-        return event.changes ? changeLabel(recovery, rowCountsLabel(model, mark.event, row)) : recovery;
+        const bool hasChanged = event.changes && !event.changes->rows.isEmpty();
+        return changeLabel(recoveryLabel(mark.restoredPages), hasChanged ? rowCountsLabel(model, mark.event, row) : QString());
     }
     // After a kill, whether SQLite has a journal to roll back depends on the synchronous level, but the outcome does not.
     if (mark.uncommittedRows > 0 && event.kind == EventKind::FileRead) {

@@ -154,7 +154,8 @@ struct SceneOptions
     Overflow overflow = Overflow::Fold;
     /// The run is presented to an audience. Its layout does not depend on the position, and shows nothing of later events.
     bool isRevealed = false;
-    qreal wantedScale = 0; ///< Steps share boxes, or wrap, if that achieves this scale.
+    qreal wantedScale = 0;          ///< Steps share boxes, or wrap, if that achieves this scale or comes close to it.
+    qsizetype expectedRequests = 0; ///< Of a presented run with many, whose cells then keep their places. 0: unknown.
 
     bool hasHeight() const { return size.height() > 0; }
 };

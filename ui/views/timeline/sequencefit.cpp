@@ -20,6 +20,9 @@ constexpr qreal kMaxExtraGap = 3.4; ///< In lines of text.
 // A layout's score is its scale times these weights.
 constexpr std::array kDetailWeights{std::pair(StepDetail::OneLine, 1.0), std::pair(StepDetail::TwoLines, 0.95),
                                     std::pair(StepDetail::Folded, 0.72)};
+/// A share of SceneOptions::wantedScale, and Sequence::isDense.
+constexpr std::array kWantedScaleAttempts{std::pair(1.0, false), std::pair(1.0, true), std::pair(0.85, true),
+                                          std::pair(0.7, true)};
 constexpr qreal kWrapWeight = 0.89;
 constexpr qreal kSplitTransactionWeight = 0.6; ///< Only with SceneOptions::keepsTransactionsWhole.
 
@@ -202,16 +205,16 @@ std::optional<QList<SequenceLayout>> layOutAtWantedScale(const SequenceFactory &
 {
     if (options.wantedScale <= 0)
         return std::nullopt;
-    SceneOptions wanted = options;
-    wanted.minScale = options.wantedScale;
-    wanted.maxScale = std::max(options.maxScale, options.wantedScale);
-    wanted.size.rheight() += font.em() * 0.9 * wanted.minScale; // The last band needs no distance to another.
-    for (const bool isDense : {false, true}) {
-        const auto buildTight = [&](StepDetail detail) {
+    for (const auto &[share, isDense] : kWantedScaleAttempts) {
+        SceneOptions wanted = options;
+        wanted.minScale = std::max(options.minScale, share * options.wantedScale);
+        wanted.maxScale = std::max(options.maxScale, wanted.minScale);
+        wanted.size.rheight() += font.em() * 0.9 * wanted.minScale; // The last band needs no distance to another.
+        const auto buildTight = [&build, dense = isDense](StepDetail detail) {
             QList<Sequence> sequences = build(detail);
             for (Sequence &sequence : sequences) {
                 sequence = withTightLanes(sequence);
-                sequence.isDense = isDense;
+                sequence.isDense = dense;
             }
             return sequences;
         };

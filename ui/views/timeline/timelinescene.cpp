@@ -54,13 +54,11 @@ Scene layOutTimeline(const TimelineModel &model, const SceneFont &font, const Sc
         scene.followsPosition = options.isRevealed || std::ranges::any_of(model.marks().marks(), isBlamedLater);
         return scene;
     }
-    SceneOptions whole = options; // The diagram of one request appears at once.
-    whole.isRevealed = false;
     if (openRow >= 0 && openRow < model.requests().rows().size())
-        return layOutRequest(model, font, whole, openRow, true);
+        return layOutRequest(model, font, options, openRow, true);
     if (const int request = requestShownAtEnd(model.momentAt(options.position));
-        request >= 0 && options.traffic.showsHistogram != true)
-        return layOutRequest(model, font, whole, request, false);
+        request >= 0 && options.traffic.showsHistogram != true && options.expectedRequests == 0)
+        return layOutRequest(model, font, options, request, false);
     return layOutTraffic(model, font, options);
 }
 

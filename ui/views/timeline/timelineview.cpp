@@ -29,7 +29,7 @@ constexpr int kFastRefreshMs = 100, kFastBatch = 40; ///< For runs that deliver 
 constexpr qreal kUsualViewWidth = 44;                ///< In lines of text. A wider view enlarges the diagram.
 constexpr qreal kMaxViewScale = 1.4;
 constexpr qreal kMinPresentedScale = 0.7; ///< A presentation's text is at least half as large again as the usual one.
-constexpr qreal kRaceTextScale = 0.8;     ///< Times the text size for an audience. A race has twice the lanes.
+constexpr qreal kSmallerTextScale = 0.8;  ///< For an audience, in a race or beside another picture.
 } // namespace
 
 TimelineView::TimelineView(QWidget *parent)
@@ -156,8 +156,9 @@ void TimelineView::setPointing(bool pointing)
     invalidate();
 }
 
-void TimelineView::setExpectedEvents(const QList<Event> &events)
+void TimelineView::setExpectedRun(const QList<Event> &events, qsizetype requests)
 {
+    m_expectedRequests = requests;
     m_expectedEvents = events;
     m_forecast.reset();
     invalidate();
@@ -166,7 +167,8 @@ void TimelineView::setExpectedEvents(const QList<Event> &events)
 const Forecast *TimelineView::forecast() const
 {
     if (!m_forecast)
-        m_forecast = m_timeline && !m_expectedEvents.isEmpty() ? Forecast::of(*m_timeline, m_expectedEvents) : nullptr;
+        m_forecast = m_timeline && !m_expectedEvents.isEmpty() && !hasManyRequests() ? Forecast::of(*m_timeline, m_expectedEvents)
+                                                                                     : nullptr;
     return m_forecast->get();
 }
 
@@ -214,8 +216,9 @@ SceneOptions TimelineView::sceneOptions() const
 {
     const QSizeF room = diagramRect().size().expandedTo({1, 1});
     const bool isRace = m_timeline && m_timeline->experiment().clients > 1 && !hasManyRequests();
+    const bool isSecondary = 2 * width() < window()->width();
     const qreal audiencePixels = std::min(window()->width() / 64.0, window()->height() / 36.0); // 20 at 1280 by 720.
-    const qreal wantedScale = audiencePixels * (isRace ? kRaceTextScale : 1) / fontInfo().pixelSize();
+    const qreal wantedScale = audiencePixels * (isRace || isSecondary ? kSmallerTextScale : 1) / fontInfo().pixelSize();
     return {.size = room,
             .position = m_position,
             .fileName = m_fileName,
@@ -224,9 +227,13 @@ SceneOptions TimelineView::sceneOptions() const
             .minScale = m_isPointing ? kMinPresentedScale : 1,
             .traffic = m_traffic,
             .keepsTransactionsWhole = m_isPointing,
-            .overflow = (hasEnded() || forecast()) && !m_isUnfolded ? Overflow::FoldOrScroll : Overflow::Scroll,
-            .isRevealed = forecast() || (m_isPointing && hasManyRequests()),
-            .wantedScale = m_isPointing && 2 * width() > window()->width() ? wantedScale : 0}; // If it is the main picture.
+            .overflow = m_isUnfolded ? Overflow::Scroll
+                        : forecast() ? Overflow::Fold
+                        : hasEnded() ? Overflow::FoldOrScroll
+                                     : Overflow::Scroll,
+            .isRevealed = forecast() != nullptr,
+            .wantedScale = m_isPointing ? wantedScale : 0,
+            .expectedRequests = m_expectedRequests};
 }
 
 Scene TimelineView::layOut(const SceneFont &font, const SceneOptions &options) const

@@ -35,6 +35,7 @@ public:
     /// Shows the state after the first `count` events. Later events are hidden.
     void setPosition(qsizetype count);
     qsizetype position() const { return m_position; }
+    qsizetype eventCount() const { return m_eventCount; }
     /// Client -1 clears the highlight, and `tryNo` 0 highlights every attempt of the client.
     void setHighlightedAttempt(int client, int tryNo);
     /// With many requests: shows the sequence diagram of one, by its number in the assessment. -1 shows all requests.
@@ -52,7 +53,8 @@ public:
     /// Points out the latest event to an audience.
     void setPointing(bool pointing);
     /// The events that a presented run is expected to have. While it has them, its diagram is laid out once and then revealed.
-    void setExpectedEvents(const QList<Event> &events);
+    /// For a run with many requests, only their number matters.
+    void setExpectedRun(const QList<Event> &events, qsizetype requests);
     /// Makes tooltips say that a message can be dropped, duplicated or delayed.
     void offerMessageFaults() { m_offersMessageFaults = true; }
     /// The title of the database lane.
@@ -118,6 +120,7 @@ private:
     const Timeline *m_timeline = nullptr;
     const DiagramData *m_data = nullptr;
     QList<Event> m_expectedEvents;
+    qsizetype m_expectedRequests = 0;
     qsizetype m_eventCount = 0;
     qsizetype m_position = 0;
     // These are brought up to date on demand, so that a hidden view costs nothing.

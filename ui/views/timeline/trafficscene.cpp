@@ -25,8 +25,8 @@ Scene layOutTraffic(const TimelineModel &model, const SceneFont &font, const Sce
     const Moment now = model.momentAt(options.position);
     const QList<TrafficSummary> runs = withBaseline(options.traffic.baseline, summarizeTraffic(now));
     const bool hasHistogram = options.traffic.showsHistogram.value_or(now.hasEnded() && isAboutRetryTiming(runs));
-    // A revealed run keeps the room above its cells, for the system or for the histogram.
-    const qsizetype expected = options.isRevealed && now.experiment().isTraffic() ? now.experiment().plannedRequests() : 0;
+    // With expected requests, the room above the cells stays, for the system or for the histogram.
+    const qsizetype expected = options.expectedRequests;
     const bool hasTop = expected > 0 || !(hasHistogram || now.hasEnded());
     qreal extra = hasTop ? em * trafficDiagramHeight + gap : hasHistogram ? em * kMinTrafficHistogram + gap : 0;
 

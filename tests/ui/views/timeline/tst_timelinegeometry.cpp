@@ -1,4 +1,4 @@
-#include "export/figureblock.h"
+#include "export/blocks/figureblock.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"

@@ -178,8 +178,8 @@ void CaptionBar::refresh()
     weight.setBold(m_isConclusion);
     m_text->setFont(weight);
     m_settings->setText(m_experiment ? settingsLine(decidingSettings(*m_experiment) + m_interventions) : QString());
-    for (FittedLabel *label : {m_text, m_settings})
-        label->setVisible(!label->text().isEmpty());
+    m_settings->setVisible(m_experiment.has_value());
+    m_text->setVisible(m_experiment || !m_text->text().isEmpty()); // A run without a caption may still get a conclusion.
     m_title->setVisible(m_count > 0);
     m_buttons->setVisible(m_count > 0);
     m_buttons->setFont(scaledFont(font(), kCaptionButtonScale));

@@ -312,6 +312,21 @@ bool LectureController::hasReachedConclusion() const
     return scenario && scenario->holdsFor(end);
 }
 
+/// A what-if keeps the question and the storage layers of the step that it started from.
+SlideOptions LectureController::panelsFor(const Slide &slide) const
+{
+    const Experiment &experiment = m_playback.timeline().experiment();
+    SlideOptions options = isInLecture() ? slide.options : SlideOptions();
+    options.showsStorage = false; // The user can close the layers, so the stage decides whether they replace the tables.
+    options.showsTables = !m_isOpen || showsTables(options, experiment);
+    options.showsStorage = isInLecture() ? slide.options.showsStorage : experiment.fault.cutsPower();
+    if (const SavedRun *left = canReturn() ? m_list->lastShown() : nullptr) {
+        options.question = slideOptions(*left).question;
+        options.showsStorage = options.showsStorage || slideOptions(*left).showsStorage;
+    }
+    return options;
+}
+
 void LectureController::showMoment()
 {
     const Moment &end = m_playback.timeline().latest();
@@ -336,12 +351,7 @@ void LectureController::showMoment()
                       : !isPresenting || (!m_isOpen && !isCrowded) ? View::None
                       : isAtStart                                  ? View::Question
                                                                    : View::Run;
-    SlideOptions options = isInRun ? slide.options : SlideOptions();
-    if (const SavedRun *left = canReturn() ? m_list->lastShown() : nullptr)
-        options.question = slideOptions(*left).question;
-    options.showsStorage = false; // The user can toggle them, so the stage decides.
-    options.showsTables = !m_isOpen || showsTables(options, end.experiment());
-    m_stage.setLectureView(view, options);
+    m_stage.setLectureView(view, panelsFor(slide));
     showCaption(showsText() ? Slide() : slide);
 }
 

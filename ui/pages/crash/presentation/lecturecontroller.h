@@ -85,6 +85,7 @@ private:
     void askIfDue();
     Slide shownSlide();
     bool hasReachedConclusion() const;
+    SlideOptions panelsFor(const Slide &slide) const;
     void showMoment();
     void showTextSlide(const Slide &slide);
     void showCaption(const Slide &slide);

@@ -5,9 +5,30 @@
 #include "simulation/engine/runexecutor.h"
 #include "views/timeline/model/timelinemodel.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace retrylab {
+
+namespace {
+
+constexpr qsizetype kMaxExpectedEvents = 1000;
+constexpr int kMaxPlannedTraffic = 200; ///< With a higher limit, the presenter usually stops the traffic long before it.
+
+qsizetype expectedRequestsOf(const Recording &run)
+{
+    const Experiment &experiment = run.experiment;
+    if (!TimelineModel::hasManyRequests(experiment))
+        return 0;
+    if (!experiment.isTraffic())
+        return experiment.sharedRequest ? experiment.requestsEach : experiment.plannedRequests();
+    if (run.events.isEmpty())
+        return experiment.plannedRequests() <= kMaxPlannedTraffic ? experiment.plannedRequests() : 0;
+    return std::ranges::count_if(run.events,
+                                 [](const Event &event) { return event.kind == EventKind::RequestSent && event.tryNo <= 1; });
+}
+
+} // namespace
 
 // Without a temporary folder, the run is merely laid out as it grows.
 Rehearsal::Rehearsal(const QString &workerProgram, const PlaybackModel &playback, const LectureController &lecture)
@@ -19,7 +40,7 @@ Rehearsal::Rehearsal(const QString &workerProgram, const PlaybackModel &playback
 void Rehearsal::update()
 {
     const Experiment &experiment = m_playback.timeline().experiment();
-    if (!m_playback.isPresenting() || !m_playback.isOfRun() || TimelineModel::hasManyRequests(experiment))
+    if (!m_playback.isPresenting() || !m_playback.isOfRun())
         return expect({});
     if (!m_playback.isLive() || m_playback.timeline().latest().hasEnded())
         return expect(m_playback.recording({}));
@@ -27,8 +48,9 @@ void Rehearsal::update()
     step.experiment.emptyFirst = experiment.emptyFirst;
     if (step.experiment == experiment)
         return expect(step);
-    expect({});
-    rehearse(experiment);
+    expect({.experiment = experiment, .file = {}, .events = {}});
+    if (!TimelineModel::hasManyRequests(experiment))
+        rehearse(experiment);
 }
 
 void Rehearsal::rehearse(const Experiment &experiment)
@@ -48,8 +70,9 @@ void Rehearsal::expect(const Recording &run)
 {
     m_runner.stop();
     m_isRunning = false;
-    if (std::exchange(m_hasExpectation, !run.events.isEmpty()) || m_hasExpectation)
-        Q_EMIT expected(run);
+    const qsizetype requests = expectedRequestsOf(run);
+    if (std::exchange(m_hasExpectation, !run.events.isEmpty() || requests > 0) || m_hasExpectation)
+        Q_EMIT expected(run.events.size() > kMaxExpectedEvents ? Recording() : run, requests);
 }
 
 } // namespace retrylab

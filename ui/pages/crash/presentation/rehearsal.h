@@ -23,8 +23,9 @@ public:
     bool isRunning() const { return m_isRunning; }
 
 Q_SIGNALS:
-    /// `run` has no events if nothing is expected.
-    void expected(const retrylab::Recording &run);
+    /// `run` has no events if nothing is expected, or if it is too long. `requests` is 0 unless the run has many, and their
+    /// number is known.
+    void expected(const retrylab::Recording &run, qsizetype requests);
 
 private:
     void rehearse(const Experiment &experiment);

@@ -425,7 +425,10 @@ void RunList::retranslate()
     m_present->setToolTip(tr("Present the lecture, starting at the selected run (F11)"));
     m_export->setText(tr("Export"));
     m_export->setToolTip(tr("Export the lecture as slides, a handout, a worksheet, figures or a web page"));
+    const bool hidesConclusion = m_editor->hidesConclusion();
     showTexts();
+    if (hidesConclusion)
+        hideConclusion();
     m_remove->setText(tr("Remove"));
     m_remove->setToolTip(tr("Remove the selected runs from the list. No files are changed."));
     m_undo->setText(tr("Undo"));

@@ -23,6 +23,7 @@ SlideEditor::SlideEditor(QWidget *parent)
     m_reveal->setObjectName(QStringLiteral("showConclusion"));
     m_warning->setObjectName(QStringLiteral("textTooLong"));
     m_warning->setWordWrap(true);
+    m_reveal->hide();
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(3);
@@ -86,6 +87,11 @@ void SlideEditor::hideConclusion()
     m_answerTitle->hide();
     m_conclusion->hide();
     m_reveal->show();
+}
+
+bool SlideEditor::hidesConclusion() const
+{
+    return !m_reveal->isHidden();
 }
 
 void SlideEditor::focusName()

@@ -25,6 +25,7 @@ public:
     void setStep(const SavedRun *step, bool isFirst);
     /// Puts a button in the place of the answer until the next setStep(), because the class may still see the window.
     void hideConclusion();
+    bool hidesConclusion() const;
     void focusName();
 
 Q_SIGNALS:

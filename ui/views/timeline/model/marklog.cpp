@@ -1,5 +1,6 @@
 #include "views/timeline/model/marklog.h"
 
+#include "narration/shortlabels.h"
 #include "views/timeline/model/causes.h"
 #include "views/timeline/model/commitsync.h"
 #include "views/timeline/model/requestlog.h"
@@ -385,9 +386,7 @@ void MarkLog::addState(const Input &input)
     }
     const int discarded = std::exchange(m_discardedRows, 0);
     const bool isRecovery = event.cut.has_value();
-    const bool mayHaveJournal = std::exchange(m_hasInterruptedStep, false) && experiment.file.journal != Journal::Wal;
-    const auto isRestoredPage = [](const FileOp &op) { return op.kind == FileOpKind::Write && op.role == FileRole::Database; };
-    const int restored = mayHaveJournal && !isDamaged ? int(std::ranges::count_if(event.ops, isRestoredPage)) : 0;
+    const int restored = std::exchange(m_hasInterruptedStep, false) && !isDamaged ? restoredPages(event, experiment) : 0;
     if (!hasChanged && !isDamaged && !isRecovery && discarded == 0 && restored == 0)
         return;
     const bool losesRows = isRecovery && hasChanged && removesRows(event.changes->rows);

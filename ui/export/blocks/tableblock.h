@@ -1,6 +1,6 @@
 #pragma once
 
-#include "export/figureblock.h"
+#include "export/blocks/figureblock.h"
 
 #include <QList>
 #include <QModelIndex>
@@ -23,7 +23,7 @@ public:
                QList<int> rows = {});
     ~TableBlock() override;
     /// Replaces "no rows".
-    void setEmptyText(const QString &text) { m_emptyText = text; }
+    void setEmptyText(const QString &text);
     qreal heightFor(qreal width) override;
     qreal wantedWidth() const override { return m_wanted; }
     void paint(QPainter &painter, const QRectF &area) override;

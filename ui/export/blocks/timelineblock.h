@@ -1,6 +1,6 @@
 #pragma once
 
-#include "export/figureblock.h"
+#include "export/blocks/figureblock.h"
 #include "model/history/timeline.h"
 #include "views/timeline/comparison.h"
 #include "views/timeline/model/timelinemodel.h"

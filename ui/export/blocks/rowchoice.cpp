@@ -1,4 +1,4 @@
-#include "export/rowchoice.h"
+#include "export/blocks/rowchoice.h"
 
 #include "views/tables/rowsmodel.h"
 

@@ -1,7 +1,7 @@
-#include "export/runtableblock.h"
+#include "export/blocks/runtableblock.h"
 
-#include "export/rowchoice.h"
-#include "export/tableblock.h"
+#include "export/blocks/rowchoice.h"
+#include "export/blocks/tableblock.h"
 #include "views/tables/rowsmodel.h"
 #include "views/tables/tablepanel.h"
 

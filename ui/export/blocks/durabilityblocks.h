@@ -1,6 +1,6 @@
 #pragma once
 
-#include "export/figureblock.h"
+#include "export/blocks/figureblock.h"
 #include "simulation/search/levelgrid.h"
 
 namespace retrylab {

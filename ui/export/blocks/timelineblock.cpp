@@ -1,4 +1,4 @@
-#include "export/timelineblock.h"
+#include "export/blocks/timelineblock.h"
 
 #include "session/exportable.h"
 #include "views/timeline/scenepainter.h"

@@ -1,4 +1,4 @@
-#include "export/durabilityblocks.h"
+#include "export/blocks/durabilityblocks.h"
 
 #include "model/history/timeline.h"
 #include "narration/powercuttext.h"

@@ -1,4 +1,4 @@
-#include "export/zippacking.h"
+#include "export/zip/zippacking.h"
 
 #include <QDateTime>
 

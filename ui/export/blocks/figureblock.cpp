@@ -1,4 +1,4 @@
-#include "export/figureblock.h"
+#include "export/blocks/figureblock.h"
 
 #include "widgets/documentfont.h"
 

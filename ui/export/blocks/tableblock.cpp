@@ -1,4 +1,4 @@
-#include "export/tableblock.h"
+#include "export/blocks/tableblock.h"
 
 #include "support/i18n/contexts.h"
 #include "views/tables/rowsmodel.h"
@@ -68,6 +68,13 @@ TableBlock::TableBlock(const FigureLook &look, std::unique_ptr<QWidget> panel, c
 }
 
 TableBlock::~TableBlock() = default;
+
+void TableBlock::setEmptyText(const QString &text)
+{
+    m_emptyText = text;
+    if (rowCount() == 0)
+        m_wanted = std::max(m_wanted, QFontMetricsF(m_look.font).horizontalAdvance(text) + 2 * kPadding);
+}
 
 QString TableBlock::omittedText() const
 {
