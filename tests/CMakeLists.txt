@@ -27,9 +27,15 @@ endif()
 # These start first, so that no core waits for them at the end. In a new build folder, ctest has no earlier times to go by.
 set(long_suites "[a-z]+mutants|assignments|program|codingpage|consistency|firstpage|grade|traffic|puzzleview|lecturepages|tryit|runviewer")
 
+# These short suites run with the sanitizers even after the deadline. They cover the parsers, the engine and the painting.
+set(always_sanitized "zipfiles|designfile|runfile|runroundtrip|fileroundtrip|textfile|labfile|protocol|gradebook|slides"
+    "moment|verdicts|clients|locks|durabilityvfs|timelineview|railview|layersview|rowsmodel|panels|wholesession|copy")
+list(JOIN always_sanitized | always_sanitized)
+
 # Registers a command that runs one part, quick or rest, of a suite. See support/sample.h.
 function(retrylab_add_test name part program)
-    if(RETRYLAB_SANITIZE) # These repeat the tests of the release build, so only they may be left out for lack of time.
+    # These repeat the tests of the release build, so only they may be left out for lack of time.
+    if(RETRYLAB_SANITIZE AND NOT name MATCHES "^tst_(${always_sanitized})$")
         add_test(NAME ${name} COMMAND sh ${PROJECT_SOURCE_DIR}/tests/support/deadline.sh $<TARGET_FILE:${program}> ${ARGN})
         set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77)
     else()

@@ -3,7 +3,7 @@
 # sample of each large matrix. --full runs every case, and --rest only those that the quick tests leave out.
 # PRESET: release (the default), dev or asan.
 # With RETRYLAB_TEST_USER=NAME, root installs and builds, and that user runs the tests.
-# With RETRYLAB_DEADLINE=SECONDS (since 1970), asan starts no suite after that time, and lists those that it did not run.
+# With RETRYLAB_DEADLINE=SECONDS (since 1970), asan starts only a few short suites after that time, and lists the others.
 # sh tests/run.sh windows [--qt FOLDER]: runs every case of the portable suites under Wine; --qt as for app/package.sh.
 set -eu
 cd "$(dirname "$0")/.."

@@ -1,4 +1,6 @@
+#include "export/zip/zippacking.h"
 #include "pages/crash/presentation/runlist.h"
+#include "support/tools.h"
 #include "ui/window/windowtest.h"
 #include "window/files/lectureexporter.h"
 #include "window/files/runfiles.h"
@@ -190,6 +192,26 @@ private Q_SLOTS:
         QVERIFY(!m_window->close());
         QTRY_VERIFY(!m_window->isVisible());
         QCOMPARE(captionsIn(m_folder->filePath("lecture.html")), "abcd");
+    }
+
+    void aTitledAnswerReachesPowerPointAndWord()
+    {
+        SKIP_WITHOUT("pandoc");
+        openLecture();
+        removeRows({1, 2, 3});
+        QTest::keyClicks(find<QLineEdit>("answerTitle"), "Commit both together");
+        find<RunList>()->hideConclusion();
+        QEvent languageChange(QEvent::LanguageChange);
+        QCoreApplication::sendEvent(find<RunList>(), &languageChange);
+        QVERIFY(!find<QLineEdit>("answerTitle")->isVisible()); // The class may still see the window.
+        for (const auto &[action, name, part] : {std::tuple("exportPowerPoint", "a.pptx", "ppt/slides/slide3.xml"),
+                                                 std::tuple("exportWord", "a.docx", "word/document.xml")}) {
+            QFile file(m_folder->filePath(name));
+            chooseNext(file.fileName(), false);
+            find<QAction>(action)->trigger();
+            QTRY_VERIFY(file.exists() && !m_window->findChild<LectureExporter *>());
+            QVERIFY(file.open(QIODevice::ReadOnly) && unpackZip(file.readAll())->value(part).contains("Commit both together"));
+        }
     }
 
     void removeCanBeUndone()
