@@ -273,6 +273,11 @@ void markCrash(StorageLayers &picture, const Event &crash, const Moment &before,
         picture.layers[StorageLayers::PageCache].subtitle = LayersText::tr("survived the kill");
         picture.note = LayersText::tr(
             "The OS is still running, so it keeps its page cache and writes any unsynced pages to disk later.");
+        const auto isLostRow = [](const LayerItem &item) { return item.isRow && item.state == LayerItem::State::Lost; };
+        const auto hasLostRow = [&](const StorageLayers::Layer &layer) { return std::ranges::any_of(layer.items, isLostRow); };
+        if (crash.op >= 0 && std::ranges::any_of(picture.layers, hasLostRow))
+            picture.note = LayersText::tr(
+                "The page cache survived, but the commit was incomplete, so SQLite discarded its rows.");
         return;
     }
     picture.title = LayersText::tr("Where the data was at the simulated power cut");

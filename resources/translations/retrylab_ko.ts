@@ -11017,6 +11017,10 @@ email</source>
         <source>The OS is still running, so it keeps its page cache and writes any unsynced pages to disk later.</source>
         <translation>운영체제는 계속 실행 중이므로 페이지 캐시를 유지하고, 동기화되지 않은 페이지가 있으면 나중에 디스크에 씁니다.</translation>
     </message>
+    <message>
+        <source>The page cache survived, but the commit was incomplete, so SQLite discarded its rows.</source>
+        <translation>페이지 캐시는 남았지만 커밋이 끝나지 않았으므로 SQLite가 그 행을 버렸습니다.</translation>
+    </message>
 </context>
 <context>
     <name>Subject</name>

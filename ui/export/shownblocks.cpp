@@ -12,6 +12,7 @@
 
 #include <QAbstractButton>
 #include <QAbstractSlider>
+#include <QEvent>
 #include <QLayout>
 #include <QPainter>
 #include <QTableView>

@@ -8,7 +8,7 @@ namespace retrylab {
 inline constexpr qsizetype maxPlainPageBytes = 2'000'000;
 /// The limits of the file, and of the JSON of all its runs. A run that is not traffic has one diagram for all its events, so its
 /// JSON is limited to maxPlainPageBytes.
-inline constexpr qsizetype maxWebPageBytes = 8'000'000, maxWebPageRunBytes = 25'000'000;
+inline constexpr qsizetype maxWebPageBytes = 8'000'000, maxWebPageRunBytes = 15'000'000;
 
 /// Exports runs as one self-contained web page in every language. It steps through them like the app, shows them as text if
 /// scripts are blocked, and can be opened with readRuns(). If a limit is exceeded, the error names the step that is to blame.

@@ -114,6 +114,9 @@ private Q_SLOTS:
         experiment = killedWhere(experiment, int(experiment.design.steps.indexOf(Step::Commit)), 10, false);
         const QByteArray page = *webPage({recordedStep(experiment, "Half a commit")});
         QVERIFY(page.contains("inside COMMIT\"") && page.contains("\"recovery: journal restores"));
+        SavedRun step = recordedStep(experiment, "Storage");
+        step.options = SlideOptions{.showsStorage = true};
+        QVERIFY(alternativeTextOf(step, NotesFigure::Storage).contains("the commit was incomplete"));
     }
 
     void aDeckGivesLongTextsTheirOwnSlides()

@@ -242,6 +242,8 @@ private Q_SLOTS:
             }
             const Scene &scene = m_window->view().findChild<TimelineView *>()->scene();
             QVERIFY(scene.scrollArea.isEmpty() && scene.texts().filter("worst of").isEmpty());
+            if (TimelineModel::hasManyRequests(playback.timeline().experiment())) // Nothing is under way any more.
+                QCOMPARE(std::ranges::count(scene.shapes, SceneShape::Kind::Arrow, &SceneShape::kind), 0);
         }
     }
 

@@ -154,7 +154,7 @@ private:
     /// Its replacement may already have taken its place.
     void addLastKill(const QRectF &rect)
     {
-        for (int index = m_position - 1; index >= std::max(0, m_position - kRecentKillEvents); --index) {
+        for (int index = m_position - 1; index >= std::max(0, m_position - kRecentKillEvents) && !m_now.hasEnded(); --index) {
             const Event &kill = m_model.event(index);
             if (kill.kind != EventKind::Killed)
                 continue;
@@ -304,7 +304,9 @@ private:
 
         const RequestLog::Attempt &attempt = status.attempt;
         const int worker = attempt.received < 0 ? -1 : m_model.event(attempt.received).worker;
-        if (attempt.backoff >= 0 || !m_places.contains(worker))
+        // A reply from a worker that was killed later would seem to come from the attempt in which it died.
+        const bool isOldReply = !status.hasCrashed && m_now.workers().value(worker).phase == WorkerStatus::Phase::Dead;
+        if (attempt.backoff >= 0 || !m_places.contains(worker) || isOldReply || m_now.hasEnded())
             return;
         const QLineF line(rightEdge(box), leftEdge(m_places.value(worker)));
         if (status.hasCrashed)
