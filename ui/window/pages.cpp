@@ -5,6 +5,7 @@
 
 #include <QAction>
 #include <QEvent>
+#include <QGridLayout>
 #include <QScrollArea>
 #include <QSignalBlocker>
 #include <QStackedWidget>
@@ -18,7 +19,8 @@
 namespace retrylab {
 
 Pages::Pages(QWidget *messages, QWidget *parent)
-    : QWidget(parent), m_tabs(new QTabBar), m_name(new QToolButton), m_header(new QHBoxLayout), m_stack(new QStackedWidget)
+    : QWidget(parent), m_tabs(new QTabBar), m_name(new QToolButton), m_header(new QHBoxLayout), m_body(new QGridLayout),
+      m_stack(new QStackedWidget), m_messages(messages)
 {
     m_tabs->setObjectName(QStringLiteral("pages"));
     m_tabs->setDocumentMode(true);
@@ -37,8 +39,10 @@ Pages::Pages(QWidget *messages, QWidget *parent)
     auto *toolbar = new QWidget;
     toolbar->setLayout(m_header);
     layout->addWidget(toolbar);
-    layout->addWidget(m_stack, 1);
-    layout->addWidget(messages);
+    layout->addLayout(m_body, 1);
+    m_body->addWidget(m_stack, 0, 0);
+    m_body->setRowStretch(0, 1);
+    placeMessages();
     connect(m_tabs, &QTabBar::currentChanged, this, [this](int page) {
         need(page);
         m_stack->setCurrentWidget(m_pages[page].area);
@@ -102,7 +106,15 @@ void Pages::setPresenting(bool presenting)
     m_tabs->setVisible(!presenting);
     m_name->setVisible(presenting);
     m_header->setContentsMargins(presenting ? kPageSpacing : 0, 3, kPageSpacing, 0);
+    placeMessages();
     makeRoom();
+}
+
+void Pages::placeMessages()
+{
+    m_body->removeWidget(m_messages);
+    m_body->addWidget(m_messages, m_presenting ? 0 : 1, 0, m_presenting ? Qt::AlignBottom : Qt::Alignment());
+    m_messages->raise();
 }
 
 void Pages::placeToolbar()

@@ -5,6 +5,7 @@
 #include <functional>
 
 class QAction;
+class QGridLayout;
 class QHBoxLayout;
 class QStackedWidget;
 class QTabBar;
@@ -19,7 +20,8 @@ class Pages : public QWidget
 {
     Q_OBJECT
 public:
-    /// `messages` goes below every page, where it moves no control when it appears.
+    /// `messages` goes below every page, where it moves no control when it appears. In a presentation it covers the page's
+    /// lower edge instead, so that the picture keeps its size.
     explicit Pages(QWidget *messages, QWidget *parent = nullptr);
 
     /// The tab says what the action says.
@@ -48,6 +50,7 @@ private:
     void showName();
     void makeRoom();
     void placeToolbar();
+    void placeMessages();
     static PageView *pageIn(const QWidget *area);
 
     struct Page
@@ -59,7 +62,9 @@ private:
     QTabBar *m_tabs;
     QToolButton *m_name; ///< Replaces the tabs in a presentation.
     QHBoxLayout *m_header;
+    QGridLayout *m_body;
     QStackedWidget *m_stack;
+    QWidget *m_messages;
     QList<Page> m_pages;
     bool m_presenting = false;
 };

@@ -240,6 +240,12 @@ private Q_SLOTS:
                 for (const QString &problem : reveal.problemsAtNextStop(m_window->view(), playback.timeline()).mid(0, 3))
                     m_problems << name + ": " + problem;
             }
+            if (row == find<RunList>()->count() - 1) {
+                key(Qt::Key_PageDown);
+                QVERIFY(isShown("messageBar"));
+                savePicture("own-end");
+                m_problems += reveal.problemsAtNextStop(m_window->view(), playback.timeline());
+            }
             const Scene &scene = m_window->view().findChild<TimelineView *>()->scene();
             QVERIFY(scene.scrollArea.isEmpty() && scene.texts().filter("worst of").isEmpty());
             if (TimelineModel::hasManyRequests(playback.timeline().experiment())) // Nothing is under way any more.
