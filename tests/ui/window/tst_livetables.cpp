@@ -206,6 +206,9 @@ private Q_SLOTS:
         for (int position = 0; position <= slider->maximum(); ++position) {
             slider->setValue(position);
             counts << QStringLiteral("%1,%2").arg(rows("jobs")).arg(rows("requests"));
+            const auto [title, detail] = slider->parent()->findChild<HeadlineBar *>()->lines();
+            QVERIFY2(!title.contains("2 jobs") || rows("jobs") == 2, qPrintable(title));
+            QCOMPARE(detail.contains("Jobs: 2, records: 1."), position == slider->maximum());
         }
         counts.removeDuplicates();
         QCOMPARE(counts, (QStringList{"0,0", "1,1", "1,0", "2,1"}));

@@ -57,7 +57,8 @@ RetentionView::RetentionView(const QString &workerProgram, QWidget *parent)
         }
     });
 
-    connect(m_why, &WhyPanel::eventPicked, this, [this](int index) { m_viewer.setPosition(index + 1); });
+    connect(m_why, &WhyPanel::eventPicked, this, [this](int index) { m_viewer.slider()->setValue(index + 1); });
+    connect(&m_viewer, &RunViewer::positionPicked, this, &RetentionView::describePosition);
 
     auto *footer = new QHBoxLayout;
     footer->addWidget(m_viewer.slider(), 1);
@@ -229,7 +230,17 @@ void RetentionView::retranslate()
         return m_headline->showHeadline({Headline::Kind::Ask, tr("Is a late retry still safe?"),
                                          tr("The server processes the request and crashes before replying. Drag the retry to any time, then run.")});
     }
+    describePosition(m_viewer.position());
+    m_why->show(explain(m_viewer.timeline().latest(), m_viewer.timeline().events()));
+}
+
+void RetentionView::describePosition(qsizetype count)
+{
     const Timeline &timeline = m_viewer.timeline();
+    if (!m_recording)
+        return;
+    if (count < timeline.events().size())
+        return m_headline->showHeadline(headlineAt(timeline, count, timeline.at(count)));
     const Moment &moment = timeline.latest();
     const auto &reply = moment.clients().constFirst().reply;
     Headline headline = headlineAt(timeline, timeline.events().size(), moment);
@@ -243,7 +254,6 @@ void RetentionView::retranslate()
                     headline.detail + u' ' + tr("A second run, with the retry after %1: %2.").arg(durationText(lastSeconds * 1000), verdictWord(*last))};
     }
     m_headline->showHeadline(headline);
-    m_why->show(explain(moment, timeline.events()));
 }
 
 void RetentionView::resizeEvent(QResizeEvent *event)
