@@ -24,6 +24,8 @@ std::pair<Tone, QString> describeWaiting(const TimelineModel &model, const Clien
         return {Tone::Warn,
                 left == 0 ? TimelineText::tr("about to retry") : TimelineText::tr("retry in %1").arg(durationText(left))};
     }
+    if (status.hasCrashed && model.event(attempt.outcome).kind == EventKind::Replied)
+        return {Tone::Warn, replyLabel(model, model.event(attempt.outcome))};
     if (status.hasCrashed)
         return {Tone::Warn, model.isQueue() ? TimelineText::tr("no ack") : TimelineText::tr("no reply")};
     if (attempt.tryNo > 1)

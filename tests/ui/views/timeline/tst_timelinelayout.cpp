@@ -1,7 +1,9 @@
+#include "model/experiment/clientmode.h"
 #include "support/labtest.h"
 #include "support/randomruns.h"
 #include "ui/views/timeline/scenechecks.h"
 #include "ui/views/timeline/writtenrun.h"
+#include "views/timeline/clientstatus.h"
 #include "views/timeline/model/timelinemodel.h"
 #include "views/timeline/sequence.h"
 #include "views/timeline/sequencefold.h"
@@ -348,6 +350,21 @@ private Q_SLOTS:
         QCOMPARE(tonesOf(scene, "power cut (simulated)"), QList{Tone::Bad});
         QCOMPARE(tonesOf(scene, "0 jobs, 0 records"), QList{Tone::Bad});
         QVERIFY(scene.texts().contains("has its reply, no automatic retry") && !scene.texts().contains("killed"));
+    }
+
+    void aReplyThatIsLostInAKillIsCalledLost()
+    {
+        LabTest lab;
+        Experiment experiment = experimentOf(u"one-commit", "after-reply");
+        setClientsWithDefaults(experiment, 3, ClientMode::DifferentRequests);
+        const Timeline run = lab.run(experiment);
+        const auto kill = std::ranges::find(run.events(), EventKind::Killed, &Event::kind);
+        QVERIFY(kill != run.events().end());
+        TimelineModel model(&run);
+        model.update();
+        const int position = int(kill - run.events().begin()) + 1;
+        const Moment now = run.at(position);
+        QCOMPARE(clientStatusAt(model, position, now, requestCells(now), kill->client).text, "reply lost");
     }
 
     void powerCutStopsEveryWorkerAndLosesQueuedRequests()
