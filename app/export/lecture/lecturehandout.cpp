@@ -71,14 +71,14 @@ QString handoutTables(const SavedRun &run, const SlideOptions &options, const Sl
     return markdown;
 }
 
-QString handoutRun(const SavedRun &run, const Slide &slide, const QStringList &settings,
+QString handoutRun(const SavedRun &run, qsizetype index, const Slide &slide, const QStringList &settings,
                    const std::function<QString(NotesFigure)> &image)
 {
     QString markdown = inWordStyle(u"Settings"_s, paragraphsOf(settings.join(u" · "_s))) + image(NotesFigure::Steps);
     if (slide.prediction)
         markdown += questionOf(*slide.prediction) + inWordStyle(u"Choices"_s, choiceLinesOf(*slide.prediction, false));
     const SlideAnswer answer = slideAnswerOf(run);
-    markdown += u"## %1\n\n"_s.arg(plainLine(answer.title));
+    markdown += u'#' + stepHeading(index, answer.title); // With the step's number, because it may start the next page.
     if (!answer.choice.isEmpty())
         markdown += u"**%1**\n\n"_s.arg(plainLine(answer.choice));
     markdown += paragraphsOf(answer.explanation);
@@ -116,8 +116,9 @@ QString lectureHandout(const QList<SavedRun> &runs, const NotesFigureSource &fig
             QStringList settings = stepSettings(runs[i]);
             if (runCount != i)
                 settings.prepend(HandoutText::tr("Step %1 of the lecture").arg(i + 1));
-            markdown += stepHeading(runCount++, title) + paragraphsOf(slide.caption) +
-                        handoutRun(runs[i], slide, settings, image);
+            markdown += stepHeading(runCount, title) + paragraphsOf(slide.caption) +
+                        handoutRun(runs[i], runCount, slide, settings, image);
+            ++runCount;
         }
         markdown += inWordStyle(u"Step End"_s, u"&#8203;\n"_s);
     }

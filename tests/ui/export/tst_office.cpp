@@ -125,6 +125,7 @@ private Q_SLOTS:
         }
         const QStringList answers = blocks.filter("\"Heading2\"");
         QCOMPARE(answers.size(), 3);
+        QVERIFY(answers.constLast().contains(">3. "));
         for (const QString &answer : answers)
             QVERIFY(answer.contains("<pic:pic") && answer.contains("Rows in jobs") && !answer.contains("\"Heading1\""));
         QVERIFY(answers.constLast().contains("Rows in charges: 2"));
