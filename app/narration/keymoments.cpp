@@ -52,6 +52,22 @@ void KeyMomentFinder::addTrafficEvent(const Event &event, const Event *previous)
         m_moments << m_seen + 1;
 }
 
+/// When many clients with different requests crash, their first attempts would use up the stops. So only the first one to crash
+/// is followed, through its retry. Returns whether the event concerns that client.
+bool KeyMomentFinder::follow(const Event &event, const Experiment &experiment)
+{
+    if (experiment.sharedRequest || experiment.clients <= 2 || !experiment.fault.place.step() || experiment.fault.cutsPower())
+        return true;
+    const bool isKill = event.kind == EventKind::Killed;
+    const bool isAtKillPoint = event.kind == EventKind::StepReached && isKeyEvent(event, experiment, m_hasCrashed);
+    if (m_followedClient < 0 && (isKill || isAtKillPoint))
+        m_followedClient = event.client;
+    if (isKill)
+        m_lastKilledClient = event.client;
+    const int client = event.kind == EventKind::FileRead ? m_lastKilledClient : event.client;
+    return m_followedClient >= 0 && (client < 0 || client == m_followedClient);
+}
+
 void KeyMomentFinder::addEvent(const Event &event, const Experiment &experiment)
 {
     constexpr int kMaxRacers = 3;
@@ -61,9 +77,10 @@ void KeyMomentFinder::addEvent(const Event &event, const Experiment &experiment)
     // A live run cannot pause before these, so they belong to the moment before.
     const bool isAttached = isEnd || event.kind == EventKind::StepReached || event.kind == EventKind::WorkFinished;
     const bool hasRoom = m_moments.size() - m_beforeLastEnd < limit - 1;
+    const bool isFollowed = follow(event, experiment);
     if (isAttached && !m_moments.isEmpty() && m_moments.constLast() == m_seen)
         ++m_moments.last();
-    else if (isEnd || (hasRoom && isKeyEvent(event, experiment, m_hasCrashed)))
+    else if (isEnd || (hasRoom && isFollowed && isKeyEvent(event, experiment, m_hasCrashed)))
         m_moments << m_seen + 1;
     m_hasCrashed = m_hasCrashed || event.kind == EventKind::Killed;
     if (isEnd)

@@ -11792,6 +11792,10 @@ in progress</source>
         <source>recovery: journal restores %1 pages</source>
         <translation>복구: 저널로 페이지 %1개 복원</translation>
     </message>
+    <message>
+        <source>last kill: %1</source>
+        <translation>최근 강제 종료: %1</translation>
+    </message>
 </context>
 <context>
     <name>TraceAlignment</name>

@@ -1,5 +1,6 @@
 #include "export/lecture/scenario.h"
 #include "export/lecture/slide.h"
+#include "model/experiment/clientmode.h"
 #include "model/history/timeline.h"
 #include "narration/keymoments.h"
 #include "simulation/engine/replayer.h"
@@ -82,6 +83,28 @@ private Q_SLOTS:
         }
         QCOMPARE(jobs, 3);
         QVERIFY(keyMomentsOf(run.experiment, run.events).size() > maxKeyMoments); // The kills and retries have stops too.
+    }
+
+    void aPresenterSeesARetryAmongManyClients()
+    {
+        for (const int clients : {3, 10}) {
+            Experiment crowd = LabTest::experiment(u"effect-first", "before-insert-record");
+            setClientsWithDefaults(crowd, clients, ClientMode::DifferentRequests);
+            const Recording run = recordingOf(crowd);
+            const QList<qsizetype> moments = keyMomentsOf(run.experiment, run.events);
+            const int victim = std::ranges::find(run.events, EventKind::Killed, &Event::kind)->client;
+            QStringList story;
+            for (const qsizetype position : moments.first(moments.size() - 1)) {
+                Recording soFar = run;
+                soFar.events.resize(position);
+                const Moment now = endOf(soFar);
+                const Moment::Client client = now.clients()[victim];
+                story << (!now.kill() ? "before the crash" : client.reply ? "reply" : client.tryNo > 1 ? "retry" : "crash");
+            }
+            story.removeDuplicates();
+            QCOMPARE(story, (QStringList{"before the crash", "crash", "retry", "reply"}));
+            QVERIFY(moments.size() <= maxKeyMoments);
+        }
     }
 
     void everyDesignHasOneInEveryLanguage()

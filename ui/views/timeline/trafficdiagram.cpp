@@ -166,7 +166,8 @@ private:
             const QString name = nameOfProcess(kill.worker);
             const QStringList texts{kill.relay ? TimelineText::tr("✕ killed %1").arg(place)
                                                : TimelineText::tr("✕ %1 killed %2").arg(name, place),
-                                    QStringLiteral("✕ %1: %2").arg(name, place), QStringLiteral("✕ ") + name};
+                                    QStringLiteral("✕ %1: %2").arg(name, place), TimelineText::tr("last kill: %1").arg(name),
+                                    QStringLiteral("✕ ") + name};
             addBox(rect, Tone::Bad, texts).toolTip = texts.constFirst();
             m_places.insert(kill.worker, rect);
             return;
