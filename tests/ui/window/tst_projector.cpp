@@ -143,6 +143,8 @@ class TestProjector : public QObject, private WindowTest
         }
         QTRY_VERIFY2(isAsking() && !now().kill(), qPrintable(scenario.id()));
         QCOMPARE(label("slideTitle"), markedTitle(scenario.title(), scenario.options()));
+        savePicture(step + "-question");
+        const QRect titlePlace = find<QWidget>("slideTitle")->geometry();
         RevealCheck reveal;
         int presses = 0;
         for (; !now().hasEnded(); ++presses) {
@@ -157,6 +159,7 @@ class TestProjector : public QObject, private WindowTest
         QVERIFY(QTest::qWaitFor([this] { return !m_window->view().awaitsResults(); },
                                 waitLimitMs())); // The headline may get a button.
         inspectRun(step + "-end", reveal);
+        QCOMPARE(find<QWidget>("slideTitle")->geometry(), titlePlace);
         QCOMPARE(label("caption"), scenario.conclusion());
         QCOMPARE(label("slideTitle"), scenario.answerTitle());
         QCOMPARE(isShown("layers"), scenario.options().showsStorage);

@@ -385,8 +385,9 @@ void LabLayout::updateVisibility()
     m_panels.tables->setVisible(!m_showsGrid && showsColumn);
     m_columns->widget(0)->setVisible(shown.showsTimeline || m_showsGrid || !showsColumn);
     if (m_caption) // A lecture hides the button beside the step diagram.
-        m_caption->setGridButton(m_lectureView != View::None && (m_showsGrid || (showsStorage && m_lectureView == View::Run)),
-                                 m_showsGrid);
+        m_caption->setGridButton({.isVisible = m_lectureView != View::None && (m_showsGrid || showsStorage),
+                                  .isEnabled = m_showsGrid || m_lectureView == View::Run,
+                                  .isChecked = m_showsGrid});
 }
 
 /// The three empty arrays and the 0 stand for values that earlier versions used.

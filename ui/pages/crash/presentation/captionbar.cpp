@@ -141,10 +141,11 @@ void CaptionBar::setPresenting(bool presenting)
     refresh();
 }
 
-void CaptionBar::setGridButton(bool visible, bool checked)
+void CaptionBar::setGridButton(ButtonState state)
 {
-    m_grid->setVisible(visible);
-    m_grid->setChecked(checked);
+    m_grid->setVisible(state.isVisible);
+    m_grid->setEnabled(state.isEnabled);
+    m_grid->setChecked(state.isChecked);
 }
 
 void CaptionBar::addToggle(QAction *action)

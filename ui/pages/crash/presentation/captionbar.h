@@ -20,6 +20,11 @@ class CaptionBar : public QWidget
 {
     Q_OBJECT
 public:
+    struct ButtonState
+    {
+        bool isVisible = false, isEnabled = false, isChecked = false;
+    };
+
     /// `titles` returns the entries of the jump menu.
     explicit CaptionBar(std::function<QStringList()> titles, QWidget *parent = nullptr);
 
@@ -30,7 +35,7 @@ public:
     void setPlace(int index, int count);
     void setPresenting(bool presenting);
     /// The button that shows the verdicts at every synchronous level.
-    void setGridButton(bool visible, bool checked);
+    void setGridButton(ButtonState state);
     /// Adds a button beside the lecture's navigation.
     void addToggle(QAction *action);
     void setTogglesShown(bool shown);
