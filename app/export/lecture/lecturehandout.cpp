@@ -26,7 +26,7 @@ QString inWordStyle(const QString &style, const QString &markdown)
     return u"::: {custom-style=\"%1\"}\n%2:::\n\n"_s.arg(style, markdown);
 }
 
-/// Only the SQL columns, and only the first rows of a long table.
+/// Only the SQL columns and the attempt that wrote each row, and only the first rows of a long table.
 QString tableOf(const Sheet &sheet)
 {
     constexpr qsizetype maxRows = 12;
@@ -41,7 +41,9 @@ QString tableOf(const Sheet &sheet)
         QStringList &cells = rows.emplaceBack();
         for (qsizetype i = 0; i < titles.size(); ++i)
             cells << (titles[i] == u"sent_at" && row[i].isValid() ? HandoutText::tr("sent") : row[i].toString());
+        cells << row.constLast().toString();
     }
+    titles << u"(%1)"_s.arg(sheet.columns.constLast().title);
     if (sheet.rows.size() > maxRows)
         rows << QStringList(titles.size(), u"…"_s);
     return pipeTable(titles, rows);

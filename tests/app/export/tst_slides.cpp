@@ -258,7 +258,9 @@ private Q_SLOTS:
             QVERIFY(notes.startsWith("---\ntitle: 'Retries in week 7'\n") && notes.contains("\nlang: " + language + '\n'));
             QCOMPARE(notes.count(QRegularExpression(R"(!\[.{20,}\]\(\d-\d\.png\))")), 9);
             QCOMPARE(notes.count(QRegularExpression(R"(!\[\]\(\d-\d\.png ".{20,}"\))")), 8);
-            QVERIFY(notes.contains("| id | payload |\n|---|---|\n| 1 | report |\n| 2 | report |\n"));
+            const QString attempt = language == "ko" ? "시도" : "attempt";
+            QVERIFY(notes.contains("| id | payload | \\(" + attempt +
+                                   ") |\n|---|---|---|\n| 1 | report | 1 |\n| 2 | report | 2 |\n"));
             QVERIFY(notes.contains("- Commit together\n- Keep the record\n"));
         }
     }
