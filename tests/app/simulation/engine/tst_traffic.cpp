@@ -611,9 +611,12 @@ private Q_SLOTS:
     FULL_ONLY void anExportThatIsTooLargeNamesItsLimit()
     {
         const QTemporaryDir folder;
-        const Ended ended = retrylabRun(words("run traffic --requests 1000 --save-run") << folder.filePath("traffic.html"));
+        const QString page = folder.filePath("traffic.html");
+        // The manual gives the limit as 15 MB of runs, or at most 2,500 requests.
+        const Ended ended = retrylabRun(words("run traffic --requests 2600 --save-run") << page);
         QCOMPARE(ended.code, 3);
-        QVERIFY2(ended.err.contains("2 MB"), qPrintable(ended.err));
+        QVERIFY2(ended.err.contains("15 MB") && ended.err.contains("step 1"), qPrintable(ended.err));
+        QVERIFY(!QFile::exists(page));
     }
 
     void aFullDiskStopsTheTraffic()
