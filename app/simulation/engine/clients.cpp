@@ -166,15 +166,20 @@ void Clients::retryAll(const Request &request)
 
 bool Clients::resumeNext()
 {
-    constexpr int attempts = 3; // The first may only learn how long a lease lasts.
     while (m_nextToResume < count()) {
         if (ClientState &client = m_clients[std::size_t(m_nextToResume++)]; client.hasGivenUp) {
-            client.attemptsLeft = attempts;
+            client.attemptsLeft = kFinalAttempts;
             client.phase = ClientState::Phase::Due;
             return true;
         }
     }
     return false;
+}
+
+int Clients::attemptLimit(int index) const
+{
+    const int limit = m_log.experiment().policy.tries;
+    return index < m_nextToResume ? std::max(limit, kFinalAttempts) : limit;
 }
 
 } // namespace retrylab

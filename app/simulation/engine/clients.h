@@ -37,6 +37,9 @@ struct ClientState
 class Clients
 {
 public:
+    /// Independent of the client's own limit. The first attempt may only learn how long a lease lasts.
+    static constexpr int kFinalAttempts = 3;
+
     explicit Clients(EventLog &log) : m_log(log) {}
 
     /// Creates the experiment's clients, all due to send.
@@ -60,8 +63,10 @@ public:
     void startNextRequest(int index);
     /// Makes every client send this request now, in its own scope, as the next attempt of its first request.
     void retryAll(const Request &request);
-    /// Gives the next client that has given up three more attempts. Each client gets them once. Returns false if none is left.
+    /// Gives the next client that has given up kFinalAttempts more attempts, once. Returns false if no client is left.
     bool resumeNext();
+    /// The most attempts that this client can have left.
+    int attemptLimit(int index) const;
 
 private:
     void backOff(int index, qint64 fromMs, int minimumMs = 0);

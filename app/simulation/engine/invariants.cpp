@@ -23,7 +23,8 @@ void assertInvariants([[maybe_unused]] const RunState &run)
     Q_ASSERT_X(writers <= 1, "Run", "SQLite has one writer at a time");
     for (int index = 0; index < run.clients.count(); ++index) {
         const ClientState &client = run.clients[index];
-        Q_ASSERT_X(client.attemptsLeft >= 0 && client.attemptsLeft <= experiment.policy.tries, "Run", "the attempt limit holds");
+        Q_ASSERT_X(client.attemptsLeft >= 0 && client.attemptsLeft <= run.clients.attemptLimit(index), "Run",
+                   "the attempt limit holds");
         Q_ASSERT_X(client.phase != ClientState::Phase::BackingOff || client.attemptsLeft > 0, "Run", "a backoff ends in a retry");
         Q_ASSERT_X(!client.hasTimer() || run.log.latest().clients()[index].tryNo == client.attemptNumber, "Run",
                    "the events describe the clients");
