@@ -47,7 +47,16 @@ void GuaranteeSource::setActive(bool active)
     if (std::exchange(m_isActive, active) == active)
         return;
     m_error.reset();
-    advance();
+    if (active)
+        advance();
+    else
+        stop();
+}
+
+void GuaranteeSource::stop()
+{
+    m_running.reset();
+    m_runner.stop();
 }
 
 void GuaranteeSource::advance()
@@ -55,12 +64,10 @@ void GuaranteeSource::advance()
     const QList<GuaranteeCheck> missing = sharedGuaranteeCache().fill(m_table);
     if (m_error)
         markUndecidedCells(m_table, *m_error);
-    if (missing.isEmpty() || m_error || !m_isActive) {
-        m_running.reset();
-        m_runner.stop();
-    } else if (!m_running || !missing.contains(*m_running)) {
+    if (missing.isEmpty() || m_error || !m_isActive)
+        stop();
+    else if (!m_running || !missing.contains(*m_running))
         run(missing.constFirst());
-    }
     Q_EMIT changed();
 }
 

@@ -16,7 +16,8 @@ public:
 
     /// Sets the designs and settings. A running check continues only if the new table needs it too.
     void setTable(const GuaranteeTable &pending);
-    /// It searches only while it is active.
+    /// It searches only while it is active. Deactivation emits no signal, because a window also hides its widgets while it is
+    /// being destroyed.
     void setActive(bool active);
     const GuaranteeTable &table() const { return m_table; }
     bool isSearching() const { return m_running.has_value(); }
@@ -27,6 +28,7 @@ Q_SIGNALS:
 
 private:
     void advance();
+    void stop();
     void run(const GuaranteeCheck &check);
     void finish(const Result<GuaranteeCheckResult> &result);
 

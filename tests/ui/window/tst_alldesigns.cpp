@@ -15,6 +15,7 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollBar>
+#include <QSignalSpy>
 
 using namespace retrylab;
 
@@ -114,6 +115,14 @@ private Q_SLOTS:
         chooseIn("shownDesigns", "all designs");
         QCOMPARE(table().model()->rowCount(), builtInDesigns().size() + 1);
         QCOMPARE(table().model()->index(int(builtInDesigns().size()), 0).data().toString(), own.ownTitle);
+    }
+
+    void quittingWhileItIsOpenCallsNoDestroyedWidget()
+    {
+        openFromRow();
+        const QSignalSpy changes(&find<AllDesignsDialog>()->findChild<GuaranteePanel *>()->source(), &GuaranteeSource::changed);
+        m_window.reset();
+        QCOMPARE(changes.size(), 0);
     }
 
     void itIsCopiedAndExported()
