@@ -12,6 +12,26 @@ find_conda() {
     return 1
 }
 
+# The environment files name packages that exist only for these systems.
+conda_supports_system() {
+    case "$(uname -s) $(uname -m)" in
+    'Linux x86_64' | 'Linux aarch64') getconf GNU_LIBC_VERSION >/dev/null 2>&1 ;;
+    *) return 1 ;;
+    esac
+}
+
+# install_from_conda_forge CLIENT create|install PREFIX FILE
+# "conda env create" would also consult the configured channels, and Miniconda's require accepting their terms of service.
+install_from_conda_forge() (
+    client=$1 action=$2 prefix=$3
+    specifications=$(sed -n '/^dependencies:/,$s/^ *- \([^#]*[^# ]\).*/\1/p' "$4")
+    set -f
+    IFS='
+'
+    # shellcheck disable=SC2086 # one specification on each line
+    "$client" "$action" --yes --prefix "$prefix" --override-channels --channel conda-forge $specifications
+)
+
 # use_conda FILE…: installs the environment files that are new or changed, and selects the environment's tools.
 use_conda() {
     for file in "$@"; do
@@ -22,10 +42,10 @@ use_conda() {
             exit 1
         fi
         action=create
-        if [ -d "$conda_prefix/conda-meta" ]; then action=update; else rm -rf "$conda_prefix"; fi
+        if [ -d "$conda_prefix/conda-meta" ]; then action=install; else rm -rf "$conda_prefix"; fi
         say "installing $file from conda-forge in $conda_prefix"
-        if ! CONDA_ALWAYS_YES=true MAMBA_ALWAYS_YES=true "$conda" env "$action" --prefix "$conda_prefix" --file "$file" >&2; then
-            say "$conda could not install $file. Check the network connection and the free disk space, then try again."
+        if ! install_from_conda_forge "$conda" "$action" "$conda_prefix" "$file" >&2; then
+            say "$conda could not install $file; its error is above"
             exit 1
         fi
         cp "$file" "$installed"

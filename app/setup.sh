@@ -25,7 +25,22 @@ python3: runs the programs that students write
 fonts-noto-cjk: Korean font
 fonts-dejavu-core: Latin font'
 
+is_older() { [ "$(printf '%s\n' "$1" "$2" | sort -V | head -n 1)" != "$2" ]; } # VERSION MINIMUM
+
+# Fails if apt offers only a version that is too old. A package that apt does not know yet passes.
+check_apt_versions() {
+    for requirement in cmake:3.25 qt6-base-dev:6.4 g++:12; do
+        offered=$(LC_ALL=C apt-cache policy "${requirement%:*}" 2>/dev/null |
+            sed -n 's/^ *Candidate: \([0-9]*:\)\{0,1\}\([0-9][0-9.]*\).*/\2/p' | head -n 1)
+        if [ -n "$offered" ] && is_older "$offered" "${requirement#*:}"; then
+            say "this system's ${requirement%:*} is version $offered, but Retry Lab needs ${requirement#*:} or later"
+            return 1
+        fi
+    done
+}
+
 install_packages() {
+    check_apt_versions || return 1
     missing=''
     reasons=''
     old_ifs=$IFS
@@ -47,14 +62,16 @@ install_packages() {
     as_root=''
     if [ "$(id -u)" != 0 ]; then
         if ! command -v sudo >/dev/null 2>&1; then
-            say "installing packages requires root, and sudo was not found. Run as root: apt-get install$missing"
+            say "installing packages requires root, and sudo was not found. Run as root: apt-get update && apt-get install$missing"
             return 1
         fi
         as_root=sudo
     fi
     log=$(mktemp)
-    if ! { $as_root apt-get update && $as_root env DEBIAN_FRONTEND=noninteractive \
-           apt-get -o DPkg::Lock::Timeout=300 install -y --no-install-recommends $missing; } >"$log" 2>&1; then
+    $as_root apt-get update >"$log" 2>&1 || true # One broken repository need not prevent the installation.
+    check_apt_versions || return 1
+    if ! $as_root env DEBIAN_FRONTEND=noninteractive \
+         apt-get -o DPkg::Lock::Timeout=300 install -y --no-install-recommends $missing >>"$log" 2>&1; then
         tail -n 15 "$log" >&2
         say "the packages could not be installed (full log: $log)"
         return 1
@@ -70,12 +87,28 @@ name_packages() {
 
 . app/conda.sh
 has_apt() { command -v apt-get >/dev/null && command -v dpkg-query >/dev/null; }
-can_use_conda() { [ -n "${conda_files:-}" ] && { [ -d "$conda_prefix" ] || find_conda >/dev/null; }; }
+conda_applies() { [ -n "${conda_files:-}" ] && conda_supports_system; }
+can_use_conda() { conda_applies && { [ -d "$conda_prefix" ] || find_conda >/dev/null; }; }
+
+[ -n "${RETRYLAB_NO_INSTALL:-}" ] || case $(uname -s) in
+Darwin)
+    say "macOS is not supported yet. Use Linux, for example in a virtual machine, or the package for Windows."
+    exit 1
+    ;;
+MINGW* | MSYS* | CYGWIN*)
+    say "this script needs Linux. On Windows, extract the zip file and open retrylab-window.exe; see README.md."
+    exit 1
+    ;;
+esac
 
 if [ "${RETRYLAB_CONDA:-}" = 1 ]; then
     if [ -z "${conda_files:-}" ]; then
         say "RETRYLAB_CONDA=1 applies only to app/run.sh, and to tests/run.sh with the default preset"
         exit 2
+    fi
+    if ! conda_supports_system; then
+        say "RETRYLAB_CONDA=1 needs Linux with glibc, on x86-64 or AArch64"
+        exit 1
     fi
     preset=conda
 elif [ -n "${RETRYLAB_NO_INSTALL:-}" ] || { has_apt && install_packages; }; then
@@ -85,11 +118,21 @@ elif can_use_conda; then
     preset=conda
 else
     has_apt || name_packages
-    [ -z "${conda_files:-}" ] || say "or install Miniforge or micromamba, which need no root, and run this script again"
+    if conda_applies; then
+        say "to use conda-forge instead, which needs no root, install Miniforge or micromamba and run this script again"
+    fi
     exit 1
 fi
 # shellcheck disable=SC2086 # conda_files is a list
 [ "$preset" != conda ] || use_conda $conda_files
+
+# An older CMake would only report that it cannot read CMakePresets.json.
+cmake_version=$(cmake --version 2>/dev/null | sed -n '1s/^cmake[0-9]* version //p')
+if is_older "${cmake_version:-0}" 3.25; then
+    found=${cmake_version:+$(command -v cmake) is version $cmake_version}
+    say "Retry Lab needs CMake 3.25 or later, but ${found:-none was found on PATH}"
+    exit 1
+fi
 
 if command -v before_build >/dev/null; then before_build; fi
 

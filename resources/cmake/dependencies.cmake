@@ -56,13 +56,9 @@ if(NOT MD4C_INCLUDE_DIR OR NOT MD4C_LIBRARY)
     if(DEFINED ENV{RETRYLAB_MD4C_ARCHIVE})
         set_property(CACHE RETRYLAB_MD4C_ARCHIVE PROPERTY VALUE "$ENV{RETRYLAB_MD4C_ARCHIVE}")
     endif()
-    if(NOT EXISTS ${CMAKE_BINARY_DIR}/_deps/md4c-src/src/md4c.c)
-        execute_process(COMMAND ${CMAKE_COMMAND} -E echo # Not message(), which the scripts' log level hides.
-            "md4c is not installed; fetching ${RETRYLAB_MD4C_ARCHIVE}. To use a local copy, set RETRYLAB_MD4C_ARCHIVE to its path.")
-    endif()
+    include(${CMAKE_CURRENT_LIST_DIR}/md4carchive.cmake)
     include(FetchContent)
-    FetchContent_Declare(md4c URL ${RETRYLAB_MD4C_ARCHIVE}
-        URL_HASH SHA256=55d0111d48fb11883aaee91465e642b8b640775a4d6993c2d0e7a8092758ef21
+    FetchContent_Declare(md4c URL ${md4c_archive}
         SOURCE_SUBDIR none) # Its own CMake files would add programs and install rules.
     FetchContent_MakeAvailable(md4c)
     enable_language(C)

@@ -1,0 +1,30 @@
+# Copies RETRYLAB_MD4C_ARCHIVE to md4c_archive and verifies it. FetchContent would retry for minutes without a message.
+set(md4c_archive ${CMAKE_BINARY_DIR}/_deps/md4c-0.5.2.tar.gz)
+if(EXISTS ${md4c_archive})
+    return()
+endif()
+
+function(retrylab_reject_md4c reason)
+    file(REMOVE ${md4c_archive}.part)
+    message(FATAL_ERROR "Cannot get md4c from ${RETRYLAB_MD4C_ARCHIVE}: ${reason}\n"
+        "Download release 0.5.2 elsewhere, or Debian's md4c_0.5.2.orig.tar.gz, and set RETRYLAB_MD4C_ARCHIVE to its absolute path.")
+endfunction()
+
+file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/_deps)
+if(RETRYLAB_MD4C_ARCHIVE MATCHES "://")
+    execute_process(COMMAND ${CMAKE_COMMAND} -E echo # Not message(), which the scripts' log level hides.
+        "md4c is not installed; downloading ${RETRYLAB_MD4C_ARCHIVE}")
+    file(DOWNLOAD ${RETRYLAB_MD4C_ARCHIVE} ${md4c_archive}.part TIMEOUT 60 STATUS status)
+    list(POP_FRONT status code reason)
+else()
+    file(COPY_FILE ${RETRYLAB_MD4C_ARCHIVE} ${md4c_archive}.part RESULT reason)
+    set(code "${reason}")
+endif()
+if(NOT code STREQUAL 0)
+    retrylab_reject_md4c("${reason}")
+endif()
+file(SHA256 ${md4c_archive}.part checksum)
+if(NOT checksum STREQUAL 55d0111d48fb11883aaee91465e642b8b640775a4d6993c2d0e7a8092758ef21)
+    retrylab_reject_md4c("the checksum does not match")
+endif()
+file(RENAME ${md4c_archive}.part ${md4c_archive})
