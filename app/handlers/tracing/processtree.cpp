@@ -27,9 +27,9 @@ qint64 residentBytesOfOne([[maybe_unused]] qint64 process)
     }
     return qint64(counters.WorkingSetSize);
 #elif defined(Q_OS_MACOS)
-    proc_taskinfo task = {};
-    proc_pidinfo(int(process), PROC_PIDTASKINFO, 0, &task, sizeof task);
-    return qint64(task.pti_resident_size);
+    rusage_info_v0 usage = {};
+    proc_pid_rusage(int(process), RUSAGE_INFO_V0, reinterpret_cast<rusage_info_t *>(&usage));
+    return qint64(usage.ri_phys_footprint); // Unlike the resident size, it includes compressed memory.
 #else
     QFile file(QStringLiteral("/proc/%1/statm").arg(process));
     const QByteArrayList pages = file.open(QIODevice::ReadOnly | QIODevice::Unbuffered) ? file.readAll().split(' ')
