@@ -250,7 +250,11 @@
         <translation>확인되지 않음</translation>
     </message>
     <message>
-        <source>%1 (%2)</source>
+        <source>%1 (1 time)</source>
+        <translation>%1(1건)</translation>
+    </message>
+    <message>
+        <source>%1 (%2 times)</source>
         <translation>%1(%2건)</translation>
     </message>
     <message>
@@ -359,6 +363,10 @@
     <message>
         <source>%1 on worker %2</source>
         <translation>%1(worker %2)</translation>
+    </message>
+    <message>
+        <source>… (events omitted)</source>
+        <translation>… (일부 이벤트 생략)</translation>
     </message>
     <message>
         <source>Another program deleted the record.</source>
@@ -511,12 +519,60 @@
         <translation>과제: %1.</translation>
     </message>
     <message>
-        <source>Stage %1, with a supplied handler: %2.</source>
-        <translation>%1단계(제공된 핸들러): %2.</translation>
+        <source>Warm-up for stage %1, with a supplied handler: %2.</source>
+        <translation>%1단계 준비(제공된 핸들러): %2.</translation>
     </message>
 </context>
 <context>
     <name>CommandLine</name>
+    <message>
+        <source>Exit codes: 0 success, 1 a tested program failed or the result differs from --expect, 2 invalid arguments, 3 could not run.</source>
+        <translation>종료 코드: 0 성공, 1 테스트한 프로그램이 실패했거나 결과가 --expect와 다름, 2 잘못된 인수, 3 실행할 수 없음.</translation>
+    </message>
+    <message>
+        <source>run the chapter&apos;s kill experiment</source>
+        <translation>본문의 강제 종료 실험을 실행합니다</translation>
+    </message>
+    <message>
+        <source>see what the chapter&apos;s design survives</source>
+        <translation>본문의 설계가 견디는 장애를 봅니다</translation>
+    </message>
+    <message>
+        <source>start writing your own request handler</source>
+        <translation>요청 핸들러의 시작 코드를 만듭니다</translation>
+    </message>
+    <message>
+        <source>Examples:</source>
+        <translation>예:</translation>
+    </message>
+    <message>
+        <source>Run an experiment:</source>
+        <translation>실험하기:</translation>
+    </message>
+    <message>
+        <source>Find failures:</source>
+        <translation>실패 찾기:</translation>
+    </message>
+    <message>
+        <source>Test your own code:</source>
+        <translation>내 코드 테스트하기:</translation>
+    </message>
+    <message>
+        <source>Teach a class:</source>
+        <translation>수업하기:</translation>
+    </message>
+    <message>
+        <source>Get help:</source>
+        <translation>도움말:</translation>
+    </message>
+    <message>
+        <source>list all commands and designs</source>
+        <translation>모든 명령과 설계를 보여 줍니다</translation>
+    </message>
+    <message>
+        <source>List all commands and designs.</source>
+        <translation>모든 명령과 설계를 보여 줍니다.</translation>
+    </message>
     <message>
         <source>no reply</source>
         <translation>응답 없음</translation>
@@ -944,10 +1000,6 @@
     <message>
         <source>Designs: %1; or a design file saved from the window</source>
         <translation>설계: %1 또는 창에서 저장한 설계 파일</translation>
-    </message>
-    <message>
-        <source>Exit codes: 0 success, 1 result differs from --expect, 2 invalid arguments, 3 could not run.</source>
-        <translation>종료 코드: 0 성공, 1 --expect와 다른 결과, 2 잘못된 인수, 3 실행할 수 없음.</translation>
     </message>
     <message>
         <source>could not start the window program %1</source>
@@ -1815,7 +1867,7 @@
     </message>
     <message>
         <source>send requests continuously, with kills or a power cut</source>
-        <translation>강제 종료나 전원 차단 속에서 요청을 계속 전송</translation>
+        <translation>강제 종료나 전원 차단 속에서 요청을 계속 보냅니다</translation>
     </message>
     <message>
         <source>Each client sends its next request when it has finished the last one. Prints how many requests took effect once, were duplicated or were lost. The same options and seed give the same counts.</source>
@@ -1895,7 +1947,7 @@
     </message>
     <message>
         <source>test the programs of a class and write feedback pages</source>
-        <translation>학급의 프로그램을 채점하고 피드백 페이지 작성</translation>
+        <translation>학급의 프로그램을 채점하고 피드백 페이지를 만듭니다</translation>
     </message>
     <message>
         <source>warning: %1</source>
@@ -1907,7 +1959,7 @@
     </message>
     <message>
         <source>grading %1 of %2: %3</source>
-        <translation>%2명 중 %1번째 채점 중: %3</translation>
+        <translation>채점 중(%1/%2): %3</translation>
     </message>
     <message>
         <source>--bom requires --format csv</source>
@@ -1963,7 +2015,7 @@
     </message>
     <message>
         <source>show which faults each design survives</source>
-        <translation>설계마다 어떤 장애를 견디는지 표시</translation>
+        <translation>설계마다 어떤 장애를 견디는지 보여 줍니다</translation>
     </message>
     <message>
         <source>Searches each design under a kill, a race, a reused ID, a power cut and expired keys. Each result is holds, fails or incomplete. For a single design, it also prints what each search covered.</source>
@@ -2071,7 +2123,7 @@
     </message>
     <message>
         <source>export a lecture as slides, a handout, a worksheet, figures or a web page</source>
-        <translation>강의를 슬라이드, 유인물, 학습지, 그림 또는 웹 페이지로 내보내기</translation>
+        <translation>강의를 슬라이드, 유인물, 학습지, 그림 또는 웹 페이지로 내보냅니다</translation>
     </message>
     <message>
         <source>Exports a lecture. Slides are 16:9, with a question and an answer for each run. A worksheet NAME.pdf gets its answer key in NAME-answers.pdf. PowerPoint and Word files need Pandoc. Notes are a folder with notes.md for slides, handout.md for a document, and their figures.</source>
@@ -2180,8 +2232,8 @@
         <translation>메시지 장애</translation>
     </message>
     <message>
-        <source>not run</source>
-        <translation>실행 안 함</translation>
+        <source>not covered by this search yet</source>
+        <translation>이 탐색에서는 아직 테스트하지 않음</translation>
     </message>
     <message>
         <source>stopped early</source>
@@ -2784,7 +2836,7 @@ email</source>
     </message>
     <message>
         <source>%1, item %2: unknown step “%3”.</source>
-        <translation>%1의 %2번째 항목: 알 수 없는 단계 ‘%3’.</translation>
+        <translation>%1의 %2번 항목: 알 수 없는 단계 ‘%3’.</translation>
     </message>
     <message>
         <source>The title contains a line break or a non-printable character.</source>
@@ -3053,7 +3105,7 @@ email</source>
     </message>
     <message>
         <source>The schedule %1 is not valid for this experiment: entry %2 is not possible. Expected one of: %3.</source>
-        <translation>이 실험에 맞지 않는 실행 순서입니다: %1. %2번째 항목을 실행할 수 없습니다. 사용할 수 있는 항목: %3.</translation>
+        <translation>이 실험에 맞지 않는 실행 순서입니다: %1. %2번 항목을 실행할 수 없습니다. 사용할 수 있는 항목: %3.</translation>
     </message>
     <message>
         <source>%1: the file extension must be one of: %2.</source>
@@ -3739,7 +3791,7 @@ email</source>
     </message>
     <message>
         <source>The run is rewound to event %L1 of %L2.</source>
-        <translation>이벤트 %L2개 중 %L1번째로 되감은 시점입니다.</translation>
+        <translation>이벤트 %L2개 중 %L1번 이벤트로 되감은 시점입니다.</translation>
     </message>
 </context>
 <context>
@@ -4465,67 +4517,67 @@ email</source>
     </message>
     <message>
         <source>The server crashed and its reply was lost.</source>
-        <translation>서버가 강제 종료됐고 응답은 유실됐습니다.</translation>
+        <translation>서버가 비정상 종료됐고 응답은 유실됐습니다.</translation>
     </message>
     <message>
         <source>The server replied, then crashed before finishing.</source>
-        <translation>서버가 응답 후 처리 도중에 강제 종료됐습니다.</translation>
+        <translation>서버가 응답 후 처리 도중에 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed after the client got its reply.</source>
-        <translation>클라이언트가 응답을 받은 뒤 서버가 강제 종료됐습니다.</translation>
+        <translation>클라이언트가 응답을 받은 뒤 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed during %1.</source>
-        <translation>%1 도중에 서버가 강제 종료됐습니다.</translation>
+        <translation>%1 도중에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed before writing anything.</source>
-        <translation>아무것도 쓰기 전에 서버가 강제 종료됐습니다.</translation>
+        <translation>아무것도 쓰기 전에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed after the email, before COMMIT.</source>
-        <translation>메일 발송 후, 커밋 전에 서버가 강제 종료됐습니다.</translation>
+        <translation>메일 발송 후, 커밋 전에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed after the charge, before COMMIT.</source>
-        <translation>결제 후, 커밋 전에 서버가 강제 종료됐습니다.</translation>
+        <translation>결제 후, 커밋 전에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed after caching the key, before COMMIT.</source>
-        <translation>캐시에 키 저장 후, 커밋 전에 서버가 강제 종료됐습니다.</translation>
+        <translation>캐시에 키 저장 후, 커밋 전에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed before COMMIT.</source>
-        <translation>커밋 전에 서버가 강제 종료됐습니다.</translation>
+        <translation>커밋 전에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed between two commits.</source>
-        <translation>두 커밋 사이에 서버가 강제 종료됐습니다.</translation>
+        <translation>두 커밋 사이에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed before sending the email.</source>
-        <translation>메일 발송 전에 서버가 강제 종료됐습니다.</translation>
+        <translation>메일 발송 전에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed before caching the key.</source>
-        <translation>캐시에 키를 저장하기 전에 서버가 강제 종료됐습니다.</translation>
+        <translation>캐시에 키를 저장하기 전에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed before charging.</source>
-        <translation>결제 전에 서버가 강제 종료됐습니다.</translation>
+        <translation>결제 전에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server committed, then crashed before replying.</source>
-        <translation>커밋 후, 응답 전에 서버가 강제 종료됐습니다.</translation>
+        <translation>커밋 후, 응답 전에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed.</source>
-        <translation>서버가 강제 종료됐습니다.</translation>
+        <translation>서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The relay crashed.</source>
-        <translation>전달 프로세스가 강제 종료됐습니다.</translation>
+        <translation>전달 프로세스가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>Nothing is committed for this request.</source>
@@ -4533,19 +4585,19 @@ email</source>
     </message>
     <message>
         <source>The relay crashed. How many emails in total for this request?</source>
-        <translation>전달 프로세스가 강제 종료됐습니다. 이 요청의 메일은 총 몇 통일까요?</translation>
+        <translation>전달 프로세스가 비정상 종료됐습니다. 이 요청의 메일은 총 몇 통일까요?</translation>
     </message>
     <message>
         <source>The server crashed. How many emails in total for this request?</source>
-        <translation>서버가 강제 종료됐습니다. 이 요청의 메일은 총 몇 통일까요?</translation>
+        <translation>서버가 비정상 종료됐습니다. 이 요청의 메일은 총 몇 통일까요?</translation>
     </message>
     <message>
         <source>The server crashed. How many charges in total for this request?</source>
-        <translation>서버가 강제 종료됐습니다. 이 요청의 결제는 총 몇 건일까요?</translation>
+        <translation>서버가 비정상 종료됐습니다. 이 요청의 결제는 총 몇 건일까요?</translation>
     </message>
     <message>
         <source>The server crashed. How many jobs in total for this request?</source>
-        <translation>서버가 강제 종료됐습니다. 이 요청의 작업은 총 몇 개일까요?</translation>
+        <translation>서버가 비정상 종료됐습니다. 이 요청의 작업은 총 몇 개일까요?</translation>
     </message>
     <message>
         <source>The client will retry after %1. Records are kept for %2.</source>
@@ -4817,7 +4869,7 @@ email</source>
     </message>
     <message>
         <source>The consumer crashed. How many jobs in total for this message?</source>
-        <translation>소비자가 강제 종료됐습니다. 이 메시지의 작업은 총 몇 개일까요?</translation>
+        <translation>소비자가 비정상 종료됐습니다. 이 메시지의 작업은 총 몇 개일까요?</translation>
     </message>
     <message>
         <source>The queue has its ack and will not redeliver.</source>
@@ -4909,35 +4961,35 @@ email</source>
     </message>
     <message>
         <source>The consumer crashed and its ack was lost.</source>
-        <translation>소비자가 강제 종료되어 ack가 유실됐습니다.</translation>
+        <translation>소비자가 비정상 종료되어 ack가 유실됐습니다.</translation>
     </message>
     <message>
         <source>The consumer crashed after the queue got its ack.</source>
-        <translation>큐가 ack를 받은 뒤 소비자가 강제 종료됐습니다.</translation>
+        <translation>큐가 ack를 받은 뒤 소비자가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The consumer sent the ack, then crashed before finishing.</source>
-        <translation>소비자가 ack를 보낸 뒤 처리 도중에 강제 종료됐습니다.</translation>
+        <translation>소비자가 ack를 보낸 뒤 처리 도중에 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The consumer crashed during %1.</source>
-        <translation>%1 도중에 소비자가 강제 종료됐습니다.</translation>
+        <translation>%1 도중에 소비자가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The consumer crashed before writing anything.</source>
-        <translation>아무것도 쓰기 전에 소비자가 강제 종료됐습니다.</translation>
+        <translation>아무것도 쓰기 전에 소비자가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The consumer crashed before COMMIT.</source>
-        <translation>커밋 전에 소비자가 강제 종료됐습니다.</translation>
+        <translation>커밋 전에 소비자가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The consumer committed, then crashed before the ack.</source>
-        <translation>커밋 후, ack 전에 소비자가 강제 종료됐습니다.</translation>
+        <translation>커밋 후, ack 전에 소비자가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The consumer crashed.</source>
-        <translation>소비자가 강제 종료됐습니다.</translation>
+        <translation>소비자가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The queue is about to redeliver the message.</source>
@@ -5045,7 +5097,7 @@ email</source>
     </message>
     <message>
         <source>The server committed and crashed. No reply arrived.</source>
-        <translation>커밋 후 서버가 강제 종료됐고, 응답은 도착하지 않았습니다.</translation>
+        <translation>커밋 후 서버가 비정상 종료됐고, 응답은 도착하지 않았습니다.</translation>
     </message>
     <message>
         <source>1 request, 1 value: no duplicate.</source>
@@ -6467,6 +6519,10 @@ email</source>
         <translation>%1단계: %2</translation>
     </message>
     <message>
+        <source>Warm-up for stage %1: %2</source>
+        <translation>%1단계 준비: %2</translation>
+    </message>
+    <message>
         <source>fsync calls per COMMIT: %1 (%2 on files, %3 on the directory).</source>
         <translation>COMMIT당 fsync 호출: %1번(파일 %2번, 디렉터리 %3번).</translation>
     </message>
@@ -7063,6 +7119,10 @@ email</source>
     <message>
         <source>no committed row was lost, and the queue redelivered</source>
         <translation>커밋된 행은 유실되지 않았고 큐가 재전달함</translation>
+    </message>
+    <message>
+        <source>at least one request not done</source>
+        <translation>처리되지 않은 요청 있음</translation>
     </message>
     <message>
         <source>even though every committed row survived</source>
@@ -8043,6 +8103,14 @@ email</source>
         <translation>프로그램이 Retry Lab에서 추적할 수 없는 방법으로 씁니다(%1).</translation>
     </message>
     <message>
+        <source>The included Python needs the Microsoft Visual C++ Redistributable (x64). Install it from aka.ms/vs/17/release/vc_redist.x64.exe, or install Python from python.org, then try again.</source>
+        <translation>함께 들어 있는 Python을 실행하려면 Microsoft Visual C++ 재배포 가능 패키지(x64)가 필요합니다. aka.ms/vs/17/release/vc_redist.x64.exe 파일을 받아 설치하거나 python.org에서 Python을 설치한 뒤 다시 시도하세요.</translation>
+    </message>
+    <message>
+        <source>The included Python does not start. Extract the whole zip file again, or install Python from python.org, then try again.</source>
+        <translation>함께 들어 있는 Python이 실행되지 않습니다. zip 파일 전체의 압축을 다시 풀거나 python.org에서 Python을 설치한 뒤 다시 시도하세요.</translation>
+    </message>
+    <message>
         <source>Python 3 was not found. Download it from python.org and install it, then try again.</source>
         <translation>Python 3을 찾지 못했습니다. python.org에서 내려받아 설치한 뒤 다시 시도하세요.</translation>
     </message>
@@ -8636,7 +8704,7 @@ email</source>
     </message>
     <message>
         <source>This is order %1 of one process.</source>
-        <translation>한 프로세스가 보낸 %1번째 주문입니다.</translation>
+        <translation>한 프로세스가 보낸 %1 번째 주문입니다.</translation>
     </message>
     <message>
         <source>The process is paused just before its call reaches the service.</source>
@@ -8948,11 +9016,11 @@ email</source>
     </message>
     <message>
         <source>Call %1 to the service is lost.</source>
-        <translation>%1번째 서비스 호출이 유실됩니다.</translation>
+        <translation>%1 번째 서비스 호출이 유실됩니다.</translation>
     </message>
     <message>
         <source>The reply to call %1 is lost.</source>
-        <translation>%1번째 호출의 응답이 유실됩니다.</translation>
+        <translation>%1 번째 호출의 응답이 유실됩니다.</translation>
     </message>
     <message>
         <source>The service is down.</source>
@@ -9215,15 +9283,15 @@ email</source>
     <name>Queue</name>
     <message>
         <source>A consumer crashed; the queue will redeliver</source>
-        <translation>소비자가 강제 종료되었고 큐가 재전달합니다</translation>
+        <translation>소비자가 비정상 종료되었고 큐가 재전달합니다</translation>
     </message>
     <message>
         <source>A consumer crashed; the queue is still waiting</source>
-        <translation>소비자가 강제 종료되었고 큐는 아직 기다립니다</translation>
+        <translation>소비자가 비정상 종료되었고 큐는 아직 기다립니다</translation>
     </message>
     <message>
         <source>A consumer crashed</source>
-        <translation>소비자가 강제 종료되었습니다</translation>
+        <translation>소비자가 비정상 종료되었습니다</translation>
     </message>
     <message>
         <source>The queue redelivers</source>
@@ -9669,11 +9737,11 @@ email</source>
     </message>
     <message>
         <source>run %1 is corrupt</source>
-        <translation>%1번째 실행이 손상되었습니다</translation>
+        <translation>%1번 실행이 손상되었습니다</translation>
     </message>
     <message>
         <source>event %1 of run %2 is corrupt</source>
-        <translation>%2번째 실행의 %1번째 이벤트가 손상되었습니다</translation>
+        <translation>%2번 실행의 %1번 이벤트가 손상되었습니다</translation>
     </message>
     <message>
         <source>%1: simulated power cut %2</source>
@@ -10166,7 +10234,7 @@ email</source>
     </message>
     <message>
         <source>power cut after reply %1</source>
-        <translation>%1번째 응답 후 전원 차단</translation>
+        <translation>응답 %1건 후 전원 차단</translation>
     </message>
     <message>
         <source>service: %1</source>
@@ -10202,7 +10270,7 @@ email</source>
     </message>
     <message>
         <source>power cut after reply %1, if that comes first</source>
-        <translation>%1번째 응답이 먼저 오면 그때 전원 차단</translation>
+        <translation>응답 %1건이 먼저 오면 그때 전원 차단</translation>
     </message>
     <message>
         <source>no waiting for locks</source>
@@ -10740,8 +10808,8 @@ email</source>
         <translation>Retry Lab은 파일을 import합니다. 직접 실험하는 코드는 `if __name__ == &quot;__main__&quot;:` 아래에 두세요.</translation>
     </message>
     <message>
-        <source>In “4 Repair”, you race a supplied handler and repair it. This is your own handler: can it fail in the same way?</source>
-        <translation>‘4 고치기’에서는 제공된 핸들러에서 경쟁을 일으키고 고칩니다. 이번에는 직접 작성한 핸들러입니다. 같은 방식으로 실패할 수 있을까요?</translation>
+        <source>In “Repair”, you race a supplied handler and repair it. This is your own handler: can it fail in the same way?</source>
+        <translation>‘고치기’에서는 제공된 핸들러에서 경쟁을 일으키고 고칩니다. 이번에는 직접 작성한 핸들러입니다. 같은 방식으로 실패할 수 있을까요?</translation>
     </message>
     <message>
         <source>Race this handler into a duplicate job, then repair it.</source>
@@ -10809,7 +10877,7 @@ email</source>
     </message>
     <message>
         <source>This is the strict durability rule. SQLite’s defaults do not meet it, so the chapter’s code needs one more setting.</source>
-        <translation>이것이 엄격한 지속성 기준입니다. SQLite의 기본 설정으로는 부족하므로 교재의 코드에 설정을 하나 더 추가해야 합니다.</translation>
+        <translation>이것이 엄격한 지속성 기준입니다. SQLite의 기본 설정으로는 부족하므로 본문의 코드에 설정을 하나 더 추가해야 합니다.</translation>
     </message>
 </context>
 <context>
@@ -11884,7 +11952,7 @@ in progress</source>
     </message>
     <message>
         <source>simulated power cut (outcome %1)</source>
-        <translation>전원 차단(시뮬레이션, %1번째 결과)</translation>
+        <translation>전원 차단(시뮬레이션, 결과 %1)</translation>
     </message>
     <message>
         <source>no kills</source>
@@ -12326,8 +12394,8 @@ in progress</source>
         <translation>위험</translation>
     </message>
     <message>
-        <source>once, partly tested</source>
-        <translation>한 번, 일부만 테스트</translation>
+        <source>once, some kill points untested</source>
+        <translation>한 번, 일부 종료 지점은 테스트 안 됨</translation>
     </message>
     <message>
         <source>reused ID accepted</source>
@@ -12793,15 +12861,15 @@ in progress</source>
     </message>
     <message>
         <source>A worker crashed; the client will retry</source>
-        <translation>worker가 강제 종료되었고 클라이언트가 재시도합니다</translation>
+        <translation>worker가 비정상 종료되었고 클라이언트가 재시도합니다</translation>
     </message>
     <message>
         <source>A worker crashed; the client is still waiting</source>
-        <translation>worker가 강제 종료되었고 클라이언트는 아직 기다립니다</translation>
+        <translation>worker가 비정상 종료되었고 클라이언트는 아직 기다립니다</translation>
     </message>
     <message>
         <source>A worker crashed</source>
-        <translation>worker가 강제 종료되었습니다</translation>
+        <translation>worker가 비정상 종료되었습니다</translation>
     </message>
     <message>
         <source>Delivery %1</source>
@@ -13010,6 +13078,10 @@ in progress</source>
     <message>
         <source>There was no primary key to reject a second record, so every job remained.</source>
         <translation>두 번째 기록을 거절할 기본 키도 없어, 작업이 모두 남았습니다.</translation>
+    </message>
+    <message>
+        <source>The power was cut (simulated)</source>
+        <translation>전원이 차단되었습니다(시뮬레이션)</translation>
     </message>
     <message>
         <source>The relay crashed</source>
@@ -13962,7 +14034,7 @@ in progress</source>
     <name>retrylab::CodeEditor</name>
     <message>
         <source>Line %1: %2</source>
-        <translation>%1번째 줄: %2</translation>
+        <translation>%1행: %2</translation>
     </message>
     <message>
         <source>F9 sets a kill point on the current line.</source>
@@ -15358,13 +15430,13 @@ When is it safe to retry?
 
 Real worker processes, killed with %4; a real SQLite file (SQLite %2); Qt %3.
 
-Released under the MIT licence.</source>
+Released under the MIT licence. Qt is used under the GNU LGPL, version 3.</source>
         <translation>Retry Lab %1
 언제 재시도해도 안전할까요?
 
 실제 worker 프로세스(강제 종료: %4), 실제 SQLite 파일(SQLite %2), Qt %3.
 
-MIT 라이선스로 배포합니다.</translation>
+MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합니다.</translation>
     </message>
     <message>
         <source>Copy diagnostics</source>
@@ -17580,7 +17652,7 @@ end</source>
     </message>
     <message>
         <source>%1 of %2: %3</source>
-        <translation>%2단계 중 %1번째: %3</translation>
+        <translation>%1/%2단계: %3</translation>
     </message>
     <message>
         <source>Drag a step here.</source>
@@ -19814,11 +19886,11 @@ end</source>
     </message>
     <message>
         <source>done, but the service crashed before replying</source>
-        <translation>처리됨, 응답 전에 서비스 강제 종료</translation>
+        <translation>처리됨, 응답 전에 서비스 비정상 종료</translation>
     </message>
     <message>
         <source>not done: the service crashed</source>
-        <translation>처리 안 됨: 서비스 강제 종료</translation>
+        <translation>처리 안 됨: 서비스 비정상 종료</translation>
     </message>
     <message>
         <source>started, up to file operation %1</source>

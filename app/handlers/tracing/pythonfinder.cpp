@@ -7,8 +7,13 @@
 
 #include <QDir>
 #include <QFileInfo>
+#include <QLibrary>
 #include <QOperatingSystemVersion>
 #include <QProcess>
+
+#ifdef Q_OS_WIN
+#include <qt_windows.h>
+#endif
 
 namespace retrylab {
 
@@ -27,8 +32,29 @@ QStringList condaEnvironmentFor(const QString &executable)
     return {u"PATH="_s + QDir::toNativeSeparators(libraries) + u';' + qEnvironmentVariable("PATH")};
 }
 
+/// A child process inherits this mode. It then fails with an exit code if a DLL is missing, without a message box.
+void suppressLoaderDialogs()
+{
+#ifdef Q_OS_WIN
+    SetErrorMode(GetErrorMode() | SEM_FAILCRITICALERRORS);
+#endif
+}
+
+bool lacksVisualCppRuntime(const QString &executable)
+{
+    const QString library = u"vcruntime140.dll"_s;
+    return kIsWindows && !QFileInfo(executable).dir().exists(library) && !QLibrary(library).load();
+}
+
 QString installationAdvice()
 {
+    if (const QString included = includedPython(); !included.isEmpty()) {
+        return lacksVisualCppRuntime(included)
+                   ? ProgramText::tr("The included Python needs the Microsoft Visual C++ Redistributable (x64). Install it from "
+                                     "aka.ms/vs/17/release/vc_redist.x64.exe, or install Python from python.org, then try again.")
+                   : ProgramText::tr("The included Python does not start. Extract the whole zip file again, or install Python "
+                                     "from python.org, then try again.");
+    }
     switch (QOperatingSystemVersion::currentType()) {
     case QOperatingSystemVersion::Windows:
     case QOperatingSystemVersion::MacOS:
@@ -50,13 +76,16 @@ std::optional<PythonInterpreter> probePython(const QStringList &command)
                           "sqlite3.sqlite_version)"_s;
     QProcess process;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    for (const QString &entry : condaEnvironmentFor(command.constFirst()))
+    // PYTHONHOME would point the included Python to the library of another one.
+    const QStringList ownHome = command.constFirst() == includedPython() ? QStringList{u"PYTHONHOME="_s} : QStringList();
+    for (const QString &entry : condaEnvironmentFor(command.constFirst()) + ownHome)
         environment.insert(entry.section(u'=', 0, 0), entry.section(u'=', 1));
     // Otherwise the launchers for Windows install a Python when they find none.
     environment.insert(u"PYTHON_MANAGER_AUTOMATIC_INSTALL"_s, u"false"_s);
     environment.remove(u"PYLAUNCHER_ALLOW_INSTALL"_s);
     environment.remove(u"PYLAUNCHER_ALWAYS_INSTALL"_s);
     process.setProcessEnvironment(environment);
+    suppressLoaderDialogs();
     bindToThisProcess(process);
     process.start(command.constFirst(), command.mid(1) << u"-c"_s << query);
     process.closeWriteChannel();
@@ -71,7 +100,7 @@ std::optional<PythonInterpreter> probePython(const QStringList &command)
     };
     if (process.exitCode() != 0 || fields.size() != 4 || !QFileInfo(path(1)).isAbsolute())
         return std::nullopt;
-    PythonInterpreter python{path(1), QString::fromLatin1(fields[0]), condaEnvironmentFor(path(2)),
+    PythonInterpreter python{path(1), QString::fromLatin1(fields[0]), condaEnvironmentFor(path(2)) + ownHome,
                              QString::fromLatin1(fields[3])};
     if (kIsWindows && path(1) != path(2)) { // A virtual environment's python.exe would only start a second process.
         python.environment << u"__PYVENV_LAUNCHER__="_s + QDir::toNativeSeparators(path(1));

@@ -1,5 +1,6 @@
 #include "handlers/tracing/pythonlocations.h"
 
+#include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
 #include <QRegularExpression>
@@ -106,6 +107,11 @@ QString pythonIn(const QString &prefix, QOperatingSystemVersion::OSType system)
     return {};
 }
 
+QString includedPython()
+{
+    return pythonIn(QCoreApplication::applicationDirPath() + u"/python"_s);
+}
+
 QStringList pythonLocations(const QString &preferred, QOperatingSystemVersion::OSType system)
 {
     QStringList programs{pythonIn(qEnvironmentVariable("VIRTUAL_ENV"), system), preferred,
@@ -114,6 +120,7 @@ QStringList pythonLocations(const QString &preferred, QOperatingSystemVersion::O
         programs << QStandardPaths::findExecutable(name);
     for (const QString &folder : installedPythonFolders(system))
         programs << pythonIn(folder, system);
+    programs << includedPython();
     if (system == QOperatingSystemVersion::MacOS) // Without the developer tools, this stub opens a dialog to install them.
         programs.removeAll(u"/usr/bin/python3"_s);
     programs.removeAll(QString());

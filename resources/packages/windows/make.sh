@@ -8,6 +8,8 @@ python3-sqlalchemy: a sample program uses it
 unzip: extracts the package for testing
 zip: creates the package'
 . resources/packages/windows/libraries.sh
+. resources/packages/windows/python.sh
+check_python_source
 . app/setup.sh
 
 stage=${out:?}/windows
@@ -39,6 +41,7 @@ lib=/usr/lib/x86_64-linux-gnu
 # shellcheck disable=SC2086 # a list
 licences_of $libraries $lib/libQt6Core.so.6 $lib/libsqlite3.so.0 $lib/libmd4c.so.0 $lib/libzip.so $lib/libz.so.1 \
     /usr/share/qt6/translations/qtbase_ko.qm >"$tree/share/licences/SOURCES.txt"
+include_python "$tree"
 
 say "creating the archive"
 version=$(sed -n 's/^project(RetryLab VERSION \([^ ]*\) .*/\1/p' CMakeLists.txt)

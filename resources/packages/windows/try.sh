@@ -39,29 +39,7 @@ start figure check effect-first -o "Z:$stage_path/figure.png" || fail "the figur
 start window --picture "Z:$stage_path/window.png" || fail "the window exited with an error"
 [ -s "$stage/window.png" ] || fail "the window did not save a screenshot"
 
-# RETRYLAB_WINDOWS_PYTHON names the folder of a Python for Windows; see the manual's section on packages.
-if [ -n "${RETRYLAB_WINDOWS_PYTHON:-}" ]; then
-    say "judging the sample programs with Python for Windows"
-    mkdir "$folder/modules" "$stage/reports"
-    misjudged=''
-    cp -r /usr/lib/python3/dist-packages/sqlalchemy /usr/lib/python3/dist-packages/peewee.py "$folder/modules"
-    echo "raise ImportError" >"$folder/modules/_wmi.py" # SQLAlchemy makes Python 3.12 query WMI, which aborts under Wine 8.
-    # Only the registry names it, as after an installation that leaves PATH unchanged.
-    wine reg add 'HKCU\Software\Python\PythonCore\3.12\InstallPath' /ve /d "Z:$RETRYLAB_WINDOWS_PYTHON" /f >/dev/null
-    export PYTHONPATH="Z:$folder/modules"
-    for sample in ${RETRYLAB_WINDOWS_SAMPLES:-resources/program-template/submit.py tests/programs/samples/*.py}; do
-        ! grep -q 'import.*fcntl' "$sample" || continue
-        case $sample in */wrong-*) verdict=1 ;; *) verdict=0 ;; esac
-        case $sample in *json*) payload='{"a":1}' ;; *) payload=report ;; esac
-        report=$stage/reports/$(basename "$sample" .py).json
-        code=0
-        start attack --power-cut --payload "$payload" --program "python $sample" --format json >"$report" </dev/null || code=$?
-        [ $code = $verdict ] || misjudged="$misjudged $report"
-    done
-    [ -z "$misjudged" ] || fail "unexpected verdicts in:$misjudged"
-else
-    say "RETRYLAB_WINDOWS_PYTHON is not set, so the Python checker is not tested"
-fi
+. resources/packages/windows/trypython.sh
 
 within_a_minute() { # COMMAND…: until it succeeds
     for _ in $(seq 600); do

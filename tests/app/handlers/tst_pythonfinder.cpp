@@ -2,7 +2,9 @@
 #include "handlers/tracing/programlaunch.h"
 #include "handlers/tracing/pythonfinder.h"
 #include "handlers/tracing/pythonlocations.h"
+#include "support/classfolder.h"
 #include "support/files/atomicwrite.h"
+#include "support/terminal.h"
 #include "support/testprogram.h"
 #include "support/tools.h"
 
@@ -85,6 +87,56 @@ private Q_SLOTS:
         QVERIFY(prepare(findPython()->version.section(u'.', 0, 1)));
         const auto other = prepare("3.1");
         QVERIFY(!other && other.error().text().contains("no Python 3.1."));
+    }
+
+    void includedPythonIsUsedWithoutAnother()
+    {
+        const QString program = m_home->filePath("retrylab"), started = m_home->filePath("started");
+        QVERIFY(QFile::copy(QCoreApplication::applicationDirPath() + "/retrylab", program));
+        const QString script = "echo %1 >" + started + "; exec " + testPython() + " \"$@\"";
+        const QString handler = install("mine.py", "print('NEW 1')");
+        const auto variables = emptyComputer();
+        if (const QStringList installed = pythonLocations({}); !installed.isEmpty()) // Such as /opt/conda.
+            QSKIP("this computer has a Python that cannot be hidden");
+        const auto pythonUsed = [&] {
+            const Ended ended = runProgram(program, {"attack", "--program", "python3 " + handler});
+            return ended.code == 3 ? ended.err.simplified() : QString::fromUtf8(bytesOfFile(started).trimmed());
+        };
+        QVERIFY(pythonUsed().contains("Python 3 was not found"));
+        install("python/bin/python3", "exit 1");
+        QVERIFY(pythonUsed().contains("The included Python does not start"));
+        install("python/bin/python3", script.arg("included"));
+        {
+            const auto stale = withVariables({{"PYTHONHOME", m_home->filePath("removed")}});
+            QCOMPARE(pythonUsed(), "included");
+        }
+        install("miniforge3/bin/python3", script.arg("own"));
+        QCOMPARE(pythonUsed(), "own");
+    }
+
+    /// As in python.org's embeddable zip: a ._pth file fixes the module path, and the library's bytecode has relative file names.
+    void embeddablePythonRunsAnAssignment()
+    {
+        const QString python = m_home->filePath("python3");
+        QVERIFY(QFile::link(testPython(), python));
+        const QString setUp = R"(
+import contextlib, py_compile, sys, zipfile
+py_compile.compile(contextlib.__file__, sys.argv[1] + ".pyc", dfile="contextlib.py")
+with zipfile.ZipFile(sys.argv[1] + ".zip", "w") as library:
+    library.write(sys.argv[1] + ".pyc", "contextlib.pyc")
+    library.writestr("only_in_zip.py", "")
+with open(sys.argv[1] + "._pth", "w") as paths:
+    print(sys.argv[1] + ".zip", *filter(None, sys.path), sep="\n", file=paths))";
+        QCOMPARE(runProgram(testPython(), {"-c", setUp, python}).code, 0);
+        install("work/sibling.py");
+        const QString client = install("work/client.py", "import contextlib, only_in_zip, sibling, services\n"
+                                                         "def send(scope, payload):\n"
+                                                         "    with contextlib.closing(None):\n"
+                                                         "        pass\n");
+        const auto variables = withVariables({{"PATH", m_home->path()}, {"VIRTUAL_ENV", ""}});
+        const Ended ended = retrylabRun({"test", client});
+        const QString report = ended.out + ended.err;
+        QVERIFY2(report.contains("has no attribute 'close'") && report.contains("client.py:4"), qPrintable(report));
     }
 
     void theStoresPythonIsTheLastResort()

@@ -41,7 +41,9 @@ def to_hex(text: str) -> str:
 
 
 def is_library(filename: str) -> bool:
-    return filename.startswith((*_LIBRARY_FOLDERS, "<")) or "site-packages" in filename or "dist-packages" in filename
+    if not os.path.isabs(filename):  # As in "<string>", and in a standard library that is compiled into a zip file.
+        return True
+    return filename.startswith(_LIBRARY_FOLDERS) or "site-packages" in filename or "dist-packages" in filename
 
 
 class Channel:

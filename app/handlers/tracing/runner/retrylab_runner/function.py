@@ -111,7 +111,7 @@ def import_script(path: str, tree: Any, arguments: list[str]) -> Any:
     module = sys.modules["__handler__"] = type(sys)("__handler__")
     module.__file__ = path
     sys.argv = [path, *arguments]
-    sys.path[0] = os.path.dirname(os.path.realpath(path))
+    sys.path.insert(0, os.path.dirname(os.path.realpath(path)))  # With a ._pth file, the first entry is the standard library.
     exec(compile_tree(tree, path), vars(module))
     return module
 

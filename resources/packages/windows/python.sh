@@ -1,0 +1,58 @@
+# shellcheck shell=sh
+# Sourced by make.sh: puts a Python into the package. $RETRYLAB_WINDOWS_PYTHON is python.org's embeddable zip or a conda
+# environment for win-64. Without it, conda-forge's Python is downloaded.
+
+python_source=${RETRYLAB_WINDOWS_PYTHON:-$PWD/build/windows-python}
+. app/conda.sh
+
+# Called before the build, so that a mistake does not show only after it.
+check_python_source() {
+    if [ -z "${RETRYLAB_WINDOWS_PYTHON:-}" ] && [ ! -f "$python_source/python.exe" ]; then
+        if ! conda=$(find_conda); then
+            echo "The package includes Python. Install micromamba or Miniforge, or set RETRYLAB_WINDOWS_PYTHON to the" \
+                "absolute path of python.org's embeddable zip." >&2
+            exit 1
+        fi
+        rm -rf "$python_source"
+        CONDA_SUBDIR=win-64 "$conda" create --yes --quiet --prefix "$python_source" --override-channels --channel conda-forge \
+            python=3.12 >&2
+    fi
+    if [ ! -f "$python_source" ] && { [ ! -d "$python_source/conda-meta" ] || [ ! -f "$python_source/python.exe" ]; }; then
+        echo "RETRYLAB_WINDOWS_PYTHON: $python_source is neither a zip file nor a conda environment for win-64." >&2
+        exit 1
+    fi
+}
+
+include_python() { # PACKAGE_FOLDER
+    say "collecting Python"
+    mkdir "$1/python"
+    if [ -f "$python_source" ]; then unpack_embeddable_python "$1"; else copy_conda_python "$1"; fi
+    echo "Licences of the software within Python: https://docs.python.org/3/license.html" >>"$1/share/licences/SOURCES.txt"
+}
+
+# Its licence covers the Visual C++ runtime that comes with it.
+unpack_embeddable_python() { # PACKAGE_FOLDER
+    unzip -q "$python_source" -d "$1/python"
+    for file in python.exe _sqlite3.pyd LICENSE.txt; do
+        [ -f "$1/python/$file" ] || { say "$python_source has no $file. Use python.org's embeddable zip for amd64."; exit 1; }
+    done
+    rm -f "$1"/python/*._pth # With this file, a script could not import the modules beside it.
+    cp "$1/python/LICENSE.txt" "$1/share/licences/python"
+    printf '\nThe folder "python" is %s from https://www.python.org/downloads/, without its ._pth file.\n' \
+        "$(basename "$python_source")" >>"$1/share/licences/SOURCES.txt"
+}
+
+# Uses the layout of the embeddable zip. Files are copied by name, because the licence of the environment's
+# Visual C++ runtime and Universal CRT does not allow bundling them.
+copy_conda_python() { # PACKAGE_FOLDER
+    library=$(basename "$python_source"/python3[0-9]*.dll .dll)
+    cp "$python_source/python.exe" "$python_source/$library.dll" "$1/python/"
+    for name in _asyncio _bz2 _ctypes _decimal _elementtree _lzma _multiprocessing _overlapped _queue _socket _sqlite3 _uuid \
+        _zoneinfo pyexpat select unicodedata; do
+        cp "$python_source/DLLs/$name.pyd" "$1/python/"
+    done
+    for name in ffi-8 libbz2 libexpat liblzma sqlite3 zlib; do
+        cp "$python_source/Library/bin/$name.dll" "$1/python/"
+    done
+    python3 resources/packages/windows/condapython.py "$python_source" "$1/python/$library.zip" "$1/share/licences"
+}
