@@ -254,6 +254,19 @@ private:
     QList<ServiceCall> m_calls;
 };
 
+/// Whether the conflicting key looks like the ID of a row that was rolled back: it is no higher than the number of requests,
+/// and a request that was never acknowledged first used it inside a write transaction.
+bool isFreedRowId(const ServiceCall &conflict, const QList<Exchange> &exchanges)
+{
+    const int number = conflict.key.value_or(QString()).toInt();
+    const auto usedKeyBeforeCommit = [&conflict](const ServiceCall &one) {
+        return one.outcome == ServiceCall::Outcome::New && one.key == conflict.key && one.holdsWriteLock;
+    };
+    return number > 0 && number <= exchanges.size() && std::ranges::any_of(exchanges, [&](const Exchange &one) {
+               return !one.reply && std::ranges::any_of(one.calls, usedKeyBeforeCommit);
+           });
+}
+
 } // namespace
 
 ServiceFailureText serviceFailureText(const Violation &violation, const Assignment &assignment, const QList<Exchange> &exchanges,
@@ -297,12 +310,12 @@ std::optional<ServiceErrorText> serviceErrorText(const QList<Exchange> &exchange
                                                 "another payload. Reply PAYLOAD_CONFLICT.")
                                     .arg(call.function)};
     }
-    const bool mayBeRowId = call.key.value_or(QString()).toInt() > 0;
     return ServiceErrorText{ProgramText::tr("Two requests use the same key."),
-                            (mayBeRowId ? ProgramText::tr("%1() raised KeyConflict. A rollback frees a row’s ID for the next "
-                                                          "request, so derive the key from the scope and the request ID.")
-                                        : ProgramText::tr("%1() raised KeyConflict, because another request had used the same "
-                                                          "key. Each scope and request ID needs a key of its own."))
+                            (isFreedRowId(call, exchanges)
+                                 ? ProgramText::tr("%1() raised KeyConflict. A rollback frees a row’s ID for the next "
+                                                   "request, so derive the key from the scope and the request ID.")
+                                 : ProgramText::tr("%1() raised KeyConflict, because another request had used the same "
+                                                   "key. Each scope and request ID needs a key of its own."))
                                 .arg(call.function)};
 }
 

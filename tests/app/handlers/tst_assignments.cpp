@@ -263,6 +263,20 @@ private Q_SLOTS:
         QCOMPARE(headline(), "Two requests use the same key.");
     }
 
+    void onlyARolledBackRowIsBlamedForAKeyConflict()
+    {
+        const auto blamesRollback = [](const QString &key, std::optional<Reply> firstReply, bool isInTransaction) {
+            Exchange first{{"s", "1", "a"}, firstReply}, second{{"s", "2", "b"}};
+            first.calls = {{.holdsWriteLock = isInTransaction, .key = key}};
+            second.calls = {{.outcome = ServiceCall::Outcome::Conflict, .key = key}};
+            return serviceErrorText({first, second}).value_or(ServiceErrorText()).explanation.contains("rollback");
+        };
+        QVERIFY(blamesRollback("1", {}, true));
+        QVERIFY(!blamesRollback("42", {}, true));
+        QVERIFY(!blamesRollback("1", {}, false));
+        QVERIFY(!blamesRollback("1", Reply{ReplyKind::New, 1, {}}, true));
+    }
+
     void inARaceTheReplyWithTheSecondJobIsWrong()
     {
         const auto failure = testStage(starterCode(assignmentOf(ProgramStage::Repair)), ProgramStage::Repair).firstFailure();
