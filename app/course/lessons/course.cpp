@@ -147,8 +147,11 @@ QList<CourseStage> Course::stagesOf(const QString &assignment) const
 
 QString Course::stageTitle(const CourseStage &stage) const
 {
-    return stage.number > 0 ? LessonText::tr("Stage %1: %2").arg(QString::number(stage.number), stage.text.title())
-                            : LessonText::tr("Assignment: %1").arg(stage.text.title());
+    if (stage.number == 0)
+        return LessonText::tr("Assignment: %1").arg(stage.text.title());
+    return (stage.assignment == kHandlerAssignmentId ? LessonText::tr("Stage %1: %2")
+                                                     : LessonText::tr("Warm-up for stage %1: %2"))
+        .arg(QString::number(stage.number), stage.text.title());
 }
 
 const Course &builtInCourse()

@@ -88,7 +88,7 @@ StageText raceStage()
         Stages::tr("Handle two copies of a request at once."),
         Stages::tr("Your handler survives concurrent requests."),
         {Stages::tr(
-             "In “4 Repair”, you race a supplied handler and repair it. This is your own handler: can it fail in the same way?"),
+             "In “Repair”, you race a supplied handler and repair it. This is your own handler: can it fail in the same way?"),
          Stages::tr("A retry can arrive while the first attempt is still running. The test now pauses your program at each "
                     "step and runs a second process meanwhile."),
          Stages::tr("In every interleaving there must be one job, and both clients must get its ID. A process that fails without "

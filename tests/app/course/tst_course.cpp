@@ -111,6 +111,14 @@ private Q_SLOTS:
         }
     }
 
+    void onlyScoredStagesAreNumbered()
+    {
+        QStringList titles;
+        for (const CourseStage &stage : builtInCourse().stages.sliced(2, 3))
+            titles << builtInCourse().stageTitle(stage);
+        QCOMPARE(titles, (QStringList{"Stage 3: Crash", "Warm-up for stage 4: Repair", "Stage 4: Race"}));
+    }
+
     void statusCountsStagesAndPractice()
     {
         Progress progress = withCode("pass", {"replay"});

@@ -146,7 +146,7 @@ QString stagePosition(ProgramStage stage)
     if (programStageNumber(stage) == 0)
         return CodingHeadlineText::tr("Assignment: %1.").arg(programStageTitle(stage));
     if (assignmentOf(stage).id != handlerAssignment().id) {
-        return CodingHeadlineText::tr("Stage %1, with a supplied handler: %2.")
+        return CodingHeadlineText::tr("Warm-up for stage %1, with a supplied handler: %2.")
             .arg(programStageNumber(stage))
             .arg(programStageTitle(stage));
     }

@@ -1,5 +1,6 @@
 #include "pages/coding/stagebar.h"
 
+#include "handlers/checks/assignment.h"
 #include "pages/coding/chipbutton.h"
 #include "widgets/card.h"
 #include "widgets/elidedlabel.h"
@@ -33,7 +34,8 @@ void StageBar::showStages(ProgramStage current, const Results &results)
         chip.setVisible((number > 0) == (programStageNumber(current) > 0));
         if (chip.isHidden())
             continue;
-        const QString name = (number > 0 ? QString::number(number) + u' ' : QString()) + programStageTitle(stage);
+        const bool isScored = handlerAssignment().stages().contains(stage); // A warm-up only shares the number of its stage.
+        const QString name = (isScored ? QString::number(number) + u' ' : QString()) + programStageTitle(stage);
         const bool hasPassed = results.passedByShownCode.contains(stage),
                    hasFailed = !hasPassed && results.failed.contains(stage);
         chip.setText(hasFailed ? QStringLiteral("✕ ") + name : hasPassed ? QStringLiteral("✓ ") + name : name);

@@ -482,6 +482,7 @@ private Q_SLOTS:
         QTRY_COMPARE(title(), "This version failed an earlier test.");
         m_page->setPassedStages(handlerAssignment().stages(), "correct\n");
         QCOMPARE(find<QPushButton>("stage4")->text(), "✕ 4 Race");
+        QCOMPARE(find<QPushButton>("stage6")->text(), "Repair");
         QVERIFY(find<QPushButton>("codingNext")->isHidden());
         editor().selectAll();
         editor().insertPlainText("correct\n");
