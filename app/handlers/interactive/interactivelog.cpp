@@ -11,6 +11,7 @@ InteractiveLog::InteractiveLog(const FolderState &files, const Assignment &assig
 qsizetype InteractiveLog::begin(InteractiveRun::Attempt attempt)
 {
     attempt.isConcurrent = m_run.liveProcesses() > 0;
+    attempt.number = int(m_run.attempts.size()) + 1;
     m_run.active = m_run.attempts.size();
     if (!attempt.isConcurrent) {
         m_run.firstCurrent = m_run.active;

@@ -73,6 +73,7 @@ private:
         }
         if (event) {
             event->tables = logged.tables;
+            event->attemptNumber = attempt.number;
             m_playback.append(*event);
         }
         m_playback.events.last().uncommitted = m_uncommitted.rows(committed);

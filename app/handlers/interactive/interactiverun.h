@@ -18,12 +18,13 @@ struct InteractiveRun
     {
         Exchange exchange;
         QString code;
-        int process = 0; ///< The lowest number, from 0, that no other process had when it started.
+        int process = 0; ///< The lowest slot, from 0, that no other process had when it started.
         int killLine = 0;
         bool isConcurrent = false; ///< It started while another process existed.
         SteppedProcess::Status status = {};
         qint64 addedJobs = 0, addedRecords = 0; ///< The rows that it committed.
         int steppedLine = 0;                    ///< Where it was paused before its latest step.
+        int number = 0;                         ///< What the user sees. It counts all processes, from 1.
 
         bool hasEnded() const { return status.state == SteppedProcess::State::Ended; }
         bool wasKilled() const;
@@ -56,7 +57,7 @@ struct InteractiveRun
     std::optional<Failure> failure;
     std::optional<Error> error; ///< Why the last command failed.
 
-    /// The latest of the current attempts with this process number. Null if there is none.
+    /// The latest of the current attempts in this slot. Null if there is none.
     const Attempt *attemptOf(int process) const;
     /// The attempt before the latest, if it was killed and the latest is its retry. Otherwise null.
     const Attempt *killedBeforeRetry() const;

@@ -48,6 +48,10 @@ struct Playback
         EntryPoint entry = EntryPoint::Submit;
         std::optional<ServiceCall> call = {};
         QList<UncommittedRow> uncommitted = {}; ///< After this event. Only Try it knows them.
+        int attemptNumber = 0;                  ///< Only in Try it; see InteractiveRun::Attempt::number.
+
+        /// The number in "process 2".
+        int processNumber() const { return attemptNumber > 0 ? attemptNumber : process + 1; }
     };
     const Assignment *assignment = &handlerAssignment();
     QList<Event> events;

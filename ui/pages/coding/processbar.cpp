@@ -50,7 +50,7 @@ void ProcessBar::showAttempt(const InteractiveRun::Attempt *attempt)
     if (!attempt)
         return;
     m_hasEnded = attempt->hasEnded();
-    const QString name = tr("process %1").arg(m_process + 1) +
+    const QString name = tr("process %1").arg(attempt->number) +
                          (attempt->exchange.entry == EntryPoint::Relay ? QStringLiteral(" · relay()") : QString());
     const qint64 pid = attempt->status.progress.pid;
     m_text->setText(name + QStringLiteral(" · ") + stateText(*attempt) +

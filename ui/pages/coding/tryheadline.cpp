@@ -110,12 +110,12 @@ private:
 
     static QString stateText(const Attempt &attempt)
     {
-        const auto atLine = [&attempt](const QString &text) { return text.arg(attempt.process + 1).arg(attempt.line()); };
+        const auto atLine = [&attempt](const QString &text) { return text.arg(attempt.number).arg(attempt.line()); };
         const auto lock = attempt.status.awaitedLock;
         switch (attempt.status.state) {
         case State::Running:
             return attempt.line() > 0 ? atLine(tr("Process %1 is running, last seen at line %2."))
-                                      : tr("Process %1 is starting.").arg(attempt.process + 1);
+                                      : tr("Process %1 is starting.").arg(attempt.number);
         case State::Paused: return atLine(tr("Process %1 is paused before line %2."));
         case State::Sleeping:
             return atLine(!lock                     ? tr("Process %1 sleeps at line %2.")
@@ -127,13 +127,12 @@ private:
             return atLine(tr("Process %1 was killed before line %2."));
         if (attempt.wasKilled())
             return attempt.line() > 0 ? atLine(tr("Process %1 was killed, last seen at line %2."))
-                                      : tr("Process %1 was killed.").arg(attempt.process + 1);
+                                      : tr("Process %1 was killed.").arg(attempt.number);
         if (attempt.exchange.entry != EntryPoint::Submit)
             return attempt.exchange.returned ? returnText(attempt.exchange)
-                                             : tr("Process %1 ended without a result.").arg(attempt.process + 1);
-        return attempt.exchange.reply
-                   ? tr("Process %1 replied %2.").arg(attempt.process + 1).arg(replyText(attempt.exchange.reply))
-                   : tr("Process %1 ended without a reply.").arg(attempt.process + 1);
+                                             : tr("Process %1 ended without a result.").arg(attempt.number);
+        return attempt.exchange.reply ? tr("Process %1 replied %2.").arg(attempt.number).arg(replyText(attempt.exchange.reply))
+                                      : tr("Process %1 ended without a reply.").arg(attempt.number);
     }
 
     CodingHeadline live() const
@@ -143,7 +142,7 @@ private:
         if (state == State::Sleeping && other && other->status.state == State::Paused)
             return {stateText(m_attempt),
                     tr("Step, continue or kill process %1. The wait does not time out while that process is paused.")
-                        .arg(other->process + 1)};
+                        .arg(other->number)};
         if (state != State::Paused)
             return {stateText(m_attempt), tr("If it does not end, press Kill.")};
         const QString context = other ? stateText(*other) : earlierKillText();

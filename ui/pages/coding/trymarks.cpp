@@ -28,7 +28,7 @@ public:
         const int line = lineOf(status.progress.line);
         if (!m_attempt.hasEnded()) {
             const QString label = status.state == SteppedProcess::State::Sleeping ? tr("process %1 waits") : tr("process %1");
-            return {{line, m_attempt.process == 0 ? Kind::Current : Kind::OtherProcess, label.arg(m_attempt.process + 1), true}};
+            return {{line, m_attempt.process == 0 ? Kind::Current : Kind::OtherProcess, label.arg(m_attempt.number), true}};
         }
         const QString cross = QStringLiteral("✕ ");
         if (status.wasKilledBeforeLine)
@@ -59,7 +59,7 @@ public:
 
     QString named(const QString &text) const
     {
-        return m_isRace ? tr("process %1: %2").arg(QString::number(m_attempt.process + 1), text) : text;
+        return m_isRace ? tr("process %1: %2").arg(QString::number(m_attempt.number), text) : text;
     }
 
 private:

@@ -116,7 +116,7 @@ void TryRunView::showOutput(const InteractiveRun &run)
         if (text.isEmpty() || (attempt.exchange.reply && !isReturnValue && !text.contains(u'\n')))
             continue;
         for (const QString &line : text.split(u'\n'))
-            lines << (run.isRace() ? tr("process %1: %2").arg(QString::number(attempt.process + 1), line) : line);
+            lines << (run.isRace() ? tr("process %1: %2").arg(QString::number(attempt.number), line) : line);
     }
     m_output->setAccessibleName(tr("Output"));
     m_output->setVisible(!lines.isEmpty());

@@ -168,9 +168,26 @@ private Q_SLOTS:
         QCOMPARE(labelsAt(fatal + 1), QString("✕ kill before line %1").arg(fatal + 1));
         click("trySend", 2);
         QVERIFY(detail().startsWith("The previous attempt was killed"));
-        QCOMPARE(title(), "Process 1 replied NEW 1.");
+        QCOMPARE(title(), "Process 2 replied NEW 1.");
         QCOMPARE(pane().headline().tone, CodingHeadline::Tone::Neutral);
         QVERIFY(tested.isEmpty());
+    }
+
+    void everyProcessHasItsOwnNumber()
+    {
+        openCode(codeAfterHints(4));
+        clickLineNumber(lineOf("INSERT INTO jobs"));
+        click("trySend");
+        QVERIFY(title().startsWith("Process 1 was killed"));
+        click("trySendAndStep", 2);
+        QVERIFY2(title().startsWith("Process 3 is paused") && detail().startsWith("Process 2 is paused"), qPrintable(detail()));
+        QCOMPARE(pane().findChild<QPushButton *>("tryKill1")->accessibleName(), "process 2: Kill");
+        click("tryStep1");
+        QCOMPARE(labelsAt(lineOf("print(submit")), "process 3");
+        checkFit("numbers");
+        click("tryEmpty");
+        click("trySend");
+        QVERIFY2(title().startsWith("Process 1 "), qPrintable(title()));
     }
 
     void doesNotBlameNewCodeForOldRows()

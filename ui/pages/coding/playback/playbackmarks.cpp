@@ -48,7 +48,7 @@ QList<LineMark> playbackMarks(const Playback &playback, int position, const QStr
     const bool isAtEnd = position == playback.events.size();
     QList<LineMark> running, faults;
     const auto mark = [&](QList<LineMark> &marks, const Playback::Event &event, bool isFault, const QString &text) {
-        const QString process = isRace ? PlaybackMarkText::tr("process %1").arg(event.process + 1) : QString();
+        const QString process = isRace ? PlaybackMarkText::tr("process %1").arg(event.processNumber()) : QString();
         const QString label = process.isEmpty() || text.isEmpty() ? process + text
                                                                   : PlaybackMarkText::tr("%1: %2").arg(process, text);
         const LineMark::Kind kind = isFault              ? LineMark::Kind::Fault

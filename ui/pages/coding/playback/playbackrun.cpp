@@ -77,6 +77,21 @@ private:
     using Kind = Playback::Event::Kind;
     using ItemKind = Sequence::Item::Kind;
 
+    /// In Try it, a lane is reused by later processes, which have other numbers. Empty if the lane is not used.
+    QString processNumbersInLane(int process, bool isRelay) const
+    {
+        constexpr qsizetype kMaxShown = 3;
+        QStringList numbers;
+        for (const Playback::Event &event : m_playback.events) {
+            if (event.kind == Kind::Request && event.process == process && (event.entry == EntryPoint::Relay) == isRelay)
+                numbers << QString::number(event.processNumber());
+        }
+        numbers.removeDuplicates();
+        if (numbers.size() > kMaxShown)
+            numbers = QStringList{QStringLiteral("…"), numbers.constLast()};
+        return numbers.join(QStringLiteral(", "));
+    }
+
     void addLanes()
     {
         using Role = Sequence::Lane::Role;
@@ -86,16 +101,14 @@ private:
             {Role::Client, assignment.entry == EntryPoint::Send ? PlaybackRunText::tr("caller") : PlaybackRunText::tr("client")});
         for (const bool isRelay : {false, true}) {
             for (const int process : {0, 1}) {
-                const bool isUsed = std::ranges::any_of(m_playback.events, [&](const Playback::Event &one) {
-                    return one.kind == Kind::Request && one.process == process && (one.entry == EntryPoint::Relay) == isRelay;
-                });
-                if (!isUsed && (isRelay || process > 0))
+                const QString numbers = processNumbersInLane(process, isRelay);
+                if (numbers.isEmpty() && (isRelay || process > 0))
                     continue;
                 m_lanes[isRelay][process] = int(lanes.size());
                 const QString numbered = isRelay ? PlaybackRunText::tr("relay %1") : PlaybackRunText::tr("process %1");
-                lanes.append({Role::Worker, m_isRace  ? numbered.arg(process + 1)
-                                            : isRelay ? PlaybackRunText::tr("relay")
-                                                      : PlaybackRunText::tr("process")});
+                lanes.append({Role::Worker, m_isRace && !numbers.isEmpty() ? numbered.arg(numbers)
+                                            : isRelay                      ? PlaybackRunText::tr("relay")
+                                                                           : PlaybackRunText::tr("process")});
             }
         }
         m_database = int(lanes.size());
