@@ -128,12 +128,20 @@ private Q_SLOTS:
         Language::use(QStringLiteral("en"));
     }
 
+    void aCrashIsNotCalledAKill()
+    {
+        for (const Translated &message : messagesOf(m_ts)) {
+            if (message.source.contains(u"crashed") && !message.source.contains(u"kill", Qt::CaseInsensitive))
+                QVERIFY2(!message.translation.contains(u"강제 종료"), qPrintable(message.source));
+        }
+    }
+
     void koreanWordingIsConsistent_data()
     {
         QTest::addColumn<QString>("forbidden");
         QTest::newRow("a test is not an exam") << "(?<!중간|기말)시험(?! 문제)";
         QTest::newRow("particles after a vowel") << "테스트’?(은|을|이|과|으로)(?![가-힣])";
-        QTest::newRow("attempts use ordinal()") << "\\d번째 (시도|전달|처리)";
+        QTest::newRow("ordinals use ordinal()") << "\\d번째";
         QTest::newRow("counts have a counter") << "(작업|기록|요청|결제|메일|프로세스|worker)[이가은는을를도]? (둘|셋|넷)(?! 다)";
     }
     void koreanWordingIsConsistent()

@@ -2,6 +2,7 @@
 
 #include "handlers/report/failuretext.h"
 #include "support/i18n/contexts.h"
+#include "support/i18n/ordinal.h"
 
 namespace retrylab {
 
@@ -87,9 +88,9 @@ QStringList serviceFaultLines(const ServiceFault &fault)
 {
     QStringList lines;
     if (fault.lostCall >= 0)
-        lines << ProgramText::tr("Call %1 to the service is lost.").arg(fault.lostCall + 1);
+        lines << ProgramText::tr("Call %1 to the service is lost.").arg(ordinal(fault.lostCall + 1));
     if (fault.lostReply >= 0)
-        lines << ProgramText::tr("The reply to call %1 is lost.").arg(fault.lostReply + 1);
+        lines << ProgramText::tr("The reply to call %1 is lost.").arg(ordinal(fault.lostReply + 1));
     if (fault.downSeconds == ServiceFault::forever)
         lines << ProgramText::tr("The service is down.");
     else if (fault.downSeconds > 0)
