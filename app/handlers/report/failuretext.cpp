@@ -8,6 +8,7 @@
 #include "handlers/tracing/tracerecorder.h"
 #include "model/design/verdict.h"
 #include "support/i18n/contexts.h"
+#include "support/i18n/ordinal.h"
 #include "support/i18n/language.h"
 #include "support/platform/death.h"
 
@@ -67,12 +68,14 @@ QStringList powerCutLines(const PowerCutFinding &cut, bool withholdsFix)
     if (cut.hasIdleConnection)
         lines.prepend(
             ProgramText::tr("Another connection is open, as on any busy server, so closing the database does not sync it."));
-    if (withholdsFix && cut.restoresJournal)
-        return lines << ProgramText::tr("The deleted journal reappears and rolls back the last commit.");
-    if (withholdsFix)
-        return lines << ProgramText::tr("They were only in the page cache.");
+    if (withholdsFix) {
+        lines << (cut.restoresJournal ? ProgramText::tr("The deleted journal reappears and rolls back the last commit.")
+                                      : ProgramText::tr("They were only in the page cache."));
+    }
     if (cut.settings)
         lines << commitSettingsText(cut.settings);
+    if (withholdsFix)
+        return lines;
     if (cut.restoresJournal) {
         lines << ProgramText::tr(
             "The deleted journal reappears and rolls back the last commit. Use PRAGMA synchronous=EXTRA, or WAL mode with FULL.");
@@ -326,7 +329,7 @@ QStringList faultLines(const ExecutedStep &executed)
     switch (executed.step.kind) {
     case ProgramStep::Kind::Send:
         if (executed.step.repeats > 1)
-            return {ProgramText::tr("This is order %1 of one process.").arg(executed.step.point)};
+            return {ProgramText::tr("This is order %1 of one process.").arg(ordinal(executed.step.point))};
         break;
     case ProgramStep::Kind::Wait:
         return {executed.step.point == 1 ? ProgramText::tr("An hour passes.")

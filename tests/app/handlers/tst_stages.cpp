@@ -79,7 +79,9 @@ private Q_SLOTS:
             QVERIFY(failure);
             const QString text = failureExplanation(failure.value_or(ProgramFailure())) +
                                  storyOf(failure.value_or(ProgramFailure())).join(u' ');
-            QVERIFY2(text.contains("had not reached the disk") && !text.contains("synchronous"), qPrintable(text));
+            const QString settings = QString("In effect: synchronous=%1, journal_mode=DELETE.").arg(level);
+            QVERIFY2(text.contains("had not reached the disk") && text.count(settings) == 2, qPrintable(text));
+            QVERIFY2(!QString(text).remove(settings).contains("synchronous"), qPrintable(text));
         }
     }
 
