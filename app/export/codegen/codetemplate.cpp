@@ -37,6 +37,7 @@ CodeTemplate::CodeTemplate(const Design &design, CodeLanguage language)
         {"cache", design.usesCache()},
         {"mail", design.sendsMail()},
         {"charge", design.charges()},
+        {"chargekey", has(Step::ChargeWithKey)},
         {"number", has(Step::ChargeWithKey) || design.usesCache()},
         {"outside", design.goesOutside()},
         {"relay", !design.relay.isEmpty()},

@@ -46,12 +46,15 @@ constexpr const char *kJavaScriptHelpers = R"code(
 [lease]const RESERVE = `INSERT INTO requests(scope, rid, payload, stored_at) VALUES(?, ?, ?, ?)
 [lease]ON CONFLICT(scope, rid) DO UPDATE SET stored_at=excluded.stored_at
 [lease]WHERE result IS NULL AND stored_at<=excluded.stored_at-${LEASE_SECONDS}`;
+[chargekey]
+[chargekey]class KeyConflict extends Error {}
 
 // @serve@
 function serve(db, ...request) {
   try {
     return submit(db, ...request);
   } catch (error) {
+[chargekey]    if (error instanceof KeyConflict) return ["PAYLOAD_CONFLICT", null];
     if (!String(error.code).includes("SQLITE")) throw error;
     if (error.message.includes("UNIQUE constraint failed: requests")) return ["KEY_TAKEN", null];
     console.error("SQLite:", error.message);
@@ -117,6 +120,12 @@ function counts() {
 [mail]
 [charge]function charge(text, key = null) {
 [charge]  callService("INSERT OR IGNORE INTO charges(key, text) VALUES(?, ?)", key, text);
+[chargekey]  const outside = connect("outside.sqlite");
+[chargekey]  const first = outside.prepare("SELECT text FROM charges WHERE key=?").get(key);
+[chargekey]  outside.close();
+[chargekey][!lookup]  if (first && first.text !== text) throw new KeyConflict(key);
+[chargekey][lookup][!json]  if (first && first.text !== text) throw new KeyConflict(key);
+[chargekey][lookup][json]  if (first && !sameJson(first.text, text)) throw new KeyConflict(key);
 [charge]}
 [charge]
 [cache]function cacheGet(key) {

@@ -54,6 +54,10 @@ constexpr const char *kPythonHelpers = R"code(
 [lease]RESERVE = f"""INSERT INTO requests(scope, rid, payload, stored_at) VALUES(?, ?, ?, ?)
 [lease]ON CONFLICT(scope, rid) DO UPDATE SET stored_at=excluded.stored_at
 [lease]WHERE result IS NULL AND stored_at<=excluded.stored_at-{LEASE_SECONDS}"""
+[chargekey]
+[chargekey]
+[chargekey]class KeyConflict(Exception):
+[chargekey]    pass
 
 
 # db = sqlite3.connect(file, isolation_level=None)
@@ -62,6 +66,8 @@ constexpr const char *kPythonHelpers = R"code(
 def serve(db, *request):
     try:
         return submit(db, *request)
+[chargekey]    except KeyConflict:
+[chargekey]        return "PAYLOAD_CONFLICT", None
     except sqlite3.Error as error:
         if "UNIQUE constraint failed: requests" in str(error):
             return "KEY_TAKEN", None
@@ -129,6 +135,11 @@ def counts():
 [charge]def charge(text, key=None):
 [charge]    with closing(connect("outside.sqlite")) as outside:
 [charge]        outside.execute("INSERT OR IGNORE INTO charges(key, text) VALUES(?, ?)", (key, text))
+[chargekey]        first = outside.execute("SELECT text FROM charges WHERE key=?", (key,)).fetchone()
+[chargekey][!lookup]    if first and first["text"] != text:
+[chargekey][lookup][!json]    if first and first["text"] != text:
+[chargekey][lookup][json]    if first and not same_json(first["text"], text):
+[chargekey]        raise KeyConflict(key)
 [charge]
 [charge]
 [cache]def cache_get(key):

@@ -264,6 +264,23 @@ private Q_SLOTS:
         }
     }
 
+    /// The first attempt is killed after its charge, and the retry has another payload.
+    void thePaymentServiceRejectsAKeyWithAnotherPayload()
+    {
+        const QTemporaryDir folder;
+        Experiment experiment = *killedAt(LabTest::experiment(u"payment-with-key"), u"before-commit");
+        for (const CodeLanguage language : codeLanguages) {
+            QString code = *savedProgram(experiment, language);
+            code.replace("reply = serve(db, *REQUEST)", "reply = serve(db, *REQUEST[:2], 'another')");
+            code.replace("reply = serve(db, ...REQUEST)", "reply = serve(db, REQUEST[0], REQUEST[1], 'another')");
+            const QString file = folder.filePath("lab." + codeFileSuffix(language));
+            QVERIFY(bool(writeWhole(file, code.toUtf8())));
+            const QString printed = output(language == CodeLanguage::Python ? m_python : m_node, {file});
+            QVERIFY2(toldIn(printed).value("before-commit") == (Told{"PAYLOAD_CONFLICT", "(0, 0) then (0, 0)", "charges 1"}),
+                     qPrintable(printed));
+        }
+    }
+
     /// Request "a" is killed after its record. Request "c" runs between the record and the job of request "b".
     void requestsNeverShareAJob()
     {
