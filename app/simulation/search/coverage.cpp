@@ -31,7 +31,7 @@ QString faultName(const AttackReport &report, AttackKind kind)
 CoverageLine statusOfPart(const AttackReport &report, const AttackPart &part)
 {
     if (!part.complete && part.runs == 0)
-        return {CoverageState::NotRun, CoverageText::tr("not run")};
+        return {CoverageState::NotRun, CoverageText::tr("not covered by this search yet")}; // Another may have.
     if (!part.complete) {
         const QString why = report.cancelled || report.error ? CoverageText::tr("stopped early")
                                                              : CoverageText::tr("stopped at the run limit");

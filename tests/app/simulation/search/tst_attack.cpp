@@ -127,7 +127,7 @@ private Q_SLOTS:
         QVERIFY(attackSummary(report).startsWith(incompleteSearchText()));
         QVERIFY(attackSummary(report).contains("Races: stopped at the run limit."));
         QCOMPARE(checklistOf(report), (QStringList{"Kills: passed at all 7 points", "Races: stopped at the run limit",
-                                                   "Races with a kill: not run", "Message faults: not run"}));
+                                                   "Races with a kill: not covered by this search yet", "Message faults: not covered by this search yet"}));
         QCOMPARE(coverageChecklist(report)[1].state, CoverageLine::State::Incomplete);
     }
 

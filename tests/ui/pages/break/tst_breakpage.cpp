@@ -73,7 +73,9 @@ private Q_SLOTS:
         turnTo(MainWindow::Page::Break);
         QTRY_VERIFY(tried().contains("Only kill points were tested"));
         const QString kills = "Kills: passed at all 7 points";
-        QCOMPARE(checklist(), (QStringList{kills, "Races: not run", "Races with a kill: not run", "Message faults: not run"}));
+        QCOMPARE(checklist(),
+                 (QStringList{kills, "Races: not covered by this search yet", "Races with a kill: not covered by this search yet",
+                              "Message faults: not covered by this search yet"}));
         QVERIFY(!endings()->isVisible()); // Only the headline states the result.
 
         QSet<QString> whileRunning;
@@ -81,11 +83,12 @@ private Q_SLOTS:
         connect(find<BreakView>()->findChild<SearchSession *>(), &SearchSession::changed, &watcher,
                 [&] { whileRunning << checklist().first(3).join(u'|'); });
         tryIt();
-        QVERIFY(whileRunning.contains("Kills: running…|Races: not run|Races with a kill: not run"));
-        QVERIFY(whileRunning.contains(kills + "|Races: running…|Races with a kill: not run"));
+        QVERIFY(whileRunning.contains(
+            "Kills: running…|Races: not covered by this search yet|Races with a kill: not covered by this search yet"));
+        QVERIFY(whileRunning.contains(kills + "|Races: running…|Races with a kill: not covered by this search yet"));
         QVERIFY(whileRunning.contains(kills + "|Races: failure found|Races with a kill: running…"));
-        QCOMPARE(checklist(),
-                 (QStringList{kills, "Races: failure found", "Races with a kill: failure found", "Message faults: not run"}));
+        QCOMPARE(checklist(), (QStringList{kills, "Races: failure found", "Races with a kill: failure found",
+                                           "Message faults: not covered by this search yet"}));
         QCOMPARE(find<CoverageList>()->accessibleName(), checklist().join(". ") + u'.');
         QVERIFY(endings()->isVisible() && !find<BreakView>()->findChild<QLabel *>("verdict")->isVisible());
         chooseWay(Way::Chance);
