@@ -6,6 +6,7 @@
 #include "classroom/results/classfiles.h"
 #include "export/zip/zippacking.h"
 #include "support/files/atomicwrite.h"
+#include "support/files/damagedfile.h"
 #include "support/files/writeerror.h"
 
 #include <QDir>
@@ -27,6 +28,14 @@ std::optional<QString> ownerOfPage(const QString &path)
                                   ? file.read(feedbackPageHeaderSize)
                                   : QByteArray();
     return isFeedbackPage(header) ? std::optional(studentIdIn(header)) : std::nullopt;
+}
+
+/// Without an ID, a resubmission cannot be told from the work of a namesake in another section.
+bool mayReplaceNamesake(const QString &path, const QByteArray &newPage)
+{
+    const auto owner = ownerOfPage(path);
+    QFile file(path);
+    return owner && owner->isEmpty() && file.open(QIODevice::ReadOnly) && !showSameProgram(file.readAll(), newPage);
 }
 
 QString pageStem(const QString &student)
@@ -74,7 +83,12 @@ Result<> FeedbackFolder::write(const GradeRecord &record)
     const QByteArray page = feedbackPage(record);
     if (!record.moodleFolder.isEmpty())
         m_moodlePages.insert(record.moodleFolder + u"/retry-lab-feedback.html"_s, page);
-    return writeWhole(QDir(m_path).filePath(name), page);
+    const QString path = QDir(m_path).filePath(name);
+    if (mayReplaceNamesake(path, page)) {
+        if (const auto kept = keepOriginal(path, u"earlier"); !kept)
+            return kept.error();
+    }
+    return writeWhole(path, page);
 }
 
 Result<QString> FeedbackFolder::writeMoodleZip() const

@@ -14,7 +14,8 @@ namespace retrylab {
 struct GradeRecord;
 
 /// Writes the feedback pages of one class, each under its own safe name. It replaces a student's earlier page, but neither
-/// that of a namesake with another ID, nor any other file.
+/// that of a namesake with another ID, nor any other file. A page without an ID may be a namesake's, so it keeps a copy of one
+/// that shows another program.
 class FeedbackFolder
 {
 public:

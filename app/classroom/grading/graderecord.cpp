@@ -61,6 +61,7 @@ GradeRecord recordOf(const Submission &submission, const Grade &grade, bool isSt
         record.stages << stageStatus(grade.report, stage);
     record.isStrict = isStrict;
     record.isAtRisk = isAtRisk(grade.report);
+    record.isRiskUndecided = grade.report.resultOf(ProgramCheck::PowerCut).isUndoUndecided;
     record.note = gradeNote(grade);
     record.sections = gradeDetails(grade);
     record.mainFile = grade.mainFile;

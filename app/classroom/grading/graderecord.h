@@ -28,7 +28,8 @@ struct GradeRecord
     QList<CheckResult::Status> stages = {}; ///< In the assignment's order.
     bool isStrict = false;
     bool isAtRisk = false;
-    QString note = {}; ///< In the language in which the record was made, as are the sections.
+    bool isRiskUndecided = false; ///< The strict rule could not be tested.
+    QString note = {};            ///< In the language in which the record was made, as are the sections.
     QList<GradeSection> sections = {};
     QString mainFile = {};
     QByteArray code = {};

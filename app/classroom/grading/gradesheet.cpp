@@ -29,7 +29,7 @@ Sheet gradeSheet(const QList<GradeRecord> &records, const Assignment &assignment
         const bool hasPassedCut = record.statusOf(ProgramStage::PowerCut) == CheckResult::Status::Passed;
         sheet.rows.append(row << (record.edit.score ? QVariant(record.score()) : QVariant(record.testScore()))
                               << gradeStatusText(record) << noteText(record) << gradeStatusId(record.status()) << record.id
-                              << (hasPassedCut ? QVariant(record.isAtRisk) : QVariant())
+                              << (hasPassedCut && !record.isRiskUndecided ? QVariant(record.isAtRisk) : QVariant())
                               << (testsDurability(assignment) ? QVariant(durabilityRuleId(record.isStrict)) : QVariant())
                               << record.testScore() << record.edit.comment);
     }

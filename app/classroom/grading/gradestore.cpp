@@ -42,7 +42,7 @@ QString fingerprintOf(const Submission &submission)
     for (const SubmittedFile &file : submission.files)
         files << file.path.toUtf8() + '\0' + file.data;
     for (const Submission::UnreadableFile &file : submission.unreadable)
-        files << file.name.toUtf8();
+        files << file.name.toUtf8() + '\0' + file.checksum;
     std::ranges::sort(files);
     return digestOf(files);
 }
@@ -99,6 +99,7 @@ std::optional<GradeStore::TestResult> readResult(const QString &path, const Subm
                                                                                            : Grade::Status::Review;
     record.isStrict = json[u"strict"].toBool();
     record.isAtRisk = json[u"atRisk"].toBool();
+    record.isRiskUndecided = json[u"atRisk"].isNull();
     record.note = json[u"note"].toString();
     for (const auto &section : json[u"sections"].toArray())
         record.sections.append({section.toObject().value(u"heading").toString(), section.toObject().value(u"text").toString()});
@@ -159,7 +160,7 @@ Result<> GradeStore::writeResult(const Submission &submission, const GradeRecord
                           {{u"status"_s, gradeStatusId(record.testStatus)},
                            {u"stages"_s, stages},
                            {u"strict"_s, settings.isStrict},
-                           {u"atRisk"_s, record.isAtRisk},
+                           {u"atRisk"_s, record.isRiskUndecided ? QJsonValue() : QJsonValue(record.isAtRisk)},
                            {u"superseded"_s, isSupersededHandIn(submission)},
                            {u"note"_s, record.note},
                            {u"sections"_s, sections},

@@ -25,6 +25,7 @@ struct Submission
     {
         QString name;
         QString reason;
+        QByteArray checksum = {}; ///< See ClassFile.
     };
 
     /// One of several hand-ins with the same typed name: a resubmission, or a namesake's.

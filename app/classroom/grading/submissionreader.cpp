@@ -226,7 +226,7 @@ Submission submissionOf(const StudentUploads &student)
             if (entry.hasData())
                 submission.files.append({path, entry.file.data, attempt, entry.claim.stages});
             else if (!entry.file.problem.isEmpty())
-                submission.unreadable.append({path, entry.file.problem});
+                submission.unreadable.append({path, entry.file.problem, entry.file.checksum});
         }
     }
     return submission;
@@ -333,7 +333,8 @@ Result<ClassSubmissions> readSubmissions(const QString &path, const std::stop_to
     });
     const QFileInfo info(QDir(path).absolutePath());
     const QString name = info.isDir() ? info.fileName() : info.completeBaseName();
-    if (const Submitter owner = submittersOf({name + u'/'}, {}).constFirst(); !owner.moodleFolder.isEmpty()) {
+    if (const Submitter owner = submittersOf({name + u'/'}, {}).constFirst();
+        !owner.moodleFolder.isEmpty() && isFolderOrZip(path)) {
         download->folders = QStringList{name}; // It is one student's part of a download.
         for (ClassFile &file : download->files) {
             file.path.prepend(name + u'/');

@@ -15,7 +15,8 @@ struct ClassSubmissions
     std::optional<Error> damage = {}; ///< Set if the download is a damaged zip file, so that students may be missing.
 };
 
-/// Reads a folder or zip file into memory and groups its files by student. Runs nothing and writes nothing. Waits for the disk.
+/// Reads a folder, a zip file or one student's file into memory, and groups the files by student. Runs nothing and writes
+/// nothing. Waits for the disk.
 ///
 /// A learning platform's file names identify the students. Otherwise each folder, zip file or file at the top level is one
 /// student, after removing any folder that wraps the whole class. A course hand-in with code for the assignment counts as

@@ -18,6 +18,8 @@
 #include <fstream>
 #include <sstream>
 
+#include <zlib.h>
+
 namespace retrylab {
 
 namespace {
@@ -88,6 +90,30 @@ QByteArray classFileName(const fs::path &path)
 }
 #endif
 
+/// Leaves out the CRC-32 of a file that is too large to read.
+QByteArray checksumOf(quint64 size, quint32 crc)
+{
+    return QByteArray::number(size) + ':' + QByteArray::number(size > quint64(kInnerZipSizeLimit) ? 0 : crc);
+}
+
+/// Empty unless it is a regular file that can be opened.
+QByteArray checksumOfFile(const fs::path &path)
+{
+    std::error_code error;
+    if (!fs::is_regular_file(path, error))
+        return {};
+    std::ifstream stream(path, std::ios::binary);
+    if (!stream)
+        return {};
+    const qint64 size = streamSize(stream);
+    uLong crc = 0;
+    for (qint64 offset = 0; offset < size && size <= kInnerZipSizeLimit; offset += kClassMegabyte) {
+        const QByteArray part = bytesAt(stream, offset, std::min<qint64>(kClassMegabyte, size - offset));
+        crc = crc32(crc, reinterpret_cast<const Bytef *>(part.constData()), uInt(part.size()));
+    }
+    return checksumOf(quint64(size), quint32(crc));
+}
+
 /// A platform puts its own prefix before the name of an uploaded system file. Such a file still gets its note if the student
 /// uploaded nothing else.
 void removeUploadedSystemFiles(QList<ClassFile> &files)
@@ -108,10 +134,13 @@ class ClassFileReader
 public:
     ClassFileReader(ClassFileFilter filter, std::stop_token stop) : m_filter(std::move(filter)), m_stop(std::move(stop)) {}
 
-    Result<ClassDownload> read(const fs::path &path)
+    Result<ClassDownload> read(const QString &download)
     {
-        std::error_code error;
-        if (const auto done = fs::is_directory(path, error) ? readFolder(path) : readFile(path, {}); !done)
+        const fs::path path = nativeClassPath(download);
+        const QFileInfo info(download);
+        if (!isFolderOrZip(download))
+            readOrSkipFile(path, info.fileName().normalized(QString::NormalizationForm_C));
+        else if (const auto done = info.isDir() ? readFolder(path) : readFile(path, {}); !done)
             return done.error();
         if (m_dataSize > kClassDataLimit) {
             return classFileError(LessonText::tr("The answers exceed the limit of %1 MB in total. Collect fewer files at a time.")
@@ -140,10 +169,15 @@ private:
 
     bool shouldStop() const { return m_stop.stop_requested() || m_dataSize > kClassDataLimit; }
 
-    void noteFailure(const QString &name, const Result<> &result)
+    void addSkipped(const QString &name, const Error &reason, const QByteArray &checksum = {})
     {
-        if (!result)
-            m_files.append({name, {}, result.error().text()});
+        m_files.append({name, {}, reason.text(), {}, checksum});
+    }
+
+    void readOrSkipFile(const fs::path &path, const QString &name)
+    {
+        if (const auto done = readFile(path, name); !done)
+            addSkipped(name, done.error(), checksumOfFile(path));
     }
 
     Result<> readFolder(const fs::path &top)
@@ -182,8 +216,12 @@ private:
         for (const Item &file : std::as_const(files))
             encoded << file.name;
         const QStringList names = decodeFileNames(encoded, FileNameOrigin::Folder);
-        for (qsizetype i = 0; i < files.size() && !shouldStop(); ++i)
-            noteFailure(names[i], files[i].error ? unreadableClassFile(files[i].error) : readFile(files[i].path, names[i]));
+        for (qsizetype i = 0; i < files.size() && !shouldStop(); ++i) {
+            if (files[i].error)
+                addSkipped(names[i], unreadableClassFile(files[i].error));
+            else
+                readOrSkipFile(files[i].path, names[i]);
+        }
         return Done();
     }
 
@@ -233,9 +271,11 @@ private:
         if (const auto admitted = admit(entries, depth); !admitted)
             return zip.isIncomplete() ? classFileError(admitted.error().text() + u' ' + incompleteZipText()) : admitted.error();
         for (const ZipArchive::Entry &entry : std::as_const(entries)) {
+            if (shouldStop())
+                break;
             const QString member = joined(name, entry.name);
-            if (!shouldStop())
-                noteFailure(member, readMember(zip, entry, member, depth));
+            if (const auto done = readMember(zip, entry, member, depth); !done)
+                addSkipped(member, done.error(), checksumOf(entry.size, entry.crc));
         }
         if (name.isEmpty()) // The download itself.
             m_isIncomplete = zip.isIncomplete();
@@ -360,14 +400,9 @@ Result<ClassDownload> readClassFiles(const QString &path, const ClassFileFilter 
 {
     if (const QFileInfo info(path); !info.isReadable())
         return Error{info.exists() ? ErrorCode::FileNotReadable : ErrorCode::FileMissing, path, {}};
-    const QString shown = QDir::toNativeSeparators(path);
-    if (!isFolderOrZip(path))
-        return classFileError(
-            LessonText::tr("%1 is not a folder or a zip file. Choose the folder or zip file that contains the hand-ins.")
-                .arg(shown));
-    auto files = ClassFileReader(filter, stop).read(nativeClassPath(path));
+    auto files = ClassFileReader(filter, stop).read(path);
     if (!files)
-        return classFileError(QStringLiteral("%1: %2").arg(shown, files.error().text()));
+        return classFileError(QStringLiteral("%1: %2").arg(QDir::toNativeSeparators(path), files.error().text()));
     return files;
 }
 

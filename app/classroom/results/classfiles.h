@@ -19,6 +19,7 @@ struct ClassFile
     QByteArray data; ///< What the ClassFileFilter returned.
     QString problem; ///< Why the file was skipped; empty if it has data.
     Submitter submitter = {};
+    QByteArray checksum = {}; ///< Of a skipped file, to show when it is replaced. It is the same inside and outside a zip file.
 };
 
 struct ClassDownload
@@ -34,7 +35,7 @@ using ClassFileFilter = std::function<Result<QByteArray>(const QByteArray &conte
 /// Whether the path is a folder or, judging by its content, a zip file. Waits for the disk.
 bool isFolderOrZip(const QString &path);
 
-/// The files in a folder or zip file and in the folders and zip files inside it. Waits for the disk.
+/// The files in a folder or zip file and in the folders and zip files inside it, or else the file itself. Waits for the disk.
 /// Leaves out system files, and receipts that the filter rejects.
 /// Fails if the download as a whole exceeds a limit. A single file that does is returned with its problem.
 Result<ClassDownload> readClassFiles(const QString &path, const ClassFileFilter &filter, const std::stop_token &stop);

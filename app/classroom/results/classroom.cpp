@@ -10,6 +10,7 @@
 #include "support/i18n/language.h"
 
 #include <QDir>
+#include <QFileInfo>
 #include <QHash>
 
 #include <algorithm>
@@ -66,6 +67,12 @@ Classroom Classroom::withoutNames() const
 
 Result<Classroom> readClassroom(const QString &path, const QList<Lesson> &lessons, const std::stop_token &stop)
 {
+    if (QFileInfo(path).isReadable() && !isFolderOrZip(path)) {
+        return Error{ErrorCode::BadArgument,
+                     LessonText::tr("%1 is not a folder or a zip file. Choose the folder or zip file that contains the hand-ins.")
+                         .arg(QDir::toNativeSeparators(path)),
+                     {}};
+    }
     const auto download = readClassFiles(path, handInData, stop);
     if (!download)
         return download.error();
@@ -74,7 +81,7 @@ Result<Classroom> readClassroom(const QString &path, const QList<Lesson> &lesson
         classroom.damage = Error{
             ErrorCode::BadArgument, QStringLiteral("%1: %2").arg(QDir::toNativeSeparators(path), incompleteZipText()), {}};
     }
-    for (const auto &[file, data, problem, submitter] : download->files) {
+    for (const auto &[file, data, problem, submitter, checksum] : download->files) {
         if (stop.stop_requested())
             break;
         ++classroom.files;

@@ -156,7 +156,8 @@ void ZipArchive::listEntries()
             undeclaredIndices << index;
         }
         unclaimed -= isValid ? info.comp_size : 0;
-        m_entries << (isValid ? Entry{QString::fromUtf8(name), info.size, info.comp_size, zipEntryProblem(info), quint64(index)}
+        m_entries << (isValid ? Entry{QString::fromUtf8(name), info.size, info.comp_size, zipEntryProblem(info), quint64(index),
+                                      info.crc}
                               : Entry{QString::fromUtf8(name), 0, 0, damagedZipEntryText(), quint64(index)});
     }
     const QStringList decoded = decodeFileNames(undeclared, FileNameOrigin::Zip);

@@ -30,6 +30,7 @@ public:
         quint64 compressedSize = 0;
         QString problem; ///< Why the entry cannot be read, as far as the directory shows.
         quint64 index = 0;
+        quint32 crc = 0;
     };
 
     /// Judges by content. Also true for a damaged zip file, and for one behind other data, such as a self-extracting program.

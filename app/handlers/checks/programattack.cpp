@@ -180,6 +180,7 @@ Result<> ProgramChecker::runChecks()
         }
         if (check == ProgramCheck::PowerCut && m_report.power) {
             outcome->mayUndo = m_report.power->mayUndo;
+            outcome->isUndoUndecided = m_report.power->isUndoUndecided;
             outcome->settings = m_commitSettings;
         }
         outcome->elapsedMs = timer.elapsed();
@@ -355,6 +356,7 @@ Result<CheckResult> ProgramChecker::runPowerCuts(CheckRunner &runner, const QLis
         if (!strict)
             return strict;
         m_report.power->mayUndo = strict->status == Status::Failed;
+        m_report.power->isUndoUndecided = strict->status == Status::NotRun;
     }
     return result;
 }

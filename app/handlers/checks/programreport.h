@@ -62,6 +62,7 @@ struct CheckResult
     QList<Request> refused = {};                 ///< See ProgramStep::mayBeRefused.
     std::optional<CommitSettings> settings = {}; ///< For the power cut: those of the last commit that was tested.
     QList<ServiceAdvice> advice = {};
+    bool isUndoUndecided = false; ///< For the power cut; see ProgramPower.
 
     /// It was requested and could apply, but a limit of the tracer prevents a verdict.
     bool isUndecided() const
@@ -90,6 +91,7 @@ struct ProgramPower
     quint64 states = 0;
     /// A history failed in which a deleted journal reappears. Under the lenient rule, that is not a failure of the check.
     bool mayUndo = false;
+    bool isUndoUndecided = false; ///< Under the lenient rule, those histories neither passed nor failed.
 };
 
 struct ProgramReport

@@ -1,5 +1,6 @@
 #include "classroom/grading/feedbackfolder.h"
 #include "classroom/grading/feedbackpage.h"
+#include "classroom/grading/gradesheet.h"
 #include "classroom/grading/gradestore.h"
 #include "classroom/grading/mainfile.h"
 #include "classroom/grading/safenames.h"
@@ -13,6 +14,7 @@
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "support/platformsheets.h"
+#include "support/programtest.h"
 #include "support/sample.h"
 #include "support/stagesolution.h"
 #include "support/terminal.h"
@@ -256,6 +258,33 @@ private Q_SLOTS:
         QVERIFY(!bytesOfFile(path("class/pages/Ada.html")).contains("disk states"));
     }
 
+    /// The program commits its record separately. If that commit is undone for a second job, it waits for a lease.
+    FULL_ONLY void atRiskIsEmptyIfTheStrictRuleIsUndecided()
+    {
+        QByteArray code = programTemplate("submit.py").replace("=EXTRA", "=FULL");
+        code.replace("job = db.execute(", R"py(left, = db.execute(
+            "SELECT max(id) FROM jobs WHERE id NOT IN (SELECT result FROM requests)").fetchone()
+        if left and left > 1:
+            sys.exit("wait for the lease")
+        job = left or db.execute()py");
+        code.replace(".lastrowid", ".lastrowid; db.execute('COMMIT'); db.execute('BEGIN IMMEDIATE')");
+        code.replace("f\"NEW {job}\"", "f'REPLAY {job}' if left else f'NEW {job}'");
+        writeClassFolder(path("class"), {{"ada.py", code}});
+        ProgramAttackOptions options;
+        options.cutsPower = true;
+        options.checks = {ProgramCheck::NewRequest, ProgramCheck::Replay, ProgramCheck::Kill, ProgramCheck::PowerCut};
+        const ProgramReport report = testProgram("env -u LD_PRELOAD " + testPython() + u' ' + path("class/ada.py"), options);
+        const Submission submission{"ada"};
+        const GradeRecord record = recordOf(submission, {.report = report}, false);
+        QCOMPARE(record.statusOf(ProgramStage::PowerCut), CheckResult::Status::Passed);
+        const GradeStore store(handlerAssignment(), path("grades"));
+        QVERIFY(store.writeResult(submission, record, {}));
+        const Sheet sheet = gradeSheet({record, store.read(submission).result.value_or(GradeStore::TestResult()).record},
+                                       handlerAssignment());
+        const auto column = std::ranges::find(sheet.columns, QString("at_risk"), &Sheet::Column::key) - sheet.columns.begin();
+        QVERIFY(!sheet.rows[0][column].isValid() && !sheet.rows[1][column].isValid());
+    }
+
     void everyReportNamesItsRule()
     {
         writeClassFolder(m_folder->path(), {{"sheet.csv", sheetWith(kMoodleWorksheet)}});
@@ -337,6 +366,66 @@ private Q_SLOTS:
         QVERIFY(store.read(submission).result);
         submission.ambiguous = Submission::AmbiguousHandIn{"a.html", false};
         QVERIFY(!store.read(submission).result);
+    }
+
+    void aReplacedUnreadableFileIsAChange_data()
+    {
+        QTest::addColumn<QByteArray>("content");
+        QTest::newRow("too large for a program") << QByteArray(1'000'001, '#');
+        QTest::newRow("damaged zip file") << QByteArray("PK\3\4 damaged");
+    }
+
+    void aReplacedUnreadableFileIsAChange()
+    {
+        QFETCH(QByteArray, content);
+        const auto submissionIn = [this](const QString &download) {
+            return readSubmissions(path(download))->submissions.value(0);
+        };
+        const GradeStore store(handlerAssignment(), path("grades"));
+        writeClassFolder(path("class"), {{"ada/work", content}});
+        writeClassFolder(path("."), {{"class.zip", zipOf({{"ada/work", content}})}});
+        QCOMPARE(submissionIn("class").unreadable.size(), 1);
+        QVERIFY(store.writeEdit(submissionIn("class"), {0, "unreadable"}));
+        QVERIFY(!store.read(submissionIn("class.zip")).edit.isEmpty());
+
+        content.back() = '!';
+        writeClassFolder(path("later"), {{"ada/work", content}});
+        writeClassFolder(path("."), {{"later.zip", zipOf({{"ada/work", content}})}});
+        for (const char *download : {"later", "later.zip"}) {
+            const GradeStore::Entry entry = store.read(submissionIn(download));
+            QVERIFY(entry.edit.isEmpty() && !entry.outdatedEdit.isEmpty());
+        }
+    }
+
+    void aSingleFileIsOneSubmission()
+    {
+        writeClassFolder(path("late"), {{"a.html", handInWith(m_syntaxError, "Ada")},
+                                        {"ben.py", "x"},
+                                        {"cho.html", handInWith({})},
+                                        {"dan_11_99_submit-1.py", "x"},
+                                        {"Eve_7_assignsubmission_file_hw.py", "x"}});
+        QCOMPARE(layoutOf(path("late/ben.py")), "ben: *ben.py");
+        QCOMPARE(layoutOf(path("late/cho.html")), "cho: !cho.html");
+        QCOMPARE(layoutOf(path("late/dan_11_99_submit-1.py")), "dan: *submit.py");
+        QCOMPARE(layoutOf(path("late/Eve_7_assignsubmission_file_hw.py")), "Eve: *hw.py");
+        QCOMPARE(retrylabRun({"grade", path("late/a.html"), "-o", path("pages")}).code, 0);
+        QVERIFY(bytesOfFile(path("pages/Ada.html")).contains("SyntaxError"));
+    }
+
+    void thePageOfAPossibleNamesakeIsKept()
+    {
+        const auto write = [this](const QString &id, const QByteArray &code, const QString &comment) {
+            QVERIFY(FeedbackFolder(path("out"))
+                        .write({.student = "Kim" + id, .id = id, .mainFile = "a.py", .code = code, .edit = {{}, comment}}));
+        };
+        for (const char *id : {"", "7"}) {
+            write(id, "first", "draft");
+            write(id, "first", "final");
+            write(id, "second", {});
+        }
+        QCOMPARE(QDir(path("out")).entryList(QDir::Files, QDir::Name).join(' '), "Kim-earlier-1.html Kim.html Kim7.html");
+        QVERIFY(bytesOfFile(path("out/Kim-earlier-1.html")).contains("final"));
+        QVERIFY(bytesOfFile(path("out/Kim.html")).contains("second"));
     }
 
     void namesakesKeepOnePageEach()
