@@ -204,10 +204,19 @@ QList<CitedEvent> citeEvents(const Moment &moment, const QList<Event> &events, i
                                        std::ranges::any_of(losses, [index](const auto &loss) {
                                            return loss.at == index && loss.kind == CauseKind::RecordDeleted;
                                        });
-        cited.append({index, isOutsideDeletion ? CitationText::tr("Another program deleted the record.")
-                                               : citationOf(events[index], moment.experiment())});
+        const auto own = ranks.constFind(index);
+        cited.append({index,
+                      isOutsideDeletion ? CitationText::tr("Another program deleted the record.")
+                                        : citationOf(events[index], moment.experiment()),
+                      own != ranks.cbegin() && !indices.contains(std::prev(own).key()),
+                      std::next(own) != ranks.cend() && !indices.contains(std::next(own).key())});
     }
     return cited;
+}
+
+QString omittedEventsText()
+{
+    return CitationText::tr("… (events omitted)");
 }
 
 } // namespace retrylab

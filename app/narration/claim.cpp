@@ -19,6 +19,7 @@ QString sentence(SentenceId says)
     case SentenceId::NotRunYet: return WhyText::tr("Nothing has been run yet");
     case SentenceId::IsCorrupt: return WhyText::tr("The lab file is corrupt");
     case SentenceId::CopyIsCorrupt: return WhyText::tr("The simulated copy is corrupt");
+    case SentenceId::PowerWasCut: return WhyText::tr("The power was cut (simulated)");
     case SentenceId::RelayIsDead: return WhyText::tr("The relay crashed");
     case SentenceId::WillAskAgain: return WhyText::tr("A worker crashed; the client will retry");
     case SentenceId::StillWaits: return WhyText::tr("A worker crashed; the client is still waiting");

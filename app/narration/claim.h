@@ -11,6 +11,7 @@ enum class SentenceId {
     NotRunYet,
     IsCorrupt,
     CopyIsCorrupt,
+    PowerWasCut,
     RelayIsDead,
     WillAskAgain,
     StillWaits,

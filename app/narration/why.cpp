@@ -110,6 +110,8 @@ SentenceId titleOf(const Moment &moment, const RequestAssessment &request, const
     const auto &kill = moment.kill();
     if (!kill)
         return SentenceId::OnItsWay;
+    if (kill->powerCut)
+        return moment.retriedAfterKill() ? SentenceId::AsksAgain : SentenceId::PowerWasCut;
     if (kill->relay)
         return SentenceId::RelayIsDead;
     if (moment.retriedAfterKill())
@@ -227,8 +229,13 @@ QString addClaims(Why &why, const QList<Claim> &claims, const Moment &moment)
 QStringList Why::lines() const
 {
     QStringList all = paragraphs;
-    for (qsizetype i = 0; i < events.size(); ++i)
+    for (qsizetype i = 0; i < events.size(); ++i) {
+        if (events[i].followsOmission)
+            all << omittedEventsText();
         all << QString::number(i + 1) + QStringLiteral(". ") + events[i].text;
+    }
+    if (!events.isEmpty() && events.constLast().precedesOmission)
+        all << omittedEventsText();
     return all;
 }
 

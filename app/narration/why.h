@@ -17,7 +17,7 @@ struct Why
     int request = -1;                      ///< Whose events to cite, by its number in the assessment.
     QList<CitedEvent> events = {};         ///< See withEvents().
 
-    /// The paragraphs, then the numbered events.
+    /// The paragraphs, then the numbered events, with omittedEventsText() wherever some are left out.
     QStringList lines() const;
 };
 

@@ -125,11 +125,13 @@ bool isTrue(const Claim &claim, const History &h)
     case SentenceId::HowToBegin: return h.count == 0;
     case SentenceId::CopyIsCorrupt: return h.read && h.read->cut && !h.read->intact;
     case SentenceId::IsCorrupt: return h.isDamaged || (h.read && !h.read->intact);
-    case SentenceId::RelayIsDead: return h.killed && h.killed->relay && !h.hasEnded;
+    case SentenceId::PowerWasCut: return h.killed && h.killed->powerCut && !h.hasEnded;
+    case SentenceId::RelayIsDead: return h.killed && !h.killed->powerCut && h.killed->relay && !h.hasEnded;
     case SentenceId::WillAskAgain:
-        return h.killed && dead->no < h.experiment.policy.tries && h.lastEventOf[dead->client] != EventKind::RequestSent;
-    case SentenceId::StillWaits: return h.killed && h.lastEventOf[dead->client] == EventKind::RequestSent;
-    case SentenceId::WorkerIsDead: return h.killed && !h.killed->relay;
+        return h.killed && !h.killed->powerCut && dead->no < h.experiment.policy.tries &&
+               h.lastEventOf[dead->client] != EventKind::RequestSent;
+    case SentenceId::StillWaits: return h.killed && !h.killed->powerCut && h.lastEventOf[dead->client] == EventKind::RequestSent;
+    case SentenceId::WorkerIsDead: return h.killed && !h.killed->powerCut && !h.killed->relay;
     case SentenceId::AsksAgain: return h.killed && !h.hasEnded;
     case SentenceId::OnItsWay: return !h.killed && !h.hasEnded;
     case SentenceId::LeaseRuns: return isStuck && design.leaseSeconds > 0 && noClientWaits();

@@ -137,12 +137,15 @@ void WhyPanel::write(const QString &text)
     };
     const QStringList lines = m_why.lines();
     const int gap = fontMetrics().height() / 2;
+    int cited = 0;
     for (int i = 0; i < lines.size(); ++i) {
-        const int cited = i - int(m_why.paragraphs.size());
-        startLine(cited > 0 ? 2 : gap, cited < 0 ? 0 : fontMetrics().horizontalAdvance(QStringLiteral("1. ")));
+        const int listed = i - int(m_why.paragraphs.size());
+        startLine(listed > 0 ? 2 : gap, listed < 0 ? 0 : fontMetrics().horizontalAdvance(QStringLiteral("1. ")));
         QTextCharFormat format;
-        if (cited >= 0 && isSignalConnected(QMetaMethod::fromSignal(&WhyPanel::eventPicked))) {
-            end.block().setUserState(cited);
+        if (lines[i] == omittedEventsText()) {
+            format.setForeground(ink);
+        } else if (listed >= 0 && isSignalConnected(QMetaMethod::fromSignal(&WhyPanel::eventPicked))) {
+            end.block().setUserState(cited++);
             format.setAnchor(true);
             format.setAnchorHref(QStringLiteral("#%1").arg(end.blockNumber()));
             format.setForeground(palette().link());
