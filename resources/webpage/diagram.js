@@ -68,8 +68,8 @@ function marksOf(event, before, label, counts, lanes) {
     case 'service-ended': return [mark(outside, 'bad dead', '✕ ' + label)];
     case 'run-started':
     case 'file-read': return label ? [mark(file, 'warn boxed')] : counts ? [mark(file, 'boxed', counts)] : [];
+    case 'records-purged': return [mark(event.worker === undefined || worker < 0 ? file : worker, 'warn boxed')];
     case 'records-deleted':
-    case 'records-purged':
     case 'file-changed': return [mark(file, 'warn boxed')];
     case 'failed': return [mark(worker < 0 ? file : worker, 'bad')];
     default: return [];

@@ -214,7 +214,7 @@ private Q_SLOTS:
 
     void aCopyHasEveryStepAndNoControls()
     {
-        m_window->resize(1024, 768);
+        m_window->resize(1600, 768);
         Experiment race = LabTest::experiment(u"effect-first", "before-reply");
         race.clients = race.workers = 3;
         race.sharedRequest = true;

@@ -46,6 +46,11 @@ QList<int> shownMarks(const SequenceSource &source)
     return shown;
 }
 
+bool isExpiryOfMemory(const Event &event)
+{
+    return event.kind == EventKind::RecordsPurged && event.worker >= 0;
+}
+
 Sequence::Item::Role roleOfMark(const Mark &mark, EventKind event)
 {
     using enum Sequence::Item::Role;
@@ -100,6 +105,8 @@ public:
             add(mark, m_shown[i]);
             if (Item::Role &role = m_sequence.items.last().role; role == Item::Role::None)
                 role = roleOfMark(mark, m_model.event(mark.event).kind);
+            if (Item::Role &role = m_sequence.items.last().role; beginsAnotherPass(mark) && role == Item::Role::None)
+                role = Item::Role::Turn;
         }
         if (!m_shown.isEmpty())
             addClockMoves(m_marks[m_shown.constLast()].event, m_model.eventCount());
@@ -122,6 +129,15 @@ private:
             return false;
         const RequestLog::Row &row = m_model.requests().rows()[m_row];
         return row.storedAt(mark.event) == row.storedAt(mark.event + 1);
+    }
+
+    /// Call it for each mark, in order.
+    bool beginsAnotherPass(const Mark &mark)
+    {
+        if (mark.handling < 0 || !m_model.marks().handlings()[mark.handling].isRelay || m_passes.contains(mark.handling))
+            return false;
+        m_passes << mark.handling;
+        return m_passes.size() > 1;
     }
 
     int nextItem() const { return int(m_sequence.items.size()); }
@@ -205,7 +221,8 @@ private:
         case Mark::Kind::ClientNote:
         case Mark::Kind::NeverRetries: append(Item::Kind::Note, mark, client); break;
         case Mark::Kind::State:
-            append(mark.uncommittedRows > 0 ? Item::Kind::Consequence : Item::Kind::State, mark, m_lanes.database())
+            append(mark.uncommittedRows > 0 ? Item::Kind::Consequence : Item::Kind::State, mark,
+                   isExpiryOfMemory(m_model.event(mark.event)) ? worker : m_lanes.database())
                 .tone = isLossOfOthers(mark) ? Tone::Plain : mark.tone;
             break;
         case Mark::Kind::Service: append(Item::Kind::State, mark, m_lanes.service()); break;
@@ -293,6 +310,7 @@ private:
     QHash<int, int> m_transactions, m_waits; ///< The latest span of each handling.
     QHash<int, int> m_inFlight;              ///< The span of each Send mark.
     QList<Step> m_folded;                    ///< The steps in the last item, if more can join them.
+    QList<int> m_passes;                     ///< The relay's handlings so far.
     int m_foldedHandling = -1;
     CommitSync m_lastSync = CommitSync::Unknown; ///< Of the latest commit.
 };

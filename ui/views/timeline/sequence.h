@@ -65,7 +65,7 @@ struct Sequence
             Check,  ///< What it finds decides how the request goes on.
             Result, ///< A reply that arrives, or a client that gives up.
             Write,  ///< It changes rows, which may not be committed yet.
-            Turn,   ///< It waits for a lock, or rolls back.
+            Turn,   ///< It waits for a lock, rolls back, or begins another pass of the relay.
         };
         Kind kind = Kind::Step;
         Tone tone = Tone::Plain;

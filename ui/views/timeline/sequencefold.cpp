@@ -17,7 +17,8 @@ using FoldItem = Sequence::Item;
 
 constexpr qsizetype kMaxFoldTipLines = 12;
 
-enum class Importance { Essential, Evidence, Harm, Message, Write, Context, Routine };
+/// The outline is what a reader needs to tell the attempts, and their effects outside the database, apart.
+enum class Importance { Essential, Outline, Evidence, Harm, Message, Write, Context, Routine };
 
 /// The lane of the database or service on which the item shows a new state, or -1.
 int writtenLaneOf(const FoldItem &item)
@@ -31,18 +32,25 @@ bool isRequestArrow(const FoldItem &item)
     return item.kind == FoldItem::Kind::Message && item.lane < item.target;
 }
 
+/// A reply, a call to a service, or something that happened at a service.
+bool isReplyOrServiceEvent(const FoldItem &item, const Sequence &sequence)
+{
+    return item.role == FoldItem::Role::Result || (item.kind == FoldItem::Kind::Message && !isRequestArrow(item)) ||
+           sequence.lanes.value(writtenLaneOf(item)).role == Sequence::Lane::Role::Service;
+}
+
 Importance importanceOf(const FoldItem &item, const FoldItem &next)
 {
     using enum Importance;
     if (item.role == FoldItem::Role::Fault || item.role == FoldItem::Role::Latest || item.kind == FoldItem::Kind::Divergence ||
         item.kind == FoldItem::Kind::TimeJump)
         return Essential;
+    if (item.role == FoldItem::Role::Turn)
+        return Outline;
     if (item.role == FoldItem::Role::Harm)
         return Harm;
     if (item.kind == FoldItem::Kind::Step && item.target >= 0 && next.role == FoldItem::Role::Fault)
-        return Evidence; // What the crash has left behind.
-    if (item.role == FoldItem::Role::Turn)
-        return Evidence;
+        return Evidence;                      // What the crash has left behind.
     if (item.kind == FoldItem::Kind::Message) // Without them, the steps of different attempts would seem to be one.
         return Message;
     if (item.role == FoldItem::Role::Check || item.role == FoldItem::Role::Write || writtenLaneOf(item) >= 0)
@@ -52,14 +60,20 @@ Importance importanceOf(const FoldItem &item, const FoldItem &next)
     return item.kind != FoldItem::Kind::Step || next.role == FoldItem::Role::Fault ? Context : Routine;
 }
 
-QList<Importance> importancesOf(const QList<FoldItem> &items)
+QList<Importance> importancesOf(const Sequence &sequence)
 {
+    const QList<FoldItem> &items = sequence.items;
     QList<Importance> importances;
     int firstHarm = -1, lastCheck = -1, lastWrite = -1, lastResult = -1, lastReply = -1, repeatedCall = -1;
     QHash<int, int> firstOnLane, lastOnLane; // The writes to a database or service, and the results of a client.
+    QSet<int> senders;
     for (int i = 0; i < items.size(); ++i) {
         const FoldItem &item = items[i];
         importances << importanceOf(item, items.value(i + 1));
+        if (isReplyOrServiceEvent(item, sequence) || (isRequestArrow(item) && senders.contains(item.lane)))
+            importances[i] = std::min(importances[i], Importance::Outline);
+        if (isRequestArrow(item))
+            senders << item.lane;
         const bool writes = item.kind == FoldItem::Kind::Step && item.target >= 0;
         if (item.role == FoldItem::Role::Harm && firstHarm < 0)
             firstHarm = i;
@@ -85,7 +99,7 @@ QList<Importance> importancesOf(const QList<FoldItem> &items)
         const ShapeSource &own = items[i].source, &harm = items[firstHarm].source;
         const bool isShownAttempt = own.tryNo == harm.tryNo || own.tryNo == items.value(lastReply).source.tryNo;
         if (isRequestArrow(items[i]) && harm.tryNo > 2 && isShownAttempt && own.client == harm.client)
-            importances[i] = std::min(importances[i], own.tryNo == harm.tryNo ? Importance::Harm : Importance::Evidence);
+            importances[i] = Importance::Essential;
     }
     const QList<int> decisive = firstHarm >= 0                        ? QList{firstHarm}
                                 : lastCheck >= 0 || repeatedCall >= 0 ? QList{lastCheck, repeatedCall}
@@ -219,27 +233,12 @@ private:
 
 SequenceFolder::SequenceFolder(Sequence sequence) : m_sequence(std::move(sequence)), m_order(m_sequence.items.size())
 {
-    const QList<Importance> importances = importancesOf(m_sequence.items);
+    const QList<Importance> importances = importancesOf(m_sequence);
     std::iota(m_order.begin(), m_order.end(), 0);
-    std::ranges::sort(m_order, {},
-                      [&](int i) { return std::pair(importances[i], importances[i] == Importance::Essential ? -i : i); });
-    m_essentialCount = int(importances.count(Importance::Essential));
-
-    // A client's requests appear from the last one backwards. Otherwise a reply would seem to answer an earlier attempt.
-    QHash<int, QList<qsizetype>> ranksByClient;
-    for (qsizetype rank = 0; rank < m_order.size(); ++rank) {
-        const FoldItem &item = m_sequence.items[m_order[rank]];
-        if ((importances[m_order[rank]] == Importance::Message || item.role == FoldItem::Role::Turn) && isRequestArrow(item))
-            ranksByClient[item.lane] << rank;
-    }
-    for (const QList<qsizetype> &ranks : std::as_const(ranksByClient)) {
-        QList<int> arrows;
-        for (const qsizetype rank : ranks)
-            arrows << m_order[rank];
-        std::ranges::sort(arrows, std::greater());
-        for (qsizetype i = 0; i < ranks.size(); ++i)
-            m_order[ranks[i]] = arrows[i];
-    }
+    const auto isKept = [&importances](int i) { return importances[i] <= Importance::Outline; };
+    // These appear from the last one backwards. Otherwise a reply would seem to answer an earlier attempt.
+    std::ranges::sort(m_order, {}, [&](int i) { return std::pair(importances[i], isKept(i) ? -i : i); });
+    m_essentialCount = int(std::ranges::count_if(m_order, isKept));
 }
 
 Sequence SequenceFolder::folded(int count) const

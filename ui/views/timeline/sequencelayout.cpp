@@ -142,7 +142,9 @@ SequenceLayout layOutSequence(const Sequence &sequence, const SceneFont &font, c
         SequenceBand band = bands.constLast();
         const bool breaksEarly = frame.keepsTransactionsWhole && needsNewBand(band, sequence, placed.size(), font, frame);
         SequenceBand::Extent extent = band.place(item, foreground);
-        if ((band.usedWidth() > frame.width || breaksEarly) && !placed.isEmpty()) {
+        // At the start of a band, "gives up" would seem to belong to the next attempt.
+        const bool endsAttempt = item.kind == Sequence::Item::Kind::Note && item.role == Sequence::Item::Role::Result;
+        if ((band.usedWidth() > frame.width || breaksEarly) && !placed.isEmpty() && !endsAttempt) {
             foreground.resize(shapeCount);
             band = bands.emplace_back(sequence, font, frame, layout.bandHeight * qreal(bands.size()));
             extent = band.place(item, foreground);

@@ -79,6 +79,82 @@ private Q_SLOTS:
         QVERIFY(std::ranges::any_of(items, [](const Item &item) { return item.source.isFold && item.lane == 0; }));
     }
 
+    void retriesRepliesAndCallsAreFoldedLast_data()
+    {
+        QTest::addColumn<QString>("design");
+        QTest::addColumn<QString>("killPoint");
+        QTest::addColumn<QStringList>("labels");
+        QTest::newRow("emails") << "mail-before-commit"
+                                << "before-commit" << QStringList{"attempt ", "NEW", "REPLAY", "send", "deleted"};
+        QTest::newRow("relay") << "outbox"
+                               << "relay-before-mark-sent" << QStringList{"attempt ", "NEW", "REPLAY", "send", "deleted"};
+    }
+    void retriesRepliesAndCallsAreFoldedLast()
+    {
+        QFETCH(QString, design);
+        QFETCH(QString, killPoint);
+        QFETCH(const QStringList, labels);
+        Experiment experiment = experimentOf(design, killPoint);
+        experiment.script.followUps = {FollowUp::Retry, FollowUp::DeleteRecords, FollowUp::Retry};
+        const Timeline run = LabTest().run(experiment);
+        TimelineModel model(&run);
+        model.update();
+        const SceneFont font(QApplication::font());
+        const Scene whole = sceneOf(run, {6000, 400});
+        QList<int> laterPasses;
+        for (const Handling &handling : model.marks().handlings()) {
+            if (handling.isRelay && !handling.marks.isEmpty())
+                laterPasses << model.marks().marks()[handling.marks.constFirst()].event;
+        }
+        laterPasses = laterPasses.mid(1);
+        bool hasFolded = false, hasScrolled = false;
+        for (int width = 300; width <= 2100; width += 150) {
+            const Scene scene = layOutTimeline(
+                model, font,
+                {.size = QSizeF(width, 230), .position = model.eventCount(), .minScale = 1, .overflow = Overflow::FoldOrScroll});
+            hasFolded = hasFolded || scene.texts().contains("…");
+            hasScrolled = hasScrolled || !scene.scrollArea.isEmpty();
+            for (const QString &label : labels)
+                QVERIFY2(shapesWith(scene, label).size() == shapesWith(whole, label).size(), qPrintable(label));
+            for (const int event : std::as_const(laterPasses))
+                QVERIFY(!scene.anchorAt(event + 1)->isFold);
+        }
+        QVERIFY(hasFolded);
+        QVERIFY(hasScrolled);
+    }
+
+    void givingUpStaysInTheBandOfItsAttempt()
+    {
+        Experiment experiment = experimentOf(u"one-commit", "before-reply");
+        experiment.policy.tries = 1;
+        experiment.script.followUps = {FollowUp::Retry};
+        const Timeline run = LabTest().run(experiment);
+        const auto gaveUp = std::ranges::find(run.events(), EventKind::ClientGaveUp, &Event::kind) - run.events().begin();
+        for (int width = 300; width < 900; width += 10) {
+            const QList<SceneAnchor> anchors = sceneOf(run, QSizeF(width, 0)).anchors;
+            const auto note = std::ranges::find(anchors, gaveUp, &SceneAnchor::event);
+            QVERIFY(note != anchors.end());
+            QCOMPARE(note->cursor.y1(), std::prev(note)->cursor.y1());
+        }
+    }
+
+    void expiredMemoryIsOnTheLaneOfItsWorker()
+    {
+        Experiment experiment = experimentOf(u"memory-only");
+        experiment.script.dropsFirstReply = true;
+        experiment.keepSeconds = 3600;
+        experiment.retryAfterSeconds = 7200;
+        const Timeline run = LabTest().run(experiment);
+        TimelineModel model(&run);
+        model.update();
+        const Sequence sequence = buildSequence({&model}, StepDetail::OneLine, {});
+        const auto item = std::ranges::find(sequence.items, QString("keys in the worker’s memory expired"),
+                                            &Sequence::Item::text);
+        QVERIFY(item != sequence.items.end());
+        QCOMPARE(sequence.lanes[item->lane].title, "worker 1");
+        QCOMPARE(shapesWith(sceneOf(run), "memory expired").size(), 1);
+    }
+
     void aClearedCacheIsOnTheLaneOfTheServices()
     {
         Experiment experiment = experimentOf(u"cache-after-commit", "before-reply");

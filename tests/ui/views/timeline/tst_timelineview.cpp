@@ -218,6 +218,7 @@ private Q_SLOTS:
             timeline.append(event);
         TimelineView view;
         show(view, &timeline);
+        view.resize(1200, 250); // Room for its retries and replies, which are never folded.
         const auto isInView = [&view](const QString &label) {
             return !shapesWith(view.scene(), label).isEmpty() && view.rect().contains(spot(view, label));
         };

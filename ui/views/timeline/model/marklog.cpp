@@ -378,8 +378,9 @@ void MarkLog::addState(const Input &input)
     if (event.kind != EventKind::FileRead) {
         const bool clearsCache = (event.kind == EventKind::RecordsDeleted || event.kind == EventKind::RecordsPurged) &&
                                  event.outside && event.outside->rows.forgotten;
-        if (hasChanged || !clearsCache)
-            append(Mark::Kind::State, input, -1, tone);
+        const int owner = event.kind == EventKind::RecordsPurged && event.worker >= 0 ? handlingOf(input) : -1;
+        if (hasChanged || !clearsCache) // A worker's memory concerns every request, not only the last one that it handled.
+            append(Mark::Kind::State, input, -1, tone).handling = owner;
         if (clearsCache)
             append(Mark::Kind::Service, input, -1, Tone::Warn);
         return;
