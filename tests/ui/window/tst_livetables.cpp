@@ -1,4 +1,5 @@
 #include "pages/crash/state/playbackmodel.h"
+#include "pages/retention/retentionband.h"
 #include "ui/window/pagestest.h"
 #include "views/explanation/headlinebar.h"
 #include "views/tables/tablepanel.h"
@@ -212,6 +213,22 @@ private Q_SLOTS:
         }
         counts.removeDuplicates();
         QCOMPARE(counts, (QStringList{"0,0", "1,1", "1,0", "2,1"}));
+    }
+
+    void aRewoundRetentionRunDoesNotShowItsResult()
+    {
+        turnTo(MainWindow::Page::Retention);
+        auto *slider = find<QSlider>("retentionRewind");
+        QTRY_VERIFY(slider->maximum() > 0);
+        const auto *band = slider->parent()->findChild<RetentionBand *>();
+        const auto *title = slider->parent()->findChild<QLabel *>("whyTitle");
+        for (int position = 0; position <= slider->maximum(); ++position) {
+            slider->setValue(position);
+            const bool isAtEnd = position == slider->maximum();
+            QCOMPARE(title->text().contains("duplicated"), isAtEnd);
+            QCOMPARE(band->itemText(band->currentItem()).contains("duplicate"), isAtEnd);
+            QVERIFY(!title->text().contains("Nothing has been run"));
+        }
     }
 
     void animationsCanBeSwitchedOffForGood()

@@ -222,16 +222,20 @@ void RetentionView::retranslate()
     m_replay->setToolTip(tr("Open the experiment in “Crash and retry”, paused before the first step"));
     if (!m_recording) {
         m_viewer.showRecording({experiment(), {}, {}});
-        m_why->show({tr("How this experiment works"),
-                     {tr("A worker commits the job and its record, and is killed before it replies. The lab clock then jumps to "
-                         "the time of the retry, and expired records are deleted."),
-                      tr("The server can detect the retry only while the record exists.")},
-                     {}});
+        explainExperiment();
         return m_headline->showHeadline({Headline::Kind::Ask, tr("Is a late retry still safe?"),
                                          tr("The server processes the request and crashes before replying. Drag the retry to any time, then run.")});
     }
     describePosition(m_viewer.position());
-    m_why->show(explain(m_viewer.timeline().latest(), m_viewer.timeline().events()));
+}
+
+void RetentionView::explainExperiment()
+{
+    m_why->show({tr("How this experiment works"),
+                 {tr("A worker commits the job and its record, and is killed before it replies. The lab clock then jumps to "
+                     "the time of the retry, and expired records are deleted."),
+                  tr("The server can detect the retry only while the record exists.")},
+                 {}});
 }
 
 void RetentionView::describePosition(qsizetype count)
@@ -239,9 +243,15 @@ void RetentionView::describePosition(qsizetype count)
     const Timeline &timeline = m_viewer.timeline();
     if (!m_recording)
         return;
-    if (count < timeline.events().size())
-        return m_headline->showHeadline(headlineAt(timeline, count, timeline.at(count)));
-    const Moment &moment = timeline.latest();
+    const Moment moment = timeline.at(count);
+    const bool isRewound = count < timeline.events().size();
+    m_band->setHiddenResult(isRewound ? m_recording->experiment.retryAfterSeconds : std::nullopt);
+    if (moment.clients().isEmpty())
+        explainExperiment();
+    else
+        m_why->show(explain(moment, timeline.events()));
+    if (isRewound)
+        return m_headline->showHeadline(headlineAt(timeline, count, moment));
     const auto &reply = moment.clients().constFirst().reply;
     Headline headline = headlineAt(timeline, timeline.events().size(), moment);
     headline.addNote(tr("Retry after %1: %2. Jobs: %3, records: %4.")

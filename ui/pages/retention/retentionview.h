@@ -45,6 +45,7 @@ private:
     void take(const Recording &recording, const Outcome &outcome);
     Experiment experiment() const;
     void retranslate();
+    void explainExperiment();
     void describePosition(qsizetype count);
 
     LabSession m_session; ///< Of its own, so that the lab's run goes on.
