@@ -20,11 +20,10 @@ namespace retrylab {
 
 namespace {
 
-/// In WAL mode, NORMAL syncs no commit either.
-Synchronous levelAbove(const FileSettings &file)
+/// The lowest level at which no power cut loses a commit. In DELETE mode, only EXTRA syncs the deletion of the journal.
+Synchronous durableLevel(const FileSettings &file)
 {
-    const Synchronous next = Synchronous(std::min(int(file.synchronous) + 1, int(Synchronous::Extra)));
-    return file.journal == Journal::Wal ? std::max(next, Synchronous::Full) : next;
+    return file.journal == Journal::Delete ? Synchronous::Extra : Synchronous::Full;
 }
 
 int acknowledgedBeforeCut(const Timeline &timeline)
@@ -98,7 +97,8 @@ NextStepController::Step NextStepController::chooseForTraffic() const
         return score.duplicate + score.lost > 0 && fixFor(m_playback.timeline()) && !m_playback.isPresenting() ? Step::TryFix
                                                                                                                : Step::None;
     const bool canRaise = now.hasEnded() && losesRows(now.cut()->effect()) && score.harm();
-    return canRaise && now.experiment().file.synchronous != Synchronous::Extra ? Step::RaiseTrafficLevel : Step::None;
+    const FileSettings &file = now.experiment().file;
+    return canRaise && file.synchronous < durableLevel(file) ? Step::RaiseTrafficLevel : Step::None;
 }
 
 void NextStepController::update()
@@ -123,7 +123,7 @@ void NextStepController::update()
         return;
     case Step::RaiseTrafficLevel:
         return m_headline.setNextStep(
-            tr("Run again with %1").arg(synchronousWord(levelAbove(m_settings.current().file))),
+            tr("Run again with %1").arg(synchronousWord(durableLevel(m_settings.current().file))),
             tr("Repeat the traffic at a higher synchronous level, and cut the power at the same point"));
     case Step::StartTraffic:
         if (const auto faulty = faultyDesignBefore(m_settings.own().design))
@@ -182,7 +182,7 @@ void NextStepController::take()
     case Step::TryFix: return tryFix();
     case Step::RaiseTrafficLevel: {
         Experiment raised = m_settings.current();
-        raised.file.synchronous = levelAbove(raised.file);
+        raised.file.synchronous = durableLevel(raised.file);
         raised.fault.place = summarizeTraffic(m_playback.timeline().latest()).experiment.fault.place;
         if (!raised.fault.cutsPower() || !raised.fault.place)
             raised.cutAfterRequests = acknowledgedBeforeCut(m_playback.timeline());
