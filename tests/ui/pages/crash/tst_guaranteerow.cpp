@@ -6,6 +6,7 @@
 #include "views/guarantees/guaranteechip.h"
 #include "views/guarantees/guaranteerow.h"
 #include "widgets/elidedlabel.h"
+#include "widgets/plaincombo.h"
 
 #include <QPushButton>
 
@@ -101,6 +102,8 @@ private Q_SLOTS:
             });
             QCOMPARE(judgementOf(now()), failure->harm);
             QCOMPARE(column("jobs", 0).size(), failure->harm.verdict == Verdict::Duplicate ? 2 : 1);
+            const auto *field = dynamic_cast<PlainCombo *>(find<QComboBox>("failure"));
+            QCOMPARE(field->choice(), now().hasLostPower() ? "cut the power" : now().kill() ? "kill the process" : "no crash");
         }
         click<QToolButton>("ownSettings");
         QCOMPARE(m_window->view().experiment(), own);

@@ -18,6 +18,8 @@
 #include <QTextDocument>
 #include <QToolButton>
 
+#include <algorithm>
+
 namespace retrylab {
 
 namespace {
@@ -223,7 +225,10 @@ void ChoiceBar::showChoices()
                          m_experiment.design.summary());
     m_design->setAccessibleName(tr("Design") + QStringLiteral(": ") + m_experiment.design.title());
     const bool cutsLater = m_experiment.isTraffic() && m_experiment.cutAfterRequests > 0;
-    const bool hasNoCrash = (m_presenting || cutsLater) && !m_experiment.fault.place && !m_experiment.fault.cutsPower();
+    const bool hasCrash = m_experiment.fault.place || m_experiment.fault.cutsPower() ||
+                          std::ranges::count(m_experiment.schedule, Choice::Kind::Kill, &Choice::kind) > 0;
+    // In the user's own settings, the field says what a kill point will do once it is chosen.
+    const bool hasNoCrash = !hasCrash && (m_presenting || cutsLater || !m_place.isEmpty());
     m_failure->setOther(cutsLater ? tr("cut the power") : tr("no crash"));
     m_failure->setCurrentIndex(hasNoCrash ? -1 : m_experiment.fault.cutsPower() ? 1 : 0);
     showHiddenSettings();
