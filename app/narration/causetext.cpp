@@ -85,7 +85,9 @@ QString causeList(const QList<CauseCount> &counts, bool isQueue)
     QStringList parts;
     for (const CauseCount &one : counts) {
         const QString label = causeLabel(one, isQueue);
-        parts << (needsCounts ? CauseText::tr("%1 (%2)").arg(label, QString::number(one.count)) : label);
+        parts << (!needsCounts     ? label
+                  : one.count == 1 ? CauseText::tr("%1 (1 time)").arg(label)
+                                   : CauseText::tr("%1 (%2 times)").arg(label, QString::number(one.count)));
     }
     return parts.join(CauseText::tr("; "));
 }

@@ -57,7 +57,10 @@ QString cutEffectSentence(CutEffect effect)
 QString cutOutcomeLabel(const CutOutcome &outcome, bool isQueue)
 {
     const Judgement judgement = outcome.result.judgement().value_or(Verdict::Nothing);
-    const QString verdict = verdictWord(judgement) + QStringLiteral(": ");
+    // The verdict is that of the worst request.
+    const bool isPartlyDone = judgement == Verdict::Nothing && outcome.result.atEnd().value_or(Counts()).jobs > 0;
+    const QString verdict = (isPartlyDone ? CutText::tr("at least one request not done") : verdictWord(judgement)) +
+                            QStringLiteral(": ");
     if (!isBad(judgement.verdict) || (judgement.verdict == Verdict::Half && outcome.effect == CutEffect::PartlyWritten) ||
         (losesRows(outcome.effect) && std::ranges::all_of(outcome.causes, isLossInCut, &CauseCount::kind)))
         return verdict + cutEffectClause(outcome.effect);

@@ -181,7 +181,7 @@ QString verdictWord(const Judgement &judgement)
     case Qualifier::Unanswered: return VerdictText::tr("once, no result");
     case Qualifier::NoFault: return VerdictText::tr("once, no fault");
     case Qualifier::GaveUp: return VerdictText::tr("once, but some gave up");
-    case Qualifier::PartlyTested: return VerdictText::tr("once, partly tested");
+    case Qualifier::PartlyTested: return VerdictText::tr("once, some kill points untested");
     case Qualifier::AtRisk: return VerdictText::tr("at risk");
     case Qualifier::None: break;
     }

@@ -165,7 +165,8 @@ private Q_SLOTS:
         const Headline headline = lastHeadline(run);
         QCOMPARE(verdictSign(*headline.verdict), QStringLiteral("×%1").arg(jobs));
         QCOMPARE(headline.detail,
-                 QStringLiteral("Causes: a crash between an effect and its record (%1); a race condition (1).").arg(jobs - 2));
+                 QStringLiteral("Causes: a crash between an effect and its record (%1 times); a race condition (1 time).")
+                     .arg(jobs - 2));
         QCOMPARE(explain(run.latest()).verdict, headline.verdict);
     }
 

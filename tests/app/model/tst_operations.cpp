@@ -89,8 +89,8 @@ private Q_SLOTS:
         row("a value is set back", setUp("set-value"), {next, changed(&Request::rid, "request-9")}, "once; once; once",
             "3 requests, each done once.");
         row("two harms", emailThenCharge(), {}, "duplicate + lost",
-            "1 request: email duplicated, charge lost. Causes: no check for duplicates before the effect (1); a crash between "
-            "the record and its effect (1).");
+            "1 request: email duplicated, charge lost. Causes: no check for duplicates before the effect (1 time); a crash "
+            "between the record and its effect (1 time).");
 
         row("two duplicated effects", setUp("payment-with-key"), {newId}, "duplicate",
             "1 request, 2 jobs, 2 charges: duplicated. Cause: a retry with a new request ID.");

@@ -146,7 +146,7 @@ QList<Assertion> matchPhrases(const QList<Phrase> &phrases, const QString &text)
 
 QList<int> sharesOfCausesIn(const QString &text)
 {
-    static const QRegularExpression share(R"(\((\d+)\))");
+    static const QRegularExpression share(R"(\((\d+) times?\))");
     QList<int> shares;
     for (auto matches = share.globalMatch(text); text.startsWith("Causes") && matches.hasNext();)
         shares << matches.next().captured(1).toInt();
