@@ -2,6 +2,7 @@
 
 #include "model/history/lossdiagnosis.h"
 #include "model/history/moment.h"
+#include "model/history/trafficscore.h"
 #include "model/history/repeatdiagnosis.h"
 
 namespace retrylab {
@@ -54,7 +55,9 @@ void Assessment::apply(const Event &event, const Moment &now, bool isIntact)
     if (event.kind == EventKind::Killed && !event.powerCut && event.tryNo > 0 && indexOfWorker(event.worker) >= 0)
         m_requests[indexOfWorker(event.worker)].wasKilled = true;
     if (const int index = event.kind == EventKind::ClientGaveUp ? indexOf(now.clients()[event.client].request) : -1; index >= 0)
-        m_requests[index].hasGivenUp = true;
+        m_requests[index].hasGivenUp = !now.clients()[event.client].hasResult;
+    if (const int index = isAcknowledgement(event) ? indexOf(*event.request) : -1; index >= 0) // It was sent again later.
+        m_requests[index].hasGivenUp = false;
     std::ranges::sort(m_changed);
     m_changed.erase(std::unique(m_changed.begin(), m_changed.end()), m_changed.end());
     for (const int index : std::as_const(m_changed))

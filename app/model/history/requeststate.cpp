@@ -43,11 +43,11 @@ RequestCell duplicatedCell(const RequestAssessment &request)
     return {RequestState::Duplicated, quint8(std::clamp(request.judgement.copies, 2, RequestCell::maxCopies))};
 }
 
-RequestState stateOfCompleted(const RequestAssessment &request)
+RequestState stateOfCompleted(const RequestAssessment &request, bool isShared)
 {
     if (request.evidence.unsent > 0)
         return RequestState::Unsent;
-    if (!request.evidence.acknowledged)
+    if (!request.evidence.acknowledged || (request.hasGivenUp && !isShared)) // A reply may have come too late.
         return RequestState::Unanswered;
     switch (request.judgement.qualifier) {
     case Qualifier::Uncertain: return RequestState::Uncertain;
@@ -56,11 +56,11 @@ RequestState stateOfCompleted(const RequestAssessment &request)
     }
 }
 
-RequestCell finishedCell(const RequestAssessment &request)
+RequestCell finishedCell(const RequestAssessment &request, bool isShared)
 {
     switch (request.verdict()) {
     case Verdict::Once:
-    case Verdict::OnceNoRecord: return {stateOfCompleted(request)};
+    case Verdict::OnceNoRecord: return {stateOfCompleted(request, isShared)};
     case Verdict::Nothing:
         return {request.evidence.robbed ? RequestState::Deleted
                 : request.hasGivenUp    ? RequestState::GaveUp
@@ -131,7 +131,9 @@ QList<RequestCell> requestCells(const Moment &moment)
     QList<RequestCell> cells(assessment.requestCount(), {RequestState::Corrupt});
     if (moment.verdict() == Verdict::Corrupt)
         return cells;
-    std::ranges::transform(assessment.requests(), cells.begin(), finishedCell);
+    const bool isShared = moment.experiment().sharedRequest;
+    std::ranges::transform(assessment.requests(), cells.begin(),
+                           [isShared](const RequestAssessment &one) { return finishedCell(one, isShared); });
     for (const int index : moment.hasEnded() ? QSet<int>() : activeRequests(moment)) {
         if (cells[index].state == RequestState::DuplicatedAndLost) // Its missing effect may still come.
             cells[index] = duplicatedCell(assessment.requests()[index]);
@@ -142,10 +144,6 @@ QList<RequestCell> requestCells(const Moment &moment)
         cells[index] = {isRisky ? RequestState::AtRisk : awaitsRelay ? RequestState::Unsent : RequestState::InProgress};
     }
     for (const Moment::Client &client : moment.clients()) {
-        const bool isAlone = !moment.experiment().sharedRequest && !moment.experiment().isTraffic();
-        const bool lacksResult = isAlone && client.state == Moment::Client::State::GaveUp && !client.hasResult;
-        if (const int own = lacksResult ? assessment.indexOf(client.request) : -1; own >= 0) // A reply may have come too late.
-            cells[own].state = std::max(cells[own].state, RequestState::Unanswered);
         const int index = isTrying(client) ? assessment.indexOf(client.request) : -1;
         if (index < 0 || cells[index].state != RequestState::InProgress)
             continue;

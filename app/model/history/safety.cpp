@@ -60,8 +60,9 @@ Judgement withSafetyRule(Judgement judgement, const Moment &moment, bool hasEnde
         return judgement;
     const Assessment &run = moment.assessment();
     const auto lacksResult = [&run](const Moment::Client &client) { return endedWithoutResult(client, run); };
-    judgement.qualifier = missingEvidence(moment, hasEnded,
-                                          run.unanswered() > 0 || std::ranges::any_of(moment.clients(), lacksResult));
+    const bool hasGivenUp = hasEnded && std::ranges::any_of(run.requests(), &RequestAssessment::hasGivenUp);
+    judgement.qualifier = missingEvidence(
+        moment, hasEnded, run.unanswered() > 0 || hasGivenUp || std::ranges::any_of(moment.clients(), lacksResult));
     return judgement;
 }
 
@@ -74,8 +75,8 @@ Judgement judgementOf(const Moment &end, const RequestAssessment &request)
     const auto lacksResult = [&](const Moment::Client &client) {
         return run.indexOf(client.request) == run.indexOf(request.request) && endedWithoutResult(client, run);
     };
-    judgement.qualifier = missingEvidence(end, true,
-                                          !request.evidence.acknowledged || std::ranges::any_of(end.clients(), lacksResult));
+    judgement.qualifier = missingEvidence(
+        end, true, !request.evidence.acknowledged || request.hasGivenUp || std::ranges::any_of(end.clients(), lacksResult));
     return judgement;
 }
 

@@ -7,6 +7,7 @@
 #include "model/history/safety.h"
 #include "model/history/trafficscore.h"
 #include "narration/headlineparts.h"
+#include "narration/powercuttext.h"
 #include "narration/prediction.h"
 #include "narration/requeststatetext.h"
 #include "narration/why.h"
@@ -203,7 +204,7 @@ private Q_SLOTS:
         QCOMPARE(verdictTone(judgementOf(end)), VerdictTone::Neutral);
         QVERIFY(headlineOfTraffic(end).detail.contains("of 7 kill points"));
         QCOMPARE(explainTraffic(end, -1).title, "Requests: 3. None duplicated or lost.");
-        QCOMPARE(resultText({.request = {}, .topic = CrashQuestion::Topic::Outcome}, end), "once, partly tested");
+        QCOMPARE(resultText({.request = {}, .topic = CrashQuestion::Topic::Outcome}, end), "once, some kill points untested");
     }
 
     void givingUpChangesNoVerdict_data()
@@ -281,6 +282,34 @@ private Q_SLOTS:
             now.apply(event);
             QCOMPARE(scoreOf(now).count(RequestState::AwaitingRetry), 0); // No attempt is left.
         }
+    }
+
+    void aReplyAfterItsClientGaveUpIsNoResult()
+    {
+        Experiment experiment = traffic(u"one-commit", 20);
+        experiment.policy.tries = 1;
+        experiment.firstTryDelayMs = 1000;
+        LabTest lab;
+        const Recording run = record(lab, experiment);
+        const Moment end = endOf(run);
+        const auto late = std::ranges::count(run.events, true, &Event::late);
+        QVERIFY(late > 0);
+        QCOMPARE(scoreOf(end).count(RequestState::Unanswered), late);
+        QCOMPARE(judgementOf(end), Judgement(Verdict::Once, Qualifier::Unanswered));
+        QCOMPARE(explainTraffic(end, 0).verdict, Judgement(Verdict::Once, Qualifier::Unanswered));
+    }
+
+    void theOutcomeOfACutDoesNotDenyTheRequestsThatWereDone()
+    {
+        Experiment experiment = traffic(u"one-commit", 20, "before-commit");
+        experiment.policy.tries = 1;
+        experiment.cutAfterRequests = 8;
+        experiment.file.synchronous = Synchronous::Extra;
+        LabTest lab;
+        const Moment end = endOf(record(lab, experiment));
+        QVERIFY(scoreOf(end).once >= 8 && end.verdict() == Verdict::Nothing && !cutOutcomesOf(end).isEmpty());
+        for (const CutOutcome &outcome : cutOutcomesOf(end))
+            QCOMPARE(cutOutcomeLabel(outcome, false), "at least one request not done: the cut lost no committed row");
     }
 
     void rolledBackRowsDoNotPileUp()
