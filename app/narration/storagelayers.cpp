@@ -315,15 +315,16 @@ QString StorageLayers::description() const
     return lines.join(u'\n').trimmed();
 }
 
-StorageLayers storageLayersAt(const Timeline &timeline, qsizetype count, const Moment &now)
+StorageLayers storageLayersAt(const Timeline &timeline, qsizetype count, const Moment &now, FinalLayers finalLayers)
 {
     const QList<Event> &events = timeline.events();
     count = std::min(count, events.size());
     qsizetype afterRead = count;
     const bool showsCrash = now.experiment().isTraffic() ? now.hasLostPower() : now.kill().has_value();
+    const bool returnsToCrash = now.hasEnded() && finalLayers == FinalLayers::AtCrash;
     for (qsizetype i = count - 1; showsCrash && i >= 0; --i) {
         const Event &event = events[i];
-        if (event.kind == EventKind::FileChanged || (event.kind == EventKind::StepDone && !now.hasEnded()))
+        if (event.kind == EventKind::FileChanged || (event.kind == EventKind::StepDone && !returnsToCrash))
             break;
         if (event.kind == EventKind::FileRead)
             afterRead = i + 1;

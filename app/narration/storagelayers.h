@@ -52,8 +52,14 @@ struct StorageLayers
     bool operator==(const StorageLayers &) const = default;
 };
 
-/// The picture after count events; now is the state then. After a crash, and again at the end of the run, it shows the moment
-/// of that crash.
-StorageLayers storageLayersAt(const Timeline &timeline, qsizetype count, const Moment &now);
+/// What the picture shows at the end of a run that has continued after a crash.
+enum class FinalLayers {
+    AtCrash, ///< For a picture that sums up the run.
+    AtEnd,   ///< For an audience that has followed the run step by step.
+};
+
+/// The picture after count events; now is the state then. From a crash until the next step, it shows the moment of that crash.
+StorageLayers storageLayersAt(const Timeline &timeline, qsizetype count, const Moment &now,
+                              FinalLayers finalLayers = FinalLayers::AtCrash);
 
 } // namespace retrylab

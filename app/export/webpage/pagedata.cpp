@@ -129,7 +129,8 @@ QJsonArray storageHistory(const Timeline &timeline, Texts &texts)
     for (qsizetype count = 0; count <= timeline.events().size(); ++count) {
         if (count > 0)
             now.apply(timeline.events()[count - 1]);
-        if (const StorageLayers picture = storageLayersAt(timeline, count, now); std::exchange(previous, picture) != picture)
+        if (const StorageLayers picture = storageLayersAt(timeline, count, now, FinalLayers::AtEnd);
+            std::exchange(previous, picture) != picture)
             history.append(QJsonArray{count, storageJson(picture, texts)});
     }
     return history;

@@ -63,8 +63,9 @@ void DurabilityController::showMoment(const Moment &moment)
 void DurabilityController::showLayers(const Moment &moment)
 {
     m_layersTimer.stop();
+    const FinalLayers finalLayers = m_playback.isPresenting() ? FinalLayers::AtEnd : FinalLayers::AtCrash;
     if (!m_panels.layers->parentWidget()->isHidden())
-        m_panels.layers->setLayers(storageLayersAt(m_playback.timeline(), m_playback.position(), moment));
+        m_panels.layers->setLayers(storageLayersAt(m_playback.timeline(), m_playback.position(), moment, finalLayers));
 }
 
 void DurabilityController::updateGrid()
