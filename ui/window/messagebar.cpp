@@ -9,6 +9,7 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QScrollArea>
+#include <QTimer>
 #include <QToolButton>
 
 #include <algorithm>
@@ -17,6 +18,8 @@
 namespace retrylab {
 
 namespace {
+
+constexpr int kHintDurationMs = 6000;
 
 /// As tall as its text, up to a limit, so that many errors cannot push the page out of the window.
 class MessageArea : public QScrollArea
@@ -33,7 +36,8 @@ public:
 
 } // namespace
 
-MessageBar::MessageBar(QWidget *parent) : Banner(parent), m_text(new QLabel), m_area(new MessageArea), m_close(new QToolButton)
+MessageBar::MessageBar(QWidget *parent)
+    : Banner(parent), m_text(new QLabel), m_area(new MessageArea), m_close(new QToolButton), m_hintTimer(new QTimer(this))
 {
     setObjectName(QStringLiteral("messageBar"));
     m_text->setTextFormat(Qt::PlainText); // Paths and SQLite's messages are not markup.
@@ -56,6 +60,8 @@ MessageBar::MessageBar(QWidget *parent) : Banner(parent), m_text(new QLabel), m_
         m_lasting.clear();
         clear();
     });
+    m_hintTimer->setSingleShot(true);
+    m_hintTimer->callOnTimeout(this, &MessageBar::clearHint);
     hide();
     retranslate();
 }
@@ -85,6 +91,7 @@ void MessageBar::hint(const QString &text)
 {
     m_errors.remove(0, std::exchange(m_seenErrors, 0));
     m_hint = text;
+    m_hintsExpire ? m_hintTimer->start(kHintDurationMs) : m_hintTimer->stop();
     speak(*this, {});
     refresh();
 }

@@ -7,6 +7,7 @@
 
 class QLabel;
 class QScrollArea;
+class QTimer;
 class QToolButton;
 
 namespace retrylab {
@@ -27,6 +28,8 @@ public:
     void hint(const QString &text);
     void clear();
     void clearHint();
+    /// For a bar that covers part of the page: a hint then disappears after some seconds.
+    void setHintsExpire(bool expire) { m_hintsExpire = expire; }
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -42,6 +45,8 @@ private:
     QLabel *m_text;
     QScrollArea *m_area;
     QToolButton *m_close;
+    QTimer *m_hintTimer;
+    bool m_hintsExpire = false;
 };
 
 } // namespace retrylab

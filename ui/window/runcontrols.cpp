@@ -320,6 +320,7 @@ void RunControls::setPresenting(bool presenting)
     if (std::exchange(m_isPresenting, presenting) == presenting)
         return;
     m_messages.clearHint(); // It may name a key of the other mode.
+    m_messages.setHintsExpire(presenting);
     if (presenting) {
         m_step->setShortcuts({Qt::Key_F10, Qt::Key_PageDown});
         m_back->setShortcuts({Qt::SHIFT | Qt::Key_F10, Qt::Key_PageUp});
