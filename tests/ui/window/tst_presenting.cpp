@@ -388,6 +388,81 @@ private Q_SLOTS:
         QCOMPARE(find<TimelineView>()->position(), events);
     }
 
+    void goingBackToTheStartShowsTheQuestionOfTheStep()
+    {
+        openForClass();
+        presentChapter();
+        jumpTo("retry");
+        const QString question = headline();
+        QVERIFY(pressThroughRun({}) > 0);
+        for (const bool returnsFromNextStep : {false, true}) {
+            if (returnsFromNextStep) {
+                jumpTo("payload-conflict");
+                key(Qt::Key_PageUp);
+            }
+            for (int presses = 0; presses < 20 && find<TimelineView>()->position() > 1; ++presses)
+                key(Qt::Key_PageUp);
+            QCOMPARE(place(), placeOf(3));
+            QCOMPARE(headline(), question);
+        }
+    }
+
+    void anOpenedLectureDoesNotShowItsFirstAnswer()
+    {
+        openForClass();
+        const Experiment experiment = LabTest::experiment(u"effect-first", "before-insert-record");
+        const SavedRun step{{experiment, {}, LabTest().run(experiment).events()}, "How many?", "Two jobs"};
+        const QString path = m_folder->filePath("lecture.retrylab");
+        QVERIFY(saveRuns({step}, path));
+        m_window->openGiven(path);
+        QTRY_VERIFY(find<RunList>());
+        QTRY_COMPARE(caption(), "How many?");
+        QCOMPARE(headline(), "What will happen?");
+        QVERIFY(!find<QPlainTextEdit>("conclusion")->isVisible());
+        savePicture("opened-lecture");
+        const auto *list = find<QListWidget>("runs");
+        QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->visualItemRect(list->item(0)).center());
+        QCOMPARE(caption(), "Two jobs");
+    }
+
+    void theStorageLayersDoNotReturnToTheCut()
+    {
+        openForClass();
+        m_window->view().setAsks(false);
+        Experiment cut = LabTest::experiment(u"one-commit", "before-commit");
+        cut.fault.kind = Fault::Kind::PowerCut;
+        const QString path = m_folder->filePath("lecture.retrylab");
+        QVERIFY(saveRuns({{.recording = {cut, {}, LabTest().run(cut).events()}, .options = SlideOptions{.showsStorage = true}}},
+                         path));
+        m_window->openGiven(path);
+        QTRY_VERIFY(find<RunList>());
+        click<QPushButton>("presentLecture");
+        const PlaybackModel &playback = m_window->view().playback();
+        QTRY_VERIFY(m_window->isFullScreen() && playback.hasUnrevealed());
+        const auto isWiped = [this] { return find<LayersView>()->layers().layers[StorageLayers::Memory].isWiped; };
+        bool hasShownCut = false;
+        while (playback.hasUnrevealed()) {
+            key(Qt::Key_PageDown);
+            hasShownCut = hasShownCut || isWiped();
+        }
+        QVERIFY(hasShownCut && !isWiped());
+        QCOMPARE(find<LayersView>()->layers().layers[StorageLayers::Disk].items.value(0).text, "job 1");
+    }
+
+    void aHintOverAPresentationDisappears()
+    {
+        openForClass();
+        presentChapter();
+        const auto *bar = find<QWidget>("messageBar");
+        find<RunList>()->start(find<RunList>()->count() - 1);
+        key(Qt::Key_PageDown);
+        QVERIFY(bar->isVisible());
+        auto *timer = bar->findChild<QTimer *>(QString(), Qt::FindDirectChildrenOnly);
+        QVERIFY(timer->isActive());
+        timer->start(0);
+        QTRY_VERIFY(!bar->isVisible());
+    }
+
     void jumpTryAWhatIfAndReturn()
     {
         openForClass();

@@ -24,13 +24,26 @@ bool showsFinalResult(const PlaybackModel &playback, const Headline &headline)
            (headline.kind == Headline::Kind::Verdict || (isEndOfSavedRun && headline.kind == Headline::Kind::RecordsGone));
 }
 
+/// While the user rewinds, the headline is about the client whose worker the step diagram shows.
+Headline headlineAtPosition(const PlaybackModel &playback, const Moment &moment)
+{
+    const bool isRewinding = !playback.isAtEnd() && !playback.isPresenting();
+    const int client = isRewinding ? moment.workers().value(playback.activeWorker(moment)).client : -1;
+    qsizetype count = playback.position();
+    Headline headline = headlineAt(playback.timeline(), count, moment);
+    while (client >= 0 && headline.client >= 0 && headline.client != client && headline.kind != Headline::Kind::PowerCut)
+        headline = headlineAt(playback.timeline(), --count, moment);
+    return headline;
+}
+
 } // namespace
 
 LabNarrator::LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
                          PlaybackModel &playback, const PredictionController &predictions, CaseRunner &cases,
-                         const DurabilityController &durability, HeadlineBar &headline, LazyPanel<WhyPanel> &why)
+                         const DurabilityController &durability, OpeningQuestion openingQuestion, HeadlineBar &headline,
+                         LazyPanel<WhyPanel> &why)
     : m_session(session), m_experiment(experiment), m_tracker(tracker), m_playback(playback), m_predictions(predictions),
-      m_cases(cases), m_durability(durability), m_headline(headline), m_why(why)
+      m_cases(cases), m_durability(durability), m_openingQuestion(std::move(openingQuestion)), m_headline(headline), m_why(why)
 {
 }
 
@@ -92,7 +105,7 @@ Headline LabNarrator::headlineFor(const Moment &moment) const
 Headline LabNarrator::runHeadline(const Moment &moment) const
 {
     using Kind = Headline::Kind;
-    Headline headline = headlineAt(m_playback.timeline(), m_playback.position(), moment);
+    Headline headline = headlineAtPosition(m_playback, moment);
     const Kind kind = headline.kind;
     if (kind == Kind::Verdict && m_playback.source() == PlaybackModel::Source::Saved && m_playback.hasUnrevealed())
         return interimHeadline(headline);
@@ -105,7 +118,13 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
     if (kind == Kind::Ask && m_playback.isOfRun() &&
         (m_playback.source() == PlaybackModel::Source::Saved || m_playback.isPresenting()))
         headline.text = tr("What will happen?"); // The usual opening assumes that a reply will be lost.
+    if (const auto question = kind == Kind::Ask && !m_playback.isAtEnd() && !hasPendingSettings ? m_openingQuestion()
+                                                                                                : std::nullopt) {
+        const auto [text, conditions] = wordsOf(*question);
+        return {Kind::Ask, text, QString(conditions + u' ' + tr("Viewing an earlier point in the run.")).trimmed()};
+    }
 
+    const bool isPaused = m_playback.isLive() && m_session.state() == LabSession::State::Paused;
     const bool awaitsUser = kind == Kind::Ask || kind == Kind::MessageLost || kind == Kind::Doubled || kind == Kind::HeldBack;
     if (kind == Kind::PowerCut && !moment.cut())
         return headline; // Its second line explains why the tables still have their rows.
@@ -114,11 +133,11 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
                                             : tr("Viewing an earlier point in the run."));
     else if (hasPendingSettings)
         headline.addNote(tr("The changed settings apply to the next run, not to this one."));
-    else if (kind == Kind::Traffic && m_playback.isLive() && m_session.state() == LabSession::State::Paused)
-        headline.detail.prepend(tr("Paused.") + u' ');
-    else if (awaitsUser && m_playback.isLive() && m_session.state() == LabSession::State::Paused)
+    else if (awaitsUser && isPaused)
         headline.detail = m_playback.isPresenting() ? tr("Press Page Down to continue.")
                                                     : tr("Paused. Click Step to advance one step, or Resume to continue.");
+    else if (isPaused && (kind == Kind::Traffic || (!m_playback.isPresenting() && !headline.verdict)))
+        headline.detail = QString(tr("Paused.") + u' ' + headline.detail).trimmed();
     else if (kind == Kind::Ask && m_playback.source() == PlaybackModel::Source::Saved)
         headline.detail = m_playback.isPresenting() ? tr("Press Page Down to continue.") : QString();
     else if (const Prediction *prediction = showsFinalResult(m_playback, headline) ? m_predictions.predictionFor(moment)

@@ -5,6 +5,8 @@
 
 #include <QObject>
 
+#include <functional>
+
 namespace retrylab {
 
 class CaseRunner;
@@ -23,9 +25,13 @@ class LabNarrator : public QObject
 {
     Q_OBJECT
 public:
+    /// Returns the question with which the presented step of a lecture begins, if any.
+    using OpeningQuestion = std::function<std::optional<CrashQuestion>()>;
+
     LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
                 PlaybackModel &playback, const PredictionController &predictions, CaseRunner &cases,
-                const DurabilityController &durability, HeadlineBar &headline, LazyPanel<WhyPanel> &why);
+                const DurabilityController &durability, OpeningQuestion openingQuestion, HeadlineBar &headline,
+                LazyPanel<WhyPanel> &why);
 
     /// Starts following the models. Call it last: the texts depend on the other subscribers being up to date.
     void subscribe();
@@ -46,6 +52,7 @@ private:
     const PredictionController &m_predictions;
     CaseRunner &m_cases;
     const DurabilityController &m_durability;
+    OpeningQuestion m_openingQuestion;
     HeadlineBar &m_headline;
     LazyPanel<WhyPanel> &m_why;
     qsizetype m_explainedPosition = 0;

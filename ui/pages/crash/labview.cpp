@@ -69,8 +69,9 @@ LabView::LabView(LabSession &session, QWidget *parent)
       m_durability(session, m_settings, m_playback, m_predictions, m_panels),
       m_traffic(session, m_settings, m_tracker, m_playback, *m_panels.timeline),
       m_guarantees(m_settings, m_playback, m_predictions, m_toggles, *m_panels.guarantees),
-      m_narrator(session, m_settings, m_tracker, m_playback, m_predictions, m_cases, m_durability, *m_panels.headline,
-                 *m_panels.why),
+      m_narrator(
+          session, m_settings, m_tracker, m_playback, m_predictions, m_cases, m_durability,
+          [this] { return m_lecture.openingQuestion(); }, *m_panels.headline, *m_panels.why),
       m_nextStep(m_settings, m_playback, m_tracker, m_predictions, m_cases, m_durability, *m_panels.headline),
       m_scenarios(session, m_settings, m_playback, m_predictions),
       m_lecture(session, m_settings, m_playback, m_predictions, m_scenarios, m_layout, *m_viewer.diagram()),

@@ -50,6 +50,38 @@ private Q_SLOTS:
         QCOMPARE(nextStep(), "Try the fix");
     }
 
+    void omittedEventsAreMarked()
+    {
+        run();
+        QVERIFY2(!label("why").contains("omitted"), qPrintable(label("why")));
+        for (int retries = 2; retries <= 5; ++retries) {
+            press("retry");
+            QTRY_COMPARE(now().totals().retries, retries);
+            settle();
+        }
+        QVERIFY2(label("why").contains("\n… (events omitted)\n7. "), qPrintable(label("why")));
+        auto *text = find<QTextEdit>("why");
+        const PlaybackModel &playback = m_window->view().playback();
+        QVERIFY(text->find("omitted"));
+        QTest::keyClick(text, Qt::Key_Return);
+        QVERIFY(playback.isAtEnd());
+        QVERIFY(text->find("7. "));
+        QTest::keyClick(text, Qt::Key_Return);
+        QCOMPARE(playback.lastEvent()->kind, EventKind::Replied);
+        QCOMPARE(playback.lastEvent()->tryNo, 6);
+    }
+
+    void aResumedRunSaysThatItIsPaused()
+    {
+        run();
+        find<QSlider>("rewind")->setValue(8);
+        click<QPushButton>("resume");
+        QTRY_VERIFY(!now().hasEnded() && now().eventCount() >= 8);
+        QTRY_VERIFY2(headlineDetail().startsWith("Paused."), qPrintable(headlineDetail()));
+        run();
+        QVERIFY(!headlineDetail().contains("Paused"));
+    }
+
     void aRaceIsSearchedAndSoIsItsFix()
     {
         chooseDesign(u"cache-after-commit");

@@ -3,6 +3,7 @@
 #include "support/terminal.h"
 #include "ui/window/windowtest.h"
 #include "views/durability/layersview.h"
+#include "views/explanation/headlinebar.h"
 #include "views/timeline/timelineview.h"
 
 #include <QActionGroup>
@@ -107,6 +108,40 @@ private Q_SLOTS:
         run();
         QCOMPARE(requestCells(now()), QList<RequestCell>(2, {RequestState::Unanswered}));
         QVERIFY2(sceneText().contains(", late"), qPrintable(sceneText()));
+    }
+
+    void theHeadlineAndTheStepDiagramRewindTogether()
+    {
+        chooseClients(u"2");
+        speed().setSpeed(SpeedMenu::unlimited - 1); // The workers take turns.
+        run();
+        const PlaybackModel &playback = m_window->view().playback();
+        const auto *bar = m_window->view().findChild<HeadlineBar *>();
+        QSet<int> followed;
+        for (int position = now().eventCount() - 1; position > 0; --position) {
+            find<QSlider>("rewind")->setValue(position);
+            const Moment moment = playback.moment();
+            const int client = moment.workers().value(playback.activeWorker(moment)).client;
+            if (client < 0)
+                continue;
+            followed << client;
+            QCOMPARE(bar->headline().client, client);
+        }
+        QCOMPARE(followed.size(), 2);
+    }
+
+    void theLevelOfferedForTrafficSurvivesTheCut()
+    {
+        setUpTraffic(u"one-commit");
+        edit([](Experiment &experiment) {
+            experiment.fault.place = {};
+            experiment.cutAfterRequests = 8;
+            experiment.file = {Journal::Delete, Synchronous::Off};
+        });
+        run();
+        QTRY_COMPARE(nextStep(), "Run again with EXTRA");
+        runBy([this] { click<QPushButton>("nextStep"); });
+        QVERIFY(now().hasLostPower() && now().verdict() == Verdict::Once);
     }
 
     void theDefaultTargetFollowsTheFailure()

@@ -98,6 +98,8 @@ RunList &LectureController::open(const QList<SavedRun> &runs)
     const bool isFirstFile = !m_isOpen;
     openList();
     m_list->add(runs, isFirstFile);
+    if (isFirstFile)
+        hideAnswer();
     updatePresenting();
     return *m_list;
 }
@@ -221,6 +223,19 @@ void LectureController::showRun(const SavedRun &run, bool fromStart)
     askIfDue();
     if (!fromStart)
         showKeptView();
+}
+
+/// A lecture may be opened in front of the class, so a step that has an answer returns to its start.
+void LectureController::hideAnswer()
+{
+    const SavedRun *step = m_list->current();
+    if (!step || step->isText())
+        return;
+    if (const Slide &slide = slideOfRow(*step); slide.conclusion.isEmpty() && slide.answerTitle.isEmpty())
+        return;
+    m_comparisons.end();
+    m_playback.showSaved(step->recording, true);
+    m_list->hideConclusion();
 }
 
 /// Shows the comparison or the selected request of the current step. Returns false if it has none, or that is already shown.
@@ -413,6 +428,14 @@ bool LectureController::showsText() const
 bool LectureController::isPresentingStep() const
 {
     return m_playback.isPresenting() && isInLecture() && !m_isEdited;
+}
+
+std::optional<CrashQuestion> LectureController::openingQuestion()
+{
+    if (!isPresentingStep() || showsText())
+        return std::nullopt;
+    const Slide &slide = slideOfRow(*m_list->current());
+    return slide.askedAt <= 1 ? slide.prediction : std::nullopt;
 }
 
 bool LectureController::go(int by)

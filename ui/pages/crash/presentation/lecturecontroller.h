@@ -44,6 +44,8 @@ public:
     bool showsText() const;
     /// Whether a presentation shows a step of the lecture, with no setting changed.
     bool isPresentingStep() const;
+    /// The question that the presented step asks before its run, if any.
+    std::optional<CrashQuestion> openingQuestion();
     /// Starts the next run (1), or shows the end of the previous one (-1). Returns false if there is none.
     /// A step's selected request or comparison comes between its result and the next run.
     bool go(int by);
@@ -78,6 +80,7 @@ private:
     void openList();
     void close();
     void showRun(const SavedRun &run, bool fromStart);
+    void hideAnswer();
     bool showKeptView();
     void leaveLecture();
     void readSlide();

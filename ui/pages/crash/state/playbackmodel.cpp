@@ -144,15 +144,16 @@ void PlaybackModel::moveTo(qsizetype position)
 int PlaybackModel::activeWorker(const Moment &now) const
 {
     const QList<WorkerStatus> &workers = now.workers();
+    const Event *last = lastEvent();
+    const int client = m_selectedClient < 0 && !m_isAtEnd && last && last->worker < 0 ? last->client : m_selectedClient;
     int serving = -1;
-    for (int i = 0; std::max(m_selectedClient, m_selectedRequest) >= 0 && i < workers.size(); ++i) {
+    for (int i = 0; std::max(client, m_selectedRequest) >= 0 && i < workers.size(); ++i) {
         const bool isSelected = m_selectedRequest >= 0
                                     ? !workers[i].relay && now.assessment().indexOfWorker(i) == m_selectedRequest
-                                    : workers[i].client == m_selectedClient;
+                                    : workers[i].client == client;
         if (isSelected && (serving < 0 || workers[i].tryNo > workers[serving].tryNo))
             serving = i;
     }
-    const Event *last = lastEvent();
     return serving >= 0 ? serving : last ? last->worker : -1;
 }
 

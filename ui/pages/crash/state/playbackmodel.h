@@ -83,7 +83,8 @@ public:
     /// Among many requests, the user selects one instead: its number in the assessment, or -1.
     int selectedRequest() const { return m_selectedRequest; }
     void selectRequest(int request);
-    /// The worker that serves the selected client, else that of lastEvent(), or -1. `now` is moment().
+    /// The worker that serves the selected client, else that of lastEvent() or, while rewinding, of its client. -1 if there
+    /// is none. `now` is moment().
     int activeWorker(const Moment &now) const;
     /// The position just after the last kill, preferring one that hit the selected client or request; 0 if there was none.
     qsizetype crashPosition() const;
