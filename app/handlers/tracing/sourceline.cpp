@@ -28,8 +28,11 @@ std::optional<SourceLine> userLineIn(const QList<SourceLine> &frames)
         QStringLiteral(R"(/lib/python|\\Lib\\|site-packages|/node_modules/|retrylab_runner|call_submit\.py|^<)"));
     if (frames.isEmpty())
         return std::nullopt;
-    const auto own = std::ranges::find_if(frames, [](const SourceLine &frame) { return !frame.file.contains(library); });
-    return (own == frames.end() ? frames.constFirst() : *own).withText();
+    QList<SourceLine> own = frames;
+    own.removeIf([](const SourceLine &frame) { return frame.file.contains(library); });
+    // A standard library that is compiled into a zip file has relative names.
+    const auto absolute = std::ranges::find_if(own, [](const SourceLine &frame) { return QFileInfo(frame.file).isAbsolute(); });
+    return (absolute != own.end() ? *absolute : own.value(0, frames.constFirst())).withText();
 }
 
 } // namespace

@@ -18,7 +18,7 @@ expect_all_passed() { # REPORT ARGUMENT…
     ! grep -q '"not-run"' "$report" || fail "some checks were not run, see $report"
 }
 expect_refusal() { # TEXT
-    ends_with 3 test "Z:$programs/handler.py"
+    ends_with 2 test "Z:$programs/handler.py"
     start test "Z:$programs/handler.py" --lang en 2>&1 | grep -q "$1" || fail "the error does not say: $1"
 }
 

@@ -100,7 +100,7 @@ private Q_SLOTS:
             QSKIP("this computer has a Python that cannot be hidden");
         const auto pythonUsed = [&] {
             const Ended ended = runProgram(program, {"attack", "--program", "python3 " + handler});
-            return ended.code == 3 ? ended.err.simplified() : QString::fromUtf8(bytesOfFile(started).trimmed());
+            return ended.code == 2 ? ended.err.simplified() : QString::fromUtf8(bytesOfFile(started).trimmed());
         };
         QVERIFY(pythonUsed().contains("Python 3 was not found"));
         install("python/bin/python3", "exit 1");
@@ -114,22 +114,24 @@ private Q_SLOTS:
         QCOMPARE(pythonUsed(), "own");
     }
 
-    /// As in python.org's embeddable zip: a ._pth file fixes the module path, and the library's bytecode has relative file names.
+    /// As in python.org's embeddable zip: a ._pth file fixes the module path, the library's bytecode has relative file names,
+    /// and the native modules are not in their usual folder.
     void embeddablePythonRunsAnAssignment()
     {
         const QString python = m_home->filePath("python3");
         QVERIFY(QFile::link(testPython(), python));
         const QString setUp = R"(
-import contextlib, py_compile, sys, zipfile
+import contextlib, os, py_compile, sys, zipfile
 py_compile.compile(contextlib.__file__, sys.argv[1] + ".pyc", dfile="contextlib.py")
 with zipfile.ZipFile(sys.argv[1] + ".zip", "w") as library:
     library.write(sys.argv[1] + ".pyc", "contextlib.pyc")
     library.writestr("only_in_zip.py", "")
+os.symlink(next(path for path in sys.path if path.endswith("lib-dynload")), sys.argv[1] + "-modules")
 with open(sys.argv[1] + "._pth", "w") as paths:
-    print(sys.argv[1] + ".zip", *filter(None, sys.path), sep="\n", file=paths))";
+    print(sys.argv[1] + ".zip", sys.argv[1] + "-modules", *filter(None, sys.path), sep="\n", file=paths))";
         QCOMPARE(runProgram(testPython(), {"-c", setUp, python}).code, 0);
         install("work/sibling.py");
-        const QString client = install("work/client.py", "import contextlib, only_in_zip, sibling, services\n"
+        const QString client = install("work/client.py", "import contextlib, decimal, only_in_zip, sibling, services\n"
                                                          "def send(scope, payload):\n"
                                                          "    with contextlib.closing(None):\n"
                                                          "        pass\n");

@@ -25,6 +25,13 @@ _HARMLESS_PACKAGES = ("sqlalchemy", "greenlet", "markupsafe", "pydantic_core", "
 _UNSEEN_MODULES = ("_dbm", "_gdbm", "_multiprocessing", "_posixshmem")
 
 
+def _is_standard_module(filename: str) -> bool:
+    folder = os.path.dirname(filename)
+    # An embeddable Python keeps them beside its executable.
+    sqlite_folder = os.path.dirname(getattr(sys.modules.get("_sqlite3"), "__file__", ""))
+    return os.path.basename(folder) in ("lib-dynload", "DLLs") or folder == sqlite_folder
+
+
 def _is_called_harmlessly() -> bool:
     frame: FrameType | None = sys._getframe()
     while frame is not None and is_library(frame.f_code.co_filename):
@@ -42,8 +49,7 @@ def guard_handlers(channel: Channel) -> dict[str, Callable[..., None]]:
     def on_import(module: str, filename: str | None, *_paths: object) -> None:
         if filename is None:  # Only a native module is announced with its file.
             return
-        is_standard = os.path.basename(os.path.dirname(filename)) in ("lib-dynload", "DLLs")
-        if module in _UNSEEN_MODULES or not (is_standard or module.startswith(_HARMLESS_PACKAGES)):
+        if module in _UNSEEN_MODULES or not (_is_standard_module(filename) or module.startswith(_HARMLESS_PACKAGES)):
             channel.give_up("native", module)
 
     def on_mmap(descriptor: int, *_args: object) -> None:
