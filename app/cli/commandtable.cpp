@@ -649,7 +649,8 @@ QList<CommandSpec> assignmentRows(const CommonOptions &common)
 CommandSpec gradeRow(const CommonOptions &common)
 {
     const OptionList own{
-        pathArgument(u"path"_s, u"PATH"_s, CommandLineText::tr("A folder or zip file of students’ programs or hand-ins."), true),
+        pathArgument(u"path"_s, u"PATH"_s,
+                     CommandLineText::tr("A folder or zip file of students’ programs or hand-ins, or one student’s file."), true),
         {.name = u"output"_s,
          .type = Type::Path,
          .valueName = u"DIR"_s,
@@ -826,7 +827,8 @@ QList<CommandSpec> commandTable()
           << CommandSpec{.name = u"help"_s,
                          .summary = CommandLineText::tr("show the options of a command"),
                          .example = u"run race"_s,
-                         .options = {wordsArgument(u"COMMAND"_s, CommandLineText::tr("The command to describe."))},
+                         .options = {wordsArgument(u"COMMAND"_s, CommandLineText::tr("The command to describe.")),
+                                     {.name = u"all"_s, .help = CommandLineText::tr("List all commands and designs.")}},
                          .run = helpCommand} // For the scripts and build rules in resources/desktop.
           << CommandSpec{.name = u"__complete"_s, .options = {wordsArgument(u"WORD"_s)}, .run = completeCommand}
           << CommandSpec{.name = u"__man"_s, .run = manPageCommand}

@@ -99,18 +99,71 @@ Definitions subcommandsOf(const CommandSpec &parent)
     return definitions;
 }
 
-QString helpSection(const QString &heading, const Definitions &definitions, int width)
+int helpWidth()
 {
-    constexpr int kIndent = 26;
+    return std::clamp(terminalWidth().value_or(defaultTextWidth), 50, 100);
+}
+
+QString helpParagraph(const QString &text)
+{
+    return u'\n' + wrapLine(text, helpWidth()).join(u'\n') + u'\n';
+}
+
+QString helpSection(const QString &heading, const Definitions &definitions, int indent = 26)
+{
     QString text = definitions.isEmpty() ? QString() : u'\n' + heading + u'\n';
     for (const auto &[term, explanation] : definitions) {
         QString start = u"  "_s + term;
-        if (start.size() + 2 > kIndent)
+        if (start.size() + 2 > indent)
             text += std::exchange(start, {}) + u'\n';
-        for (const QString &line : wrapLine(explanation, width - kIndent))
-            text += std::exchange(start, {}).leftJustified(kIndent) + line + u'\n';
+        for (const QString &line : wrapLine(explanation, helpWidth() - indent))
+            text += std::exchange(start, {}).leftJustified(indent) + line + u'\n';
     }
     return text;
+}
+
+QString usageLine(const QString &synopsis)
+{
+    return CommandLineText::tr("Usage: retrylab %1").arg(synopsis) + u'\n';
+}
+
+QString titleLine()
+{
+    return CommandLineText::tr("Retry Lab: when is it safe to retry?") + u'\n';
+}
+
+QString exitCodesParagraph()
+{
+    return helpParagraph(
+        CommandLineText::tr("Exit codes: 0 success, 1 a tested program failed or the result differs from --expect, "
+                            "2 invalid arguments, 3 could not run."));
+}
+
+/// Fits on a screen of 80 columns and 40 lines.
+QString overviewText()
+{
+    const QList<CommandSpec> table = commandTable();
+    const auto task = [&table](const QString &heading, const QString &names) {
+        Definitions definitions;
+        for (const QString &name : names.split(u','))
+            if (const auto command = std::ranges::find(table, name, &CommandSpec::name); command != table.end())
+                definitions.append({synopsisOf(*command), command->summary});
+        return helpSection(heading, definitions);
+    };
+    const Definitions examples{
+        {u"retrylab run kill-points"_s, CommandLineText::tr("run the chapter's kill experiment")},
+        {u"retrylab guarantees one-commit"_s, CommandLineText::tr("see what the chapter's design survives")},
+        {u"retrylab new handler submit.py"_s, CommandLineText::tr("start writing your own request handler")}};
+    constexpr int kExampleIndent = 34;
+    return titleLine() + helpSection(CommandLineText::tr("Examples:"), examples, kExampleIndent) +
+           task(CommandLineText::tr("Run an experiment:"), u"window,designs,run race,run traffic"_s) +
+           task(CommandLineText::tr("Find failures:"), u"guarantees,check,attack"_s) +
+           task(CommandLineText::tr("Test your own code:"), u"new,test,attack --program"_s) +
+           task(CommandLineText::tr("Teach a class:"), u"lecture,figure,lessons collect,grade"_s) +
+           helpSection(CommandLineText::tr("Get help:"),
+                       {{u"help COMMAND"_s, CommandLineText::tr("show the options of a command")},
+                        {u"help --all"_s, CommandLineText::tr("list all commands and designs")}}) +
+           exitCodesParagraph();
 }
 
 /// How a document marks up the parts of the reference.
@@ -120,6 +173,22 @@ struct Markup
     QString (*code)(const QString &);
     QString heading, subheading, paragraph, listStart, listItem; ///< Patterns for QString::arg().
 };
+
+/// Removes the definitions that `other` has too, and returns their terms. A few are easier to read in place, and stay.
+QStringList takeCommonOptions(Definitions &definitions, const CommandSpec &other, const Markup &markup)
+{
+    constexpr int kFewest = 4;
+    Definitions remaining = definitions;
+    QStringList terms;
+    for (const auto &definition : optionsOf(other, Option::Listing::Own)) {
+        if (remaining.removeOne(definition))
+            terms << markup.code(definition.first);
+    }
+    if (terms.size() < kFewest)
+        return {};
+    definitions = remaining;
+    return terms;
+}
 
 QString referenceText(const Markup &markup)
 {
@@ -131,9 +200,16 @@ QString referenceText(const Markup &markup)
     };
     QString text = markup.heading.arg(u"Commands"_s) + list(subcommandsOf({})).replace(u"| Option |"_s, u"| Command |"_s);
     Definitions shared;
+    CommandSpec sibling; // The first command with the same first word, such as "figure kill-points".
     for (const CommandSpec &command : commandTable()) {
         if (command.summary.isEmpty() || command.isGroup())
             continue;
+        Definitions own = optionsOf(command, Option::Listing::Own);
+        QString repeated;
+        if (sibling.words().value(0) != command.words().value(0))
+            sibling = command;
+        else if (const QStringList terms = takeCommonOptions(own, sibling, markup); !terms.isEmpty())
+            repeated = markup.paragraph.arg(u"As for %1: %2."_s.arg(markup.code(sibling.name), terms.join(u", "_s)));
         QStringList sharedNames;
         for (const Option &option : command.options) {
             if (option.listing != Option::Listing::Shared)
@@ -144,7 +220,7 @@ QString referenceText(const Markup &markup)
         }
         text += markup.subheading.arg(markup.text(command.name)) +
                 markup.paragraph.arg(markup.code(u"retrylab "_s + synopsisOf(command))) +
-                markup.paragraph.arg(markup.text(descriptionOf(command))) + list(optionsOf(command, Option::Listing::Own)) +
+                markup.paragraph.arg(markup.text(descriptionOf(command))) + list(own) + repeated +
                 markup.paragraph.arg(u"Shared options: "_s + sharedNames.join(u", "_s) + u'.') +
                 markup.paragraph.arg(u"Example: "_s + markup.code(exampleOf(command)));
     }
@@ -170,24 +246,23 @@ QString usageOf(const Option &option)
     return option.isPositional() ? option.valueName : option.spellings().constLast() + u' ' + option.valueName;
 }
 
+QString allCommandsText()
+{
+    Definitions commands = subcommandsOf({});
+    commands.append({u"--version"_s, CommandLineText::tr("show the Retry Lab and SQLite versions")});
+    return titleLine() + u'\n' + usageLine(u"[COMMAND] [options]"_s) + helpSection(CommandLineText::tr("Commands:"), commands) +
+           helpParagraph(CommandLineText::tr("Designs: %1; or a design file saved from the window").arg(designIds())) +
+           exitCodesParagraph();
+}
+
 QString helpText(const CommandSpec &command)
 {
-    const int width = std::clamp(terminalWidth().value_or(defaultTextWidth), 50, 100);
-    const auto paragraph = [width](const QString &text) { return u'\n' + wrapLine(text, width).join(u'\n') + u'\n'; };
-    const QString usage = CommandLineText::tr("Usage: retrylab %1");
-    Definitions commands = subcommandsOf(command);
-    if (command.name.isEmpty()) {
-        commands.append({u"--version"_s, CommandLineText::tr("show the Retry Lab and SQLite versions")});
-        return CommandLineText::tr("Retry Lab: when is it safe to retry?") + u"\n\n"_s + usage.arg(u"[COMMAND] [options]"_s) +
-               u'\n' + helpSection(CommandLineText::tr("Commands:"), commands, width) +
-               paragraph(CommandLineText::tr("Designs: %1; or a design file saved from the window").arg(designIds())) +
-               paragraph(CommandLineText::tr(
-                   "Exit codes: 0 success, 1 result differs from --expect, 2 invalid arguments, 3 could not run."));
-    }
-    QString text = usage.arg(synopsisOf(command, u"[options]"_s)) + u'\n' + paragraph(descriptionOf(command)) +
-                   helpSection(CommandLineText::tr("Commands:"), commands, width) +
-                   helpSection(CommandLineText::tr("Options:"), optionsOf(command, Option::Listing::Own), width) +
-                   helpSection(CommandLineText::tr("Shared options:"), optionsOf(command, Option::Listing::Shared), width);
+    if (command.name.isEmpty())
+        return overviewText();
+    QString text = usageLine(synopsisOf(command, u"[options]"_s)) + helpParagraph(descriptionOf(command)) +
+                   helpSection(CommandLineText::tr("Commands:"), subcommandsOf(command)) +
+                   helpSection(CommandLineText::tr("Options:"), optionsOf(command, Option::Listing::Own)) +
+                   helpSection(CommandLineText::tr("Shared options:"), optionsOf(command, Option::Listing::Shared));
     if (!command.example.isEmpty())
         text += u'\n' + CommandLineText::tr("Example:") + u"\n  "_s + exampleOf(command) + u'\n';
     return text;
@@ -196,6 +271,10 @@ QString helpText(const CommandSpec &command)
 int helpCommand(const Invocation &call, const Options &)
 {
     const Invocation described(QStringList{u"--help"_s} + call.rest());
+    if (call.has(u"all") && call.value(u"words").isEmpty()) {
+        QTextStream(stdout) << allCommandsText();
+        return ExitOk;
+    }
     return execute(described, described.command().run);
 }
 

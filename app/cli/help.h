@@ -8,7 +8,9 @@ namespace retrylab {
 /// How an option appears in a usage line: "DESIGN", "-o FILE".
 QString usageOf(const Option &option);
 
-/// Wrapped for the terminal. For the default command, this is the list of all commands.
+/// Wrapped for the terminal. For the default command, this is an overview of the main commands.
 QString helpText(const CommandSpec &command);
+/// What "help --all" prints.
+QString allCommandsText();
 
 } // namespace retrylab

@@ -270,7 +270,8 @@ int execute(const Invocation &call, CommandHandler handler)
     if (call.wantsHelp() && !startsWithUnknownCommand) {
         if (!call.unknownCommand().isEmpty())
             complain(call.error());
-        QTextStream(stdout) << helpText(call.command());
+        const bool listsAll = call.command().name.isEmpty() && call.rest().contains(u"--help-all");
+        QTextStream(stdout) << (listsAll ? allCommandsText() : helpText(call.command()));
         return ExitOk;
     }
     if (!call.error().isEmpty() && call.command().name != u"help") // Its options belong to the command that it describes.

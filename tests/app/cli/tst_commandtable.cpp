@@ -230,6 +230,48 @@ private Q_SLOTS:
         QVERIFY(!retrylabRun(words("help attack")).out.contains("--expect"));
     }
 
+    void overviewFitsOneScreen()
+    {
+        for (const QString &language : Language::all()) {
+            const QString overview = retrylabRun({"--help", "--lang", language}, {{"COLUMNS", "80"}}).out;
+            const QStringList lines = overview.chopped(1).split('\n');
+            QVERIFY2(lines.size() <= 40, qPrintable(overview));
+            for (const QString &line : lines)
+                QVERIFY2(displayWidth(line) <= 80, qPrintable(line));
+            for (const char *command :
+                 {"window", "designs", "run race", "run traffic", "guarantees", "check", "attack", "new", "test",
+                  "attack --program", "lecture", "figure", "lessons collect", "grade", "help --all"})
+                QVERIFY2(overview.contains(QString("\n  %1 ").arg(command)), command);
+        }
+    }
+
+    void overviewStartsWithExamplesThatRun()
+    {
+        const QTemporaryDir folder;
+        const auto restore = qScopeGuard([previous = QDir::currentPath()] { QDir::setCurrent(previous); });
+        QVERIFY(QDir::setCurrent(folder.path()));
+        const QStringList examples = retrylabRun({"--help"}).out.section("\n\n", 1, 1).split('\n').mid(1);
+        QCOMPARE(examples.size(), 3);
+        for (const QString &example : examples) {
+            QVERIFY(example.startsWith("  retrylab "));
+            QCOMPARE(retrylabRun(example.section("  ", 1, 1).split(' ').mid(1)).code, 0);
+        }
+    }
+
+    void helpAllListsEveryCommand()
+    {
+        const Ended all = retrylabRun(words("help --all"));
+        QCOMPARE(all.code, 0);
+        for (const CommandSpec &command : documentedCommands()) {
+            const bool isFigureOrPage = command.name.startsWith("figure ") || command.name.startsWith("page ");
+            QVERIFY2(all.out.contains("\n  " + (isFigureOrPage ? command.words().constFirst() : command.name) + ' '),
+                     qPrintable(command.name));
+        }
+        QVERIFY(all.out.contains("set-value-version") && all.out.contains("--version"));
+        QCOMPARE(retrylabRun({"--help-all"}).out, all.out);
+        QCOMPARE(retrylabRun(words("help schedules --all")).out, retrylabRun(words("help schedules")).out);
+    }
+
     void mistakes_data()
     {
         QTest::addColumn<QString>("message");
