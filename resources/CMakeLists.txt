@@ -10,7 +10,7 @@ set_source_files_properties(${guide}.md PROPERTIES QT_RESOURCE_ALIAS lesson-temp
 set_source_files_properties(${guide}.ko.md PROPERTIES QT_RESOURCE_ALIAS lesson-template/README.ko.md)
 retrylab_resource_library(retrylab-app-resources PREFIX / FILES scenarios.json ${app_files} ${templates} ${guide}.md ${guide}.ko.md)
 
-file(GLOB_RECURSE manual CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} docs/*.md)
+file(GLOB_RECURSE manual CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} docs/*.md pictures/*.png)
 foreach(size 48 256)
     set_source_files_properties(desktop/icon-${size}.png PROPERTIES QT_RESOURCE_ALIAS icon-${size}.png)
 endforeach()

@@ -1,21 +1,25 @@
 #!/bin/sh
-# sh resources/pictures/update.sh: builds the app and regenerates the screenshot and the animation in this folder.
+# sh resources/pictures/update.sh: builds the app and regenerates the pictures and the animation in this folder.
 set -eu
 cd "$(dirname "$0")/../.."
 
 preset=release
-targets='retrylab retrylab-worker retrylab-window retrylab-traffic-frames'
-more_packages='imagemagick: assembles the animation'
+targets='retrylab retrylab-worker retrylab-window retrylab-traffic-frames retrylab-guide-pictures'
+more_packages='imagemagick: compresses the pictures and assembles the animation'
 . app/setup.sh
 
 home=$(mktemp -d) # Use default settings, not the caller's.
 trap 'rm -rf "$home"' EXIT
 bin=$PWD/build/release/bin
 isolated() {
-    env -i HOME="$home" XDG_RUNTIME_DIR="$home" LANG=C.UTF-8 QT_QPA_PLATFORM=offscreen "$@"
+    env -i PATH=/usr/bin:/bin HOME="$home" XDG_RUNTIME_DIR="$home" LANG=C.UTF-8 QT_QPA_PLATFORM=offscreen "$@"
 }
-isolated "$bin/retrylab" window --lang en --design effect-first --kill before-insert-record --theme light \
-    --size 1366x768 --picture resources/pictures/window.png
+(cd "$home" && isolated "$bin/retrylab-guide-pictures")
+for language in en ko; do
+    rm -rf "resources/pictures/$language"
+    mkdir "resources/pictures/$language"
+    mogrify -path "resources/pictures/$language" -strip +dither -colors 128 "$home/$language"/*.png
+done
 (cd "$home" && isolated "$bin/retrylab-traffic-frames")
 # One palette for all frames makes the file three times smaller.
 convert "$home"/frame-*0.png -append +dither -colors 48 -unique-colors "$home/palette.png"

@@ -34,12 +34,21 @@ foreach(name class levels load puzzle rest scale traffic tryit)
     add_dependencies(retrylab-bench-${name} retrylab-worker)
 endforeach()
 
-# Not a benchmark: it records the README's animation.
+# Not benchmarks: they record the README's animation and the pictures of the guides.
 add_executable(retrylab-traffic-frames trafficframes.cpp)
-target_link_libraries(retrylab-traffic-frames PRIVATE retrylab-testsupport retrylab-ui)
-add_dependencies(retrylab-traffic-frames retrylab-worker)
+qt_generate_moc(guidepictures.cpp guidepictures.moc)
+add_custom_target(retrylab-guide-pictures-moc DEPENDS ${CMAKE_CURRENT_BINARY_DIR}/guidepictures.moc)
+add_dependencies(mocs retrylab-guide-pictures-moc)
+add_executable(retrylab-guide-pictures guidepictures.cpp)
+add_dependencies(retrylab-guide-pictures retrylab-guide-pictures-moc)
+target_include_directories(retrylab-guide-pictures PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
+foreach(program retrylab-traffic-frames retrylab-guide-pictures)
+    target_link_libraries(${program} PRIVATE retrylab-testsupport retrylab-ui retrylab-translations)
+    add_dependencies(${program} retrylab-worker)
+endforeach()
+target_compile_definitions(retrylab-guide-pictures PRIVATE RETRYLAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
-add_custom_target(benches DEPENDS retrylab-traffic-frames
+add_custom_target(benches DEPENDS retrylab-traffic-frames retrylab-guide-pictures
     retrylab-bench retrylab-bench-class retrylab-bench-scale retrylab-bench-load retrylab-bench-schedules retrylab-bench-powercut
     retrylab-bench-levels retrylab-bench-program retrylab-bench-puzzle retrylab-bench-rest retrylab-bench-traffic
     retrylab-bench-grade retrylab-bench-tryit retrylab-bench-guarantees)

@@ -33,7 +33,7 @@ private Q_SLOTS:
 
     SAMPLED void everyPageIsShownInFull()
     {
-        const QRegularExpression markup(R"(\]\([^)]*\)|```.*)"), word(R"(\p{L}+)");
+        const QRegularExpression markup(R"(!\[.*|\]\([^)]*\)|```.*)"), word(R"(\p{L}+)");
         for (const QString &language : Language::all()) {
             Language::use(language);
             HelpWindow window;
@@ -47,6 +47,34 @@ private Q_SLOTS:
                 for (const auto &match : word.globalMatch(source)) {
                     at = shown.indexOf(match.captured(), at);
                     QVERIFY2(at >= 0, qPrintable(name + ": " + match.captured()));
+                }
+            }
+        }
+    }
+
+    void guidesShowTheirPicturesWithinTheText()
+    {
+        for (const QString &language : Language::all()) {
+            Language::use(language);
+            HelpWindow window;
+            const auto *view = window.findChild<QTextBrowser *>("text");
+            for (const QString &name : manualPages().first(3)) {
+                window.showPage(name);
+                for (const int width : {700, 1600}) {
+                    window.resize(width, 600);
+                    QApplication::processEvents();
+                    int pictures = 0;
+                    for (QTextBlock block = view->document()->begin(); block.isValid(); block = block.next()) {
+                        const QTextImageFormat format = block.textFormats().value(0).format.toImageFormat();
+                        if (!format.isValid())
+                            continue;
+                        ++pictures;
+                        QVERIFY2(format.name().contains("/pictures/" + language + '/'), qPrintable(format.name()));
+                        const auto shown = view->document()->resource(QTextDocument::ImageResource, format.name()).value<QPixmap>();
+                        QVERIFY(shown.width() > width / 2 && shown.width() < view->viewport()->width());
+                    }
+                    QVERIFY(pictures >= 2);
+                    QCOMPARE(pictures, manualPage(name).count("!["));
                 }
             }
         }

@@ -1,6 +1,7 @@
 #include "model/design/design.h"
 #include "model/design/verdict.h"
 #include "support/classfolder.h"
+#include "support/files/atomicwrite.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
@@ -46,6 +47,40 @@ class TestManual : public QObject
         return paths;
     }
 
+    /// A block is a unified diff without headers: each line starts with "+", "-" or a space.
+    static void applyDiff(const QString &path, const QString &diff)
+    {
+        QString before, after;
+        for (const QString &line : diff.chopped(1).split(u'\n')) {
+            before += line.startsWith(u'+') ? QString() : line.mid(1) + u'\n';
+            after += line.startsWith(u'-') ? QString() : line.mid(1) + u'\n';
+        }
+        QVERIFY2(read(path).count(before) == 1, qPrintable(before));
+        QVERIFY(writeWhole(path, read(path).replace(before, after).toUtf8()));
+    }
+
+    /// A block is "$ retrylab ARGUMENTS" and what that prints. A line "…" stands for omitted output.
+    static void compareTranscript(const QString &transcript, const QString &language)
+    {
+        const QString command = transcript.section(u'\n', 0, 0);
+        QVERIFY2(command.startsWith("$ retrylab "), qPrintable(command));
+        const Ended ended = retrylabRun(QProcess::splitCommand(command).mid(2) << "--lang" << language);
+        qsizetype at = 0;
+        for (const QString &part : transcript.mid(command.size()).split("\n…\n", Qt::SkipEmptyParts)) {
+            at = ended.out.simplified().indexOf(part.simplified(), at);
+            QVERIFY2(at >= 0, qPrintable(part + "\nis not in:\n" + ended.out + ended.err));
+        }
+    }
+
+    /// Without the output in transcripts, which is translated.
+    static QStringList untranslatedBlocks(const QString &path)
+    {
+        QStringList blocks = codeBlocks(path);
+        for (QString &block : blocks)
+            block = block.startsWith("console\n") ? block.section(u'\n', 0, 1) : block;
+        return blocks;
+    }
+
 private Q_SLOTS:
     void cleanup() { Language::use("en"); }
 
@@ -80,10 +115,11 @@ private Q_SLOTS:
     void examplesRun_data()
     {
         QTest::addColumn<QString>("path");
-        Sample sample = Sample::allBut({"testing-programs.md", "experiments.md"});
-        for (const QString &path : pagesIn(".") + QStringList(m_readme)) {
-            if (read(path).contains("\nretrylab "))
-                sample.newRow(QFileInfo(path).fileName()) << path;
+        Sample sample = Sample::allBut({"testing-programs.md", "experiments.md", "safe-handler.md", "ko/safe-handler.md"});
+        for (const QString &path : pagesIn(".") + pagesIn("ko") + QStringList(m_readme)) {
+            const bool isKorean = path.contains("/docs/ko/");
+            if (read(path).contains("\n$ retrylab ") || (!isKorean && read(path).contains("\nretrylab ")))
+                sample.newRow((isKorean ? "ko/" : "") + QFileInfo(path).fileName()) << path;
         }
     }
 
@@ -96,16 +132,22 @@ private Q_SLOTS:
         QVERIFY(QDir().mkdir("hand-ins"));
         QVERIFY(QFile::copy(RETRYLAB_SOURCE_DIR "/tests/data/hand-in-qt-6.8.pdf", "hand-ins/student.pdf"));
         writeClassFolder("submissions", {{"student.py", "print('NEW 1')"}});
+        const QString language = path.contains("/docs/ko/") ? "ko" : "en";
         int commands = 0;
         for (const QString &block : codeBlocks(path)) {
             const QStringList info = block.section(u'\n', 0, 0).split(u' ');
-            if (info.size() == 2) {
+            if (info[0] == u"diff") {
+                applyDiff(info.value(1), block.section(u'\n', 1));
+            } else if (info[0] == u"console") {
+                compareTranscript(block.section(u'\n', 1), language);
+                ++commands;
+            } else if (info.size() == 2) {
                 QFile sample(info[1]);
                 QVERIFY(QDir().mkpath(QFileInfo(sample).path()) && sample.open(QIODevice::WriteOnly));
                 sample.write(block.section(u'\n', 1).toUtf8());
             } else if (info[0] == u"sh") {
                 for (const QString &arguments : captures(block, "^retrylab (.*)$")) {
-                    const Ended ended = retrylabRun(QProcess::splitCommand(arguments));
+                    const Ended ended = retrylabRun(QStringList{"--lang", language} + QProcess::splitCommand(arguments));
                     QVERIFY2(ended.code == 0, qPrintable(arguments + "\n" + ended.out + ended.err));
                     for (const QString &output : captures(arguments, R"( (?:-o|--save-run) (\S+))"))
                         QVERIFY2(QFileInfo(output).size() > 0, qPrintable(arguments));
@@ -125,7 +167,7 @@ private Q_SLOTS:
             const QString english = m_docs.filePath(name),
                           shown = englishOnly.contains(name) ? english : m_docs.filePath("ko/" + name);
             QCOMPARE(manualPage(name), read(shown));
-            QVERIFY2(codeBlocks(shown) == codeBlocks(english), qPrintable(name));
+            QVERIFY2(untranslatedBlocks(shown) == untranslatedBlocks(english), qPrintable(name));
             QVERIFY2(captures(read(shown), R"(^(#+|\|))") == captures(read(english), R"(^(#+|\|))"), qPrintable(name));
         }
     }

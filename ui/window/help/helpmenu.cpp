@@ -23,7 +23,7 @@ HelpMenu::HelpMenu(QWidget *window) : QMenu(window), m_texts(window, &HelpMenu::
     addAction(m_texts.add({}, QT_TR_NOOP("Which design should I use?"),
                           QT_TR_NOOP("Compare what the designs survive, and get a recommendation"),
                           [this] { Q_EMIT adviceWanted(); }));
-    page({}, QT_TR_NOOP("Manual"), QT_TR_NOOP("Read and search the manual"), QStringLiteral("experiments.md"));
+    page({}, QT_TR_NOOP("Manual"), QT_TR_NOOP("Read and search the manual"), QStringLiteral("first-experiments.md"));
     page(Qt::Key_F1, QT_TR_NOOP("Glossary"), QT_TR_NOOP("Definitions of the terms on screen"), QStringLiteral("glossary.md"));
     page(Qt::CTRL | Qt::Key_F1, QT_TR_NOOP("Keyboard shortcuts"), nullptr, HelpWindow::kShortcuts.toString());
     page({}, QT_TR_NOOP("The failure model"), QT_TR_NOOP("What is real and what is simulated"),
@@ -57,10 +57,12 @@ void HelpMenu::copyDiagnostics()
 
 void HelpMenu::about()
 {
-    QMessageBox::about(parentWidget(), tr("About Retry Lab"),
-                       tr("Retry Lab %1\nWhen is it safe to retry?\n\nReal worker processes, killed with %4; a "
-                          "real SQLite file (SQLite %2); Qt %3.\n\nReleased under the MIT licence.")
-                           .arg(QStringLiteral(RETRYLAB_VERSION), sqliteVersion(), QString::fromLatin1(qVersion()), killWord()));
+    QMessageBox::about(
+        parentWidget(), tr("About Retry Lab"),
+        tr("Retry Lab %1\nWhen is it safe to retry?\n\nReal worker processes, killed with %4; a "
+           "real SQLite file (SQLite %2); Qt %3.\n\nReleased under the MIT licence. Qt is used under the GNU LGPL, "
+           "version 3.")
+            .arg(QStringLiteral(RETRYLAB_VERSION), sqliteVersion(), QString::fromLatin1(qVersion()), killWord()));
 }
 
 void HelpMenu::changeEvent(QEvent *event)

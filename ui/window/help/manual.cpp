@@ -32,9 +32,9 @@ QString shortcutRow(const QAction &action)
 
 QStringList manualPages()
 {
-    return QStringLiteral("experiments.md self-study.md teaching.md designs.md failure-model.md glossary.md testing-programs.md "
-                          "assignments.md grading.md writing-lessons.md install.md commands.md formats.md architecture.md "
-                          "subsystems.md contributing.md "
+    return QStringLiteral("first-experiments.md safe-handler.md first-class.md experiments.md self-study.md teaching.md "
+                          "designs.md failure-model.md glossary.md testing-programs.md assignments.md grading.md "
+                          "writing-lessons.md install.md commands.md formats.md architecture.md subsystems.md contributing.md "
                           "benchmarks.md")
         .split(u' ');
 }
@@ -45,6 +45,11 @@ QString manualPage(const QString &name)
     if (!file.exists())
         file.setFileName(QStringLiteral(":/docs/") + name);
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+}
+
+QImage manualPicture(const QString &link)
+{
+    return QImage(QStringLiteral(":/") + link.section(QStringLiteral("../"), -1));
 }
 
 QString shortcutsPage(const QList<const QAction *> &actions)

@@ -5,9 +5,12 @@
 #include "window/help/manual.h"
 
 #include <QAbstractTextDocumentLayout>
+#include <QResizeEvent>
 #include <QScrollBar>
 #include <QTextBlock>
 #include <QTextTable>
+
+#include <algorithm>
 
 namespace retrylab {
 
@@ -73,10 +76,42 @@ void ManualView::setPage(const QString &markdown)
     }
     for (QTextBlock block = document()->begin(); block.isValid(); block = block.next())
         styleManualBlock(block, colors, em);
+    fitPictures();
     edit.endEditBlock();
     document()->pageCount(); // Completes the layout, so that the caller can scroll.
     moveCursor(QTextCursor::Start);
     verticalScrollBar()->setValue(0);
+}
+
+/// Scales the pictures down to the width of the text. QTextDocument would scale them without smoothing.
+void ManualView::fitPictures()
+{
+    const int room = width() - 2 * (frameWidth() + int(document()->documentMargin())) - verticalScrollBar()->sizeHint().width();
+    for (QTextBlock block = document()->begin(); block.isValid(); block = block.next()) {
+        for (const QTextLayout::FormatRange &range : block.textFormats()) {
+            QTextImageFormat format = range.format.toImageFormat();
+            const QImage picture = format.isValid() ? manualPicture(format.name()) : QImage();
+            const int shownWidth = std::clamp(room, 1, std::max(1, picture.width()));
+            if (picture.isNull() || int(format.width()) == shownWidth)
+                continue;
+            QImage scaled = picture.scaledToWidth(qRound(shownWidth * devicePixelRatio()), Qt::SmoothTransformation);
+            scaled.setDevicePixelRatio(devicePixelRatio());
+            document()->addResource(QTextDocument::ImageResource, QUrl(format.name()), QPixmap::fromImage(scaled));
+            format.setWidth(shownWidth);
+            format.setHeight(scaled.deviceIndependentSize().height());
+            QTextCursor cursor(block);
+            cursor.setPosition(block.position() + range.start);
+            cursor.setPosition(cursor.position() + range.length, QTextCursor::KeepAnchor);
+            cursor.setCharFormat(format);
+        }
+    }
+}
+
+void ManualView::resizeEvent(QResizeEvent *event)
+{
+    if (event->size().width() != event->oldSize().width())
+        fitPictures();
+    QTextBrowser::resizeEvent(event);
 }
 
 void ManualView::scrollToHeading(const QString &anchor)

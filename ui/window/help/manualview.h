@@ -20,8 +20,10 @@ public:
 protected:
     bool focusNextPrevChild(bool next) override;
     void focusInEvent(QFocusEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
+    void fitPictures();
     void announceFocusedLink();
 };
 
