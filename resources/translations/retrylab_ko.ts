@@ -2066,8 +2066,8 @@
         <translation>만든 파일: %1</translation>
     </message>
     <message>
-        <source>A folder or zip file of students’ programs or hand-ins.</source>
-        <translation>학생들의 프로그램이나 제출 파일이 든 폴더 또는 zip 파일.</translation>
+        <source>A folder or zip file of students’ programs or hand-ins, or one student’s file.</source>
+        <translation>학생들의 프로그램이나 제출 파일이 든 폴더나 zip 파일, 또는 한 학생의 파일.</translation>
     </message>
     <message>
         <source>Moodle’s grading worksheet or Canvas’s gradebook export. A copy with the scores is written to gradebook.csv in the feedback folder.</source>
