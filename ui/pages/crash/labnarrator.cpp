@@ -65,6 +65,9 @@ void LabNarrator::subscribe()
         if (m_showsStoppedSweep) // An open outcome table runs the rest.
             showHeadline(m_playback.moment());
     });
+    connect(&m_session, &LabSession::timelineReset, this,
+            [this] { m_hasOnlyStepped = m_session.state() == LabSession::State::Paused; });
+    connect(&m_session, &LabSession::stateChanged, this, [this] { m_hasOnlyStepped = false; });
     connect(&m_session, &LabSession::casesEnded, this, [this] { showExplanation(m_playback.moment()); });
     connect(&m_playback, &PlaybackModel::requestSelected, this, [this] { showExplanation(m_playback.moment()); });
     connect(&m_durability, &DurabilityController::gridChanged, this, [this] {
@@ -136,7 +139,7 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
     else if (awaitsUser && isPaused)
         headline.detail = m_playback.isPresenting() ? tr("Press Page Down to continue.")
                                                     : tr("Paused. Click Step to advance one step, or Resume to continue.");
-    else if (isPaused && (kind == Kind::Traffic || (!m_playback.isPresenting() && !headline.verdict)))
+    else if (isPaused && (kind == Kind::Traffic || (m_hasOnlyStepped && !m_playback.isPresenting() && !headline.verdict)))
         headline.detail = QString(tr("Paused.") + u' ' + headline.detail).trimmed();
     else if (kind == Kind::Ask && m_playback.source() == PlaybackModel::Source::Saved)
         headline.detail = m_playback.isPresenting() ? tr("Press Page Down to continue.") : QString();

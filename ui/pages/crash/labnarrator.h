@@ -58,6 +58,7 @@ private:
     qsizetype m_explainedPosition = 0;
     qsizetype m_pickedPosition = -1;  ///< While the slider is at an event that it cites, the explanation stays.
     bool m_showsStoppedSweep = false; ///< Until another run is shown.
+    bool m_hasOnlyStepped = false;    ///< The live run began paused, as a resumed one does, and has not run by itself since.
 };
 
 } // namespace retrylab
