@@ -14,12 +14,12 @@ struct CutText
 {
     Q_DECLARE_TR_FUNCTIONS(PowerCutOutcomes)
 };
+} // namespace
+
 bool isLossInCut(CauseKind cause)
 {
     return cause == CauseKind::CommitLost || cause == CauseKind::RecordLostInPowerCut || cause == CauseKind::MessageIdReused;
 }
-
-} // namespace
 
 QString cutEffectClause(CutEffect effect)
 {

@@ -7,6 +7,8 @@ namespace retrylab {
 
 class Moment;
 
+/// Whether this cause needs a commit that a power cut has undone.
+bool isLossInCut(CauseKind cause);
 /// A short clause for a list: "the writes had not reached the disk".
 QString cutEffectClause(CutEffect effect);
 QString cutEffectSentence(CutEffect effect);

@@ -56,9 +56,7 @@ QString cutText(const TrafficSummary &run)
     if (!run.score.hasLostPower)
         return cutOutcomeOf(run) && !cutsPowerAtKillPoint(run.experiment) ? TrafficCaptionText::tr("power cut still to come")
                                                                           : QString();
-    return run.experiment.cutOutcome == 0
-               ? TrafficCaptionText::tr("simulated power cut (worst outcome)")
-               : TrafficCaptionText::tr("simulated power cut (outcome %1)").arg(run.experiment.cutOutcome + 1);
+    return TrafficCaptionText::tr("simulated power cut (outcome %1)").arg(run.experiment.cutOutcome + 1);
 }
 
 /// What one run of a pair has that the other has not, and what they share. Both get the same number of differences.

@@ -3,6 +3,7 @@
 #include "model/experiment/clientmode.h"
 #include "model/history/timeline.h"
 #include "model/history/trafficscore.h"
+#include "narration/powercuttext.h"
 #include "pages/crash/caserunner.h"
 #include "pages/crash/durabilitycontroller.h"
 #include "pages/crash/knownfix.h"
@@ -79,7 +80,7 @@ NextStepController::Step NextStepController::choose() const
         return Step::None;
     if (fixFor(m_playback.timeline()))
         return Step::TryFix;
-    if (isBad(end.verdict()) && correctedDesign(end.experiment().design))
+    if (isBad(end.verdict()) && (correctedDesign(end.experiment().design) || faultyDesignBefore(m_settings.own().design)))
         return Step::None;
     return m_hasShownTraffic ? Step::StartLessons : Step::StartTraffic;
 }
@@ -93,12 +94,17 @@ NextStepController::Step NextStepController::chooseForTraffic() const
     const TrafficScore score = scoreOf(now);
     if (!score.harm() && !score.hasLostPower && now.hasEnded() && !m_playback.isPresenting())
         return now.experiment().fault.place.isAnywhere() ? Step::StartLessons : Step::KillAnywhere;
+    const bool canFix = score.duplicate + score.lost > 0 && fixFor(m_playback.timeline()) && !m_playback.isPresenting();
     if (!score.hasLostPower)
-        return score.duplicate + score.lost > 0 && fixFor(m_playback.timeline()) && !m_playback.isPresenting() ? Step::TryFix
-                                                                                                               : Step::None;
-    const bool canRaise = now.hasEnded() && losesRows(now.cut()->effect()) && score.harm();
+        return canFix ? Step::TryFix : Step::None;
+    if (!now.hasEnded())
+        return Step::None;
+    const QList<CauseCount> causes = now.assessment().causeCounts();
+    if (now.verdict() != Verdict::Corrupt && !causes.isEmpty() && std::ranges::none_of(causes, isLossInCut, &CauseCount::kind))
+        return canFix ? Step::TryFix : Step::None;
     const FileSettings &file = now.experiment().file;
-    return canRaise && file.synchronous < durableLevel(file) ? Step::RaiseTrafficLevel : Step::None;
+    const bool canRaise = losesRows(now.cut()->effect()) && score.harm() && file.synchronous < durableLevel(file);
+    return canRaise ? Step::RaiseTrafficLevel : Step::None;
 }
 
 void NextStepController::update()

@@ -220,7 +220,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("after");
         QTest::newRow("power cut") << "cutTraffic"
                                    << "no power cut"
-                                   << "simulated power cut (worst outcome)";
+                                   << "simulated power cut (outcome 1)";
         QTest::newRow("deletion") << "deleteRecords"
                                   << "no records deleted"
                                   << "records deleted: 12";
@@ -245,6 +245,30 @@ private Q_SLOTS:
         earlier->actions().constFirst()->trigger();
         QVERIFY2(sceneText().contains("Before · effect first, record later · " + before), qPrintable(sceneText()));
         QVERIFY2(sceneText().contains("After · effect and record in one COMMIT · " + after), qPrintable(sceneText()));
+    }
+
+    void aHigherLevelIsNotOfferedForTheFaultsOfADesign()
+    {
+        setUpTraffic(u"effect-first", 60);
+        pauseAfterJobs(40); // The last commit is a job without a reply, which the cut may undo without harm.
+        press("cutTraffic");
+        QTRY_VERIFY(now().hasLostPower());
+        m_window->session().setPace(Run::Unlimited);
+        settle();
+        QVERIFY(losesRows(now().cut()->effect()));
+        QVERIFY(now().assessment().count(Verdict::Duplicate) > 0 && now().assessment().count(Verdict::Lost) == 0);
+        QTRY_COMPARE(nextStep(), "Try the fix");
+    }
+
+    void aFailureIsNotPresentedAsTheFix()
+    {
+        chooseDesign(u"one-commit");
+        run();
+        QCOMPARE(nextStep(), "Try traffic without the fix");
+        QVERIFY(playFailureUnder(FaultClass::Expiry));
+        settle();
+        QCOMPARE(now().verdict(), Verdict::Duplicate);
+        QVERIFY(nextStep() != "Try traffic without the fix");
     }
 
     void aCutByHandIsRepeatedInsteadOfTheArmedOne()
