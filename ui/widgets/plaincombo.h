@@ -4,6 +4,7 @@
 
 #include <QAbstractItemView>
 #include <QComboBox>
+#include <QKeyEvent>
 #include <QStyleOptionComboBox>
 #include <QStylePainter>
 
@@ -97,6 +98,18 @@ protected:
     {
         view()->setMinimumWidth(widestEntry(count()) + 40);
         QComboBox::showPopup();
+        view()->installEventFilter(this);
+    }
+    /// Escape closes only the popup. Qt 6.4 would also trigger a shortcut, such as the one that ends a presentation.
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
+        if (!isKey || static_cast<QKeyEvent *>(event)->key() != Qt::Key_Escape || watched != view())
+            return QComboBox::eventFilter(watched, event);
+        if (event->type() == QEvent::KeyPress)
+            hidePopup();
+        event->accept();
+        return true;
     }
 
 private:

@@ -50,7 +50,8 @@ LessonsMenu::LessonsMenu(QWidget *parent) : QMenu(parent)
     m_forget = addAction(QString(), this, [this] {
         const auto sure = QMessageBox::question(
             parentWidget(), tr("Clear all answers"),
-            tr("Clear your answers to all lessons and exercises? Your score and the stages passed will be reset. Your Python file is kept."));
+            tr("Clear your answers to all lessons and exercises? Your score and the stages passed will be reset. Your Python file is kept."),
+            QMessageBox::Yes | QMessageBox::No, QMessageBox::No);
         if (sure == QMessageBox::Yes)
             Q_EMIT forgetRequested();
     });

@@ -320,6 +320,13 @@ private Q_SLOTS:
         key(Qt::Key_W);
         QVERIFY(isShown("synchronous"));
         inspect("what-if-storage");
+        auto *level = find<QComboBox>("synchronous");
+        level->showPopup();
+        QTest::keyClick(level->view(), Qt::Key_Escape);
+        QTRY_VERIFY(!level->view()->isVisible());
+        QVERIFY(isShown("exitLecture"));
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         key(Qt::Key_W);
         for (const Qt::Key panel : {Qt::Key_C, Qt::Key_Y}) {
             key(panel);
