@@ -160,10 +160,11 @@ std::pair<QString, QString> wordsOf(const CrashQuestion &question)
     }
     const auto aboutOne = [&question] {
         if (question.powerCut) {
-            return question.of == Counted::Mails ? HeadlineText::tr("Simulated power cut. How many emails in the worst case?")
+            return question.of == Counted::Mails
+                       ? HeadlineText::tr("Simulated power cut. At worst, how many emails for this request?")
                    : question.of == Counted::Charges
-                       ? HeadlineText::tr("Simulated power cut. How many charges in the worst case?")
-                       : HeadlineText::tr("Simulated power cut. How many jobs in the worst case?");
+                       ? HeadlineText::tr("Simulated power cut. At worst, how many charges for this request?")
+                       : HeadlineText::tr("Simulated power cut. At worst, how many jobs for this request?");
         }
         switch (question.of) {
         case Counted::Mails:

@@ -4091,7 +4091,7 @@ email</source>
     </message>
     <message>
         <source>Power cuts are simulated, with %1.</source>
-        <translation>전원 차단은 %1 설정의 모의실험입니다.</translation>
+        <translation>전원 차단은 %1 설정으로 시뮬레이션한 것입니다.</translation>
     </message>
     <message>
         <source>The receiver deduplicates emails from the outbox.</source>
@@ -4816,16 +4816,16 @@ email</source>
         <translation>클라이언트가 응답을 받은 뒤 전원이 차단되었습니다(시뮬레이션).</translation>
     </message>
     <message>
-        <source>Simulated power cut. How many emails in the worst case?</source>
-        <translation>전원 차단(시뮬레이션). 최악의 경우 이메일은 몇 통일까요?</translation>
+        <source>Simulated power cut. At worst, how many emails for this request?</source>
+        <translation>전원 차단(시뮬레이션). 최악의 경우 이 요청의 메일은 몇 통일까요?</translation>
     </message>
     <message>
-        <source>Simulated power cut. How many charges in the worst case?</source>
-        <translation>전원 차단(시뮬레이션). 최악의 경우 결제는 몇 건일까요?</translation>
+        <source>Simulated power cut. At worst, how many charges for this request?</source>
+        <translation>전원 차단(시뮬레이션). 최악의 경우 이 요청의 결제는 몇 건일까요?</translation>
     </message>
     <message>
-        <source>Simulated power cut. How many jobs in the worst case?</source>
-        <translation>전원 차단(시뮬레이션). 최악의 경우 작업은 몇 개일까요?</translation>
+        <source>Simulated power cut. At worst, how many jobs for this request?</source>
+        <translation>전원 차단(시뮬레이션). 최악의 경우 이 요청의 작업은 몇 개일까요?</translation>
     </message>
     <message>
         <source>The client has its reply and will not retry.</source>
@@ -4853,7 +4853,7 @@ email</source>
     </message>
     <message>
         <source>Assume the worst outcome of the power cut.</source>
-        <translation>전원 차단이 낼 수 있는 최악의 결과를 가정하세요.</translation>
+        <translation>전원 차단으로 생길 수 있는 최악의 결과를 가정하세요.</translation>
     </message>
     <message>
         <source>The server found this request ID with another payload.</source>
@@ -5077,7 +5077,7 @@ email</source>
     </message>
     <message>
         <source>How many (jobs, records) right after the crash?</source>
-        <translation>강제 종료 직후의 (작업 수, 완료 기록 수)는?</translation>
+        <translation>장애 직후의 (작업 수, 완료 기록 수)는?</translation>
     </message>
     <message>
         <source>Which reply will the client get last?</source>
@@ -5085,7 +5085,7 @@ email</source>
     </message>
     <message>
         <source>What is the worst outcome for a request?</source>
-        <translation>요청에 생기는 최악의 결과는 무엇일까요?</translation>
+        <translation>최악의 경우 요청은 어떻게 될까요?</translation>
     </message>
     <message>
         <source>Count only the first request of client %1.</source>
@@ -7102,7 +7102,7 @@ email</source>
     </message>
     <message>
         <source>no committed row was lost, so the level is not the cause</source>
-        <translation>커밋된 행은 유실되지 않았으므로 수준 탓이 아님</translation>
+        <translation>커밋된 행은 유실되지 않았으므로 synchronous 수준 때문이 아님</translation>
     </message>
     <message>
         <source>the cut lost no committed row</source>
@@ -7708,7 +7708,7 @@ email</source>
     </message>
     <message>
         <source>Stages passed: %1 of %2</source>
-        <translation>%2단계 중 %1단계 통과</translation>
+        <translation>%2개 단계 중 %1개 통과</translation>
     </message>
     <message>
         <source>Summary</source>
@@ -8463,8 +8463,8 @@ email</source>
         <translation>△ 위험</translation>
     </message>
     <message>
-        <source>As with any design, a retry repeats the job once its record is deleted, so keep records for longer than clients may retry.</source>
-        <translation>어떤 설계든 완료 기록이 삭제되면 재시도할 때 작업이 중복되므로, 클라이언트가 재시도할 수 있는 기간보다 오래 기록을 보관하세요.</translation>
+        <source>A retry repeats the job once its record is deleted, so keep records for longer than clients may retry.</source>
+        <translation>완료 기록이 삭제되면 재시도할 때 작업이 중복되므로, 클라이언트가 재시도할 수 있는 기간보다 오래 기록을 보관하세요.</translation>
     </message>
     <message>
         <source>The py launcher is missing or has no Python %1. Use the path of that Python, or remove “%2”.</source>
@@ -9199,8 +9199,8 @@ email</source>
         <translation>%1 학생에게 입력한 점수와 의견을 읽을 수 없습니다. %2 파일이 손상되었거나 더 새로운 Retry Lab에서 만든 것입니다.</translation>
     </message>
     <message>
-        <source>The program is Retry Lab’s own example, unchanged.</source>
-        <translation>Retry Lab이 제공하는 예제를 고치지 않고 낸 프로그램입니다.</translation>
+        <source>The code is the same as Retry Lab’s own example.</source>
+        <translation>코드가 Retry Lab이 제공하는 예제와 같습니다.</translation>
     </message>
     <message>
         <source>The program is the starter, unchanged.</source>
@@ -11937,10 +11937,6 @@ in progress</source>
     <message>
         <source>%1, with a deduplicating receiver</source>
         <translation>%1, 받는 쪽에서 중복 제거</translation>
-    </message>
-    <message>
-        <source>simulated power cut (worst outcome)</source>
-        <translation>전원 차단(시뮬레이션, 최악의 결과)</translation>
     </message>
     <message>
         <source>kills by hand</source>
@@ -16720,7 +16716,7 @@ end</source>
     </message>
     <message>
         <source>The best version of your handler passed %1 of %2 stages.</source>
-        <translation>직접 작성한 핸들러의 가장 좋은 버전이 %2단계 중 %1단계를 통과했습니다.</translation>
+        <translation>직접 작성한 핸들러의 가장 좋은 버전이 %2개 단계 중 %1개를 통과했습니다.</translation>
     </message>
     <message>
         <source>That version is handed in, even if you have changed the code since.</source>
@@ -18267,7 +18263,7 @@ end</source>
     </message>
     <message>
         <source>Stages passed: %1 of %2</source>
-        <translation>%2단계 중 %1단계 통과</translation>
+        <translation>%2개 단계 중 %1개 통과</translation>
     </message>
     <message>
         <source>No check failed.</source>

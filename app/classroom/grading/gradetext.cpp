@@ -142,7 +142,7 @@ QStringList otherFileLines(const Grade &grade)
 /// What the tests alone do not show about the main file.
 QString originText(const Grade &grade)
 {
-    return grade.supplied == SuppliedProgram::Example   ? ProgramText::tr("The program is Retry Lab’s own example, unchanged.")
+    return grade.supplied == SuppliedProgram::Example   ? ProgramText::tr("The code is the same as Retry Lab’s own example.")
            : grade.supplied == SuppliedProgram::Starter ? ProgramText::tr("The program is the starter, unchanged.")
                                                         : QString();
 }

@@ -258,7 +258,7 @@ QStringList programSummary(const ProgramReport &report, bool showsCoverage)
     if (report.power && report.power->mayUndo)
         lines << lastCommitWarning() << ProgramText::tr("This program fails the strict rule (--strict-durability).");
     if (report.afterRecords.jobs > 1)
-        lines << ProgramText::tr("As with any design, a retry repeats the job once its record is deleted, so keep records for "
+        lines << ProgramText::tr("A retry repeats the job once its record is deleted, so keep records for "
                                  "longer than clients may retry.");
     if (!report.logs.isEmpty())
         lines << ProgramText::tr("The program also appends to these files, which were not restored: %1")
