@@ -61,7 +61,7 @@ HelpWindow::HelpWindow(QWidget *parent)
         m_search->selectAll();
     });
     retranslate();
-    resize(QSize(fontMetrics().height() * 64, fontMetrics().height() * 42).boundedTo(screen()->availableSize() * 0.92));
+    resize(QSize(fontMetrics().height() * 80, fontMetrics().height() * 48).boundedTo(screen()->availableSize() * 0.92));
 }
 
 void HelpWindow::setActions(const QList<QAction *> &actions)
