@@ -28,11 +28,8 @@ std::optional<SourceLine> userLineIn(const QList<SourceLine> &frames)
         QStringLiteral(R"(/lib/python|\\Lib\\|site-packages|/node_modules/|retrylab_runner|call_submit\.py|^<)"));
     if (frames.isEmpty())
         return std::nullopt;
-    QList<SourceLine> own = frames;
-    own.removeIf([](const SourceLine &frame) { return frame.file.contains(library); });
-    // A standard library that is compiled into a zip file has relative names.
-    const auto absolute = std::ranges::find_if(own, [](const SourceLine &frame) { return QFileInfo(frame.file).isAbsolute(); });
-    return (absolute != own.end() ? *absolute : own.value(0, frames.constFirst())).withText();
+    const auto own = std::ranges::find_if(frames, [](const SourceLine &frame) { return !frame.file.contains(library); });
+    return (own == frames.end() ? frames.constFirst() : *own).withText();
 }
 
 } // namespace
@@ -50,7 +47,12 @@ SourceLine SourceLine::withText() const
 
 std::optional<SourceLine> exceptionLine(const QByteArray &errorOutput)
 {
-    const QString text = QString::fromUtf8(errorOutput);
+    // A standard library that is compiled into a zip file has relative names. Before Python 3.9, the main file may too.
+    static const QRegularExpression zippedLibraryCall(QStringLiteral(R"(\n  File "(?![/\\]|\w:).*", line \d+, in .*)"));
+    static const QRegularExpression absoluteMainFile(QStringLiteral(R"(call last\):\r?\n  File "([/\\]|\w:))"));
+    QString text = QString::fromUtf8(errorOutput);
+    if (text.contains(absoluteMainFile))
+        text.remove(zippedLibraryCall);
     QList<SourceLine> python = framesIn(text, QStringLiteral("^  File \"(.*)\", line (\\d+)"));
     std::reverse(python.begin(), python.end());
     return userLineIn(python + framesIn(text, QStringLiteral("^    at (?:.* \\()?(?:file://)?(/.*):(\\d+):\\d+\\)?(?: \\{)?$")));
