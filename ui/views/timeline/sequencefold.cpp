@@ -32,11 +32,14 @@ bool isRequestArrow(const FoldItem &item)
     return item.kind == FoldItem::Kind::Message && item.lane < item.target;
 }
 
-/// A reply, a call to a service, or something that happened at a service.
-bool isReplyOrServiceEvent(const FoldItem &item, const Sequence &sequence)
+bool isReplyOrResult(const FoldItem &item)
 {
-    return item.role == FoldItem::Role::Result || (item.kind == FoldItem::Kind::Message && !isRequestArrow(item)) ||
-           sequence.lanes.value(writtenLaneOf(item)).role == Sequence::Lane::Role::Service;
+    return item.role == FoldItem::Role::Result || (item.kind == FoldItem::Kind::Message && !isRequestArrow(item));
+}
+
+bool writesToService(const FoldItem &item, const Sequence &sequence)
+{
+    return sequence.lanes.value(writtenLaneOf(item)).role == Sequence::Lane::Role::Service;
 }
 
 Importance importanceOf(const FoldItem &item, const FoldItem &next)
@@ -67,10 +70,13 @@ QList<Importance> importancesOf(const Sequence &sequence)
     int firstHarm = -1, lastCheck = -1, lastWrite = -1, lastResult = -1, lastReply = -1, repeatedCall = -1;
     QHash<int, int> firstOnLane, lastOnLane; // The writes to a database or service, and the results of a client.
     QSet<int> senders;
+    // A race has too little room for the calls of every client.
+    const bool keepsCalls = std::ranges::count(sequence.lanes, Sequence::Lane::Role::Client, &Sequence::Lane::role) <= 1;
     for (int i = 0; i < items.size(); ++i) {
         const FoldItem &item = items[i];
         importances << importanceOf(item, items.value(i + 1));
-        if (isReplyOrServiceEvent(item, sequence) || (isRequestArrow(item) && senders.contains(item.lane)))
+        if (isReplyOrResult(item) || (keepsCalls && writesToService(item, sequence)) ||
+            (isRequestArrow(item) && senders.contains(item.lane)))
             importances[i] = std::min(importances[i], Importance::Outline);
         if (isRequestArrow(item))
             senders << item.lane;

@@ -10,7 +10,7 @@ class SequenceFolder
 public:
     explicit SequenceFolder(Sequence sequence);
 
-    /// The faults, the decisive step, the retries, the replies, the calls to services and the starts of the relay's passes.
+    /// The faults, the decisive step, the retries, the replies, the starts of the relay's passes, and a lone client's calls.
     int essentialCount() const { return m_essentialCount; }
     int itemCount() const { return int(m_order.size()); }
     /// Shows the `count` most important items.
