@@ -124,9 +124,9 @@ private Q_SLOTS:
     {
         QFETCH(QString, archive);
         QFETCH(QString, reason);
-        const Ended ended = runProgram(RETRYLAB_CMAKE,
-                                       {"-E", "chdir", m_folder->path(), RETRYLAB_CMAKE, "-DRETRYLAB_MD4C_ARCHIVE=" + archive,
-                                        "-P", RETRYLAB_SOURCE_DIR "/resources/cmake/md4carchive.cmake"});
+        const QString script = RETRYLAB_SOURCE_DIR "/resources/cmake/md4carchive.cmake";
+        const Ended ended = runProgram(RETRYLAB_CMAKE, {"-E", "chdir", m_folder->path(), RETRYLAB_CMAKE,
+                                                        "-DRETRYLAB_MD4C_ARCHIVE=" + archive, "-P", script});
         QCOMPARE(ended.code, 1);
         const QString error = ended.err.simplified();
         QVERIFY2(error.contains(reason) && error.contains("set RETRYLAB_MD4C_ARCHIVE"), qPrintable(error));

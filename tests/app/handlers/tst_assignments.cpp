@@ -265,7 +265,7 @@ private Q_SLOTS:
 
     void onlyARolledBackRowIsBlamedForAKeyConflict()
     {
-        const auto blamesRollback = [](const QString &key, std::optional<Reply> firstReply, bool isInTransaction) {
+        const auto blamesRollback = [](const QString &key, const std::optional<Reply> &firstReply, bool isInTransaction) {
             Exchange first{{"s", "1", "a"}, firstReply}, second{{"s", "2", "b"}};
             first.calls = {{.holdsWriteLock = isInTransaction, .key = key}};
             second.calls = {{.outcome = ServiceCall::Outcome::Conflict, .key = key}};
