@@ -23,7 +23,7 @@ class TestPythonFinder : public QObject
     {
         QString path = m_home->filePath(name);
         if (!QDir().mkpath(QFileInfo(path).path()) || !writeWhole(path, "#!/bin/sh\n" + script.toUtf8()) ||
-            !QFile::setPermissions(path, QFile::ReadOwner | QFile::ExeOwner))
+            !QFile::setPermissions(path, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner))
             qFatal("cannot write %s", qPrintable(path));
         return path;
     }
