@@ -238,7 +238,10 @@ int openFile(sqlite3_vfs *vfs, sqlite3_filename path, sqlite3_file *file, int fl
         state->real->xAccess(state->real, path, SQLITE_ACCESS_EXISTS, &exists);
         created = !exists && (flags & SQLITE_OPEN_CREATE);
         // SQLite may find an empty journal missing (unixAccess): then no new identity is due, the file being the same.
+        int isEmpty = 0; // Otherwise another process has deleted it.
         if (!exists && self->role != FileRole::Database && state->identities.contains(path))
+            state->real->xAccess(state->real, path, SQLITE_ACCESS_READWRITE, &isEmpty);
+        if (isEmpty)
             created = false;
         else if (!exists)
             state->identities.erase(path);

@@ -161,6 +161,25 @@ private Q_SLOTS:
         QCOMPARE(verdictsOf(run.timeline()), "once; once");
     }
 
+    /// Version 1.0 left out the creation of a journal that another process had deleted.
+    void aRunWithoutTheJournalsCreationCanBeResumed()
+    {
+        const Timeline first = LabTest().run(LabTest::experiment(u"effect-first", "before-insert-record"));
+        Recording recording{first.experiment(), {}, first.events()};
+        qsizetype removed = 0;
+        for (Event &event : recording.events)
+            removed += event.ops.removeIf([](const FileOp &op) { return op.kind == FileOpKind::Create; });
+        QVERIFY(removed > 0);
+        LabTest lab;
+        Run run(first.experiment(), lab.file(), lab.pool(), Replayer::optionsFor(recording, {}));
+        run.setPace(Run::Paused);
+        Replayer replayer(run, recording, recording.events.size());
+        QSignalSpy arrived(&replayer, &Replayer::arrived);
+        run.start();
+        QTRY_COMPARE(arrived.size(), 1);
+        QCOMPARE(verdictsOf(run.timeline()), "duplicate");
+    }
+
     void trafficLosesAValueThatAnOlderRequestReplaced()
     {
         Experiment experiment = setUp("set-value");

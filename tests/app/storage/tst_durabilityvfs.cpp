@@ -196,6 +196,24 @@ private Q_SLOTS:
         QCOMPARE(vfs.totals().syncs, expected.filter(" sync").size());
     }
 
+    void journalDeletedByAnotherProcessIsCreatedAgain()
+    {
+        QTemporaryDir folder;
+        const FileSettings settings{Journal::Truncate, Synchronous::Full};
+        const QString path = labFile(folder, settings);
+        RecordingVfs vfs("test-deleted", RecordingVfs::Capture::Kinds);
+        const auto journalsCreated = [&] {
+            vfs.start();
+            QSqlQuery(*openConnection("d", path, settings, vfs.uriQuery())).exec("INSERT INTO jobs(payload) VALUES('p')");
+            QSqlDatabase::removeDatabase("d");
+            return words(vfs.ops()).count("journal create");
+        };
+        QCOMPARE(journalsCreated(), 1);
+        QCOMPARE(journalsCreated(), 0); // The empty journal is still there.
+        QVERIFY(QFile::remove(path + "-journal"));
+        QCOMPARE(journalsCreated(), 1);
+    }
+
     /// A process killed before the k-th operation of COMMIT, for every k: a real kill, and SQLite's recovery.
     void killedInsideCommit_data()
     {
