@@ -42,6 +42,20 @@ bool writesToService(const FoldItem &item, const Sequence &sequence)
     return sequence.lanes.value(writtenLaneOf(item)).role == Sequence::Lane::Role::Service;
 }
 
+/// The lookups that missed each other and so caused the first harm. Empty unless there are several.
+QList<int> racingChecksOf(const Sequence &sequence)
+{
+    QList<int> checks;
+    for (int i = 0; i < sequence.items.size(); ++i) {
+        const FoldItem &item = sequence.items[i];
+        if (item.role == FoldItem::Role::Harm)
+            return checks.size() > 1 ? checks : QList<int>();
+        if (item.role == FoldItem::Role::Check && item.tone == Tone::Bad)
+            checks << i;
+    }
+    return {};
+}
+
 Importance importanceOf(const FoldItem &item, const FoldItem &next)
 {
     using enum Importance;
@@ -72,12 +86,14 @@ QList<Importance> importancesOf(const Sequence &sequence)
     QSet<int> senders;
     // A race has too little room for the calls of every client.
     const bool keepsCalls = std::ranges::count(sequence.lanes, Sequence::Lane::Role::Client, &Sequence::Lane::role) <= 1;
+    // The lookups explain a race better than the replies and retries that follow it.
+    const QList<int> racingChecks = keepsCalls ? QList<int>() : racingChecksOf(sequence);
     for (int i = 0; i < items.size(); ++i) {
         const FoldItem &item = items[i];
-        importances << importanceOf(item, items.value(i + 1));
+        importances << (racingChecks.contains(i) ? Importance::Essential : importanceOf(item, items.value(i + 1)));
         if (isReplyOrResult(item) || (keepsCalls && writesToService(item, sequence)) ||
             (isRequestArrow(item) && senders.contains(item.lane)))
-            importances[i] = std::min(importances[i], Importance::Outline);
+            importances[i] = std::min(importances[i], racingChecks.isEmpty() ? Importance::Outline : Importance::Message);
         if (isRequestArrow(item))
             senders << item.lane;
         const bool writes = item.kind == FoldItem::Kind::Step && item.target >= 0;
@@ -105,6 +121,11 @@ QList<Importance> importancesOf(const Sequence &sequence)
         const ShapeSource &own = items[i].source, &harm = items[firstHarm].source;
         const bool isShownAttempt = own.tryNo == harm.tryNo || own.tryNo == items.value(lastReply).source.tryNo;
         if (isRequestArrow(items[i]) && harm.tryNo > 2 && isShownAttempt && own.client == harm.client)
+            importances[i] = Importance::Essential;
+    }
+    for (int i = 0; !racingChecks.isEmpty() && i < lastReply; ++i) { // The reply that is shown keeps its retry.
+        const ShapeSource &own = items[i].source, &reply = items[lastReply].source;
+        if (isRequestArrow(items[i]) && own.tryNo > 1 && own.tryNo == reply.tryNo && own.client == reply.client)
             importances[i] = Importance::Essential;
     }
     const QList<int> decisive = firstHarm >= 0                        ? QList{firstHarm}
@@ -249,13 +270,23 @@ SequenceFolder::SequenceFolder(Sequence sequence) : m_sequence(std::move(sequenc
 
 Sequence SequenceFolder::folded(int count) const
 {
-    const QSet<int> shown(m_order.begin(), m_order.begin() + std::clamp(count, 0, itemCount()));
+    QSet<int> shown(m_order.begin(), m_order.begin() + std::clamp(count, 0, itemCount()));
+    // If only some first requests were drawn, the other clients would seem not to have sent one.
+    QSet<int> firstRequests;
+    for (const int i : m_order.mid(m_essentialCount)) {
+        if (isRequestArrow(m_sequence.items[i]) && m_sequence.items[i].source.tryNo == 1)
+            firstRequests << i;
+    }
+    if (!shown.contains(firstRequests))
+        shown -= firstRequests;
     return withTightLanes(FoldedSequenceBuilder(m_sequence, shown).build());
 }
 
 int causeEventOf(const Sequence &sequence)
 {
     int fault = -1;
+    if (const QList<int> checks = racingChecksOf(sequence); !checks.isEmpty())
+        fault = sequence.items[checks.constLast()].source.event;
     for (const FoldItem &item : sequence.items) {
         if (item.role == FoldItem::Role::Harm)
             return fault >= 0 ? fault : item.source.event;

@@ -22,7 +22,7 @@ private:
     int m_essentialCount = 0;
 };
 
-/// The event of the last fault before the first harm, or else of that harm. -1 if the run has neither.
+/// The event of the last fault or racing lookup before the first harm, or else of that harm. -1 if the run has neither.
 int causeEventOf(const Sequence &sequence);
 /// Moves lanes together that have no label between them.
 Sequence withTightLanes(Sequence sequence);

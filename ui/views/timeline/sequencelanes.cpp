@@ -22,8 +22,9 @@ struct WorkerLane
     QList<int> firstEvents = {}; ///< Of each worker.
 };
 
-/// The lane that a handling can continue, or -1.
-qsizetype reusableLane(const QList<WorkerLane> &lanes, const Handling &next, const MarkLog &log)
+/// The lane that a handling can continue, or -1. `lastStarts` has the first event of each worker's last handling.
+qsizetype reusableLane(const QList<WorkerLane> &lanes, const Handling &next, const MarkLog &log,
+                       const QHash<int, int> &lastStarts)
 {
     const auto find = [&](auto matches) -> qsizetype {
         const auto found = std::ranges::find_if(lanes, [&](const WorkerLane &lane) { return matches(*lane.latest); });
@@ -32,8 +33,11 @@ qsizetype reusableLane(const QList<WorkerLane> &lanes, const Handling &next, con
     qsizetype lane = find([&](const Handling &latest) { return latest.worker == next.worker; });
     if (lane < 0)
         lane = find([&](const Handling &latest) { return log.isDeadAt(latest.worker, next.firstEvent); });
-    if (lane < 0 && lanes.size() >= kMaxIdleLanes)
-        lane = find([&](const Handling &latest) { return !latest.owesReply && latest.lastEvent < next.firstEvent; });
+    if (lane < 0 && lanes.size() >= kMaxIdleLanes) {
+        lane = find([&](const Handling &latest) { // A worker that returns keeps its lane, or it would be listed twice.
+            return !latest.owesReply && latest.lastEvent < next.firstEvent && lastStarts[latest.worker] < next.firstEvent;
+        });
+    }
     return lane;
 }
 
@@ -95,11 +99,14 @@ void SequenceLanes::addWorkers(const TimelineModel &model, const QList<int> &han
                 relays << process;
         }
     }
+    QHash<int, int> lastStarts;
+    for (const int index : handlings)
+        lastStarts[all[index].worker] = std::max(lastStarts[all[index].worker], all[index].firstEvent);
     for (const int index : handlings) {
         const Handling &handling = all[index];
         if (handling.isRelay != areRelays)
             continue;
-        qsizetype at = reusableLane(lanes, handling, model.marks());
+        qsizetype at = reusableLane(lanes, handling, model.marks(), lastStarts);
         if (at < 0) {
             at = lanes.size();
             lanes.emplace_back();

@@ -79,6 +79,44 @@ private Q_SLOTS:
         QVERIFY(std::ranges::any_of(items, [](const Item &item) { return item.source.isFold && item.lane == 0; }));
     }
 
+    void aFoldedRaceKeepsItsLookupsAndAllOrNoFirstRequests()
+    {
+        using Item = Sequence::Item;
+        Experiment experiment = experimentOf(u"effect-first", {}, 3);
+        experiment.workers = 3;
+        experiment.sharedRequest = true;
+        const Timeline run = LabTest().run(experiment);
+        TimelineModel model(&run);
+        model.update();
+        const SequenceFolder folder(buildSequence({&model}, StepDetail::OneLine, {{}, model.eventCount()}));
+        for (int count = folder.essentialCount(); count <= folder.itemCount(); ++count) {
+            const QList<Item> items = folder.folded(count).items;
+            QCOMPARE(std::ranges::count(items, QString("SELECT: no record"), &Item::text), 3);
+            QCOMPARE(std::ranges::count(items, QString("request-7"), &Item::text) % 3, 0);
+        }
+    }
+
+    void aWorkerHasOneLane()
+    {
+        for (int workers = 3; workers <= 6; ++workers) {
+            Experiment experiment = experimentOf(u"effect-first", {}, workers);
+            experiment.workers = workers;
+            experiment.sharedRequest = true;
+            const Timeline run = LabTest().run(experiment);
+            TimelineModel model(&run);
+            model.update();
+            for (int other = 1; other < workers; ++other) {
+                QStringList processIds;
+                for (const Sequence::Lane &lane : buildSequence({&model, 0, -1, {0, other}}, StepDetail::OneLine, {}).lanes) {
+                    if (lane.role == Sequence::Lane::Role::Worker)
+                        processIds << lane.toolTip.section(": ", 1).split(", ");
+                }
+                QVERIFY(processIds.size() >= 2);
+                QCOMPARE(processIds.removeDuplicates(), 0);
+            }
+        }
+    }
+
     void retriesRepliesAndCallsAreFoldedLast_data()
     {
         QTest::addColumn<QString>("design");
