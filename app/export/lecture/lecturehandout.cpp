@@ -4,6 +4,7 @@
 #include "export/lecture/slideanswer.h"
 #include "export/lecture/trafficcaption.h"
 #include "export/sheet/labsheets.h"
+#include "export/sheet/rowstatus.h"
 #include "narration/prediction.h"
 #include "narration/tracealignment.h"
 
@@ -27,7 +28,7 @@ QString inWordStyle(const QString &style, const QString &markdown)
 }
 
 /// Only the SQL columns and the attempt that wrote each row, and only the first rows of a long table.
-QString tableOf(const Sheet &sheet)
+QString tableOf(const Sheet &sheet, const QList<RowStatus> &statuses)
 {
     constexpr qsizetype maxRows = 12;
     QStringList titles;
@@ -42,6 +43,8 @@ QString tableOf(const Sheet &sheet)
         for (qsizetype i = 0; i < titles.size(); ++i)
             cells << (titles[i] == u"sent_at" && row[i].isValid() ? HandoutText::tr("sent") : row[i].toString());
         cells << row.constLast().toString();
+        if (const int copies = statuses.value(rows.size() - 1).mark; copies > 1)
+            cells.first() += u" (×%1)"_s.arg(copies);
     }
     titles << u"(%1)"_s.arg(sheet.columns.constLast().title);
     if (sheet.rows.size() > maxRows)
@@ -67,8 +70,11 @@ QString handoutTables(const SavedRun &run, const SlideOptions &options, const Sl
     for (const Sheet &sheet : tableSheets(answer.moment, isTraffic ? options.request : -1)) {
         const QString name = scope.isEmpty() ? sheet.name : u"%1 (%2)"_s.arg(sheet.name, scope);
         const QString count = plainLine(HandoutText::tr("Rows in %1: %2").arg(name).arg(sheet.rows.size()));
+        QList<RowStatus> statuses = rowStatuses(answer.moment, sheet.name);
+        statuses.removeIf([&](const RowStatus &row) { return isTraffic && row.request != options.request; });
         // With real captions, Pandoc would put an empty paragraph between two tables, at which Word may end the page.
-        markdown += inWordStyle(u"Table Caption"_s, count + u'\n') + (sheet.rows.isEmpty() ? QString() : tableOf(sheet));
+        markdown += inWordStyle(u"Table Caption"_s, count + u'\n');
+        markdown += sheet.rows.isEmpty() ? QString() : tableOf(sheet, statuses);
     }
     return markdown;
 }
