@@ -137,10 +137,11 @@ Sheet failureSheet(const ProgramReport &report, const ProgramCommand &command)
                                                         {u"records"_s, report.afterRecords.records}};
     }
     if (report.power) {
+        const QVariant mayUndo = report.power->isUndoUndecided ? QVariant() : report.power->mayUndo;
         sheet.facts[u"power_cut"_s] = QVariantMap{{u"tried"_s, report.power->isSupported},
                                                   {u"moments"_s, report.power->cutPoints},
                                                   {u"disk_states"_s, report.power->states},
-                                                  {u"may_undo_last"_s, report.power->mayUndo}};
+                                                  {u"may_undo_last"_s, mayUndo}};
     }
     return sheet;
 }

@@ -9,6 +9,7 @@
 #include "course/progress/handinfile.h"
 #include "course/progress/report.h"
 #include "handlers/checks/programstage.h"
+#include "handlers/report/programsheet.h"
 #include "support/classfolder.h"
 #include "support/disktrouble.h"
 #include "support/i18n/language.h"
@@ -274,6 +275,8 @@ private Q_SLOTS:
         options.cutsPower = true;
         options.checks = {ProgramCheck::NewRequest, ProgramCheck::Replay, ProgramCheck::Kill, ProgramCheck::PowerCut};
         const ProgramReport report = testProgram("env -u LD_PRELOAD " + testPython() + u' ' + path("class/ada.py"), options);
+        const QVariantMap facts = failureSheet(report, {}).facts["power_cut"].toMap();
+        QVERIFY(facts.contains("may_undo_last") && !facts["may_undo_last"].isValid());
         const Submission submission{"ada"};
         const GradeRecord record = recordOf(submission, {.report = report}, false);
         QCOMPARE(record.statusOf(ProgramStage::PowerCut), CheckResult::Status::Passed);
