@@ -24,6 +24,7 @@
 #include <QHashFunctions>
 #include <QIcon>
 #include <QOperatingSystemVersion>
+#include <QScopeGuard>
 #include <QScreen>
 #include <QSettings>
 #include <QTextStream>
@@ -34,6 +35,7 @@
 #endif
 
 #include <csignal>
+#include <cstdlib>
 #include <memory>
 #include <thread>
 
@@ -83,6 +85,25 @@ void hideHarmlessWarnings()
         if (!text.startsWith(u"QStandardPaths: XDG_RUNTIME_DIR not set") && !text.startsWith(u"This plugin does not support"))
             standard(type, context, text);
     });
+}
+
+/// Qt calls exit() when the display server ends. Static objects would then be destroyed while other threads still use them.
+int runEventLoop()
+{
+#ifdef Q_OS_LINUX
+    struct ExitGuard
+    {
+        bool isArmed = true;
+        ~ExitGuard()
+        {
+            if (isArmed)
+                std::_Exit(EXIT_FAILURE);
+        }
+    };
+    thread_local ExitGuard guard; // exit() destroys this before any static object.
+    const auto disarm = qScopeGuard([] { guard.isArmed = false; });
+#endif
+    return QApplication::exec();
 }
 
 int windowCommand(const Invocation &call, const Options &options)
@@ -168,7 +189,7 @@ int windowCommand(const Invocation &call, const Options &options)
     if (picture.isEmpty() && (window.width() >= room.width() || window.height() >= room.height()))
         window.setWindowState(Qt::WindowMaximized);
     window.show();
-    return QApplication::exec();
+    return runEventLoop();
 }
 
 int runWindow(int argc, char *argv[])
