@@ -1,6 +1,7 @@
 #include "pages/crash/levelcontroller.h"
 
 #include "model/experiment/clientmode.h"
+#include "narration/powercuttext.h"
 
 #include <algorithm>
 
@@ -17,9 +18,6 @@ std::optional<Experiment> harmedExperiment(const Moment &end)
         (kill->byHand && end.experiment().target() != FaultTarget()) ||
         !isBad(outcomes[end.cut()->shown].result.verdict.value_or(Verdict::Nothing)))
         return std::nullopt;
-    const auto isLossInCut = [](CauseKind cause) {
-        return cause == CauseKind::CommitLost || cause == CauseKind::RecordLostInPowerCut;
-    };
     const QList<CauseCount> causes = end.assessment().causeCounts();
     if (end.cutResults().isRunExtended() && !causes.isEmpty() && std::ranges::none_of(causes, isLossInCut, &CauseCount::kind))
         return std::nullopt; // A later action has done the harm that is shown.
