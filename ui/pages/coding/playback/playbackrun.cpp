@@ -263,6 +263,8 @@ private:
             item.role = roleWithService(event, m_playback.events.value(index - 1), item.role);
         if (event.kind == Kind::Statement && item.role != Sequence::Item::Role::Harm && isHeldUp(index))
             item.role = Sequence::Item::Role::Turn;
+        if (const int at = int(m_sequence.items.size()); item.kind == ItemKind::Wait) // Or the lane would strike out its label.
+            m_sequence.spans.append({Sequence::Span::Kind::Wait, lane, at, at});
         m_sequence.items << item;
     }
 
