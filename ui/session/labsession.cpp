@@ -10,7 +10,11 @@ LabSession::LabSession(const QString &workerProgram, QObject *parent)
         Q_EMIT opened(path);
     });
     connect(m_lab, &Lab::copyChanged, this, [this](const QString &path) { m_copy = path; });
-    connect(m_lab, &Lab::failed, this, &LabSession::failed);
+    connect(m_lab, &Lab::failed, this, [this](const Error &error) {
+        if (std::exchange(m_resumedAt, 0) > m_timeline.events().size())
+            Q_EMIT stateChanged(m_state); // It has stopped catching up.
+        Q_EMIT failed(error);
+    });
     connect(m_lab, &Lab::othersRows, this, &LabSession::othersRows);
     connect(m_lab, &Lab::runStarted, this, [this](const Experiment &experiment) {
         setChoices({});
@@ -62,6 +66,7 @@ void LabSession::open(const QString &path, bool mayMake)
 
 void LabSession::start(const Experiment &experiment, int pace, bool mayDelete)
 {
+    m_resumedAt = 0;
     setState(pace == Run::Paused ? State::Paused : State::Running);
     tell(&Lab::mark, ++m_mark);
     tell(&Lab::start, experiment, pace, mayDelete);
@@ -72,6 +77,7 @@ void LabSession::start(const Experiment &experiment, int pace, bool mayDelete)
 void LabSession::resume(const Recording &earlier, qsizetype after, const std::function<void(Run &)> &then)
 {
     setState(State::Paused);
+    m_resumedAt = std::min(after, earlier.events.size());
     tell(&Lab::mark, ++m_mark);
     tell(&Lab::resume, earlier, after, then);
 }
@@ -184,6 +190,7 @@ void LabSession::setState(State state)
     if (m_state == state)
         return;
     m_state = state;
+    m_resumedAt = state == State::Idle ? 0 : m_resumedAt;
     Q_EMIT stateChanged(state);
 }
 

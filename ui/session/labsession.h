@@ -30,6 +30,8 @@ public:
     const QString &copy() const { return m_copy; }
     const QString &workerProgram() const { return m_workerProgram; }
     State state() const { return m_state; }
+    /// Whether resume() is still repeating the earlier run. Its state is Paused meanwhile.
+    bool isCatchingUp() const { return m_state == State::Paused && m_timeline.events().size() < m_resumedAt; }
     /// The calls of start() that the lab thread has not finished. During timelineReset(), this includes the call that caused it.
     int pendingStarts() const { return m_pendingStarts; }
     /// What the user can choose from, while a paused run rests; empty otherwise, and where there is no choice.
@@ -90,6 +92,7 @@ private:
     State m_state = State::Idle;
     QList<Choice> m_choices;
     int m_mark = 0; ///< Counts what was begun.
+    qsizetype m_resumedAt = 0; ///< The number of events that resume() repeats.
     int m_set = 0;
     int m_pendingStarts = 0;
 };

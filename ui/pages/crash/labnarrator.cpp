@@ -134,6 +134,8 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
     if (!m_playback.isAtEnd())
         headline.addNote(hasPendingSettings ? tr("Viewing an earlier point. The changed settings apply to the next run.")
                                             : tr("Viewing an earlier point in the run."));
+    else if (isPaused && m_session.isCatchingUp())
+        headline.detail = tr("Repeating the run up to the chosen point…");
     else if (hasPendingSettings)
         headline.addNote(tr("The changed settings apply to the next run, not to this one."));
     else if (awaitsUser && isPaused)

@@ -92,6 +92,27 @@ private Q_SLOTS:
     }
     void cleanup() { tidyUp(); }
 
+    void aResumedRunIsNotCalledPausedUntilItHasCaughtUp()
+    {
+        Experiment experiment = ExperimentModel::defaults();
+        setClientsWithDefaults(experiment, 5, ClientMode::Continuous);
+        m_window->view().setExperiment(experiment);
+        playUntil([](const Moment &moment) { return scoreOf(moment).requests >= 30; });
+        const Recording earlier = liveRun();
+        LabSession &session = m_window->session();
+        QStringList meanwhile;
+        const QObject context;
+        connect(&session, &LabSession::timelineGrew, &context, [&] {
+            if (session.timeline().events().size() < earlier.events.size())
+                meanwhile << (session.isCatchingUp() ? headlineDetail() : "Paused");
+        });
+        const QSignalSpy reset(&session, &LabSession::timelineReset);
+        session.resume(earlier, earlier.events.size());
+        QTRY_VERIFY(!reset.isEmpty() && session.timeline().events().size() >= earlier.events.size());
+        QVERIFY(!meanwhile.isEmpty() && meanwhile.mid(1).filter("Paused").isEmpty());
+        QTRY_VERIFY(headlineDetail().startsWith("Paused."));
+    }
+
     void theControlSaysWhatClientsSend()
     {
         const auto *button = find<QToolButton>("clientMode");
