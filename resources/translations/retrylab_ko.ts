@@ -17,7 +17,7 @@
     </message>
     <message>
         <source>choose who runs next</source>
-        <translation>다음에 실행할 worker 선택</translation>
+        <translation>worker 실행 순서 바꾸기</translation>
     </message>
     <message>
         <source>delay, drop or duplicate a message</source>
@@ -1366,8 +1366,8 @@
         <translation>메일</translation>
     </message>
     <message>
-        <source>When a worker is killed after its reply step, the reply is lost too, so the client retries.</source>
-        <translation>worker가 응답 단계 뒤에 강제 종료되면 응답도 함께 유실되므로 클라이언트가 재시도합니다.</translation>
+        <source>A kill after the last step also loses the reply, so the client retries.</source>
+        <translation>마지막 단계 뒤에 강제 종료되면 응답도 함께 유실되므로 클라이언트가 재시도합니다.</translation>
     </message>
     <message>
         <source>fault</source>
@@ -5780,7 +5780,7 @@ email</source>
     </message>
     <message>
         <source>Task solved</source>
-        <translation>과제 해결</translation>
+        <translation>문제 해결</translation>
     </message>
     <message>
         <source>No graded answers</source>
@@ -7022,7 +7022,7 @@ email</source>
     </message>
     <message>
         <source>the journal rolled the commit back</source>
-        <translation>저널이 커밋을 롤백함</translation>
+        <translation>남은 저널 때문에 커밋이 롤백됨</translation>
     </message>
     <message>
         <source>partial writes damaged the file</source>
@@ -7351,12 +7351,12 @@ email</source>
         <translation>그동안 두 번째 프로세스가 처리하는 요청: %1</translation>
     </message>
     <message>
-        <source>The second process replies: %1</source>
-        <translation>두 번째 프로세스의 응답: %1</translation>
+        <source>The second process’s result: %1</source>
+        <translation>두 번째 프로세스의 결과: %1</translation>
     </message>
     <message>
-        <source>The first process resumes and replies: %1</source>
-        <translation>재개된 첫 번째 프로세스의 응답: %1</translation>
+        <source>The first process resumes. Its result: %1</source>
+        <translation>재개된 첫 번째 프로세스의 결과: %1</translation>
     </message>
     <message>
         <source>The program does not finish, and the client times out.</source>
@@ -8736,7 +8736,7 @@ email</source>
     </message>
     <message>
         <source>%1 creates a duplicate %2.</source>
-        <translation>%1 %2 중복이 생깁니다.</translation>
+        <translation>%1 %2 처리가 중복됩니다.</translation>
     </message>
     <message>
         <source>at most one %1 for this request</source>
@@ -8764,7 +8764,7 @@ email</source>
     </message>
     <message>
         <source>%1 leaves a job without its %2.</source>
-        <translation>%1 작업만 남고 %2 누락이 생깁니다.</translation>
+        <translation>%1 작업만 남고 %2 처리는 누락됩니다.</translation>
     </message>
     <message>
         <source>one %1 for the request %2</source>
@@ -9051,8 +9051,8 @@ email</source>
         <translation>참고: 읽기 잠금을 쥔 채 호출하므로 쓰기가 막힙니다. 트랜잭션 밖에서 fetchall()로 행을 먼저 읽으세요.</translation>
     </message>
     <message>
-        <source>Advice: joined keys can collide, as “a:b” + “c” and “a” + “b:c” do. repr((scope, rid)) cannot.</source>
-        <translation>참고: 이어 붙인 키는 “a:b” + “c”와 “a” + “b:c”처럼 겹칠 수 있습니다. repr((scope, rid))는 겹치지 않습니다.</translation>
+        <source>Advice: joined keys can collide, as “ab” + “c” and “a” + “bc” do. So can keys with a separator that an ID may contain. repr((scope, rid)) cannot.</source>
+        <translation>참고: 이어 붙인 키는 “ab” + “c”와 “a” + “bc”처럼 겹칠 수 있습니다. 구분자를 넣어도 ID에 그 문자가 들어 있으면 겹칩니다. repr((scope, rid))는 겹치지 않습니다.</translation>
     </message>
     <message>
         <source>returns</source>
@@ -10876,8 +10876,8 @@ email</source>
         <translation>그런 다음 어떤 실행 순서에서도 작업이 하나만 남도록 코드를 고치고 F5를 누르세요. 테스트는 단계마다 핸들러를 멈추고 그사이에 두 번째 프로세스를 실행합니다. 강제 종료 뒤에도 모든 응답이 올바라야 합니다. 응답 없이 실패한 요청은 재시도됩니다.</translation>
     </message>
     <message>
-        <source>This is the strict durability rule. SQLite’s defaults do not meet it, so the chapter’s code needs one more setting.</source>
-        <translation>이것이 엄격한 지속성 기준입니다. SQLite의 기본 설정으로는 부족하므로 본문의 코드에 설정을 하나 더 추가해야 합니다.</translation>
+        <source>This is the strict durability rule. Neither the starter’s settings nor SQLite’s defaults meet it.</source>
+        <translation>이것이 엄격한 지속성 기준입니다. 시작 코드의 설정이나 SQLite의 기본 설정으로는 부족합니다.</translation>
     </message>
 </context>
 <context>
@@ -12330,7 +12330,7 @@ in progress</source>
 <context>
     <name>Verdict</name>
     <message>
-        <source>nothing</source>
+        <source>not done</source>
         <translation>처리 안 됨</translation>
     </message>
     <message>
@@ -15575,6 +15575,10 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
 <context>
     <name>retrylab::LabNarrator</name>
     <message>
+        <source>Repeating the run up to the chosen point…</source>
+        <translation>선택한 시점까지 다시 실행하는 중…</translation>
+    </message>
+    <message>
         <source>What will happen?</source>
         <translation>어떻게 끝날까요?</translation>
     </message>
@@ -16675,8 +16679,8 @@ end</source>
         <translation>다음에 할 일</translation>
     </message>
     <message>
-        <source>Hand in your work. The file contains your answers, your code and the stages passed.</source>
-        <translation>결과를 제출하세요. 제출용 문서에는 답안, 코드, 통과한 단계가 들어갑니다.</translation>
+        <source>Hand in your work. The file contains your answers, the stages passed and the best tested version of each program, so test your latest changes first.</source>
+        <translation>결과를 제출하세요. 제출용 문서에는 답안, 통과한 단계, 프로그램별로 테스트한 버전 중 가장 좋은 것이 들어갑니다. 방금 고친 코드는 먼저 테스트하세요.</translation>
     </message>
     <message>
         <source>You have finished the core path</source>
@@ -16744,7 +16748,7 @@ end</source>
     </message>
     <message>
         <source>Optional practice adds leases, reconciliation, queues and harder puzzles (%1 of %2 done).</source>
-        <translation>선택 연습에서는 임대, 대사, 큐와 더 어려운 퍼즐을 다룹니다(%2개 중 %1개 완료).</translation>
+        <translation>선택 연습에서는 임대(lease), 대사(reconciliation), 큐와 더 어려운 퍼즐을 다룹니다(%2개 중 %1개 완료).</translation>
     </message>
     <message>
         <source>Your handler has not passed any of its five stages yet.</source>
@@ -19195,7 +19199,7 @@ end</source>
     </message>
     <message>
         <source>nothing</source>
-        <translation>처리 안 됨</translation>
+        <translation>묻지 않음</translation>
     </message>
     <message>
         <source>the number of jobs</source>

@@ -230,7 +230,7 @@ Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int,
     if (!unreached.isEmpty())
         sheet.notes << CommandLineText::tr("These kill points were not reached, so nothing was killed: %1.").arg(unreached.join(QStringLiteral(", ")));
     if (std::any_of(cases.begin(), cases.end(), losesReply))
-        sheet.notes << CommandLineText::tr("When a worker is killed after its reply step, the reply is lost too, so the client retries.");
+        sheet.notes << CommandLineText::tr("A kill after the last step also loses the reply, so the client retries.");
     for (int i = 0; i < cases.size(); ++i) {
         const Experiment &experiment = cases[i].experiment;
         if (!experiment.receiverRecognises || experiment.design.hasOutbox() || outcomes.value(i).outside.mails.value_or(0) < 2)

@@ -209,9 +209,9 @@ QStringList submitLines(const ExecutedStep &executed, const Assignment &assignme
     if (step.isRace()) {
         lines << ProgramText::tr("Meanwhile, a second process handles %1").arg(requestText(step.rival))
               << serviceCallLines(result.runs.constFirst().exchange, assignment)
-              << ProgramText::tr("The second process replies: %1").arg(runText(result.runs.constFirst()))
+              << ProgramText::tr("The second process’s result: %1").arg(runText(result.runs.constFirst()))
               << rawOutputLines(result.runs.constFirst())
-              << ProgramText::tr("The first process resumes and replies: %1").arg(runText(result.runs.constLast()));
+              << ProgramText::tr("The first process resumes. Its result: %1").arg(runText(result.runs.constLast()));
     } else if (step.kind == ProgramStep::Kind::Send && !result.runs.constFirst().endedByItself()) {
         const bool hasGivenUp = result.runs.constFirst().end.reason == ProgramEnd::Reason::Killed;
         lines << (hasGivenUp ? ProgramText::tr("The program is still waiting, so the client gives up for now.")

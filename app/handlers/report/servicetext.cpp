@@ -117,7 +117,8 @@ QString serviceAdviceText(ServiceAdvice advice)
                                "fetchall() first, outside any transaction.");
     case ServiceAdvice::KeyJoinsScopeAndId: break;
     }
-    return ProgramText::tr("Advice: joined keys can collide, as “a:b” + “c” and “a” + “b:c” do. repr((scope, rid)) cannot.");
+    return ProgramText::tr("Advice: joined keys can collide, as “ab” + “c” and “a” + “bc” do. So can keys with a separator that "
+                           "an ID may contain. repr((scope, rid)) cannot.");
 }
 
 } // namespace retrylab

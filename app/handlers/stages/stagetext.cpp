@@ -156,9 +156,7 @@ InterfaceText submitInterface(const Assignment &assignment)
 
 QString strictDurabilityText()
 {
-    return Stages::tr(
-        "This is the strict durability rule. SQLite’s defaults do not meet it, so the chapter’s code needs one more "
-        "setting.");
+    return Stages::tr("This is the strict durability rule. Neither the starter’s settings nor SQLite’s defaults meet it.");
 }
 
 StageText stageText(ProgramStage stage)

@@ -176,7 +176,8 @@ QString MilestonePage::summaryText() const
            (others.isEmpty() ? QString() : u' ' + tr("Also passed: %1.").arg(others.join(QStringLiteral(", ")))) +
            progressText() +
            bulletSection(tr("What comes next"),
-                         {tr("Hand in your work. The file contains your answers, your code and the stages passed."),
+                         {tr("Hand in your work. The file contains your answers, the stages passed and the best tested version "
+                             "of each program, so test your latest changes first."),
                           tr("Optional practice adds leases, reconciliation, queues and harder puzzles (%1 of %2 done).")
                               .arg(m_status.practiceDone)
                               .arg(m_status.practiceItems)}) +
