@@ -10877,7 +10877,7 @@ email</source>
     </message>
     <message>
         <source>This is the strict durability rule. Neither the starter’s settings nor SQLite’s defaults meet it.</source>
-        <translation>이것이 엄격한 지속성 기준입니다. 시작 코드의 설정이나 SQLite의 기본 설정으로는 부족합니다.</translation>
+        <translation>이를 엄격한 지속성 기준이라고 합니다. 시작 코드의 설정이나 SQLite의 기본 설정으로는 부족합니다.</translation>
     </message>
 </context>
 <context>
@@ -16680,7 +16680,7 @@ end</source>
     </message>
     <message>
         <source>Hand in your work. The file contains your answers, the stages passed and the best tested version of each program, so test your latest changes first.</source>
-        <translation>결과를 제출하세요. 제출용 문서에는 답안, 통과한 단계, 프로그램별로 테스트한 버전 중 가장 좋은 것이 들어갑니다. 방금 고친 코드는 먼저 테스트하세요.</translation>
+        <translation>결과를 제출하세요. 제출용 문서에는 답안, 통과한 단계, 코드가 들어갑니다. 코드는 테스트한 버전 중 가장 좋은 것이 들어가므로, 방금 고친 코드는 먼저 테스트하세요.</translation>
     </message>
     <message>
         <source>You have finished the core path</source>

@@ -10,6 +10,8 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
+
 using namespace Qt::StringLiterals;
 
 namespace retrylab {
@@ -27,7 +29,7 @@ QString inWordStyle(const QString &style, const QString &markdown)
     return u"::: {custom-style=\"%1\"}\n%2:::\n\n"_s.arg(style, markdown);
 }
 
-/// Only the SQL columns and the attempt that wrote each row, and only the first rows of a long table.
+/// The SQL columns, the attempt that wrote each row and a mark for duplicates. Only the first rows of a long table.
 QString tableOf(const Sheet &sheet, const QList<RowStatus> &statuses)
 {
     constexpr qsizetype maxRows = 12;
@@ -37,16 +39,20 @@ QString tableOf(const Sheet &sheet, const QList<RowStatus> &statuses)
             break;
         titles << column.title;
     }
+    const auto isDuplicate = [](const RowStatus &status) { return status.mark > 1; };
+    const bool hasDuplicates = std::ranges::any_of(statuses.mid(0, maxRows), isDuplicate);
     QList<QStringList> rows;
     for (const QVariantList &row : sheet.rows.mid(0, maxRows)) {
         QStringList &cells = rows.emplaceBack();
         for (qsizetype i = 0; i < titles.size(); ++i)
             cells << (titles[i] == u"sent_at" && row[i].isValid() ? HandoutText::tr("sent") : row[i].toString());
         cells << row.constLast().toString();
-        if (const int copies = statuses.value(rows.size() - 1).mark; copies > 1)
-            cells.first() += u" (×%1)"_s.arg(copies);
+        if (const RowStatus status = statuses.value(rows.size() - 1); hasDuplicates)
+            cells << (isDuplicate(status) ? verdictLabel({Verdict::Duplicate, Qualifier::None, status.mark}) : QString());
     }
     titles << u"(%1)"_s.arg(sheet.columns.constLast().title);
+    if (hasDuplicates)
+        titles << QString();
     if (sheet.rows.size() > maxRows)
         rows << QStringList(titles.size(), u"…"_s);
     return pipeTable(titles, rows);

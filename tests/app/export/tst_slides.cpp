@@ -259,8 +259,10 @@ private Q_SLOTS:
             QCOMPARE(notes.count(QRegularExpression(R"(!\[.{20,}\]\(\d-\d\.png\))")), 9);
             QCOMPARE(notes.count(QRegularExpression(R"(!\[\]\(\d-\d\.png ".{20,}"\))")), 8);
             const QString attempt = language == "ko" ? "시도" : "attempt";
-            QVERIFY(notes.contains("| id | payload | \\(" + attempt +
-                                   ") |\n|---|---|---|\n| 1 | report | 1 |\n| 2 | report | 2 |\n"));
+            const QString mark = language == "ko" ? "×2 중복" : "×2 duplicate";
+            QVERIFY(notes.contains(
+                QString("| id | payload | \\(%1) |  |\n|---|---|---|---|\n| 1 | report | 1 | %2 |\n| 2 | report | 2 | %2 |\n")
+                    .arg(attempt, mark)));
             QVERIFY(notes.contains("- Commit together\n- Keep the record\n"));
         }
     }

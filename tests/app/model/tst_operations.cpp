@@ -102,7 +102,7 @@ private Q_SLOTS:
             "different payload. Rejected.");
         Experiment undone = setUp("one-commit", "before-commit");
         undone.policy.tries = 1;
-        row("the key was never completed", undone, {invoice}, "nothing; once", "1 of 2 requests: not done.");
+        row("the key was never completed", undone, {invoice}, "not done; once", "1 of 2 requests: not done.");
     }
     void aRetryIsJudgedByWhatItAsksFor()
     {
@@ -167,8 +167,10 @@ private Q_SLOTS:
         const Timeline first = LabTest().run(LabTest::experiment(u"effect-first", "before-insert-record"));
         Recording recording{first.experiment(), {}, first.events()};
         qsizetype removed = 0;
-        for (Event &event : recording.events)
-            removed += event.ops.removeIf([](const FileOp &op) { return op.kind == FileOpKind::Create; });
+        for (Event &event : recording.events) {
+            if (event.facts)
+                removed += event.facts->ops.removeIf([](const FileOp &op) { return op.kind == FileOpKind::Create; });
+        }
         QVERIFY(removed > 0);
         LabTest lab;
         Run run(first.experiment(), lab.file(), lab.pool(), Replayer::optionsFor(recording, {}));

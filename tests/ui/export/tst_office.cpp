@@ -129,7 +129,7 @@ private Q_SLOTS:
         for (const QString &answer : answers)
             QVERIFY(answer.contains("<pic:pic") && answer.contains("Rows in jobs") && !answer.contains("\"Heading1\""));
         QVERIFY(answers.constLast().contains("Rows in charges: 2") && answers.constLast().contains(">(attempt)<"));
-        QCOMPARE(answers.constLast().count("(×2)"), 2);
+        QCOMPARE(answers.constLast().count(">×2 duplicate<"), 2);
         QVERIFY(captured(body, "(<w:tc>.*?</w:tc>)").contains("<w:keepNext/>") &&
                 !body.contains(QChar(0x200b))); // For LibreOffice.
     }

@@ -86,14 +86,16 @@ QList<Importance> importancesOf(const Sequence &sequence)
     QSet<int> senders;
     // A race has too little room for the calls of every client.
     const bool keepsCalls = std::ranges::count(sequence.lanes, Sequence::Lane::Role::Client, &Sequence::Lane::role) <= 1;
-    // The lookups explain a race better than the replies and retries that follow it.
+    // The replies and retries of more than two clients would leave no room for the lookups that explain the race.
     const QList<int> racingChecks = keepsCalls ? QList<int>() : racingChecksOf(sequence);
+    const bool isCrowded = racingChecks.size() > 2;
+    const Importance ofRacingCheck = isCrowded ? Importance::Essential : Importance::Evidence;
     for (int i = 0; i < items.size(); ++i) {
         const FoldItem &item = items[i];
-        importances << (racingChecks.contains(i) ? Importance::Essential : importanceOf(item, items.value(i + 1)));
+        importances << (racingChecks.contains(i) ? ofRacingCheck : importanceOf(item, items.value(i + 1)));
         if (isReplyOrResult(item) || (keepsCalls && writesToService(item, sequence)) ||
             (isRequestArrow(item) && senders.contains(item.lane)))
-            importances[i] = std::min(importances[i], racingChecks.isEmpty() ? Importance::Outline : Importance::Message);
+            importances[i] = std::min(importances[i], isCrowded ? Importance::Message : Importance::Outline);
         if (isRequestArrow(item))
             senders << item.lane;
         const bool writes = item.kind == FoldItem::Kind::Step && item.target >= 0;
@@ -123,7 +125,7 @@ QList<Importance> importancesOf(const Sequence &sequence)
         if (isRequestArrow(items[i]) && harm.tryNo > 2 && isShownAttempt && own.client == harm.client)
             importances[i] = Importance::Essential;
     }
-    for (int i = 0; !racingChecks.isEmpty() && i < lastReply; ++i) { // The reply that is shown keeps its retry.
+    for (int i = 0; isCrowded && i < lastReply; ++i) { // The reply that is shown keeps its retry.
         const ShapeSource &own = items[i].source, &reply = items[lastReply].source;
         if (isRequestArrow(items[i]) && own.tryNo > 1 && own.tryNo == reply.tryNo && own.client == reply.client)
             importances[i] = Importance::Essential;

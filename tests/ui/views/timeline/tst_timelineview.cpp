@@ -245,7 +245,8 @@ private Q_SLOTS:
         QVERIFY(isInView("duplicate") && isInView("REPLAY"));
 
         view.resize(220, 250); // Too narrow even for the folded run, so it opens at the cause.
-        QVERIFY(isInView("duplicate") && !isInView("REPLAY") && bar->isVisible());
+        const QPointF lastLookup = shapesWith(view.scene(), "no record").constLast().bounds().center();
+        QVERIFY(view.rect().contains(view.mapFromScene(lastLookup).toPoint()) && !isInView("REPLAY") && bar->isVisible());
     }
 
     void emptyViewAsksForARun()

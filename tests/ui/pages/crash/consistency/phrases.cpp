@@ -112,7 +112,7 @@ const QList<Phrase> &labelPhrases()
         {R"(some gave up)", {Kind::Verdict, Nothing}},
         {R"(^!$|at risk)", {}}, // See checkScore().
         {R"(\bonce\b(?!.*(repaired|gave up))|^✓$|^–$|not tested|pending)", {Kind::Verdict, Once}},
-        {R"(\bnothing\b|^○$)", {Kind::Verdict, Nothing}},
+        {R"(\bnot done\b|^○$)", {Kind::Verdict, Nothing}},
         {R"(\bhalf\b|^◐$)", {Kind::Verdict, Half}},
         {R"(reused ID|^≠$)", {Kind::Verdict, ReusedId}},
         {R"(\bduplicate\b|^×\d+\+?$)", {Kind::Verdict, Duplicate}},

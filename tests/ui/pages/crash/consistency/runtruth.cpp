@@ -25,7 +25,7 @@ QString canonicalPayload(const QString &payload)
 
 QString nameOf(Ending ending)
 {
-    return QStringList{"once", "repaired", "nothing", "half", "reused ID", "duplicate", "lost", "corrupt"}.at(int(ending));
+    return QStringList{"once", "repaired", "not done", "half", "reused ID", "duplicate", "lost", "corrupt"}.at(int(ending));
 }
 
 RunTruth::RunTruth(const Experiment &experiment, std::span<const Event> events) : m_experiment(experiment), m_events(events)
