@@ -7,7 +7,7 @@ const vm = require('node:vm');
 const [page, expected] = process.argv.slice(2).map(file => readFileSync(file, 'utf8'));
 const script = page.match(/<script>([^]*?)\nfunction lanesOf/)[1]; // As it stands in the page, up to the diagram.
 const contentOf = id => ({textContent: page.match(new RegExp(`id="${id}">(.*?)</script>`, 's'))[1]});
-const document = {getElementById: contentOf, querySelector: () => contentOf('retrylab-runs-2')};
+const document = {getElementById: contentOf, querySelector: () => contentOf('retrylab-runs-\\d+')};
 const {runs, tablesAt, workerAfter} = vm.runInNewContext(`${script}; ({runs, tablesAt, workerAfter})`, {document});
 const expectedStates = JSON.parse(expected);
 let compared = 0;
@@ -20,6 +20,12 @@ runs.forEach((run, i) => {
         if (workerAfter(i, count)) {
             const {phase, step, failed, done, inTransaction, isRetry} = workerAfter(i, count);
             workers[event.worker] = {phase, step, failed, done: done.map(Boolean), inTransaction, isRetry};
+        }
+        if (event.powerCut) { // The page knows only that it ends the other workers too.
+            workers.forEach((_, at) => {
+                if (at !== event.worker)
+                    workers[at] = {...expectedStates[i][count].workers[at], phase: 'dead'};
+            });
         }
         const originOf = row => row.worker < 0 ? [null, null] : [pids[row.worker], row.tryNo];
         const tables = tablesAt(i, count + 1).map(({name, rows}) => ({

@@ -73,14 +73,13 @@ QString handoutTables(const SavedRun &run, const SlideOptions &options, const Sl
     if (!options.showsTables || answer.moment.verdict() == Verdict::Corrupt || (isTraffic && options.request < 0))
         return markdown;
     const QString scope = isTraffic ? HandoutText::tr("this request") : answer.momentName;
-    for (const Sheet &sheet : tableSheets(answer.moment, isTraffic ? options.request : -1)) {
+    const RowFilter filter{.request = isTraffic ? options.request : -1};
+    for (const Sheet &sheet : tableSheets(answer.moment, filter)) {
         const QString name = scope.isEmpty() ? sheet.name : u"%1 (%2)"_s.arg(sheet.name, scope);
         const QString count = plainLine(HandoutText::tr("Rows in %1: %2").arg(name).arg(sheet.rows.size()));
-        QList<RowStatus> statuses = rowStatuses(answer.moment, sheet.name);
-        statuses.removeIf([&](const RowStatus &row) { return isTraffic && row.request != options.request; });
         // With real captions, Pandoc would put an empty paragraph between two tables, at which Word may end the page.
         markdown += inWordStyle(u"Table Caption"_s, count + u'\n');
-        markdown += sheet.rows.isEmpty() ? QString() : tableOf(sheet, statuses);
+        markdown += sheet.rows.isEmpty() ? QString() : tableOf(sheet, rowStatuses(answer.moment, sheet.name, filter));
     }
     return markdown;
 }

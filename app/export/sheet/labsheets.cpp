@@ -96,34 +96,39 @@ QString countsText(const std::optional<Counts> &counts)
     return counts ? QStringLiteral("(%1, %2)").arg(counts->jobs).arg(counts->records) : QStringLiteral("–");
 }
 
-QList<Sheet> tableSheets(const Moment &moment, int request)
+QList<Sheet> tableSheets(const Moment &moment, const RowFilter &filter)
 {
-    const auto add = [&](Sheet &sheet, const Origin &origin, const QVariantList &row) {
-        if (request < 0 || moment.assessment().indexOf(origin) == request)
-            sheet.rows.append(row);
+    const auto accepted = [&](const auto &entries) {
+        std::remove_cvref_t<decltype(entries)> some;
+        std::copy_if(entries.begin(), entries.end(), std::back_inserter(some),
+                     [&](const auto &entry) { return filter.accepts(moment, entry.origin, entry.seenAt); });
+        return some;
     };
     const bool haveKeys = moment.hasKeyedJobs();
     Sheet jobs = haveKeys ? fileSheet("jobs", {"id", "payload", "scope", "rid"}) : fileSheet("jobs", {"id", "payload"});
     Sheet requests = fileSheet("requests", {"scope", "rid", "payload", "result"});
     Sheet outbox = fileSheet("outbox", {"id", "recipient", "text", "sent_at"});
     const auto addJob = [&](const JobRow &row, const Origin &origin, bool isCommitted) {
-        add(jobs, origin, QVariantList{row.id, row.payload} + (haveKeys ? QVariantList{row.scope, row.rid} : QVariantList())
+        jobs.rows.append(QVariantList{row.id, row.payload} + (haveKeys ? QVariantList{row.scope, row.rid} : QVariantList())
                          + fileCells(origin, isCommitted));
     };
     const auto addRecord = [&](const RecordRow &row, const Origin &origin, bool isCommitted) {
-        add(requests, origin, QVariantList{row.scope, row.rid, row.payload, number(row.result)} + fileCells(origin, isCommitted));
+        requests.rows.append(QVariantList{row.scope, row.rid, row.payload, number(row.result)} + fileCells(origin, isCommitted));
     };
     const auto addMessage = [&](const OutboxRow &row, const Origin &origin, bool isCommitted) {
-        add(outbox, origin, QVariantList{row.id, row.recipient, row.text, number(row.sentAt)} + fileCells(origin, isCommitted));
+        outbox.rows.append(QVariantList{row.id, row.recipient, row.text, number(row.sentAt)} + fileCells(origin, isCommitted));
     };
-    for (const Moment::Job &job : moment.jobs())
+    for (const Moment::Job &job : accepted(moment.jobs()))
         addJob(job.row, job.origin, true);
-    for (const Moment::Record &record : moment.records())
+    for (const Moment::Record &record : accepted(moment.records()))
         addRecord(record.row, record.origin, true);
-    for (const Moment::Message &message : moment.outbox())
+    for (const Moment::Message &message : accepted(moment.outbox()))
         addMessage(message.row, message.origin, true);
     for (int i = 0; i < moment.workers().size(); ++i) {
         const WorkerStatus &worker = moment.workers()[i];
+        const bool hasRows = !worker.ghostJobs.isEmpty() || !worker.ghostRecords.isEmpty() || !worker.ghostMessages.isEmpty();
+        if (!hasRows || !filter.accepts(moment, worker.origin(i), kUncommittedTime))
+            continue;
         for (const JobRow &row : worker.ghostJobs)
             addJob(row, worker.origin(i), false);
         for (const RecordRow &row : worker.ghostRecords)
@@ -137,21 +142,21 @@ QList<Sheet> tableSheets(const Moment &moment, int request)
         sheets << outbox;
     if (moment.wantsMail()) {
         sheets << tableSheet("mails", {"id", "number", "recipient", "text"});
-        for (const Moment::Mail &mail : moment.mails()) {
-            add(sheets.last(), mail.origin, QVariantList{mail.row.id, mail.row.number, mail.row.recipient, mail.row.text}
+        for (const Moment::Mail &mail : accepted(moment.mails())) {
+            sheets.last().rows.append(QVariantList{mail.row.id, mail.row.number, mail.row.recipient, mail.row.text}
                                       + originCells(mail.origin));
         }
     }
     if (moment.wantsCharge()) {
         sheets << tableSheet("charges", {"id", "key", "reference", "refunded"});
-        for (const Moment::Charge &charge : moment.charges()) {
-            add(sheets.last(), charge.origin, QVariantList{charge.row.id, charge.row.key, charge.row.reference, int(charge.row.refunded)}
+        for (const Moment::Charge &charge : accepted(moment.charges())) {
+            sheets.last().rows.append(QVariantList{charge.row.id, charge.row.key, charge.row.reference, int(charge.row.refunded)}
                                       + originCells(charge.origin));
         }
     }
     if (moment.usesCache()) {
         sheets << tableSheet("numbers", {"id", "key", "result"});
-        for (const Moment::Number &number : moment.numbers())
+        for (const Moment::Number &number : accepted(moment.numbers()))
             sheets.last().rows.append(QVariantList{number.row.id, number.row.key, number.row.result} + originCells(number.origin));
     }
     return sheets;

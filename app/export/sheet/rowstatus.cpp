@@ -4,46 +4,57 @@
 
 namespace retrylab {
 
-QList<RowStatus> rowStatuses(const Moment &moment, const QString &table)
+bool RowFilter::accepts(const Moment &moment, const Origin &origin, int seenAt) const
 {
+    return seenAt >= since && (request < 0 || moment.assessment().indexOf(origin) == request);
+}
+
+QList<RowStatus> rowStatuses(const Moment &moment, const QString &table, const RowFilter &filter)
+{
+    const Assessment &assessment = moment.assessment();
     QList<RowStatus> rows;
-    const auto add = [&](const auto &entry, qint64 id, qint64 copies) {
-        const bool isNew = entry.seenAt > 1 && entry.seenAt == moment.lastChange();
-        const int request = moment.assessment().indexOf(entry.origin);
-        rows.append({id, entry.origin.worker, entry.origin.tryNo,
-                     copies > 1 ? int(copies)
-                     : isNew    ? kNewMark
-                                : kCommittedMark,
-                     request});
+    const auto addCommitted = [&](const auto &entries, const auto &idAndCopies) {
+        for (const auto &entry : entries) {
+            if (!filter.accepts(moment, entry.origin, entry.seenAt))
+                continue;
+            const std::pair<qint64, qint64> row = idAndCopies(entry);
+            const int singleMark = entry.seenAt > 1 && entry.seenAt == moment.lastChange() ? kNewMark : kCommittedMark;
+            rows.append({row.first, entry.origin.worker, entry.origin.tryNo, row.second > 1 ? int(row.second) : singleMark,
+                         assessment.indexOf(entry.origin), entry.seenAt});
+        }
     };
     const auto addUncommitted = [&](auto list) {
         for (int number = 0; number < moment.workers().size(); ++number) {
             const WorkerStatus &worker = moment.workers()[number];
-            for (const auto &row : worker.*list)
-                rows.append({keyOf(row), number, worker.tryNo, kUncommittedMark, moment.assessment().indexOfWorker(number)});
+            for (const auto &row : worker.*list) {
+                if (filter.accepts(moment, worker.origin(number), kUncommittedTime))
+                    rows.append({keyOf(row), number, worker.tryNo, kUncommittedMark, assessment.indexOfWorker(number)});
+            }
         }
     };
+    const auto single = [](const auto &entry) { return std::pair(entry.row.id, 1); };
     if (table == u"jobs") {
-        for (const Moment::Job &job : moment.jobs())
-            add(job, job.row.id, moment.assessment().copiesOf(Counted::Jobs, job.origin));
+        addCommitted(moment.jobs(), [&](const Moment::Job &job) {
+            return std::pair(job.row.id, assessment.copiesOf(Counted::Jobs, job.origin));
+        });
         addUncommitted(&WorkerStatus::ghostJobs);
     } else if (table == u"requests") {
-        for (const Moment::Record &record : moment.records())
-            add(record, record.row.rowid, moment.assessment().recordsOf(record.row));
+        addCommitted(moment.records(),
+                     [&](const Moment::Record &record) { return std::pair(record.row.rowid, assessment.recordsOf(record.row)); });
         addUncommitted(&WorkerStatus::ghostRecords);
     } else if (table == u"outbox") {
-        for (const Moment::Message &message : moment.outbox())
-            add(message, message.row.id, 1);
+        addCommitted(moment.outbox(), single);
         addUncommitted(&WorkerStatus::ghostMessages);
     } else if (table == u"mails") {
-        for (const Moment::Mail &mail : moment.mails())
-            add(mail, mail.row.id, moment.assessment().copiesOf(Counted::Mails, mail.origin));
+        addCommitted(moment.mails(), [&](const Moment::Mail &mail) {
+            return std::pair(mail.row.id, assessment.copiesOf(Counted::Mails, mail.origin));
+        });
     } else if (table == u"charges") {
-        for (const Moment::Charge &charge : moment.charges())
-            add(charge, charge.row.id, charge.row.refunded ? 1 : moment.assessment().copiesOf(Counted::Charges, charge.origin));
+        addCommitted(moment.charges(), [&](const Moment::Charge &charge) {
+            return std::pair(charge.row.id, charge.row.refunded ? 1 : assessment.copiesOf(Counted::Charges, charge.origin));
+        });
     } else {
-        for (const Moment::Number &number : moment.numbers())
-            add(number, number.row.id, 1);
+        addCommitted(moment.numbers(), single);
     }
     return rows;
 }

@@ -12,6 +12,8 @@
 #include <algorithm>
 #include <array>
 #include <tuple>
+#include <unordered_map>
+#include <utility>
 
 namespace retrylab {
 
@@ -30,16 +32,18 @@ public:
         }
     }
 
-    void record(qsizetype eventCount, const Sheet &sheet, const QList<RowStatus> &statuses)
+    /// The sheet and the statuses have the rows that appeared at `since` or later. The older rows stay as they are.
+    void record(qsizetype eventCount, const Sheet &sheet, const QList<RowStatus> &statuses, int since)
     {
         for (qsizetype i = 0; i < statuses.size(); ++i) {
             Row &row = findOrAdd(statuses[i], sheet.rows[i]);
             row.presentAt = eventCount;
             row.status.request = statuses[i].request;
+            row.status.seenAt = statuses[i].seenAt;
             row.setMark(eventCount, statuses[i].mark);
         }
         for (Row &row : m_rows) {
-            if (row.presentAt != eventCount)
+            if (row.presentAt != eventCount && row.status.seenAt >= since)
                 row.setMark(eventCount, kAbsentMark);
         }
     }
@@ -90,6 +94,41 @@ private:
     QMultiHash<qint64, qsizetype> m_indexById;
 };
 
+/// Finds the earliest event whose rows may have changed. In traffic that is usually a recent one, because a row changes only
+/// with its request. Without this, exporting would read every row after every commit.
+class ChangedRows
+{
+public:
+    /// Call it after each event.
+    void note(const Event &event, const Moment &now)
+    {
+        for (const int request : now.assessment().changedRequests())
+            m_since = std::min(m_since, m_firstChanges.try_emplace(request, now.eventCount()).first->second);
+        const bool isOfOneRequest = event.wish || (event.worker >= 0 && event.kind != EventKind::RecordsPurged);
+        const bool changesRows = event.changes || event.outside;
+        if (!now.experiment().isTraffic() || event.powerCut || event.cut || (changesRows && !isOfOneRequest))
+            m_since = 0;
+    }
+
+    /// The rows of other runs and programs are not covered by the changes of this run's requests.
+    void noteRows(const QList<RowStatus> &rows)
+    {
+        m_hasForeignRows |= std::ranges::any_of(rows, [](const RowStatus &row) { return row.worker < 0 || row.request < 0; });
+    }
+
+    /// Returns the event count, and starts again. The rows that are new now will lose that mark.
+    int take(const Moment &now)
+    {
+        const int since = std::exchange(m_since, now.lastChange());
+        return m_hasForeignRows ? 0 : since;
+    }
+
+private:
+    std::unordered_map<int, int> m_firstChanges; ///< By request. None of its rows is older.
+    int m_since = 0;
+    bool m_hasForeignRows = false;
+};
+
 QJsonObject workerStateJson(const WorkerStatus &worker)
 {
     constexpr std::array<QStringView, 4> kPhases{u"idle", u"at-step", u"blocked", u"dead"};
@@ -118,16 +157,22 @@ QJsonObject runStates(const Recording &run, JsonPool<QJsonObject> &workerStates)
     for (const Sheet &sheet : tableSheets(now))
         histories.emplaceBack(sheet);
     QJsonArray workerAfter;
+    ChangedRows changed;
     for (qsizetype count = 1; count <= run.events.size(); ++count) {
         const Event &event = run.events[count - 1];
         const auto uncommittedBefore = uncommittedRows(now, event.worker);
         now.apply(event);
+        changed.note(event, now);
         // Most events change no row. A retry with a new request ID can turn rows into duplicates.
         if (event.changes || event.outside || event.wish || event.powerCut ||
             uncommittedRows(now, event.worker) != uncommittedBefore) {
-            const QList<Sheet> sheets = tableSheets(now);
-            for (qsizetype i = 0; i < sheets.size(); ++i)
-                histories[i].record(count, sheets[i], rowStatuses(now, sheets[i].name));
+            const RowFilter filter{.since = changed.take(now)};
+            const QList<Sheet> sheets = tableSheets(now, filter);
+            for (qsizetype i = 0; i < sheets.size(); ++i) {
+                const QList<RowStatus> statuses = rowStatuses(now, sheets[i].name, filter);
+                changed.noteRows(statuses);
+                histories[i].record(count, sheets[i], statuses, filter.since);
+            }
         }
         const bool hasWorker = event.worker >= 0 && event.worker < now.workers().size();
         workerAfter.append(hasWorker ? workerStates(workerStateJson(now.workers()[event.worker])) : -1);

@@ -3,6 +3,7 @@
 #include "export/runfile/runfile.h"
 #include "export/sheet/labsheets.h"
 #include "export/webpage/webpage.h"
+#include "model/experiment/clientmode.h"
 #include "model/history/timeline.h"
 #include "narration/requeststatetext.h"
 #include "support/answerfirst.h"
@@ -152,6 +153,15 @@ private Q_SLOTS:
         race.policy.retryAs = RetryAs::NewNumber;
         race.retryDesign = *findDesign(u"one-commit");
         run(race);
+        Experiment traffic = LabTest::experiment(design);
+        setClientsWithDefaults(traffic, 3, ClientMode::Continuous);
+        traffic.trafficRequests = 10;
+        run(traffic);
+        traffic.keepSeconds = 1;
+        traffic.retryAfterSeconds = 2;
+        traffic.cutAfterRequests = 7;
+        traffic.file.synchronous = Synchronous::Normal;
+        run(traffic);
         const QByteArray compared = node({kScripts + "samestates.js", write("page.html", pageOf(runs)),
                                           write("expected.json", QJsonDocument(expected).toJson())});
         QVERIFY2(compared.toInt() > 100, compared);
