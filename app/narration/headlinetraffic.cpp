@@ -131,7 +131,10 @@ Headline headlineOfTraffic(const Moment &now)
         return {Headline::Kind::PowerCut, HeadlineText::tr("Simulated power cut under load."),
                 HeadlineText::tr("Memory and the page cache are gone. The rows shown are from before the cut.")};
     }
-    return headlineOfRunningTraffic(now, scoreOf(now));
+    Headline headline = headlineOfRunningTraffic(now, scoreOf(now));
+    if (now.trafficStop() != Moment::TrafficStop::None && !now.hasLostPower())
+        headline.detail = HeadlineText::tr("Stopping: no new requests are sent, and those under way are finishing.");
+    return headline;
 }
 
 } // namespace retrylab

@@ -4188,6 +4188,10 @@ email</source>
 <context>
     <name>Headline</name>
     <message>
+        <source>Stopping: no new requests are sent, and those under way are finishing.</source>
+        <translation>중지하는 중입니다. 새 요청은 보내지 않고, 진행 중인 요청만 마무리합니다.</translation>
+    </message>
+    <message>
         <source>The file is locked. The relay has to wait.</source>
         <translation>파일이 잠겨 있어 전달 프로세스가 기다리고 있습니다.</translation>
     </message>
@@ -9585,6 +9589,10 @@ email</source>
 <context>
     <name>RequestState</name>
     <message>
+        <source>copies (duplicated)</source>
+        <translation>번 처리됨(중복)</translation>
+    </message>
+    <message>
         <source>done once</source>
         <translation>한 번 처리</translation>
     </message>
@@ -11186,6 +11194,10 @@ email</source>
 </context>
 <context>
     <name>Timeline</name>
+    <message>
+        <source>total: %1</source>
+        <translation>합계: %1</translation>
+    </message>
     <message>
         <source>killed (SIGKILL)</source>
         <translation>강제 종료(SIGKILL)</translation>
@@ -14959,6 +14971,10 @@ in progress</source>
 </context>
 <context>
     <name>retrylab::FieldForm</name>
+    <message>
+        <source>Range: %L1 to %L2.</source>
+        <translation>범위: %L1~%L2.</translation>
+    </message>
     <message>
         <source>Receiver deduplicates</source>
         <translation>받는 쪽이 중복 제거</translation>
@@ -19758,6 +19774,10 @@ end</source>
 </context>
 <context>
     <name>retrylab::TryPane</name>
+    <message>
+        <source>Editing, testing or leaving this stage kills paused processes.</source>
+        <translation>코드를 고치거나 테스트하거나 이 단계를 떠나면 일시 정지된 프로세스는 강제 종료됩니다.</translation>
+    </message>
     <message>
         <source>The file cannot run until it is saved.</source>
         <translation>파일이 저장되어야 실행할 수 있습니다.</translation>

@@ -5,6 +5,7 @@
 #include <QStylePainter>
 #include <QToolButton>
 
+#include <algorithm>
 #include <optional>
 
 namespace retrylab {
@@ -17,7 +18,7 @@ inline void makeExclusive(QAction &action, bool isChosen)
     (new QActionGroup(&action))->addAction(&action);
 }
 
-/// Looks like a combo box, but opens a menu, which can have submenus. Its width does not depend on its text.
+/// Looks like a combo box, but opens a menu, which can have submenus. Only a long text widens it, if there is room.
 class ChoiceButton : public QToolButton
 {
 public:
@@ -33,7 +34,11 @@ public:
         m_textWidth = width + 6;
         updateGeometry();
     }
-    QSize sizeHint() const override { return sizeFor(m_textWidth.value_or(15 * fontMetrics().height())); }
+    QSize sizeHint() const override
+    {
+        const int em = fontMetrics().height();
+        return sizeFor(m_textWidth.value_or(std::clamp(fontMetrics().horizontalAdvance(text()) + 6, 15 * em, 30 * em)));
+    }
     QSize minimumSizeHint() const override { return sizeFor(m_textWidth.value_or(3 * fontMetrics().height())); }
     /// The text, elided if it does not fit.
     QString shownText() const

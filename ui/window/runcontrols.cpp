@@ -160,7 +160,8 @@ void RunControls::update()
 void RunControls::updateEnabled()
 {
     const Moment &now = m_session.timeline().latest();
-    const bool isLive = !m_page && m_showsLiveRun;
+    const bool isCatchingUp = m_showsLiveRun && m_session.isCatchingUp();
+    const bool isLive = !m_page && m_showsLiveRun && !isCatchingUp;
     if (m_speed->setDivisor(Run::paceDivisor(now.experiment())))
         updateSpeed();
     m_kill->setEnabled(isLive && !now.experiment().isTraffic() && std::any_of(now.workers().begin(), now.workers().end(), [](const WorkerStatus &worker) {
@@ -183,8 +184,8 @@ void RunControls::updateEnabled()
     const bool open = !m_session.file().isEmpty(); // Not if the file to begin with was refused.
     m_reset->setEnabled(!m_page && open);
     const auto start = m_page ? m_page->startAction() : PageView::StartAction::Run;
-    m_run->setEnabled(m_page ? start != PageView::StartAction::Disabled : open);
-    m_step->setEnabled(m_page ? m_isPresenting : open);
+    m_run->setEnabled(m_page ? start != PageView::StartAction::Disabled : open && !isCatchingUp);
+    m_step->setEnabled(m_page ? m_isPresenting : open && !isCatchingUp);
 
     const auto killOrCut = isTraffic ? std::pair(m_cut, m_cut->isEnabled()) : std::pair(m_kill, isUnderWay);
     QAction *retryOrStop = isTraffic ? m_stop : m_retry;

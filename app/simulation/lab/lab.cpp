@@ -131,6 +131,7 @@ void Lab::begin(const Experiment &wanted, int pace)
     const bool usesCopy = WorkingCopy::isNeededFor(experiment);
     const bool otherJournal = m_run && m_run->timeline().experiment().file.journal != experiment.file.journal;
     m_run.reset();
+    m_deferred.reset();
     // Its workers are closing the file; the journal mode cannot change before the last one has.
     if (otherJournal || (usesCopy && !experiment.emptyFirst))
         m_pool.clear();
@@ -220,16 +221,22 @@ void Lab::lead(Run &run, const Earlier &earlier)
 {
     auto *leader = new Replayer(run, earlier.recording, earlier.after, &run);
     connect(leader, &Replayer::failed, this, &Lab::failed);
-    const auto letGo = [this, &run] {
+    m_deferred.emplace();
+    const auto letGo = [this, &run](const std::function<void(Run &)> &then) {
+        const auto deferred = std::exchange(m_deferred, std::nullopt).value_or(QList<std::function<void(Run &)>>());
         run.setStepsInto(m_stepsInto);
         setAsks(m_asks);
-    };
-    connect(leader, &Replayer::arrived, this, [letGo, &run, then = earlier.then] {
-        letGo();
         if (then)
             then(run);
+        for (const auto &action : deferred)
+            action(run);
+    };
+    connect(leader, &Replayer::arrived, this, [letGo, then = earlier.then] { letGo(then); });
+    connect(leader, &Replayer::failed, this, [letGo] { letGo({}); });
+    connect(&run, &Run::happened, leader, [this](const Event &event) {
+        if (event.kind == EventKind::Failed) // It may never arrive.
+            m_deferred.reset();
     });
-    connect(leader, &Replayer::failed, this, letGo);
 }
 
 void Lab::takenIn()
@@ -250,24 +257,25 @@ void Lab::flushSoon()
 
 void Lab::onRun(const std::function<void(Run &)> &what)
 {
-    if (m_run)
+    if (m_run && m_deferred)
+        m_deferred->append(what);
+    else if (m_run)
         what(*m_run);
 }
 
 void Lab::onPausedRun(const std::function<void(Run &)> &what)
 {
-    if (m_run)
-        m_run->setPace(Run::Paused);
+    onRun([](Run &run) { run.setPace(Run::Paused); });
     continueRun(what);
 }
 
 void Lab::continueRun(const std::function<void(Run &)> &what)
 {
-    if (!m_run)
-        return;
-    what(*m_run);
-    if (m_run->isSettled())
-        Q_EMIT settled(m_mark);
+    onRun([this, what](Run &run) {
+        what(run);
+        if (run.isSettled())
+            Q_EMIT settled(m_mark);
+    });
 }
 
 void Lab::setStepsInto(bool into)
@@ -287,9 +295,9 @@ void Lab::setAsks(bool asks)
 void Lab::reconcile()
 {
     if (m_run)
-        m_run->reconcile();
-    if (!m_run || m_run->isSettled())
-        Q_EMIT settled(m_mark); // There was nothing to mend.
+        continueRun([](Run &run) { run.reconcile(); });
+    else
+        Q_EMIT settled(m_mark);
 }
 
 void Lab::reset(const Experiment &experiment)

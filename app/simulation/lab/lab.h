@@ -107,6 +107,8 @@ private:
     bool m_asks = false;
     std::unique_ptr<Run> m_run;
     std::optional<Earlier> m_toTakeUp; ///< By the next run of its experiment.
+    /// Has a value while a resumed run catches up: the actions that wait for that, because they would make it diverge.
+    std::optional<QList<std::function<void(Run &)>>> m_deferred;
     std::unique_ptr<ScratchFolder> m_caseFolder;
     std::unique_ptr<Batch> m_batch;
     QList<Event> m_events;

@@ -57,6 +57,17 @@ class TestOperations : public QObject
         experiment.design = {"own", {SendMail, BeginImmediate, LookUp, InsertJob, InsertRecord, Commit, Charge, Reply}};
         return *killedAt(experiment, u"before-charge");
     }
+    static QString verdictsAfterResuming(const Recording &recording)
+    {
+        LabTest lab;
+        Run run(recording.experiment, lab.file(), lab.pool(), Replayer::optionsFor(recording, {}));
+        run.setPace(Run::Paused);
+        Replayer replayer(run, recording, recording.events.size());
+        const QSignalSpy arrived(&replayer, &Replayer::arrived), failed(&replayer, &Replayer::failed);
+        run.start();
+        const bool hasEnded = QTest::qWaitFor([&] { return !arrived.isEmpty() || !failed.isEmpty(); }, waitLimitMs());
+        return hasEnded && failed.isEmpty() ? verdictsOf(run.timeline()) : QStringLiteral("not resumed");
+    }
 
 private Q_SLOTS:
     void aRetryIsJudgedByWhatItAsksFor_data()
@@ -150,15 +161,7 @@ private Q_SLOTS:
     void aRunWithAnotherScopeCanBeResumed()
     {
         const Timeline first = withRetries(setUp("one-commit"), {changed(&Request::scope, "reader-2")});
-        const Recording recording{first.experiment(), {}, first.events()};
-        LabTest lab;
-        Run run(first.experiment(), lab.file(), lab.pool(), Replayer::optionsFor(recording, {}));
-        run.setPace(Run::Paused);
-        Replayer replayer(run, recording, recording.events.size());
-        QSignalSpy arrived(&replayer, &Replayer::arrived);
-        run.start();
-        QTRY_COMPARE(arrived.size(), 1);
-        QCOMPARE(verdictsOf(run.timeline()), "once; once");
+        QCOMPARE(verdictsAfterResuming({first.experiment(), {}, first.events()}), "once; once");
     }
 
     /// Version 1.0 left out the creation of a journal that another process had deleted.
@@ -172,14 +175,7 @@ private Q_SLOTS:
                 removed += event.facts->ops.removeIf([](const FileOp &op) { return op.kind == FileOpKind::Create; });
         }
         QVERIFY(removed > 0);
-        LabTest lab;
-        Run run(first.experiment(), lab.file(), lab.pool(), Replayer::optionsFor(recording, {}));
-        run.setPace(Run::Paused);
-        Replayer replayer(run, recording, recording.events.size());
-        QSignalSpy arrived(&replayer, &Replayer::arrived);
-        run.start();
-        QTRY_COMPARE(arrived.size(), 1);
-        QCOMPARE(verdictsOf(run.timeline()), "duplicate");
+        QCOMPARE(verdictsAfterResuming(recording), "duplicate");
     }
 
     void trafficLosesAValueThatAnOlderRequestReplaced()

@@ -5,6 +5,7 @@
 #include "views/tables/rowsmodel.h"
 #include "views/timeline/sequencefold.h"
 #include "views/timeline/timelineview.h"
+#include "widgets/choicebutton.h"
 
 #include <QComboBox>
 #include <QPushButton>
@@ -111,6 +112,43 @@ private Q_SLOTS:
         QTRY_VERIFY(!reset.isEmpty() && session.timeline().events().size() >= earlier.events.size());
         QVERIFY(!meanwhile.isEmpty() && meanwhile.mid(1).filter("Paused").isEmpty());
         QTRY_VERIFY(headlineDetail().startsWith("Paused."));
+    }
+
+    void actionsWaitUntilAResumedRunHasCaughtUp()
+    {
+        Experiment experiment = ExperimentModel::defaults();
+        setClientsWithDefaults(experiment, 5, ClientMode::Continuous);
+        m_window->view().setExperiment(experiment);
+        playUntil([](const Moment &moment) { return scoreOf(moment).requests >= 30; });
+        const Recording earlier = liveRun();
+        LabSession &session = m_window->session();
+        const QSignalSpy reset(&session, &LabSession::timelineReset), failed(&session, &LabSession::failed);
+        QList<bool> wasRunEnabled;
+        const QObject context;
+        connect(&session, &LabSession::timelineGrew, &context, [&] {
+            if (session.isCatchingUp())
+                wasRunEnabled << find<QAction>("run")->isEnabled();
+        });
+        session.resume(earlier, earlier.events.size());
+        session.onRun([](Run &run) { run.stopTraffic(); });
+        QTRY_VERIFY(!failed.isEmpty() || (!reset.isEmpty() && now().trafficStop() == Moment::TrafficStop::ByUser));
+        QCOMPARE(failed.size(), 0);
+        QCOMPARE(session.timeline().events().value(earlier.events.size()).kind, EventKind::TrafficStopped);
+        QVERIFY(!wasRunEnabled.isEmpty() && !wasRunEnabled.contains(true) && find<QAction>("run")->isEnabled());
+        QVERIFY2(headlineDetail().contains("Stopping: no new requests"), qPrintable(headlineDetail()));
+        press("stopTraffic");
+        settle();
+        QVERIFY(now().hasEnded() && !headlineDetail().contains("Stopping"));
+    }
+
+    void aLongDesignTitleUsesTheSpareRoom()
+    {
+        m_window->resize(1920, 1080);
+        const auto *button = dynamic_cast<ChoiceButton *>(find<QToolButton>("designs"));
+        for (const Design &design : builtInDesigns()) {
+            chooseDesign(design.id);
+            QTRY_COMPARE(button->shownText(), design.title());
+        }
     }
 
     void theControlSaysWhatClientsSend()
