@@ -109,7 +109,10 @@ std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
         return worker.phase == WorkerStatus::Phase::AtStep || worker.phase == WorkerStatus::Phase::Blocked;
     };
     if (std::any_of(now.workers().begin(), now.workers().end(), isBusy))
-        return std::nullopt; // A running worker would give the answer away.
+        return std::nullopt;                                            // A running worker would give the answer away.
+    const auto unlessAnswered = [&now](const CrashQuestion &question) { // Only a power cut can remove a duplicate.
+        return question.powerCut || answerTo(question, now) < 2 ? std::optional(question) : std::nullopt;
+    };
     const Design &design = now.experiment().design;
     if (kill->relay) {
         const bool isOne = now.outbox().size() == 1;
@@ -118,7 +121,7 @@ std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
         CrashQuestion question{Counted::Mails, now.assessment().at(std::max(0, index)).request, true, {}, kill->powerCut};
         question.client = now.clients().size() > 1 ? origin.client : -1;
         question.mayCorrupt = offersCorruption(now.experiment());
-        return isOne ? std::optional(question) : std::nullopt;
+        return isOne ? unlessAnswered(question) : std::nullopt;
     }
     if (kill->client < 0 || now.clients()[kill->client].tryNo >= now.experiment().policy.tries)
         return std::nullopt;
@@ -134,7 +137,7 @@ std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
     question.client = now.clients().size() > 1 ? kill->client : -1;
     if (const Experiment &e = now.experiment(); e.retryAfterSeconds && e.keepSeconds && kill->tryNo == 1)
         question.late = {*e.retryAfterSeconds, *e.keepSeconds};
-    return question;
+    return unlessAnswered(question);
 }
 
 std::pair<QString, QString> wordsOf(const CrashQuestion &question)

@@ -328,6 +328,24 @@ private Q_SLOTS:
         QVERIFY(headlineAt(run, run.events().size(), run.latest()).detail.startsWith("The record had been deleted"));
     }
 
+    void doesNotAskWhenTheDuplicatesAreAlreadyThere()
+    {
+        Experiment race = LabTest::experiment(u"effect-first", "before-insert-record");
+        race.sharedRequest = true;
+        race.clients = 3;
+        const Timeline run = LabTest().run(race);
+        int lateCrashes = 0;
+        for (qsizetype i = 0; i < run.events().size(); ++i) {
+            const Moment now = run.at(i + 1);
+            if (run.events()[i].kind != EventKind::FileRead || now.counts().jobs < 2 ||
+                std::ranges::any_of(now.workers(), &WorkerStatus::isWorking))
+                continue;
+            ++lateCrashes;
+            QVERIFY(!questionNow(now, run.events()[i]));
+        }
+        QVERIFY(lateCrashes > 0);
+    }
+
     void doesNotAskAtFullSpeed()
     {
         LabTest lab;
