@@ -1,5 +1,6 @@
 #include "export/lecture/scenario.h"
 #include "export/lecture/slide.h"
+#include "narration/keymoments.h"
 #include "pages/crash/presentation/runlist.h"
 #include "pages/crash/presentation/sidebyside.h"
 #include "pages/crash/raildeck.h"
@@ -447,6 +448,34 @@ private Q_SLOTS:
         }
         QVERIFY(hasShownCut && !isWiped());
         QCOMPARE(find<LayersView>()->layers().layers[StorageLayers::Disk].items.value(0).text, "job 1");
+    }
+
+    void recordedTrafficPlaysToItsNextKeyMoment()
+    {
+        openForClass();
+        m_window->view().setAsks(false);
+        m_window->appearance().setAnimated(true);
+        Experiment traffic = findScenario(u"traffic-duplicates")->experiment();
+        traffic.trafficRequests = 10;
+        const Recording run{traffic, {}, LabTest().run(traffic).events()};
+        const QList<qsizetype> moments = keyMomentsOf(traffic, run.events);
+        const QString path = m_folder->filePath("lecture.retrylab");
+        QVERIFY(moments.size() == 2 && saveRuns({{.recording = run}}, path));
+        m_window->openGiven(path);
+        QTRY_VERIFY(find<RunList>());
+        click<QPushButton>("presentLecture");
+        const PlaybackModel &playback = m_window->view().playback();
+        QTRY_VERIFY(m_window->isFullScreen() && playback.hasUnrevealed());
+        QSet<qsizetype> shown;
+        const QObject context;
+        connect(&playback, &PlaybackModel::momentChanged, &context, [&] { shown << playback.position(); });
+        key(Qt::Key_PageDown);
+        QTRY_COMPARE(playback.position(), moments[0]);
+        QVERIFY(shown.size() > 3 && std::ranges::max(shown) == moments[0]);
+        key(Qt::Key_PageDown);
+        QVERIFY(playback.position() > moments[0] && playback.hasUnrevealed());
+        key(Qt::Key_PageDown); // It skips the rest.
+        QCOMPARE(playback.position(), moments[1]);
     }
 
     void aHintOverAPresentationDisappears()

@@ -16,6 +16,7 @@ namespace retrylab {
 
 namespace {
 constexpr int kWatchedPaceMs = 160, kWatchedTrafficPaceMs = 250, kHurriedPaceMs = 1;
+constexpr int kFrameMs = 80, kMaxFrames = 100;
 }
 
 Presenter::Presenter(LabSession &session, PlaybackModel &playback, PredictionController &predictions, LectureController &lecture,
@@ -24,6 +25,12 @@ Presenter::Presenter(LabSession &session, PlaybackModel &playback, PredictionCon
       m_headline(headline)
 {
     connect(&session, &LabSession::timelineReset, this, [this] { m_drivesLiveRun = false; });
+    connect(&playback, &PlaybackModel::timelineReplaced, &m_frames, &QTimer::stop);
+    m_frames.setInterval(kFrameMs);
+    m_frames.callOnTimeout(this, [this] {
+        const bool isInterrupted = !m_playback.isAtEnd() || !m_playback.hasUnrevealed() || m_headline.isAsking();
+        isInterrupted ? m_frames.stop() : revealFrame();
+    });
     connect(&lecture, &LectureController::moveWanted, this, [this](int by) { by > 0 ? next() : previous(); });
     connect(&predictions, &PredictionController::continueSaved, this, &Presenter::revealNext);
     connect(&predictions, &PredictionController::continueLive, this, [this] {
@@ -93,6 +100,7 @@ bool Presenter::previous()
 
 bool Presenter::stepForward()
 {
+    m_frames.stop();
     m_playback.setGridShown(false);
     if (SideBySide *comparison = m_lecture.comparison()) {
         comparison->step(1);
@@ -127,7 +135,23 @@ void Presenter::revealNext()
 {
     if (!m_playback.hasUnrevealed())
         return;
-    m_playback.reveal([this, moments = keyMoments()] { return moments.contains(m_playback.position()); });
+    const QList<qsizetype> moments = keyMoments();
+    const qsizetype shown = m_playback.timeline().events().size();
+    const auto following = std::ranges::upper_bound(moments, shown);
+    m_frameTarget = following == moments.end() ? m_playback.recording({}).events.size() : *following;
+    // Traffic has few key moments, so it plays between them. A second press skips that.
+    const bool plays = m_isAnimated && m_playback.timeline().experiment().isTraffic() && !m_frames.isActive();
+    m_frameEvents = plays ? 1 + (m_frameTarget - shown) / kMaxFrames : m_frameTarget - shown;
+    m_frames.start();
+    revealFrame();
+}
+
+void Presenter::revealFrame()
+{
+    const qsizetype end = std::min(m_playback.timeline().events().size() + m_frameEvents, m_frameTarget);
+    if (end == m_frameTarget)
+        m_frames.stop();
+    m_playback.reveal([this, end] { return m_playback.position() >= end; });
 }
 
 void Presenter::playToNext()

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <QObject>
+#include <QTimer>
 
 namespace retrylab {
 
@@ -30,7 +31,7 @@ public:
 
     /// Call when a scenario's run is paused at its start.
     void noteScenarioReady(bool isAsking);
-    /// Without animations, a live run hurries to the next key moment.
+    /// Without animations, a run hurries to the next key moment.
     void setAnimated(bool animated) { m_isAnimated = animated; }
 
 Q_SIGNALS:
@@ -42,6 +43,7 @@ Q_SIGNALS:
 private:
     QList<qsizetype> keyMoments() const;
     void revealNext();
+    void revealFrame();
     void playToNext();
 
     LabSession &m_session;
@@ -50,6 +52,9 @@ private:
     LectureController &m_lecture;
     const SettingsTracker &m_tracker;
     HeadlineBar &m_headline;
+    QTimer m_frames{this};       ///< Plays recorded traffic.
+    qsizetype m_frameTarget = 0; ///< The key moment at which that stops.
+    qsizetype m_frameEvents = 1;
     bool m_isAnimated = true;
     bool m_drivesLiveRun = false; ///< After a prediction, the run goes only as far as the next key moment.
 };
