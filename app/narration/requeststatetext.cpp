@@ -54,6 +54,11 @@ QString stateName(RequestState state)
     return RequestStateText::tr(lookOfState(state).name);
 }
 
+QString legendName(RequestState state)
+{
+    return state == RequestState::Duplicated ? RequestStateText::tr("copies (duplicated)") : stateName(state);
+}
+
 QString cellSign(const RequestCell &cell)
 {
     const bool showsCopies = cell.state == RequestState::Duplicated && cell.copies < RequestCell::maxCopies;

@@ -7,6 +7,8 @@ namespace retrylab {
 // The names of the request states of traffic, in the current language.
 
 QString stateName(RequestState state);
+/// The same, with the meaning of a number in the cell.
+QString legendName(RequestState state);
 /// Distinguishes the states without colour. Empty for a request that was simply done once.
 QString cellSign(const RequestCell &cell);
 VerdictTone stateTone(RequestState state);

@@ -54,6 +54,6 @@ function trafficGrids({traffic, requests, moments}, count, texts, words, selecte
     if (cells.length === 0 && before === undefined)
         return null;
     return el('section', {}, el('div', {className: 'grids'}, ...captions.map(grid)),
-              el('p', {className: 'legend'}, ...[...texts[legend]].map(code => el('span', {}, cell(code), ` ${nameOf(code)}`)),
+              el('p', {className: 'legend'}, ...[...texts[legend]].map(code => el('span', {}, cell(code), ` ${texts[looks[code][3]]}`)),
                  el('span', {}, texts[note]), cells.length > 0 && selected < 0 ? el('b', {className: 'hint'}, before === undefined ? words.selectRequest : words.selectLaterRequest) : null));
 }

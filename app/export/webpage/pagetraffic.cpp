@@ -58,7 +58,8 @@ QJsonObject pageTraffic(const Recording &run, JsonPool<QString> &texts)
     const auto encode = [&](const QList<RequestCell> &cells) {
         for (const RequestCell &cell : cells) {
             if (const QString code = encodeCells({cell}); !looks.contains(code))
-                looks[code] = QJsonArray{cellSign(cell), cssClassOf(cell), texts(stateName(cell.state))};
+                looks[code] = QJsonArray{cellSign(cell), cssClassOf(cell), texts(stateName(cell.state)),
+                                         texts(legendName(cell.state))};
         }
         return encodeCells(cells);
     };

@@ -14,7 +14,7 @@ struct RequestCell;
 ///   before    the cells of the baseline, if there is one
 ///   frames    for each change: [number of events, {request: its new cell}, legend, captions]; a caption is
 ///             [title, settings, result, totals, tone], and the baseline's comes first
-///   looks     for each cell: [sign, CSS class, name]
+///   looks     for each cell: [sign, CSS class, name, name in the legend]
 ///   note      shown after the legend
 ///   times     if the runs are about retry timing: {lastMs, end, runs: [[first attempts], [retries]]…}
 QJsonObject pageTraffic(const Recording &run, JsonPool<QString> &texts);

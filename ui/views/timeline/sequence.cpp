@@ -46,6 +46,20 @@ QList<int> shownMarks(const SequenceSource &source)
     return shown;
 }
 
+/// In a race whose clients are not all drawn: the last commit that changed the rows, if a hidden client made it. Otherwise -1.
+int lastHiddenCommit(const SequenceSource &source)
+{
+    const QList<Mark> &marks = source.model->marks().marks();
+    for (int i = int(marks.size()) - 1; source.row >= 0 && i >= 0; --i) {
+        const Mark &mark = marks[i];
+        if (mark.kind != Mark::Kind::Step || mark.row != source.row || mark.effect < 0)
+            continue;
+        if (const Event &event = source.model->event(mark.effect); event.changes && event.changes->rows.changesCounted())
+            return mark.client >= 0 && !source.clients.contains(mark.client) ? i : -1;
+    }
+    return -1;
+}
+
 bool isExpiryOfMemory(const Event &event)
 {
     return event.kind == EventKind::RecordsPurged && event.worker >= 0;
@@ -82,7 +96,8 @@ class SequenceBuilder
 public:
     SequenceBuilder(const SequenceSource &source, StepDetail detail, const SceneOptions &options)
         : m_model(*source.model), m_marks(m_model.marks().marks()), m_detail(detail), m_position(options.position),
-          m_row(source.row), m_divergence(source.divergence), m_shown(shownMarks(source)), m_lanes(source, m_shown, options)
+          m_row(source.row), m_divergence(source.divergence), m_hiddenCommit(lastHiddenCommit(source)),
+          m_shown(shownMarks(source)), m_lanes(source, m_shown, options)
     {
         if (options.isRevealed)
             m_sequence.revealed = options.position;
@@ -93,6 +108,8 @@ public:
         m_sequence.lanes = m_lanes.lanes();
         for (qsizetype i = 0; i < m_shown.size(); ++i) {
             const Mark &mark = m_marks[m_shown[i]];
+            if (m_hiddenCommit < m_shown[i])
+                addHiddenCommit();
             if (i > 0) {
                 addClockMoves(m_marks[m_shown[i - 1]].event, mark.event);
                 addPause(m_marks[m_shown[i - 1]].event, mark.event);
@@ -108,6 +125,7 @@ public:
             if (Item::Role &role = m_sequence.items.last().role; beginsAnotherPass(mark) && role == Item::Role::None)
                 role = Item::Role::Turn;
         }
+        addHiddenCommit();
         if (!m_shown.isEmpty())
             addClockMoves(m_marks[m_shown.constLast()].event, m_model.eventCount());
         if (!m_sequence.items.isEmpty() && !m_model.hasEnded())
@@ -148,6 +166,17 @@ private:
         return m_sequence.items.emplace_back(Item{kind, mark.tone, lane, target,
                                                   markLabel(m_model, mark, m_detail == StepDetail::OneLine, m_row),
                                                   ShapeSource{mark.event, mark.event, mark.client, mark.tryNo}});
+    }
+
+    /// Without it, the last count on the database lane would differ from the tables.
+    void addHiddenCommit()
+    {
+        if (m_hiddenCommit < 0)
+            return;
+        const Mark &mark = m_marks[std::exchange(m_hiddenCommit, -1)];
+        Item &item = append(Item::Kind::State, mark, m_lanes.database());
+        item.text = TimelineText::tr("total: %1").arg(effectLabel(m_model, mark, m_row));
+        item.tone = mark.effectTone;
     }
 
     void addDivergence()
@@ -304,6 +333,7 @@ private:
     qsizetype m_position;
     int m_row;
     int m_divergence;
+    int m_hiddenCommit; ///< The mark that is still to be added, or -1.
     QList<int> m_shown;
     SequenceLanes m_lanes;
     Sequence m_sequence;

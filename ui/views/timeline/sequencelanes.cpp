@@ -126,24 +126,31 @@ void SequenceLanes::addWorkers(const TimelineModel &model, const QList<int> &han
     const auto wording = [&](const QString &relay, const QString &consumer, const QString &worker) {
         return areRelays ? relay : model.isQueue() ? consumer : worker;
     };
-    const auto titleOf = [&](const QList<int> &workers) {
-        if (workers.isEmpty())
-            return wording(TimelineText::tr("relay"), TimelineText::tr("consumer"), TimelineText::tr("worker"));
-        if (workers.size() > kMaxNumbersInTitle)
-            return wording(TimelineText::tr("%1 relays"), TimelineText::tr("%1 consumers"), TimelineText::tr("%1 workers"))
-                .arg(workers.size());
+    const auto listOf = [&](const QList<int> &workers) {
         QStringList numbers;
         for (const int number : workers)
             numbers << QString::number(number);
         return wording(TimelineText::tr("relay %1"), TimelineText::tr("consumer %1"), TimelineText::tr("worker %1"))
             .arg(numbers.join(u", "));
     };
+    const auto titleOf = [&](const QList<int> &workers) {
+        if (workers.isEmpty())
+            return wording(TimelineText::tr("relay"), TimelineText::tr("consumer"), TimelineText::tr("worker"));
+        if (workers.size() > kMaxNumbersInTitle)
+            return wording(TimelineText::tr("%1 relays"), TimelineText::tr("%1 consumers"), TimelineText::tr("%1 workers"))
+                .arg(workers.size());
+        return listOf(workers);
+    };
+    const auto toolTipOf = [&](const WorkerLane &lane, qsizetype count) {
+        const QString processIds = TimelineText::tr("Process ID: %1").arg(lane.processIds.first(count).join(u", "));
+        return count > kMaxNumbersInTitle ? QString(listOf(lane.workers.first(count)) + u'\n' + processIds) : processIds;
+    };
     if (lanes.isEmpty() && isExpected)
         m_lanes.append({Sequence::Lane::Role::Worker, titleOf({})});
     for (const WorkerLane &lane : std::as_const(lanes)) {
         const QString processIds = lane.processIds.join(u", ");
-        Sequence::Lane &drawn = m_lanes.emplace_back(Sequence::Lane{Sequence::Lane::Role::Worker, titleOf(lane.workers),
-                                                                    TimelineText::tr("Process ID: %1").arg(processIds)});
+        Sequence::Lane &drawn = m_lanes.emplace_back(
+            Sequence::Lane{Sequence::Lane::Role::Worker, titleOf(lane.workers), toolTipOf(lane, lane.workers.size())});
         const bool isMasked = model.event(lane.latest->firstEvent).pid <= lane.latest->worker + 1; // See masked().
         if (m_showsProcessIds && !isMasked && lane.workers.size() <= kMaxNumbersInTitle)
             drawn.title += QStringLiteral("\n(%1)").arg(processIds);
@@ -151,8 +158,7 @@ void SequenceLanes::addWorkers(const TimelineModel &model, const QList<int> &han
             continue;
         const qsizetype started = std::ranges::lower_bound(lane.firstEvents, *m_revealed) - lane.firstEvents.begin();
         drawn.titleSoFar = titleOf(lane.workers.first(started));
-        drawn.toolTip = started > 0 ? TimelineText::tr("Process ID: %1").arg(lane.processIds.first(started).join(u", "))
-                                    : QString();
+        drawn.toolTip = started > 0 ? toolTipOf(lane, started) : QString();
         if (&lane != &lanes.constFirst() || !isExpected)
             drawn.firstEvent = lane.firstEvents.constFirst();
     }

@@ -218,7 +218,7 @@ qreal TrafficGrids::addLegend(Scene &scene, qreal top, const QList<RequestCell> 
     const qreal em = m_font.em(), pitch = em * kLegendPitch;
     qreal x = 1, y = top + pitch * 0.65;
     for (const RequestCell &cell : cells) {
-        const QString name = stateName(cell.state);
+        const QString name = legendName(cell.state);
         if (x + pitch + m_font.width(name) > m_width) {
             x = 1;
             y += pitch;

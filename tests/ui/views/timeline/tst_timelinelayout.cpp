@@ -565,6 +565,10 @@ private Q_SLOTS:
         QCOMPARE(std::ranges::count_if(scene.shapes, [](const SceneShape &shape) { return shape.source.row >= 0; }), 1);
         QCOMPARE(scene.texts().filter(QRegularExpression("^client \\d$")).size(), 2);
         QVERIFY(scene.texts().contains("2 of the 6 clients are drawn") && !shapesWith(scene, "INSERT jobs: duplicate").isEmpty());
+        QVERIFY(scene.texts().contains("copies (duplicated)"));
+        QVERIFY(shapesWith(scene, "total:").isEmpty()); // With two workers, the hidden clients find the record.
+        experiment.workers = 6;
+        QCOMPARE(tonesOf(sceneOf(LabTest().run(experiment)), "total: 6 jobs, 6 records"), QList{Tone::Bad});
     }
 
     void aRequestDoesNotShowWhatHappenedToOthers()
