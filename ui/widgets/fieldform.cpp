@@ -53,17 +53,19 @@ QSpinBox *FieldForm::addNumber(const char *objectName, limits::Range range)
     auto *number = new QSpinBox;
     number->setRange(range.low, range.high);
     number->setGroupSeparatorShown(true);
+    number->setCorrectionMode(QAbstractSpinBox::CorrectToNearestValue);
     addField(number, objectName);
     return number;
 }
 
-void FieldForm::addLine()
+QWidget *FieldForm::addLine()
 {
     auto *line = new QFrame;
     line->setFrameShape(QFrame::HLine);
     line->setFrameShadow(QFrame::Plain);
     line->setForegroundRole(QPalette::Mid);
     m_form->addRow(line);
+    return line;
 }
 
 /// QFormLayout (Qt 6.4) remembers where a hidden row stood, and takes the height of the one that stands there now. Put in
@@ -94,6 +96,8 @@ void FieldForm::name(QWidget *field, const QString &label, const QString &tip) c
     text->setText(label);
     text->setToolTip(tip);
     describe(field, label, tip);
+    if (auto *number = qobject_cast<QSpinBox *>(field))
+        number->setToolTip(tip + u'\n' + tr("Range: %L1 to %L2.").arg(number->minimum()).arg(number->maximum()));
 }
 
 void FieldForm::label(QAbstractButton *button, const QString &text, const QString &tip)

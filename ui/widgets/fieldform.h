@@ -25,7 +25,7 @@ protected:
     QCheckBox *addCheck(const char *objectName);
     QSpinBox *addNumber(const char *objectName, limits::Range range);
     /// A line across, between two groups of fields.
-    void addLine();
+    QWidget *addLine();
     void showRow(QWidget *field, bool visible);
     void name(QWidget *field, const QString &label, const QString &tip) const;
     /// What has its words on it, instead of a label beside it.

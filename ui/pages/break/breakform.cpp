@@ -57,6 +57,7 @@ BreakForm::BreakForm(DesignShelf &shelf) : m_shelf(shelf)
 QSpinBox *BreakForm::addNumber(const char *name, limits::Range range, int value)
 {
     QSpinBox *number = add(new QSpinBox, name);
+    number->setCorrectionMode(QAbstractSpinBox::CorrectToNearestValue);
     number->setRange(range.low, range.high);
     number->setGroupSeparatorShown(true);
     number->setValue(value);

@@ -1,7 +1,9 @@
+#include "model/experiment/clientmode.h"
 #include "model/experiment/tellinggap.h"
 #include "pages/crash/settings/experimentpanel.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
+#include "widgets/plaincombo.h"
 #include "widgets/theme.h"
 
 #include <QApplication>
@@ -70,6 +72,42 @@ private Q_SLOTS:
         QCoreApplication::processEvents();
         QVERIFY(panel.findChild<QComboBox *>("service")->isVisible());
         QCOMPARE(more->height(), height);
+    }
+
+    void aNumberBelowTheRangeBecomesTheMinimum()
+    {
+        ExperimentPanel panel;
+        auto *timeout = panel.findChild<QSpinBox *>("timeout");
+        timeout->selectAll();
+        QTest::keyClicks(timeout, "5");
+        QTest::keyClick(timeout, Qt::Key_Return);
+        QCOMPARE(panel.experiment().policy.timeoutMs, 10);
+        QVERIFY(timeout->toolTip().contains("Range: 10 to "));
+    }
+
+    void choicesAreNotShortenedAndNoSectionIsEmpty()
+    {
+        ExperimentPanel panel;
+        panel.resize(15 * panel.fontMetrics().height(), 900);
+        panel.show();
+        QTest::mouseClick(panel.findChild<QToolButton *>("more"), Qt::LeftButton);
+        chooseDesign(panel, *findDesign(u"payment-no-key"));
+        QCoreApplication::processEvents();
+        for (const char *name : {"retryAs", "service"}) {
+            auto *combo = dynamic_cast<PlainCombo *>(panel.findChild<QComboBox *>(name));
+            combo->setCurrentIndex(combo->count() - 1);
+            QTRY_COMPARE(combo->shownChoice(), combo->choice());
+        }
+        const auto lines = [&panel] {
+            return std::ranges::count_if(panel.findChildren<QFrame *>(), [](const QFrame *frame) {
+                return frame->frameShape() == QFrame::HLine && frame->isVisible();
+            });
+        };
+        QCOMPARE(lines(), 2);
+        Experiment traffic = panel.experiment();
+        setClientsWithDefaults(traffic, 3, ClientMode::Continuous);
+        panel.setExperiment(traffic);
+        QCOMPARE(lines(), 1);
     }
 
     void everyFieldReachesTheExperiment()

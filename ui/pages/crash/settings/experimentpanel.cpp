@@ -23,12 +23,10 @@ ExperimentPanel::ExperimentPanel(QWidget *parent) : FieldForm(parent)
     m_form->setRowWrapPolicy(QFormLayout::WrapLongRows); // A design's title has the whole width.
     m_kill = addCombo("killPoint");
     m_retryDesign = addCombo("retryDesign");
-    for (PlainCombo *combo : {m_kill, m_retryDesign})
-        combo->setMinimumContentsLength(16); // Wide enough to get a line of its own.
     m_service = addCombo("service");
     m_recognises = addCheck("recognises");
     m_relays = addNumber("relays", limits::relays, 1);
-    addLine();
+    m_requestLine = addLine();
     addText(m_scope = new RequiredLine, "scope");
     addText(m_rid = new RequiredLine, "rid");
     addText(m_payload = new QLineEdit, "payload");
@@ -89,6 +87,7 @@ ExperimentPanel::ExperimentPanel(QWidget *parent) : FieldForm(parent)
 PlainCombo *ExperimentPanel::addCombo(const char *name)
 {
     auto *combo = new PlainCombo;
+    combo->setMinimumContentsLength(16); // Wide enough to get a line of its own.
     addField(combo, name);
     connect(combo, &QComboBox::currentIndexChanged, this, &ExperimentPanel::userChanged);
     return combo;
@@ -196,7 +195,7 @@ void ExperimentPanel::showOutsideFields()
 
 void ExperimentPanel::showClientFields()
 {
-    for (QWidget *field : std::initializer_list<QWidget *>{m_scope, m_rid, m_payload})
+    for (QWidget *field : std::initializer_list<QWidget *>{m_requestLine, m_scope, m_rid, m_payload})
         showRow(field, !m_experiment.sendsOrders());
     showRow(m_trafficRequests, m_experiment.isTraffic());
     showRow(m_cutAfter, m_experiment.isTraffic());

@@ -63,6 +63,7 @@ private:
     QSpinBox *m_relays; ///< Only with an outbox.
     QLineEdit *m_keep, *m_retryAfter; ///< Periods; empty: for ever, and the usual back-off.
     QCheckBox *m_recognises, *m_empty;
+    QWidget *m_requestLine;
     QLabel *m_problem;
     Experiment m_experiment;
     QList<Design> m_designs = builtInDesigns(); ///< As the lists offer them.
