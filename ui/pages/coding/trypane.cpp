@@ -190,6 +190,9 @@ CodingHeadline TryPane::headline() const
     const bool isRaceExercise = m_target.stage && stageText(*m_target.stage).opensWithRace &&
                                 isStarterCode(code, *run.assignment);
     CodingHeadline headline = isRaceExercise ? raceExerciseHeadline(run, code) : tryHeadline(run, code);
+    if (const InteractiveRun::Attempt last = run.attempts.value(run.active);
+        m_session->wasKilledImplicitly() && last.wasKilled() && last.code == code)
+        headline.detail.prepend(tr("Editing, testing or leaving this stage kills paused processes.") + u' ');
     headline.spoken = spokenStep();
     return headline;
 }

@@ -59,6 +59,8 @@ void TrySession::killAll()
         return;
     interrupt();
     queue([this] { m_session.killAll(); });
+    if (m_run.liveProcesses() > 0)
+        m_killedAt = m_commands;
 }
 
 void TrySession::emptyTables()

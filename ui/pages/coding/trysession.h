@@ -17,6 +17,8 @@ public:
 
     const InteractiveRun &run() const { return m_run; }
     bool isBusy() const { return m_pending > 0; }
+    /// Whether the last command was a killAll() that found a process.
+    bool wasKilledImplicitly() const { return m_killedAt == m_commands; }
 
     void prepare(const InteractiveProgram &program);
     /// Without a request, it starts a pass of the relay.
@@ -37,6 +39,7 @@ private:
 
     InteractiveRun m_run;
     int m_pending = 0;
+    int m_killedAt = -1;                                  ///< The number of that command.
     std::atomic<int> m_commands = 0, m_interruptions = 0; ///< So far.
     InteractiveSession m_session;
     BackgroundTask m_task{QStringLiteral("try-it")};

@@ -138,6 +138,22 @@ private Q_SLOTS:
         QCOMPARE(starts, (QList{1, 1, 1, 6, 6, 6, 6, 6, 6, 10, 0}));
     }
 
+    void saysWhyAPausedProcessIsGoneAfterLeaving()
+    {
+        openCode(codeAfterHints(2));
+        click("showTry");
+        click("trySendAndStep");
+        m_page->hide();
+        settle();
+        m_page->show();
+        QVERIFY2(title().startsWith("Process 1 was killed") && detail().contains("leaving this stage kills"),
+                 qPrintable(detail()));
+        click("trySendAndStep");
+        pane().controlLatest(StepAction::Kill);
+        settle();
+        QVERIFY2(title().startsWith("Process 2 was killed") && !detail().contains("leaving"), qPrintable(detail()));
+    }
+
     void findsTheFatalLineAndChecksTheFix()
     {
         const QSignalSpy tested(m_page.get(), &CodingPage::tested);

@@ -99,6 +99,12 @@ void CodeEditor::setMarks(const QList<LineMark> &marks)
         spoken << tr("F9 sets a kill point on the current line.");
     spoken << tr("To leave the editor, press Esc and then Tab.");
     setAccessibleDescription(spoken.join(u'\n'));
+    scrollToMarks();
+}
+
+void CodeEditor::scrollToMarks()
+{
+    QList<LineMark> shown = marks();
     shown.removeIf([](const LineMark &mark) { return mark.kind == LineMark::Kind::Note; });
     for (auto mark = shown.crbegin(); mark != shown.crend(); ++mark) // If they do not all fit, the first is visible.
         scrollToLine(mark->line);
@@ -296,6 +302,8 @@ void CodeEditor::resizeEvent(QResizeEvent *event)
 {
     QPlainTextEdit::resizeEvent(event);
     layOutMargins();
+    if (isReadOnly() && event->size().height() != event->oldSize().height()) // The marks may have come before the layout.
+        scrollToMarks();
 }
 
 void CodeEditor::changeEvent(QEvent *event)

@@ -56,6 +56,7 @@ protected:
 private:
     bool handleIndentation(const QKeyEvent &event);
     void layOutMargins();
+    void scrollToMarks();
     void scrollToLine(int line);
     void paintLineNumbers();
     void paintUnusualIndentation(QPainter &painter, const QTextBlock &block, const QRectF &rect) const;
