@@ -76,6 +76,7 @@ public:
     /// The request that a row belongs to, or -1.
     int indexOf(const Origin &row) const { return m_tracer.indexOf(m_ledger.operationOf(row)); }
     /// The request on which a worker or relay worked last, or -1.
+    int indexOfOperation(int operation) const { return m_tracer.indexOf(operation); }
     int indexOfWorker(int worker) const { return m_tracer.requestOf(worker); }
     RequestAssessment at(int index) const;
     /// Unlike at(), this does not take a corrupt file into account.

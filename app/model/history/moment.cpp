@@ -37,7 +37,8 @@ void Moment::applyToProcesses(const Event &event)
     m_faults.apply(event, m_experiment, worker);
     m_files.apply(event, eventCount(), m_experiment, worker);
     m_clients.apply(event, m_experiment, sender ? *sender : worker);
-    m_network.apply(event, m_experiment, worker);
+    m_network.apply(event, m_experiment, worker,
+                    event.kind == EventKind::RequestSent ? m_assessment.ledger().operationOf(*event.request) : -1);
     m_workers.apply(event, m_experiment, m_network, m_lostRows);
 }
 

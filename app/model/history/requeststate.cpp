@@ -2,6 +2,8 @@
 
 #include "model/history/moment.h"
 
+#include <QBitArray>
+
 #include <algorithm>
 
 namespace retrylab {
@@ -77,20 +79,23 @@ RequestCell finishedCell(const RequestAssessment &request, bool isShared)
 }
 
 /// The requests that a client or a process is still working on.
-QSet<int> activeRequests(const Moment &moment)
+QList<int> activeRequests(const Moment &moment)
 {
-    QSet<int> active;
     const Assessment &assessment = moment.assessment();
-    const auto add = [&active](int index) {
-        if (index >= 0)
+    QList<int> active;
+    QBitArray isListed(assessment.requestCount());
+    const auto add = [&](int index) {
+        if (index >= 0 && !isListed.testBit(index)) {
+            isListed.setBit(index);
             active << index;
+        }
     };
     for (const Moment::Client &client : moment.clients()) {
         if (isTrying(client))
             add(assessment.indexOf(client.request));
     }
     for (const Moment::OnItsWay &message : moment.onTheWay())
-        add(assessment.indexOf(message.request));
+        add(message.operation >= 0 ? assessment.indexOfOperation(message.operation) : assessment.indexOf(message.request));
     for (int worker = 0; worker < moment.workers().size(); ++worker) {
         if (moment.workers()[worker].isWorking())
             add(assessment.indexOfWorker(worker));
@@ -102,22 +107,28 @@ QSet<int> activeRequests(const Moment &moment)
     return active;
 }
 
+/// Nothing that is still under way can change the request's verdict for the better.
+bool isDecided(const RequestAssessment &request)
+{
+    return request.verdict() == Verdict::Duplicate || request.evidence.undone ||
+           (request.verdict() == Verdict::Lost && request.evidence.isWedged());
+}
+
 } // namespace
 
 QSet<int> pendingRequests(const Moment &moment)
 {
-    QSet<int> pending = moment.hasEnded() ? QSet<int>() : activeRequests(moment);
-    pending.removeIf([&moment](int index) {
-        const RequestAssessment &request = moment.assessment().requests()[index];
-        return request.verdict() == Verdict::Duplicate || request.evidence.undone ||
-               (request.verdict() == Verdict::Lost && request.evidence.isWedged());
-    });
+    QSet<int> pending;
+    for (const int index : moment.hasEnded() ? QList<int>() : activeRequests(moment)) {
+        if (!isDecided(moment.assessment().requests()[index]))
+            pending << index;
+    }
     return pending;
 }
 
 int startOfActiveRequests(const Moment &moment)
 {
-    const QSet<int> active = activeRequests(moment);
+    const QList<int> active = activeRequests(moment);
     if (active.isEmpty())
         return moment.eventCount();
     const Request &oldest = moment.assessment().requests()[*std::min_element(active.begin(), active.end())].request;
@@ -134,11 +145,11 @@ QList<RequestCell> requestCells(const Moment &moment)
     const bool isShared = moment.experiment().sharedRequest;
     std::ranges::transform(assessment.requests(), cells.begin(),
                            [isShared](const RequestAssessment &one) { return finishedCell(one, isShared); });
-    for (const int index : moment.hasEnded() ? QSet<int>() : activeRequests(moment)) {
+    for (const int index : moment.hasEnded() ? QList<int>() : activeRequests(moment)) {
         if (cells[index].state == RequestState::DuplicatedAndLost) // Its missing effect may still come.
             cells[index] = duplicatedCell(assessment.requests()[index]);
-    }
-    for (const int index : pendingRequests(moment)) {
+        if (isDecided(assessment.requests()[index]))
+            continue;
         const bool isRisky = isAtRisk(assessment.requests()[index].evidence, assessment.trace(index), moment.experiment());
         const bool awaitsRelay = cells[index].state == RequestState::Unsent && assessment.requests()[index].evidence.acknowledged;
         cells[index] = {isRisky ? RequestState::AtRisk : awaitsRelay ? RequestState::Unsent : RequestState::InProgress};

@@ -2,10 +2,12 @@
 
 namespace retrylab {
 
-void NetworkState::apply(const Event &event, const Experiment &experiment, const WorkerStatus &worker)
+void NetworkState::apply(const Event &event, const Experiment &experiment, const WorkerStatus &worker, int operation)
 {
     switch (event.kind) {
-    case EventKind::RequestSent: m_messages.append({event.client, event.tryNo, *event.request, false, {}}); break;
+    case EventKind::RequestSent:
+        m_messages.append({event.client, event.tryNo, *event.request, false, {}, false, operation});
+        break;
     case EventKind::RequestReceived:
         if (!worker.relay)
             remove(event, false);

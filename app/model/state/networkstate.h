@@ -16,10 +16,11 @@ public:
         bool isReply = false;
         WorkerStatus by;     ///< The worker as it was when it sent the reply.
         bool isHeld = false; ///< It is delayed until someone delivers it.
+        int operation = -1;  ///< Of the request, if known. A long queue would be slow to look up after every event.
     };
 
-    /// `worker` is the event's worker.
-    void apply(const Event &event, const Experiment &experiment, const WorkerStatus &worker);
+    /// `worker` is the event's worker, and `operation` that of the request if the event sends one.
+    void apply(const Event &event, const Experiment &experiment, const WorkerStatus &worker, int operation = -1);
     void sendReply(const WorkerStatus &sender) { m_messages.append({sender.client, sender.tryNo, sender.request, true, sender}); }
 
     /// In the order in which they were sent.
