@@ -1,5 +1,6 @@
 #include "export/lecture/settingstext.h"
 
+#include "model/experiment/clientmode.h"
 #include "narration/scoretext.h"
 #include "support/i18n/duration.h"
 
@@ -113,6 +114,7 @@ QList<NamedSetting> otherSettings(const Experiment &e)
         return seconds ? durationText(*seconds * 1000) : otherwise;
     };
     const Experiment usual;
+    const ClientPolicy usualPolicy = defaultPolicy(e);
     const bool usesKey = e.design.steps.contains(Step::ChargeWithKey);
     return {
         {SettingsText::tr("Design for retries"), e.designOfTry(2).title(), e.designOfTry(2) != e.design},
@@ -128,7 +130,9 @@ QList<NamedSetting> otherSettings(const Experiment &e)
          bool(e.retryAfterSeconds)},
         {SettingsText::tr("Retries are sent"), retrySetting(e.policy.retryAs), e.policy.retryAs != RetryAs::Same},
         {SettingsText::tr("Most attempts per request"), number(e.policy.tries), e.policy.tries != usual.policy.tries},
-        {SettingsText::tr("Timeout"), durationText(e.policy.timeoutMs), e.firstTryDelayMs > 0},
+        {SettingsText::tr("Timeout"), durationText(e.policy.timeoutMs),
+         e.firstTryDelayMs > 0 || e.policy.timeoutMs != usualPolicy.timeoutMs},
+        {SettingsText::tr("Backoff"), durationText(e.policy.backoffMs), e.policy.backoffMs != usualPolicy.backoffMs},
         {SettingsText::tr("First attempt delayed by"), durationText(e.firstTryDelayMs), e.firstTryDelayMs > 0},
         {SettingsText::tr("Lock timeout"), durationText(e.file.lockWaitMs), e.file.lockWaitMs != usual.file.lockWaitMs},
         {SettingsText::tr("WAL checkpoint after each commit"), yesNo(e.file.checkpointsEachCommit), e.file.checkpointsEachCommit},

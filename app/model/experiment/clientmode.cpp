@@ -29,7 +29,7 @@ void setClients(Experiment &experiment, int count, ClientMode mode)
                                                     : Experiment().workers;
 }
 
-static ClientPolicy defaultPolicy(const Experiment &experiment)
+ClientPolicy defaultPolicy(const Experiment &experiment)
 {
     return experiment.isTraffic() ? ClientPolicy{.tries = limits::tries.high, .timeoutMs = 200, .backoffMs = 20} : ClientPolicy();
 }

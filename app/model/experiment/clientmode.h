@@ -17,6 +17,8 @@ void setClients(Experiment &experiment, int count, ClientMode mode);
 /// setClients() for the window. Its traffic starts with kills anywhere, and with clients that retry soon and for long enough.
 /// Retry settings that the user has changed are kept.
 void setClientsWithDefaults(Experiment &experiment, int count, ClientMode mode);
+/// The window's default for this kind of run.
+ClientPolicy defaultPolicy(const Experiment &experiment);
 /// The window's default. A power cut hits a late request, so that there are commits to lose.
 FaultTarget defaultTarget(const Experiment &experiment);
 /// Gives the settings under the window's "More" their defaults, except the kill point and the number of clients.

@@ -190,6 +190,10 @@ private Q_SLOTS:
         QCOMPARE(decidingSettings(findScenario(u"delete-full")->experiment()).sliced(2),
                  (QStringList{"journal: DELETE", "synchronous: FULL"}));
         QVERIFY(decidingSettings(m_own[4].recording.experiment).contains("Clients: 3, different requests"));
+        Experiment impatient = race;
+        impatient.policy.timeoutMs = 10;
+        impatient.policy.backoffMs = 5;
+        QCOMPARE(decidingSettings(impatient), settings + (QStringList{"Timeout: 10 ms", "Backoff: 5 ms"}));
         const auto changes = [](const char16_t *from, const char16_t *to) {
             return changedSettings(findScenario(from)->experiment(), findScenario(to)->experiment());
         };
