@@ -6,6 +6,8 @@ namespace retrylab {
 
 namespace {
 
+constexpr int kMaxRacers = 3; ///< In a larger race, only two clients are followed.
+
 bool isKeyEvent(const Event &event, const Experiment &experiment, bool hasCrashed)
 {
     switch (event.kind) {
@@ -68,16 +70,26 @@ bool KeyMomentFinder::follow(const Event &event, const Experiment &experiment)
     return m_followedClient >= 0 && (client < 0 || client == m_followedClient);
 }
 
+/// The lookups of a large race would use up the stops before the first duplicate. Returns whether the event is not about a
+/// later client than the first two.
+bool KeyMomentFinder::followRace(const Event &event, const Experiment &experiment)
+{
+    if (!experiment.sharedRequest || experiment.clients <= kMaxRacers || event.client < 0)
+        return true;
+    if (m_racers.size() < 2 && !m_racers.contains(event.client) && isKeyEvent(event, experiment, m_hasCrashed))
+        m_racers << event.client;
+    return m_racers.contains(event.client) || event.kind == EventKind::FileRead || event.kind == EventKind::FilesSeen;
+}
+
 void KeyMomentFinder::addEvent(const Event &event, const Experiment &experiment)
 {
-    constexpr int kMaxRacers = 3;
     const bool isRaceWithCrashes = experiment.sharedRequest && experiment.clients <= kMaxRacers && experiment.fault.place;
     const qsizetype limit = maxKeyMoments * (isRaceWithCrashes ? std::max(1, experiment.clients) : 1);
     const bool isEnd = event.kind == EventKind::RunEnded;
     // A live run cannot pause before these, so they belong to the moment before.
     const bool isAttached = isEnd || event.kind == EventKind::StepReached || event.kind == EventKind::WorkFinished;
     const bool hasRoom = m_moments.size() - m_beforeLastEnd < limit - 1;
-    const bool isFollowed = follow(event, experiment);
+    const bool isFollowed = follow(event, experiment) && followRace(event, experiment);
     if (isAttached && !m_moments.isEmpty() && m_moments.constLast() == m_seen)
         ++m_moments.last();
     else if (isEnd || (hasRoom && isFollowed && isKeyEvent(event, experiment, m_hasCrashed)))

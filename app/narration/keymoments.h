@@ -22,12 +22,14 @@ public:
 private:
     void addEvent(const Event &event, const Experiment &experiment);
     bool follow(const Event &event, const Experiment &experiment);
+    bool followRace(const Event &event, const Experiment &experiment);
     void addTrafficEvent(const Event &event, const Event *previous);
 
     QList<qsizetype> m_moments;
     qsizetype m_seen = 0;
     qsizetype m_beforeLastEnd = 0; ///< The user can continue a run that has ended, and the limit then applies anew.
     int m_followedClient = -1, m_lastKilledClient = -1;
+    QList<int> m_racers;
     bool m_hasCrashed = false;
 };
 

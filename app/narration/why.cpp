@@ -156,7 +156,7 @@ int clientInQuestion(const Moment &moment)
 QList<Claim> namingRequest(const Moment &moment, int client, const RequestAssessment &request)
 {
     QList<Claim> claims;
-    if (moment.clients().size() > 1)
+    if (moment.clients().size() > 1 && moment.assessment().requestCount() > 1)
         claims << Claim{SentenceId::OutcomeClient, {QString::number(client + 1)}};
     const auto isOwn = [&request](const RequestAssessment &one) { return one.client == request.client; };
     if (std::ranges::count_if(moment.assessment().requests(), isOwn) > 1) {

@@ -85,6 +85,22 @@ private Q_SLOTS:
         QVERIFY(keyMomentsOf(run.experiment, run.events).size() > maxKeyMoments); // The kills and retries have stops too.
     }
 
+    void aPresenterSeesTheFirstDuplicateOfALargeRace()
+    {
+        for (const QStringView design : {u"effect-first", u"lookup-outside-no-key"}) {
+            Experiment race = LabTest::experiment(design.toString());
+            setClientsWithDefaults(race, 5, ClientMode::SameRequest);
+            const Recording run = recordingOf(race);
+            QList<qint64> jobs;
+            for (const qsizetype position : keyMomentsOf(run.experiment, run.events)) {
+                Recording soFar = run;
+                soFar.events.resize(position);
+                jobs << endOf(soFar).counts().jobs;
+            }
+            QVERIFY(jobs.contains(1) && jobs.contains(2) && jobs.constLast() == 5);
+        }
+    }
+
     void aPresenterSeesARetryAmongManyClients()
     {
         for (const int clients : {3, 10}) {
