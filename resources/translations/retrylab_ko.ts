@@ -199,11 +199,11 @@
     </message>
     <message>
         <source>a crash between an effect and its record</source>
-        <translation>효과를 낸 뒤 기록하기 전에 강제 종료됨</translation>
+        <translation>효과가 발생한 뒤 기록하기 전에 강제 종료됨</translation>
     </message>
     <message>
         <source>an error between an effect and its record</source>
-        <translation>효과를 낸 뒤 기록하기 전에 오류가 발생함</translation>
+        <translation>효과가 발생한 뒤 기록하기 전에 오류가 발생함</translation>
     </message>
     <message>
         <source>a crash between the record and its effect</source>
@@ -9590,7 +9590,7 @@ email</source>
     <name>RequestState</name>
     <message>
         <source>copies (duplicated)</source>
-        <translation>번 처리됨(중복)</translation>
+        <translation>중복(숫자는 처리 횟수)</translation>
     </message>
     <message>
         <source>done once</source>
@@ -10046,7 +10046,7 @@ email</source>
     <name>SettingsText</name>
     <message>
         <source>%1, sending continuously</source>
-        <translation>%1, 연속 전송</translation>
+        <translation>%1, 계속 전송</translation>
     </message>
     <message>
         <source>%1, the same request at the same time</source>
@@ -15591,6 +15591,10 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
 <context>
     <name>retrylab::LabNarrator</name>
     <message>
+        <source>What is your verdict?</source>
+        <translation>어떻게 판정하겠습니까?</translation>
+    </message>
+    <message>
         <source>Repeating the run up to the chosen point…</source>
         <translation>선택한 시점까지 다시 실행하는 중…</translation>
     </message>
@@ -15599,8 +15603,8 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>어떻게 끝날까요?</translation>
     </message>
     <message>
-        <source>Click the “?” next to this kill point to make a prediction.</source>
-        <translation>이 종료 지점 옆의 ‘?’를 눌러 결과를 예측해 보세요.</translation>
+        <source>To answer, open “Table” and click a “?” in the marked row.</source>
+        <translation>‘표’를 열고 표시된 행의 ‘?’를 눌러 답하세요.</translation>
     </message>
     <message>
         <source>The settings have changed. Run again.</source>
@@ -15623,8 +15627,8 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>계속하려면 Page Down을 누르세요.</translation>
     </message>
     <message>
-        <source>Click the “?” next to this kill point and make a prediction to see the explanation.</source>
-        <translation>이 종료 지점 옆의 ‘?’를 눌러 결과를 예측해 보세요. 그러면 여기에 설명이 나옵니다.</translation>
+        <source>To see the explanation, open “Table”, click a “?” in the marked row and make a prediction.</source>
+        <translation>설명을 보려면 ‘표’를 열고 표시된 행의 ‘?’를 눌러 예측하세요.</translation>
     </message>
     <message>
         <source>All cases have been run</source>
@@ -15832,10 +15836,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>The lecture is empty, so there is nothing to export.</source>
         <translation>강의가 비어 있어 내보낼 내용이 없습니다.</translation>
-    </message>
-    <message>
-        <source>Exporting…</source>
-        <translation>내보내는 중…</translation>
     </message>
     <message>
         <source>Exported to %1. The answer key is beside it.</source>
@@ -16430,6 +16430,10 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
 <context>
     <name>retrylab::MainWindow</name>
     <message>
+        <source>Only a finished run can be added to the lecture.</source>
+        <translation>끝난 실행만 강의에 추가할 수 있습니다.</translation>
+    </message>
+    <message>
         <source>Quit</source>
         <translation>끝내기</translation>
     </message>
@@ -16675,6 +16679,10 @@ end</source>
 </context>
 <context>
     <name>retrylab::MessageBar</name>
+    <message>
+        <source>Exporting…</source>
+        <translation>내보내는 중…</translation>
+    </message>
     <message>
         <source>Close this message</source>
         <translation>이 메시지 닫기</translation>
@@ -16939,7 +16947,7 @@ end</source>
     </message>
     <message>
         <source>Outcome table</source>
-        <translation>결과 표</translation>
+        <translation>결과표</translation>
     </message>
     <message>
         <source>Table</source>
@@ -18273,6 +18281,10 @@ end</source>
 </context>
 <context>
     <name>retrylab::ReviewPane</name>
+    <message>
+        <source>a step of the failing run</source>
+        <translation>실패한 실행의 한 단계</translation>
+    </message>
     <message>
         <source>No readable files.</source>
         <translation>읽을 수 있는 파일이 없습니다.</translation>

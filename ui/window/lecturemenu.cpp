@@ -117,7 +117,6 @@ void LectureMenu::exportAs(const QString &kind, const QString &preset)
     const QString path = askForPath(kind);
     if (path.isEmpty())
         return;
-    Q_EMIT m_files.hintWanted(tr("Exporting…"));
     const auto report = [this, kind, shown = QDir::toNativeSeparators(path)](const Result<QDateTime> &done) {
         if (!done)
             return Q_EMIT m_files.failed(done.error());
@@ -126,6 +125,7 @@ void LectureMenu::exportAs(const QString &kind, const QString &preset)
     };
     const auto *exporter = LectureExporter::start(*this, parentWidget(), {runs, kind, path, m_files.lecture().path(), preset},
                                                   report);
+    m_files.trackExport(*exporter);
     connect(exporter, &LectureExporter::cancelled, this,
             [this] { Q_EMIT m_files.hintWanted(tr("The export was cancelled. No file was changed.")); });
 }

@@ -127,6 +127,7 @@ void MainWindow::connectLecture()
 {
     connect(m_runFiles, &RunFiles::failed, m_messages, &MessageBar::show);
     connect(m_runFiles, &RunFiles::hintWanted, m_messages, &MessageBar::hint);
+    connect(m_runFiles, &RunFiles::exportingChanged, m_messages, &MessageBar::setExporting);
     connect(m_runFiles, &RunFiles::opened, this,
             [this](const QList<SavedRun> &runs, const QString &path, const QDateTime &modified) {
                 m_messages->clear();
@@ -150,7 +151,8 @@ void MainWindow::connectLecture()
             m_messages->hint(tr("This grid cannot be a lecture step. Add a power-cut run instead: “Compare levels” opens the "
                                 "grid while you present it."));
         else if (!(m_router.isLabShown() ? view().lecture().addShownRun() : addPageRunToLecture()))
-            m_messages->hint(tr("Finish a run on the “Crash and retry” page, and add it from there."));
+            m_messages->hint(m_router.isLabShown() ? tr("Only a finished run can be added to the lecture.")
+                                                   : tr("Finish a run on the “Crash and retry” page, and add it from there."));
     });
 }
 

@@ -58,6 +58,7 @@ MessageBar::MessageBar(QWidget *parent)
     m_close->setAutoRaise(true);
     connect(m_close, &QToolButton::clicked, this, [this] {
         m_lasting.clear();
+        m_isExporting = false;
         clear();
     });
     m_hintTimer->setSingleShot(true);
@@ -96,6 +97,12 @@ void MessageBar::hint(const QString &text)
     refresh();
 }
 
+void MessageBar::setExporting(bool isExporting)
+{
+    m_isExporting = isExporting;
+    isExporting ? hint({}) : refresh();
+}
+
 void MessageBar::clear()
 {
     if (isHidden())
@@ -116,7 +123,7 @@ void MessageBar::refresh()
 {
     const bool concernsLastAction = !m_errors.isEmpty() || !m_hint.isEmpty();
     concernsLastAction ? qApp->installEventFilter(this) : qApp->removeEventFilter(this);
-    if (!concernsLastAction && m_lasting.isEmpty())
+    if (!concernsLastAction && m_lasting.isEmpty() && !m_isExporting)
         return hide();
     retranslate();
     Banner::show();
@@ -152,6 +159,8 @@ void MessageBar::retranslate()
     setAlarming(!lines.isEmpty());
     if (!m_hint.isEmpty())
         lines.append(m_hint);
+    if (m_isExporting)
+        lines.append(tr("Exporting…"));
     m_text->setText(lines.join(u'\n'));
     m_area->updateGeometry();
     m_close->setToolTip(tr("Close this message"));

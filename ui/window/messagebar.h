@@ -26,6 +26,8 @@ public:
     void showUntilClosed(const Error &error);
     /// Replaces the previous hint, and the errors from before the user's last input. A change of language removes it.
     void hint(const QString &text);
+    /// Unlike a hint, this message stays while the user does something else.
+    void setExporting(bool isExporting);
     void clear();
     void clearHint();
     /// For a bar that covers part of the page: a hint then disappears after some seconds.
@@ -47,6 +49,7 @@ private:
     QToolButton *m_close;
     QTimer *m_hintTimer;
     bool m_hintsExpire = false;
+    bool m_isExporting = false;
 };
 
 } // namespace retrylab

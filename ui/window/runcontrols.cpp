@@ -103,10 +103,6 @@ void RunControls::retranslate()
         action->setIcon(glyphIcon(glyph, m_window->palette()));
     updateSpeed();
     update();
-    QStringList speeds;
-    for (int speed = 0; speed <= SpeedMenu::unlimited; ++speed)
-        speeds << m_speed->nameOf(speed);
-    m_bar->setTexts(m_bar->buttonFor(m_speedButton), speeds);
     m_bar->setTexts(m_bar->buttonFor(m_kill), {tr("Kill now"), tr("Cut now"), m_cut->text()});
     m_bar->setTexts(m_bar->buttonFor(m_retry), {m_retry->text(), m_stop->text()});
     m_bar->setTexts(m_bar->buttonFor(m_step), {m_step->text()});
@@ -115,6 +111,10 @@ void RunControls::retranslate()
 
 void RunControls::updateSpeed()
 {
+    QStringList speeds; // They differ in traffic.
+    for (int speed = 0; speed <= SpeedMenu::unlimited; ++speed)
+        speeds << m_speed->nameOf(speed);
+    m_bar->setTexts(m_bar->buttonFor(m_speedButton), speeds);
     m_speedButton->setText(m_speed->nameOf(m_speed->speed()));
     m_bar->buttonFor(m_speedButton)->setAccessibleName(m_speed->title() + QStringLiteral(": ") + m_speedButton->text());
 }

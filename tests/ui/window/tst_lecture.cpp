@@ -307,7 +307,8 @@ private Q_SLOTS:
             QTest::keyClick(m_window->view().findChild<RailView *>(), Qt::Key_Right); // A click would open the marker's run.
             QCOMPARE(m_window->view().experiment().fault.place.step(), 3);
             click<QPushButton>("resume");
-            QTRY_VERIFY(m_window->session().state() == LabSession::State::Paused && !m_window->session().choices().isEmpty());
+            QTRY_VERIFY(m_window->session().state() == LabSession::State::Paused && !m_window->session().choices().isEmpty() &&
+                        !m_window->session().isCatchingUp());
             QVERIFY(!now().hasEnded() && now().workers().constFirst().pid != first);
             press("run");
             settle();

@@ -3,6 +3,7 @@
 #include "support/tools.h"
 #include "ui/window/windowtest.h"
 #include "window/files/lectureexporter.h"
+#include "window/messagebar.h"
 #include "window/files/runfiles.h"
 
 #include <QFileDialog>
@@ -181,6 +182,23 @@ private Q_SLOTS:
         chooseNext(m_folder->filePath("lecture.html"), false);
         find<QAction>("savePage")->trigger();
         QTRY_COMPARE(captionsIn(m_folder->filePath("lecture.html")), "abcd");
+    }
+
+    void theMessageOfAnExportStaysUntilItEnds()
+    {
+        openLecture();
+        auto *bar = find<MessageBar>();
+        const auto message = [bar] { return bar->isVisible() ? bar->findChild<QLabel *>()->text() : QString(); };
+        QString afterClick;
+        connect(m_window->findChild<RunFiles *>(), &RunFiles::exportingChanged, bar, [&](bool isExporting) {
+            bar->clear(); // As any button does.
+            afterClick += isExporting ? message() : QString();
+        });
+        chooseNext(m_folder->filePath("lecture.html"), false);
+        find<QAction>("savePage")->trigger();
+        QTRY_VERIFY(message().startsWith("Web page saved"));
+        QCOMPARE(afterClick, "Exporting…");
+        QVERIFY(!message().contains("Exporting"));
     }
 
     void quittingWaitsForAnExport()

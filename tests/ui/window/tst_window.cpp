@@ -234,6 +234,7 @@ private Q_SLOTS:
         settle();
         QVERIFY(label("why").contains("predict"));
         QCOMPARE(label("whyTitle"), "What will happen?");
+        QVERIFY(headlineDetail().contains("open “Table”"));
         const auto isTold = [this] { // Beside the files on disk.
             const auto labels = find<FilesPanel>()->findChildren<QLabel *>();
             return std::any_of(labels.begin(), labels.end(), [](const QLabel *one) { return one->text().contains(verdictSign(Verdict::Once)); });

@@ -139,7 +139,7 @@ void ReviewPane::showCode(const GradeRecord &record)
     m_code->setPlainText(code ? printableText(*code) : QString());
     QList<LineMark> marks;
     for (const int line : record.failureLines)
-        marks.append({line, LineMark::Kind::Fault});
+        marks.append({line, LineMark::Kind::Fault, tr("a step of the failing run")});
     m_code->setMarks(marks);
 }
 

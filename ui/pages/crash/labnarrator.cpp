@@ -113,7 +113,7 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
     if (kind == Kind::Verdict && m_playback.source() == PlaybackModel::Source::Saved && m_playback.hasUnrevealed())
         return interimHeadline(headline);
     if (kind == Kind::Verdict && m_predictions.awaitsTablePrediction(moment))
-        return {Kind::Ask, tr("What will happen?"), tr("Click the “?” next to this kill point to make a prediction.")};
+        return {Kind::Ask, tr("What is your verdict?"), tr("To answer, open “Table” and click a “?” in the marked row.")};
     const bool hasPendingSettings = m_tracker.differFromShownRun();
     if (hasPendingSettings && m_playback.isAtEnd() && moment.hasEnded())
         return {Kind::Ask, tr("The settings have changed. Run again."), tr("Last run: %1").arg(headline.whole())};
@@ -180,7 +180,7 @@ void LabNarrator::showExplanation(const Moment &shown)
     const auto showHint = [panel](const QString &title, const QString &text) { panel->show({title, {text}, {}}); };
     if (m_predictions.awaitsTablePrediction(moment))
         showHint(tr("What will happen?"),
-                 tr("Click the “?” next to this kill point and make a prediction to see the explanation."));
+                 tr("To see the explanation, open “Table”, click a “?” in the marked row and make a prediction."));
     else if (moment.clients().isEmpty() && m_cases.outcomes().size() == m_cases.cases().size())
         showHint(tr("All cases have been run"), tr("Click a marker between two steps to see that run and its explanation."));
     else if (m_playback.selectedRequest() >= 0)

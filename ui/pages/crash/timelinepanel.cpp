@@ -88,7 +88,10 @@ TimelinePanel::TimelinePanel(PlaybackModel &playback, const PanelToggles &toggle
     connect(m_backToLecture, &QPushButton::clicked, this, &TimelinePanel::lectureWanted);
     connect(m_add, &QPushButton::clicked, this, &TimelinePanel::addWanted);
     connect(m_compare, &QPushButton::clicked, this, &TimelinePanel::comparisonWanted);
-    connect(m_resume, &QPushButton::clicked, this, &TimelinePanel::resumeRequested);
+    connect(m_resume, &QPushButton::clicked, this, [this] {
+        window()->setFocus(); // The button disappears, and Space would press the next one.
+        Q_EMIT resumeRequested();
+    });
     connect(&playback, &PlaybackModel::momentChanged, this, &TimelinePanel::showPosition);
     retranslate();
 }

@@ -4,6 +4,8 @@
 #include "support/i18n/duration.h"
 #include "views/timeline/model/timelinemodel.h"
 
+#include <QLocale>
+
 #include <algorithm>
 
 namespace retrylab {
@@ -69,8 +71,8 @@ void addAttemptHistogram(Scene &scene, const QRectF &area, const AttemptTimes &t
         scene.shapes << font.label(text, Tone::Plain, x + em, legendY);
         x = scene.shapes.constLast().rect.right() + em;
     };
-    addLegend(Tone::Faint, TimelineText::tr("first attempts: %1").arg(times.first.size()));
-    addLegend(Tone::Warn, TimelineText::tr("retries: %1").arg(times.retries.size()));
+    addLegend(Tone::Faint, TimelineText::tr("first attempts: %1").arg(QLocale().toString(times.first.size())));
+    addLegend(Tone::Warn, TimelineText::tr("retries: %1").arg(QLocale().toString(times.retries.size())));
     const qreal binWidth = area.width() / binCount, unit = (axis - area.top() - em * 1.3) / peak;
     for (int i = 0; i < binCount; ++i) {
         const AttemptBin &bin = bins[i];

@@ -180,6 +180,7 @@ void LectureExporter::ask(const QStringList &replaced, const QStringList &stale)
         if (question->isConfirmed())
             return publish({replaced + stale, question->removesStaleFigures() ? stale : QStringList()});
         setParent(nullptr);
+        Q_EMIT ended();
         Q_EMIT cancelled();
         deleteLater();
     });
@@ -190,6 +191,7 @@ void LectureExporter::finish(const Result<QDateTime> &result)
 {
     setParent(nullptr);
     m_folder.reset();
+    Q_EMIT ended();
     m_done(result);
     if (result)
         Q_EMIT succeeded();

@@ -43,6 +43,8 @@ public:
     ~LectureExporter() override;
 
 Q_SIGNALS:
+    /// Comes first, however the export ends.
+    void ended();
     void succeeded();
     void cancelled();
 

@@ -169,7 +169,14 @@ void RunFiles::writePage(const QList<SavedRun> &runs, const QString &path, const
             Q_EMIT failed(saved.error());
         done(saved);
     };
-    LectureExporter::start(*this, m_window, {runs, QStringLiteral("page"), path}, report);
+    trackExport(*LectureExporter::start(*this, m_window, {runs, QStringLiteral("page"), path}, report));
+}
+
+void RunFiles::trackExport(const LectureExporter &exporter)
+{
+    ++m_exports;
+    Q_EMIT exportingChanged(true);
+    connect(&exporter, &LectureExporter::ended, this, [this] { Q_EMIT exportingChanged(--m_exports > 0); });
 }
 
 } // namespace retrylab

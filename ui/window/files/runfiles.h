@@ -11,6 +11,7 @@ class QMenu;
 
 namespace retrylab {
 
+class LectureExporter;
 class LectureFile;
 
 /// Opens and saves run files without blocking the window.
@@ -36,10 +37,13 @@ public:
     const QString &folder() const { return m_folder; }
     /// Writes a run file, or a web page if the name ends in .html, and reports the result to the user.
     void write(const QList<SavedRun> &runs, const QString &path, const Written &done);
+    /// Reports exportingChanged() until this export has ended.
+    void trackExport(const LectureExporter &exporter);
 
 Q_SIGNALS:
     void opened(const QList<retrylab::SavedRun> &runs, const QString &path, const QDateTime &modified);
     void hintWanted(const QString &hint);
+    void exportingChanged(bool isExporting);
     void failed(const retrylab::Error &error);
 
 private:
@@ -53,6 +57,7 @@ private:
     LectureFile *m_lecture;
     QAction *m_open, *m_saveLecture, *m_save, *m_page;
     QString m_folder;
+    int m_exports = 0; ///< Under way.
 };
 
 } // namespace retrylab
