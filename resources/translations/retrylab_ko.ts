@@ -16131,8 +16131,8 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>내장 수업만 보여 줍니다</translation>
     </message>
     <message>
-        <source>Require all predictions before showing the outcome table and explanation, or running a lesson</source>
-        <translation>예측을 모두 마쳐야 결과표와 설명을 보거나 수업을 실행할 수 있게 합니다</translation>
+        <source>Require all predictions before showing the outcome table and explanation, or running a lesson. A run still shows its rows and its timeline.</source>
+        <translation>예측을 모두 마쳐야 결과표와 설명을 보거나 수업을 실행할 수 있게 합니다. 실행의 행과 타임라인은 그대로 보입니다.</translation>
     </message>
     <message>
         <source>Class results…</source>

@@ -253,6 +253,10 @@ class TestWhy : public QObject
         follow(lab, many);
         many.fault.place = FaultPlace::beforeStep(1);
         follow(lab, many);
+        Experiment oneVictim = quick(LabTest::experiment(u"effect-first", QStringLiteral("before-insert-record")));
+        oneVictim.clients = 2;
+        oneVictim.fault.target = FaultTarget::onlyRequest(2);
+        follow(lab, oneVictim);
         Experiment relaxed = LabTest::experiment(u"one-commit", QStringLiteral("before-commit"));
         relaxed.file.synchronous = Synchronous::Off;
         follow(lab, relaxed);
