@@ -73,10 +73,10 @@ public:
     int judgedCount() const { return requestCount() - m_refused; }
     /// -1 if no client has sent it. A new request ID that a retry used finds the original request.
     int indexOf(const Request &request) const { return m_tracer.indexOf(m_ledger.operationOf(request)); }
+    int indexOfOperation(int operation) const { return m_tracer.indexOf(operation); }
     /// The request that a row belongs to, or -1.
     int indexOf(const Origin &row) const { return m_tracer.indexOf(m_ledger.operationOf(row)); }
     /// The request on which a worker or relay worked last, or -1.
-    int indexOfOperation(int operation) const { return m_tracer.indexOf(operation); }
     int indexOfWorker(int worker) const { return m_tracer.requestOf(worker); }
     RequestAssessment at(int index) const;
     /// Unlike at(), this does not take a corrupt file into account.

@@ -1,4 +1,5 @@
 #include "pages/coding/editor/codeeditor.h"
+#include "support/testprogram.h"
 
 #include <QTest>
 #include <QTextBlock>

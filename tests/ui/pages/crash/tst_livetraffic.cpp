@@ -149,6 +149,13 @@ private Q_SLOTS:
             chooseDesign(design.id);
             QTRY_COMPARE(button->shownText(), design.title());
         }
+        chooseDesign(u"one-commit");
+        for (int width = 1024; width <= 1400; width += 16) { // The hidden journal field must not take its room.
+            m_window->resize(width, 768);
+            for (int pass = 0; pass < 6; ++pass) // Each level of nested layouts takes one pass.
+                QCoreApplication::sendPostedEvents();
+            QVERIFY2(button->shownText() == button->text(), qPrintable(QString::number(width)));
+        }
     }
 
     void theControlSaysWhatClientsSend()

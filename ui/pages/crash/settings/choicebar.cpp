@@ -24,7 +24,7 @@ namespace retrylab {
 
 namespace {
 // In line heights.
-constexpr int kWidthForAllTitles = 76, kWidthForPresentedJournalTitle = 54;
+constexpr int kWidthForAllTitles = 76, kWidthForTitlesAndJournal = 88, kWidthForPresentedJournalTitle = 54;
 } // namespace
 
 ChoiceBar::ChoiceBar(QWidget *parent)
@@ -189,8 +189,9 @@ void ChoiceBar::updateVisibility()
         title->setVisible(room >= kWidthForAllTitles);
     m_clients->setBrief(room < kWidthForAllTitles);
     const bool hasTitlePlace = !m_presenting || room >= kWidthForPresentedJournalTitle;
+    const bool wouldShortenDesign = room >= kWidthForAllTitles && room < kWidthForTitlesAndJournal;
     for (QWidget *part : std::initializer_list<QWidget *>{m_journalTitle, m_journal})
-        reservePlace(*part, hasTitlePlace);
+        reservePlace(*part, hasTitlePlace && !wouldShortenDesign);
     const bool showsJournal = m_showsJournal || m_experiment.file.journal != FileSettings().journal;
     m_journalTitle->setVisible(showsJournal && hasTitlePlace);
     m_journal->setVisible(showsJournal);
