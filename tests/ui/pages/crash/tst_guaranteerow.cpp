@@ -55,6 +55,11 @@ class TestGuaranteeRow : public QObject, WindowTest
             return stat.open(QIODevice::ReadOnly) && stat.readAll().split(' ').value(18) == "10";
         });
     }
+    /// QTRY_COMPARE would count once more, when the background thread may be starting a process that it is about to end.
+    static bool waitUntilSearchProcessesEnd()
+    {
+        return QTest::qWaitFor([] { return lowPriorityProcesses() == 0; }, waitLimitMs());
+    }
 
 private Q_SLOTS:
     void initTestCase()
@@ -85,7 +90,7 @@ private Q_SLOTS:
         QCOMPARE(countsByShell(file()), "1,1");
         chooseIn("synchronous", "EXTRA");
         QCOMPARE(results(), "✓ Kill | ×2 Race ▸ | ✓ Reused ID | ✓ Power cut | ×2 Expiry ▸");
-        QTRY_COMPARE(lowPriorityProcesses(), 0);
+        QVERIFY(waitUntilSearchProcessesEnd());
     }
 
     void eachFailurePlaysAndOneClickReturns()
@@ -193,7 +198,7 @@ private Q_SLOTS:
         QTRY_VERIFY(chip(FaultClass::Expiry).guarantee().failure && lowPriorityProcesses() > 0);
         pickDesign("effect-only");
         QVERIFY(!row().isSearching());
-        QTRY_COMPARE(lowPriorityProcesses(), 0);
+        QVERIFY(waitUntilSearchProcessesEnd());
     }
 
     void aSearchThatCannotRunIsIncomplete()
