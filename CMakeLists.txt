@@ -48,6 +48,11 @@ if(RETRYLAB_SANITIZE)
     add_link_options(-fsanitize=${RETRYLAB_SANITIZE})
 endif()
 
+# Every source starts with the assertion macros. GCC uses a precompiled header only if it is included first, and CMake puts it
+# after all compile options, so this cannot be one of them.
+string(REPLACE "<FLAGS>" "<FLAGS> -include \"${PROJECT_SOURCE_DIR}/app/support/base/assertions.h\""
+    CMAKE_CXX_COMPILE_OBJECT "${CMAKE_CXX_COMPILE_OBJECT}")
+
 include(resources/cmake/functions.cmake)
 include(resources/cmake/precompiled.cmake)
 

@@ -1,5 +1,6 @@
 // retrylab-fuzz: feeds every reader of the app with damaged and hostile input, and tells how to repeat what breaks one.
 #include "fuzz/readers.h"
+#include "support/assertionreport.h"
 #include "support/sample.h"
 
 #include <QCoreApplication>
@@ -89,7 +90,7 @@ int main(int argc, char *argv[])
     const pid_t reader = fork();
     if (reader == 0) {
         prctl(PR_SET_PDEATHSIG, SIGKILL);
-        const int code = work(argc, argv, *now);
+        const int code = runWithFatalAssertions([&] { return work(argc, argv, *now); });
         std::exit(code);
     }
     int status = 0;

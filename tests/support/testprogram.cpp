@@ -1,5 +1,7 @@
 #include "support/testprogram.h"
 
+#include "support/assertionreport.h"
+
 #include <cstdio>
 #include <map>
 #include <string>
@@ -34,7 +36,7 @@ int TestEntry::run(int argc, char *argv[])
         return 2;
     }
     argv[1] = argv[0];
-    return entry->second(argc - 1, argv + 1);
+    return runWithFatalAssertions([&] { return entry->second(argc - 1, argv + 1); });
 }
 
 } // namespace retrylab

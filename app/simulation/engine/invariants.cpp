@@ -3,12 +3,14 @@
 #include "simulation/engine/clients.h"
 #include "simulation/engine/statekey.h"
 #include "simulation/engine/workers.h"
+#include "support/base/assertions.h"
 
 namespace retrylab {
 
-void assertInvariants([[maybe_unused]] const RunState &run)
+void assertInvariants(const RunState &run)
 {
-#ifndef QT_NO_DEBUG
+    if (!areAssertionsFatal())
+        return;
     const Experiment &experiment = run.log.experiment();
     int workers = 0, relays = 0, writers = 0;
     for (const int index : run.workers.alive()) {
@@ -29,7 +31,6 @@ void assertInvariants([[maybe_unused]] const RunState &run)
         Q_ASSERT_X(!client.hasTimer() || run.log.latest().clients()[index].tryNo == client.attemptNumber, "Run",
                    "the events describe the clients");
     }
-#endif
 }
 
 } // namespace retrylab
