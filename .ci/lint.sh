@@ -10,6 +10,7 @@ clang-format: checks formatting
 clang-tidy: static analysis
 flake8: lints Python
 git: finds the recently changed files
+libzstd-dev: headers for linting the Linux launcher
 mypy: checks the types in Python
 nodejs: runs ESLint
 shellcheck: lints shell scripts'

@@ -16,6 +16,7 @@ from pathlib import Path
 
 from check import Check
 from project import BUILD, ROOT, legacy_files, linted_files, output_of, with_includes
+from strictqt import with_strict_qt
 
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "retrylab-lint"
 MAIN_FILE_CHECKS = ["misc-unused-using-decls", "bugprone-suspicious-include"]
@@ -39,7 +40,7 @@ def unity_groups() -> list[Group]:
         unit = Path(entry["file"])
         names = re.findall(r'#include "(.+)"', unit.read_text(encoding="utf-8")) if unit.parent.name == "Unity" else [unit]
         files = [Path(name).resolve() for name in names]
-        groups.append(Group([*flags, "-w"], [file for file in files if not file.is_relative_to(BUILD.resolve())]))
+        groups.append(Group([*with_strict_qt(flags), "-w"], [file for file in files if not file.is_relative_to(BUILD.resolve())]))
     # A source for another platform gets the flags of a neighbour.
     for source in sorted(linted_files().difference(*(group.files for group in groups))):
         if source.suffix == ".cpp":
@@ -73,7 +74,7 @@ def tool_versions() -> str:
 
 
 def stamp_of(kind: str, group: Group) -> Path:
-    inputs = [ROOT / ".clang-tidy", Path(__file__).resolve(), *sorted(with_includes(group.files))]
+    inputs = [ROOT / ".clang-tidy", *sorted(Path(__file__).resolve().parent.glob("*.py")), *sorted(with_includes(group.files))]
     key = repr([tool_versions(), kind, group, [(path, path in legacy_files(), file_hash(path)) for path in inputs]])
     return CACHE / hashlib.sha256(key.replace(str(ROOT), "").encode()).hexdigest()  # Any clone can use it.
 
@@ -96,6 +97,14 @@ def check_individually(source: Path, flags: list[str]) -> Check:
     else:
         tool = [*TIDY, "--checks=-*," + ",".join(MAIN_FILE_CHECKS), "--header-filter=^$", str(source), "--"]
     return Check([*tool, *flags], stamp_of("individual", Group(flags, [source])))
+
+
+def check_launcher(source: Path) -> Check:
+    """The Linux package's launcher is not part of the build. Its script defines these macros."""
+    # _GNU_SOURCE is a reserved name, and glibc lacks the functions that the second check recommends.
+    checks = "-bugprone-reserved-identifier,-clang-analyzer-security.insecureAPI.DeprecatedOrUnsafeBufferHandling"
+    macros = ['-DVERSION="0"', "-DLONGEST_INTERPRETER=1024", "-DARCHIVE_SIZE=1000"]
+    return Check([*TIDY, f"--checks={checks}", str(source), "--", *macros])
 
 
 def check_format(files: list[Path]) -> Check:

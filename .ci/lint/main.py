@@ -1,4 +1,4 @@
-"""Lints the project's C++, Python, shell and JavaScript, except the files in .ci/legacy-files.txt."""
+"""Lints the project's C++, C, Python, shell and JavaScript, except the files in .ci/legacy-files.txt."""
 import argparse
 import os
 import sys
@@ -7,7 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from check import Check
-from cpp import check_format, check_group, check_individually, unity_groups, without_legacy
+from cpp import check_format, check_group, check_individually, check_launcher, unity_groups, without_legacy
 from precompiled import precompile
 from project import BUILD, ROOT, legacy_files, linted_files, recently_changed, with_includes
 from scripts import check_scripts, check_types
@@ -35,6 +35,7 @@ def plan(selected: set[Path], all_sources: bool, scratch: Path) -> list[list[Che
     return [precompile(compilations, flags, scratch),
             [*(check_group(group, scratch) for group in sorted(linted, key=lambda group: -len(group.files))),
              check_format(sorted(file for file in linted_files() if file.suffix in (".cpp", ".h"))),
+             check_launcher(ROOT / "resources/packages/linux/launcher.c"),
              *check_scripts(linted_files()),
              *check_types(linted_files()),
              *check_seeded_bugs(flags[ROOT / "app/cli/main.cpp"], scratch),

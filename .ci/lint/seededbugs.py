@@ -2,7 +2,7 @@
 from pathlib import Path
 
 from check import Check
-from cpp import Group, check_group, check_individually
+from cpp import Group, check_group, check_individually, check_launcher
 from scripts import check_scripts
 
 # Each finding, and the code that causes it.
@@ -20,6 +20,7 @@ INDIVIDUAL_BUGS = {
     "misc-unused-using-decls": "namespace n { struct Unused; }\nusing n::Unused;",
     "bugprone-suspicious-include": '#include "group0.cpp"',
     "unknown type name 'QString'": "QString withoutInclude();",
+    "No Q_OBJECT in the class": "#include <QObject>\nstruct W : QObject {};\nW *w(QObject &o) { return o.findChild<W *>(); }",
 }
 SCRIPT_BUGS = {
     ".py": ("F821", "print(undefined)"),
@@ -37,6 +38,8 @@ def check_seeded_bugs(qt_flags: list[str], scratch: Path) -> list[Check]:
     checks = [Check(check_group(Group(qt_flags, sources), scratch).command, expected=tuple(GROUP_BUGS))]
     for n, (finding, code) in enumerate(INDIVIDUAL_BUGS.items()):
         checks.append(Check(check_individually(write(f"individual{n}.cpp", code), qt_flags).command, expected=(finding,)))
+    launcher = write("launcher.c", "int main(void) { int *p = 0; return *p; }")
+    checks.append(Check(check_launcher(launcher).command, expected=("core.NullDereference",)))
     for suffix, (finding, code) in SCRIPT_BUGS.items():
         checks.append(Check(check_scripts([write("script" + suffix, code)])[0].command, expected=(finding,)))
     return checks

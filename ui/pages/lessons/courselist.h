@@ -17,6 +17,8 @@ namespace retrylab {
 /// The course in order: a teacher's lessons, the core path, its summary and the optional practice, with the learner's results.
 class CourseList : public QuietView<QTreeWidget>
 {
+    Q_OBJECT
+
 public:
     CourseList();
 
@@ -34,8 +36,6 @@ public:
     std::shared_ptr<const Lesson> lesson(const QString &id) const { return m_lessons.value(id); }
     /// Empty for a group or an error.
     static QString idOf(const QTreeWidgetItem *item);
-
-    Q_DECLARE_TR_FUNCTIONS(retrylab::CourseList)
 
 private:
     enum class Section { Own, Core, Summary, PracticeHeading, Practice, Sitting };
