@@ -1,4 +1,5 @@
 // What is on screen reaches the clipboard, a figure and the lecture.
+#include "export/blocks/tableblock.h"
 #include "export/figuredialog.h"
 #include "export/figurefile.h"
 #include "export/lecture/scenario.h"
@@ -151,6 +152,30 @@ private Q_SLOTS:
         QVERIFY(imageOfPage(*m_window).height() > without);
         bar->showHeadline(headline, "Votes for 0: 3");
         QVERIFY(bar->lines().second.startsWith("Votes") && bar->lines().second.endsWith(headline.detail));
+    }
+
+    void copiesAListThatIsStillEmpty()
+    {
+        m_window->showPage(MainWindow::Page::Break);
+        auto *designs = find<QComboBox>("builtDesign");
+        const auto &all = builtInDesigns();
+        Q_EMIT designs->activated(int(std::ranges::find(all, "one-commit", &Design::id) - all.begin()));
+        auto *list = find<QListWidget>("endings");
+        QTRY_VERIFY(list->isVisible() && list->count() == 0);
+        QVERIFY(!pressCopy(designs).isNull());
+        QVERIFY(!pressCopy(list).isNull());
+        QVERIFY(copiedWords("empty-list").join(u' ').contains("Press Run"));
+    }
+
+    void anEmptyTableFitsAnyWidth()
+    {
+        for (const int columns : {0, 1, 2}) {
+            QTableWidget table(0, columns);
+            table.setHorizontalHeaderLabels(QStringList(columns));
+            TableBlock block(FigureLook(Scheme::Light), nullptr, &table, {});
+            for (const qreal width : {-1.0, 0.0, 500.0})
+                QVERIFY(block.heightFor(width) > 0);
+        }
     }
 
     void copiesPicturesTablesAndText()

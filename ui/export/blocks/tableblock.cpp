@@ -151,24 +151,30 @@ QStyleOptionViewItem TableBlock::option(const QModelIndex &index, const QRect &r
     return option;
 }
 
-qreal TableBlock::heightFor(qreal width)
+/// An empty list has a column of zero width, and an empty table may have no columns at all.
+void TableBlock::fitColumns(int room)
 {
     m_widths = m_natural;
-    const int room = int(width) - m_rowTitles;
+    if (m_widths.isEmpty())
+        return;
     int sum = std::accumulate(m_widths.begin(), m_widths.end(), 0);
-    if (sum <= room) { // What is left over goes to those with a title, in proportion; the rounding to the last.
+    if (sum <= room) { // Columns with a title share the spare width in proportion. The last column gets the remainder.
         int titled = 0;
         for (int column = 0; column < m_widths.size(); ++column)
             titled += takesMore(column) ? m_widths[column] : 0;
-        for (int column = 0; column < m_widths.size(); ++column) {
+        for (int column = 0; titled > 0 && column < m_widths.size(); ++column) {
             if (takesMore(column))
                 m_widths[column] += m_natural[column] * (room - sum) / titled;
         }
         m_widths.last() += room - std::accumulate(m_widths.begin(), m_widths.end(), 0);
     }
-    for (; sum > room; --sum) // Whoever has most gives way.
+    for (; sum > room; --sum) // Shrink the widest column.
         --*std::max_element(m_widths.begin(), m_widths.end());
+}
 
+qreal TableBlock::heightFor(qreal width)
+{
+    fitColumns(int(width) - m_rowTitles);
     const QFontMetrics metrics(m_bold), plain(m_look.font);
     m_columnTitles = 0;
     for (int column = 0; column < columnCount(); ++column) {

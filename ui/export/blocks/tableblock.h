@@ -39,6 +39,7 @@ private:
     QModelIndex cell(int row, int column) const;
     int indentOf(const QModelIndex &index) const;
     bool isSelected(int row) const;
+    void fitColumns(int room);
     void paintTitles(QPainter &painter) const;
 
     FigureLook m_look;
