@@ -176,6 +176,8 @@ void CourseList::open(const QString &wanted)
 
 void CourseList::openNext()
 {
+    if (topLevelItemCount() == 0)
+        return;
     for (QTreeWidgetItemIterator it(currentItem() ? currentItem() : topLevelItem(0)); *++it;) { // Includes collapsed groups.
         if (!idOf(*it).isEmpty())
             return moveTo(*it);

@@ -310,6 +310,8 @@ void LessonPage::updateRun()
     const bool isRecap = m_lesson && m_lesson->runs.isEmpty();
     m_run->setVisible(!isRecap);
     m_startOver->setVisible(!task && !isRecap); // Practice has no first answer.
+    for (QAction *action : {m_startOver, m_next}) // There is no lesson until the course has been read.
+        action->setEnabled(m_lesson != nullptr);
     m_nextQuestion->setVisible(m_revealed < m_boxes.size());
     m_nextQuestion->setText(tr("Next question (%1 of %2)").arg(m_revealed + 1).arg(m_boxes.size()));
     const bool locks = m_revealed < m_boxes.size() && m_boxes[m_revealed]->question().kind == Question::Kind::Explain;

@@ -128,6 +128,19 @@ private Q_SLOTS:
     }
     void cleanup() { tidyUp(); }
 
+    void lessonActionsWaitForTheCourse()
+    {
+        open();
+        m_window->showPage(MainWindow::Page::Lessons);
+        QVERIFY(!page().lesson());
+        QVERIFY(!find<QAction>("nextLesson")->isEnabled());
+        QVERIFY(!find<QAction>("startOver")->isEnabled());
+        Q_EMIT page().nextRequested(); // The coding page can ask for this too.
+        QTRY_VERIFY(page().lesson());
+        QVERIFY(find<QAction>("nextLesson")->isEnabled());
+        QVERIFY(find<QAction>("startOver")->isEnabled());
+    }
+
     void predictRunCompare()
     {
         openLessons();
