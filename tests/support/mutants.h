@@ -55,10 +55,10 @@ inline QString buildMutant(const QJsonObject &mutant, const QTemporaryDir &folde
 }
 
 /// Adds a data row for each mutant of the programs with this extension, and returns how many of them are wrong.
-inline int addMutantRows(const QString &extension, const QStringList &quickOnes)
+inline int addMutantRows(const QString &extension, const QStringList &sampled)
 {
     QTest::addColumn<QJsonObject>("mutant");
-    Sample sample = Sample::of(quickOnes);
+    Sample sample = Sample::of(sampled);
     int wrong = 0;
     for (const QJsonObject &mutant : allMutants()) {
         if (mutant["program"].toString().endsWith(extension)) {
@@ -67,6 +67,13 @@ inline int addMutantRows(const QString &extension, const QStringList &quickOnes)
         }
     }
     return wrong;
+}
+
+inline void verifyPasses(const ProgramReport &report, const QList<ProgramCheck> &checks)
+{
+    QVERIFY2(report.complete && report.failures().isEmpty(), qPrintable(problemsOf(report)));
+    for (const ProgramCheck check : checks)
+        QVERIFY2(report.resultOf(check).status == CheckResult::Status::Passed, qPrintable(programCheckId(check)));
 }
 
 /// An empty `check` means that the program is correct.
@@ -81,6 +88,21 @@ inline void verifyFirstFailure(const ProgramReport &report, const QString &check
         QVERIFY(report.resultOf(ProgramCheck::Random).limitedBy.isEmpty());
         QCOMPARE(report.resultOf(ProgramCheck::SlowWorker).status, CheckResult::Status::Passed);
     }
+}
+
+/// Runs only the check that "fails" names. A correct mutant instead runs its "risks": the checks that could wrongly fail it.
+inline void verifyDecisiveChecks(const QString &command, const QJsonObject &mutant, TracerKind tracer)
+{
+    const QString fails = mutant["fails"].toString();
+    const QList<ProgramCheck> checks = checksNamed(fails.isEmpty() ? mutant["risks"].toString() : fails);
+    QVERIFY(!checks.isEmpty());
+    ProgramAttackOptions options;
+    options.tracers = {tracer};
+    const ProgramReport report = testOnly(command, checks, options);
+    if (fails.isEmpty())
+        verifyPasses(report, checks);
+    else
+        verifyFirstFailure(report, fails);
 }
 
 /// Runs all checks once. "fails" names the first that must fail, or none if the edit preserves correctness. "stages" has a letter

@@ -1,9 +1,11 @@
 #pragma once
 
+#include "handlers/checks/abridgedchecks.h"
 #include "handlers/checks/programattack.h"
 #include "handlers/checks/programstage.h"
 #include "handlers/report/failuretext.h"
 #include "handlers/report/programtext.h"
+#include "support/sample.h"
 #include "support/tools.h"
 #include "support/waitlimit.h"
 
@@ -14,6 +16,27 @@ namespace retrylab {
 
 inline const QString kTestPrograms = QStringLiteral(RETRYLAB_SOURCE_DIR "/tests/programs/");
 inline const QString kProgramTemplates = QStringLiteral(RETRYLAB_SOURCE_DIR "/resources/program-template/");
+
+/// Runs a test function in two forms: abridged as its sample, and complete with --full or when it is started directly.
+/// The function must be tagged EXHAUSTIVE, and cannot use another Sample. Other processes, such as the command line, are not
+/// affected.
+class HistorySample
+{
+public:
+    /// The listed checks run all their histories in both forms.
+    explicit HistorySample(const QList<ProgramCheck> &complete = {})
+    {
+        Sample forms = Sample::of({QStringLiteral("abridged")});
+        forms.selects(QStringLiteral("abridged"));
+        if (!forms.selects(QStringLiteral("complete")))
+            m_abridged.emplace(complete);
+    }
+
+    bool isAbridged() const { return m_abridged.has_value(); }
+
+private:
+    std::optional<AbridgedChecks> m_abridged;
+};
 
 /// Fills in the command and the folder. The default request is used unless `options` has one.
 inline ProgramReport testProgram(const QString &commandText, ProgramAttackOptions options = {})
@@ -38,6 +61,30 @@ inline ProgramReport testUntilFailure(const QString &commandText, ProgramAttackO
         if (result.status == CheckResult::Status::Failed)
             stop->request_stop();
     };
+    return testProgram(commandText, options);
+}
+
+/// The checks with these IDs, which are separated by spaces.
+inline QList<ProgramCheck> checksNamed(const QString &ids, const Assignment &assignment = handlerAssignment())
+{
+    const QStringList names = ids.split(u' ', Qt::SkipEmptyParts);
+    QList<ProgramCheck> checks = assignment.checks();
+    checks.removeIf([&names](ProgramCheck check) { return !names.contains(programCheckId(check)); });
+    if (checks.size() != names.size())
+        qFatal("unknown check in \"%s\"", qPrintable(ids));
+    return checks;
+}
+
+/// Runs only these checks, and one history of each of their prerequisites.
+inline ProgramReport testOnly(const QString &commandText, const QList<ProgramCheck> &checks, ProgramAttackOptions options = {})
+{
+    options.checks = checks;
+    options.cutsPower = checks.contains(ProgramCheck::PowerCut);
+    if (options.cutsPower) // A power cut cannot pass without it.
+        options.checks << ProgramCheck::Kill;
+    for (qsizetype i = 0; i < options.checks.size(); ++i)
+        options.checks += prerequisitesOf(options.checks[i]);
+    const AbridgedChecks abridged(checks);
     return testProgram(commandText, options);
 }
 

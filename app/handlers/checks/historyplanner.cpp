@@ -1,5 +1,6 @@
 #include "handlers/checks/historyplanner.h"
 
+#include "handlers/checks/abridgedchecks.h"
 #include "handlers/checks/randomhistories.h"
 
 #include <algorithm>
@@ -73,7 +74,7 @@ Result<QList<PlannedHistory>> HistoryPlanner::historiesFor(ProgramCheck check, c
     QList<PlannedHistory> all = m_setup.assignment->histories(*this, check);
     if (m_error)
         return *m_error;
-    return all;
+    return AbridgedChecks::appliesTo(check) && !all.isEmpty() ? all.last(1) : all;
 }
 
 QList<Request> HistoryPlanner::powerCutRequests(const QList<ProgramCheck> &broken)

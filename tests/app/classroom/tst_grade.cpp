@@ -16,7 +16,6 @@
 #include "support/labtest.h"
 #include "support/platformsheets.h"
 #include "support/programtest.h"
-#include "support/sample.h"
 #include "support/stagesolution.h"
 #include "support/terminal.h"
 
@@ -47,6 +46,29 @@ class TestGrade : public QObject
     static QByteArray ownHandler() { return programTemplate("submit.py").replace("timeout=10", "timeout=9"); }
     bool isTemporaryFolderEmpty() const { return QDir(path("tmp")).isEmpty(); }
     static GradingOptions defaultOptions() { return {.request = Experiment().request}; }
+
+    /// Grades the first student in this process, where a HistorySample applies.
+    GradeRecord firstRecordOf(const ZipMembers &members, bool isStrict = false) const
+    {
+        writeClassFolder(path("class"), members);
+        const Submission submission = readSubmissions(path("class"))->submissions.value(0);
+        GradingOptions options = defaultOptions();
+        options.requiresStrictDurability = isStrict;
+        return recordOf(submission, gradeSubmission(submission, options), isStrict);
+    }
+
+    /// Like grade(), but in this process. Writes the first student's page and returns their row.
+    QJsonObject firstRowOf(const ZipMembers &members, bool isStrict) const
+    {
+        const GradeRecord record = firstRecordOf(members, isStrict);
+        if (!FeedbackFolder(path("class/pages")).write(record))
+            qFatal("cannot write the feedback page");
+        const Sheet sheet = gradeSheet({record}, handlerAssignment());
+        QJsonObject row;
+        for (qsizetype i = 0; i < sheet.columns.size(); ++i)
+            row[sheet.columns[i].key] = QJsonValue::fromVariant(sheet.rows[0][i]);
+        return row;
+    }
 
     /// For example "ada: *submit.py db.py; ben:", with the main file first.
     static QString layoutOf(const QString &download)
@@ -185,14 +207,12 @@ private Q_SLOTS:
         QTest::addColumn<ZipMembers>("members");
         QTest::addColumn<QString>("result");
         QTest::addColumn<QString>("note");
-        Sample sample = Sample::allBut(
-            {"imported", "renamed", "two solutions", "starter and example", "early reply", "skipped setting"});
         const QByteArray correct = ownHandler(), starter = programTemplate("starter.py"), handIn = handInWith(correct);
         const auto with = [&correct](const char *before, const char *after) {
             return QByteArray(correct).replace(before, after);
         };
-        const auto row = [&sample](const char *name, const ZipMembers &members, const QString &result, const QString &note) {
-            sample.newRow(name) << members << result << note;
+        const auto row = [](const char *name, const ZipMembers &members, const QString &result, const QString &note) {
+            QTest::newRow(name) << members << result << note;
         };
         row("starter", {{"a/hw.py", starter}}, "0 graded", "duplicate job");
         row("misspelt", {{"a/hw.py", with("f\"REPLAY", "f\"REPLY")}}, "0 review", "“REPLY 1”");
@@ -201,14 +221,6 @@ private Q_SLOTS:
         row("commented starter", {{"a/hw.py", "# Ada\n" + starter}}, "0 graded", "the starter, unchanged");
         row("one slip", {{"a/hw.py", with("old[0] == payload", "old[0] is payload")}}, "0 review",
             "most of the program untested");
-        row("starter and example", {{"a/hw.py", starter}, {"a/example.py", programTemplate("submit.py")}}, "5 review",
-            "own example");
-        row("early reply", {{"a/hw.py", with("db.execute(\"COMMIT\")  #", "print('NEW', job); db.commit(); sys.exit()  #")}},
-            "2 review", "Line 19 replies before the commit");
-        row("skipped setting",
-            {{"a/hw.py", with("timeout=9", "**OPTIONS")
-                             .replace("print(submit(*sys.argv[1:]))", "OPTIONS = {}\ndict.update(OPTIONS, timeout=9)")}},
-            "5 review", "without running these lines: 26.");
         row("text file", {{"a/hw.py.txt", starter}}, "0 graded", "duplicate job");
         row("no extension", {{"a/hw", starter}, {"a/README", "import sqlite3"}}, "0 graded", "duplicate job");
         row("notebook", {{"a/hw.ipynb", "{}"}}, "0 review", "hw.ipynb is a notebook");
@@ -218,16 +230,9 @@ private Q_SLOTS:
             "newer Retry Lab");
         row("truncated hand-in", {{"a/a.html", handIn.left(200)}}, "0 review", "invalid JSON");
         row("oversized hand-in", {{"a/a.html", handIn + QByteArray(kHandInSizeLimit, ' ')}}, "0 review", "exceeds the limit");
-        row("imported",
-            {{"a/hw.py", with("\nprint(", "\nif __name__ == '__main__': print(")},
-             {"a/try.py", "import hw\nhw.submit('lab.db', 'a', 'b', 'c')"}},
-            "5 graded", "Main file: hw.py. Ignored: try.py.");
-        row("renamed", {{"a/homework.py", starter}, {"a/homework (1).py", correct}}, "5 graded", "Ignored: homework.py.");
-        row("two solutions", {{"a/submit.py", correct}, {"a/mine.py", with("old[0] == payload", "True")}}, "5 review",
-            "lower score");
     }
 
-    SAMPLED void statuses()
+    void statuses()
     {
         QFETCH(ZipMembers, members);
         QFETCH(QString, note);
@@ -239,17 +244,63 @@ private Q_SLOTS:
                  qPrintable(row["note"].toString()));
     }
 
-    FULL_ONLY void strictDurability()
+    void statusesOfWorkingPrograms_data()
     {
+        QTest::addColumn<ZipMembers>("members");
+        QTest::addColumn<QString>("result");
+        QTest::addColumn<QString>("note");
+        const QByteArray correct = ownHandler(), starter = programTemplate("starter.py");
+        const auto with = [&correct](const char *before, const char *after) {
+            return QByteArray(correct).replace(before, after);
+        };
+        const auto row = [](const char *name, const ZipMembers &members, const QString &result, const QString &note) {
+            QTest::newRow(name) << members << result << note;
+        };
+        row("starter and example", {{"a/hw.py", starter}, {"a/example.py", programTemplate("submit.py")}}, "5 review",
+            "own example");
+        row("early reply", {{"a/hw.py", with("db.execute(\"COMMIT\")  #", "print('NEW', job); db.commit(); sys.exit()  #")}},
+            "2 review", "Line 19 replies before the commit");
+        row("skipped setting",
+            {{"a/hw.py", with("timeout=9", "**OPTIONS")
+                             .replace("print(submit(*sys.argv[1:]))", "OPTIONS = {}\ndict.update(OPTIONS, timeout=9)")}},
+            "5 review", "without running these lines: 26.");
+        row("imported",
+            {{"a/hw.py", with("\nprint(", "\nif __name__ == '__main__': print(")},
+             {"a/try.py", "import hw\nhw.submit('lab.db', 'a', 'b', 'c')"}},
+            "5 graded", "Main file: hw.py. Ignored: try.py.");
+        row("renamed", {{"a/homework.py", starter}, {"a/homework (1).py", correct}}, "5 graded", "Ignored: homework.py.");
+        row("two solutions", {{"a/submit.py", correct}, {"a/mine.py", with("old[0] == payload", "True")}}, "5 review",
+            "lower score");
+    }
+
+    SLOW EXHAUSTIVE void statusesOfWorkingPrograms()
+    {
+        QFETCH(const ZipMembers, members);
+        QFETCH(const QString, result);
+        QFETCH(const QString, note);
+        const HistorySample histories(checksNamed(result.startsWith('5') ? "" : "kill lock-timeout"));
+        const GradeRecord record = firstRecordOf(members + ZipMembers{{"b.py", ""}});
+        QCOMPARE(QString::number(record.testScore()) + ' ' + gradeStatusId(record.status()), result);
+        QVERIFY2(noteText(record).contains(note) && !noteText(record).contains("No program"), qPrintable(noteText(record)));
+    }
+
+    SLOW EXHAUSTIVE void strictDurability()
+    {
+        const HistorySample histories;
         const QByteArray handIn = handInWith(programTemplate("submit.py").replace("=EXTRA", "=FULL"), "Ada",
                                              {"replay", "conflict", "crash", "race", "power_cut"});
-        const QJsonObject
-            row = rowsOf(grade({{"ada.html", handIn}}, {"--assignment", "handler", "--format", "json"})).first().toObject();
+        const auto rowUnder = [&](bool isStrict) {
+            if (histories.isAbridged())
+                return firstRowOf({{"ada.html", handIn}}, isStrict);
+            const QStringList rule = isStrict ? QStringList{"--assignment", "handler"} : QStringList();
+            return rowsOf(grade({{"ada.html", handIn}}, rule + QStringList{"--format", "json"})).first().toObject();
+        };
+        const QJsonObject row = rowUnder(true);
         QCOMPARE(row["power_cut"].toString(), "failed");
         QCOMPARE(row["score"].toInt(), 4);
         QVERIFY(bytesOfFile(path("class/pages/Ada.html")).contains("Durability rule: strict"));
         QVERIFY2(row["note"].toString().contains("Power cut. The tests have changed"), qPrintable(row["note"].toString()));
-        const QJsonObject byDefault = rowsOf(grade({{"ada.html", handIn}}, {"--format", "json"})).first().toObject();
+        const QJsonObject byDefault = rowUnder(false);
         QCOMPARE(byDefault["score"].toInt(), 5);
         QVERIFY(byDefault["at_risk"].toBool() && row["at_risk"].isNull());
         QVERIFY(bytesOfFile(path("class/pages/Ada.html")).contains("5 of 5, but Power cut is at risk"));
@@ -260,8 +311,9 @@ private Q_SLOTS:
     }
 
     /// The program commits its record separately. If that commit is undone for a second job, it waits for a lease.
-    FULL_ONLY void atRiskIsEmptyIfTheStrictRuleIsUndecided()
+    SLOW EXHAUSTIVE void atRiskIsEmptyIfTheStrictRuleIsUndecided()
     {
+        const HistorySample histories;
         QByteArray code = programTemplate("submit.py").replace("=EXTRA", "=FULL");
         code.replace("job = db.execute(", R"py(left, = db.execute(
             "SELECT max(id) FROM jobs WHERE id NOT IN (SELECT result FROM requests)").fetchone()
@@ -528,14 +580,16 @@ private Q_SLOTS:
         QVERIFY(rows[1][u"note"].toString().contains("b.html is the latest"));
     }
 
-    FULL_ONLY void onlyUnconfirmedClaimsAreNamed()
+    SLOW EXHAUSTIVE void missingFsyncCostsOneStageAndOneClaim()
     {
+        const HistorySample histories;
         const QByteArray program = programTemplate("submit.py")
                                        .replace("    try:\n", "    db.execute('PRAGMA synchronous=OFF')\n    try:\n");
         const QByteArray handIn = handInWith(program, "Ada", {"replay", "conflict", "crash", "race", "power_cut"});
-        const QJsonObject row = rowsOf(grade({{"retry-lab Ada.html", handIn}}, {"--format", "json"})).first().toObject();
-        QCOMPARE(row["score"].toInt(), 4);
-        QVERIFY2(row["note"].toString().contains("not confirmed: Power cut. Check"), qPrintable(row["note"].toString()));
+        const GradeRecord record = firstRecordOf({{"retry-lab Ada.html", handIn}});
+        QCOMPARE(record.statusOf(ProgramStage::PowerCut), CheckResult::Status::Failed);
+        QCOMPARE(record.testScore(), 4);
+        QVERIFY2(noteText(record).contains("not confirmed: Power cut. Check"), qPrintable(noteText(record)));
     }
 
     void namesCannotLeaveThePrivateFolder()
@@ -590,15 +644,6 @@ private Q_SLOTS:
         QVERIFY2(!layoutOf(path("class")).contains("pages"), qPrintable(layoutOf(path("class"))));
     }
 
-    FULL_ONLY void missingFsyncCostsOneStage()
-    {
-        const QByteArray program = programTemplate("submit.py")
-                                       .replace("    try:\n", "    db.execute('PRAGMA synchronous=OFF')\n    try:\n");
-        const QJsonObject row = rowsOf(grade({{"ada.py", program}}, {"--format", "json"})).first().toObject();
-        QCOMPARE(row["power_cut"].toString(), "failed");
-        QCOMPARE(row["score"].toInt(), 4);
-    }
-
     void badProgramsDoNotAffectOthers()
     {
         const Ended ended = grade({{"a.py", "while True: print('x' * 9999)"},
@@ -619,8 +664,9 @@ private Q_SLOTS:
         QVERIFY2(note.contains("timed out"), qPrintable(note));
     }
 
-    FULL_ONLY void aHangCostsOnlyItsOwnStage()
+    SLOW EXHAUSTIVE void aHangCostsOnlyItsOwnStage()
     {
+        const HistorySample histories;
         QByteArray code = programTemplate("submit.py");
         code.prepend("import builtins\n"
                      "def print(*values):\n"

@@ -141,7 +141,7 @@ private Q_SLOTS:
                 sample.newRow(lesson.id) << lesson.folder;
         }
     }
-    SAMPLED void searchFindsTheKnownWay()
+    EXHAUSTIVE void searchFindsTheKnownWay()
     {
         QFETCH(QString, folder);
         QFile file(folder + QStringLiteral("/lesson.json"));
@@ -179,7 +179,7 @@ private Q_SLOTS:
                 sample.newRow(lesson.id) << lesson;
         }
     }
-    SAMPLED void noRepairIsShorter()
+    SLOW EXHAUSTIVE void noRepairIsShorter()
     {
         QFETCH(Lesson, lesson);
         const Solved solved = solve(lesson);
@@ -187,7 +187,7 @@ private Q_SLOTS:
     }
 
     /// The two-move repair is among many candidates, of which some differ only in steps without an effect.
-    FULL_ONLY void searchFindsAShorterRepair()
+    SLOW void searchFindsAShorterRepair()
     {
         const auto lesson = readTask(
             R"("design": {"id": "s", "recordKey": true, "steps": ["look-up", "insert-job", "insert-record", "reply"]})",
@@ -198,7 +198,7 @@ private Q_SLOTS:
     }
 
     /// What each repair's text says about the cause and the harm.
-    FULL_ONLY void repairsShowTheFailureOfTheirText()
+    SLOW void repairsShowTheFailureOfTheirText()
     {
         const QMap<int, QString> described{
             {61, "crash: 2 jobs"},    {62, "race: 2 jobs"},       {63, "crash: 2 jobs"},      {64, "crash: 2 jobs"},

@@ -167,7 +167,7 @@ class TestCode : public QObject
         return one[0].printed;
     }
 
-    static QList<Design> comparedDesigns() { return Sample::everyNth(9, 1).filter(designs()); }
+    static QList<Design> comparedDesigns() { return Sample::everyNth(5, 1).filter(designs()); }
 
     /// What the lab says of comparedDesigns().
     const QList<QMap<QString, Told>> &lab()
@@ -220,7 +220,7 @@ private Q_SLOTS:
         m_environment = QProcessEnvironment::systemEnvironment();
     }
 
-    SAMPLED void pythonEndsAsTheLab()
+    EXHAUSTIVE void pythonEndsAsTheLab()
     {
         QTemporaryDir folder;
         QList<Job> jobs;
@@ -236,7 +236,7 @@ private Q_SLOTS:
         compareWithLab(jobs);
     }
 
-    SAMPLED void javaScriptEndsAsTheLab()
+    EXHAUSTIVE void javaScriptEndsAsTheLab()
     {
         QTemporaryDir folder;
         QList<Job> jobs;

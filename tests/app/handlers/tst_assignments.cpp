@@ -2,6 +2,7 @@
 #include "handlers/report/playback.h"
 #include "handlers/report/servicefailure.h"
 #include "handlers/stages/handlertest.h"
+#include "support/files/atomicwrite.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "support/programtest.h"
@@ -30,15 +31,16 @@ class TestAssignments : public QObject
         return code;
     }
 
-    static void addMistake(Sample &sample, ProgramStage stage, const char *name, const char *verdict, const QStringList &edits)
+    static void addMistake(ProgramStage stage, const char *name, const char *verdict, const QStringList &edits)
     {
-        sample.newRow(programStageId(stage) + ": " + name) << int(stage) << edited(stage, edits) << QString(verdict);
+        QTest::addRow("%s: %s", qPrintable(programStageId(stage)), name)
+            << int(stage) << edited(stage, edits) << QString(verdict);
     }
 
-    static void addOutboxMistakes(Sample &sample)
+    static void addOutboxMistakes()
     {
-        const auto add = [&](const char *name, const char *verdict, const QStringList &edits) {
-            addMistake(sample, ProgramStage::Outbox, name, verdict, edits);
+        const auto add = [](const char *name, const char *verdict, const QStringList &edits) {
+            addMistake(ProgramStage::Outbox, name, verdict, edits);
         };
         const QString queue = "db.execute(\"INSERT INTO outbox(scope, payload) VALUES(?, ?)\", (scope, payload))";
         const QString commit = "db.execute(\"COMMIT\")  # With the email.", loop = "    for row_id, scope, payload in rows:\n";
@@ -74,10 +76,10 @@ class TestAssignments : public QObject
         add("does nothing", "first missing-effect", {loop, "    return\n" + loop});
     }
 
-    static void addPaymentMistakes(Sample &sample)
+    static void addPaymentMistakes()
     {
-        const auto add = [&](const char *name, const char *verdict, const QStringList &edits) {
-            addMistake(sample, ProgramStage::Payment, name, verdict, edits);
+        const auto add = [](const char *name, const char *verdict, const QStringList &edits) {
+            addMistake(ProgramStage::Payment, name, verdict, edits);
         };
         const QString key = "repr((scope, rid))", call = stageText(ProgramStage::Payment).code + u'\n';
         const QString commit = "        db.execute(\"COMMIT\")\n";
@@ -93,10 +95,10 @@ class TestAssignments : public QObject
         add("does nothing", "first missing-effect", {call, ""});
     }
 
-    static void addClientMistakes(Sample &sample)
+    static void addClientMistakes()
     {
-        const auto add = [&](const char *name, const char *verdict, const QStringList &edits) {
-            addMistake(sample, ProgramStage::Client, name, verdict, edits);
+        const auto add = [](const char *name, const char *verdict, const QStringList &edits) {
+            addMistake(ProgramStage::Client, name, verdict, edits);
         };
         const QString key = "    key = uuid.uuid4()\n", loop = "while time.monotonic() < deadline:";
         add("the arguments as the key", "other-orders shared-key", {key, "    key = (scope, payload)\n"});
@@ -126,6 +128,26 @@ class TestAssignments : public QObject
         return events;
     }
 
+    /// Tests each starter only once.
+    std::optional<ProgramFailure> failureOfStarter(ProgramStage stage)
+    {
+        if (!m_starterFailures.contains(stage))
+            m_starterFailures[stage] = testStage(starterCode(assignmentOf(stage)), stage).firstFailure();
+        return m_starterFailures[stage];
+    }
+
+    static ProgramReport testOneCheck(const QString &code, ProgramStage stage, const QString &check)
+    {
+        const Assignment &assignment = assignmentOf(stage);
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(assignment.fileName);
+        if (!writeWhole(path, code.toUtf8()))
+            qFatal("cannot write %s", qPrintable(path));
+        return testOnly("python3 -S " + path, checksNamed(check, assignment), courseOptions(assignment, path));
+    }
+
+    QMap<ProgramStage, std::optional<ProgramFailure>> m_starterFailures;
+
 private Q_SLOTS:
     void eachStarterFailsAsItsTaskSays_data()
     {
@@ -147,7 +169,7 @@ private Q_SLOTS:
         QFETCH(QString, headline);
         QFETCH(QString, line);
         const Assignment &assignment = assignmentOf(ProgramStage(stage));
-        const auto failure = testStage(starterCode(assignment), ProgramStage(stage)).firstFailure();
+        const auto failure = failureOfStarter(ProgramStage(stage));
         QVERIFY(failure);
         const ProgramFailure found = failure.value_or(ProgramFailure());
         QVERIFY2(failureHeadline(found).endsWith(headline), qPrintable(failureHeadline(found)));
@@ -166,7 +188,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("stage");
         QTest::addColumn<QString>("code");
-        Sample sample = Sample::of({"client"});
+        Sample sample = Sample::of({"outbox", "payment", "client", "client-decorrelated", "client-full-jitter", "client-linear"});
         for (const ProgramStage stage :
              {ProgramStage::Repair, ProgramStage::Outbox, ProgramStage::Payment, ProgramStage::Client}) {
             const QString id = programStageId(stage);
@@ -180,7 +202,7 @@ private Q_SLOTS:
             }
         }
     }
-    SAMPLED void correctProgramsPass()
+    SLOW EXHAUSTIVE void correctProgramsPass()
     {
         QFETCH(int, stage);
         QFETCH(QString, code);
@@ -194,20 +216,20 @@ private Q_SLOTS:
         QTest::addColumn<int>("stage");
         QTest::addColumn<QString>("code");
         QTest::addColumn<QString>("verdict");
-        Sample sample = Sample::of({"outbox: never marks", "payment: charges after COMMIT", "client: a hundred keys"});
-        addOutboxMistakes(sample);
-        addPaymentMistakes(sample);
-        addClientMistakes(sample);
+        addOutboxMistakes();
+        addPaymentMistakes();
+        addClientMistakes();
     }
-    SAMPLED void mistakesAreCaught()
+    SLOW EXHAUSTIVE void mistakesAreCaught()
     {
         QFETCH(int, stage);
         QFETCH(QString, code);
         QFETCH(QString, verdict);
-        const HandlerTest test = testStage(code, ProgramStage(stage));
-        QVERIFY2(failureIds(test.report).section(u',', 0, 0) == verdict,
-                 qPrintable(failureIds(test.report) + u'\n' + problemsOf(test.report)));
-        const ProgramFailure failure = test.report.failures().constFirst();
+        const HistorySample histories;
+        const ProgramReport report = histories.isAbridged() ? testOneCheck(code, ProgramStage(stage), verdict.section(u' ', 0, 0))
+                                                            : testStage(code, ProgramStage(stage)).report;
+        QVERIFY2(failureIds(report).section(u',', 0, 0) == verdict, qPrintable(failureIds(report) + u'\n' + problemsOf(report)));
+        const ProgramFailure failure = report.failures().constFirst();
         QVERIFY(!failureHeadline(failure).isEmpty() && !failureExplanation(failure).isEmpty());
         QVERIFY(failure.steps.size() <= 20);
         QVERIFY(Playback::of(failure.steps, failure.violation, *failure.assignment));
@@ -225,8 +247,10 @@ private Q_SLOTS:
         QVERIFY(eventsOf(failure, Call).constLast().detail.startsWith("4:54"));
     }
 
-    FULL_ONLY void aFailureNamesItsOwnCause()
+    SLOW EXHAUSTIVE void aFailureNamesItsOwnCause()
     {
+        const HistorySample histories({ProgramCheck::ChargeSequences, ProgramCheck::ChargeConflict, ProgramCheck::OrderDeadline,
+                                       ProgramCheck::RelayRejection});
         const ProgramFailure rowId = failureOf(ProgramStage::Payment, {"repr((scope, rid))", "job"});
         QCOMPARE(failureHeadline(rowId), "Two requests use the same key.");
         QVERIFY(failureExplanation(rowId).contains("rollback"));
@@ -279,15 +303,16 @@ private Q_SLOTS:
 
     void inARaceTheReplyWithTheSecondJobIsWrong()
     {
-        const auto failure = testStage(starterCode(assignmentOf(ProgramStage::Repair)), ProgramStage::Repair).firstFailure();
+        const auto failure = failureOfStarter(ProgramStage::Repair);
         const auto replies = eventsOf(failure.value_or(ProgramFailure()), Playback::Event::Kind::Reply);
         QCOMPARE(replies.size(), 2);
         for (const Playback::Event &reply : replies)
             QCOMPARE(reply.isWrong, reply.label == "NEW 2");
     }
 
-    FULL_ONLY void aPassComesWithItsLimitsAndAdvice()
+    SLOW EXHAUSTIVE void aPassComesWithItsLimitsAndAdvice()
     {
+        const HistorySample histories;
         const auto summaryOf = [](ProgramStage stage, const QStringList &edits) {
             const HandlerTest test = testStage(edited(stage, edits), stage);
             return test.firstFailure() ? problemsOf(test.report) : programSummary(test.report).join(u'\n');

@@ -11,21 +11,34 @@ class TestCMutants : public QObject
     const std::vector<std::jthread> m_load = busyThreads();
 
 private Q_SLOTS:
-    void mutants_data()
+    void decisiveChecks_data()
     {
         const int wrong = addMutantRows(".c", {"lease.c: completes every key", "lease.c: matches keys with LIKE",
                                                "lease.c: compares 255 characters", "lease.c: ignores a failed commit",
                                                "lease.c: claims without a transaction", "lease.c: keeps keys for two hours"});
         QVERIFY(wrong >= 20);
     }
-    SAMPLED void mutants()
+    SAMPLED void decisiveChecks()
+    {
+        QFETCH(const QJsonObject, mutant);
+        verifyDecisiveChecks(buildMutant(mutant, m_folder), mutant, TracerKind::Seccomp);
+    }
+
+    /// The sample has the results for the stages that no other suite's sample has.
+    void mutants_data()
+    {
+        addMutantRows(".c", {"lease.c: completes every key", "lease.c: copies the stored payload into a short buffer",
+                             "lease.c: a takeover is not atomic", "lease.c: has no fencing"});
+    }
+    SLOW EXHAUSTIVE void mutants()
     {
         QFETCH(const QJsonObject, mutant);
         verifyMutant(buildMutant(mutant, m_folder), mutant);
     }
 
-    FULL_ONLY void correctProgramPassesUnderLoad()
+    SLOW EXHAUSTIVE void correctProgramPassesUnderLoad()
     {
+        const HistorySample histories({ProgramCheck::Race});
         const QString command = buildMutant({{"program", "lease.c"}}, m_folder);
         const auto load = busyThreads(4);
         verifyFirstFailure(testProgram(command), {});

@@ -2,6 +2,7 @@
 #include "handlers/report/failuretext.h"
 #include "handlers/stages/handlertest.h"
 #include "support/labtest.h"
+#include "support/programtest.h"
 #include "support/stagesolution.h"
 
 #include <QDeadlineTimer>
@@ -195,8 +196,9 @@ private Q_SLOTS:
         QVERIFY(!m_run.hasCurrentFailure() && !m_run.playback().events.constLast().isChecked);
     }
 
-    void killsAgreeWithTheChecks()
+    EXHAUSTIVE void killsAgreeWithTheChecks()
     {
+        const HistorySample histories({ProgramCheck::Kill});
         m_code = codeAfterHints(2);
         const ProgramFailure failure = testStage(m_code, ProgramStage::Crash).report.failures().value(0);
         QVERIFY(!failure.steps.isEmpty());
@@ -263,8 +265,9 @@ private Q_SLOTS:
         QCOMPARE(reply(), "NEW 1");
     }
 
-    void theSuppliedHandlerFailsOnlyInARace()
+    EXHAUSTIVE void theSuppliedHandlerFailsOnlyInARace()
     {
+        const HistorySample histories({ProgramCheck::Race});
         m_code = racyCode();
         QCOMPARE(testStage(m_code, ProgramStage::Race).firstOpenStage(ProgramStage::Race), ProgramStage::Race);
         send(true);

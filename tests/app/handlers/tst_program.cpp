@@ -58,17 +58,17 @@ private Q_SLOTS:
     void rightOnes_data()
     {
         QTest::addColumn<Journal>("journal");
-        Sample sample = Sample::of({"BUILT/submit "});
-        sample.newRow("python3 RIGHT/submit.py") << Journal::Delete;
-        sample.newRow("python3 RIGHT/submit.py ") << Journal::Wal;
-        sample.newRow("BUILT/submit") << Journal::Delete;
-        sample.newRow("BUILT/submit ") << Journal::Wal;
-        sample.newRow("BUILT/submit-static") << Journal::Delete;
-        sample.newRow("sh RIGHT/submit.sh") << Journal::Delete;
+        QTest::newRow("python3 RIGHT/submit.py") << Journal::Delete;
+        QTest::newRow("python3 RIGHT/submit.py ") << Journal::Wal;
+        QTest::newRow("BUILT/submit") << Journal::Delete;
+        QTest::newRow("BUILT/submit ") << Journal::Wal;
+        QTest::newRow("BUILT/submit-static") << Journal::Delete;
+        QTest::newRow("sh RIGHT/submit.sh") << Journal::Delete;
     }
-    SAMPLED void rightOnes()
+    SLOW EXHAUSTIVE void rightOnes()
     {
         QFETCH(Journal, journal);
+        const HistorySample histories({ProgramCheck::Race});
         const ProgramReport report = attack(QTest::currentDataTag(), ProgramAttackOptions().timeoutMs, journal);
         QVERIFY2(!report.error, report.error ? qPrintable(report.error->text()) : "");
         QVERIFY2(!report.trouble, report.trouble ? qPrintable(programErrorText(*report.trouble)) : "");
@@ -86,7 +86,9 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("faults");
         QTest::addColumn<QString>("line"); // The source of the first failure. Empty for languages other than Python.
-        Sample sample = Sample::of({"python3 HERE/wrong.py answered-early", "python3 HERE/wrong.py never-committed"});
+        Sample sample = Sample::of({"python3 HERE/wrong.py answered-early", "python3 HERE/wrong.py no-look-up",
+                                    "python3 HERE/wrong.py no-record", "python3 HERE/wrong.py never-committed",
+                                    "python3 HERE/wrong.py look-up-outside", "BUILT/each-alone-static"});
         const auto row = [&sample](const char *command, const QString &faults, const QString &line) {
             sample.newRow(command) << faults << line;
         };
@@ -105,7 +107,7 @@ private Q_SLOTS:
         row("BUILT/each-alone-static", both, "");
         row("env EACH_ALONE=1 sh RIGHT/submit.sh", both, "");
     }
-    SAMPLED void wrongOnes()
+    SLOW EXHAUSTIVE void wrongOnes()
     {
         QFETCH(QString, faults);
         QFETCH(QString, line);
@@ -119,20 +121,29 @@ private Q_SLOTS:
     void inNode_data()
     {
         QTest::addColumn<QString>("faults");
-        Sample sample = Sample::of({"node HERE/shelled.js once"});
+        Sample sample = Sample::of({"node HERE/shelled.js each"});
         const QString both = "kill duplicate, race duplicate";
         sample.newRow("node HERE/shelled.js once") << "";
         sample.newRow("node HERE/shelled.js each") << both;
         sample.newRow("node -r HERE/node-sqlite.js RIGHT/submit.js") << "";
         sample.newRow("env EACH_ALONE=1 node -r HERE/node-sqlite.js RIGHT/submit.js") << both;
     }
-    SAMPLED void inNode()
+    SLOW EXHAUSTIVE void inNode()
     {
         setUpNodeWithSqlite(RETRYLAB_SOURCE_DIR);
         const ProgramReport report = attack(QTest::currentDataTag());
         QVERIFY2(!report.trouble, report.trouble ? qPrintable(programErrorText(*report.trouble)) : "");
         QVERIFY(report.complete);
         QTEST(failureIds(report), "faults");
+    }
+
+    /// inNode() runs every check on it.
+    SLOW void javaScriptTemplateSurvivesARace()
+    {
+        setUpNodeWithSqlite(RETRYLAB_SOURCE_DIR);
+        const ProgramReport report = testOnly("node -r " + kTestPrograms + "node-sqlite.js " + kProgramTemplates + "submit.js",
+                                              {ProgramCheck::Race});
+        QVERIFY2(report.count(CheckResult::Status::Passed) == 3, qPrintable(problemsOf(report)));
     }
 
     void madOnes_data()
@@ -254,25 +265,30 @@ private Q_SLOTS:
         QCOMPARE(ProgramCommand::fromText(quoted->text())->argv, quoted->argv);
     }
 
-    FULL_ONLY void templates()
+    SLOW EXHAUSTIVE void templates()
     {
+        const HistorySample histories;
         const QString path = m_built.filePath("mine.py");
         QCOMPARE(retrylabRun({"attack", "--new-program", "python", path}).code, 0);
         QCOMPARE(retrylabRun({"attack", "--new-program", "python", path}).code, 3); // Nothing is replaced.
         QCOMPARE(retrylabRun({"attack", "--new-program", "cobol", path}).code, 2);
         QCOMPARE(retrylabRun({"attack", "--new-program", "python"}).code, 2);
-        QCOMPARE(retrylabRun({"attack", "--program", "python3 -S " + path}).code, 0);
+        if (histories.isAbridged())
+            QCOMPARE(testOnly("python3 -S " + path, {ProgramCheck::OtherPayload}).count(CheckResult::Status::Passed), 3);
+        else
+            QCOMPARE(retrylabRun({"attack", "--program", "python3 -S " + path}).code, 0);
         for (const QString &language : programLanguages())
             QVERIFY(makeProgram(language, m_built.filePath("in-" + language)));
     }
 
     /// CSV has the released header and one row per failure.
-    FULL_ONLY void commandLine()
+    SLOW void commandLine()
     {
         const auto run = [](const QString &program, const char *format) {
             return retrylabRun({"attack", "--program", "python3 -S " + kTestPrograms + program, "--format", format});
         };
-        const Ended right = run("../../resources/program-template/submit.py", "csv"), wrong = run("wrong.py each-alone", "csv");
+        const Ended right = retrylabRun({"attack", "--program", m_built.filePath("submit"), "--format", "csv"});
+        const Ended wrong = retrylabRun({"attack", "--program", m_built.filePath("each-alone"), "--format", "csv"});
         QCOMPARE(right.code, 0);
         QCOMPARE(wrong.code, 1);
         QCOMPARE(right.out.trimmed().count(u'\n'), 0);
@@ -282,10 +298,10 @@ private Q_SLOTS:
         QCOMPARE(wrong.out.trimmed().count(u'\n'), 2);
         const Ended broken = run("mad.py is-unfinished", "csv");
         QVERIFY2(broken.code == 3 && broken.out.contains("\nfirst,,,mine.py,1,,,,,,not-run"), qPrintable(broken.out));
-        const Ended json = run("wrong.py payload-ignored", "json");
+        const Ended json = run("wrong.py no-record", "json");
         QCOMPARE(json.code, 1);
-        QCOMPARE(rowsOf(json)[0].toObject()[u"attack"].toString(), "other-payload");
-        const Ended table = run("wrong.py each-alone", "table");
+        QCOMPARE(rowsOf(json)[0].toObject()[u"attack"].toString(), "replay");
+        const Ended table = run("wrong.py no-record", "table");
         QVERIFY2(table.out.contains("wrong.py:") && table.out.contains("db.execute(") && table.out.contains("Reply: NEW 2"),
                  qPrintable(table.out));
         const Ended mad = run("mad.py babbles", "table");

@@ -58,8 +58,9 @@ private Q_SLOTS:
         QTest::addColumn<Checks>("checks");
         QTest::addColumn<QString>("shown");
         QTest::addColumn<QString>("absent");
-        const auto row = [](const char *name, const QByteArray &code, const Checks &checks, const QString &shown,
-                            const QString &absent) { QTest::newRow(name) << code << checks << shown << absent; };
+        Sample sample = Sample::everyNth(4);
+        const auto row = [&sample](const char *name, const QByteArray &code, const Checks &checks, const QString &shown,
+                                   const QString &absent) { sample.newRow(name) << code << checks << shown << absent; };
         const QByteArray swallows = "except:\n        pass\n    finally:";
         row("caught SQL error", edited({"COMMIT\")  #", "COMIT\")  #", "finally:", swallows}), {},
             "Line 19 raised an error that the program caught: “OperationalError: near \"COMIT\"", "must print");
@@ -117,7 +118,7 @@ private Q_SLOTS:
             {ProgramCheck::Kill}, "killed during COMMIT.", "offset");
     }
 
-    void explanations()
+    SAMPLED void explanations()
     {
         QFETCH(QByteArray, code);
         QFETCH(Checks, checks);
@@ -144,7 +145,7 @@ private Q_SLOTS:
         QCOMPARE(playback->events.constLast().source.value_or(SourceLine()).line, 16);
     }
 
-    FULL_ONLY void endlessLoopHasALine()
+    SLOW void endlessLoopHasALine()
     {
         ProgramAttackOptions options;
         options.timeoutMs = 3000;
@@ -161,14 +162,15 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("recovery");
         QTest::addColumn<QString>("failures");
         const QString both = "full-disk nothing, lock-timeout nothing";
-        QTest::newRow("spins") << QByteArray("10**12") << QByteArray("pass") << both;
-        QTest::newRow("sleeps") << QByteArray("10**12") << QByteArray("time.sleep(5)") << both;
-        QTest::newRow("gives up") << QByteArray("20") << QByteArray("time.sleep(5)") << "";
-        QTest::newRow("rolls back") << QByteArray("10**12") << QByteArray("time.sleep(5); db.rollback()") << "";
+        Sample sample = Sample::of({"sleeps"});
+        sample.newRow("spins") << QByteArray("10**12") << QByteArray("pass") << both;
+        sample.newRow("sleeps") << QByteArray("10**12") << QByteArray("time.sleep(5)") << both;
+        sample.newRow("gives up") << QByteArray("20") << QByteArray("time.sleep(5)") << "";
+        sample.newRow("rolls back") << QByteArray("10**12") << QByteArray("time.sleep(5); db.rollback()") << "";
     }
 
     /// Without a rollback, BEGIN fails inside the open transaction on every later attempt.
-    FULL_ONLY void retryLoops()
+    SLOW EXHAUSTIVE void retryLoops()
     {
         QFETCH(QByteArray, attempts);
         QFETCH(QByteArray, recovery);
@@ -189,7 +191,7 @@ private Q_SLOTS:
     }
 
     /// The program hangs in its first run, and again in its first retry.
-    FULL_ONLY void singleTimeoutDoesNotCount()
+    SLOW void singleTimeoutDoesNotCount()
     {
         ProgramAttackOptions options;
         options.timeoutMs = 2000;
@@ -201,7 +203,7 @@ private Q_SLOTS:
         QCOMPARE(QDir(m_folder.path()).entryList({"mine.py?*"}, QDir::Dirs).size(), 2);
     }
 
-    FULL_ONLY void memoryIsLimited()
+    SLOW void memoryIsLimited()
     {
         for (const TracerKind tracer : ProgramAttackOptions().tracers) {
             ProgramAttackOptions options;
@@ -278,10 +280,11 @@ private Q_SLOTS:
         QTest::newRow("encoded payload, FULL") << edited(hashed + QByteArrayList{"=EXTRA", "=FULL"}) << true;
     }
 
-    void atRiskMeansThatTheStrictRuleFails()
+    SLOW EXHAUSTIVE void atRiskMeansThatTheStrictRuleFails()
     {
         QFETCH(const QByteArray, code);
         QFETCH(const bool, isAtRisk);
+        const HistorySample histories;
         for (const bool isStrict : {false, true}) {
             ProgramAttackOptions options;
             options.cutsPower = true;
@@ -303,22 +306,22 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("code");
         QTest::addColumn<QString>("advice");
-        Sample sample = Sample::of({"argparse"});
-        sample.newRow("argparse")
+        QTest::newRow("argparse")
             << QByteArray("import argparse; p = argparse.ArgumentParser(); p.add_argument('a', nargs=4); p.parse_args()")
             << "for an option";
-        sample.newRow("empty") << QByteArray("if not sys.argv[4]: raise ValueError('empty')") << "empty payload";
-        sample.newRow("empty ID") << QByteArray("if not sys.argv[3]: sys.exit('no ID')") << "empty scope or request ID";
-        sample.newRow("long key") << QByteArray("if len(sys.argv[3]) > 255: sys.exit('too long')") << "very long keys";
-        sample.newRow("crash") << QByteArray("sys.argv[4][0]") << "";
-        sample.newRow("after storing") << QByteArray("if not sys.argv[4]: submit(*sys.argv[1:]); sys.exit(2)") << "";
-        sample.newRow("ordinary text") << QByteArray("if '%' in sys.argv[4]: sys.exit(2)") << "";
+        QTest::newRow("empty") << QByteArray("if not sys.argv[4]: raise ValueError('empty')") << "empty payload";
+        QTest::newRow("empty ID") << QByteArray("if not sys.argv[3]: sys.exit('no ID')") << "empty scope or request ID";
+        QTest::newRow("long key") << QByteArray("if len(sys.argv[3]) > 255: sys.exit('too long')") << "very long keys";
+        QTest::newRow("crash") << QByteArray("sys.argv[4][0]") << "";
+        QTest::newRow("after storing") << QByteArray("if not sys.argv[4]: submit(*sys.argv[1:]); sys.exit(2)") << "";
+        QTest::newRow("ordinary text") << QByteArray("if '%' in sys.argv[4]: sys.exit(2)") << "";
     }
 
-    SAMPLED void refusals()
+    SLOW EXHAUSTIVE void refusals()
     {
         QFETCH(QByteArray, code);
         QFETCH(QString, advice);
+        const HistorySample histories({advice.contains("long") ? ProgramCheck::SimilarKeys : ProgramCheck::SpecialText});
         using enum ProgramCheck;
         const ProgramReport report = check(edited({m_lastLine, code + '\n' + m_lastLine}),
                                            handlerAssignment().stage(ProgramStage::Replay).checks +
@@ -339,8 +342,9 @@ private Q_SLOTS:
         QCOMPARE(report.resultOf(LateRetry).reason, CheckResult::Reason::Prerequisite);
     }
 
-    FULL_ONLY void randomSaysWhatItLeftOut()
+    SLOW EXHAUSTIVE void randomSaysWhatItLeftOut()
     {
+        const HistorySample histories;
         const CheckResult random = check(edited({"old[0] == payload", "True"}), handlerAssignment().checks())
                                        .resultOf(ProgramCheck::Random);
         QCOMPARE(random.status, Status::Passed);

@@ -80,7 +80,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("pragma");
         QTest::addColumn<Journal>("journal");
         QTest::addColumn<bool>("mayUndo"); // As the page "Cut the power" says of DELETE with FULL.
-        Sample sample = Sample::of({"Python", "C, WAL", "shell"});
+        Sample sample = Sample::of({"C", "C, WAL", "Python, turns to WAL"});
         sample.newRow("Python") << "py"
                                 << "" << Journal::Delete << true;
         sample.newRow("Python, EXTRA") << "py"
@@ -98,7 +98,7 @@ private Q_SLOTS:
         sample.newRow("shell") << "sh"
                                << "" << Journal::Delete << true;
     }
-    SAMPLED void rightOnes()
+    SLOW EXHAUSTIVE void rightOnes()
     {
         QFETCH(QString, language);
         QFETCH(QString, pragma);
@@ -134,11 +134,12 @@ private Q_SLOTS:
         QTest::newRow("C, WAL") << "c"
                                 << "PRAGMA synchronous=NORMAL" << Journal::Wal << "power-cut lost told";
     }
-    void wrongOnes()
+    EXHAUSTIVE void wrongOnes()
     {
         QFETCH(QString, language);
         QFETCH(QString, pragma);
         QFETCH(Journal, journal);
+        const HistorySample histories;
         const ProgramReport report = attack(programWith(language, pragma), journal);
         QVERIFY2(!report.trouble, report.trouble ? qPrintable(programErrorText(*report.trouble)) : "");
         QTEST(faultsOf(report), "faults");
@@ -149,8 +150,9 @@ private Q_SLOTS:
     }
 
     /// Whoever has everything synced before the answer keeps it, however SQLite is set. Before that, SQLite's order is gone.
-    void syncedByHand()
+    EXHAUSTIVE void syncedByHand()
     {
+        const HistorySample histories;
         const ProgramReport report = attack(programWith("py", "PRAGMA synchronous=OFF", "import os; os.sync()"));
         QVERIFY(report.complete);
         QCOMPARE(faultsOf(report), "power-cut lost, power-cut duplicate, power-cut corrupt");
@@ -166,8 +168,9 @@ private Q_SLOTS:
     }
 
     /// The simulated idle connection has the same effect as a real one.
-    void closingDoesNotExcuseNormal()
+    EXHAUSTIVE void closingDoesNotExcuseNormal()
     {
+        const HistorySample histories;
         const QString normal = "PRAGMA synchronous=NORMAL";
         const QString withRealOne = normal + "\"); sys.idle = sqlite3.connect(path); sys.idle.execute(\"SELECT * FROM jobs";
         for (const QString &pragma : {normal, withRealOne}) {
@@ -183,7 +186,9 @@ private Q_SLOTS:
         QTest::addColumn<QString>("pragmas");
         QTest::addColumn<QString>("shown");
         QTest::addColumn<bool>("passes");
-        Sample sample = Sample::of({"py syncronous=EXTRA", "py journal_mode=WAL"});
+        Sample sample = Sample::of({"py syncronous=EXTRA", "py synchronous=EXTR", "py journal_mode=WAL",
+                                    "py journal_mode=TRUNCATE", "py locking_mode=EXCLUSIVE", "sh synchronous=3",
+                                    "sh journal_mode=PERSIST", "sh journal_mode=WAL,synchronous=OFF"});
         for (const QString language : {"py", "sh"}) { // One for each tracer.
             const auto row = [&](const QString &pragmas, const QString &shown, bool passes) {
                 sample.newRow(language + u' ' + pragmas) << language << pragmas << shown << passes;
@@ -201,11 +206,12 @@ private Q_SLOTS:
             row("locking_mode=EXCLUSIVE", "", true);
         }
     }
-    SAMPLED void showsTheSettingsInEffect()
+    SLOW EXHAUSTIVE void showsTheSettingsInEffect()
     {
         QFETCH(QString, language);
         QFETCH(QString, pragmas);
         QFETCH(QString, shown);
+        const AbridgedChecks abridged; // The settings come from the power cut alone.
         pragmas.replace(",", language == "py" ? R"("); db.execute("PRAGMA )" : "; PRAGMA ");
         const CheckResult result = attack(programWith(language, "PRAGMA " + pragmas), Journal::Delete, true)
                                        .resultOf(ProgramCheck::PowerCut);
@@ -216,8 +222,9 @@ private Q_SLOTS:
     }
 
     /// Leaving WAL mode fails while another connection is open.
-    void noReplyBesideAnIdleConnectionIsNotAPass()
+    EXHAUSTIVE void noReplyBesideAnIdleConnectionIsNotAPass()
     {
+        const HistorySample histories;
         const QString program = programWith("py", "PRAGMA journal_mode=WAL",
                                             "sqlite3.connect(sys.argv[1], timeout=0).execute('PRAGMA journal_mode=DELETE')");
         const ProgramReport report = attack(program, Journal::Delete, true);
@@ -234,8 +241,9 @@ private Q_SLOTS:
     }
 
     /// A synced file may be a journal that repairs the database, which the model cannot judge.
-    void syncedFileBesideTheDatabaseIsNamed()
+    EXHAUSTIVE void syncedFileBesideTheDatabaseIsNamed()
     {
+        const HistorySample histories;
         const ProgramReport report = attack(programWith(
             "py", "PRAGMA synchronous=OFF", "import os; f = open(sys.argv[1] + '.own', 'ab', 0); f.write(b'done'); os.fsync(f)"));
         QVERIFY(report.complete && report.power && !report.power->isSupported);
@@ -244,8 +252,9 @@ private Q_SLOTS:
         QVERIFY(checkDetails(report.resultOf(ProgramCheck::PowerCut)).constFirst().endsWith("lab.sqlite.own"));
     }
 
-    void logBesideTheDatabaseChangesNothing()
+    EXHAUSTIVE void logBesideTheDatabaseChangesNothing()
     {
+        const HistorySample histories;
         const QString log = "open(sys.argv[1] + '.log', 'a').write('done')";
         QCOMPARE(attack(programWith("py", {}, log)).resultOf(ProgramCheck::PowerCut).status, CheckResult::Status::Passed);
         QVERIFY(faultsOf(attack(programWith("py", "PRAGMA synchronous=OFF", log))).startsWith("power-cut lost told"));
@@ -275,7 +284,7 @@ private Q_SLOTS:
         QCOMPARE(std::count_if(trace.ops.begin(), trace.ops.end(), isSync), 3); // As SQLite does at FULL.
     }
 
-    FULL_ONLY void commandLine()
+    SLOW void commandLine()
     {
         const QString program = programWith("c", "PRAGMA synchronous=OFF");
         const Ended without = retrylabRun({"attack", "--program", program, "--format", "json"});

@@ -152,8 +152,9 @@ private Q_SLOTS:
     }
 
     /// Each of the assignment's fixes moves the first failure to the next idea.
-    FULL_ONLY void homeworkGoesOneIdeaAtATime()
+    SLOW EXHAUSTIVE void homeworkGoesOneIdeaAtATime()
     {
+        const HistorySample histories({ProgramCheck::Kill, ProgramCheck::Race});
         const QString insert = "    sqlite3_stmt *job = prepare", reply = "    printf(\"NEW";
         const QString lookUp =
             "sqlite3_stmt *old = prepare(\"SELECT result, payload<>?3 FROM requests WHERE scope=?1 AND rid=?2\", argv + 2, 3);"

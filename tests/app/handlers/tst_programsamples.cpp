@@ -11,11 +11,9 @@ class TestProgramSamples : public QObject
 
     const std::vector<std::jthread> m_load = busyThreads();
 
-private Q_SLOTS:
-    void samples_data()
+    /// The first check that a program fails. Empty if it is correct.
+    static QString firstFailureOf(const QString &file)
     {
-        QTest::addColumn<QString>("check");
-        Sample sample = Sample::of({"wrong-dedup-by-payload.py", "wrong-marker-forever.py", "wrong-sql-formatting.py"});
         const QHash<QString, QString> firstFailure{{"concatenated-key", "similar-keys"},
                                                    {"dedup-by-payload", "other-id"},
                                                    {"deletes-on-conflict", "other-payload"},
@@ -38,24 +36,84 @@ private Q_SLOTS:
                                                    {"python-hash", "replay"},
                                                    {"retry-loop-no-rollback", "full-disk"},
                                                    {"slip-conflict-word", "other-payload"}};
-        for (const QString &file : QDir(kTestPrograms + "samples").entryList(QDir::Files))
-            sample.newRow(file) << (file.startsWith("right-") ? "" : firstFailure.value(file.mid(6).chopped(3), "?"));
+        return file.startsWith("right-") ? "" : firstFailure.value(file.mid(6).chopped(3), "?");
     }
-    SAMPLED void samples()
+
+    /// The checks that could wrongly fail a correct program.
+    static QString risksOf(const QString &file)
     {
-        QFETCH(QString, check);
-        const QString file = QTest::currentDataTag();
+        const QHash<QString, QString> risks{{"debug-lookup", "kill"},
+                                            {"flock", "race slow-worker"},
+                                            {"job-id-nanoseconds", "other-id"},
+                                            {"job-with-key", "power-cut"},
+                                            {"json-payload", "special-text similar-payloads"},
+                                            {"lease-token", "kill"},
+                                            {"lease", "slow-worker"},
+                                            {"peewee", "replay"},
+                                            {"slip-press-enter", "kill"},
+                                            {"sqlalchemy", "replay"},
+                                            {"trigger", "full-disk"}};
+        return risks.value(file.mid(6).chopped(3), "?");
+    }
+
+    static bool usesLibrary(const QString &file) { return file.contains("peewee") || file.contains("sqlalchemy"); }
+
+    static QString commandFor(const QString &file)
+    {
+        return (usesLibrary(file) ? testPython() + u' ' : QString("python3 -S ")) + kTestPrograms + "samples/" + file;
+    }
+
+    static ProgramAttackOptions optionsFor(const QString &file)
+    {
         ProgramAttackOptions options;
         if (file.contains("json"))
             options.request = {"reader-1", "request-7", R"({"a":1})"};
         options.cutsPower = true;
-        const bool usesLibrary = file.contains("peewee") || file.contains("sqlalchemy");
-        if (usesLibrary) // Each run takes ten times as long.
-            options.checks = {ProgramCheck::NewRequest, ProgramCheck::Replay, ProgramCheck::Race};
-        const ProgramReport report = testUntilFailure(
-            (usesLibrary ? testPython() + u' ' : QString("python3 -S ")) + kTestPrograms + "samples/" + file, options);
+        return options;
+    }
+
+    static void addRows(Sample &&sample)
+    {
+        QTest::addColumn<QString>("check");
+        for (const QString &file : QDir(kTestPrograms + "samples").entryList(QDir::Files))
+            sample.newRow(file) << firstFailureOf(file);
+    }
+
+private Q_SLOTS:
+    /// The sample leaves out the programs that samples(), tst_programtracers or tst_programpower already test in CI.
+    void decisiveChecks_data()
+    {
+        addRows(Sample::allBut({"wrong-deletes-journal.py", "wrong-forgot-commit.py", "wrong-local-time-expiry.py",
+                                "wrong-marker-forever.py", "wrong-print-before-commit.py", "wrong-python-hash.py",
+                                "wrong-retry-loop-no-rollback.py", "wrong-slip-conflict-word.py"}));
+    }
+    SLOW EXHAUSTIVE void decisiveChecks()
+    {
+        QFETCH(const QString, check);
+        const QString file = QTest::currentDataTag();
+        const QList<ProgramCheck> checks = checksNamed(check.isEmpty() ? risksOf(file) : check);
+        const ProgramReport report = testOnly(commandFor(file), checks, optionsFor(file));
         QVERIFY2(report.tracer == TracerKind::Python, qPrintable(report.fallbackReason));
-        if (usesLibrary)
+        if (check.isEmpty())
+            verifyPasses(report, checks);
+        else
+            verifyFirstFailure(report, check);
+    }
+
+    void samples_data()
+    {
+        addRows(Sample::of({"wrong-forgot-commit.py", "wrong-python-hash.py", "wrong-slip-conflict-word.py"}));
+    }
+    EXHAUSTIVE void samples()
+    {
+        QFETCH(const QString, check);
+        const QString file = QTest::currentDataTag();
+        ProgramAttackOptions options = optionsFor(file);
+        if (usesLibrary(file)) // Each run takes ten times as long.
+            options.checks = {ProgramCheck::NewRequest, ProgramCheck::Replay, ProgramCheck::Race};
+        const ProgramReport report = testUntilFailure(commandFor(file), options);
+        QVERIFY2(report.tracer == TracerKind::Python, qPrintable(report.fallbackReason));
+        if (usesLibrary(file))
             QVERIFY2(report.count(CheckResult::Status::Passed) == options.checks.size(), qPrintable(problemsOf(report)));
         else
             verifyFirstFailure(report, check);

@@ -144,7 +144,7 @@ private Q_SLOTS:
         QVERIFY(!elsewhere.complete);
     }
 
-    FULL_ONLY void untracedProgramPassesNoFaultStage()
+    SLOW void untracedProgramPassesNoFaultStage()
     {
         const Ended ended = retrylabRun(
             {"attack", "--program", "sh " + kProgramTemplates + "submit.sh", "--tracer", "portable", "--format", "csv"});
@@ -250,23 +250,25 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("stages");
         QTest::addColumn<QStringList>("parts");
-        Sample sample = Sample::of({"wrong-forgot-commit.py"});
-        sample.newRow("wrong-forgot-commit.py") << "F----" << QStringList{"Is COMMIT missing?", "“Killed before COMMIT”"};
-        sample.newRow("wrong-retry-loop-no-rollback.py") << "PPFFP"
-                                                         << QStringList{"COMMIT times out", "rollback.py:13: db.commit()",
-                                                                        "Reply: REPLAY 1", "“Errors that call for a retry”"};
-        sample.newRow("wrong-local-time-expiry.py")
-            << "PFPPP" << QStringList{"time zone is UTC−10", "in UTC", "“How long to keep records”"};
-        sample.newRow("wrong-slip-conflict-word.py")
-            << "PFPPP" << QStringList{"“CONFLICT” is not a valid reply", "“Same ID, different payload”"};
-        sample.newRow("wrong-deletes-journal.py")
-            << "PPFP-" << QStringList{"leaves: lab.sqlite-journal", "deletes the -journal or -wal file"};
-        sample.newRow("wrong-print-before-commit.py") << "PPFF-" << QStringList{"Reply: NEW 1", "“Killed before COMMIT”"};
+        QTest::addColumn<QString>("failing");
+        const auto row = [](const char *file, const QString &stages, const QString &failing, const QStringList &parts) {
+            QTest::newRow(file) << stages << parts << failing;
+        };
+        row("wrong-forgot-commit.py", "F----", "first", {"Is COMMIT missing?", "“Killed before COMMIT”"});
+        row("wrong-retry-loop-no-rollback.py", "PPFFP", "full-disk lock-timeout",
+            {"COMMIT times out", "rollback.py:13: db.commit()", "Reply: REPLAY 1", "“Errors that call for a retry”"});
+        row("wrong-local-time-expiry.py", "PFPPP", "late-retry", {"time zone is UTC−10", "in UTC", "“How long to keep records”"});
+        row("wrong-slip-conflict-word.py", "PFPPP", "other-payload",
+            {"“CONFLICT” is not a valid reply", "“Same ID, different payload”"});
+        row("wrong-deletes-journal.py", "PPFP-", "kill", {"leaves: lab.sqlite-journal", "deletes the -journal or -wal file"});
+        row("wrong-print-before-commit.py", "PPFF-", "kill lock-timeout", {"Reply: NEW 1", "“Killed before COMMIT”"});
     }
     /// One bug fails at most one check in a stage.
-    SAMPLED void reportsShowTheCause()
+    SLOW EXHAUSTIVE void reportsShowTheCause()
     {
         QFETCH(const QStringList, parts);
+        QFETCH(const QString, failing);
+        const HistorySample histories(checksNamed(failing));
         const ProgramReport report = check(kTestPrograms + "samples/" + QTest::currentDataTag(), handlerAssignment().checks());
         QTEST(stageLetters(report), "stages");
         QCOMPARE(report.count(Status::Failed), stageLetters(report).count('F'));
@@ -281,7 +283,7 @@ private Q_SLOTS:
     }
 
     /// Its journals contain the super-journal's random, absolute path.
-    FULL_ONLY void commitAcrossAttachedDatabasesNeedsFewStates()
+    SLOW void commitAcrossAttachedDatabasesNeedsFewStates()
     {
         const QString source = write(
             "mine.py",
@@ -319,7 +321,7 @@ private Q_SLOTS:
         QTest::newRow("Python") << int(TracerKind::Python);
         QTest::newRow("seccomp") << int(TracerKind::Seccomp);
     }
-    FULL_ONLY void openFileDescriptionLocks()
+    SLOW void openFileDescriptionLocks()
     {
         QFETCH(int, tracer);
         const QString source = correctAfter(

@@ -20,15 +20,28 @@ class TestPythonMutants : public QObject
     }
 
 private Q_SLOTS:
-    void mutants_data()
+    void decisiveChecks_data()
     {
         const int wrong = addMutantRows(".py", {"submit.py: never commits", "submit.py: writes no record",
                                                 "submit.py: looks up without WHERE", "keyedjob.py: index lacks the scope",
                                                 "keyedjob.py: index includes the payload", "submit.py: commits the job first"});
         QVERIFY(wrong >= 40);
     }
+    /// Faults are injected by the Python runner, because tst_cmutants covers seccomp. The other checks alternate between the two.
+    SAMPLED void decisiveChecks()
+    {
+        QFETCH(const QJsonObject, mutant);
+        const bool hasFaults = needsTracer(checksNamed(mutant["fails"].toString()).value(0, ProgramCheck::Kill));
+        const bool usesRunner = hasFaults || allMutants().indexOf(mutant) % 2 == 0;
+        verifyDecisiveChecks(buildMutant(mutant, m_folder), mutant, usesRunner ? TracerKind::Python : TracerKind::Seccomp);
+    }
+
+    void mutants_data()
+    {
+        addMutantRows(".py", {"submit.py: never commits", "submit.py: writes no record", "submit.py: has no journal"});
+    }
     /// The tracers must agree, except that only the Python runner can fail a statement and leave its transaction open.
-    SAMPLED void mutants()
+    SLOW EXHAUSTIVE void mutants()
     {
         QFETCH(const QJsonObject, mutant);
         const QString command = buildMutant(mutant, m_folder);

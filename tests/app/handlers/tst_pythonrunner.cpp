@@ -72,13 +72,13 @@ private Q_SLOTS:
     void agreesWithPlainPython_data()
     {
         QTest::addColumn<int>("seed");
-        Sample sample = Sample::of({"0"});
+        Sample sample = Sample::of({"1"});
         for (int seed = 0; seed < 6; ++seed)
             sample.newRow(QString::number(seed)) << seed;
     }
 
     /// Each slip, with a random connection and ending, in up to two random contexts.
-    SAMPLED void agreesWithPlainPython()
+    SLOW EXHAUSTIVE void agreesWithPlainPython()
     {
         QFETCH(int, seed);
         QRandomGenerator random(seed);

@@ -3,7 +3,6 @@
 #include "support/classfolder.h"
 #include "support/labtest.h"
 #include "support/programtest.h"
-#include "support/sample.h"
 #include "support/stagesolution.h"
 
 #include <QSqlDatabase>
@@ -25,18 +24,19 @@ private Q_SLOTS:
     void eachHintIsNeededAndEnough_data()
     {
         QTest::addColumn<int>("hints");
-        Sample sample = Sample::of({"0", "1"});
         for (int hints = 0; hints <= handlerAssignment().stages().size(); ++hints)
-            sample.newRow(QString::number(hints)) << hints;
+            QTest::addRow("%d", hints) << hints;
     }
     /// With the hints of the earlier stages, exactly those pass.
-    SAMPLED void eachHintIsNeededAndEnough()
+    EXHAUSTIVE void eachHintIsNeededAndEnough()
     {
         QFETCH(int, hints);
+        const ProgramStage stage = handlerAssignment().stages().value(hints, ProgramStage::PowerCut);
+        const HistorySample histories({handlerAssignment().stage(stage).mainCheck});
         QString code = codeAfterHints(hints);
         if (hints == 3 || hints == 4) // Otherwise the primary key decides the race, with or without the hint.
             code.replace("INSERT INTO requests", "INSERT OR REPLACE INTO requests");
-        const HandlerTest test = run(code, handlerAssignment().stages().value(hints, ProgramStage::PowerCut));
+        const HandlerTest test = run(code, stage);
         QVERIFY2(test.stagesWith(CheckResult::Status::Passed) == handlerAssignment().stages().first(hints),
                  qPrintable(problemsOf(test.report)));
         QCOMPARE(test.stagesWith(CheckResult::Status::Failed), handlerAssignment().stages().mid(hints, 1));
@@ -44,8 +44,9 @@ private Q_SLOTS:
     }
 
     /// The task of that stage says so.
-    FULL_ONLY void primaryKeyAlonePassesTheRace()
+    SLOW EXHAUSTIVE void primaryKeyAlonePassesTheRace()
     {
+        const HistorySample histories({ProgramCheck::Race});
         QCOMPARE(run(codeAfterHints(3), ProgramStage::Race).stagesWith(CheckResult::Status::Passed),
                  handlerAssignment().stages().first(4));
     }
@@ -60,8 +61,9 @@ private Q_SLOTS:
         QCOMPARE(test.report.resultOf(ProgramCheck::SpecialText).status, CheckResult::Status::NotRun);
     }
 
-    void aLineInAHelperIsNamedWithItsCaller()
+    EXHAUSTIVE void aLineInAHelperIsNamedWithItsCaller()
     {
+        const HistorySample histories({ProgramCheck::Kill});
         QString code = codeAfterHints(2);
         code.replace("job = db.execute(", "job = run(db,").replace("        db.execute(\n", "        run(db,\n");
         code.replace("print(submit", "def run(db, *arguments):\n    return db.execute(*arguments)\nprint(submit");
@@ -72,8 +74,9 @@ private Q_SLOTS:
                      .arg(lineOf("        run(db,")));
     }
 
-    FULL_ONLY void thePowerCutLeavesItsFixToTheHints()
+    SLOW EXHAUSTIVE void thePowerCutLeavesItsFixToTheHints()
     {
+        const HistorySample histories;
         for (const char *level : {"OFF", "FULL"}) {
             const auto failure = run(codeAfterHints(4).replace("OFF", level), ProgramStage::PowerCut).firstFailure();
             QVERIFY(failure);
@@ -94,8 +97,9 @@ private Q_SLOTS:
         QVERIFY(code.split(u'\n').value(exception.place.line - 1).contains("old[2]"));
     }
 
-    FULL_ONLY void theExamplePassesEveryStage()
+    SLOW EXHAUSTIVE void theExamplePassesEveryStage()
     {
+        const HistorySample histories;
         QCOMPARE(run(programTemplate("submit.py"), ProgramStage::PowerCut).stagesWith(CheckResult::Status::Passed),
                  handlerAssignment().stages());
     }

@@ -10,7 +10,7 @@
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "support/platform/termination.h"
-#include "support/sample.h"
+#include "support/programtest.h"
 #include "support/stagesolution.h"
 #include "support/tools.h"
 #include "views/timeline/timelineview.h"
@@ -210,8 +210,9 @@ private Q_SLOTS:
         QVERIFY(editor().viewport()->grab(indentation).toImage() != withTab);
     }
 
-    void anEditEndsTheTestAndItsPasses()
+    EXHAUSTIVE void anEditEndsTheTestAndItsPasses()
     {
+        const HistorySample histories;
         openStage();
         editor().replaceCode(endlessProgram());
         m_page->test();
@@ -396,8 +397,9 @@ private Q_SLOTS:
         QVERIFY(m_page->minimumSizeHint().width() <= 1024);
     }
 
-    void fromASyntaxErrorToTheNextStage()
+    EXHAUSTIVE void fromASyntaxErrorToTheNextStage()
     {
+        const HistorySample histories;
         QSignalSpy tested(m_page.get(), &CodingPage::tested), next(m_page.get(), &CodingPage::nextRequested);
         openStage();
         testCode("import sys\nif sys.argv\n    pass\n");
@@ -434,8 +436,9 @@ private Q_SLOTS:
         QVERIFY2(detail().startsWith("Stage 1 (Replay) no longer passes."), qPrintable(detail()));
     }
 
-    void onlyTheCodeThatPassedHasGreenStages()
+    EXHAUSTIVE void onlyTheCodeThatPassedHasGreenStages()
     {
+        const HistorySample histories;
         m_page->offerCode("passed\n");
         m_page->setPassedStages(handlerAssignment().stages(), "passed\n");
         openStage(ProgramStage::Replay);
@@ -462,8 +465,9 @@ private Q_SLOTS:
         QVERIFY(!find<QPushButton>("codingNext")->isVisible());
     }
 
-    void aFailedStageSurvivesARestart()
+    EXHAUSTIVE void aFailedStageSurvivesARestart()
     {
+        const HistorySample histories;
         openStage(ProgramStage::Conflict);
         testCode(codeAfterHints(1));
         QTRY_COMPARE(SourceFile::ofCourse().versions.list().value(0).description(), "✕ Failed: Conflict");
@@ -490,8 +494,9 @@ private Q_SLOTS:
         QVERIFY(!find<QPushButton>("codingNext")->isHidden());
     }
 
-    FULL_ONLY void showsTheCrashAndThenItsSurvival()
+    SLOW EXHAUSTIVE void showsTheCrashAndThenItsSurvival()
     {
+        const HistorySample histories({ProgramCheck::Kill});
         m_page->resize(1366, 700);
         openStage(ProgramStage::Crash);
         testCode(codeAfterHints(2));
@@ -517,16 +522,18 @@ private Q_SLOTS:
         QCOMPARE(rowCounts(), "0 0");
     }
 
-    FULL_ONLY void aRepeatedConflictIsNotLabelledAsARetry()
+    SLOW EXHAUSTIVE void aRepeatedConflictIsNotLabelledAsARetry()
     {
+        const HistorySample histories;
         openStage(ProgramStage::Conflict);
         testCode(codeAfterHints(2));
         QTRY_VERIFY(timelineTexts().contains("PAYLOAD_CONFLICT"));
         QCOMPARE(timelineTexts().filter("payload “").size(), timelineTexts().count("PAYLOAD_CONFLICT"));
     }
 
-    FULL_ONLY void showsBothProcessesOfARace()
+    SLOW EXHAUSTIVE void showsBothProcessesOfARace()
     {
+        const HistorySample histories({ProgramCheck::Race});
         openStage(ProgramStage::Race);
         testCode(codeAfterHints(3).replace("INSERT INTO requests", "INSERT OR IGNORE INTO requests"));
         QVERIFY2(title().startsWith("A race at line"), qPrintable(title()));
@@ -545,8 +552,9 @@ private Q_SLOTS:
         keepPicture("race-korean");
     }
 
-    FULL_ONLY void explainsTheErrorInARaceThatPasses()
+    SLOW EXHAUSTIVE void explainsTheErrorInARaceThatPasses()
     {
+        const HistorySample histories({ProgramCheck::Race});
         openStage(ProgramStage::Race);
         testCode(codeAfterHints(4).replace("BEGIN IMMEDIATE", "BEGIN"));
         QCOMPARE(title(), stageText(ProgramStage::Race).success);
@@ -555,8 +563,9 @@ private Q_SLOTS:
         QVERIFY2(detail().contains("Checks passed"), qPrintable(detail()));
     }
 
-    FULL_ONLY void showsThePowerCutAndThenItsSurvival()
+    SLOW EXHAUSTIVE void showsThePowerCutAndThenItsSurvival()
     {
+        const HistorySample histories;
         openStage(ProgramStage::PowerCut);
         testCode(codeAfterHints(4));
         QCOMPARE(title(), "A power cut loses an acknowledged job.");
@@ -615,8 +624,9 @@ private Q_SLOTS:
         QTRY_VERIFY(statusLine().startsWith("Python 3"));
     }
 
-    void ownProgramSelectsItsFirstFailure()
+    EXHAUSTIVE void ownProgramSelectsItsFirstFailure()
     {
+        const HistorySample histories({ProgramCheck::Kill, ProgramCheck::Race});
         const QString source = m_folder->filePath("wrong.py");
         QVERIFY(QFile::copy(RETRYLAB_SOURCE_DIR "/tests/programs/wrong.py", source));
         m_page->showOwnProgram();
@@ -645,8 +655,9 @@ private Q_SLOTS:
         QVERIFY(!editor("ownSource").isVisible() && !QFile::exists(path()));
     }
 
-    FULL_ONLY void ownProgramIsSavedBeforeItsTest()
+    SLOW EXHAUSTIVE void ownProgramIsSavedBeforeItsTest()
     {
+        const HistorySample histories;
         const QString source = m_folder->filePath("submit.sh"), right = m_folder->filePath("right.sh");
         QVERIFY(makeProgram("shell", source, ProgramTemplate::Starter) && makeProgram("shell", right));
         testCommandText("sh " + source);
@@ -667,8 +678,9 @@ private Q_SLOTS:
             QVERIFY2(line.startsWith("• ") && line.size() < 200, qPrintable(line));
     }
 
-    FULL_ONLY void powerCutCanBeTurnedOff()
+    SLOW EXHAUSTIVE void powerCutCanBeTurnedOff()
     {
+        const HistorySample histories;
         auto *choice = find<QCheckBox>("cutPower");
         QTest::mouseClick(choice, Qt::LeftButton, {}, QPoint(8, choice->height() / 2));
         testCommandText("python3 -S " RETRYLAB_SOURCE_DIR "/tests/programs/wrong.py never-synced");
@@ -677,7 +689,7 @@ private Q_SLOTS:
         QCOMPARE(status(ProgramCheck::PowerCut), "– not run");
     }
 
-    FULL_ONLY void newProgramFillsInItsCommand()
+    SLOW void newProgramFillsInItsCommand()
     {
         const QString source = m_folder->filePath("mine.py");
         const auto make = [&](const char *action) {

@@ -9,6 +9,7 @@
 #include "support/files/atomicwrite.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
+#include "support/programtest.h"
 #include "support/stagesolution.h"
 #include "views/tables/rowsmodel.h"
 #include "views/timeline/sequencefold.h"
@@ -231,8 +232,9 @@ private Q_SLOTS:
         QCOMPARE(detail(), "Send the same request again to retry it.");
     }
 
-    void racesTheSuppliedHandlerThenRepairsIt()
+    EXHAUSTIVE void racesTheSuppliedHandlerThenRepairsIt()
     {
+        const HistorySample histories({ProgramCheck::Race});
         const QSignalSpy tested(m_page.get(), &CodingPage::tested);
         openCode(codeAfterHints(4));
         m_page->showStage(ProgramStage::Repair);
