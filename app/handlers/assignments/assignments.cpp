@@ -48,7 +48,7 @@ QStringList assignmentIds()
     return ids;
 }
 
-const Assignment &assignmentWithId(const QString &id)
+const Assignment &assignmentWithId(QStringView id)
 {
     return findAssignment([&id](const Assignment &one) { return one.id == id; });
 }

@@ -12,7 +12,7 @@ const Assignment &clientAssignment();
 QList<const Assignment *> assignments();
 QStringList assignmentIds();
 /// The handler, if the ID is unknown.
-const Assignment &assignmentWithId(const QString &id);
+const Assignment &assignmentWithId(QStringView id);
 const Assignment &assignmentOf(ProgramStage stage);
 /// Judged by the service that the code calls, or else by the name of its file. The handler, if neither tells.
 const Assignment &likelyAssignmentOf(const QString &path, const QString &code);
