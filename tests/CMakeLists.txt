@@ -18,35 +18,7 @@ target_link_libraries(retrylab-testsupport PUBLIC retrylab-core Qt6::Test)
 
 add_custom_target(mocs) # Those that the sources of tests include.
 
-# Seconds for one test: under a sanitizer, on a busy machine. With Wine a worker takes a second to start, and none is forked.
-set(patience 1800)
-if(WIN32)
-    set(patience 3600)
-endif()
-
-# These start first, so that no core waits for them at the end. In a new build folder, ctest has no earlier times to go by.
-set(long_suites "[a-z]+mutants|assignments|program|codingpage|consistency|firstpage|grade|traffic|puzzleview|lecturepages|tryit|runviewer")
-
-# These short suites run with the sanitizers even after the deadline. They cover the parsers, the engine and the painting.
-set(always_sanitized "zipfiles|designfile|runfile|runroundtrip|fileroundtrip|textfile|labfile|protocol|gradebook|slides"
-    "moment|verdicts|clients|locks|durabilityvfs|timelineview|railview|layersview|rowsmodel|panels|wholesession|copy")
-list(JOIN always_sanitized | always_sanitized)
-
-# Registers a command that runs one part, quick or rest, of a suite. See support/sample.h.
-function(retrylab_add_test name part program)
-    # These repeat the tests of the release build, so only they may be left out for lack of time.
-    if(RETRYLAB_SANITIZE AND NOT name MATCHES "^tst_(${always_sanitized})$")
-        add_test(NAME ${name} COMMAND sh ${PROJECT_SOURCE_DIR}/tests/support/deadline.sh $<TARGET_FILE:${program}> ${ARGN})
-        set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77)
-    else()
-        add_test(NAME ${name} COMMAND ${program} ${ARGN})
-    endif()
-    set_tests_properties(${name} PROPERTIES TIMEOUT ${patience} ENVIRONMENT
-        "RETRYLAB_PART=${part};QT_QPA_PLATFORM=offscreen;LANG=C.UTF-8;LC_ALL=C.UTF-8;QTEST_FUNCTION_TIMEOUT=${patience}000")
-    if(name MATCHES "^tst_(${long_suites})")
-        set_tests_properties(${name} PROPERTIES COST 1000)
-    endif()
-endfunction()
+include(registration.cmake)
 
 # One program for many tests, beside the worker, as the app is: PROGRAM tst_NAME [FUNCTION…] runs one.
 # GROUPS has a regular expression of subfolders for each unity group. The first match counts; other tests form one more group.
@@ -81,12 +53,15 @@ function(retrylab_tests program folder)
     target_link_libraries(${program} PRIVATE retrylab-testsupport retrylab-translations ${arg_LIBRARIES})
     target_compile_definitions(${program} PRIVATE RETRYLAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
     add_dependencies(${program} ${program}-mocs retrylab-worker retrylab retrylab-window)
-    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${sources}) # A new tag must register NAME.rest.
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${sources}) # A new tag must register its part.
     foreach(name file IN ZIP_LISTS names sources)
         retrylab_add_test(${name} quick ${program} ${name})
-        file(STRINGS ${file} tags REGEX "SAMPLED|FULL_ONLY")
-        if(tags)
+        file(STRINGS ${file} tagged REGEX "^    (SLOW|SAMPLED|EXHAUSTIVE|FULL_ONLY) ")
+        if(tagged MATCHES "    (SLOW|SAMPLED) ")
             retrylab_add_test(${name}.rest rest ${program} ${name})
+        endif()
+        if(tagged MATCHES "(EXHAUSTIVE|FULL_ONLY) ")
+            retrylab_add_test(${name}.exhaustive exhaustive ${program} ${name})
         endif()
     endforeach()
 endfunction()
@@ -132,4 +107,7 @@ target_precompile_headers(retrylab-ui-tests PRIVATE ${RETRYLAB_WIDGET_HEADERS} <
 target_compile_definitions(retrylab-ui-tests PRIVATE QT_STATICPLUGIN) # The ear of tst_screenreader.
 
 add_subdirectory(fuzz)
+if(RETRYLAB_SANITIZE)
+    retrylab_add_sanitized_tests()
+endif()
 add_subdirectory(bench EXCLUDE_FROM_ALL) # Built by the target that runs it.

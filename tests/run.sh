@@ -1,16 +1,15 @@
 #!/bin/sh
 # sh tests/run.sh [--full | --rest] [PRESET]: installs what is missing, builds, and runs the quick tests: every suite, with a
-# sample of each large matrix. --full runs every case, and --rest only those that the quick tests leave out.
-# PRESET: release (the default), dev or asan.
+# sample of each large matrix. --rest runs the slower tests of CI instead, and --full every case.
+# PRESET: release (the default), dev or asan. In place of the quick tests, asan runs those in tests/sanitized.txt.
 # With RETRYLAB_TEST_USER=NAME, root installs and builds, and that user runs the tests.
-# With RETRYLAB_DEADLINE=SECONDS (since 1970), asan starts only a few short suites after that time, and lists the others.
 # sh tests/run.sh windows [--qt FOLDER]: runs every case of the portable suites under Wine; --qt as for app/package.sh.
 set -eu
 cd "$(dirname "$0")/.."
 
 usage='usage: sh tests/run.sh [--full | --rest] [release | dev | asan]
        sh tests/run.sh windows [--qt FOLDER]
-Runs the quick tests by default. --full runs every case, and --rest only those that the quick tests leave out.'
+Runs the quick tests by default. --rest runs the slower tests of CI instead, and --full every case.'
 reject() {
     printf '%s\n' "retry-lab: unexpected argument: $1" "$usage" >&2
     exit 2
@@ -78,15 +77,14 @@ if [ "$preset" = asan ]; then
     export UBSAN_OPTIONS="${UBSAN_OPTIONS:-}:log_path=$reports/report:suppressions=$reports/ubsan.supp"
 fi
 
-case $part in
---full) set -- ;;
---rest) set -- --tests-regex '[.]rest$' ;;
-*) set -- --exclude-regex '[.]rest$' ;;
+case $part,$preset in
+--full,*) labels='quick|rest|exhaustive' ;;
+--rest,*) labels=rest ;;
+,asan) labels=sanitized ;;
+*) labels=quick ;;
 esac
-# Each run that meets the deadline then leaves out different suites.
-[ "$preset" != asan ] || [ -z "${RETRYLAB_DEADLINE:-}" ] || set -- "$@" --schedule-random
 status=0
-set -- ctest --preset "$preset" "$@"
+set -- python3 -B tests/support/progress.py ctest --preset "$preset" --label-regex "^($labels)\$"
 if [ -n "${RETRYLAB_TEST_USER:-}" ]; then
     install -d -m 700 -o "$RETRYLAB_TEST_USER" "$scratch/home"
     chown -R "$RETRYLAB_TEST_USER" "$build" # For ctest's logs and the manifest of the installation test.
@@ -108,10 +106,5 @@ if grep -a '^SKIP  ' "$build/Testing/Temporary/LastTest.log" >&2; then
     say "the tests above were skipped${CI:+, which is an error in CI}"
     [ -z "${CI:-}" ] || status=1
 fi
-not_run=$(grep -ac '^retry-lab: not run' "$build/Testing/Temporary/LastTest.log" || true)
-if [ "$not_run" != 0 ]; then
-    say "$not_run suites were not run with the sanitizers, because the deadline had passed"
-    exit $status
-fi
-[ "$status" != 0 ] || [ -n "$part" ] || say "the quick tests passed; --full runs every case"
+[ "$status" != 0 ] || [ "$labels" != quick ] || say "the quick tests passed; --full runs every case"
 exit $status

@@ -28,7 +28,7 @@ private Q_SLOTS:
                                   << QStringList{"-Os", "-Os", "-Os"};
         sample.newRow("release preset") << QStringList{"--preset=release"} << QStringList{"-Og", "-O1", "-O2"};
     }
-    SAMPLED void levels()
+    EXHAUSTIVE void levels()
     {
         QFETCH(const QStringList, arguments);
         QFETCH(const QStringList, levels);
@@ -54,7 +54,7 @@ private Q_SLOTS:
     }
 
     /// Linking a static SQLite gives the app and Qt's driver a copy each, as Qt's default build does.
-    FULL_ONLY void rejectsADriverWithItsOwnSqlite()
+    SLOW void rejectsADriverWithItsOwnSqlite()
     {
         const QString archive = QFileInfo(RETRYLAB_SQLITE_LIBRARY).path() + "/libsqlite3.a";
         SKIP_WITHOUT_STATIC_SQLITE();

@@ -24,7 +24,7 @@ class TestInstalled : public QObject
         QProcess process;
         process.setProcessChannelMode(QProcess::MergedChannels);
         process.start(program, arguments);
-        process.waitForFinished(-1);
+        process.waitForFinished(waitLimitMs());
         m_output = QString::fromUtf8(process.readAll());
         return process.exitStatus() == QProcess::NormalExit && process.error() == QProcess::UnknownError && process.exitCode() == 0;
     }

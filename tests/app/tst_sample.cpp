@@ -3,11 +3,12 @@
 #include "support/tools.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 #include <QScopeGuard>
 
 using namespace retrylab;
 
-/// The quick tests and the rest must add up to all tests, or CI would silently check less.
+/// The parts must add up to all tests, or CI would silently check less.
 class TestSample : public QObject
 {
     Q_OBJECT
@@ -24,6 +25,14 @@ class TestSample : public QObject
     {
         return inPart(part,
                       [&] { return runProgram(QCoreApplication::applicationFilePath(), QStringList{"tst_sample"} + arguments); });
+    }
+    static QString passedCases(const char *part, const QStringList &arguments)
+    {
+        const Ended ended = runSelf(part, arguments);
+        QStringList cases;
+        for (const auto &match : QRegularExpression(R"(PASS +: TestSample::(?!\w+TestCase)(\S+))").globalMatch(ended.out))
+            cases << match.captured(1);
+        return ended.code == 0 ? cases.join(u' ') : ended.out + ended.err;
     }
 
 private Q_SLOTS:
@@ -51,38 +60,26 @@ private Q_SLOTS:
     }
     SAMPLED void rowsKeepTheirValues() { QTEST(QString(QTest::currentDataTag()), "tag"); }
 
-    FULL_ONLY void fullOnlyIsNotQuick() { QVERIFY(currentTestPart() != TestPart::Quick); }
+    SLOW void slowIsNotQuick() { QVERIFY(currentTestPart() != TestPart::Quick); }
 
-    void tagsSelectFunctions()
-    {
-        const QStringList sampled{"partsAreComplementary", "rowsKeepTheirValues"}, fullOnly{"fullOnlyIsNotQuick"};
-        const QStringList untagged{"tagsSelectFunctions", "restRunsWhatQuickLeavesOut", "onlyAPassedDeadlineLeavesOutASuite",
-                                   "casesCanBeListed"};
-        QCOMPARE(testFunctionsOf(staticMetaObject, TestPart::All), sampled + fullOnly + untagged);
-        QCOMPARE(testFunctionsOf(staticMetaObject, TestPart::Quick), sampled + untagged);
-        QCOMPARE(testFunctionsOf(staticMetaObject, TestPart::Rest), sampled + fullOnly);
-    }
+    FULL_ONLY void fullOnly() { QVERIFY(currentTestPart() != TestPart::Quick && currentTestPart() != TestPart::Rest); }
 
-    void restRunsWhatQuickLeavesOut()
-    {
-        const Ended quick = runSelf("quick", {"rowsKeepTheirValues"}), rest = runSelf("rest", {});
-        QCOMPARE(quick.code, 0);
-        QCOMPARE(rest.code, 0);
-        QVERIFY2(quick.out.contains("(second)") && quick.out.count("rowsKeepTheirValues(") == 1, qPrintable(quick.out));
-        for (const char *name : {"(first)", "(third)", "fullOnlyIsNotQuick"})
-            QVERIFY2(rest.out.contains(name), qPrintable(rest.out));
-        QVERIFY2(!rest.out.contains("(second)") && !rest.out.contains("tagsSelectFunctions"), qPrintable(rest.out));
-    }
+    void matrix_data() { rowsKeepTheirValues_data(); }
+    EXHAUSTIVE void matrix() { rowsKeepTheirValues(); }
 
-    void onlyAPassedDeadlineLeavesOutASuite()
+    void slowMatrix_data() { rowsKeepTheirValues_data(); }
+    SLOW EXHAUSTIVE void slowMatrix() { rowsKeepTheirValues(); }
+
+    void everyCaseRunsInOnePart()
     {
-        const auto exitCodeWith = [](const QString &deadline) {
-            const auto restore = withVariables({{"RETRYLAB_DEADLINE", deadline}});
-            return runProgram("sh", {RETRYLAB_SOURCE_DIR "/tests/support/deadline.sh", "sh", "-c", "exit 3"}).code;
-        };
-        QCOMPARE(exitCodeWith(""), 3);
-        QCOMPARE(exitCodeWith("99999999999"), 3);
-        QCOMPARE(exitCodeWith("1"), 77);
+        QCOMPARE(testFunctionsOf(staticMetaObject, TestPart::Quick),
+                 (QStringList{"partsAreComplementary", "rowsKeepTheirValues", "matrix", "everyCaseRunsInOnePart",
+                              "casesCanBeListed"}));
+        QCOMPARE(passedCases("quick", {"rowsKeepTheirValues", "matrix"}), "rowsKeepTheirValues(second) matrix(second)");
+        QCOMPARE(
+            passedCases("rest", {}),
+            "partsAreComplementary() rowsKeepTheirValues(first) rowsKeepTheirValues(third) slowIsNotQuick() slowMatrix(second)");
+        QCOMPARE(passedCases("exhaustive", {}), "fullOnly() matrix(first) matrix(third) slowMatrix(first) slowMatrix(third)");
     }
 
     void casesCanBeListed()

@@ -20,13 +20,13 @@
 #include "storage/services/outsidefile.h"
 #include "support/generator.h"
 #include "support/labtest.h"
+#include "support/limitedeventloop.h"
 #include "support/storedfiles.h"
 #include "support/theory.h"
 #include "support/zipwriter.h"
 
 #include <QCoreApplication>
 #include <QDir>
-#include <QEventLoop>
 #include <QFile>
 #include <QJsonDocument>
 #include <QSqlQuery>
@@ -417,7 +417,7 @@ void runWithUnrulyWorkers(Chance &chance)
     WorkerPool pool(QCoreApplication::applicationFilePath(), 0, false);
     Run run(experiment, path, pool);
     run.setLongestSilence(100);
-    QEventLoop loop;
+    LimitedEventLoop loop;
     QObject::connect(&run, &Run::settled, &loop, &QEventLoop::quit, Qt::QueuedConnection);
     run.start();
     if (!run.isSettled())

@@ -5,6 +5,7 @@
 #include <QMetaMethod>
 
 #include <algorithm>
+#include <optional>
 
 namespace retrylab {
 
@@ -21,10 +22,36 @@ bool isTestFunction(const QMetaMethod &method)
            !name.endsWith("_data") && !QByteArrayList{"initTestCase", "init", "cleanup", "cleanupTestCase"}.contains(name);
 }
 
-bool isCurrentFunctionSampled()
+/// The parts in which a function's cases run.
+struct Placement
 {
-    const int index = runningSuite ? runningSuite->indexOfSlot(QByteArray(QTest::currentTestFunction()).append("()")) : -1;
-    return index >= 0 && qstrcmp(runningSuite->method(index).tag(), "SAMPLED") == 0;
+    TestPart sample = TestPart::Quick; ///< Or all cases, if the function has no Sample.
+    std::optional<TestPart> others;
+};
+
+Placement placementOf(const QMetaMethod &method)
+{
+    const QByteArray tags = method.tag();
+    if (tags.isEmpty())
+        return {};
+    if (tags == "SLOW")
+        return {TestPart::Rest, {}};
+    if (tags == "FULL_ONLY")
+        return {TestPart::Exhaustive, {}};
+    if (tags == "SAMPLED")
+        return {TestPart::Quick, TestPart::Rest};
+    if (tags == "EXHAUSTIVE")
+        return {TestPart::Quick, TestPart::Exhaustive};
+    if (tags != "SLOW EXHAUSTIVE")
+        qFatal("%s has the invalid tags \"%s\"", method.name().constData(), tags.constData());
+    return {TestPart::Rest, TestPart::Exhaustive};
+}
+
+Placement currentPlacement()
+{
+    const char *function = QTest::currentTestFunction();
+    const int index = runningSuite && function ? runningSuite->indexOfSlot(QByteArray(function).append("()")) : -1;
+    return index >= 0 ? placementOf(runningSuite->method(index)) : Placement{};
 }
 
 } // namespace
@@ -32,9 +59,11 @@ bool isCurrentFunctionSampled()
 TestPart currentTestPart()
 {
     const QByteArray name = qgetenv("RETRYLAB_PART");
-    if (!name.isEmpty() && name != "quick" && name != "rest")
-        qFatal("RETRYLAB_PART: expected quick or rest");
-    return name.isEmpty() ? TestPart::All : name == "quick" ? TestPart::Quick : TestPart::Rest;
+    if (name.isEmpty())
+        return TestPart::All;
+    if (name != "quick" && name != "rest" && name != "exhaustive")
+        qFatal("RETRYLAB_PART: expected quick, rest or exhaustive");
+    return name == "quick" ? TestPart::Quick : name == "rest" ? TestPart::Rest : TestPart::Exhaustive;
 }
 
 QStringList testFunctionsOf(const QMetaObject &suite, TestPart part)
@@ -42,9 +71,10 @@ QStringList testFunctionsOf(const QMetaObject &suite, TestPart part)
     QStringList names;
     for (int i = QObject::staticMetaObject.methodCount(); i < suite.methodCount(); ++i) {
         const QMetaMethod method = suite.method(i);
-        const QByteArray tag = method.tag();
-        const bool isLeftOut = (part == TestPart::Quick && tag == "FULL_ONLY") || (part == TestPart::Rest && tag.isEmpty());
-        if (isTestFunction(method) && !isLeftOut)
+        if (!isTestFunction(method))
+            continue;
+        const Placement placement = placementOf(method);
+        if (part == TestPart::All || part == placement.sample || part == placement.others)
             names << QString::fromLatin1(method.name());
     }
     return names;
@@ -72,8 +102,10 @@ Sample::Sample(int stride, int first, const QStringList &names, bool isInverted)
     const char *function = QTest::currentTestFunction();
     if (!function) // -datatags only lists the cases.
         return;
-    if (!isCurrentFunctionSampled()) // Its other cases would never run.
-        qFatal("%s uses a Sample, so it must be tagged SAMPLED", function);
+    if (!currentPlacement().others) // Its other cases would never run.
+        qFatal("%s uses a Sample, so it must be tagged SAMPLED or EXHAUSTIVE", function);
+    if (!testFunctionsOf(*runningSuite, currentTestPart()).contains(function)) // It would pass without running a case.
+        qFatal("%s has no case in this part", function);
     const bool isInRow = qstrlen(QTest::currentDataTag()) > 0;
     if (samplesInUse > 0 || (isInRow && functionWithSampledRows == function))
         qFatal("%s nests two Samples, so the cases that only one of them selects would never run", function);
@@ -99,7 +131,8 @@ bool Sample::selects(const QString &name)
     samplesInUse += m_cases++ == 0;
     m_sampled += isInSample;
     const TestPart part = currentTestPart();
-    return part == TestPart::All || isInSample == (part == TestPart::Quick);
+    const Placement placement = currentPlacement();
+    return part == TestPart::All || part == (isInSample ? placement.sample : placement.others);
 }
 
 Sample::Row Sample::newRow(const QString &tag)

@@ -4,30 +4,32 @@
 #include <QTest>
 
 // Tags for test functions, written before the return type. moc records them (QMetaMethod::tag()), and tests/CMakeLists.txt
-// registers a second ctest test, NAME.rest, for each suite that has one.
+// registers the ctest tests NAME.rest and NAME.exhaustive for the suites that need them. SLOW may precede EXHAUSTIVE.
 #ifndef Q_MOC_RUN
-#define SAMPLED   ///< The function, or its _data function, splits its cases with a Sample.
-#define FULL_ONLY ///< The function is slow and cannot be split, so the quick tests leave it out.
+#define SLOW       ///< The function runs in CI, but not in the quick tests.
+#define SAMPLED    ///< The function, or its _data function, selects cases with a Sample. The other cases run in CI.
+#define EXHAUSTIVE ///< Like SAMPLED, but the other cases run only with --full.
+#define FULL_ONLY  ///< The function runs only with --full. Another one must cover a smaller case of the same behaviour.
 #endif
 
 namespace retrylab {
 
-/// Quick and Rest are disjoint, and together they are All.
-enum class TestPart { All, Quick, Rest };
+/// Every case belongs to exactly one of Quick, Rest and Exhaustive. CI runs the first two.
+enum class TestPart { All, Quick, Rest, Exhaustive };
 
-/// From RETRYLAB_PART, which is "quick", "rest" or not set.
+/// From RETRYLAB_PART, which is "quick", "rest", "exhaustive" or not set.
 TestPart currentTestPart();
 /// The names of the suite's test functions that belong to a part.
 QStringList testFunctionsOf(const QMetaObject &suite, TestPart part);
 /// Runs the current part of a suite, like QTest::qExec(). Functions named in the arguments take precedence.
 int runSuite(QObject &suite, int argc, char *argv[]);
 
-/// Splits the cases of a matrix: the sample belongs to the quick tests, and the other cases to the rest.
+/// Splits the cases of a matrix into a sample and the others. The function's tags decide in which part each of them runs.
 /// Destroying it aborts the suite if a listed name never came up, or if either side was empty.
 class Sample
 {
 public:
-    /// A data row that ignores its values if the case belongs to the other part.
+    /// A data row that ignores its values if the case belongs to another part.
     class Row
     {
     public:

@@ -56,7 +56,7 @@ private Q_SLOTS:
         QVERIFY2(refused.code == 1 && refused.err.contains(kept), qPrintable(refused.err));
     }
 
-    void windowTakesClientsAndNoKill()
+    SLOW void windowTakesClientsAndNoKill()
     {
         const QTemporaryDir folder;
         const QHash<QString, QString> scratch{{"XDG_CONFIG_HOME", folder.path()}, {"XDG_DATA_HOME", folder.path()}, {"XDG_RUNTIME_DIR", folder.path()}, {"QT_QPA_PLATFORM", "offscreen"}};

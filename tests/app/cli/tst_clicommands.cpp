@@ -97,7 +97,7 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists("-"));
     }
 
-    FULL_ONLY void pagesAreReproducible()
+    SLOW void pagesAreReproducible()
     {
         for (const char *command :
              {"page check effect-first", "page kill-points", "page schedules effect-first", "page check outbox"}) {
@@ -227,7 +227,7 @@ private Q_SLOTS:
         QVERIFY(!retrylabRun(words("check mail-before-commit --kill before-reply --receiver-recognises")).out.contains(why));
     }
 
-    FULL_ONLY void countsAreNoFrequencies()
+    SLOW void countsAreNoFrequencies()
     {
         for (const QStringList &arguments :
              {QStringList{"powercut"}, {"powercut", "--journal", "WAL", "--synchronous", "NORMAL"}})

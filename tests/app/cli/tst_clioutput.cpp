@@ -145,7 +145,7 @@ private Q_SLOTS:
     }
 
     /// The language decides how numbers look, not the system: the same command gives the same file everywhere.
-    FULL_ONLY void numbersFollowTheLanguage()
+    SLOW void numbersFollowTheLanguage()
     {
         const QTemporaryDir folder;
         const auto given = [&](const QString &language, const QString &locale, const QString &zone) {

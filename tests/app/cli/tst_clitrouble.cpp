@@ -37,7 +37,7 @@ private Q_SLOTS:
         QTest::newRow("keep-state, tiny") << "8k"
                                           << "$R powercut --keep-state 1 $D/kept";
     }
-    void fullDisk()
+    SLOW void fullDisk()
     {
         QFETCH(QString, size);
         QFETCH(QString, command);
@@ -89,7 +89,8 @@ private Q_SLOTS:
             process.setProcessEnvironment(environment);
             process.start(QCoreApplication::applicationDirPath() + QStringLiteral("/retrylab"), arguments.split(u' '));
             QVERIFY(process.waitForStarted(waitLimitMs()));
-            while (isEmpty() && !process.waitForFinished(1)) {}
+            for (const QDeadlineTimer limit(waitLimitMs()); isEmpty() && !process.waitForFinished(1);)
+                QVERIFY(!limit.hasExpired());
             ::kill(pid_t(process.processId()), number);
             QVERIFY(process.state() == QProcess::NotRunning || process.waitForFinished(waitLimitMs()));
             if (process.exitStatus() == QProcess::NormalExit) // It was faster.

@@ -75,7 +75,7 @@ private Q_SLOTS:
     }
 
     /// The value "run" is also the name of a command.
-    FULL_ONLY void everyOptionMayComeAnywhere()
+    SLOW void everyOptionMayComeAnywhere()
     {
         for (const CommandSpec &command : documentedCommands()) {
             const QStringList example = exampleArguments(command);

@@ -8,8 +8,8 @@
 #include "course/puzzles/puzzlecheck.h"
 #include "course/puzzles/puzzlerun.h"
 #include "support/labtest.h"
+#include "support/limitedeventloop.h"
 
-#include <QEventLoop>
 #include <QTemporaryDir>
 
 #include <algorithm>
@@ -37,7 +37,7 @@ class TestPuzzles : public QObject
         const QTemporaryDir folder;
         PuzzleRun run(Puzzle::of(lesson, *lesson.task()), folder.path(), lab.pool());
         PuzzleState last{Moment()};
-        QEventLoop loop;
+        LimitedEventLoop loop;
         connect(&run, &PuzzleRun::changed, &loop, [&](const PuzzleState &state) {
             last = state;
             if (undos-- > 0)
@@ -74,7 +74,7 @@ private Q_SLOTS:
     }
 
     /// Merging equal states must not hide a solution that needs a kill, a timeout and a switch between workers.
-    FULL_ONLY void searchFindsAHardSolution()
+    SLOW void searchFindsAHardSolution()
     {
         Lesson lesson = builtIn("56-three-jobs-one-kill");
         lesson.questions[0].task.play.clear();

@@ -65,7 +65,7 @@ private Q_SLOTS:
         m_runs = stored::sampleRuns();
     }
 
-    void everyFieldDeletion()
+    SLOW void everyFieldDeletion()
     {
         QSet<QString> done;
         for (const Recording &run : m_runs) {
@@ -106,7 +106,7 @@ private Q_SLOTS:
     }
 
     /// Earlier releases saved such a file, and then refused anything over 64 MiB.
-    FULL_ONLY void largeRunOpens()
+    SLOW void largeRunOpens()
     {
         const QByteArray words(95'000'000, 'x');
         QByteArray json = QJsonDocument(stored::unpackRuns(writeRuns({{m_runs[0], "WORDS"}}))).toJson();
@@ -115,7 +115,7 @@ private Q_SLOTS:
         QCOMPARE(read->first().words.size(), words.size());
     }
 
-    FULL_ONLY void oversizedRunIsNotSaved()
+    SLOW void oversizedRunIsNotSaved()
     {
         Recording run = m_runs[0];
         run.events[1].request->payload = QString(Request::longestText, QChar(1)); // Six bytes each in JSON.

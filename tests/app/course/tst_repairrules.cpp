@@ -4,8 +4,7 @@
 #include "course/lessons/repairrules.h"
 #include "course/lessons/tasks.h"
 #include "support/labtest.h"
-
-#include <QEventLoop>
+#include "support/limitedeventloop.h"
 
 using namespace retrylab;
 
@@ -109,7 +108,7 @@ private Q_SLOTS:
         const auto run = runForAnswer(lesson, *lesson.task(), answer);
         QVERIFY(run);
         LessonRunner runner(WorkerPool::defaultProgram());
-        QEventLoop loop;
+        LimitedEventLoop loop;
         QString found;
         const auto take = [&](const Findings &findings) {
             found = foundFor(*lesson.task(), findings).value_or(QString());

@@ -7,8 +7,8 @@
 #include "course/puzzles/puzzlecheck.h"
 #include "course/puzzles/tasksearch.h"
 #include "support/labtest.h"
+#include "support/limitedeventloop.h"
 
-#include <QEventLoop>
 #include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -38,7 +38,7 @@ Solved solve(const Lesson &lesson)
     lab.pool().forkWorkers();
     TaskSearch search(lesson, *lesson.task(), lab.pool());
     Solved solved;
-    QEventLoop loop;
+    LimitedEventLoop loop;
     QObject::connect(
         &search, &TaskSearch::finished, &loop,
         [&](const QString &problem, const QString &shortest) {
@@ -212,7 +212,7 @@ private Q_SLOTS:
                 continue;
             const LessonRun original = originalRun(lesson.runs[0], *lesson.task());
             Recording shown;
-            QEventLoop loop;
+            LimitedEventLoop loop;
             connect(
                 &runner, &LessonRunner::finished, &loop,
                 [&](const Findings &findings) {

@@ -179,10 +179,12 @@ private Q_SLOTS:
             process.start(QCoreApplication::applicationDirPath() + "/retrylab",
                           {"lecture", lecture, "-o", m_folder->path(), "--format", "svg"});
             QVERIFY(process.waitForStarted(waitLimitMs()));
-            while (!hasFileOpenIn(process, m_folder->path()) && !process.waitForFinished(1)) {}
+            for (const QDeadlineTimer limit(waitLimitMs());
+                 !hasFileOpenIn(process, m_folder->path()) && !process.waitForFinished(1);)
+                QVERIFY(!limit.hasExpired());
             if (process.state() == QProcess::Running) {
                 ::kill(pid_t(process.processId()), number);
-                QVERIFY(process.waitForFinished(-1));
+                QVERIFY(process.waitForFinished(waitLimitMs()));
             }
             if (written() == FolderContents{{"run-01.svg", "old"}})
                 return;

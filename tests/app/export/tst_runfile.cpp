@@ -164,7 +164,7 @@ private Q_SLOTS:
         }
     }
 
-    FULL_ONLY void manyEventsAreSmall()
+    SLOW void manyEventsAreSmall()
     {
         LabTest lab;
         Experiment experiment = LabTest::experiment();

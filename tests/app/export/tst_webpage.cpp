@@ -99,7 +99,7 @@ class TestWebPage : public QObject
     {
         QProcess process;
         process.start(QStringLiteral("node"), arguments);
-        if (!process.waitForFinished(-1) || process.exitCode() != 0) {
+        if (!process.waitForFinished(waitLimitMs()) || process.exitCode() != 0) {
             QTest::qFail(process.readAllStandardOutput() + process.readAllStandardError(), __FILE__, __LINE__);
             return {};
         }
@@ -126,7 +126,7 @@ private Q_SLOTS:
         for (const Design &design : builtInDesigns() + designsThatAnswerFirst())
             sample.newRow(design.id) << design.id;
     }
-    SAMPLED void matchesTheCoreAtEveryEventOfEveryDesign()
+    EXHAUSTIVE void matchesTheCoreAtEveryEventOfEveryDesign()
     {
         QFETCH(QString, design);
         LabTest lab;
@@ -167,7 +167,7 @@ private Q_SLOTS:
         QVERIFY2(compared.toInt() > 100, compared);
     }
 
-    FULL_ONLY void isReadInABrowser()
+    SLOW void isReadInABrowser()
     {
         SKIP_WITHOUT("chromium");
         const QString page = m_folder.filePath("killed.html");
@@ -181,7 +181,7 @@ private Q_SLOTS:
         node({kScripts + "asareader.js", page, lecture, mail});
     }
 
-    void theChapterFitsAPhoneAndALaptop()
+    SLOW void theChapterFitsAPhoneAndALaptop()
     {
         SKIP_WITHOUT("chromium");
         const QString page = m_folder.filePath("chapter.html");
@@ -265,7 +265,7 @@ private Q_SLOTS:
             QVERIFY(!isRunFile(write("other.html", other)) || !loadRuns(m_folder.filePath("other.html")));
     }
 
-    FULL_ONLY void whatIsTooLongIsRefused()
+    SLOW void whatIsTooLongIsRefused()
     {
         LabTest lab;
         Experiment experiment = LabTest::experiment();
@@ -277,7 +277,7 @@ private Q_SLOTS:
         QVERIFY2(page.error().text().contains("limit for a web page: step 1"), qPrintable(page.error().text()));
     }
 
-    void tenStepsOfTrafficFit()
+    SLOW void tenStepsOfTrafficFit()
     {
         SKIP_WITHOUT("chromium");
         Experiment traffic = findScenario(u"traffic-duplicates")->experiment();

@@ -89,7 +89,7 @@ class TestGuarantees : public QObject
         QProcess process;
         process.start(QCoreApplication::applicationDirPath() + "/retrylab",
                       QStringList{"guarantees", "--lang", "en"} + arguments);
-        if (!process.waitForFinished(-1) || process.exitCode() != exitCode)
+        if (!process.waitForFinished(waitLimitMs()) || process.exitCode() != exitCode)
             return {QString::fromUtf8(process.readAllStandardError())};
         return QString::fromUtf8(process.readAllStandardOutput()).remove(u'\r').split(u'\n', Qt::SkipEmptyParts);
     }

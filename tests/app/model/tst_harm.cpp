@@ -94,7 +94,7 @@ private Q_SLOTS:
             QFAIL(qUtf8Printable(failure));
     }
 
-    void theGeneratorReachesEveryCase()
+    SLOW void theGeneratorReachesEveryCase()
     {
         QStringList missing{"nothing",   "once",    "once, no record", "half",      "duplicate", "lost",
                             "reused-id", "corrupt", "correct refusal", "two harms", "10 clients"};

@@ -325,7 +325,7 @@ private Q_SLOTS:
     {
         const QString outage = retrylabRun({"attack", "payment-with-key", "--service", "down"}).out.simplified();
         QVERIFY(outage.contains("Because the service fails") && !outage.contains("With a kill"));
-        const QString values = retrylabRun({"attack", "set-value"}).out;
+        const QString values = retrylabRun({"attack", "set-value", "--tries", "1"}).out;
         QVERIFY(values.contains("receives request-7 “report”") && values.contains("receives request-7/2 “report/2”"));
         QVERIFY(
             retrylabRun({"check", "one-commit", "--journal", "WAL", "--kill", "0", "--format", "csv"}).out.contains(",WAL,FULL"));

@@ -148,7 +148,7 @@ private Q_SLOTS:
     }
 
     /// Guards against a generator that passes because it produces nothing of interest.
-    FULL_ONLY void generatorReachesTheRareSentences()
+    SLOW void generatorReachesTheRareSentences()
     {
         const QSet<SentenceId> claims{SentenceId::IsOnce,           SentenceId::IsReused,    SentenceId::HasSeveralHarms,
                                       SentenceId::NoFault,          SentenceId::Refunded,    SentenceId::CausesEachSuffice,

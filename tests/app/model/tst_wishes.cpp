@@ -262,7 +262,7 @@ private Q_SLOTS:
     }
 
     /// Seeded experiments of every kind: each wish has as many jobs and charges as its tries say they have made.
-    FULL_ONLY void wishesAreCountedStraight()
+    SLOW void wishesAreCountedStraight()
     {
         int duplicates = 0;
         for (quint32 seed = 1; seed <= 40; ++seed) {

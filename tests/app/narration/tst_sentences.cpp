@@ -221,7 +221,7 @@ private Q_SLOTS:
         QCOMPARE(LabTest().run(experiment).latest().assessment().worst().causes.value(0).kind, CauseKind::ServiceDown);
     }
 
-    FULL_ONLY void attackLeadsWithTheServiceFailure()
+    SLOW void attackLeadsWithTheServiceFailure()
     {
         const QString report = retrylabRun(words("attack outbox-mark-first --service down --tries 1")).out;
         QVERIFY2(report.contains("Counterexample: the service fails, with no other fault"), qPrintable(report));

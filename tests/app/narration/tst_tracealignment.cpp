@@ -174,7 +174,7 @@ private Q_SLOTS:
     }
 
     /// Many clients with real locks between them, on the real clock: ten thousand events and more.
-    FULL_ONLY void manyClients()
+    SLOW void manyClients()
     {
         Experiment experiment = LabTest::experiment(u"one-commit");
         experiment.clients = 40;

@@ -465,14 +465,14 @@ private Q_SLOTS:
         for (const char *name : kWalks)
             sample.newRow(name) << QString::fromLatin1(name);
     }
-    SAMPLED void everySentenceIsTrue()
+    EXHAUSTIVE void everySentenceIsTrue()
     {
         QFETCH(QString, name);
         walk(name);
     }
 
     /// One that no run leads to is of no use, and nobody would notice when it becomes untrue.
-    FULL_ONLY void everySentenceIsSaid()
+    SLOW void everySentenceIsSaid()
     {
         for (const char *name : kWalks)
             walk(QString::fromLatin1(name));

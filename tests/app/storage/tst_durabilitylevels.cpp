@@ -194,7 +194,7 @@ private Q_SLOTS:
     }
 
     /// EXTRA is named as the way out where it is one, and something is lost; where nothing is, there is nothing to prevent.
-    FULL_ONLY void levelThatPreventsALossIsNamed()
+    SLOW void levelThatPreventsALossIsNamed()
     {
         QStringList named;
         for (const Journal journal : {Journal::Delete, Journal::Truncate, Journal::Persist, Journal::Wal}) {
@@ -279,7 +279,7 @@ private Q_SLOTS:
     }
 
     /// Case full-is-not-against-corruption-in-wal.
-    FULL_ONLY void caseFullIsNotAgainstCorruptionInWal()
+    SLOW void caseFullIsNotAgainstCorruptionInWal()
     {
         const Trace plain = recorded(Journal::Wal, Synchronous::Normal, 3);
         const Exploration found = explored(plain, everyCut(plain));
@@ -295,7 +295,7 @@ private Q_SLOTS:
     }
 
     /// Every sync of DELETE/FULL is needed: leave any out, in the VFS or in the trace, and the model finds out.
-    FULL_ONLY void everySyncOfDeleteFullIsNeeded()
+    SLOW void everySyncOfDeleteFullIsNeeded()
     {
         const Workload workload{{Journal::Delete, Synchronous::Full}, 2, 0, -1, false, {}};
         const Trace trace = recorded(workload);
@@ -317,7 +317,7 @@ private Q_SLOTS:
     }
 
     /// Of WAL/FULL: the commits' syncs keep acknowledged commits, the checkpoint's keep the database.
-    FULL_ONLY void syncsOfWalFullAreNeeded()
+    SLOW void syncsOfWalFullAreNeeded()
     {
         const Workload workload{{Journal::Wal, Synchronous::Full}, 3, 2, -1, false, {}};
         const Trace trace = recorded(workload);
@@ -356,7 +356,7 @@ private Q_SLOTS:
     }
 
     /// The shell has the last word: a state found corrupt is corrupt for it, and one found whole is whole.
-    FULL_ONLY void shellAgrees()
+    SLOW void shellAgrees()
     {
         int corrupt = 0, silent = 0, whole = 0;
         for (const Trace &trace : {recorded(Journal::Delete, Synchronous::Off), recorded(Journal::Delete, Synchronous::Normal),
@@ -392,7 +392,7 @@ private Q_SLOTS:
     }
 
     /// Recovery in memory against real files, state by state.
-    FULL_ONLY void memoryRecoversAsFilesDo()
+    SLOW void memoryRecoversAsFilesDo()
     {
         for (const Trace &trace : {recorded(Journal::Delete, Synchronous::Off), recorded(Journal::Truncate, Synchronous::Normal),
                                    recorded(Journal::Wal, Synchronous::Off, 3, 2)}) {
@@ -436,7 +436,7 @@ private Q_SLOTS:
         QVERIFY(*(*file)->isIntact());
     }
 
-    FULL_ONLY void tableOfLevels()
+    SLOW void tableOfLevels()
     {
         LevelTableOptions options;
         options.commits = 4;

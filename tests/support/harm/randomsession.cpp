@@ -1,9 +1,9 @@
 #include "support/harm/randomsession.h"
 
+#include "support/limitedeventloop.h"
 #include "support/randomruns.h"
 
 #include <QDir>
-#include <QEventLoop>
 #include <QJsonDocument>
 #include <QScopeGuard>
 
@@ -118,7 +118,7 @@ private:
     {
         run.setDirector(m_interleaves ? randomFaults(m_random) : Scheduler::Director());
         bool isPaused = false;
-        QEventLoop loop;
+        LimitedEventLoop loop;
         QObject::connect(&run, &Run::settled, &loop, &QEventLoop::quit);
         QObject::connect(&run, &Run::targetReached, &loop, [&] {
             isPaused = true;

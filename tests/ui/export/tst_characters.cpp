@@ -99,7 +99,7 @@ private Q_SLOTS:
         QCOMPARE(errorOf(pdfData(lectureSlides({run}, Scheme::Light))), "page 2: U+F0456");
     }
 
-    void handInKeepsItsCodeAndItsSectionsWhole()
+    SLOW void handInKeepsItsCodeAndItsSectionsWhole()
     {
         const Lesson lesson = *readLesson(":/lesson-template");
         const QDateTime at = QDateTime::fromSecsSinceEpoch(1'800'000'000).toUTC();

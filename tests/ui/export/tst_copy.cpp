@@ -278,7 +278,7 @@ private Q_SLOTS:
                  qPrintable(text));
     }
 
-    void everyPageCanBeCopied()
+    SLOW void everyPageCanBeCopied()
     {
         copiedWords("first");
         m_window->view().setExperiment(findScenario(u"delete-full")->experiment());

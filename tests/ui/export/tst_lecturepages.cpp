@@ -7,6 +7,7 @@
 #include "narration/prediction.h"
 #include "support/i18n/language.h"
 #include "support/samplelecture.h"
+#include "support/terminal.h"
 #include "support/tools.h"
 
 #include <QDir>
@@ -53,7 +54,7 @@ class TestLecturePages : public QObject
         QProcess process;
         process.setWorkingDirectory(m_folder.path());
         process.start(QCoreApplication::applicationDirPath() + "/retrylab", QStringList{"lecture"} + arguments);
-        return process.waitForFinished(-1) && process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1;
+        return process.waitForFinished(waitLimitMs()) && process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1;
     }
     QByteArray read(const QString &name) const
     {
@@ -66,9 +67,9 @@ class TestLecturePages : public QObject
     {
         const QFileInfo file(m_folder.filePath(name));
         const QString folder = file.dir().filePath(format), output = folder + '.' + format;
-        return QProcess::execute("pandoc",
-                                 {"--fail-if-warnings", "--resource-path", file.path(), file.filePath(), "-o", output}) == 0 &&
-               QProcess::execute("python3", {"-m", "zipfile", "-e", output, folder}) == 0;
+        return runProgram("pandoc", {"--fail-if-warnings", "--resource-path", file.path(), file.filePath(), "-o", output}).code ==
+                   0 &&
+               runProgram("python3", {"-m", "zipfile", "-e", output, folder}).code == 0;
     }
 
     /// An XML part of a PowerPoint or Word file.
@@ -167,7 +168,7 @@ private Q_SLOTS:
                      qPrintable(text));
     }
 
-    void pandocKeepsEveryTextPictureAndTable()
+    SLOW void pandocKeepsEveryTextPictureAndTable()
     {
         SavedRun pair = m_own[2];
         pair.comparedRun = m_own[1].recording;
@@ -298,7 +299,7 @@ private Q_SLOTS:
         QCOMPARE(lecture({"text.retrylab", "--lang", "ko", "-o", "text.pdf"}), 0);
         QProcess reader;
         reader.start("pdftotext", {m_folder.filePath("text.pdf"), "-"});
-        QVERIFY(reader.waitForFinished(-1));
+        QVERIFY(reader.waitForFinished(waitLimitMs()));
         const QString copied = QString::fromUtf8(reader.readAllStandardOutput());
         QVERIFY2(squeezed(copied).contains(squeezed(text)), qPrintable(copied));
     }
@@ -311,10 +312,27 @@ private Q_SLOTS:
 
     void theSuppliedLectureGivesTheSameBytes()
     {
-        for (const char *name : {"a.pdf", "b.pdf", "a.retrylab", "b.retrylab"})
+        for (const char *name : {"a.retrylab", "b.retrylab"})
             QCOMPARE(lecture({"-o", name}), 0);
-        QVERIFY(read("a.pdf").startsWith("%PDF") && read("a.pdf") == read("b.pdf"));
         QVERIFY(!read("a.retrylab").isEmpty() && read("a.retrylab") == read("b.retrylab"));
+    }
+
+    void slidesGiveTheSameBytes_data()
+    {
+        QTest::addColumn<QStringList>("input");
+        Sample sample = Sample::of({"without the guarantees"}); // Each export searches them again.
+        sample.newRow("without the guarantees") << QStringList{"runs.retrylab"};
+        sample.newRow("the supplied lecture") << QStringList();
+    }
+    EXHAUSTIVE void slidesGiveTheSameBytes()
+    {
+        QFETCH(const QStringList, input);
+        QList<SavedRun> steps = m_chapter;
+        steps.removeIf([](const SavedRun &step) { return step.isGuaranteeTable(); });
+        QVERIFY(saveRuns(steps, m_folder.filePath("runs.retrylab")));
+        for (const char *name : {"a.pdf", "b.pdf"})
+            QCOMPARE(lecture(input + QStringList{"-o", name}), 0);
+        QVERIFY(read("a.pdf").startsWith("%PDF") && read("a.pdf") == read("b.pdf"));
     }
 
     void everyKindIsWritten()

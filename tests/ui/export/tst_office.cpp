@@ -77,7 +77,7 @@ private Q_SLOTS:
     }
     void cleanup() { Language::use("en"); }
 
-    void slidesHaveEditableTextAboveAWidePicture()
+    SLOW void slidesHaveEditableTextAboveAWidePicture()
     {
         SKIP_WITHOUT("pandoc");
         Language::use("ko");

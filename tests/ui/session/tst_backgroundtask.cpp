@@ -18,13 +18,13 @@ class TestBackgroundTask : public QObject
     {
         const auto done = std::make_shared<QSemaphore>();
         task.queueAlways([done](const Context &) { done->release(); });
-        done->acquire();
+        QVERIFY(done->tryAcquire(1, waitLimitMs()));
     }
     static void waitForStop(const Context &context)
     {
         QSemaphore stopped;
         const std::stop_callback callback(context.stopToken(), [&stopped] { stopped.release(); });
-        stopped.acquire();
+        QVERIFY(stopped.tryAcquire(1, waitLimitMs()));
     }
     static BackgroundTask::Job report(QStringList &log, const QString &text)
     {
@@ -69,7 +69,7 @@ private Q_SLOTS:
             waitForStop(context);
         });
         task.queue([&](const Context &) { hasRun = true; });
-        started.acquire();
+        QVERIFY(started.tryAcquire(1, waitLimitMs()));
         task.discard();
         waitForJobs(task);
         QVERIFY(!hasRun);
@@ -108,7 +108,7 @@ private Q_SLOTS:
                 isSaved = true;
                 context.post([&] { log << "save"; });
             });
-            started.acquire();
+            QVERIFY(started.tryAcquire(1, waitLimitMs()));
         }
         QVERIFY(isSaved);
         QCoreApplication::processEvents();
@@ -132,10 +132,7 @@ private Q_SLOTS:
         QSemaphore mayFinish;
         const auto collect = [&results](int result) { results << result; };
         auto closed = std::make_unique<QObject>();
-        const auto slow = [&mayFinish] {
-            mayFinish.acquire();
-            return 1;
-        };
+        const auto slow = [&mayFinish] { return mayFinish.tryAcquire(1, waitLimitMs()) ? 1 : -1; };
         BackgroundTask::run(*closed, slow, collect);
         BackgroundTask::run(
             *this, [] { return 2; }, collect);

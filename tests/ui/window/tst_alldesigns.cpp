@@ -85,7 +85,7 @@ private Q_SLOTS:
         QCOMPARE(m_window->view().experiment(), own);
     }
 
-    void theSwitchesChangeTheSearch()
+    SLOW void theSwitchesChangeTheSearch()
     {
         openFromRow();
         chooseIn("shownDesigns", "which to use for retries after the record has expired");

@@ -213,7 +213,7 @@ class TestFitting : public QObject, private PagesTest
             experiment.design = design;
             view.setExperiment(experiment);
             const auto fits = [page] { return page->horizontalScrollBar()->maximum() == 0; };
-            QVERIFY2(QTest::qWaitFor(fits, 10'000), qPrintable(design.title()));
+            QVERIFY2(QTest::qWaitFor(fits, waitLimitMs()), qPrintable(design.title()));
         }
         view.setExperiment(before);
     }
@@ -258,7 +258,7 @@ private Q_SLOTS:
             sample.newRow(QString::asprintf("%s 125 %%", language)) << language << QSize(1366, 768) << 125;
         }
     }
-    SAMPLED void nothingIsClipped()
+    EXHAUSTIVE void nothingIsClipped()
     {
         QFETCH(QString, language);
         QFETCH(QSize, size);

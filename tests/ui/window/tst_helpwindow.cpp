@@ -31,7 +31,7 @@ private Q_SLOTS:
         QApplication::processEvents();
     }
 
-    SAMPLED void everyPageIsShownInFull()
+    EXHAUSTIVE void everyPageIsShownInFull()
     {
         const QRegularExpression markup(R"(!\[.*|\]\([^)]*\)|```.*)"), word(R"(\p{L}+)");
         for (const QString &language : Language::all()) {
@@ -80,7 +80,7 @@ private Q_SLOTS:
         }
     }
 
-    FULL_ONLY void searchFiltersPagesAndVisitsEveryMatch()
+    SLOW void searchFiltersPagesAndVisitsEveryMatch()
     {
         HelpWindow window;
         window.showPage("install.md");
@@ -196,7 +196,7 @@ private Q_SLOTS:
         QVERIFY(!window.isVisible());
     }
 
-    void languageAndThemeSwitchLive()
+    SLOW void languageAndThemeSwitchLive()
     {
         HelpWindow window;
         window.resize(600, 300);

@@ -62,7 +62,7 @@ private Q_SLOTS:
     }
 
     /// A megabyte is typed by nobody, but pasted by anybody.
-    FULL_ONLY void veryLongText()
+    SLOW void veryLongText()
     {
         open();
         openPanel("outcomeTable");

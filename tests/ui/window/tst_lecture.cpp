@@ -101,7 +101,7 @@ private Q_SLOTS:
         QVERIFY(!find<RunList>()->isVisible());
     }
 
-    FULL_ONLY void linedUpForAClass()
+    SLOW void linedUpForAClass()
     {
         open();
         chooseDesign(u"effect-first");

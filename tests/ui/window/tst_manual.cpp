@@ -81,6 +81,20 @@ class TestManual : public QObject
         return blocks;
     }
 
+    /// Names and paths of the pages that test a correct program in full, or of the other pages with commands.
+    QList<std::pair<QString, QString>> pagesWithExamples(bool testPrograms) const
+    {
+        QList<std::pair<QString, QString>> pages;
+        for (const QString &path : pagesIn(".") + pagesIn("ko") + QStringList(m_readme)) {
+            const bool isKorean = path.contains("/docs/ko/");
+            const bool hasCommands = read(path).contains("\n$ retrylab ") || (!isKorean && read(path).contains("\nretrylab "));
+            const QString name = QFileInfo(path).fileName();
+            if (hasCommands && testPrograms == (name == u"safe-handler.md" || name == u"testing-programs.md"))
+                pages.emplaceBack((isKorean ? "ko/" : "") + name, path);
+        }
+        return pages;
+    }
+
 private Q_SLOTS:
     void cleanup() { Language::use("en"); }
 
@@ -115,14 +129,10 @@ private Q_SLOTS:
     void examplesRun_data()
     {
         QTest::addColumn<QString>("path");
-        Sample sample = Sample::allBut({"testing-programs.md", "experiments.md", "safe-handler.md", "ko/safe-handler.md"});
-        for (const QString &path : pagesIn(".") + pagesIn("ko") + QStringList(m_readme)) {
-            const bool isKorean = path.contains("/docs/ko/");
-            if (read(path).contains("\n$ retrylab ") || (!isKorean && read(path).contains("\nretrylab ")))
-                sample.newRow((isKorean ? "ko/" : "") + QFileInfo(path).fileName()) << path;
-        }
+        Sample sample = Sample::allBut({"experiments.md", "teaching.md"});
+        for (const auto &[name, path] : pagesWithExamples(false))
+            sample.newRow(name) << path;
     }
-
     SAMPLED void examplesRun()
     {
         QFETCH(QString, path);
@@ -157,6 +167,15 @@ private Q_SLOTS:
         }
         QVERIFY(commands > 0);
     }
+
+    void checkerExamplesRun_data()
+    {
+        QTest::addColumn<QString>("path");
+        Sample sample = Sample::of({"safe-handler.md"});
+        for (const auto &[name, path] : pagesWithExamples(true))
+            sample.newRow(name) << path;
+    }
+    SLOW EXHAUSTIVE void checkerExamplesRun() { examplesRun(); }
 
     void koreanPagesHaveTheSameStructureAndExamples()
     {

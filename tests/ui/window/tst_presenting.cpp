@@ -598,7 +598,7 @@ private Q_SLOTS:
         for (const char *from : {"middle", "result", "earlier topic"})
             QTest::newRow(from) << from;
     }
-    void nextRunsAWhatIf()
+    SLOW void nextRunsAWhatIf()
     {
         QFETCH(const QString, from);
         openForClass();
@@ -627,7 +627,7 @@ private Q_SLOTS:
         QCOMPARE(place(), placeOf(3));
     }
 
-    FULL_ONLY void presentingKeepsAFinishedSearch()
+    SLOW void presentingKeepsAFinishedSearch()
     {
         openForClass();
         m_window->showPage(MainWindow::Page::Break);

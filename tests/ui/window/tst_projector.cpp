@@ -191,7 +191,7 @@ private Q_SLOTS:
                 sample.newRow(QString::asprintf("%s-%d", language, size.width())) << language << size;
         }
     }
-    SAMPLED void everyStopIsLegible()
+    EXHAUSTIVE void everyStopIsLegible()
     {
         QFETCH(const QString, language);
         QFETCH(const QSize, size);

@@ -309,7 +309,7 @@ void LessonPage::updateRun()
                                                                 : tr("Run again"));
     const bool isRecap = m_lesson && m_lesson->runs.isEmpty();
     m_run->setVisible(!isRecap);
-    m_startOver->setVisible(!task && !isRecap); // Practice has no first answer.
+    m_startOver->setVisible(!task && !isRecap);   // Practice has no first answer.
     for (QAction *action : {m_startOver, m_next}) // There is no lesson until the course has been read.
         action->setEnabled(m_lesson != nullptr);
     m_nextQuestion->setVisible(m_revealed < m_boxes.size());

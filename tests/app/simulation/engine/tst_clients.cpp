@@ -314,7 +314,7 @@ private Q_SLOTS:
     }
 
     void manyRequests_data() { addJournals(); }
-    FULL_ONLY void manyRequests()
+    SLOW void manyRequests()
     {
         QFETCH(Journal, journal);
         LabTest lab;

@@ -3,6 +3,7 @@
 #include "storage/labfile/labfile.h"
 #include "support/history.h"
 #include "support/labtest.h"
+#include "support/limitedeventloop.h"
 
 #include <QSqlQuery>
 
@@ -72,7 +73,7 @@ private Q_SLOTS:
         const Experiment base = LabTest::experiment(QString::fromLatin1(QTest::currentDataTag()));
         ScheduleSearch search(raceOf(base, 2), {}, folder.path(), pool, runsAtATime);
         std::optional<ScheduleReport> report;
-        QEventLoop loop;
+        LimitedEventLoop loop;
         connect(&search, &ScheduleSearch::finished, &loop, [&](const ScheduleReport &found) {
             report = found;
             QMetaObject::invokeMethod(&loop, &QEventLoop::quit, Qt::QueuedConnection);

@@ -59,7 +59,7 @@ private Q_SLOTS:
         }
     }
 
-    FULL_ONLY void twoHundredClients()
+    SLOW void twoHundredClients()
     {
         Experiment experiment = withOwnScopes(*findDesign(u"record-first"), 200);
         experiment.file = {Journal::Wal, Synchronous::Off};

@@ -7,8 +7,8 @@
 #include "support/answerfirst.h"
 #include "support/history.h"
 #include "support/labtest.h"
+#include "support/limitedeventloop.h"
 
-#include <QEventLoop>
 #include <QRandomGenerator>
 #include <QSet>
 #include <QSignalSpy>
@@ -292,7 +292,7 @@ private Q_SLOTS:
         for (const Design &one : builtInDesigns())
             sample.newRow(one.id) << one.id << 1 << false << wrong.contains(one.id);
     }
-    SAMPLED void everyWay()
+    EXHAUSTIVE void everyWay()
     {
         QFETCH(QString, design);
         QFETCH(int, tries);
@@ -305,7 +305,7 @@ private Q_SLOTS:
         experiment.policy.tries = tries;
         ScheduleSearch search(experiment, {.kills = kills}, folder.path(), pool, runsAtATime);
         std::optional<ScheduleReport> report;
-        QEventLoop loop;
+        LimitedEventLoop loop;
         connect(&search, &ScheduleSearch::finished, &loop, [&](const ScheduleReport &found) {
             report = found;
             QMetaObject::invokeMethod(&loop, &QEventLoop::quit, Qt::QueuedConnection);
@@ -318,7 +318,7 @@ private Q_SLOTS:
     }
 
     /// With kills of everything, too.
-    FULL_ONLY void theRightDesignByChance()
+    SLOW void theRightDesignByChance()
     {
         QTemporaryDir folder;
         WorkerPool pool(WorkerPool::defaultProgram(), 3, true);
@@ -327,7 +327,7 @@ private Q_SLOTS:
         experiment.clients = Chaos::usualClients;
         Chaos chaos(experiment, 300, folder.path(), pool);
         std::optional<ChaosReport> report;
-        QEventLoop loop;
+        LimitedEventLoop loop;
         connect(&chaos, &Chaos::finished, &loop, [&](const ChaosReport &found) {
             report = found;
             QMetaObject::invokeMethod(&loop, &QEventLoop::quit, Qt::QueuedConnection);

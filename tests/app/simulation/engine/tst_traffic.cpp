@@ -124,7 +124,7 @@ private Q_SLOTS:
 
     void killsAnywhereFindWhatCheckFinds_data() { scoreEqualsAnIndependentCount_data(); }
 
-    SAMPLED void killsAnywhereFindWhatCheckFinds()
+    SLOW EXHAUSTIVE void killsAnywhereFindWhatCheckFinds()
     {
         QFETCH(const QString, design);
         QStringList verdicts;

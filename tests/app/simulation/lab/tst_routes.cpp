@@ -9,6 +9,7 @@
 #include "simulation/search/levelgrid.h"
 #include "simulation/search/schedules.h"
 #include "simulation/search/sweepsettings.h"
+#include "support/limitedeventloop.h"
 #include "support/randomruns.h"
 #include "support/terminal.h"
 
@@ -73,7 +74,7 @@ class TestRoutes : public QObject
     static Recording runInLesson(const Experiment &experiment)
     {
         LessonRunner runner(WorkerPool::defaultProgram());
-        QEventLoop loop;
+        LimitedEventLoop loop;
         Recording recording;
         connect(&runner, &LessonRunner::finished, &loop, [&](const Findings &findings) {
             recording = findings.value("run").recording;
@@ -90,7 +91,7 @@ class TestRoutes : public QObject
         LabTest lab;
         Run run(earlier.experiment, lab.file(), lab.pool(), Replayer::optionsFor(earlier, {.skipsSyncs = true}));
         const Replayer replayer(run, earlier, count);
-        QEventLoop loop;
+        LimitedEventLoop loop;
         connect(&replayer, &Replayer::arrived, &loop, &QEventLoop::quit);
         connect(&replayer, &Replayer::failed, &loop, [&loop] { loop.exit(1); });
         run.setPace(Run::Paused);
@@ -162,7 +163,7 @@ class TestRoutes : public QObject
     {
         LabTest lab;
         ScheduleSearch search(experiment, {.kills = true, .merge = merges}, lab.folder(), lab.pool(), runsAtATime);
-        QEventLoop loop;
+        LimitedEventLoop loop;
         QMap<Verdict, double> counts;
         connect(&search, &ScheduleSearch::finished, &loop, [&](const ScheduleReport &report) {
             loop.quit();
@@ -303,7 +304,7 @@ private Q_SLOTS:
         QTest::newRow("record expires") << false << 900;
     }
 
-    FULL_ONLY void mergedAndUnmergedSearchesAgree()
+    SLOW void mergedAndUnmergedSearchesAgree()
     {
         QFETCH(bool, hasLease);
         QFETCH(int, timeoutMs);

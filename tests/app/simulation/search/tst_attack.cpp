@@ -27,7 +27,7 @@ AttackReport attack(const Experiment &base, const AttackOptions &options = {}, c
             all.cancel();
     }, Qt::QueuedConnection);
     all.start();
-    [&] { QTRY_VERIFY_WITH_TIMEOUT(report, 1'800'000); }();
+    [&] { QTRY_VERIFY(report); }();
     return report.value_or(AttackReport());
 }
 
@@ -145,7 +145,7 @@ private Q_SLOTS:
     }
 
     /// The second attempt only learns that the key is in progress.
-    void runningOutOfAttemptsIsNoFailure()
+    SLOW void runningOutOfAttemptsIsNoFailure()
     {
         Experiment base = LabTest::experiment(u"in-progress-lease");
         base.policy.tries = 2;
@@ -186,7 +186,7 @@ private Q_SLOTS:
     {
         QProcess process;
         process.start(QCoreApplication::applicationDirPath() + "/retrylab", {"attack", "effect-only", "--format", "json", "--lang", "en"});
-        QVERIFY(process.waitForFinished(1'800'000));
+        QVERIFY(process.waitForFinished(waitLimitMs()));
         QCOMPARE(process.exitCode(), 0);
         const QJsonObject json = QJsonDocument::fromJson(process.readAllStandardOutput()).object();
         QVERIFY(json["complete"].toBool());

@@ -33,7 +33,7 @@ class TestChaos : public QObject
             Chaos chaos(base, kills, folder.path(), pool);
             QSignalSpy finished(&chaos, &Chaos::finished);
             chaos.start();
-            if (!finished.wait(1'800'000))
+            if (!finished.wait(waitLimitMs()))
                 qFatal("the chaos run did not end");
             report = finished[0][0].value<ChaosReport>();
         }
@@ -50,7 +50,7 @@ private Q_SLOTS:
         QTest::newRow("DELETE") << Journal::Delete;
         QTest::newRow("WAL") << Journal::Wal;
     }
-    FULL_ONLY void rightDesignHoldsThroughKillsAnywhere()
+    SLOW void rightDesignHoldsThroughKillsAnywhere()
     {
         QFETCH(Journal, journal);
         Experiment base = baseOf(u"one-commit", 3);
@@ -93,7 +93,7 @@ private Q_SLOTS:
         for (const Design &design : builtInDesigns())
             sample.newRow(design.id) << wrong.value(design.id);
     }
-    SAMPLED void faultOfEachDesignIsFoundWithinAHundredKills()
+    SLOW EXHAUSTIVE void faultOfEachDesignIsFoundWithinAHundredKills()
     {
         QFETCH(QStringList, faults);
         const Experiment base = baseOf(QString::fromUtf8(QTest::currentDataTag()), 3);
@@ -114,7 +114,7 @@ private Q_SLOTS:
         QCOMPARE(found, faults);
     }
 
-    FULL_ONLY void sameSeedGivesTheSameRounds()
+    SLOW void sameSeedGivesTheSameRounds()
     {
         const Experiment base = baseOf(u"outbox", 4, 77);
         const ChaosReport first = run(base, 30), second = run(base, 30);
@@ -155,7 +155,7 @@ private Q_SLOTS:
                 chaos.cancel();
         });
         chaos.start();
-        QVERIFY(finished.wait(1'800'000));
+        QVERIFY(finished.wait(waitLimitMs()));
         const auto report = finished[0][0].value<ChaosReport>();
         QVERIFY(!report.complete);
         QCOMPARE(report.totals.rounds, 3);
@@ -169,7 +169,7 @@ private Q_SLOTS:
         Chaos chaos(baseOf(u"one-commit", 1), 10, folder.path(), pool);
         QSignalSpy finished(&chaos, &Chaos::finished);
         chaos.start();
-        QVERIFY(finished.wait(1'800'000));
+        QVERIFY(finished.wait(waitLimitMs()));
         QVERIFY(finished[0][0].value<ChaosReport>().error);
     }
 };

@@ -1,8 +1,8 @@
 #include "simulation/search/schedules.h"
 #include "support/labtest.h"
+#include "support/limitedeventloop.h"
 
 #include <QDir>
-#include <QEventLoop>
 
 using namespace retrylab;
 
@@ -30,7 +30,7 @@ ScheduleReport search(const Experiment &experiment, const ScheduleOptions &optio
     ScheduleReport report;
     {
         ScheduleSearch all(experiment, options, folder.path(), pool, atATime);
-        QEventLoop loop;
+        LimitedEventLoop loop;
         QObject::connect(&all, &ScheduleSearch::finished, &loop, [&](const ScheduleReport &found) {
             report = found;
             QMetaObject::invokeMethod(&loop, &QEventLoop::quit, Qt::QueuedConnection);
@@ -191,7 +191,7 @@ private Q_SLOTS:
         sample.newRow("outbox") << Journal::Wal << false;
         sample.newRow("payment-after-commit") << Journal::Delete << true;
     }
-    SAMPLED void ordersThatDoNotMatter()
+    EXHAUSTIVE void ordersThatDoNotMatter()
     {
         QFETCH(Journal, journal);
         QFETCH(bool, kills);
@@ -234,7 +234,7 @@ private Q_SLOTS:
     }
 
     /// They are workers like others: what two relays do to one another is found however the search goes.
-    FULL_ONLY void twoRelays()
+    SLOW void twoRelays()
     {
         Experiment experiment = race(u"outbox", Journal::Wal, 1);
         experiment.relays = 2;

@@ -161,7 +161,7 @@ private Q_SLOTS:
     }
 
     /// Who keeps the numbers of messages is not reached twice by a relay that dies.
-    void receiverRecognises()
+    SLOW void receiverRecognises()
     {
         open();
         turnTo(MainWindow::Page::Break);

@@ -223,7 +223,7 @@ private Q_SLOTS:
         QVERIFY(tried().startsWith("Not tested"));
     }
 
-    void cancelEndsTheWorkers()
+    SLOW void cancelEndsTheWorkers()
     {
         open();
         const auto labs = workers(); // The lab's own, if it has started some ahead.

@@ -187,7 +187,7 @@ private Q_SLOTS:
         QVERIFY(view.findChild<QLabel *>("facts")->text().contains(sqliteVersion()));
     }
 
-    FULL_ONLY void allCellsArriveOnce()
+    SLOW void allCellsArriveOnce()
     {
         LevelsSession session;
         QStringList arrived, expected;
@@ -227,7 +227,7 @@ private Q_SLOTS:
         QCOMPARE(view.model().measuredCount(), 0);
     }
 
-    void cancelKeepsWhatIsMeasured()
+    SLOW void cancelKeepsWhatIsMeasured()
     {
         LevelsView view;
         show(view);

@@ -335,7 +335,7 @@ private Q_SLOTS:
         QVERIFY(sceneText().contains("records deleted"));
     }
 
-    void updatedTablesEqualNewOnes()
+    SLOW void updatedTablesEqualNewOnes()
     {
         chooseClients(u"continuous");
         m_window->view().settings().edit([](Experiment &experiment) { experiment.trafficRequests = 40; });

@@ -196,7 +196,7 @@ private Q_SLOTS:
         sample.newRow("en-1920") << "en" << QSize(1920, 1080) << false;
         sample.newRow("ko-1920") << "ko" << QSize(1920, 1080) << true;
     }
-    SAMPLED void nothingMovesOverflowsOrShrinks()
+    EXHAUSTIVE void nothingMovesOverflowsOrShrinks()
     {
         QFETCH(const QString, language);
         QFETCH(const QSize, size);

@@ -198,7 +198,7 @@ private Q_SLOTS:
     }
 
     /// Ten thousand events and more, of many clients and with mails.
-    FULL_ONLY void longRuns()
+    SLOW void longRuns()
     {
         Experiment experiment = LabTest::experiment(u"outbox");
         experiment.clients = 24;

@@ -106,7 +106,7 @@ private Q_SLOTS:
         }
     }
     /// The expected texts come from the lessons, not from the report.
-    void pdfHasEveryHeadingAndAnswer()
+    SLOW void pdfHasEveryHeadingAndAnswer()
     {
         QFETCH(const QString, language);
         QFETCH(const bool, hasPractice);

@@ -234,7 +234,7 @@ private Q_SLOTS:
         QVERIFY(guide->isVisible() && !find<LessonStage>()->findChild<TimelineView *>()->isVisible());
     }
 
-    void thePictureShowsWhatTheLessonAsksAbout()
+    SLOW void thePictureShowsWhatTheLessonAsksAbout()
     {
         openLessons();
         choose("14-outbox");
@@ -377,7 +377,7 @@ private Q_SLOTS:
         QCOMPARE(summary->visibleRegion().boundingRect().height(), summary->height());
     }
 
-    void fsyncCountsAgree()
+    SLOW void fsyncCountsAgree()
     {
         openLessons();
         choose("31-cheapest-safe-level");
@@ -426,7 +426,7 @@ private Q_SLOTS:
     }
 
     /// Each run of each lesson, in both languages. For a look at the layout, set RETRYLAB_PICTURES to a folder.
-    SAMPLED void noLessonScrollsSideways()
+    EXHAUSTIVE void noLessonScrollsSideways()
     {
         openWindow({1024, 768});
         m_window->showPage(MainWindow::Page::Lessons);

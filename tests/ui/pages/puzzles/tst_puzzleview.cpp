@@ -366,7 +366,7 @@ private Q_SLOTS:
         }
     }
 
-    SAMPLED void wrongAndLongerPlays()
+    EXHAUSTIVE void wrongAndLongerPlays()
     {
         forEachTask(Question::Kind::Break, [this](const QString &id, const QString &wrong, const QString &longer) {
             openPuzzle(id);
@@ -383,7 +383,7 @@ private Q_SLOTS:
         });
     }
 
-    SAMPLED void wrongAndLongerRepairs()
+    SLOW EXHAUSTIVE void wrongAndLongerRepairs()
     {
         forEachTask(Question::Kind::Mend, [this](const QString &id, const QString &wrong, const QString &longer) {
             openLesson(id);

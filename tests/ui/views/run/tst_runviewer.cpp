@@ -122,7 +122,7 @@ private Q_SLOTS:
         }
     }
 
-    SAMPLED void aFinishedRunShowsItsStory()
+    SLOW EXHAUSTIVE void aFinishedRunShowsItsStory()
     {
         QFETCH(QString, design);
         QFETCH(QString, language);

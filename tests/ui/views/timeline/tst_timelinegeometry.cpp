@@ -104,7 +104,7 @@ private Q_SLOTS:
                 sample.newRow(QString::asprintf("%s-%d", qPrintable(design.id), clients)) << design.id << clients;
         }
     }
-    SAMPLED void everyDesignFits()
+    EXHAUSTIVE void everyDesignFits()
     {
         QFETCH(QString, id);
         QFETCH(int, clients);

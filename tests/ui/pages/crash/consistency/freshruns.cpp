@@ -1,6 +1,6 @@
 #include "ui/pages/crash/consistency/freshruns.h"
 
-#include <QEventLoop>
+#include "support/limitedeventloop.h"
 
 #include <algorithm>
 
@@ -18,7 +18,7 @@ Recording FreshRuns::run(Experiment experiment)
         if (known == experiment)
             return recording;
     }
-    QEventLoop loop;
+    LimitedEventLoop loop;
     m_executor.submit({experiment, [&](const RunResult &result) {
                            m_cache.prepend({experiment, result.recording});
                            loop.quit();

@@ -85,7 +85,7 @@ private Q_SLOTS:
         verifyNoFindings(explorer);
     }
 
-    void trafficSession()
+    SLOW void trafficSession()
     {
         Explorer explorer(qEnvironmentVariableIsSet("RETRYLAB_LIST"));
         for (const QString &seed : qEnvironmentVariable("RETRYLAB_SEEDS", "1").split(u' '))
@@ -94,7 +94,7 @@ private Q_SLOTS:
         QVERIFY(explorer.uses().value(Rule::Score) > 0);
     }
 
-    void severalClients()
+    SLOW void severalClients()
     {
         Explorer explorer(qEnvironmentVariableIsSet("RETRYLAB_LIST"));
         QRandomGenerator random(qEnvironmentVariable("RETRYLAB_SEEDS", "1").toUInt());
@@ -104,7 +104,7 @@ private Q_SLOTS:
         QVERIFY(explorer.uses().value(Rule::Score) > 0);
     }
 
-    void shortSession()
+    SLOW void shortSession()
     {
         Explorer explorer(qEnvironmentVariableIsSet("RETRYLAB_LIST"));
         explorer.explore(0, 200);
