@@ -93,8 +93,9 @@ int testFileCommand(const Invocation &call, const Options &options)
     const auto code = readSourceBytes(path);
     if (!code)
         return usageError(code.error().text());
+    const QString source = QString::fromUtf8(*code);
     const Assignment &assignment = call.has(u"assignment") ? assignmentWithId(call.value(u"assignment"))
-                                                           : likelyAssignmentOf(path, QString::fromUtf8(*code));
+                                                           : likelyAssignmentOf(path, source);
     if (!call.has(u"assignment"))
         complain(CommandLineText::tr("testing with --assignment %1").arg(assignment.id));
     return testAndReport(courseOptions(assignment, path), call, options, {{QStringLiteral("assignment"), assignment.id}});
