@@ -7,6 +7,7 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QPainter>
+#include <QScopedValueRollback>
 #include <QStyledItemDelegate>
 
 using namespace Qt::StringLiterals;
@@ -87,10 +88,37 @@ private:
     bool m_isInteractive;
 };
 
+/// Shortens each line of a title by itself. Qt 6.8 measures two lines as one, and shortens titles that fit.
+class TwoLineHeader : public QHeaderView
+{
+public:
+    TwoLineHeader() : QHeaderView(Qt::Horizontal) { setTextElideMode(Qt::ElideNone); }
+
+protected:
+    void paintSection(QPainter *painter, const QRect &rect, int section) const override
+    {
+        const QScopedValueRollback room(m_room, rect.width() - 2 * style()->pixelMetric(QStyle::PM_HeaderMargin, nullptr, this));
+        QHeaderView::paintSection(painter, rect, section);
+    }
+
+    void initStyleOptionForIndex(QStyleOptionHeader *option, int section) const override
+    {
+        QHeaderView::initStyleOptionForIndex(option, section);
+        QStringList lines = option->text.split(u'\n');
+        for (QString &line : lines)
+            line = fontMetrics().elidedText(line, Qt::ElideRight, m_room);
+        option->text = lines.join(u'\n');
+    }
+
+private:
+    mutable int m_room = QWIDGETSIZE_MAX; ///< Unlimited while a section is measured.
+};
+
 } // namespace
 
 GuaranteeView::GuaranteeView(bool isInteractive)
 {
+    setHorizontalHeader(new TwoLineHeader);
     setObjectName(u"guaranteeTable"_s);
     setModel(&m_model);
     setItemDelegate(new GuaranteeDelegate(m_model, isInteractive, this));
@@ -105,7 +133,6 @@ GuaranteeView::GuaranteeView(bool isInteractive)
     horizontalHeader()->setHighlightSections(false);
     horizontalHeader()->setStretchLastSection(true);
     horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    horizontalHeader()->setTextElideMode(Qt::ElideRight);
     connect(this, &QTableView::clicked, this, &GuaranteeView::choose);
 }
 
