@@ -220,7 +220,7 @@ private Q_SLOTS:
         m_environment = QProcessEnvironment::systemEnvironment();
     }
 
-    EXHAUSTIVE void pythonEndsAsTheLab()
+    SLOW EXHAUSTIVE void pythonEndsAsTheLab()
     {
         QTemporaryDir folder;
         QList<Job> jobs;
@@ -236,7 +236,7 @@ private Q_SLOTS:
         compareWithLab(jobs);
     }
 
-    EXHAUSTIVE void javaScriptEndsAsTheLab()
+    SLOW EXHAUSTIVE void javaScriptEndsAsTheLab()
     {
         QTemporaryDir folder;
         QList<Job> jobs;

@@ -126,7 +126,7 @@ private Q_SLOTS:
         for (const Design &design : builtInDesigns() + designsThatAnswerFirst())
             sample.newRow(design.id) << design.id;
     }
-    EXHAUSTIVE void matchesTheCoreAtEveryEventOfEveryDesign()
+    SLOW EXHAUSTIVE void matchesTheCoreAtEveryEventOfEveryDesign()
     {
         QFETCH(QString, design);
         LabTest lab;

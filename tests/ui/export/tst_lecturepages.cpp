@@ -324,7 +324,7 @@ private Q_SLOTS:
         sample.newRow("without the guarantees") << QStringList{"runs.retrylab"};
         sample.newRow("the supplied lecture") << QStringList();
     }
-    EXHAUSTIVE void slidesGiveTheSameBytes()
+    SLOW EXHAUSTIVE void slidesGiveTheSameBytes()
     {
         QFETCH(const QStringList, input);
         QList<SavedRun> steps = m_chapter;

@@ -258,7 +258,7 @@ private Q_SLOTS:
             sample.newRow(QString::asprintf("%s 125 %%", language)) << language << QSize(1366, 768) << 125;
         }
     }
-    EXHAUSTIVE void nothingIsClipped()
+    SLOW EXHAUSTIVE void nothingIsClipped()
     {
         QFETCH(QString, language);
         QFETCH(QSize, size);

@@ -76,7 +76,7 @@ private Q_SLOTS:
         QTest::newRow("power cut after the traffic") << "clientMode=continuous run cutTraffic cutOutcomes=1 timeline=9";
         QTest::newRow("one unsafe kill point") << "design=cache-after-commit tries=1 everyGap";
     }
-    void earlierFindings()
+    SLOW void earlierFindings()
     {
         QFETCH(QString, script);
         const QStringList actions = script.split(u' ');
