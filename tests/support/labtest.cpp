@@ -164,7 +164,9 @@ QList<qint64> childProcesses(qint64 parent)
     for (const QString &pid : QDir(QStringLiteral("/proc")).entryList(QDir::Dirs)) {
         bool isProcess = false;
         const qint64 number = pid.toLongLong(&isProcess);
-        if (isProcess && factsOf(pid).value(1) == wanted)
+        // A sanitizer starts its symbolizer to match a suppression, and keeps it running.
+        if (isProcess && factsOf(pid).value(1) == wanted &&
+            !QFile::symLinkTarget(QStringLiteral("/proc/%1/exe").arg(pid)).contains(u"llvm-symbolizer"))
             children << number;
     }
     return children;
