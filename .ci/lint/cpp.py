@@ -40,7 +40,8 @@ def unity_groups() -> list[Group]:
         unit = Path(entry["file"])
         names = re.findall(r'#include "(.+)"', unit.read_text(encoding="utf-8")) if unit.parent.name == "Unity" else [unit]
         files = [Path(name).resolve() for name in names]
-        groups.append(Group([*with_strict_qt(flags), "-w"], [file for file in files if not file.is_relative_to(BUILD.resolve())]))
+        sources = [file for file in files if not file.is_relative_to(BUILD.resolve())]
+        groups.append(Group([*with_strict_qt(flags), "-Wno-everything"], sources))
     # A source for another platform gets the flags of a neighbour.
     for source in sorted(linted_files().difference(*(group.files for group in groups))):
         if source.suffix == ".cpp":
@@ -87,7 +88,8 @@ def check_group(group: Group, scratch: Path) -> Check:
     reported = sorted(with_includes(group.files) - legacy_files())
     names = "|".join(re.escape(f"{file.parent.name}/{file.name}") for file in reported)
     checks = ",".join("-" + name for name in MAIN_FILE_CHECKS)
-    return Check([*TIDY, f"--checks={checks}", f"--header-filter=/({names})$", str(unit), "--", *group.flags], stamp)
+    flags = [*group.flags, "-Wreserved-identifier"]
+    return Check([*TIDY, f"--checks={checks}", f"--header-filter=/({names})$", str(unit), "--", *flags], stamp)
 
 
 def check_individually(source: Path, flags: list[str]) -> Check:
@@ -101,8 +103,7 @@ def check_individually(source: Path, flags: list[str]) -> Check:
 
 def check_launcher(source: Path) -> Check:
     """The Linux package's launcher is not part of the build. Its script defines these macros."""
-    # _GNU_SOURCE is a reserved name, and glibc lacks the functions that the second check recommends.
-    checks = "-bugprone-reserved-identifier,-clang-analyzer-security.insecureAPI.DeprecatedOrUnsafeBufferHandling"
+    checks = "-clang-analyzer-security.insecureAPI.DeprecatedOrUnsafeBufferHandling"  # glibc lacks what it recommends.
     macros = ['-DVERSION="0"', "-DLONGEST_INTERPRETER=1024", "-DARCHIVE_SIZE=1000"]
     return Check([*TIDY, f"--checks={checks}", str(source), "--", *macros])
 

@@ -14,6 +14,7 @@ GROUP_BUGS = {
     "cplusplus.NewDelete": "int e() { int *p = new int(1); delete p; return *p; }",
     "deadcode.DeadStores": "void f(const QString &s) { auto n = s.size(); n = s.size() + 1; }",
     "bugprone-use-after-move": "QString g(QString s) { QString t = std::move(s); return s + t; }",
+    "reserved-identifier": "int _Reserved = 0;",
     "performance-unnecessary-value-param": "bool h(QStringList l) { return l.isEmpty(); }",
 }
 INDIVIDUAL_BUGS = {

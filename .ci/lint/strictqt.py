@@ -24,5 +24,8 @@ def write_overlay(qt_core: Path) -> Path:
 
 
 def with_strict_qt(flags: list[str]) -> list[str]:
-    qt_core = next((Path(flag) for flag in flags if flag.endswith("/QtCore")), None)
-    return ["-isystem", str(write_overlay(qt_core)), *flags] if qt_core else flags
+    qt_core = next((flag for flag in flags if flag.endswith("/QtCore")), None)
+    if not qt_core:
+        return flags
+    option = "-I" if qt_core.startswith("-I") else "-isystem"  # Every -I is searched before any -isystem.
+    return [option, str(write_overlay(Path(qt_core.removeprefix("-I")))), *flags]

@@ -165,7 +165,8 @@ private Q_SLOTS:
                 for (const QString &spelling : recorded["names"].toVariant().toStringList()) {
                     const QByteArray where = (name + ' ' + spelling).toUtf8();
                     const Option *option = command->findNamed(spelling.mid(spelling.startsWith("--") ? 2 : 1));
-                    QVERIFY2(option && option->listing != Option::Listing::Ignored, where);
+                    if (!option || option->listing == Option::Listing::Ignored)
+                        QFAIL(where);
                     QVERIFY2(option->takesValue() == recorded["takesValue"].toBool(), where);
                     QVERIFY2(!recorded["default"].isString() || option->defaultValue == recorded["default"].toString(), where);
                     for (const QString &choice : recorded["choices"].toVariant().toStringList())

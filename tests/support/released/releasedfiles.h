@@ -28,6 +28,6 @@ QString writableCopy(const QString &from, const QString &to);
 /// Fails with the lines of a list of problems, unless it is empty.
 #define VERIFY_NONE(problems)                                                  \
     do {                                                                       \
-        const QStringList problemLines = (problems);                           \
+        const QStringList &problemLines = (problems);                          \
         QVERIFY2(problemLines.isEmpty(), qPrintable(problemLines.join('\n'))); \
     } while (false)
