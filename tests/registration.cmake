@@ -10,14 +10,15 @@ endfunction()
 retrylab_read_list(costs costs.txt)
 
 function(retrylab_register name label part program)
-    # Both limits only detect a hang. An exhaustive search is long, and under Wine each worker takes a second to start.
+    # Both limits only detect a hang. Outside the quick part, one wait can cover a whole search, and under Wine each
+    # worker takes a second to start.
     set(environment RETRYLAB_PART=${part} QT_QPA_PLATFORM=offscreen LANG=C.UTF-8 LC_ALL=C.UTF-8)
     set(seconds 900)
     if(WIN32 OR part STREQUAL exhaustive)
         set(seconds 3600)
         list(APPEND environment RETRYLAB_WAIT_SECONDS=1800)
-    elseif(RETRYLAB_SANITIZE)
-        list(APPEND environment RETRYLAB_WAIT_SECONDS=400)
+    elseif(RETRYLAB_SANITIZE OR part STREQUAL rest)
+        list(APPEND environment RETRYLAB_WAIT_SECONDS=300)
     endif()
     list(APPEND environment QTEST_FUNCTION_TIMEOUT=${seconds}000)
     set(cost 1)
