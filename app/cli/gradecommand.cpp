@@ -1,4 +1,7 @@
 #include "classroom/gradebook/gradebookfill.h"
+#include "classroom/gradebook/gradebookmatch.h"
+#include "classroom/gradebook/gradebookreader.h"
+#include "classroom/gradebook/uploadsteps.h"
 #include "classroom/grading/feedbackfolder.h"
 #include "classroom/grading/gradesheet.h"
 #include "classroom/grading/gradestore.h"
@@ -74,16 +77,17 @@ bool sharesResults(const Invocation &call, const GradingOptions &grading)
            grading.seed == usual.seed;
 }
 
-/// Includes what the teacher has entered in the window.
-GradeRecord gradeWithEdit(const Submission &submission, const GradingOptions &grading)
+GradeRecord testedRecord(const Submission &submission, const GradingOptions &grading)
 {
-    GradeRecord record = recordOf(submission, gradeSubmission(submission, grading), grading.requiresStrictDurability);
-    const GradeStore::Entry stored = GradeStore(*grading.assignment).read(submission);
-    record.edit = stored.edit;
-    if (stored.damage)
-        complain(stored.damage->text());
-    record.hasOutdatedEdit = !stored.outdatedEdit.isEmpty();
-    return record;
+    return recordOf(submission, gradeSubmission(submission, grading), grading.requiresStrictDurability);
+}
+
+/// Adds what the teacher has entered in the window.
+void addReview(GradeRecord &record, const Review &review)
+{
+    record.setReview(review);
+    if (review.damage)
+        complain(review.damage->text());
 }
 
 struct GradebookTarget
@@ -151,7 +155,7 @@ public:
                 showProgress(submission, checks, all.size());
             };
             showProgress(submission, 0, all.size());
-            add(submission, gradeWithEdit(submission, grading), grading);
+            add(submission, testedRecord(submission, grading), grading);
         }
         return report();
     }
@@ -174,14 +178,37 @@ private:
         const std::lock_guard lock(m_mutex);
         if (m_isReported) // The signal's clean-up may have broken this test.
             return;
+        const GradeStore store(*grading.assignment);
         m_grades << grade;
+        m_reviews << store.readReview(submission);
+        m_grades.last().setReview(m_reviews.constLast());
         if (sharesResults(m_call, grading) && grade.testStatus != Grade::Status::Error) {
             const GradingSettings settings{grading.command.trimmed(), grading.build.trimmed(), grading.mainName, grade.isStrict};
-            static_cast<void>(
-                GradeStore(*grading.assignment).writeResult(submission, grade, settings)); // The window can grade again.
+            if (const auto stored = store.writeResult(submission, grade, settings); !stored && !m_storeError)
+                m_storeError = stored.error();
         }
+        writePage(m_grades.constLast());
+    }
+
+    void writePage(const GradeRecord &grade)
+    {
         if (const auto written = m_pages.write(grade); !written && !m_writeError)
             m_writeError = written.error();
+    }
+
+    /// Grading takes minutes, during which the teacher may have changed a review in the window.
+    void reloadReviews()
+    {
+        QList<Review> current;
+        for (qsizetype index = 0; index < m_grades.size(); ++index) {
+            current << GradeStore(*m_grades[index].assignment).readReview(m_submissions[index]);
+            addReview(m_grades[index], current.constLast());
+        }
+        if (std::exchange(m_reviews, current) == current)
+            return;
+        m_pages = FeedbackFolder(m_pageFolder);
+        for (const GradeRecord &grade : std::as_const(m_grades))
+            writePage(grade);
     }
 
     Result<> writeGradebook() const
@@ -191,12 +218,14 @@ private:
         const FilledGradebook filled = fillGradebook(m_gradebook->book, m_gradebook->column, m_submissions, m_grades);
         if (const auto written = writeWhole(m_gradebook->path, filled.file); !written)
             return written.error();
-        for (const QString &line : gradebookReport(filled, m_gradebook->column, m_gradebook->path))
+        for (const QString &line : gradebookReport(filled, m_gradebook->book, m_gradebook->column, m_gradebook->path))
             complain(line);
         if (!filled.toReview.isEmpty())
             complain(
                 CommandLineText::tr("To review them, open this class in the window (Lessons › Class results, or Class results "
                                     "from a zip file). Then fill in the gradebook there, and use that copy instead."));
+        complain(CommandLineText::tr("To upload the copy to %1:").arg(platformTitle(m_gradebook->book.platform)) +
+                 QStringLiteral("\n  ") + uploadSteps(m_gradebook->book.platform).join(QStringLiteral("\n  ")));
         return Done{};
     }
 
@@ -206,11 +235,16 @@ private:
         if (std::exchange(m_isReported, true))
             return ExitCouldNotRun;
         m_progress.write({});
+        reloadReviews();
         printGrades(m_grades, m_call, m_options);
         std::fflush(stdout);
         complain(gradingTotalsText(m_grades, m_submissions.size()));
         if (const auto edited = std::ranges::count_if(m_grades, [](const GradeRecord &one) { return !one.edit.isEmpty(); }))
             complain(CommandLineText::tr("Submissions with a score or comment from the window: %1").arg(edited));
+        if (m_storeError)
+            complain(CommandLineText::tr("warning: %1")
+                         .arg(CommandLineText::tr("Results could not be saved for the window, which will have to grade again. %1")
+                                  .arg(m_storeError->text())));
         if (m_grades.size() < m_submissions.size()) {
             QStringList names;
             for (const Submission &submission : m_submissions.sliced(m_grades.size()))
@@ -238,7 +272,9 @@ private:
     FeedbackFolder m_pages;
     ProgressLine m_progress;
     QList<GradeRecord> m_grades;
+    QList<Review> m_reviews;           ///< One for each grade.
     std::optional<Error> m_writeError; ///< The first one.
+    std::optional<Error> m_storeError; ///< The first one. The outputs are still complete, so it is only a warning.
     bool m_isReported = false;
 };
 
@@ -283,8 +319,10 @@ int gradeCommand(const Invocation &call, const Options &options)
         found->submissions, [&grading](const Submission &submission) { return hasProgramToRun(submission, grading); });
     if (programs == 0) {
         QList<GradeRecord> grades;
-        for (const Submission &submission : found->submissions)
-            grades << gradeWithEdit(submission, grading);
+        for (const Submission &submission : found->submissions) {
+            grades << testedRecord(submission, grading);
+            addReview(grades.last(), GradeStore(assignment).readReview(submission));
+        }
         printGrades(grades, call, options);
         complain(noProgramAdvice(call, path));
         return found->damage ? runError(*found->damage) : ExitUnexpected;

@@ -2133,6 +2133,14 @@
         <source>What to export. Default: slides for .pdf, powerpoint for .pptx, word for .docx, page for .html, runs for .retrylab, and figures for a name without an extension.</source>
         <translation>내보낼 종류. 기본값: .pdf는 slides, .pptx는 powerpoint, .docx는 word, .html은 page, .retrylab은 runs, 확장자가 없으면 figures.</translation>
     </message>
+    <message>
+        <source>To upload the copy to %1:</source>
+        <translation>사본을 %1에 올리는 방법:</translation>
+    </message>
+    <message>
+        <source>Results could not be saved for the window, which will have to grade again. %1</source>
+        <translation>결과를 저장하지 못했으므로 창에서는 다시 채점해야 합니다. %1</translation>
+    </message>
 </context>
 <context>
     <name>CommitPhase</name>
@@ -8227,10 +8235,6 @@ email</source>
         <translation>피드백 페이지를 %1에 저장했습니다.</translation>
     </message>
     <message>
-        <source>For Moodle, upload %1.</source>
-        <translation>Moodle에는 %1 파일을 올리세요.</translation>
-    </message>
-    <message>
         <source>The hand-in</source>
         <translation>제출물</translation>
     </message>
@@ -9119,10 +9123,6 @@ email</source>
         <translation>%1 재시도</translation>
     </message>
     <message>
-        <source>It is not a CSV file. In your spreadsheet, save it as CSV UTF-8.</source>
-        <translation>CSV 파일이 아닙니다. 스프레드시트에서 CSV UTF-8 형식으로 저장하세요.</translation>
-    </message>
-    <message>
         <source>Row %1 has an unclosed quotation mark.</source>
         <translation>%1행에 닫히지 않은 따옴표가 있습니다.</translation>
     </message>
@@ -9131,20 +9131,12 @@ email</source>
         <translation>‘Points Possible’ 행에 배점이 있는 과제가 없어 점수를 환산할 수 없습니다.</translation>
     </message>
     <message>
-        <source>It is neither the grading worksheet of a Moodle assignment nor a gradebook export from Canvas.</source>
-        <translation>Moodle 과제의 채점 워크시트도, Canvas에서 내보낸 성적부도 아닙니다.</translation>
-    </message>
-    <message>
         <source>%1 cannot be filled in. %2</source>
         <translation>%1에 점수를 채울 수 없습니다. %2</translation>
     </message>
     <message>
         <source>No student of the download is in this sheet from %1. Is it for another assignment or course?</source>
         <translation>제출한 학생 중 누구도 이 %1 성적부에 없습니다. 다른 과제나 강좌의 성적부가 아닌지 확인하세요.</translation>
-    </message>
-    <message>
-        <source>The sheet is from %1, but the file names of the download have no student IDs from there. Students are matched only by ID, so use the platform’s download without renaming its files.</source>
-        <translation>%1의 성적부이지만, 제출물의 파일 이름에는 그 플랫폼의 학생 ID가 없습니다. 학생은 ID로만 대조하므로, 플랫폼에서 내려받은 파일을 이름을 바꾸지 말고 사용하세요.</translation>
     </message>
     <message>
         <source>The copy would replace the original, %1. Rename or move one of them.</source>
@@ -9157,10 +9149,6 @@ email</source>
     <message>
         <source>Left unchanged, because they are not graded: %1</source>
         <translation>채점되지 않아 그대로 둔 학생: %1</translation>
-    </message>
-    <message>
-        <source>Left unchanged, because several submissions have their ID: %1</source>
-        <translation>같은 ID의 제출물이 여러 개여서 그대로 둔 학생: %1</translation>
     </message>
     <message>
         <source>Left unchanged, because their cell has text, such as EX for excused: %1</source>
@@ -9267,10 +9255,6 @@ email</source>
         <translation>이 프로그램은 엄격한 기준(--strict-durability)으로는 실패합니다.</translation>
     </message>
     <message>
-        <source>Every row needs the same maximum grade in points. In Moodle, check that the assignment’s grade type is Point, and download the worksheet again.</source>
-        <translation>모든 행에 같은 최고 성적이 숫자로 있어야 합니다. Moodle에서 과제의 성적 유형이 점수(Point)인지 확인하고 워크시트를 다시 내려받으세요.</translation>
-    </message>
-    <message>
         <source>Saved %1. The column “%2” is out of %4. Number of scores written: %3.</source>
         <translation>%1에 저장했습니다. ‘%2’ 열에 %3명의 점수를 %4점 만점으로 환산해 넣었습니다.</translation>
     </message>
@@ -9281,6 +9265,166 @@ email</source>
     <message>
         <source>Stages with checks that were not run</source>
         <translation>실행하지 못한 검사가 있는 단계</translation>
+    </message>
+    <message>
+        <source>It is a Canvas export, but no row has a number in the column “ID”.</source>
+        <translation>Canvas에서 내보낸 파일이지만 ‘ID’ 열에 숫자가 있는 행이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Row %1 is not valid UTF-8. In your spreadsheet, save the sheet as CSV UTF-8.</source>
+        <translation>%1행이 올바른 UTF-8이 아닙니다. 스프레드시트에서 CSV UTF-8 형식으로 저장하세요.</translation>
+    </message>
+    <message>
+        <source>row %1 (%2)</source>
+        <translation>%1행(%2)</translation>
+    </message>
+    <message>
+        <source>This is a group assignment, so members got their group’s score.</source>
+        <translation>그룹 과제이므로 구성원에게 그룹의 점수를 넣었습니다.</translation>
+    </message>
+    <message>
+        <source>Left unchanged, because several submissions or groups could be theirs: %1</source>
+        <translation>해당할 수 있는 제출물이나 그룹이 여러 개여서 그대로 둔 학생: %1</translation>
+    </message>
+    <message>
+        <source>Left unchanged, because the download has their number with another name: %1</source>
+        <translation>번호가 같은 제출물의 이름이 달라서 그대로 둔 학생: %1</translation>
+    </message>
+    <message>
+        <source>The download has these students under another name. If that is a group’s, only this member got the score, so enter it for the others: %1</source>
+        <translation>다음 학생은 제출물에 다른 이름이 붙어 있습니다. 그룹 이름이라면 이 학생에게만 점수를 넣었으니, 나머지 구성원의 점수는 직접 입력하세요: %1</translation>
+    </message>
+    <message>
+        <source>Left out of the copy, because they have no student ID: %1</source>
+        <translation>학생 ID가 없어서 사본에서 뺀 행: %1</translation>
+    </message>
+    <message>
+        <source>The copy has only this assignment’s column, so importing it cannot change other assignments.</source>
+        <translation>사본에는 이 과제의 열만 있으므로, 가져와도 다른 과제의 성적은 바뀌지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Its title there is “%1”, because Canvas would skip the original as one of its totals.</source>
+        <translation>원래 제목은 Canvas가 합계 열로 보고 건너뛰므로, 사본에서는 ‘%1’(으)로 바꾸었습니다.</translation>
+    </message>
+    <message>
+        <source>The sheet was not in UTF-8, and was read as %1. If text in the copy looks wrong, save the sheet as CSV UTF-8 and fill it in again.</source>
+        <translation>성적부가 UTF-8이 아니어서 %1 인코딩으로 읽었습니다. 사본의 글자가 깨져 보이면 성적부를 CSV UTF-8 형식으로 저장한 뒤 다시 채우세요.</translation>
+    </message>
+    <message>
+        <source>No student matches by both number and name. For example, row %1 is “%2”, but the download has “%3” with that number. Download the submissions and the worksheet again from the same assignment, and keep the worksheet’s columns for the name and the group.</source>
+        <translation>번호와 이름이 모두 일치하는 학생이 없습니다. 예를 들어 %1행의 이름은 ‘%2’인데, 번호가 같은 제출물의 이름은 ‘%3’입니다. 제출물과 워크시트를 같은 과제에서 다시 내려받고, 워크시트의 이름 열과 그룹 열을 지우지 마세요.</translation>
+    </message>
+    <message>
+        <source>The download has Canvas’s anonymous IDs, which its gradebook export lacks. Enter these scores in SpeedGrader.</source>
+        <translation>제출물에는 Canvas의 익명 ID가 붙어 있는데, 내보낸 성적부에는 그 ID가 없습니다. 점수를 SpeedGrader에서 입력하세요.</translation>
+    </message>
+    <message>
+        <source>The sheet is from %1, but the download is from %2.</source>
+        <translation>성적부는 %1에서, 제출물은 %2에서 내려받은 것입니다.</translation>
+    </message>
+    <message>
+        <source>The sheet is from %1, but the download’s names, such as “%2”, have no student IDs from there. Use the platform’s download without renaming its files.</source>
+        <translation>%1의 성적부이지만, ‘%2’ 같은 제출물 이름에는 그 플랫폼의 학생 ID가 없습니다. 플랫폼에서 내려받은 파일을 이름을 바꾸지 말고 사용하세요.</translation>
+    </message>
+    <message>
+        <source>For Moodle, use “Download grading worksheet” in the assignment. For Canvas, use “Export” in Grades.</source>
+        <translation>Moodle에서는 과제의 ‘채점 워크시트 다운로드’(Download grading worksheet)를, Canvas에서는 성적 화면의 ‘내보내기’(Export)를 사용하세요.</translation>
+    </message>
+    <message>
+        <source>It is an office document, not a CSV file. In your spreadsheet, save it as CSV UTF-8.</source>
+        <translation>CSV 파일이 아니라 오피스 문서입니다. 스프레드시트에서 CSV UTF-8 형식으로 저장하세요.</translation>
+    </message>
+    <message>
+        <source>It is a zip file, not a CSV file.</source>
+        <translation>CSV 파일이 아니라 zip 파일입니다.</translation>
+    </message>
+    <message>
+        <source>It is a PDF, not a CSV file.</source>
+        <translation>CSV 파일이 아니라 PDF입니다.</translation>
+    </message>
+    <message>
+        <source>It is a web page or XML, not a CSV file.</source>
+        <translation>CSV 파일이 아니라 웹 페이지나 XML입니다.</translation>
+    </message>
+    <message>
+        <source>It is empty.</source>
+        <translation>빈 파일입니다.</translation>
+    </message>
+    <message>
+        <source>It is Retry Lab’s own table of grades.</source>
+        <translation>Retry Lab이 만든 채점 결과 표입니다.</translation>
+    </message>
+    <message>
+        <source>It is a Blackboard gradebook. Only Moodle’s and Canvas’s sheets are supported.</source>
+        <translation>Blackboard의 성적부입니다. Moodle과 Canvas의 성적부만 지원합니다.</translation>
+    </message>
+    <message>
+        <source>Row 1 begins with “%1”, which is the header of neither Moodle’s grading worksheet nor Canvas’s gradebook export.</source>
+        <translation>1행이 ‘%1’(으)로 시작합니다. Moodle의 채점 워크시트나 Canvas에서 내보낸 성적부의 머리글이 아닙니다.</translation>
+    </message>
+    <message>
+        <source>It is an export of Moodle’s course gradebook, which has no participant numbers.</source>
+        <translation>Moodle의 강좌 성적부를 내보낸 파일이어서 참가자 번호가 없습니다.</translation>
+    </message>
+    <message>
+        <source>The worksheet has no maximum grade in points. In Moodle, check that the assignment’s grade type is Point, and download the worksheet again.</source>
+        <translation>워크시트에 숫자로 된 최대 성적이 없습니다. Moodle에서 과제의 성적 유형이 점수(Point)인지 확인하고 워크시트를 다시 내려받으세요.</translation>
+    </message>
+    <message>
+        <source>Row %1 has the maximum grade “%2”, but other rows have %3. Correct or remove that row.</source>
+        <translation>%1행의 최대 성적은 ‘%2’인데 다른 행은 %3입니다. 그 행을 고치거나 지우세요.</translation>
+    </message>
+    <message>
+        <source>The worksheet lists no participants. In Moodle, clear the filters above the submissions, and download it again.</source>
+        <translation>워크시트에 참가자가 없습니다. Moodle에서 제출물 목록의 필터를 해제하고 다시 내려받으세요.</translation>
+    </message>
+    <message>
+        <source>Row %1, the header, has no column for the grade. Download the worksheet again.</source>
+        <translation>머리글인 %1행에 성적 열이 없습니다. 워크시트를 다시 내려받으세요.</translation>
+    </message>
+    <message>
+        <source>The sheet is not in UTF-8, and its encoding is uncertain: as %1, row %2 reads “%3”. In your spreadsheet, save it as CSV UTF-8.</source>
+        <translation>성적부가 UTF-8이 아니며 인코딩을 확정할 수 없습니다. %1 인코딩으로 읽으면 %2행의 이름이 ‘%3’입니다. 스프레드시트에서 CSV UTF-8 형식으로 저장하세요.</translation>
+    </message>
+    <message>
+        <source>If anyone has graded this assignment since you downloaded the sheet, download it again and fill in the new one. An old sheet restores its old grades.</source>
+        <translation>성적부를 내려받은 뒤에 누군가 이 과제를 채점했다면, 다시 내려받아 새 파일을 채우세요. 예전 파일을 올리면 예전 성적으로 돌아갑니다.</translation>
+    </message>
+    <message>
+        <source>On the assignment’s submissions page, choose “Upload grading worksheet” and add the copy. Moodle must be in the worksheet’s language.</source>
+        <translation>과제의 제출물 페이지에서 ‘채점 워크시트를 업로드’(Upload grading worksheet)를 선택하고 사본을 추가하세요. Moodle의 언어가 워크시트와 같아야 합니다.</translation>
+    </message>
+    <message>
+        <source>Tick “Allow updating records that have been modified more recently in Moodle than in the spreadsheet”, or Moodle may skip every score. Upload, check the preview and confirm.</source>
+        <translation>‘스프레드시트에서보다 무들에서 더 최근에 수정된 레코드 업데이트 허용’(Allow updating records that have been modified more recently in Moodle than in the spreadsheet)을 체크하세요. 체크하지 않으면 점수를 모두 건너뛸 수 있습니다. 업로드한 뒤 미리 보기를 확인하고 확정하세요.</translation>
+    </message>
+    <message>
+        <source>For the feedback pages, then choose “Upload multiple feedback files in a zip” and add moodle-feedback.zip.</source>
+        <translation>피드백 페이지는 그다음에 ‘zip 파일로 여러 피드백 파일 업로드’(Upload multiple feedback files in a zip)에서 moodle-feedback.zip으로 올리세요.</translation>
+    </message>
+    <message>
+        <source>In the course’s Grades, choose “Import” and upload the copy.</source>
+        <translation>과목의 성적(Grades) 화면에서 ‘가져오기’(Import)를 선택하고 사본을 올리세요.</translation>
+    </message>
+    <message>
+        <source>Check the preview, and press “Save Changes”.</source>
+        <translation>미리 보기를 확인하고 변경 내용을 저장(Save Changes)하세요.</translation>
+    </message>
+    <message>
+        <source>Two different reviews were saved. Choose one in the window.</source>
+        <translation>서로 다른 검토 내용 두 개가 저장되어 있습니다. 창에서 하나를 고르세요.</translation>
+    </message>
+    <message>
+        <source>Your review cannot be read.</source>
+        <translation>검토 내용을 읽을 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>another Retry Lab has locked it</source>
+        <translation>다른 Retry Lab이 파일을 잠갔습니다</translation>
+    </message>
+    <message>
+        <source>For Moodle, upload %1 after the grading worksheet.</source>
+        <translation>Moodle에는 채점 워크시트를 먼저 올린 뒤 %1 파일을 올리세요.</translation>
     </message>
 </context>
 <context>
@@ -13806,10 +13950,6 @@ in progress</source>
         <translation>이어서 채점…</translation>
     </message>
     <message>
-        <source>The grades could not be saved. %1</source>
-        <translation>채점 결과를 저장하지 못했습니다. %1</translation>
-    </message>
-    <message>
         <source>These grades are for the previous settings. Grade again to apply the new ones.</source>
         <translation>이전 설정으로 채점한 결과입니다. 새 설정을 적용하려면 다시 채점하세요.</translation>
     </message>
@@ -13832,6 +13972,14 @@ in progress</source>
     <message>
         <source>Saved automatically for when you reopen this class. Export again after any change.</source>
         <translation>자동 저장되어 학급을 다시 열면 이어집니다. 내용을 바꾸면 다시 내보내세요.</translation>
+    </message>
+    <message>
+        <source>The grades could not be saved, and saving is being retried. %1</source>
+        <translation>채점 결과를 저장하지 못해 다시 시도하고 있습니다. %1</translation>
+    </message>
+    <message>
+        <source>Submissions with two different reviews: %1</source>
+        <translation>검토 내용이 서로 다른 제출물: %1</translation>
     </message>
 </context>
 <context>
@@ -13928,24 +14076,8 @@ in progress</source>
         <translation>프로그램</translation>
     </message>
     <message>
-        <source>Discard the grades?</source>
-        <translation>채점 결과를 버릴까요?</translation>
-    </message>
-    <message>
-        <source>Discard</source>
-        <translation>버리기</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>취소</translation>
-    </message>
-    <message>
         <source>Students: %1 · with answers to lessons: %2</source>
         <translation>학생 %1명 · 수업 답안을 낸 학생 %2명</translation>
-    </message>
-    <message>
-        <source>Some grades or comments could not be saved. If you close this window, they may be lost.</source>
-        <translation>일부 채점 결과나 의견을 저장하지 못했습니다. 이 창을 닫으면 사라질 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -15296,8 +15428,12 @@ in progress</source>
         <translation>CSV 파일 (*.csv)</translation>
     </message>
     <message>
-        <source>Upload the copy to your learning platform.</source>
-        <translation>이 사본을 학습 플랫폼에 올리세요.</translation>
+        <source>The copy</source>
+        <translation>사본</translation>
+    </message>
+    <message>
+        <source>To upload the copy to %1:</source>
+        <translation>사본을 %1에 올리는 방법:</translation>
     </message>
 </context>
 <context>
@@ -18280,6 +18416,41 @@ end</source>
     </message>
 </context>
 <context>
+    <name>retrylab::ReviewConflictBar</name>
+    <message>
+        <source>Another review of this submission was saved. No score goes into the gradebook until you choose.</source>
+        <translation>이 제출물에 다른 검토 내용도 저장되어 있습니다. 하나를 고를 때까지 성적부에 점수를 넣지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The other review</source>
+        <translation>다른 검토 내용</translation>
+    </message>
+    <message>
+        <source>Score: %1</source>
+        <translation>점수: %1</translation>
+    </message>
+    <message>
+        <source>Score: from the tests</source>
+        <translation>점수: 검사 결과 그대로</translation>
+    </message>
+    <message>
+        <source>No comment</source>
+        <translation>의견 없음</translation>
+    </message>
+    <message>
+        <source>Comment: %1</source>
+        <translation>의견: %1</translation>
+    </message>
+    <message>
+        <source>Use this other review</source>
+        <translation>이 검토 내용 사용</translation>
+    </message>
+    <message>
+        <source>Keep the review below</source>
+        <translation>아래 검토 내용 유지</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::ReviewPane</name>
     <message>
         <source>a step of the failing run</source>
@@ -18348,6 +18519,10 @@ end</source>
     <message>
         <source>Next to review</source>
         <translation>다음 검토 대상</translation>
+    </message>
+    <message>
+        <source>Enter your review again</source>
+        <translation>검토 내용을 다시 입력하세요</translation>
     </message>
 </context>
 <context>
@@ -18934,6 +19109,29 @@ end</source>
     <message>
         <source>Rewind all panels to any point in the run</source>
         <translation>모든 패널을 실행의 원하는 시점으로 되감습니다</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::SaveBeforeClosing</name>
+    <message>
+        <source>Discard the grades?</source>
+        <translation>채점 결과를 버릴까요?</translation>
+    </message>
+    <message>
+        <source>Some grades or comments could not be saved. If you close this window, they may be lost.</source>
+        <translation>일부 채점 결과나 의견을 저장하지 못했습니다. 이 창을 닫으면 사라질 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>다시 시도</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>버리기</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>취소</translation>
     </message>
 </context>
 <context>

@@ -199,7 +199,7 @@ private Q_SLOTS:
             handIn["version"] = versions["Hand-in"] + ahead;
             QCOMPARE(bool(HandIn::fromJson(QJsonDocument(handIn).toJson(), "hand-in")), ahead == 0);
         }
-        QVERIFY(GradeStore(handlerAssignment(), m_scratch->path()).writeEdit(gradedSubmission(), {1, "Comment"}));
+        QVERIFY(GradeStore(handlerAssignment(), m_scratch->path()).changeReview(gradedSubmission(), {{}, {1, "Comment"}}));
         QDirIterator edits(m_scratch->path(), {"*-edit.json"}, QDir::Files, QDirIterator::Subdirectories);
         QVERIFY(edits.hasNext());
         QCOMPARE(released::readObject(edits.next()).value("version").toInt(), versions["Grades"]);
@@ -387,10 +387,10 @@ private Q_SLOTS:
     {
         QFETCH(QString, path);
         using Status = CheckResult::Status;
-        const GradeStore::Entry entry = GradeStore(handlerAssignment(), path).read(gradedSubmission());
-        QVERIFY(entry.edit == (TeacherEdit{2.5, "잘했어요. Use one COMMIT."}));
-        QVERIFY(entry.result);
-        const GradeStore::TestResult result = entry.result.value_or(GradeStore::TestResult());
+        const GradeStore store(handlerAssignment(), path);
+        QVERIFY(store.readReview(gradedSubmission()) == (Review{{2.5, "잘했어요. Use one COMMIT."}}));
+        QVERIFY(store.readResult(gradedSubmission()));
+        const GradeStore::TestResult result = store.readResult(gradedSubmission()).value_or(GradeStore::TestResult());
         QVERIFY(result.settings == (GradingSettings{"python3 {}", "true", "submit.py", true}));
         QVERIFY(result.time.isValid());
         const GradeRecord &record = result.record;

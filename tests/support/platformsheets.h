@@ -22,6 +22,14 @@ inline const char
                            "\"K, Ben\",8,9,ben,A,EX,%2,\n"
                            "\"김, 하늘\",9,7,kim,B,,%3,\n";
 
+/// What is left of that export in the copy for "Handler (502)".
+inline const char *const kCanvasCopy = "Student,ID,SIS User ID,SIS Login ID,Section,Handler (502)\n"
+                                       ",,,,,Manual Posting\n"
+                                       "    Points Possible,,,,,30.00\n"
+                                       "\"L, Ada\",7,8,ada,A,%1\n"
+                                       "\"K, Ben\",8,9,ben,A,%2\n"
+                                       "\"김, 하늘\",9,7,kim,B,%3\n";
+
 inline QByteArray sheetWith(const char *sheet, const char *first = "", const char *second = "", const char *third = "")
 {
     return QByteArray(sheet).replace("%1", first).replace("%2", second).replace("%3", third);

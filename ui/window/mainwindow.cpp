@@ -412,6 +412,10 @@ void MainWindow::dropEvent(QDropEvent *event)
 
 void MainWindow::showClass(const QString &folder)
 {
+    for (ClassWindow *open : findChildren<ClassWindow *>()) {
+        if (open->isVisible() && open->shows(folder))
+            return open->showAgain();
+    }
     auto *window = new ClassWindow(folder, m_lessonsMenu->ownLessons(), this);
     new CopyController(window);
     connect(window, &ClassWindow::tablesWanted, window, [window](const QList<std::pair<QString, Sheet>> &sheets) {
@@ -536,7 +540,7 @@ void MainWindow::closeEvent(QCloseEvent *event)
     for (ClassWindow *results : findChildren<ClassWindow *>()) {
         if (results->isVisible() && results->hasUnsavedGrades()) {
             results->raise();
-            results->reject();
+            results->closeWhenSaved([this] { close(); });
             return event->ignore();
         }
     }

@@ -4,10 +4,12 @@
 #include "support/i18n/contexts.h"
 
 #include <QRegularExpression>
+#include <QSet>
 #include <QStringDecoder>
 
 #include <algorithm>
 #include <array>
+#include <optional>
 
 namespace retrylab {
 
@@ -17,51 +19,75 @@ namespace {
 
 constexpr char kUtf8Mark[] = "\xEF\xBB\xBF";
 
-/// A Western Excel saves in Windows-1252. Its accented letters stand alone, unlike the letters of other scripts.
-Result<QString> spreadsheetText(const QByteArray &bytes)
+struct SpreadsheetText
 {
-    static const QRegularExpression otherScript(uR"([\x80-\xff]{3})"_s), beyondLatin1(uR"([\x80-\x9f])"_s);
-    auto text = decodedText(bytes);
-    const QString latin = text ? QString() : QString::fromLatin1(bytes);
-    if (text || latin.contains(otherScript))
-        return text;
+    QString text;
+    QString guessedEncoding = {};
+};
+
+/// A Western Excel saves in Windows-1252. Its accented letters stand alone, unlike the letters of other scripts.
+std::optional<SpreadsheetText> spreadsheetText(const QByteArray &bytes)
+{
+    if (const auto text = decodedText(bytes)) {
+        const bool isUnicode = bytes.isValidUtf8() || bytes.contains('\0'); // UTF-16 and UTF-32 have zero bytes.
+        return SpreadsheetText{*text, isUnicode ? QString() : u"CP949"_s};
+    }
+    static const QRegularExpression otherScriptOrUtf8(uR"([\x80-\xff]{3}|[\xc2-\xc5][\x80-\xbf]|[\x00\x81\x8d\x8f\x90\x9d])"_s),
+        beyondLatin1(uR"([\x80-\x9f])"_s);
+    const QString latin = QString::fromLatin1(bytes), name = u"Windows-1252"_s;
+    if (latin.contains(otherScriptOrUtf8))
+        return std::nullopt;
     if (!latin.contains(beyondLatin1))
-        return latin;
+        return SpreadsheetText{latin, name};
     QStringDecoder western("windows-1252"); // Available only if Qt was built with ICU.
-    if (!western.isValid())
-        return text;
-    return QString(western(bytes));
+    return western.isValid() ? std::optional(SpreadsheetText{western(bytes), name}) : std::nullopt;
 }
 
+/// A title above the header may have no separators.
 QChar separatorOfHeader(const QString &text)
 {
-    static const QRegularExpression quoted(uR"("[^"]*")"_s), lineEnd(uR"([\r\n])"_s);
-    const QString header = text.left(100'000).remove(quoted).section(lineEnd, 0, 0);
-    return std::ranges::max(std::array{u',', u';', u'\t'}, {}, [&header](char16_t one) { return header.count(QChar(one)); });
+    static const QRegularExpression quoted(uR"("[^"]*")"_s), lineEnd(uR"([\r\n]+)"_s);
+    for (const QString &line : text.left(100'000).remove(quoted).split(lineEnd).mid(0, CsvTable::maxRowsAboveHeader)) {
+        const auto count = [&line](char16_t one) { return line.count(QChar(one)); };
+        if (const char16_t separator = std::ranges::max(std::array{u',', u';', u'\t'}, {}, count); count(separator) > 1)
+            return separator;
+    }
+    return u',';
 }
 
 } // namespace
 
 Result<CsvTable> CsvTable::parse(const QByteArray &bytes)
 {
-    if (bytes.startsWith("PK\3\4") || bytes.startsWith("\xD0\xCF\x11\xE0"))
-        return Error{
-            ErrorCode::BadArgument, ProgramText::tr("It is not a CSV file. In your spreadsheet, save it as CSV UTF-8."), {}};
-    auto text = spreadsheetText(bytes);
-    if (!text)
-        return text.error();
+    const auto decoded = spreadsheetText(bytes);
     CsvTable table;
-    table.m_hasByteOrderMark = text->toUtf8() != bytes;
-    static const QRegularExpression separatorLine(uR"(\A"?sep=."?\r?\n)"_s); // A hint for Excel, which no importer accepts.
-    text->remove(separatorLine);
-    table.m_separator = separatorOfHeader(*text);
-    if (const auto split = table.split(*text); !split)
+    const auto split = table.split(decoded ? decoded->text : QString::fromUtf8(bytes));
+    if (!decoded)
+        return Error{ErrorCode::BadArgument,
+                     ProgramText::tr("Row %1 is not valid UTF-8. In your spreadsheet, save the sheet as CSV UTF-8.")
+                         .arg(table.firstRowWith(QChar::ReplacementCharacter) + 1),
+                     {}};
+    if (!split)
         return split.error();
+    table.m_guessedEncoding = decoded->guessedEncoding;
+    table.m_hasByteOrderMark = decoded->text.toUtf8() != bytes;
     return table;
 }
 
-Result<> CsvTable::split(QStringView text)
+qsizetype CsvTable::firstRowWith(QChar character) const
 {
+    qsizetype row = 0;
+    const auto hasCharacter = [character](const Cell &cell) { return cell.text.contains(character); };
+    while (row + 1 < m_rows.size() && std::ranges::none_of(m_rows[row].cells, hasCharacter))
+        ++row;
+    return row;
+}
+
+Result<> CsvTable::split(QString content)
+{
+    static const QRegularExpression separatorLine(uR"(\A"?sep=."?\r?\n)"_s); // A hint for Excel, which no importer accepts.
+    const QStringView text = content.remove(separatorLine);
+    m_separator = separatorOfHeader(content);
     qsizetype at = 0;
     const auto skip = [&](QStringView expected) {
         const bool matches = text.sliced(at).startsWith(expected);
@@ -106,6 +132,34 @@ void CsvTable::setCell(qsizetype row, qsizetype column, const QString &text)
     QList<Cell> &cells = m_rows[row].cells;
     cells.resize(std::max(cells.size(), column + 1));
     cells[column].text = text;
+}
+
+qsizetype CsvTable::filledCellCount(qsizetype row) const
+{
+    return std::ranges::count_if(m_rows.value(row).cells, [](const Cell &cell) { return !cell.text.trimmed().isEmpty(); });
+}
+
+void CsvTable::keepColumns(const QList<qsizetype> &columns)
+{
+    for (Row &row : m_rows) {
+        if (row.cells.size() == 1 && row.cells.constFirst().text.isEmpty())
+            continue;
+        QList<Cell> kept;
+        for (const qsizetype column : columns)
+            kept << row.cells.value(column);
+        row.cells = kept;
+    }
+}
+
+void CsvTable::removeRows(const QList<qsizetype> &rows)
+{
+    const QSet<qsizetype> removed(rows.cbegin(), rows.cend());
+    QList<Row> kept;
+    for (qsizetype row = 0; row < m_rows.size(); ++row) {
+        if (!removed.contains(row))
+            kept << m_rows.at(row);
+    }
+    m_rows = kept;
 }
 
 QByteArray CsvTable::toBytes(QChar separator) const

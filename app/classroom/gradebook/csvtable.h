@@ -10,16 +10,26 @@ namespace retrylab {
 class CsvTable
 {
 public:
+    /// How far down a header is looked for, since a teacher may have added a title.
+    static constexpr qsizetype maxRowsAboveHeader = 10;
+
     /// Accepts the encodings and separators with which spreadsheets save. An error gives only the reason.
     static Result<CsvTable> parse(const QByteArray &bytes);
 
     qsizetype rowCount() const { return m_rows.size(); }
-    qsizetype columnCount() const { return m_rows.constFirst().cells.size(); } ///< Of the first row, which always exists.
+    qsizetype columnCount(qsizetype row) const { return m_rows.value(row).cells.size(); }
+    qsizetype filledCellCount(qsizetype row) const;
+    bool isBlank(qsizetype row) const { return filledCellCount(row) == 0; }
     /// Without surrounding spaces. Empty outside the table.
     QString cell(qsizetype row, qsizetype column) const;
     void setCell(qsizetype row, qsizetype column, const QString &text);
+    /// In this order. Empty lines stay empty.
+    void keepColumns(const QList<qsizetype> &columns);
+    void removeRows(const QList<qsizetype> &rows);
 
     QChar separator() const { return m_separator; }
+    /// "CP949" or "Windows-1252". Empty for Unicode, which needs no guess.
+    QString guessedEncoding() const { return m_guessedEncoding; }
     /// Always UTF-8. It has a byte-order mark if the original had one or another encoding, so that Excel can open it.
     QByteArray toBytes(QChar separator) const;
 
@@ -35,10 +45,12 @@ private:
         QString ending = {};
     };
 
-    Result<> split(QStringView text);
+    Result<> split(QString content);
+    qsizetype firstRowWith(QChar character) const;
 
     QList<Row> m_rows;
     QChar m_separator = u',';
+    QString m_guessedEncoding;
     bool m_hasByteOrderMark = false;
 };
 

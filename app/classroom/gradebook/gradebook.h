@@ -11,8 +11,8 @@ struct Gradebook
     struct Student
     {
         qsizetype row;
-        QString id; ///< As in the names of the downloaded files.
-        QString name;
+        QString id;
+        QString name; ///< For display. In a sheet without names, it is Moodle's identifier.
     };
     /// A column that can take scores.
     struct Column
@@ -23,18 +23,23 @@ struct Gradebook
     };
 
     CsvTable table;
-    LearningPlatform platform;
-    QList<Student> students;
-    QList<Column> columns; ///< Never empty.
+    LearningPlatform platform = LearningPlatform::None;
+    qsizetype headerRow = 0;
+    qsizetype idColumn = 0;
+    QList<Student> students = {};
+    QList<Column> columns = {};      ///< Never empty.
+    QList<qsizetype> addedRows = {}; ///< Not written by the platform, whose importer would take them for students.
 
+    QString title(qsizetype column) const { return table.cell(headerRow, column); }
+    qsizetype columnCount() const { return table.columnCount(headerRow); }
+    /// The first column whose whole title matches the regular expression, or -1.
+    qsizetype columnTitled(const QString &pattern) const;
     /// The columns with this title, or else those with it as their title without Canvas's ID, or as that ID.
     QList<Column> columnsNamed(const QString &name) const;
 };
 
-/// An error gives only the reason.
-Result<Gradebook> parseGradebook(const QByteArray &bytes);
-/// Blocks.
-Result<Gradebook> readGradebook(const QString &path);
+/// "Moodle", "Canvas" or "Blackboard".
+QString platformTitle(LearningPlatform platform);
 
 /// Reads a number with a decimal point or a decimal comma. As in Canvas's importer, the last separator is the decimal one.
 std::optional<double> gradebookNumber(const QString &text);

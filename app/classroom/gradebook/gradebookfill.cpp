@@ -1,9 +1,12 @@
 #include "classroom/gradebook/gradebookfill.h"
 
+#include "classroom/gradebook/canvasexport.h"
+#include "classroom/gradebook/gradebookmatch.h"
 #include "model/design/request.h"
 #include "support/i18n/contexts.h"
 
 #include <QDir>
+#include <QSet>
 
 #include <algorithm>
 #include <utility>
@@ -14,78 +17,89 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// An ID from another platform is never a match, even if the numbers are equal.
-bool isSameStudent(const Gradebook &book, const Gradebook::Student &student, const Submission &submission)
-{
-    return submission.platform == book.platform && submission.id == student.id;
-}
-
-bool hasRow(const Gradebook &book, const Submission &submission)
-{
-    return std::ranges::any_of(book.students,
-                               [&](const Gradebook::Student &one) { return isSameStudent(book, one, submission); });
-}
-
 QString nameWithId(const QString &name, const QString &id)
 {
     return inOneLine(id.isEmpty() || name.endsWith(id) || name.endsWith(u"(%1)"_s.arg(id)) ? name : u"%1 (%2)"_s.arg(name, id));
 }
 
-} // namespace
-
-Result<> checkGradebookMatches(const Gradebook &book, const QList<Submission> &submissions)
+/// Both importers accept a decimal point in every language. Moodle skips a score above the maximum.
+QString scaledScore(const GradeRecord &record, double maximum)
 {
-    if (std::ranges::any_of(submissions, [&book](const Submission &one) { return hasRow(book, one); }))
-        return Done{};
-    const QString platform = book.platform == LearningPlatform::Moodle ? u"Moodle"_s : u"Canvas"_s;
-    const bool hasIds = std::ranges::count(submissions, book.platform, &Submission::platform) > 0;
-    const QString text = hasIds ? ProgramText::tr("No student of the download is in this sheet from %1. Is it for another "
-                                                  "assignment or course?")
-                                : ProgramText::tr("The sheet is from %1, but the file names of the download have no student IDs "
-                                                  "from there. Students are matched only by ID, so use the platform’s download "
-                                                  "without renaming its files.");
-    return Error{ErrorCode::BadArgument, text.arg(platform), {}};
+    QString score = QString::number(record.score() / record.maxScore() * maximum, 'f', 2);
+    return score.toDouble() > maximum ? QString::number(maximum, 'g', 12) : score;
 }
+
+QByteArray fileForUpload(CsvTable table, const Gradebook &book, const Gradebook::Column &column)
+{
+    const bool isCanvas = book.platform == LearningPlatform::Canvas;
+    if (isCanvas)
+        keepOneCanvasAssignment(table, book, column);
+    QList<qsizetype> removed = book.addedRows;
+    for (qsizetype row = 0; row < book.headerRow; ++row) // Blank ones too.
+        removed << row;
+    table.removeRows(removed);
+    // Only Canvas detects semicolons, and neither importer detects tabs.
+    return table.toBytes(isCanvas && table.separator() == u';' ? u';' : u',');
+}
+
+QStringList addedRowTexts(const Gradebook &book)
+{
+    QStringList texts;
+    for (const qsizetype row : book.addedRows) {
+        QStringList cells;
+        for (qsizetype column = 0; column < book.table.columnCount(row); ++column)
+            cells << book.table.cell(row, column);
+        texts << ProgramText::tr("row %1 (%2)").arg(QString::number(row + 1), inOneLine(cells.join(u' ').simplified(), 40));
+    }
+    return texts;
+}
+
+} // namespace
 
 FilledGradebook fillGradebook(const Gradebook &book, const Gradebook::Column &column, const QList<Submission> &submissions,
                               const QList<GradeRecord> &records)
 {
     FilledGradebook result{};
     CsvTable table = book.table;
-    for (const Gradebook::Student &student : book.students) {
-        const auto isTheirs = [&](const Submission &one) { return isSameStudent(book, student, one); };
-        const auto submission = std::ranges::find_if(submissions, isTheirs);
+    const QList<StudentMatch> matches = matchStudents(book, submissions);
+    QSet<qsizetype> matched;
+    for (qsizetype index = 0; index < matches.size(); ++index) {
+        const Gradebook::Student &student = book.students[index];
+        const StudentMatch &match = matches[index];
+        matched.unite({match.submissions.cbegin(), match.submissions.cend()});
         const QString name = nameWithId(student.name, student.id), cell = table.cell(student.row, column.index);
-        const bool isExempt = std::ranges::any_of(cell, [](QChar c) { return c.isLetter(); });
-        if (isExempt || submission == submissions.end()) {
-            (isExempt ? result.exempt : result.withoutWork) << name;
-            continue;
-        }
-        const auto record = std::ranges::find(records, submission->student, &GradeRecord::student);
-        if (std::ranges::count_if(submissions, isTheirs) > 1) {
+        const QString withOtherName = u"%1: “%2”"_s.arg(name, inOneLine(match.otherName));
+        const auto record = match.submissions.isEmpty()
+                                ? records.end()
+                                : std::ranges::find(records, submissions[match.submissions[0]].student, &GradeRecord::student);
+        if (std::ranges::any_of(cell, [](QChar c) { return c.isLetter(); })) {
+            result.exempt << name;
+        } else if (match.submissions.isEmpty() && match.otherName.isEmpty()) {
+            result.withoutWork << name;
+        } else if (match.submissions.isEmpty()) {
+            result.misnamed << withOtherName;
+        } else if (match.isAmbiguous) {
             result.ambiguous << name;
         } else if (record == records.end() || record->status() == Grade::Status::Error) {
             result.notGraded << name;
         } else if (record->status() == Grade::Status::Review) {
             result.toReview << name;
         } else {
-            // Both importers accept a decimal point in every language. Moodle skips a score above the maximum.
-            const double scaled = record->score() / record->maxScore() * column.maximum;
-            QString score = QString::number(scaled, 'f', 2);
-            if (score.toDouble() > column.maximum)
-                score = QString::number(column.maximum, 'g', 12);
+            const QString score = scaledScore(*record, column.maximum);
             if (const auto before = gradebookNumber(cell); before && before != score.toDouble())
                 result.overwritten << u"%1: %2 → %3"_s.arg(name, cell, score);
+            if (book.platform == LearningPlatform::Canvas && !match.otherName.isEmpty())
+                result.onlyMember << withOtherName;
             table.setCell(student.row, column.index, score);
             ++result.filled;
+            result.filledByGroup += match.isByGroup ? 1 : 0;
         }
     }
-    for (const Submission &submission : submissions) {
-        if (!hasRow(book, submission))
-            result.withoutRow << nameWithId(submission.student, submission.id);
+    for (qsizetype index = 0; index < submissions.size(); ++index) {
+        if (!matched.contains(index))
+            result.withoutRow << nameWithId(submissions[index].student, submissions[index].id);
     }
-    // Only Canvas detects semicolons, and neither importer detects tabs.
-    result.file = table.toBytes(book.platform == LearningPlatform::Canvas && table.separator() == u';' ? u';' : u',');
+    result.file = fileForUpload(table, book, column);
     return result;
 }
 
@@ -99,23 +113,42 @@ Result<> checkGradebookTarget(const QString &source, const QString &target)
                  {}};
 }
 
-QStringList gradebookReport(const FilledGradebook &result, const Gradebook::Column &column, const QString &path)
+QStringList gradebookReport(const FilledGradebook &result, const Gradebook &book, const Gradebook::Column &column,
+                            const QString &path)
 {
     QStringList lines{ProgramText::tr("Saved %1. The column “%2” is out of %4. Number of scores written: %3.")
                           .arg(QDir::toNativeSeparators(path), inOneLine(column.title), QString::number(result.filled),
                                QString::number(column.maximum))};
+    if (result.filledByGroup > 0)
+        lines << ProgramText::tr("This is a group assignment, so members got their group’s score.");
     const std::initializer_list<std::pair<QString, QStringList>> groups{
         {ProgramText::tr("Left unchanged until you review them: %1"), result.toReview},
         {ProgramText::tr("Left unchanged, because they are not graded: %1"), result.notGraded},
-        {ProgramText::tr("Left unchanged, because several submissions have their ID: %1"), result.ambiguous},
+        {ProgramText::tr("Left unchanged, because several submissions or groups could be theirs: %1"), result.ambiguous},
+        {ProgramText::tr("Left unchanged, because the download has their number with another name: %1"), result.misnamed},
         {ProgramText::tr("Left unchanged, because their cell has text, such as EX for excused: %1"), result.exempt},
+        {ProgramText::tr("The download has these students under another name. If that is a group’s, only this member got the "
+                         "score, so enter it for the others: %1"),
+         result.onlyMember},
         {ProgramText::tr("In the sheet, but not in the download: %1"), result.withoutWork},
         {ProgramText::tr("In the download, but not in the sheet: %1"), result.withoutRow},
-        {ProgramText::tr("Earlier scores replaced: %1"), result.overwritten}};
+        {ProgramText::tr("Earlier scores replaced: %1"), result.overwritten},
+        {ProgramText::tr("Left out of the copy, because they have no student ID: %1"), addedRowTexts(book)}};
     for (const auto &[text, names] : groups) {
         if (!names.isEmpty())
             lines << text.arg(names.join(u"; "_s));
     }
+    if (book.platform == LearningPlatform::Canvas) {
+        lines << ProgramText::tr("The copy has only this assignment’s column, so importing it cannot change other assignments.");
+        if (const QString title = importableCanvasTitle(column.title); title != column.title)
+            lines << ProgramText::tr("Its title there is “%1”, because Canvas would skip the original as one of its totals.")
+                         .arg(inOneLine(title));
+    }
+    if (const QString encoding = book.table.guessedEncoding(); !encoding.isEmpty())
+        lines << ProgramText::tr(
+                     "The sheet was not in UTF-8, and was read as %1. If text in the copy looks wrong, save the sheet "
+                     "as CSV UTF-8 and fill it in again.")
+                     .arg(encoding);
     return lines;
 }
 

@@ -10,20 +10,19 @@ struct FilledGradebook
 {
     QByteArray file;
     int filled = 0;
+    int filledByGroup = 0;
     QStringList toReview = {};
     QStringList notGraded = {};   ///< Grading failed, or has not reached them.
-    QStringList withoutRow = {};  ///< They are in the download, but their ID is not in the gradebook.
-    QStringList withoutWork = {}; ///< They are in the gradebook, but their ID is not in the download.
-    QStringList ambiguous = {};   ///< Several submissions have their ID.
+    QStringList withoutRow = {};  ///< They are in the download, but match nobody in the gradebook.
+    QStringList withoutWork = {}; ///< They are in the gradebook, but match nothing in the download.
+    QStringList misnamed = {};    ///< Moodle's download has their number with another name.
+    QStringList onlyMember = {};  ///< Canvas's download has their ID with another name, probably their group's.
+    QStringList ambiguous = {};   ///< See StudentMatch.
     QStringList exempt = {};      ///< Their cell has text, such as Canvas's EX or N/A.
     QStringList overwritten = {}; ///< Their cell had another score.
 };
 
-/// Fails if no student of the download is in the gradebook, which suggests the wrong file.
-Result<> checkGradebookMatches(const Gradebook &book, const QList<Submission> &submissions);
-
-/// Matches students by their platform's ID, and scales each publishable score to the column's maximum.
-/// `records` may lack some of the submissions.
+/// Scales each publishable score to the column's maximum. `records` may lack some of the submissions.
 FilledGradebook fillGradebook(const Gradebook &book, const Gradebook::Column &column, const QList<Submission> &submissions,
                               const QList<GradeRecord> &records);
 
@@ -31,6 +30,7 @@ FilledGradebook fillGradebook(const Gradebook &book, const Gradebook::Column &co
 Result<> checkGradebookTarget(const QString &source, const QString &target);
 
 /// What was written to `path`, and who was left out. One statement per line.
-QStringList gradebookReport(const FilledGradebook &result, const Gradebook::Column &column, const QString &path);
+QStringList gradebookReport(const FilledGradebook &result, const Gradebook &book, const Gradebook::Column &column,
+                            const QString &path);
 
 } // namespace retrylab

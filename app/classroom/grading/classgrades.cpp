@@ -11,10 +11,8 @@ namespace retrylab {
 std::optional<GradeRecord> ClassGrades::Row::record() const
 {
     std::optional<GradeRecord> edited = result;
-    if (edited) {
-        edited->edit = edit;
-        edited->hasOutdatedEdit = !outdatedEdit.isEmpty();
-    }
+    if (edited)
+        edited->setReview(review);
     return edited;
 }
 
@@ -56,22 +54,21 @@ ClassGrades readClassGrades(const QString &download, const Assignment &assignmen
         return grades;
     }
     const GradeStore store(assignment);
-    QList<GradeStore::Entry> entries;
+    QList<std::optional<GradeStore::TestResult>> results;
     QDateTime latest;
     for (const Submission &submission : found->submissions) {
-        entries << store.read(submission);
-        if (const auto &result = entries.constLast().result; result && result->time > latest) {
+        results << store.readResult(submission);
+        if (const auto &result = results.constLast(); result && result->time > latest) {
             latest = result->time;
             grades.settings = result->settings;
         }
     }
-    for (qsizetype index = 0; index < entries.size(); ++index) {
-        const auto &[result, edit, outdatedEdit, damage] = entries.at(index);
-        grades.rows.append({found->submissions[index],
-                            result && result->settings == grades.settings ? std::optional(result->record) : std::nullopt, edit,
-                            outdatedEdit});
-        if (damage)
-            grades.problem = damage;
+    for (qsizetype index = 0; index < results.size(); ++index) {
+        const Submission &submission = found->submissions[index];
+        const auto &result = results.at(index);
+        grades.rows.append({submission,
+                            result && result->settings == grades.settings ? std::optional(result->record) : std::nullopt,
+                            store.readReview(submission), store.keyOf(submission)});
     }
     return grades;
 }

@@ -12,18 +12,18 @@ struct ClassGrades
     struct Row
     {
         Submission submission;
-        std::optional<GradeRecord> result = {}; ///< Without the edit.
-        TeacherEdit edit = {};
-        TeacherEdit outdatedEdit = {}; ///< See GradeStore::Entry.
+        std::optional<GradeRecord> result = {}; ///< Without the review.
+        Review review = {};
+        QString key = {}; ///< See GradeStore::keyOf().
 
-        /// The result with the edit.
+        /// The result with the review.
         std::optional<GradeRecord> record() const;
     };
 
     const Assignment *assignment = &handlerAssignment();
     QList<Row> rows = {};
     GradingSettings settings = {};     ///< All results were made with these.
-    std::optional<Error> problem = {}; ///< The download or a stored edit cannot be read.
+    std::optional<Error> problem = {}; ///< The download cannot be read, or grading cannot start.
 
     QList<Submission> submissions() const;
     /// Of the rows that have a result.

@@ -82,10 +82,11 @@ QByteArray feedbackPage(const GradeRecord &record)
 {
     const bool isTested = record.testStatus != Grade::Status::Error; // An error's text is only for the teacher.
     QString verdict = u"<p>%1</p>\n"_s.arg(feedbackText(scoreText(record))), details;
-    if (const QString comment = record.edit.comment.trimmed(); !comment.isEmpty())
+    const TeacherEdit edit = record.hasConflictingEdit ? TeacherEdit() : record.edit;
+    if (const QString comment = edit.comment.trimmed(); !comment.isEmpty())
         verdict += u"<h2>%1</h2>\n<p class=\"comment\">%2</p>\n"_s.arg(feedbackText(ProgramText::tr("Teacher’s comment")),
                                                                        feedbackText(comment));
-    if (isTested && !record.edit.isEmpty())
+    if (isTested && !edit.isEmpty())
         verdict += u"<h2>%1</h2>\n"_s.arg(feedbackText(ProgramText::tr("Test results")));
     QList<GradeSection> sections = isTested ? record.sections : QList<GradeSection>();
     if (const QString code = numberedCode(record.code); !code.isEmpty())

@@ -39,6 +39,21 @@ QList<int> failureLinesOf(const Grade &grade)
 
 } // namespace
 
+void GradeRecord::setReview(const Review &review)
+{
+    edit = review.edit;
+    hasOutdatedEdit = !review.outdatedEdit.isEmpty();
+    hasConflictingEdit = !review.conflicts.isEmpty();
+    hasDamagedEdit = review.damage.has_value();
+}
+
+Grade::Status GradeRecord::status() const
+{
+    if (isReviewed())
+        return Grade::Status::Graded;
+    return testStatus == Grade::Status::Graded && (hasConflictingEdit || hasDamagedEdit) ? Grade::Status::Review : testStatus;
+}
+
 CheckResult::Status GradeRecord::statusOf(ProgramStage stage) const
 {
     return stages.value(assignment->stages().indexOf(stage), CheckResult::Status::NotRun);
@@ -77,9 +92,13 @@ bool testsDurability(const Assignment &assignment)
 
 QString noteText(const GradeRecord &record)
 {
-    return record.hasOutdatedEdit && record.edit.isEmpty()
-               ? QString(ProgramText::tr("The submission has changed since your review.") + u' ' + record.note).trimmed()
-               : record.note;
+    const QString aboutReview = record.hasConflictingEdit
+                                    ? ProgramText::tr("Two different reviews were saved. Choose one in the window.")
+                                : record.hasDamagedEdit ? ProgramText::tr("Your review cannot be read.")
+                                : record.hasOutdatedEdit && record.edit.isEmpty()
+                                    ? ProgramText::tr("The submission has changed since your review.")
+                                    : QString();
+    return aboutReview.isEmpty() ? record.note : QString(aboutReview + u' ' + record.note).trimmed();
 }
 
 QString stageResultText(const GradeRecord &record, ProgramStage stage)
@@ -94,21 +113,21 @@ QString gradeStatusId(Grade::Status status)
 
 QString gradeStatusText(const GradeRecord &record)
 {
-    return record.edit.score                            ? ProgramText::tr("reviewed")
-           : record.testStatus == Grade::Status::Graded ? ProgramText::tr("graded")
-           : record.testStatus == Grade::Status::Review ? ProgramText::tr("review")
-                                                        : ProgramText::tr("error");
+    return record.isReviewed()                        ? ProgramText::tr("reviewed")
+           : record.status() == Grade::Status::Graded ? ProgramText::tr("graded")
+           : record.status() == Grade::Status::Review ? ProgramText::tr("review")
+                                                      : ProgramText::tr("error");
 }
 
 QString scoreText(const GradeRecord &record)
 {
-    if (record.edit.score)
+    if (record.isReviewed())
         return ProgramText::tr("Score: %1 of %2, set by the teacher").arg(record.score()).arg(record.maxScore());
     QString score = ProgramText::tr("Stages passed: %1 of %2").arg(record.testScore()).arg(record.maxScore());
     if (record.isAtRisk)
         score = ProgramText::tr("%1, but Power cut is at risk: it fails the strict rule, which the course uses").arg(score);
     return record.testStatus == Grade::Status::Error ? ProgramText::tr("Not graded")
-           : record.testStatus == Grade::Status::Review
+           : record.status() == Grade::Status::Review
                ? ProgramText::tr("%1 (provisional: the teacher sets the final score)").arg(score)
                : score;
 }

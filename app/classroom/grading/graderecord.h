@@ -1,20 +1,9 @@
 #pragma once
 
 #include "classroom/grading/gradetext.h"
-
-#include <optional>
+#include "classroom/grading/review.h"
 
 namespace retrylab {
-
-/// What the teacher has entered for one submission.
-struct TeacherEdit
-{
-    std::optional<double> score = {}; ///< Setting it marks the submission as reviewed.
-    QString comment = {};
-
-    bool isEmpty() const { return !score && comment.isEmpty(); }
-    bool operator==(const TeacherEdit &) const = default;
-};
 
 /// One student's row: all that the tables, the feedback page and the gradebook show. Unlike a Grade, it can be stored.
 struct GradeRecord
@@ -36,12 +25,17 @@ struct GradeRecord
     QList<int> failureLines = {}; ///< The lines of the main file that the first failure names.
     TeacherEdit edit = {};
     bool hasOutdatedEdit = false; ///< The teacher has reviewed another version of the submission.
+    bool hasConflictingEdit = false;
+    bool hasDamagedEdit = false;
 
+    void setReview(const Review &review);
+    /// Whether the teacher has set the score, and no other edit contradicts it.
+    bool isReviewed() const { return edit.score && !hasConflictingEdit; }
     int maxScore() const { return int(assignment->stageList.size()); }
     int testScore() const { return int(stages.count(CheckResult::Status::Passed)); }
     double score() const { return edit.score.value_or(testScore()); }
-    /// A score that the teacher has set can always be published.
-    Grade::Status status() const { return edit.score ? Grade::Status::Graded : testStatus; }
+    /// A reviewed score can always be published. No score can be while it is unclear what the teacher has entered.
+    Grade::Status status() const;
     CheckResult::Status statusOf(ProgramStage stage) const;
     bool isAtRiskIn(ProgramStage stage) const { return isAtRisk && stage == ProgramStage::PowerCut; }
 };

@@ -1,5 +1,6 @@
 #include "classroom/grading/gradestore.h"
 
+#include "classroom/results/platformnames.h"
 #include "handlers/report/programtext.h"
 #include "support/files/atomicwrite.h"
 #include "support/files/damagedfile.h"
@@ -13,6 +14,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QLockFile>
 
 #include <algorithm>
 #include <array>
@@ -24,6 +26,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int kGradeFileVersion = 1;
+constexpr QLatin1StringView kResultSuffix("-result.json"), kEditSuffix("-edit.json"), kConflictInfix("-conflict-");
 
 QString digestOf(const QByteArrayList &parts)
 {
@@ -66,7 +69,7 @@ QJsonObject readGradeFile(const QString &path)
 Result<> writeGradeFile(const QString &path, QJsonObject json, const Submission &submission)
 {
     json[u"version"] = kGradeFileVersion;
-    json[u"student"] = submission.student; // Only for someone who looks at the file.
+    json[u"student"] = submission.student;
     if (const auto created = createFolder(QFileInfo(path).path()); !created)
         return created.error();
     return writeWhole(path, QJsonDocument(json).toJson());
@@ -82,7 +85,35 @@ std::optional<TeacherEdit> readEdit(const QString &path, const Assignment &assig
     return TeacherEdit{isScore ? std::optional(score.toDouble()) : std::nullopt, json[u"comment"].toString()};
 }
 
-std::optional<GradeStore::TestResult> readResult(const QString &path, const Submission &submission, const Assignment &assignment)
+QJsonObject editJson(const TeacherEdit &edit)
+{
+    return {{u"score"_s, edit.score ? QJsonValue(*edit.score) : QJsonValue()}, {u"comment"_s, edit.comment}};
+}
+
+QStringList conflictFilesOf(const QString &stem)
+{
+    const QFileInfo info(stem);
+    QStringList paths;
+    for (const QFileInfo &file : info.dir().entryInfoList({info.fileName() + kConflictInfix + u"*.json"_s}, QDir::Files))
+        paths << file.filePath();
+    return paths;
+}
+
+/// Blind marking hides the names, and then they all get their ID as a suffix.
+bool belongsToAnotherName(const QString &folder, const Submission &submission)
+{
+    const auto mayBeHidden = [suffix = u" (%1)"_s.arg(submission.id)](const QString &name) {
+        return name.isEmpty() || name.endsWith(suffix) || isBlindMarkingName(name);
+    };
+    const QFileInfoList files = QDir(folder).entryInfoList({u"*.json"_s}, QDir::Files);
+    return !files.isEmpty() && !mayBeHidden(submission.student) && std::ranges::none_of(files, [&](const QFileInfo &file) {
+        const QString name = readGradeFile(file.filePath()).value(u"student").toString();
+        return mayBeHidden(name) || isSamePersonName(name, submission.student);
+    });
+}
+
+std::optional<GradeStore::TestResult> readResultFile(const QString &path, const Submission &submission,
+                                                     const Assignment &assignment)
 {
     using Status = CheckResult::Status;
     const QJsonObject json = readGradeFile(path);
@@ -122,29 +153,75 @@ GradeStore::GradeStore(const Assignment &assignment, const QString &folder)
 {
 }
 
-QString GradeStore::pathOf(const Submission &submission, QStringView kind) const
+QString GradeStore::folderOf(const QByteArrayList &owner) const
 {
-    const QString student = submission.id.isEmpty() ? submission.student : submission.id;
-    const QString owner = digestOf({QByteArray::number(int(submission.platform)), student.toUtf8()});
-    return u"%1/%2/%3/%4-%5.json"_s.arg(m_folder, m_assignment->id, owner, fingerprintOf(submission), kind);
+    return u"%1/%2/%3"_s.arg(m_folder, m_assignment->id, digestOf(owner));
 }
 
-GradeStore::Entry GradeStore::read(const Submission &submission) const
+QString GradeStore::folderByIdOf(const Submission &submission) const
 {
-    Entry entry{.result = readResult(pathOf(submission, u"result"), submission, *m_assignment)};
-    const QFileInfo file(pathOf(submission, u"edit"));
+    const QString student = submission.id.isEmpty() ? submission.student : submission.id;
+    return folderOf({QByteArray::number(int(submission.platform)), student.toUtf8()});
+}
+
+QString GradeStore::stemOf(const Submission &submission) const
+{
+    QString folder = folderByIdOf(submission);
+    if (submission.platform == LearningPlatform::Moodle) { // A group and a participant can have the same number.
+        const QString byName = folderOf(
+            {QByteArray::number(int(submission.platform)), submission.id.toUtf8(), submission.platformName.toUtf8()});
+        if (QFileInfo::exists(byName) || belongsToAnotherName(folder, submission))
+            folder = byName;
+    }
+    return folder + u'/' + fingerprintOf(submission);
+}
+
+QString GradeStore::keyOf(const Submission &submission) const
+{
+    return folderByIdOf(submission) + u'/' + fingerprintOf(submission) + u'/' + submission.platformName;
+}
+
+std::optional<GradeStore::TestResult> GradeStore::readResult(const Submission &submission) const
+{
+    auto result = readResultFile(stemOf(submission) + kResultSuffix, submission, *m_assignment);
+    if (!result && submission.former) {
+        result = readResult(*submission.former);
+        if (result) {
+            result->record.student = submission.student;
+            result->record.id = submission.id;
+            result->record.platform = submission.platform;
+        }
+    }
+    return result;
+}
+
+Review GradeStore::readReview(const Submission &submission) const
+{
+    const QString stem = stemOf(submission);
+    const QFileInfo file(stem + kEditSuffix);
+    Review review;
     if (const auto edit = readEdit(file.filePath(), *m_assignment)) {
-        entry.edit = *edit;
+        review.edit = *edit;
     } else if (file.exists()) {
-        entry.damage = Error{
+        review.damage = Error{
             ErrorCode::BadArgument,
             ProgramText::tr("Your score and comment for %1 cannot be read. The file %2 is damaged, or from a newer Retry Lab.")
                 .arg(submission.student, QDir::toNativeSeparators(file.filePath())),
             {}};
-    } else if (const auto others = file.dir().entryInfoList({u"*-edit.json"_s}, QDir::Files, QDir::Time); !others.isEmpty()) {
-        entry.outdatedEdit = readEdit(others.constFirst().filePath(), *m_assignment).value_or(TeacherEdit());
+    } else if (const auto others = file.dir().entryInfoList({u'*' + kEditSuffix}, QDir::Files, QDir::Time); !others.isEmpty()) {
+        review.outdatedEdit = readEdit(others.constFirst().filePath(), *m_assignment).value_or(TeacherEdit());
+    } else if (submission.former) {
+        return readReview(*submission.former);
     }
-    return entry;
+    QStringList conflicts = conflictFilesOf(stem);
+    if (!file.exists()) // The same number and files with another name: either somebody else, or a student or group was renamed.
+        conflicts << folderByIdOf(submission) + u'/' + file.fileName();
+    for (const QString &path : std::as_const(conflicts)) {
+        if (const auto other = readEdit(path, *m_assignment);
+            other && !other->isEmpty() && *other != review.edit && !review.conflicts.contains(*other))
+            review.conflicts << *other;
+    }
+    return review;
 }
 
 Result<> GradeStore::writeResult(const Submission &submission, const GradeRecord &record, const GradingSettings &settings) const
@@ -156,7 +233,7 @@ Result<> GradeStore::writeResult(const Submission &submission, const GradeRecord
         sections << QJsonObject{{u"heading"_s, section.heading}, {u"text"_s, section.text}};
     for (const int line : record.failureLines)
         lines << line;
-    return writeGradeFile(pathOf(submission, u"result"),
+    return writeGradeFile(stemOf(submission) + kResultSuffix,
                           {{u"status"_s, gradeStatusId(record.testStatus)},
                            {u"stages"_s, stages},
                            {u"strict"_s, settings.isStrict},
@@ -173,15 +250,38 @@ Result<> GradeStore::writeResult(const Submission &submission, const GradeRecord
                           submission);
 }
 
-Result<> GradeStore::writeEdit(const Submission &submission, const TeacherEdit &edit) const
+Result<> GradeStore::changeReview(const Submission &submission, const ReviewChange &change) const
 {
-    const QString path = pathOf(submission, u"edit");
-    if (QFileInfo::exists(path) && !readEdit(path, *m_assignment)) {
+    constexpr int kStaleLockMs = 2'000, kLockWaitMs = 5'000; // QLockFile does not remove a lock that a running process holds.
+    const QString stem = stemOf(submission), path = stem + kEditSuffix;
+    if (const auto created = createFolder(QFileInfo(path).path()); !created)
+        return created.error();
+    QLockFile lock(path + u".lock"_s);
+    lock.setStaleLockTime(kStaleLockMs);
+    if (!lock.tryLock(kLockWaitMs)) {
+        const QString cause = causeOfWriteFailure(path, 1'000);
+        return writeError(path, cause.isEmpty() ? ProgramText::tr("another Retry Lab has locked it") : cause);
+    }
+    const Review stored = readReview(submission), merged = change.appliedTo(stored);
+    if (stored.damage && QFileInfo::exists(path)) {
         if (const auto kept = keepOriginal(path, u"damaged"); !kept)
             return kept.error();
     }
-    return writeGradeFile(path, {{u"score"_s, edit.score ? QJsonValue(*edit.score) : QJsonValue()}, {u"comment"_s, edit.comment}},
-                          submission);
+    for (const TeacherEdit &conflict : merged.conflicts) { // First, so that a crash cannot lose one.
+        const QString name = stem + kConflictInfix + digestOf({QJsonDocument(editJson(conflict)).toJson()}) + u".json"_s;
+        if (const auto written = QFileInfo::exists(name) ? Done{} : writeGradeFile(name, editJson(conflict), submission);
+            !written)
+            return written.error();
+    }
+    if (const auto written = writeGradeFile(path, editJson(merged.edit), submission); !written)
+        return written.error();
+    for (const QString &name : conflictFilesOf(stem)) {
+        if (const auto other = readEdit(name, *m_assignment); other && !merged.conflicts.contains(*other)) {
+            if (QFile file(name); !file.remove())
+                return writeError(name, file.errorString());
+        }
+    }
+    return Done{};
 }
 
 } // namespace retrylab

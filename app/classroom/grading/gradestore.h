@@ -28,24 +28,25 @@ public:
         GradingSettings settings;
         QDateTime time;
     };
-    struct Entry
-    {
-        std::optional<TestResult> result = {};
-        TeacherEdit edit = {};
-        TeacherEdit outdatedEdit = {};    ///< The latest edit of another version of the submission.
-        std::optional<Error> damage = {}; ///< There is an edit, but it cannot be read.
-    };
 
     /// `folder` defaults to one in the app's data folder.
     explicit GradeStore(const Assignment &assignment, const QString &folder = {});
 
-    Entry read(const Submission &submission) const;
+    std::optional<TestResult> readResult(const Submission &submission) const;
     Result<> writeResult(const Submission &submission, const GradeRecord &record, const GradingSettings &settings) const;
-    /// Keeps a copy of a stored edit that cannot be read.
-    Result<> writeEdit(const Submission &submission, const TeacherEdit &edit) const;
+    Review readReview(const Submission &submission) const;
+    /// Applies the change to the stored review, under a lock that other processes respect. Keeps a copy of a stored edit that
+    /// cannot be read.
+    Result<> changeReview(const Submission &submission, const ReviewChange &change) const;
+
+    /// Equal for the same files of the same student and assignment. Does not access the disk.
+    QString keyOf(const Submission &submission) const;
 
 private:
-    QString pathOf(const Submission &submission, QStringView kind) const;
+    QString folderOf(const QByteArrayList &owner) const;
+    QString folderByIdOf(const Submission &submission) const;
+    /// The path of the submission's files, without the part that gives their kind.
+    QString stemOf(const Submission &submission) const;
 
     const Assignment *m_assignment;
     QString m_folder;

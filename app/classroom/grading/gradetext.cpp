@@ -276,7 +276,9 @@ QList<GradeSection> gradeDetails(const Grade &grade)
 QString savedFeedbackText(const QString &folder, const QString &moodleZip)
 {
     const QString saved = ProgramText::tr("Feedback pages were saved in %1.").arg(QDir::toNativeSeparators(folder));
-    return moodleZip.isEmpty() ? saved : saved + u' ' + ProgramText::tr("For Moodle, upload %1.").arg(moodleZip);
+    return moodleZip.isEmpty()
+               ? saved
+               : saved + u' ' + ProgramText::tr("For Moodle, upload %1 after the grading worksheet.").arg(moodleZip);
 }
 
 } // namespace retrylab

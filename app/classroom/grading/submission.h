@@ -6,6 +6,7 @@
 #include <QList>
 #include <QStringList>
 
+#include <memory>
 #include <optional>
 
 namespace retrylab {
@@ -39,10 +40,13 @@ struct Submission
     QList<SubmittedFile> files = {}; ///< Oldest upload first.
     QString mainFile = {};           ///< The path of one of the files. If empty, gradeSubmission() chooses it.
     QList<UnreadableFile> unreadable = {};
-    QString id = {};           ///< The student's ID on the learning platform, if there is one.
+    QString id = {};           ///< The student's ID on the learning platform, if there is one. In Moodle, it can be a group's.
     QString moodleFolder = {}; ///< See Submitter.
     std::optional<AmbiguousHandIn> ambiguous = {};
     LearningPlatform platform = LearningPlatform::None; ///< It issued `id`.
+    QString platformName = {};                          ///< As in the platform's file names: neither shortened nor unique.
+    /// How version 1.1 read these files, if that differs. Its grade and review are stored for that submission.
+    std::shared_ptr<const Submission> former = {};
 };
 
 } // namespace retrylab

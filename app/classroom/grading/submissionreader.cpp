@@ -5,6 +5,7 @@
 #include "classroom/grading/mainfile.h"
 #include "classroom/results/classfiles.h"
 #include "classroom/results/ziparchive.h"
+#include "handlers/assignments/assignments.h"
 #include "model/design/request.h"
 #include "support/i18n/contexts.h"
 
@@ -212,8 +213,11 @@ struct StudentUploads
 /// A later upload replaces files of the same name and keeps the others.
 Submission submissionOf(const StudentUploads &student)
 {
-    Submission submission{
-        .student = student.name, .id = student.id, .moodleFolder = student.moodleFolder, .platform = student.platform};
+    Submission submission{.student = student.name,
+                          .id = student.id,
+                          .moodleFolder = student.moodleFolder,
+                          .platform = student.platform,
+                          .platformName = student.name};
     int attempt = 0;
     bool followsBundle = false;
     for (Upload upload : student.uploads) {
@@ -242,23 +246,31 @@ void addPlatformEntry(StudentUploads &student, const DownloadEntry &entry)
     student.add(submitter.upload, entry, ownPartsOf(entry.file));
 }
 
-/// The reader is never certain of Canvas's names in a download with only one student.
-bool isOneCanvasStudent(const DownloadEntries &entries)
+/// The reader is never certain of Canvas's names in a download with only one student. Canvas never repeats a student's file
+/// name, so "lab_3_2026001_client.py" and "lab_3_2026002_client.py" are two students.
+bool isOneCanvasStudent(const DownloadEntries &entries, const QStringList &programNames)
 {
     StudentUploads student;
+    QHash<QString, QString> uploadsByName;
     for (const DownloadEntry &entry : entries) {
         const Submitter &submitter = entry.file.submitter, &first = entries.constFirst().file.submitter;
-        if (!submitter.isKnown() || submitter.key != first.key || submitter.folder != first.folder)
+        if (!submitter.isKnown() || submitter.key != first.key || submitter.folder != first.folder ||
+            uploadsByName.value(submitter.fileName, submitter.upload) != submitter.upload)
             return false;
+        uploadsByName.insert(submitter.fileName, submitter.upload);
         addPlatformEntry(student, entry);
     }
-    return isSingleProgram(submissionOf(student).files);
+    const QList<SubmittedFile> files = submissionOf(student).files;
+    return isSingleProgram(files) || std::ranges::any_of(files, [&programNames](const SubmittedFile &file) {
+               return programNames.contains(runnablePath(file.path, true), Qt::CaseInsensitive);
+           });
 }
 
-QMap<QString, StudentUploads> groupByStudent(DownloadEntries entries, const QString &downloadName)
+QMap<QString, StudentUploads> groupByStudent(DownloadEntries entries, const QString &downloadName,
+                                             const QStringList &programNames)
 {
     entries.removeIf(isCourseFile);
-    const bool trustsNames = isOneCanvasStudent(entries);
+    const bool trustsNames = isOneCanvasStudent(entries, programNames);
     const auto isNamedByPlatform = [trustsNames](const DownloadEntry &entry) {
         return entry.file.submitter.isKnown() && (entry.file.submitter.isCertain || trustsNames);
     };
@@ -319,6 +331,31 @@ QList<Submission> withUniqueNames(const QMap<QString, StudentUploads> &students)
     return submissions;
 }
 
+/// Version 1.1 did not recognise a single student's download from Canvas by the file names of the other assignments, and took
+/// each file for a student.
+void linkFormerSubmission(Submission &submission, const QList<Submission> &formerSubmissions, const Assignment &assignment)
+{
+    const QString named = findFileNamed(submission.files, assignment.fileName);
+    const auto main = std::ranges::find(
+        submission.files, named.isEmpty() ? mainFileCandidates(submission.files, {}).value(0) : named, &SubmittedFile::path);
+    for (const Submission &former : formerSubmissions) {
+        if (main != submission.files.end() && former.platform == LearningPlatform::None &&
+            std::ranges::count(former.files, main->data, &SubmittedFile::data) > 0)
+            submission.former = std::make_shared<const Submission>(former);
+    }
+}
+
+QList<Submission> submissionsOf(const DownloadEntries &entries, const QString &downloadName, const Assignment &assignment)
+{
+    QStringList programNames;
+    for (const Assignment *any : assignments())
+        programNames << any->fileName;
+    QList<Submission> submissions = withUniqueNames(groupByStudent(entries, downloadName, programNames));
+    if (submissions.size() == 1 && submissions.constFirst().platform == LearningPlatform::Canvas)
+        linkFormerSubmission(submissions.first(), withUniqueNames(groupByStudent(entries, downloadName, {})), assignment);
+    return submissions;
+}
+
 } // namespace
 
 Result<ClassSubmissions> readSubmissions(const QString &path, const std::stop_token &stop, const Assignment &assignment)
@@ -341,7 +378,7 @@ Result<ClassSubmissions> readSubmissions(const QString &path, const std::stop_to
             file.submitter = owner;
         }
     }
-    ClassSubmissions found{withUniqueNames(groupByStudent(entriesOf(*download), name))};
+    ClassSubmissions found{submissionsOf(entriesOf(*download), name, assignment)};
     if (download->isIncomplete)
         found.damage = Error{ErrorCode::BadArgument, u"%1: %2"_s.arg(QDir::toNativeSeparators(path), incompleteZipText()), {}};
     return found;

@@ -1,3 +1,4 @@
+#include "classroom/gradebook/uploadsteps.h"
 #include "classroom/grading/feedbackfolder.h"
 #include "classroom/grading/feedbackpage.h"
 #include "classroom/grading/gradesheet.h"
@@ -8,6 +9,7 @@
 #include "classroom/results/classfiles.h"
 #include "course/progress/handinfile.h"
 #include "course/progress/report.h"
+#include "handlers/assignments/assignments.h"
 #include "handlers/checks/programstage.h"
 #include "handlers/report/programsheet.h"
 #include "support/classfolder.h"
@@ -180,6 +182,14 @@ private Q_SLOTS:
             << "ada: *hw.py; ben: text.html; cho: link.html";
         QTest::newRow("one Canvas student") << ZipMembers{{"ada_11_99_submit.py", "old"}, {"ada_11_100_submit-1.py", "x"}}
                                             << "ada: *submit.py";
+        for (const Assignment *assignment : assignments()) {
+            const QString &name = assignment->fileName;
+            QTest::addRow("one Canvas student with %s", qPrintable(name))
+                << ZipMembers{{"ada_11_99_" + name.toUtf8(), "x"}} << QString("ada: *" + name);
+            QTest::addRow("student numbers with %s", qPrintable(name))
+                << ZipMembers{{"hw_1_2026_" + name.toUtf8(), "x"}, {"hw_1_2027_" + name.toUtf8(), "x"}}
+                << QString("hw_1_2026_%1: *hw_1_2026_%1.py; hw_1_2027_%1: *hw_1_2027_%1.py").arg(name.chopped(3));
+        }
         QTest::newRow("not Canvas") << ZipMembers{{"hw_1_2026_kim.py", "x"}, {"hw_1_2027_lee.py", "x"}}
                                     << "hw_1_2026_kim: *hw_1_2026_kim.py; hw_1_2027_lee: *hw_1_2027_lee.py";
         QTest::newRow("Moodle") << ZipMembers{{"Ada L_7_assignsubmission_file/lab-1.py", "x"},
@@ -334,7 +344,7 @@ private Q_SLOTS:
         QCOMPARE(record.statusOf(ProgramStage::PowerCut), CheckResult::Status::Passed);
         const GradeStore store(handlerAssignment(), path("grades"));
         QVERIFY(store.writeResult(submission, record, {}));
-        const Sheet sheet = gradeSheet({record, store.read(submission).result.value_or(GradeStore::TestResult()).record},
+        const Sheet sheet = gradeSheet({record, store.readResult(submission).value_or(GradeStore::TestResult()).record},
                                        handlerAssignment());
         const auto column = std::ranges::find(sheet.columns, QString("at_risk"), &Sheet::Column::key) - sheet.columns.begin();
         QVERIFY(!sheet.rows[0][column].isValid() && !sheet.rows[1][column].isValid());
@@ -343,7 +353,7 @@ private Q_SLOTS:
     void everyReportNamesItsRule()
     {
         writeClassFolder(m_folder->path(), {{"sheet.csv", sheetWith(kMoodleWorksheet)}});
-        const ZipMembers members{{"Ada_7_assignsubmission_file/a.py", m_syntaxError}};
+        const ZipMembers members{{"Ada L_7_assignsubmission_file/a.py", m_syntaxError}};
         const QString sheet = "--gradebook=" + path("sheet.csv");
         const QList<std::pair<QStringList, QString>> rules{{{}, "lenient"},
                                                            {{"--strict-durability"}, "strict"},
@@ -352,7 +362,7 @@ private Q_SLOTS:
                                                            {{sheet, "--lenient-durability"}, "lenient"}};
         for (const auto &[options, rule] : rules) {
             QCOMPARE(rowsOf(grade(members, options + QStringList{"--format=json"})).first()[u"durability"].toString(), rule);
-            QVERIFY(bytesOfFile(path("class/pages/Ada.html")).contains("Durability rule: " + rule.toUtf8()));
+            QVERIFY(bytesOfFile(path("class/pages/Ada L.html")).contains("Durability rule: " + rule.toUtf8()));
         }
         QVERIFY(grade(members).out.contains("Durability rule: lenient"));
         QCOMPARE(grade(members, {"--strict-durability", "--lenient-durability"}).code, 2);
@@ -384,7 +394,7 @@ private Q_SLOTS:
         const QStringList options{"--gradebook", path("sheet.csv"), "--column", "Handler", "--format", "csv"};
         const Ended ended = grade(members, options);
         QCOMPARE(ended.code, 0);
-        QCOMPARE(bytesOfFile(path("class/pages/gradebook.csv")), sheetWith(kCanvasExport, "0.00"));
+        QCOMPARE(bytesOfFile(path("class/pages/gradebook.csv")), sheetWith(kCanvasCopy, "0.00"));
         for (const char *line : {"review them: K, Ben (8)", "not in the download: 김, 하늘 (9)", "not in the sheet: eve (55)"})
             QVERIFY2(ended.err.contains(line), qPrintable(ended.err));
         const QByteArray page = bytesOfFile(path("class/pages/ada.html"));
@@ -393,24 +403,71 @@ private Q_SLOTS:
 
         const GradeStore store(handlerAssignment(), path("data/retrylab/retrylab/grades"));
         const Submission ben = readSubmissions(path("class"))->submissions[1];
-        QVERIFY(store.read(ben).result.value_or(GradeStore::TestResult()).record.note.contains("SyntaxError")); // For the window.
-        QVERIFY(store.writeEdit(ben, {2.5, "=close"}));
+        QVERIFY(store.readResult(ben).value_or(GradeStore::TestResult()).record.note.contains("SyntaxError")); // For the window.
+        QVERIFY(store.changeReview(ben, {{}, {2.5, "=close"}}));
         QVERIFY(grade(members, options).out.contains(",graded,8,,strict,0,'=close"));
-        QCOMPARE(bytesOfFile(path("class/pages/gradebook.csv")), sheetWith(kCanvasExport, "0.00", "15.00"));
+        QCOMPARE(bytesOfFile(path("class/pages/gradebook.csv")), sheetWith(kCanvasCopy, "0.00", "15.00"));
     }
 
-    void aDamagedEditIsReportedAndKept()
+    void groupsGetTheirOwnScores()
     {
-        const GradeStore store(handlerAssignment(), path("grades"));
-        const Submission submission{"ada", {{"a.py", "x"}}};
-        QVERIFY(store.writeEdit(submission, {2.5, "a"}));
-        const QString file = QDirIterator(path("grades"), QDir::Files, QDirIterator::Subdirectories).next();
-        const QByteArray newer = bytesOfFile(file).replace("\"version\": 1", "\"version\": 2");
-        writeClassFolder(QFileInfo(file).path(), {{QFileInfo(file).fileName().toUtf8(), newer}});
-        QVERIFY(store.read(submission).damage && store.read(submission).edit.isEmpty());
-        QVERIFY(store.writeEdit(submission, {1, "b"}));
-        QCOMPARE(store.read(submission).edit, (TeacherEdit{1, "b"}));
-        QCOMPARE(bytesOfFile(file.chopped(5) + "-damaged-1.json"), newer);
+        const QByteArray sheet = "Identifier,Full name,Status,Group,Grade,Maximum Grade\n"
+                                 "Participant 10,Ada L,Submitted,Red,%1,20.00\nParticipant 11,Ben K,Submitted,Red,%1,20.00\n"
+                                 "Participant 12,Cho M,Submitted,Blue,%2,20.00\n";
+        const ZipMembers members{{"Red_12_assignsubmission_file/hw.py", m_syntaxError},
+                                 {"Blue_10_assignsubmission_file/hw.py", programTemplate("starter.py")}};
+        writeClassFolder(m_folder->path(), {{"sheet.csv", sheetWith(sheet)}});
+        writeClassFolder(path("class"), members);
+        const GradeStore store(handlerAssignment(), path("data/retrylab/retrylab/grades"));
+        QVERIFY(store.changeReview(readSubmissions(path("class"))->submissions[1], {{}, {4}}));
+        const Ended ended = grade(members, {"--gradebook", path("sheet.csv")});
+        QCOMPARE(ended.code, 0);
+        QCOMPARE(bytesOfFile(path("class/pages/gradebook.csv")), sheetWith(sheet, "16.00", "0.00"));
+        QVERIFY2(ended.err.contains(uploadSteps(LearningPlatform::Moodle).join("\n  ")), qPrintable(ended.err));
+    }
+
+    /// The last student's program stands in for the window: it replaces the first student's review.
+    void aReviewSavedDuringGradingIsExported()
+    {
+        const ZipMembers first{{"ada_7_1_hw.py", m_syntaxError}, {"ben_8_2_hw.py", ""}};
+        writeClassFolder(path("class"), first);
+        writeClassFolder(m_folder->path(), {{"sheet.csv", sheetWith(kCanvasExport)}});
+        const Submission ada = readSubmissions(path("class"))->submissions[0];
+        const QString grades = path("data/retrylab/retrylab/grades");
+        QVERIFY(GradeStore(handlerAssignment(), grades).changeReview(ada, {{}, {1, "Earlier"}}));
+        QVERIFY(GradeStore(handlerAssignment(), path("later")).changeReview(ada, {{}, {4, "Later"}}));
+        const QString program = QString("import shutil\nshutil.copytree('%1', '%2', dirs_exist_ok=True)\n")
+                                    .arg(path("later"), grades);
+        const Ended ended = grade({{"ben_8_2_hw.py", program.toUtf8()}},
+                                  {"--gradebook", path("sheet.csv"), "--column", "502", "--format", "json"});
+        QCOMPARE(rowsOf(ended)[0][u"comment"].toString(), "Later");
+        QCOMPARE(bytesOfFile(path("class/pages/gradebook.csv")), sheetWith(kCanvasCopy, "24.00"));
+        QVERIFY(bytesOfFile(path("class/pages/ada.html")).contains("Later"));
+        QCOMPARE(QDir(path("class/pages")).entryList(QDir::Files), (QStringList{"ada.html", "ben.html", "gradebook.csv"}));
+    }
+
+    void resultsThatCannotBeStoredAreReported()
+    {
+        writeClassFolder(m_folder->path(), {{"sheet.csv", sheetWith(kCanvasExport)}, {"data", "A file in place of the folder."}});
+        const Ended ended = grade({{"lada_7_1_submit.py", m_syntaxError}}, {"--gradebook", path("sheet.csv"), "--column", "502"});
+        QVERIFY2(ended.code == 0 && ended.err.contains("could not be saved for the window"), qPrintable(ended.err));
+    }
+
+    /// Version 1.1 stored them under the file's whole name.
+    void aSingleCanvasStudentKeepsTheirStoredReview()
+    {
+        const GradeStore store(clientAssignment(), path("grades"));
+        const Submission former{"ada_7_1_client", {{"ada_7_1_client.py", "x"}}};
+        GradeRecord record = emptyRecord(former, clientAssignment());
+        record.stages << CheckResult::Status::Passed;
+        QVERIFY(store.writeResult(former, record, {}) && store.changeReview(former, {{}, {0.5, "Close"}}));
+        writeClassFolder(path("class"), {{"ada_7_1_client.py", "x"}});
+        const Submission ada = readSubmissions(path("class"), {}, clientAssignment())->submissions.value(0);
+        record = store.readResult(ada).value_or(GradeStore::TestResult()).record;
+        QCOMPARE(record.student + record.id + QString::number(record.testScore()), "ada71");
+        QVERIFY(store.readReview(ada) == (Review{{0.5, "Close"}}));
+        QVERIFY(store.changeReview(ada, {{0.5, "Close"}, {1, "Close"}}));
+        QVERIFY(store.readReview(ada) == (Review{{1, "Close"}}));
     }
 
     void aLaterHandInInvalidatesTheStoredResult()
@@ -418,9 +475,9 @@ private Q_SLOTS:
         const GradeStore store(handlerAssignment(), path("grades"));
         Submission submission{"ada", {{"a.py", "x"}}};
         QVERIFY(store.writeResult(submission, recordOf(submission, {.status = Grade::Status::Graded}, true), {}));
-        QVERIFY(store.read(submission).result);
+        QVERIFY(store.readResult(submission));
         submission.ambiguous = Submission::AmbiguousHandIn{"a.html", false};
-        QVERIFY(!store.read(submission).result);
+        QVERIFY(!store.readResult(submission));
     }
 
     void aReplacedUnreadableFileIsAChange_data()
@@ -440,14 +497,14 @@ private Q_SLOTS:
         writeClassFolder(path("class"), {{"ada/work", content}});
         writeClassFolder(path("."), {{"class.zip", zipOf({{"ada/work", content}})}});
         QCOMPARE(submissionIn("class").unreadable.size(), 1);
-        QVERIFY(store.writeEdit(submissionIn("class"), {0, "unreadable"}));
-        QVERIFY(!store.read(submissionIn("class.zip")).edit.isEmpty());
+        QVERIFY(store.changeReview(submissionIn("class"), {{}, {0, "unreadable"}}));
+        QVERIFY(!store.readReview(submissionIn("class.zip")).edit.isEmpty());
 
         content.back() = '!';
         writeClassFolder(path("later"), {{"ada/work", content}});
         writeClassFolder(path("."), {{"later.zip", zipOf({{"ada/work", content}})}});
         for (const char *download : {"later", "later.zip"}) {
-            const GradeStore::Entry entry = store.read(submissionIn(download));
+            const Review entry = store.readReview(submissionIn(download));
             QVERIFY(entry.edit.isEmpty() && !entry.outdatedEdit.isEmpty());
         }
     }

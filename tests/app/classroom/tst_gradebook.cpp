@@ -1,7 +1,11 @@
 #include "classroom/gradebook/gradebookfill.h"
+#include "classroom/gradebook/gradebookmatch.h"
+#include "classroom/gradebook/gradebookreader.h"
+#include "classroom/gradebook/uploadsteps.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "support/platformsheets.h"
+#include "support/zipwriter.h"
 
 #include <QRandomGenerator>
 #include <QStringEncoder>
@@ -23,7 +27,7 @@ class TestGradebook : public QObject
         std::optional<double> teachersScore = {};
     };
 
-    /// Uses the last column that can take scores.
+    /// Uses the last column that can take scores. The download is marked blind, so only the IDs matter.
     static FilledGradebook fill(const QByteArray &sheet, Platform platform, const QList<Student> &students)
     {
         const auto book = parseGradebook(sheet);
@@ -32,7 +36,10 @@ class TestGradebook : public QObject
         QList<Submission> submissions;
         QList<GradeRecord> records;
         for (const Student &student : students) {
-            submissions.append({.student = QString("s%1").arg(submissions.size()), .id = student.id, .platform = platform});
+            submissions.append({.student = QString("s%1").arg(submissions.size()),
+                                .id = student.id,
+                                .platform = platform,
+                                .platformName = "Participant"});
             records << emptyRecord(submissions.constLast(), handlerAssignment());
             records.last().stages.fill(CheckResult::Status::Passed, student.stages);
             records.last().testStatus = student.status;
@@ -58,20 +65,22 @@ private Q_SLOTS:
         QFETCH(const Platform, platform);
         QFETCH(const QByteArrayList, scores);
         const QByteArray original = sheetWith(sheet, "1.00", "2.00", "3.00");
+        const char *const copy = platform == Platform::Canvas ? kCanvasCopy : kMoodleWorksheet;
         const FilledGradebook first = fill(original, platform, {{"7", 4}, {"8", 0, Grade::Status::Review}, {"77", 5}, {"", 5}});
-        QCOMPARE(first.file, sheetWith(sheet, scores[0], "2.00", "3.00"));
+        QCOMPARE(first.file, sheetWith(copy, scores[0], "2.00", "3.00"));
         QCOMPARE(first.withoutRow, (QStringList{"s2 (77)", "s3"}));
         QVERIFY(first.filled == 1 && first.toReview.join(' ').endsWith("(8)") && first.withoutWork.join(' ').endsWith("(9)"));
         QVERIFY(first.overwritten.join(' ').endsWith("(7): 1.00 → " + scores[0]));
 
         const FilledGradebook second = fill(
             original, platform, {{"7", 0, Grade::Status::Error}, {"8", 0, Grade::Status::Review, 2.5}, {"9", 5}, {"9", 1}});
-        QCOMPARE(second.file, sheetWith(sheet, "1.00", scores[1], "3.00"));
+        QCOMPARE(second.file, sheetWith(copy, "1.00", scores[1], "3.00"));
         QVERIFY(second.notGraded.size() == 1 && second.ambiguous.size() == 1);
 
         for (const Platform other : {Platform::None, Platform::Moodle, Platform::Canvas, Platform::Blackboard}) {
-            QCOMPARE(fill(original, other, {{"7", 5}}).file == original, other != platform);
-            QCOMPARE(bool(checkGradebookMatches(*parseGradebook(original), {{.student = "a", .id = "7", .platform = other}})),
+            QCOMPARE(fill(original, other, {{"7", 5}}).file == sheetWith(copy, "1.00", "2.00", "3.00"), other != platform);
+            QCOMPARE(bool(checkGradebookMatches(*parseGradebook(original),
+                                                {{.student = "a", .id = "7", .platform = other, .platformName = "Ada L"}})),
                      other == platform);
         }
     }
@@ -80,7 +89,7 @@ private Q_SLOTS:
     {
         const QByteArray original = sheetWith(kCanvasExport, "EX", "N/A");
         QCOMPARE(fill(original, Platform::Canvas, {{"7", 5}, {"8", 5}, {"9", 0}}).file,
-                 sheetWith(kCanvasExport, "EX", "N/A", "0.00"));
+                 sheetWith(kCanvasCopy, "EX", "N/A", "0.00"));
     }
 
     void savedAgain_data()
@@ -107,12 +116,49 @@ private Q_SLOTS:
             canvas = "\"LastName\";\"FirstName\";\"ID\";\"Section\";\"과제 1 (5)\"\nPoints Possible;;;;1.000,00\nL;A;7;s%1";
         QTest::newRow("Canvas with a short row")
             << "sep=;\n" + sheetWith(canvas) << Platform::Canvas << sheetWith(canvas, ";800.00");
+        QTest::newRow("Moodle with added rows")
+            << QByteArray("Week 3\n\nIdentifier;Grade;Maximum grade\nSection 1\nParticipant 7;;5\nParticipant 8;;\n;4;5\nMean;4;")
+            << Platform::Moodle << QByteArray("Identifier,Grade,Maximum grade\nParticipant 7,4.00,5\nParticipant 8,,\n");
+        QTest::newRow("German with added rows")
+            << QByteArray("Woche 3,,\nID,Bewertung,Bestwertung\nT7,,5\nT8,krank,5\nT9,,5\nGruppe 1,,\n") << Platform::Moodle
+            << QByteArray("ID,Bewertung,Bestwertung\nT7,4.00,5\nT8,krank,5\nT9,,5\n");
+        QTest::newRow("Canvas with added rows and columns")
+            << QByteArray(
+                   "Term 1\nStudent,ID,Note,Section,A (1)\nPoints Possible,,,,5\nAda,7,late,s,\nGuest,,,,3\nAll,mean,,,4\n")
+            << Platform::Canvas << QByteArray("Student,ID,Section,A (1)\nPoints Possible,,,5\nAda,7,s,4.00\n");
+        QTest::newRow("Canvas without sections")
+            << QByteArray("Student,ID,A (1)\nPoints Possible,,5\nAda,7,\n") << Platform::Canvas
+            << QByteArray("Student,ID,Section,A (1)\nPoints Possible,,,5\nAda,7,,4.00\n");
+        QTest::newRow("Canvas with notes, overrides and a title that it would skip")
+            << QByteArray("Student,ID,Section,Notes,Final Score task (1),Final Score,Override Score\n"
+                          "Points Possible,,,,5,(read only),\nAda,7,s,late,,80,90\n")
+            << Platform::Canvas << QByteArray("Student,ID,Section,Final score task (1)\nPoints Possible,,,5\nAda,7,s,4.00\n");
     }
     void savedAgain()
     {
         QFETCH(const QByteArray, sheet);
         QFETCH(const Platform, platform);
         QTEST(fill(sheet, platform, {{"7", 4}}).file, "expected");
+    }
+
+    void theReportNamesAddedRowsAndAGuessedEncoding()
+    {
+        const QByteArray sheet = "Identifier,Full name,Grade,Maximum grade\nParticipant 7,M\xfcller,,5\n,,,\nMean,,4,\n";
+        const auto book = parseGradebook(sheet);
+        const QString report = gradebookReport(fill(sheet, Platform::Moodle, {{"7", 4}}), *book, book->columns[0], "a")
+                                   .join('\n');
+        QVERIFY2(report.contains("no student ID: row 4 (Mean 4)\n") && report.contains("read as Windows-1252"),
+                 qPrintable(report));
+    }
+
+    void theManualHasTheUploadSteps()
+    {
+        for (const auto &[language, page] : {std::pair("en", "docs/grading.md"), std::pair("ko", "docs/ko/grading.md")}) {
+            Language::use(language);
+            const QString manual = QString::fromUtf8(bytesOfFile(QString(RETRYLAB_SOURCE_DIR "/resources/") + page)).simplified();
+            for (const Platform platform : {Platform::Moodle, Platform::Canvas})
+                QVERIFY2(manual.contains(uploadSteps(platform).join(' ')), qPrintable(uploadSteps(platform).join('\n')));
+        }
     }
 
     void columnsAreFoundByTitleOrId()
@@ -129,12 +175,34 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("sheet");
         QTest::addColumn<QString>("reason");
-        QTest::newRow("empty") << QByteArray() << "neither";
-        QTest::newRow("our own table") << QByteArray("student,replay,score,note\ns1,passed,5,\ns2,failed,0,") << "neither";
-        QTest::newRow("Moodle's course gradebook") << QByteArray("First name,Last name,ID number,Grade\nAda,L,7,-") << "neither";
+        QTest::newRow("empty") << QByteArray() << "is empty";
+        QTest::newRow("our own table") << QByteArray("student,replay,score,note\ns1,passed,5,\ns2,failed,0,")
+                                       << "Retry Lab’s own";
+        QTest::newRow("a list") << QByteArray("Name,Mail,Grade\nAda,a@example.edu,") << "Row 1 begins with “Name, Mail, Grade”";
+        QTest::newRow("Moodle's course gradebook")
+            << QByteArray("First name,Last name,ID number,Assignment: A (Real),Course total (Real)\nAda,L,7,-,-")
+            << "course gradebook";
+        QTest::newRow("Moodle's course gradebook in German")
+            << QByteArray("Vorname;Nachname;Aufgabe: A (Punkte);Zuletzt geladen\nS1;L;-;1797000000\nS2;K;-;1797000000")
+            << "course gradebook";
+        QTest::newRow("Blackboard") << QByteArray("Last Name,First Name,Username,Student ID\nL,Ada,ada,7") << "Blackboard";
         QTest::newRow("scale") << QByteArray("Identifier,Grade,Scale\nParticipant 7,,\"Fail\nPass\"") << "grade type";
         QTest::newRow("no points") << QByteArray("Student,ID,Section,A (1)\nAda,7,s,") << "Points Possible";
-        QTest::newRow("workbook") << QByteArray("PK\3\4") << "not a CSV";
+        QTest::newRow("no Canvas IDs") << QByteArray("Student,ID,Section,A (1)\nAda,,s,") << "column “ID”";
+        QTest::newRow("no participants") << QByteArray("Identifier,Grade,Maximum grade\n") << "filters";
+        QTest::newRow("no grade") << QByteArray("Identifier,Full name,Status\nParticipant 7,Ada,x") << "Row 1, the header";
+        QTest::newRow("another maximum") << sheetWith(kMoodleWorksheet) + "Participant 10,Eve,,,,30,,,"
+                                         << "Row 5 has the maximum grade “30”";
+        QTest::newRow("another maximum in German") << QByteArray("ID,Bewertung,Bestwertung\nT7,,5\nT8,,x\nT9,,5") << "Row 3 has";
+        QTest::newRow("workbook") << zipOf({{"xl/workbook.xml", "x"}}) << "save it as CSV";
+        QTest::newRow("the download") << zipOf({{"a.py", "x"}}) << "is a zip file";
+        QTest::newRow("PDF") << QByteArray("%PDF-1.7\n\xe2\xe3\xcf\xd3") << "is a PDF";
+        QTest::newRow("login page") << QByteArray("<!DOCTYPE html>\n<html lang=\"en\">") << "web page";
+        QTest::newRow("Cyrillic") << QByteArray(
+                                         "Identifier,Full name,Grade\nParticipant 7,Ada,\nParticipant 8,\xc8\xe2\xe0\xed\xa0,")
+                                  << "Row 3 is not valid UTF-8";
+        QTest::newRow("UTF-8 with one Western row")
+            << QByteArray("Identifier,Name,Grade\nP7,Müller,\nP8,M\xfcller,") << "Row 3 is not valid UTF-8";
         QTest::newRow("truncated") << sheetWith(kMoodleWorksheet).chopped(20) << "Row 4";
     }
     void refusals()
@@ -145,7 +213,7 @@ private Q_SLOTS:
         QVERIFY2(!book && book.error().text().contains(reason), book ? "accepted" : qPrintable(book.error().text()));
     }
 
-    /// Whatever is accepted keeps every cell outside the column.
+    /// Whatever is accepted keeps each student's cells outside the column, and nothing of Canvas's other assignments.
     void mutatedSheetsKeepTheirOtherCells()
     {
         QRandomGenerator random(1);
@@ -160,13 +228,18 @@ private Q_SLOTS:
                 continue;
             ++accepted;
             const auto copy = CsvTable::parse(fill(sheet, book->platform, {{"7", 1}, {"8", 2}}).file);
-            QVERIFY2(copy && copy->rowCount() == book->table.rowCount(), sheet);
-            for (qsizetype row = 0; row < copy->rowCount(); ++row) {
-                for (qsizetype column = 0; column < 12; ++column)
+            const bool isCanvas = book->platform == Platform::Canvas;
+            QVERIFY2(copy && copy->rowCount() >= book->students.size() + 1, sheet);
+            for (const Gradebook::Student &student : book->students) {
+                const auto isRemoved = [&](qsizetype row) { return row > book->headerRow && row < student.row; };
+                const qsizetype row = student.row - book->headerRow - std::ranges::count_if(book->addedRows, isRemoved);
+                for (qsizetype column = 0; column < (isCanvas ? book->idColumn + 1 : 12); ++column)
                     QVERIFY2(column == book->columns.constLast().index ||
-                                 copy->cell(row, column) == book->table.cell(row, column),
+                                 copy->cell(row, column) == book->table.cell(student.row, column),
                              sheet);
             }
+            for (qsizetype column = book->idColumn + 1; isCanvas && column + 1 < copy->columnCount(0); ++column)
+                QVERIFY2(!copy->cell(0, column).endsWith(')'), sheet);
         }
         QVERIFY(accepted > 500);
     }

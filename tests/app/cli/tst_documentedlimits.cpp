@@ -1,4 +1,4 @@
-#include "classroom/gradebook/gradebook.h"
+#include "classroom/gradebook/gradebookreader.h"
 // Goes through the table of limits in formats.md. Each refusal must name its limit.
 #include "course/lessons/lessonreader.h"
 #include "course/progress/handin.h"

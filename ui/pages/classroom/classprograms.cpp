@@ -18,6 +18,8 @@
 #include <QSplitter>
 #include <QVBoxLayout>
 
+#include <algorithm>
+
 namespace retrylab {
 
 ClassProgramsView::ClassProgramsView(const QString &download, const ClassGrades &grades, QWidget *parent)
@@ -49,10 +51,11 @@ ClassProgramsView::ClassProgramsView(const QString &download, const ClassGrades 
             m_review->focusScore();
         }
     });
-    connect(m_exportTable, &QPushButton::clicked, this, [this] { Q_EMIT tableWanted(m_table->sheet()); });
+    connect(m_exportTable, &QPushButton::clicked, this,
+            [this] { m_session.reloadReviews([this] { Q_EMIT tableWanted(m_table->sheet()); }); });
     connect(m_savePages, &QPushButton::clicked, this, &ClassProgramsView::choosePageFolder);
     connect(m_fillGradebook, &QPushButton::clicked, this, [this] {
-        const auto *steps = new GradebookExport(m_session.grades(), QFileInfo(m_session.download()).absolutePath(), this);
+        const auto *steps = new GradebookExport(m_session, this);
         connect(steps, &GradebookExport::saved, this, [this] {
             m_gradebook = Export::Current;
             updateControls();
@@ -88,6 +91,8 @@ void ClassProgramsView::connectSession()
         const QScopedValueRollback isEditing(m_isEditing, true);
         m_session.setEdit(m_table->currentRow(), edit);
     });
+    connect(m_review, &ReviewPane::conflictResolved, this,
+            [this](bool usesOther) { m_session.resolveConflict(m_table->currentRow(), usesOther); });
     connect(&m_session, &GradingSession::reset, this, [this] {
         m_pagesMessage.clear();
         m_pages = m_gradebook = Export::None;
@@ -97,7 +102,7 @@ void ClassProgramsView::connectSession()
     connect(&m_session, &GradingSession::rowChanged, this, [this](qsizetype row) {
         markExportsOutdated();
         m_table->refreshRow(row);
-        if (row == m_table->currentRow() && !m_isEditing)
+        if (row == m_table->currentRow() && (!m_isEditing || m_review->showsProblem())) // An edit may solve that problem.
             showCurrentRow();
         updateControls();
     });
@@ -149,7 +154,8 @@ void ClassProgramsView::choosePageFolder()
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::Directory);
     dialog->setOption(QFileDialog::ShowDirsOnly);
-    connect(dialog, &QFileDialog::fileSelected, this, &ClassProgramsView::savePages);
+    connect(dialog, &QFileDialog::fileSelected, this,
+            [this](const QString &folder) { m_session.reloadReviews([this, folder] { savePages(folder); }); });
     dialog->open();
 }
 
@@ -197,12 +203,14 @@ QString ClassProgramsView::statusText() const
     const QList<GradeRecord> records = grades.records();
     const bool isIdle = m_session.state() == GradingSession::State::Idle;
     if (const auto &error = m_session.saves().error())
-        return tr("The grades could not be saved. %1").arg(recordError(*error));
+        return tr("The grades could not be saved, and saving is being retried. %1").arg(recordError(*error));
     if (grades.problem)
         return recordError(*grades.problem) + (m_pagesMessage.isEmpty() ? QString() : u'\n' + m_pagesMessage);
     if (isIdle && records.isEmpty())
         return tr("Not graded yet.");
     QStringList lines{gradingTotalsText(records, grades.rows.size())};
+    if (const auto conflicts = std::ranges::count_if(records, &GradeRecord::hasConflictingEdit); conflicts > 0)
+        lines << tr("Submissions with two different reviews: %1").arg(conflicts);
     if (isIdle && m_settings->settings() != grades.settings)
         lines << tr("These grades are for the previous settings. Grade again to apply the new ones.");
     if (isIdle && !m_pagesMessage.isEmpty())

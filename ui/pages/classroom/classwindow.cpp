@@ -6,6 +6,7 @@
 #include "pages/classroom/classlists.h"
 #include "pages/classroom/classprograms.h"
 #include "pages/classroom/classtexts.h"
+#include "pages/classroom/savebeforeclosing.h"
 #include "session/backgroundtask.h"
 #include "support/base/errorhistory.h"
 #include "widgets/quietview.h"
@@ -17,7 +18,6 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QLabel>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QScreen>
 #include <QSplitter>
@@ -140,16 +140,21 @@ void ClassWindow::read()
     };
     BackgroundTask::run(*this, load, [this](const auto &loaded) {
         const auto &[lessons, classroom, grades] = loaded;
-        m_isRead = true;
+        const bool wasRead = std::exchange(m_isRead, true);
         m_lessons = lessons;
-        if (classroom)
-            m_read = *classroom;
-        else
-            m_error = classroom.error();
-        if (!grades.rows.isEmpty())
+        m_read = classroom ? *classroom : Classroom();
+        m_error = classroom ? std::nullopt : std::optional(classroom.error());
+        if (m_programs)
+            m_programs->session().reopen();
+        else if (!grades.rows.isEmpty())
             addPrograms(grades);
+        if (m_programs)
+            hideProgramNotes();
         fill();
-        m_questions->setCurrentRow(0);
+        if (m_questions->currentRow() < 0)
+            m_questions->setCurrentRow(0);
+        if (wasRead)
+            return;
         m_tabs->setCurrentIndex(!m_answers.isEmpty()     ? QuestionsTab
                                 : m_programs             ? ProgramsTab
                                 : m_read.notes.isEmpty() ? QuestionsTab
@@ -161,21 +166,24 @@ void ClassWindow::read()
 
 void ClassWindow::addPrograms(const ClassGrades &grades)
 {
-    m_read.skipped = std::max(0, m_read.skipped - int(m_read.notes.removeIf(isAboutProgram)));
-    m_students = grades.rows.size();
     m_programs = new ClassProgramsView(m_folder, grades);
     m_tabs->addTab(m_programs, QString());
     connect(m_programs, &ClassProgramsView::tableWanted, this, [this](const Sheet &sheet) {
         Q_EMIT tablesWanted({{m_tabs->tabText(ProgramsTab), sheet}});
     });
-    if (!hasOnlyPrograms())
-        return;
-    // No file was meant as a hand-in, and each student's note names the unreadable ones.
-    m_read.notes.clear();
-    m_read.skipped = 0;
-    m_tabs->setTabVisible(QuestionsTab, false);
-    m_tabs->setTabVisible(LearnersTab, false);
-    m_tables->hide();
+    connect(&m_programs->session(), &GradingSession::reset, this, &ClassWindow::retranslate); // It counts the students.
+}
+
+void ClassWindow::hideProgramNotes()
+{
+    m_read.skipped = std::max(0, m_read.skipped - int(m_read.notes.removeIf(isAboutProgram)));
+    if (hasOnlyPrograms()) { // No file was meant as a hand-in, and each student's note names the unreadable ones.
+        m_read.notes.clear();
+        m_read.skipped = 0;
+    }
+    m_tabs->setTabVisible(QuestionsTab, !hasOnlyPrograms());
+    m_tabs->setTabVisible(LearnersTab, !hasOnlyPrograms());
+    m_tables->setVisible(!hasOnlyPrograms());
 }
 
 QStringList ClassWindow::inputPaths() const
@@ -244,29 +252,45 @@ void ClassWindow::changeEvent(QEvent *event)
     if (event->type() == QEvent::LanguageChange) {
         fill();
         retranslate();
+    } else if (event->type() == QEvent::ActivationChange && isActiveWindow() && m_programs) {
+        m_programs->session().reloadReviews(); // The teacher may come from another window with the same class.
     }
     QDialog::changeEvent(event);
 }
 
-bool ClassWindow::hasUnsavedGrades() const
+bool ClassWindow::shows(const QString &download) const
 {
-    return m_programs && m_programs->session().saves().error();
+    const QFileInfo other(download);
+    return download == m_folder || (other.exists() && other == QFileInfo(m_folder));
 }
 
-void ClassWindow::reject()
+void ClassWindow::showAgain()
 {
-    if (!hasUnsavedGrades())
-        return QDialog::reject();
-    auto *question = new QMessageBox(
-        QMessageBox::Warning, tr("Discard the grades?"),
-        tr("Some grades or comments could not be saved. If you close this window, they may be lost."), QMessageBox::NoButton,
-        this);
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    QPushButton *discard = question->addButton(tr("Discard"), QMessageBox::DestructiveRole);
-    discard->setObjectName(QStringLiteral("discardGrades"));
-    question->setDefaultButton(question->addButton(tr("Cancel"), QMessageBox::RejectRole));
-    connect(discard, &QPushButton::clicked, this, [this] { done(Rejected); });
-    question->open();
+    setWindowState(windowState() & ~Qt::WindowMinimized);
+    raise();
+    activateWindow();
+    if (m_isRead)
+        read();
+}
+
+bool ClassWindow::hasUnsavedGrades() const
+{
+    return m_programs && !m_programs->session().saves().isIdle();
+}
+
+void ClassWindow::closeWhenSaved(const std::function<void()> &closed)
+{
+    const auto close = [this, closed] {
+        done(Rejected);
+        if (closed)
+            closed();
+    };
+    delete findChild<SaveBeforeClosing *>(); // Its question is replaced.
+    if (hasUnsavedGrades())
+        connect(new SaveBeforeClosing(m_programs->session().saves(), this), &SaveBeforeClosing::mayClose, this, close,
+                Qt::QueuedConnection);
+    else
+        close();
 }
 
 void ClassWindow::keyPressEvent(QKeyEvent *event)
@@ -283,12 +307,13 @@ QString ClassWindow::summary() const
         return tr("Loading…");
     if (m_error)
         return recordError(*m_error);
-    QString text = hasOnlyPrograms() ? tr("Students: %1").arg(m_students)
+    const qsizetype students = m_programs ? m_programs->session().grades().rows.size() : 0;
+    QString text = hasOnlyPrograms() ? tr("Students: %1").arg(students)
                    : m_read.learners.isEmpty()
                        ? tr("No hand-ins found in this folder.")
                        : tr("Learners: %1 · first answers and best task solutions").arg(m_read.learners.size());
-    if (!m_read.learners.isEmpty() && m_students > m_read.learners.size())
-        text = tr("Students: %1 · with answers to lessons: %2").arg(m_students).arg(m_read.learners.size());
+    if (!m_read.learners.isEmpty() && students > m_read.learners.size())
+        text = tr("Students: %1 · with answers to lessons: %2").arg(students).arg(m_read.learners.size());
     if (m_read.skipped > 0)
         text += u'\n' + tr("Skipped files: %1").arg(m_read.skipped);
     if (m_read.damage)

@@ -4,6 +4,7 @@
 
 #include <QDialog>
 
+#include <functional>
 #include <stop_token>
 
 class QCheckBox;
@@ -35,10 +36,15 @@ public:
     const Classroom &classroom() const { return m_shown; }
     /// The download and the hand-ins in it.
     QStringList inputPaths() const;
-    /// Grades are saved as they are made, so this is true only after that has failed.
+    /// Whether `download` is the same folder or file, by any path.
+    bool shows(const QString &download) const;
+    /// Brings the window to the front, and reads the download again in case it has been replaced.
+    void showAgain();
+    /// Grades are saved as they are made, so this is true only for a moment, unless saving fails.
     bool hasUnsavedGrades() const;
-    /// Asks first if grades would be lost.
-    void reject() override;
+    /// Closes the window once the grades are saved or discarded, and then calls `closed`. See SaveBeforeClosing.
+    void closeWhenSaved(const std::function<void()> &closed = {});
+    void reject() override { closeWhenSaved(); }
 
 Q_SIGNALS:
     /// Asks to export these tables. Each has a display name.
@@ -53,6 +59,7 @@ private:
 
     void read();
     void addPrograms(const ClassGrades &grades);
+    void hideProgramNotes();
     bool hasOnlyPrograms() const { return m_programs && m_read.learners.isEmpty(); }
     void fill();
     void fillTable(QTreeWidget &table, const Sheet &sheet);
@@ -77,7 +84,6 @@ private:
     ClassWrittenView *m_written;
     ClassTextList *m_notes;
     ClassProgramsView *m_programs = nullptr; ///< Only if the download has programs.
-    qsizetype m_students = 0;                ///< In that view.
 };
 
 } // namespace retrylab

@@ -1,7 +1,11 @@
 #include "pages/classroom/gradebookexport.h"
 
 #include "classroom/gradebook/gradebookfill.h"
+#include "classroom/gradebook/gradebookmatch.h"
+#include "classroom/gradebook/gradebookreader.h"
+#include "classroom/gradebook/uploadsteps.h"
 #include "pages/classroom/classtexts.h"
+#include "pages/classroom/gradingsession.h"
 #include "session/backgroundtask.h"
 #include "support/base/errorhistory.h"
 #include "support/files/atomicwrite.h"
@@ -40,10 +44,10 @@ QDialogButtonBox *layOutStep(QDialog *dialog, const QList<QWidget *> &parts, QDi
 
 } // namespace
 
-GradebookExport::GradebookExport(ClassGrades grades, const QString &folder, QWidget *parent)
-    : QObject(parent), m_grades(std::move(grades)), m_window(parent)
+GradebookExport::GradebookExport(GradingSession &session, QWidget *parent) : QObject(parent), m_session(session), m_window(parent)
 {
-    auto *dialog = new QFileDialog(m_window, tr("Choose Moodle’s grading worksheet or Canvas’s gradebook export"), folder,
+    auto *dialog = new QFileDialog(m_window, tr("Choose Moodle’s grading worksheet or Canvas’s gradebook export"),
+                                   QFileInfo(session.download()).absolutePath(),
                                    tr("CSV files (*.csv *.tsv *.txt);;All files (*)"));
     dialog->setFileMode(QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, this, &GradebookExport::read);
@@ -54,10 +58,16 @@ void GradebookExport::read(const QString &source)
 {
     m_source = source;
     BackgroundTask::run(
-        *this, [source] { return readGradebook(source); },
+        *this,
+        [source, submissions = m_session.grades().submissions()]() -> Result<Gradebook> {
+            auto book = readGradebook(source);
+            if (const auto checked = book ? checkGradebookMatches(*book, submissions) : Done{}; !checked)
+                return checked.error();
+            return book;
+        },
         [this](const Result<Gradebook> &book) {
-            if (const auto checked = book ? checkGradebookMatches(*book, m_grades.submissions()) : book.error(); !checked)
-                showError(checked.error());
+            if (!book)
+                showError(book.error());
             else if (book->columns.size() > 1)
                 chooseColumn(*book);
             else
@@ -94,25 +104,27 @@ void GradebookExport::chooseTarget(const Gradebook &book, const Gradebook::Colum
                                    tr("CSV files (*.csv)"));
     dialog->setAcceptMode(QFileDialog::AcceptSave);
     dialog->setDefaultSuffix(QStringLiteral("csv"));
-    connect(dialog, &QFileDialog::fileSelected, this,
-            [this, book, column](const QString &target) { write(book, column, target); });
+    connect(dialog, &QFileDialog::fileSelected, this, [this, book, column](const QString &target) {
+        m_session.reloadReviews([this, book, column, target] { write(book, column, target); });
+    });
     openStep(dialog, this);
 }
 
 void GradebookExport::write(const Gradebook &book, const Gradebook::Column &column, const QString &target)
 {
-    const auto work = [book, column, target, source = m_source, grades = m_grades]() -> Result<QStringList> {
+    const auto work = [book, column, target, source = m_source, grades = m_session.grades()]() -> Result<QStringList> {
         const FilledGradebook filled = fillGradebook(book, column, grades.submissions(), grades.records());
         const auto checked = checkGradebookTarget(source, target);
         if (const auto written = checked ? writeWhole(target, filled.file) : checked; !written)
             return written.error();
-        return gradebookReport(filled, column, target);
+        return gradebookReport(filled, book, column, target);
     };
-    BackgroundTask::run(*this, work,
-                        [this](const Result<QStringList> &report) { report ? showReport(*report) : showError(report.error()); });
+    BackgroundTask::run(*this, work, [this, platform = book.platform](const Result<QStringList> &report) {
+        report ? showReport(*report, platform) : showError(report.error());
+    });
 }
 
-void GradebookExport::showReport(const QStringList &lines)
+void GradebookExport::showReport(const QStringList &lines, LearningPlatform platform)
 {
     Q_EMIT saved();
     auto *dialog = new QDialog(m_window);
@@ -120,9 +132,10 @@ void GradebookExport::showReport(const QStringList &lines)
     auto *text = new ClassTextList;
     text->setObjectName(QStringLiteral("gradebookReport"));
     text->setAccessibleName(dialog->windowTitle());
-    text->setItems({{tr("Upload the copy to your learning platform."), lines.join(QStringLiteral("\n\n"))}});
+    text->setItems({{tr("The copy"), lines.join(QStringLiteral("\n\n"))},
+                    {tr("To upload the copy to %1:").arg(platformTitle(platform)), uploadSteps(platform).join(u'\n')}});
     layOutStep(dialog, {text}, QDialogButtonBox::Close);
-    dialog->resize(620, 340);
+    dialog->resize(720, 520);
     openStep(dialog, this);
 }
 

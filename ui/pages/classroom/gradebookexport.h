@@ -1,7 +1,6 @@
 #pragma once
 
 #include "classroom/gradebook/gradebook.h"
-#include "classroom/grading/classgrades.h"
 
 #include <QObject>
 
@@ -9,14 +8,16 @@ class QWidget;
 
 namespace retrylab {
 
-/// Asks for the platform's sheet, for the column if that is ambiguous, and for the name of the copy. Then writes the copy and
-/// shows who was left out. It deletes itself.
+class GradingSession;
+
+/// Asks for the platform's sheet, for the column if that is ambiguous, and for the name of the copy. Then writes the copy with
+/// the reviews as they are stored at that moment, and shows who was left out and how to upload it. It deletes itself.
 class GradebookExport : public QObject
 {
     Q_OBJECT
 public:
-    /// The file dialog starts in `folder`.
-    GradebookExport(ClassGrades grades, const QString &folder, QWidget *parent);
+    /// The file dialog starts beside the download.
+    GradebookExport(GradingSession &session, QWidget *parent);
 
 Q_SIGNALS:
     void saved();
@@ -26,10 +27,10 @@ private:
     void chooseColumn(const Gradebook &book);
     void chooseTarget(const Gradebook &book, const Gradebook::Column &column);
     void write(const Gradebook &book, const Gradebook::Column &column, const QString &target);
-    void showReport(const QStringList &lines);
+    void showReport(const QStringList &lines, LearningPlatform platform);
     void showError(const Error &error);
 
-    ClassGrades m_grades;
+    GradingSession &m_session;
     QWidget *m_window;
     QString m_source;
 };

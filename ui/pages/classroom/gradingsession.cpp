@@ -10,6 +10,11 @@ GradingSession::GradingSession(QString download, ClassGrades grades)
     : m_download(std::move(download)), m_grades(std::move(grades))
 {
     connect(&m_saves, &SaveQueue::errorChanged, this, &GradingSession::stateChanged);
+    connect(&m_saves, &SaveQueue::written, this, [this](const QString &key) {
+        const auto row = std::ranges::find(std::as_const(m_grades.rows), key, &ClassGrades::Row::key);
+        if (m_changes.remove(key) && row != m_grades.rows.cend())
+            readReviews({*row}, {});
+    });
 }
 
 void GradingSession::setState(State state, const std::optional<Error> &problem)
@@ -23,13 +28,35 @@ void GradingSession::open(const Assignment &assignment)
 {
     setState(State::Reading);
     m_task.restart([this, download = m_download, chosen = &assignment](const BackgroundTask::Context &context) {
-        context.post([this, grades = readClassGrades(download, *chosen, context.stopToken())] {
-            m_grades = grades;
-            m_tested.clear();
-            Q_EMIT reset();
-            setState(State::Idle, grades.problem);
-        });
+        context.post([this, grades = readClassGrades(download, *chosen, context.stopToken())] { setGrades(grades); });
     });
+}
+
+void GradingSession::reopen()
+{
+    if (m_state != State::Idle)
+        return;
+    m_task.restart([this, download = m_download, shown = m_grades](const BackgroundTask::Context &context) {
+        const ClassGrades grades = readClassGrades(download, *shown.assignment, context.stopToken());
+        const bool isUnchanged = std::ranges::equal(grades.rows, shown.rows, {}, &ClassGrades::Row::key, &ClassGrades::Row::key);
+        if (grades.problem)
+            context.post([this, problem = grades.problem] { setState(State::Idle, problem); });
+        else if (isUnchanged && grades.records().size() <= shown.records().size())
+            context.post([this] { reloadReviews(); });
+        else
+            context.post([this, grades] { setGrades(grades); });
+    });
+}
+
+void GradingSession::setGrades(const ClassGrades &grades)
+{
+    m_grades = grades;
+    for (ClassGrades::Row &row : m_grades.rows)
+        row.review = m_changes.value(row.key).appliedTo(row.review);
+    m_tested.clear();
+    Q_EMIT reset();
+    setState(State::Idle, grades.problem);
+    reloadReviews(); // A change may have been saved after they were read.
 }
 
 void GradingSession::grade(const GradingSettings &settings)
@@ -76,11 +103,6 @@ void GradingSession::useSettings(const GradingSettings &settings)
     Q_EMIT reset();
 }
 
-QString GradingSession::saveKey(qsizetype row, QStringView kind) const
-{
-    return QStringLiteral("%1 %2 %3").arg(kind, m_grades.assignment->id, m_grades.rows.at(row).submission.student);
-}
-
 void GradingSession::addGrade(qsizetype row, const Grade &grade)
 {
     const Submission submission = m_grades.rows.at(row).submission;
@@ -88,7 +110,7 @@ void GradingSession::addGrade(qsizetype row, const Grade &grade)
     m_grades.rows[row].result = record;
     m_tested.insert(row, grade);
     if (grade.status != Grade::Status::Error) {
-        m_saves.add(saveKey(row, u"result"),
+        m_saves.add(m_grades.rows.at(row).key + QStringLiteral(" result"),
                     [store = GradeStore(*m_grades.assignment), submission, record, settings = m_grades.settings] {
                         return store.writeResult(submission, record, settings);
                     });
@@ -98,11 +120,61 @@ void GradingSession::addGrade(qsizetype row, const Grade &grade)
 
 void GradingSession::setEdit(qsizetype row, const TeacherEdit &edit)
 {
-    if (std::exchange(m_grades.rows[row].edit, edit) == edit)
+    const ClassGrades::Row &shown = m_grades.rows.at(row);
+    if (shown.review.edit == edit)
         return;
-    m_saves.add(saveKey(row, u"edit"), [store = GradeStore(*m_grades.assignment), submission = m_grades.rows.at(row).submission,
-                                        edit] { return store.writeEdit(submission, edit); });
-    Q_EMIT rowChanged(row);
+    m_changes[shown.key].add(shown.review.edit, edit);
+    saveChange(row);
+}
+
+void GradingSession::resolveConflict(qsizetype row, bool usesOther)
+{
+    const ClassGrades::Row &shown = m_grades.rows.at(row);
+    if (shown.review.conflicts.isEmpty())
+        return;
+    const TeacherEdit &other = shown.review.conflicts.constFirst();
+    ReviewChange &change = m_changes[shown.key];
+    change.dismiss(other);
+    if (usesOther)
+        change.add(shown.review.edit, other);
+    saveChange(row);
+}
+
+void GradingSession::saveChange(qsizetype row)
+{
+    const ClassGrades::Row &shown = m_grades.rows.at(row);
+    m_saves.add(shown.key, [store = GradeStore(*m_grades.assignment), submission = shown.submission,
+                            change = m_changes.value(shown.key)] { return store.changeReview(submission, change); });
+    setStoredReview(row, shown.review);
+}
+
+void GradingSession::setStoredReview(qsizetype row, const Review &stored)
+{
+    const Review review = m_changes.value(m_grades.rows.at(row).key).appliedTo(stored);
+    if (std::exchange(m_grades.rows[row].review, review) != review)
+        Q_EMIT rowChanged(row);
+}
+
+void GradingSession::reloadReviews(const std::function<void()> &done)
+{
+    readReviews(m_grades.rows, done);
+}
+
+void GradingSession::readReviews(const QList<ClassGrades::Row> &rows, const std::function<void()> &done)
+{
+    m_saves.read([this, rows, done, store = GradeStore(*m_grades.assignment)](const BackgroundTask::Context &context) {
+        QHash<QString, Review> reviews;
+        for (const ClassGrades::Row &row : rows)
+            reviews.insert(row.key, store.readReview(row.submission));
+        context.post([this, reviews, done] {
+            for (qsizetype row = 0; row < m_grades.rows.size(); ++row) {
+                if (const auto stored = reviews.constFind(m_grades.rows.at(row).key); stored != reviews.cend())
+                    setStoredReview(row, *stored);
+            }
+            if (done)
+                done();
+        });
+    });
 }
 
 void GradingSession::retranslate()

@@ -7,7 +7,8 @@
 
 namespace retrylab {
 
-/// Grades a class in the background, and saves each grade and each edit as soon as it is made.
+/// Grades a class in the background, and saves each grade and each edit as soon as it is made. Another window or app
+/// may change the same reviews: edits are merged with the stored ones, and exports must call reloadReviews() first.
 class GradingSession : public QObject
 {
     Q_OBJECT
@@ -20,14 +21,21 @@ public:
     const ClassGrades &grades() const { return m_grades; }
     State state() const { return m_state; }
     const SaveQueue &saves() const { return m_saves; }
+    SaveQueue &saves() { return m_saves; }
 
     /// Reads the download again for another assignment.
     void open(const Assignment &assignment);
+    /// Reads the download again, in case it has been replaced. Does nothing unless the session is idle.
+    void reopen();
+    /// Reads the stored reviews, and calls `done` once grades() has them.
+    void reloadReviews(const std::function<void()> &done = {});
     /// Runs the students' code. See ClassGrades::rowsToGrade().
     void grade(const GradingSettings &settings);
     /// Keeps the grades that are finished.
     void cancel() { m_task.requestStop(); }
     void setEdit(qsizetype row, const TeacherEdit &edit);
+    /// Chooses between the row's edit and the first that conflicts with it.
+    void resolveConflict(qsizetype row, bool usesOther);
     /// Translates the results that were made by this object. Stored ones keep their language.
     void retranslate();
 
@@ -43,11 +51,15 @@ private:
     void setState(State state, const std::optional<Error> &problem = {});
     void useSettings(const GradingSettings &settings);
     void addGrade(qsizetype row, const Grade &grade);
-    QString saveKey(qsizetype row, QStringView kind) const;
+    void setGrades(const ClassGrades &grades);
+    void saveChange(qsizetype row);
+    void readReviews(const QList<ClassGrades::Row> &rows, const std::function<void()> &done);
+    void setStoredReview(qsizetype row, const Review &stored);
 
     QString m_download;
     ClassGrades m_grades;
-    QHash<qsizetype, Grade> m_tested; ///< By row.
+    QHash<qsizetype, Grade> m_tested;       ///< By row.
+    QHash<QString, ReviewChange> m_changes; ///< By the key of their row, until they are saved.
     State m_state = State::Idle;
     SaveQueue m_saves;
     BackgroundTask m_task{QStringLiteral("grading")};

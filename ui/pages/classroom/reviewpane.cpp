@@ -4,6 +4,7 @@
 #include "handlers/stages/sourcetext.h"
 #include "model/design/request.h"
 #include "pages/classroom/classtexts.h"
+#include "pages/classroom/reviewconflictbar.h"
 #include "pages/coding/editor/codeeditor.h"
 
 #include <QDoubleSpinBox>
@@ -16,9 +17,9 @@
 namespace retrylab {
 
 ReviewPane::ReviewPane()
-    : m_details(new ClassTextList), m_code(new CodeEditor), m_fields(new QWidget), m_scoreLabel(new QLabel),
-      m_maximum(new QLabel), m_commentLabel(new QLabel), m_score(new QDoubleSpinBox), m_comment(new QPlainTextEdit),
-      m_confirm(new QPushButton), m_reset(new QPushButton), m_next(new QPushButton)
+    : m_details(new ClassTextList), m_code(new CodeEditor), m_conflict(new ReviewConflictBar), m_fields(new QWidget),
+      m_scoreLabel(new QLabel), m_maximum(new QLabel), m_commentLabel(new QLabel), m_score(new QDoubleSpinBox),
+      m_comment(new QPlainTextEdit), m_confirm(new QPushButton), m_reset(new QPushButton), m_next(new QPushButton)
 {
     m_details->setObjectName(QStringLiteral("gradeDetails"));
     m_code->setObjectName(QStringLiteral("gradeCode"));
@@ -45,6 +46,10 @@ ReviewPane::ReviewPane()
         focusScore();
     });
     connect(m_next, &QPushButton::clicked, this, &ReviewPane::nextRequested);
+    connect(m_conflict, &ReviewConflictBar::resolved, this, [this](bool usesOther) {
+        Q_EMIT conflictResolved(usesOther);
+        focusScore();
+    });
     retranslate();
 }
 
@@ -77,6 +82,7 @@ void ReviewPane::createLayout()
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->addWidget(texts, 1);
+    layout->addWidget(m_conflict);
     layout->addWidget(m_fields);
     setTabOrder(m_score, m_comment);
     setTabOrder(m_comment, m_confirm);
@@ -95,9 +101,13 @@ void ReviewPane::setRow(const std::optional<ClassGrades::Row> &row)
     const GradeRecord record = m_record.value_or(GradeRecord());
     showCode(record);
     m_fields->setVisible(m_record.has_value());
-    m_score->setMaximum(record.maxScore());
-    m_score->setSingleStep(record.maxScore() > 1 ? 1 : 0.25);
-    m_score->setValue(record.score());
+    m_conflict->setConflict(row && m_record && m_record->hasConflictingEdit ? std::optional(row->review.conflicts.constFirst())
+                                                                            : std::nullopt);
+    if (m_score->maximum() != record.maxScore() || m_score->value() != record.score()) { // It would reformat a half-typed score.
+        m_score->setMaximum(record.maxScore());
+        m_score->setSingleStep(record.maxScore() > 1 ? 1 : 0.25);
+        m_score->setValue(record.score());
+    }
     m_maximum->setText(QStringLiteral("/ %1").arg(record.maxScore()));
     if (m_comment->toPlainText() != record.edit.comment)
         m_comment->setPlainText(record.edit.comment);
@@ -124,10 +134,12 @@ void ReviewPane::showDetails(const ClassGrades::Row &row)
         for (const GradeSection &section : std::as_const(sections))
             items.append({section.heading, printableText(section.text)});
     }
-    if (const TeacherEdit &old = row.outdatedEdit; !old.isEmpty()) {
+    if (const TeacherEdit &old = row.review.outdatedEdit; !old.isEmpty()) {
         const QStringList parts{old.score ? tr("Score: %1").arg(*old.score) : QString(), printableText(old.comment)};
         items.insert(1, {tr("Not applied: your review of a different submission by this student"), parts.join(u'\n').trimmed()});
     }
+    if (row.review.damage)
+        items.insert(1, {tr("Enter your review again"), row.review.damage->text()});
     m_details->setItems(items);
 }
 
@@ -173,7 +185,8 @@ void ReviewPane::updateButtons()
 {
     m_reset->setVisible(m_record && m_record->edit.score);
     m_confirm->setText(m_hasNext ? tr("Confirm score and go to next") : tr("Confirm score"));
-    m_confirm->setEnabled(m_record && (m_record->testStatus != Grade::Status::Graded || m_record->edit.score));
+    m_confirm->setEnabled(m_record && !m_record->hasConflictingEdit &&
+                          (m_record->status() != Grade::Status::Graded || m_record->edit.score));
     m_next->setEnabled(m_hasNext);
 }
 

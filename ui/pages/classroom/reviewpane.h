@@ -13,6 +13,7 @@ namespace retrylab {
 
 class ClassTextList;
 class CodeEditor;
+class ReviewConflictBar;
 
 /// One student's failures beside their code, and the fields for the teacher's score and comment.
 class ReviewPane : public QWidget
@@ -25,10 +26,14 @@ public:
     /// Whether another row waits for review.
     void setHasNext(bool hasNext);
     void focusScore();
+    /// Whether the row's review is damaged or has a conflict.
+    bool showsProblem() const { return m_record && (m_record->hasDamagedEdit || m_record->hasConflictingEdit); }
 
 Q_SIGNALS:
     void edited(const retrylab::TeacherEdit &edit);
     void nextRequested();
+    /// See GradingSession::resolveConflict().
+    void conflictResolved(bool usesOther);
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -46,6 +51,7 @@ private:
     bool m_hasNext = false;
     ClassTextList *m_details;
     CodeEditor *m_code;
+    ReviewConflictBar *m_conflict;
     QWidget *m_fields;
     QLabel *m_scoreLabel, *m_maximum, *m_commentLabel;
     QDoubleSpinBox *m_score;

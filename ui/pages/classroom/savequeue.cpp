@@ -2,6 +2,14 @@
 
 namespace retrylab {
 
+SaveQueue::SaveQueue()
+{
+    constexpr int kRetryIntervalMs = 3'000;
+    m_retryTimer.setSingleShot(true);
+    m_retryTimer.setInterval(kRetryIntervalMs);
+    connect(&m_retryTimer, &QTimer::timeout, this, &SaveQueue::retry);
+}
+
 SaveQueue::~SaveQueue()
 {
     if (!m_waiting.isEmpty() || m_error)
@@ -12,6 +20,12 @@ void SaveQueue::add(const QString &key, const Write &write)
 {
     m_waiting.insert(key, write);
     if (!m_isRunning)
+        start();
+}
+
+void SaveQueue::retry()
+{
+    if (!m_isRunning && !isIdle())
         start();
 }
 
@@ -35,11 +49,17 @@ void SaveQueue::start()
 void SaveQueue::finish(const QMap<QString, Write> &failed, const std::optional<Error> &error)
 {
     m_isRunning = false;
-    m_unfinished = failed;
+    for (const QString &key : std::exchange(m_unfinished, failed).keys()) {
+        if (!failed.contains(key) && !m_waiting.contains(key))
+            Q_EMIT written(key);
+    }
     if (std::exchange(m_error, error) != error)
         Q_EMIT errorChanged();
     if (!m_waiting.isEmpty())
-        start();
+        return start();
+    if (error)
+        m_retryTimer.start();
+    Q_EMIT finished();
 }
 
 } // namespace retrylab

@@ -1,3 +1,4 @@
+#include "classroom/gradebook/uploadsteps.h"
 #include "classroom/grading/feedbackpage.h"
 #include "course/progress/report.h"
 #include "handlers/assignments/assignments.h"
@@ -68,6 +69,19 @@ class TestClassPrograms : public QObject
         dialog->accept();
         QTRY_VERIFY(!dialog);
     }
+    void type(const char *score, const char *comment) const
+    {
+        find<QDoubleSpinBox>("gradeScore")->selectAll();
+        QTest::keyClicks(find<QDoubleSpinBox>("gradeScore"), score);
+        QTest::keyClicks(find<QPlainTextEdit>("gradeComment"), comment);
+    }
+    /// Saves a review as another app would: this window gets no sign of it.
+    void reviewElsewhere(const TeacherEdit &edit) const
+    {
+        const Submission submission = find<ClassProgramsView>()->session().grades().rows.at(0).submission;
+        const GradeStore store(handlerAssignment());
+        QVERIFY(store.changeReview(submission, {store.readReview(submission).edit, edit}));
+    }
     QString scoresAndStatuses() const
     {
         QStringList rows;
@@ -116,7 +130,7 @@ private Q_SLOTS:
         connect(m_window.get(), &ClassWindow::tablesWanted, this,
                 [&exported](const auto &sheets) { exported = sheets[0].second; });
         click("exportGrades");
-        QCOMPARE(exported.rows.value(1).value(0).toString(), "ben");
+        QTRY_COMPARE(exported.rows.value(1).value(0).toString(), "ben");
         click("saveFeedback");
         chooseFile(m_folder->path());
         QTRY_VERIFY2(status().contains("Feedback pages were saved"), qPrintable(status()));
@@ -128,7 +142,7 @@ private Q_SLOTS:
         find<QCheckBox>("hideNames")->click();
         QCOMPARE(cell(0, 0) + cell(0, 8) + cell(1, 8) + details->toPlainText(), "학생 1");
         click("exportGrades");
-        QCOMPARE(exported.rows.value(1).value(0).toString(), "학생 2");
+        QTRY_COMPARE(exported.rows.value(1).value(0).toString(), "학생 2");
     }
 
     void nothingRunsBeforeConfirmationAndEscapeCancels()
@@ -194,7 +208,9 @@ private Q_SLOTS:
         chooseFile(m_folder->filePath("filled.csv"));
         QTRY_VERIFY(find<QPlainTextEdit>("gradebookReport"));
         QVERIFY(find<QPlainTextEdit>("gradebookReport")->toPlainText().contains("review them: 김, 하늘 (9)"));
-        QCOMPARE(bytesOfFile(m_folder->filePath("filled.csv")), sheetWith(kCanvasExport, "0.00", "15.00"));
+        QVERIFY(
+            find<QPlainTextEdit>("gradebookReport")->toPlainText().contains(uploadSteps(LearningPlatform::Canvas).join('\n')));
+        QCOMPARE(bytesOfFile(m_folder->filePath("filled.csv")), sheetWith(kCanvasCopy, "0.00", "15.00"));
         find<QDoubleSpinBox>("gradeScore")->setValue(1);
         QVERIFY2(status().contains("pages are out of date") && status().contains("since you filled in"), qPrintable(status()));
     }
@@ -238,6 +254,124 @@ private Q_SLOTS:
         QVERIFY(find<QPlainTextEdit>("gradeDetails")->toPlainText().contains("Score: 4\ncomment 4"));
     }
 
+    void everyExportReadsTheStoredReview()
+    {
+        writeClassFolder(m_folder->path(), {{"sheet.csv", sheetWith(kMoodleWorksheet)}});
+        open({{"Ada L_7_assignsubmission_file/hw.py", "if"}});
+        startGrading();
+        waitForGrades();
+        Sheet exported;
+        connect(m_window.get(), &ClassWindow::tablesWanted, this,
+                [&exported](const auto &sheets) { exported = sheets[0].second; });
+        reviewElsewhere({1, "One"});
+        click("exportGrades");
+        QTRY_COMPARE(exported.rows.size(), 1);
+        QCOMPARE(exported.rows[0].constLast().toString(), "One");
+
+        click("saveFeedback");
+        reviewElsewhere({2, "Two"});
+        chooseFile(m_folder->path());
+        QTRY_VERIFY(status().contains("were saved"));
+        QVERIFY(bytesOfFile(m_folder->filePath("Ada L.html")).contains("Score: 2 of 5"));
+
+        click("fillGradebook");
+        chooseFile(m_folder->filePath("sheet.csv"));
+        QTRY_VERIFY(find<QFileDialog>());
+        reviewElsewhere({3, "Three"});
+        chooseFile(m_folder->filePath("filled.csv"));
+        QTRY_VERIFY(find<QPlainTextEdit>("gradebookReport"));
+        QCOMPARE(bytesOfFile(m_folder->filePath("filled.csv")), sheetWith(kMoodleWorksheet, "12.00"));
+        QCOMPARE(scoresAndStatuses(), "3 reviewed");
+    }
+
+    void conflictingReviewsAreBothKept_data()
+    {
+        QTest::addColumn<QByteArray>("button");
+        QTest::addColumn<QString>("expected");
+        QTest::newRow("keep") << QByteArray("keepReview") << "1.5 reviewedMine";
+        QTest::newRow("use the other") << QByteArray("useOtherReview") << "4 reviewed<b>Theirs";
+    }
+    void conflictingReviewsAreBothKept()
+    {
+        QFETCH(const QByteArray, button);
+        QFETCH(const QString, expected);
+        const auto shown = [this] { return scoresAndStatuses() + find<QPlainTextEdit>("gradeComment")->toPlainText(); };
+        open({{"ada.py", "if"}});
+        startGrading();
+        waitForGrades();
+        bool isRead = false;
+        find<ClassProgramsView>()->session().reloadReviews([&isRead] { isRead = true; });
+        QTRY_VERIFY(isRead);
+        reviewElsewhere({4, "<b>Theirs"});
+        type("1.5", "Mine");
+        QTRY_VERIFY(find<QPlainTextEdit>("otherReview")->isVisible());
+        waitUntilSaved();
+        open({});
+        QCOMPARE(shown(), "1.5 reviewMine");
+        QCOMPARE(find<QPlainTextEdit>("otherReview")->toPlainText(), "Score: 4\nComment: <b>Theirs");
+        QVERIFY(status().contains("two different reviews: 1") && !find<QPushButton>("confirmScore")->isEnabled());
+        click(button);
+        QCOMPARE(shown(), expected);
+        open({});
+        waitUntilSaved();
+        QTRY_COMPARE(shown(), expected);
+        QVERIFY(!find<QPlainTextEdit>("otherReview")->isVisible());
+    }
+
+    void openingAClassAgainRaisesItsWindow()
+    {
+        writeClassFolder(m_folder->path(), {{"class/ada.py", "if"}, {"other/ada.py", "if"}});
+        QVERIFY(QFile::link(m_folder->filePath("class"), m_folder->filePath("link")));
+        MainWindow main(WorkerPool::defaultProgram());
+        main.show();
+        main.showClass(m_folder->filePath("class"));
+        QTRY_VERIFY(main.findChild<QPushButton *>("gradePrograms"));
+        auto *results = main.findChild<ClassWindow *>();
+        main.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&main));
+        writeClassFolder(m_folder->path(), {{"class/ben.py", "if"}});
+        for (const char *path : {"class", "other/../class/", "link"})
+            main.showClass(m_folder->filePath(path));
+        QCOMPARE(main.findChildren<ClassWindow *>().size(), 1);
+        QVERIFY(QTest::qWaitForWindowActive(results));
+        QTRY_COMPARE(results->findChild<QLabel *>("classSummary")->text(), "Students: 2");
+        main.showClass(m_folder->filePath("other"));
+        QCOMPARE(main.findChildren<ClassWindow *>().size(), 2);
+    }
+
+    void savingResumesOnceItCan_data()
+    {
+        QTest::addColumn<QString>("trigger");
+        for (const char *trigger : {"nothing", "closing", "the button"})
+            QTest::newRow(trigger) << trigger;
+    }
+    void savingResumesOnceItCan()
+    {
+        QFETCH(const QString, trigger);
+        writeClassFolder(m_folder->path(), {{"data", "A file in place of the folder."}});
+        open({{"ada.py", "if"}});
+        m_window->setAttribute(Qt::WA_DeleteOnClose, false);
+        startGrading();
+        waitForGrades();
+        type("3", "Kept");
+        QTRY_VERIFY(status().contains("could not be saved"));
+        if (trigger == "the button") {
+            QVERIFY(!m_window->close());
+            QTRY_VERIFY(find<QPushButton>("retrySavingGrades"));
+        }
+        QVERIFY(QFile::remove(m_folder->filePath("data")));
+        if (trigger == "the button")
+            click("retrySavingGrades");
+        else if (trigger == "closing")
+            m_window->close();
+        waitUntilSaved();
+        QTRY_COMPARE(m_window->isVisible(), trigger == "nothing");
+        QCOMPARE(status(), "Graded: 1 of 1");
+        const auto earlier = std::move(m_window); // It must not save on destruction instead.
+        open({});
+        QCOMPARE(scoresAndStatuses() + find<QPlainTextEdit>("gradeComment")->toPlainText(), "3 reviewedKept");
+    }
+
     void closingAsksOnlyIfSavingHasFailed()
     {
         writeClassFolder(m_folder->path(), {{"class/ada.py", "if"}, {"data", "A file in place of the folder."}});
@@ -252,6 +386,7 @@ private Q_SLOTS:
         QTRY_VERIFY(main.findChild<QLabel *>("gradeStatus")->text().contains("could not be saved") &&
                     !main.findChild<QMessageBox *>());
         QVERIFY(!main.close());
+        QTRY_VERIFY(main.findChild<QMessageBox *>());
         QTest::keyClick(main.findChild<QMessageBox *>(), Qt::Key_Return); // The default is Cancel.
         QTRY_VERIFY(!main.findChild<QMessageBox *>());
         QVERIFY(results->isVisible());

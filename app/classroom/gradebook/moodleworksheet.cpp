@@ -1,0 +1,193 @@
+#include "classroom/gradebook/moodleworksheet.h"
+
+#include "model/design/request.h"
+#include "support/i18n/contexts.h"
+
+#include <QMap>
+#include <QRegularExpression>
+#include <QSet>
+
+#include <algorithm>
+
+namespace retrylab {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr QStringView kIdentifierTitles = u"Identifier|식별자", kNameTitles = u"Full name|이름|성명|전체 이름",
+                      kGradeTitles = u"Grade|성적";
+
+/// The first of the most frequent values, or the default value if there is none.
+template<typename T>
+T mostFrequentOf(const QList<T> &values)
+{
+    QMap<T, qsizetype> counts;
+    for (const T &value : values)
+        ++counts[value];
+    return values.isEmpty() ? T() : std::ranges::max(values, {}, [&counts](const T &value) { return counts.value(value); });
+}
+
+/// Looks for the title of the identifiers. Returns false in other languages, where they are in the first column.
+bool findTitledMoodleHeader(Gradebook &book)
+{
+    for (book.headerRow = 0; book.headerRow < CsvTable::maxRowsAboveHeader; ++book.headerRow) {
+        book.idColumn = book.columnTitled(kIdentifierTitles.toString());
+        if (book.idColumn >= 0)
+            return true;
+    }
+    book.headerRow = book.idColumn = 0;
+    return false;
+}
+
+/// The rows whose identifier is a translation of "Participant 101". Other rows can end with a number too, such as "Week 3".
+QList<Gradebook::Student> moodleParticipants(const Gradebook &book)
+{
+    static const QRegularExpression participant(uR"(\A(\D+?)\s*(\d+)\z)"_s);
+    QList<Gradebook::Student> students;
+    QStringList prefixes;
+    for (qsizetype row = book.table.rowCount() - 1; row > book.headerRow; --row) {
+        if (const auto match = participant.match(book.table.cell(row, book.idColumn)); match.hasMatch()) {
+            students.prepend({row, match.captured(2), match.captured()});
+            prefixes.prepend(match.captured(1));
+        }
+    }
+    const QString prefix = mostFrequentOf(prefixes);
+    students.removeIf([&](const Gradebook::Student &student) { return participant.match(student.name).captured(1) != prefix; });
+    return students;
+}
+
+/// Of the rows above the students, the header has the most cells.
+qsizetype fullestRowAbove(const CsvTable &table, qsizetype end)
+{
+    qsizetype best = 0;
+    for (qsizetype row = 1; row < end; ++row) {
+        if (table.filledCellCount(row) > table.filledCellCount(best))
+            best = row;
+    }
+    return best;
+}
+
+void addMoodleNames(Gradebook &book)
+{
+    const qsizetype column = moodleNameColumn(book);
+    QSet<QString> names;
+    for (const Gradebook::Student &student : std::as_const(book.students))
+        names << book.table.cell(student.row, column);
+    if (book.columnTitled(kNameTitles.toString()) < 0 && (names.size() < 3 || names.size() * 2 < book.students.size()))
+        return; // The column may be the status.
+    for (Gradebook::Student &student : book.students) {
+        if (const QString name = book.table.cell(student.row, column); !name.isEmpty())
+            student.name = name;
+    }
+}
+
+/// The usual number in the column, or 0.
+double usualMaximumIn(const Gradebook &book, qsizetype column)
+{
+    QList<double> numbers;
+    for (const Gradebook::Student &student : book.students) {
+        if (const auto number = gradebookNumber(book.table.cell(student.row, column)))
+            numbers << *number;
+    }
+    return mostFrequentOf(numbers);
+}
+
+/// Moodle translates its headers, but in every language the grade is followed by the maximum, which is the same in each row.
+bool looksLikeGradeColumn(const Gradebook &book, qsizetype column)
+{
+    const double maximum = usualMaximumIn(book, column + 1);
+    const auto fits = [&](const Gradebook::Student &student) {
+        const QString cell = book.table.cell(student.row, column);
+        return (cell.isEmpty() || cell == u"-" || gradebookNumber(cell)) &&
+               gradebookNumber(book.table.cell(student.row, column + 1)) == maximum;
+    };
+    return maximum > 0 && std::ranges::count_if(book.students, fits) * 2 > book.students.size();
+}
+
+Result<Gradebook::Column> moodleGradeColumn(const Gradebook &book, qsizetype column, qsizetype maximumColumn)
+{
+    const double maximum = usualMaximumIn(book, maximumColumn);
+    if (maximum <= 0)
+        return Error{ErrorCode::BadArgument,
+                     ProgramText::tr("The worksheet has no maximum grade in points. In Moodle, check that the assignment’s grade "
+                                     "type is Point, and download the worksheet again."),
+                     {}};
+    for (const Gradebook::Student &student : book.students) {
+        if (const QString cell = book.table.cell(student.row, maximumColumn); !cell.isEmpty() && gradebookNumber(cell) != maximum)
+            return Error{ErrorCode::BadArgument,
+                         ProgramText::tr("Row %1 has the maximum grade “%2”, but other rows have %3. Correct or remove that row.")
+                             .arg(QString::number(student.row + 1), inOneLine(cell, 40), QString::number(maximum)),
+                         {}};
+    }
+    return Gradebook::Column{column, book.title(column), maximum};
+}
+
+/// Empty if the table does not look like a worksheet.
+Result<QList<Gradebook::Column>> moodleGradeColumns(const Gradebook &book)
+{
+    QList<Result<Gradebook::Column>> candidates;
+    if (const qsizetype grade = book.columnTitled(kGradeTitles.toString()); grade >= 0) {
+        const qsizetype maximum = book.columnTitled(u"Maximum grade|최[고대] ?(?:성적|점수)"_s);
+        candidates << moodleGradeColumn(book, grade, maximum >= 0 ? maximum : grade + 1);
+    } else {
+        for (qsizetype column = book.idColumn + 1; column + 1 < book.columnCount(); ++column) {
+            if (looksLikeGradeColumn(book, column))
+                candidates << moodleGradeColumn(book, column, column + 1);
+        }
+    }
+    QList<Gradebook::Column> columns;
+    for (const auto &candidate : std::as_const(candidates)) {
+        if (candidate)
+            columns << *candidate;
+    }
+    if (columns.isEmpty() && !candidates.isEmpty())
+        return candidates.constFirst().error();
+    return columns;
+}
+
+} // namespace
+
+qsizetype moodleNameColumn(const Gradebook &book)
+{
+    const qsizetype titled = book.columnTitled(kNameTitles.toString());
+    return titled >= 0 || book.columnTitled(u"Status|상태"_s) == book.idColumn + 1 ? titled : book.idColumn + 1;
+}
+
+std::optional<Result<Gradebook>> asMoodleWorksheet(const CsvTable &table)
+{
+    Gradebook book{table, LearningPlatform::Moodle};
+    const bool isTitled = findTitledMoodleHeader(book);
+    book.students = moodleParticipants(book);
+    if (book.students.isEmpty() && isTitled)
+        return Error{ErrorCode::BadArgument,
+                     ProgramText::tr("The worksheet lists no participants. In Moodle, clear the filters above the submissions, "
+                                     "and download it again."),
+                     {}};
+    if (book.students.isEmpty())
+        return std::nullopt;
+    if (!isTitled)
+        book.headerRow = fullestRowAbove(table, book.students.constFirst().row);
+    const auto columns = moodleGradeColumns(book);
+    if (!columns)
+        return columns.error();
+    if (columns->isEmpty() && isTitled)
+        return Error{ErrorCode::BadArgument,
+                     ProgramText::tr("Row %1, the header, has no column for the grade. Download the worksheet again.")
+                         .arg(book.headerRow + 1),
+                     {}};
+    if (columns->isEmpty())
+        return std::nullopt;
+    book.columns = *columns;
+    addMoodleNames(book);
+    auto student = book.students.cbegin();
+    for (qsizetype row = 0; row < table.rowCount(); ++row) {
+        if (student != book.students.cend() && student->row == row)
+            ++student;
+        else if (row != book.headerRow && !table.isBlank(row))
+            book.addedRows << row;
+    }
+    return book;
+}
+
+} // namespace retrylab
