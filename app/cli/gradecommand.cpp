@@ -110,13 +110,15 @@ Result<GradebookTarget> gradebookTarget(const Invocation &call, const QList<Subm
             return checked.error();
     }
     const QList<Gradebook::Column> chosen = call.has(u"column") ? book->columnsNamed(call.value(u"column")) : book->columns;
-    if (chosen.size() == 1)
+    if (chosen.size() == 1 && (call.has(u"column") || !book->needsColumnChoice()))
         return GradebookTarget{*book, chosen.constFirst(), path};
     QString text = chosen.isEmpty() ? CommandLineText::tr("the gradebook has no column “%1” for scores; use one of these:")
                                           .arg(call.value(u"column"))
                                     : CommandLineText::tr("which column of the gradebook gets the scores? Add one of these:");
     for (const Gradebook::Column &column : chosen.isEmpty() ? book->columns : chosen)
         text += QStringLiteral("\n  --column \"%1\"").arg(printableText(column.title).simplified());
+    if (!book->columnsWithoutPoints.isEmpty())
+        text += u'\n' + columnsWithoutPointsText(*book);
     return Error{ErrorCode::BadArgument, text, {}};
 }
 
@@ -224,8 +226,9 @@ private:
             complain(
                 CommandLineText::tr("To review them, open this class in the window (Lessons › Class results, or Class results "
                                     "from a zip file). Then fill in the gradebook there, and use that copy instead."));
-        complain(CommandLineText::tr("To upload the copy to %1:").arg(platformTitle(m_gradebook->book.platform)) +
-                 QStringLiteral("\n  ") + uploadSteps(m_gradebook->book.platform).join(QStringLiteral("\n  ")));
+        if (filled.filled > 0)
+            complain(CommandLineText::tr("To upload the copy to %1:").arg(platformTitle(m_gradebook->book.platform)) +
+                     QStringLiteral("\n  ") + uploadSteps(m_gradebook->book.platform).join(QStringLiteral("\n  ")));
         return Done{};
     }
 
@@ -315,6 +318,8 @@ int gradeCommand(const Invocation &call, const Options &options)
             return usageError(target.error().text());
         gradebook = *target;
     }
+    if (const auto readable = GradeStore(assignment).checkReadable(); !readable)
+        complain(CommandLineText::tr("warning: %1").arg(readable.error().text()));
     const auto programs = std::ranges::count_if(
         found->submissions, [&grading](const Submission &submission) { return hasProgramToRun(submission, grading); });
     if (programs == 0) {

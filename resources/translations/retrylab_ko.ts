@@ -9135,10 +9135,6 @@ email</source>
         <translation>%1에 점수를 채울 수 없습니다. %2</translation>
     </message>
     <message>
-        <source>No student of the download is in this sheet from %1. Is it for another assignment or course?</source>
-        <translation>제출한 학생 중 누구도 이 %1 성적부에 없습니다. 다른 과제나 강좌의 성적부가 아닌지 확인하세요.</translation>
-    </message>
-    <message>
         <source>The copy would replace the original, %1. Rename or move one of them.</source>
         <translation>사본이 원본(%1)을 덮어쓰게 됩니다. 둘 중 하나의 이름이나 위치를 바꾸세요.</translation>
     </message>
@@ -9311,10 +9307,6 @@ email</source>
         <translation>성적부가 UTF-8이 아니어서 %1 인코딩으로 읽었습니다. 사본의 글자가 깨져 보이면 성적부를 CSV UTF-8 형식으로 저장한 뒤 다시 채우세요.</translation>
     </message>
     <message>
-        <source>No student matches by both number and name. For example, row %1 is “%2”, but the download has “%3” with that number. Download the submissions and the worksheet again from the same assignment, and keep the worksheet’s columns for the name and the group.</source>
-        <translation>번호와 이름이 모두 일치하는 학생이 없습니다. 예를 들어 %1행의 이름은 ‘%2’인데, 번호가 같은 제출물의 이름은 ‘%3’입니다. 제출물과 워크시트를 같은 과제에서 다시 내려받고, 워크시트의 이름 열과 그룹 열을 지우지 마세요.</translation>
-    </message>
-    <message>
         <source>The download has Canvas’s anonymous IDs, which its gradebook export lacks. Enter these scores in SpeedGrader.</source>
         <translation>제출물에는 Canvas의 익명 ID가 붙어 있는데, 내보낸 성적부에는 그 ID가 없습니다. 점수를 SpeedGrader에서 입력하세요.</translation>
     </message>
@@ -9367,10 +9359,6 @@ email</source>
         <translation>Moodle의 강좌 성적부를 내보낸 파일이어서 참가자 번호가 없습니다.</translation>
     </message>
     <message>
-        <source>The worksheet has no maximum grade in points. In Moodle, check that the assignment’s grade type is Point, and download the worksheet again.</source>
-        <translation>워크시트에 숫자로 된 최대 성적이 없습니다. Moodle에서 과제의 성적 유형이 점수(Point)인지 확인하고 워크시트를 다시 내려받으세요.</translation>
-    </message>
-    <message>
         <source>Row %1 has the maximum grade “%2”, but other rows have %3. Correct or remove that row.</source>
         <translation>%1행의 최대 성적은 ‘%2’인데 다른 행은 %3입니다. 그 행을 고치거나 지우세요.</translation>
     </message>
@@ -9381,10 +9369,6 @@ email</source>
     <message>
         <source>Row %1, the header, has no column for the grade. Download the worksheet again.</source>
         <translation>머리글인 %1행에 성적 열이 없습니다. 워크시트를 다시 내려받으세요.</translation>
-    </message>
-    <message>
-        <source>The sheet is not in UTF-8, and its encoding is uncertain: as %1, row %2 reads “%3”. In your spreadsheet, save it as CSV UTF-8.</source>
-        <translation>성적부가 UTF-8이 아니며 인코딩을 확정할 수 없습니다. %1 인코딩으로 읽으면 %2행의 이름이 ‘%3’입니다. 스프레드시트에서 CSV UTF-8 형식으로 저장하세요.</translation>
     </message>
     <message>
         <source>If anyone has graded this assignment since you downloaded the sheet, download it again and fill in the new one. An old sheet restores its old grades.</source>
@@ -9399,20 +9383,12 @@ email</source>
         <translation>‘스프레드시트에서보다 무들에서 더 최근에 수정된 레코드 업데이트 허용’(Allow updating records that have been modified more recently in Moodle than in the spreadsheet)을 체크하세요. 체크하지 않으면 점수를 모두 건너뛸 수 있습니다. 업로드한 뒤 미리 보기를 확인하고 확정하세요.</translation>
     </message>
     <message>
-        <source>For the feedback pages, then choose “Upload multiple feedback files in a zip” and add moodle-feedback.zip.</source>
-        <translation>피드백 페이지는 그다음에 ‘zip 파일로 여러 피드백 파일 업로드’(Upload multiple feedback files in a zip)에서 moodle-feedback.zip으로 올리세요.</translation>
-    </message>
-    <message>
         <source>In the course’s Grades, choose “Import” and upload the copy.</source>
         <translation>과목의 성적(Grades) 화면에서 ‘가져오기’(Import)를 선택하고 사본을 올리세요.</translation>
     </message>
     <message>
         <source>Check the preview, and press “Save Changes”.</source>
         <translation>미리 보기를 확인하고 변경 내용을 저장(Save Changes)하세요.</translation>
-    </message>
-    <message>
-        <source>Two different reviews were saved. Choose one in the window.</source>
-        <translation>서로 다른 검토 내용 두 개가 저장되어 있습니다. 창에서 하나를 고르세요.</translation>
     </message>
     <message>
         <source>Your review cannot be read.</source>
@@ -9425,6 +9401,50 @@ email</source>
     <message>
         <source>For Moodle, upload %1 after the grading worksheet.</source>
         <translation>Moodle에는 채점 워크시트를 먼저 올린 뒤 %1 파일을 올리세요.</translation>
+    </message>
+    <message>
+        <source>These assignments have no points. To use one, give it points in Canvas and export again: %1</source>
+        <translation>다음 과제에는 배점이 없습니다. 점수를 넣으려면 Canvas에서 배점을 정하고 다시 내보내세요: %1</translation>
+    </message>
+    <message>
+        <source>Moodle will reject this copy, because the sheet lacks the column “Last modified (grade)”. Download the worksheet again, and keep all its columns.</source>
+        <translation>‘마지막 수정됨(성적)’ 열이 없어서 Moodle이 이 사본을 받지 않습니다. 워크시트를 다시 내려받고 열을 지우지 마세요.</translation>
+    </message>
+    <message>
+        <source>Moodle will skip these scores, because the worksheet says that their grades cannot be changed: %1</source>
+        <translation>워크시트에 성적을 바꿀 수 없다고 되어 있어서 Moodle이 점수를 건너뛸 학생: %1</translation>
+    </message>
+    <message>
+        <source>No student matches by both number and name. For example, row %1 is “%2”, but the download has “%3” with that number. Download the submissions and the sheet again from the same assignment, and keep the sheet’s columns as they are.</source>
+        <translation>번호와 이름이 모두 일치하는 학생이 없습니다. 예를 들어 %1행의 이름은 ‘%2’인데, 번호가 같은 제출물의 이름은 ‘%3’입니다. 제출물과 성적부를 같은 과제에서 다시 내려받고, 성적부의 열을 그대로 두세요.</translation>
+    </message>
+    <message>
+        <source>No student of the download is in this sheet from %1. For example, the download has “%2”, and row %3 is “%4”. Is the sheet for another assignment or course?</source>
+        <translation>%1의 이 성적부에는 제출물의 학생이 아무도 없습니다. 예를 들어 제출물에는 ‘%2’ 이름이 있고, %3행은 ‘%4’입니다. 다른 과제나 과목의 성적부가 아닌지 확인하세요.</translation>
+    </message>
+    <message>
+        <source>The worksheet has no column with the maximum grade in points. In Moodle, check that the assignment’s grade type is Point. Then download the worksheet again, and keep all its columns.</source>
+        <translation>워크시트에 숫자로 된 최대 성적 열이 없습니다. Moodle에서 과제의 성적 유형이 점수(Point)인지 확인하세요. 그런 다음 워크시트를 다시 내려받고 열을 지우지 마세요.</translation>
+    </message>
+    <message>
+        <source>Row %1 is a single cell, probably because a spreadsheet used another separator. Download the sheet again, and use it without saving it.</source>
+        <translation>%1행이 한 칸으로 합쳐져 있습니다. 스프레드시트가 다른 구분 기호를 쓴 것으로 보입니다. 성적부를 다시 내려받아, 다시 저장하지 말고 그대로 사용하세요.</translation>
+    </message>
+    <message>
+        <source>For the feedback pages, then choose “Upload multiple feedback files in a zip” and add moodle-feedback.zip, which is saved with the pages.</source>
+        <translation>피드백 페이지는 그다음에 ‘zip 파일로 여러 피드백 파일 업로드’(Upload multiple feedback files in a zip)에서 moodle-feedback.zip으로 올리세요. 이 파일은 페이지를 저장할 때 함께 만들어집니다.</translation>
+    </message>
+    <message>
+        <source>Conflicting reviews were saved.</source>
+        <translation>저장된 검토 내용이 서로 충돌합니다.</translation>
+    </message>
+    <message>
+        <source>Scores and comments from the window are missing, because the folder %1 cannot be read.</source>
+        <translation>%1 폴더를 읽을 수 없어서 창에서 입력한 점수와 의견이 빠져 있습니다.</translation>
+    </message>
+    <message>
+        <source>The sheet is not in UTF-8, and its encoding is uncertain: as %1, row %2 reads “%3”. Download it again. If you edit it, save it as CSV UTF-8.</source>
+        <translation>성적부가 UTF-8이 아니며 인코딩을 확정할 수 없습니다. %1 인코딩으로 읽으면 %2행의 이름이 ‘%3’입니다. 성적부를 다시 내려받고, 편집한다면 CSV UTF-8 형식으로 저장하세요.</translation>
     </message>
 </context>
 <context>
@@ -13966,10 +13986,6 @@ in progress</source>
         <translation>바뀐 내용이 피드백 페이지에 반영되지 않았습니다. 다시 저장하세요.</translation>
     </message>
     <message>
-        <source>You have made changes since you filled in the gradebook.</source>
-        <translation>성적부를 채운 뒤에 내용이 바뀌었습니다.</translation>
-    </message>
-    <message>
         <source>Saved automatically for when you reopen this class. Export again after any change.</source>
         <translation>자동 저장되어 학급을 다시 열면 이어집니다. 내용을 바꾸면 다시 내보내세요.</translation>
     </message>
@@ -13978,8 +13994,12 @@ in progress</source>
         <translation>채점 결과를 저장하지 못해 다시 시도하고 있습니다. %1</translation>
     </message>
     <message>
-        <source>Submissions with two different reviews: %1</source>
-        <translation>검토 내용이 서로 다른 제출물: %1</translation>
+        <source>Submissions with conflicting reviews: %1</source>
+        <translation>검토 내용이 충돌하는 제출물: %1</translation>
+    </message>
+    <message>
+        <source>Grades have changed since you filled in the gradebook.</source>
+        <translation>성적부를 채운 뒤에 채점 결과가 바뀌었습니다.</translation>
     </message>
 </context>
 <context>
@@ -15428,12 +15448,12 @@ in progress</source>
         <translation>CSV 파일 (*.csv)</translation>
     </message>
     <message>
-        <source>The copy</source>
-        <translation>사본</translation>
-    </message>
-    <message>
         <source>To upload the copy to %1:</source>
         <translation>사본을 %1에 올리는 방법:</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>결과</translation>
     </message>
 </context>
 <context>

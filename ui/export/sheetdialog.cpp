@@ -8,6 +8,7 @@
 #include <QFormLayout>
 #include <QGuiApplication>
 #include <QPlainTextEdit>
+#include <QPointer>
 
 #include <array>
 
@@ -86,16 +87,31 @@ QString SheetDialog::filters() const
     return QStringLiteral("%1 (*.%2)").arg(QString::fromLatin1(kind.name), QString::fromLatin1(kind.suffix));
 }
 
+void SheetDialog::afterReloading(const std::function<void()> &action)
+{
+    if (!m_reload)
+        return action();
+    m_reload([this, guard = QPointer(this), action](const Sheet &sheet) {
+        if (!guard)
+            return;
+        m_sheets.first().second = sheet;
+        m_preview->setPlainText(text());
+        action();
+    });
+}
+
 void SheetDialog::saveAs(const QString &path)
 {
     const QByteArray bom = m_bom->isEnabled() && m_bom->isChecked() ? "\xef\xbb\xbf" : "";
-    write(path, bom + text().toUtf8());
+    afterReloading([this, path, bom] { write(path, bom + text().toUtf8()); });
 }
 
 void SheetDialog::copy()
 {
-    QGuiApplication::clipboard()->setText(text());
-    tell(tr("Copied."));
+    afterReloading([this] {
+        QGuiApplication::clipboard()->setText(text());
+        tell(tr("Copied."));
+    });
 }
 
 } // namespace retrylab

@@ -2,6 +2,7 @@
 
 #include "export/exportdialog.h"
 #include "export/sheet/sheet.h"
+#include "export/sheetreload.h"
 
 class QCheckBox;
 class QComboBox;
@@ -17,6 +18,8 @@ public:
     /// Each with its name for people.
     explicit SheetDialog(const QList<std::pair<QString, Sheet>> &sheets, QWidget *parent = nullptr);
 
+    /// For a single table that another program can change: it is read again before it is saved or copied.
+    void setReload(const SheetReload &reload) { m_reload = reload; }
     void saveAs(const QString &path) override;
 
 protected:
@@ -26,8 +29,10 @@ protected:
 
 private:
     QString text() const;
+    void afterReloading(const std::function<void()> &action);
 
     QList<std::pair<QString, Sheet>> m_sheets;
+    SheetReload m_reload;
     QComboBox *m_which, *m_format;
     QPlainTextEdit *m_preview;
     QCheckBox *m_bom;

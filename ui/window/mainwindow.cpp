@@ -418,11 +418,13 @@ void MainWindow::showClass(const QString &folder)
     }
     auto *window = new ClassWindow(folder, m_lessonsMenu->ownLessons(), this);
     new CopyController(window);
-    connect(window, &ClassWindow::tablesWanted, window, [window](const QList<std::pair<QString, Sheet>> &sheets) {
-        auto *dialog = new SheetDialog(sheets, window);
-        dialog->setInputs(window->inputPaths());
-        dialog->show();
-    });
+    connect(window, &ClassWindow::tablesWanted, window,
+            [window](const QList<std::pair<QString, Sheet>> &sheets, const SheetReload &reload) {
+                auto *dialog = new SheetDialog(sheets, window);
+                dialog->setInputs(window->inputPaths());
+                dialog->setReload(reload);
+                reload ? dialog->open() : dialog->show(); // Modal, so that the assignment and the hidden names stay as previewed.
+            });
     window->show();
 }
 

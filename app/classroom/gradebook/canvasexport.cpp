@@ -72,6 +72,12 @@ std::optional<Result<Gradebook>> asCanvasExport(const CsvTable &table)
         return Error{ErrorCode::BadArgument,
                      ProgramText::tr("No assignment has points in the row “Points Possible”, so the scores cannot be scaled."),
                      {}};
+    for (qsizetype column = book.idColumn + 1; column < book.columnCount(); ++column) {
+        static const QRegularExpression assignment(uR"(\A(?!Override ).* \(\d+\)\z)"_s);
+        const QString points = table.cell(pointsRow, column);
+        if (book.title(column).contains(assignment) && (points.isEmpty() || gradebookNumber(points) == 0))
+            book.columnsWithoutPoints << book.title(column);
+    }
     for (const qsizetype row : std::as_const(otherRows)) {
         const bool isAboutPosting = row > book.headerRow && row < pointsRow && table.cell(row, 0).isEmpty();
         if (row != pointsRow && !isAboutPosting)

@@ -1,5 +1,8 @@
 #include "classroom/gradebook/gradebook.h"
 
+#include "model/design/request.h"
+#include "support/i18n/contexts.h"
+
 #include <QRegularExpression>
 
 namespace retrylab {
@@ -29,6 +32,14 @@ QList<Gradebook::Column> Gradebook::columnsNamed(const QString &name) const
             partial << column;
     }
     return exact.isEmpty() ? partial : exact;
+}
+
+QString columnsWithoutPointsText(const Gradebook &book)
+{
+    if (book.columnsWithoutPoints.isEmpty())
+        return {};
+    return ProgramText::tr("These assignments have no points. To use one, give it points in Canvas and export again: %1")
+        .arg(inOneLine(book.columnsWithoutPoints.join(u"; "_s)));
 }
 
 QString platformTitle(LearningPlatform platform)

@@ -30,6 +30,11 @@ struct Gradebook
     QList<Column> columns = {};      ///< Never empty.
     QList<qsizetype> addedRows = {}; ///< Not written by the platform, whose importer would take them for students.
 
+    /// The titles of Canvas assignments that cannot take scaled scores.
+    QStringList columnsWithoutPoints = {};
+
+    /// Even a single column is in doubt if the teacher may mean one without points.
+    bool needsColumnChoice() const { return columns.size() + columnsWithoutPoints.size() > 1; }
     QString title(qsizetype column) const { return table.cell(headerRow, column); }
     qsizetype columnCount() const { return table.columnCount(headerRow); }
     /// The first column whose whole title matches the regular expression, or -1.
@@ -37,6 +42,9 @@ struct Gradebook
     /// The columns with this title, or else those with it as their title without Canvas's ID, or as that ID.
     QList<Column> columnsNamed(const QString &name) const;
 };
+
+/// Says why they are not offered. Empty if there are none.
+QString columnsWithoutPointsText(const Gradebook &book);
 
 /// "Moodle", "Canvas" or "Blackboard".
 QString platformTitle(LearningPlatform platform);

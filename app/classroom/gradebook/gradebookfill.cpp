@@ -2,6 +2,7 @@
 
 #include "classroom/gradebook/canvasexport.h"
 #include "classroom/gradebook/gradebookmatch.h"
+#include "classroom/gradebook/moodleworksheet.h"
 #include "model/design/request.h"
 #include "support/i18n/contexts.h"
 
@@ -67,7 +68,9 @@ FilledGradebook fillGradebook(const Gradebook &book, const Gradebook::Column &co
         const Gradebook::Student &student = book.students[index];
         const StudentMatch &match = matches[index];
         matched.unite({match.submissions.cbegin(), match.submissions.cend()});
-        const QString name = nameWithId(student.name, student.id), cell = table.cell(student.row, column.index);
+        const QString group = match.isByGroup ? submissions[match.submissions[0]].platformName : QString();
+        const QString name = nameWithId(student.name, group.isEmpty() ? student.id : group),
+                      cell = table.cell(student.row, column.index);
         const QString withOtherName = u"%1: “%2”"_s.arg(name, inOneLine(match.otherName));
         const auto record = match.submissions.isEmpty()
                                 ? records.end()
@@ -86,7 +89,9 @@ FilledGradebook fillGradebook(const Gradebook &book, const Gradebook::Column &co
             result.toReview << name;
         } else {
             const QString score = scaledScore(*record, column.maximum);
-            if (const auto before = gradebookNumber(cell); before && before != score.toDouble())
+            if (isLockedInMoodle(book, student, column))
+                result.locked << name;
+            else if (const auto before = gradebookNumber(cell); before && before != score.toDouble())
                 result.overwritten << u"%1: %2 → %3"_s.arg(name, cell, score);
             if (book.platform == LearningPlatform::Canvas && !match.otherName.isEmpty())
                 result.onlyMember << withOtherName;
@@ -119,6 +124,9 @@ QStringList gradebookReport(const FilledGradebook &result, const Gradebook &book
     QStringList lines{ProgramText::tr("Saved %1. The column “%2” is out of %4. Number of scores written: %3.")
                           .arg(QDir::toNativeSeparators(path), inOneLine(column.title), QString::number(result.filled),
                                QString::number(column.maximum))};
+    if (lacksMoodleGradingTime(book))
+        lines << ProgramText::tr("Moodle will reject this copy, because the sheet lacks the column “Last modified (grade)”. "
+                                 "Download the worksheet again, and keep all its columns.");
     if (result.filledByGroup > 0)
         lines << ProgramText::tr("This is a group assignment, so members got their group’s score.");
     const std::initializer_list<std::pair<QString, QStringList>> groups{
@@ -130,6 +138,8 @@ QStringList gradebookReport(const FilledGradebook &result, const Gradebook &book
         {ProgramText::tr("The download has these students under another name. If that is a group’s, only this member got the "
                          "score, so enter it for the others: %1"),
          result.onlyMember},
+        {ProgramText::tr("Moodle will skip these scores, because the worksheet says that their grades cannot be changed: %1"),
+         result.locked},
         {ProgramText::tr("In the sheet, but not in the download: %1"), result.withoutWork},
         {ProgramText::tr("In the download, but not in the sheet: %1"), result.withoutRow},
         {ProgramText::tr("Earlier scores replaced: %1"), result.overwritten},

@@ -15,10 +15,11 @@ struct FilledGradebook
     QStringList notGraded = {};   ///< Grading failed, or has not reached them.
     QStringList withoutRow = {};  ///< They are in the download, but match nobody in the gradebook.
     QStringList withoutWork = {}; ///< They are in the gradebook, but match nothing in the download.
-    QStringList misnamed = {};    ///< Moodle's download has their number with another name.
+    QStringList misnamed = {};    ///< The download has their number with another name.
     QStringList onlyMember = {};  ///< Canvas's download has their ID with another name, probably their group's.
     QStringList ambiguous = {};   ///< See StudentMatch.
     QStringList exempt = {};      ///< Their cell has text, such as Canvas's EX or N/A.
+    QStringList locked = {};      ///< They got a score, but Moodle will not import it.
     QStringList overwritten = {}; ///< Their cell had another score.
 };
 

@@ -6,6 +6,8 @@
 #include "model/design/request.h"
 #include "support/i18n/contexts.h"
 
+#include <QHash>
+
 #include <algorithm>
 
 namespace retrylab {
@@ -14,36 +16,45 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-Submitter ownerOfSubmission(const Submission &submission)
+struct CanvasOwner
 {
-    if (submission.platform != LearningPlatform::None) {
-        Submitter owner;
-        owner.name = submission.platformName;
-        owner.id = submission.id;
-        owner.platform = submission.platform;
-        return owner;
+    QString name, id, otherId;
+    bool isCertain;
+};
+
+/// Has no ID unless the name is Canvas's, or resembles it.
+CanvasOwner canvasOwnerOf(const Submission &submission)
+{
+    if (submission.platform == LearningPlatform::Canvas)
+        return {submission.platformName, submission.id, submission.otherCanvasId, true};
+    // A hand-in has the name that its student typed, but its file keeps the platform's.
+    for (const Submitter &owner : submittersOf({submission.student, submission.files.value(0).path}, {})) {
+        if (submission.platform == LearningPlatform::None && owner.platform == LearningPlatform::Canvas)
+            return {owner.name, owner.id, owner.otherCanvasId(), false};
     }
-    const QList<Submitter> owners = submittersOf({submission.student, submission.files.value(0).path}, {});
-    return owners.constFirst().isKnown() ? owners.constFirst() : owners.constLast(); // A hand-in has the name that was typed.
+    return {};
 }
 
-/// Canvas's IDs are always those of users, also in a group assignment. A file name that only resembles Canvas's, as in a
-/// download with one student, needs the student's name too.
+/// Canvas's IDs are always those of users, but in a group assignment the name is the group's. So another name is accepted
+/// unless it is another student's, or the file's name only resembles Canvas's, as in a download with one student.
 QList<StudentMatch> matchCanvasStudents(const Gradebook &book, const QList<Submission> &submissions)
 {
     QList<StudentMatch> matches(book.students.size());
+    QHash<QString, QList<qsizetype>> rowsById;
+    for (qsizetype row = 0; row < matches.size(); ++row)
+        rowsById[book.students[row].id] << row;
     for (qsizetype index = 0; index < submissions.size(); ++index) {
-        const Submission &submission = submissions[index];
-        const bool isCertain = submission.platform != LearningPlatform::None;
-        const Submitter owner = ownerOfSubmission(submission);
-        for (qsizetype row = 0; row < matches.size() && owner.platform == LearningPlatform::Canvas; ++row) {
-            if (book.students[row].id != owner.id)
-                continue;
-            const bool hasSameName = isSamePersonName(owner.name, book.students[row].name);
-            if (isCertain || hasSameName)
+        const CanvasOwner owner = canvasOwnerOf(submissions[index]);
+        const auto hasName = [&](const Gradebook::Student &student) { return isSamePersonName(owner.name, student.name); };
+        const QList<qsizetype> rows = rowsById.value(owner.id), otherRows = rowsById.value(owner.otherId);
+        const bool isConfirmed = std::ranges::any_of(rows, [&](qsizetype row) { return hasName(book.students[row]); });
+        const bool isAnotherStudents = !isConfirmed && std::ranges::any_of(book.students, hasName);
+        for (const qsizetype row : isConfirmed ? rows : owner.isCertain ? rows + otherRows : otherRows) {
+            if (!isAnotherStudents)
                 matches[row].submissions << index;
-            if (isCertain && !hasSameName && owner.name != owner.id)
-                matches[row].otherName = owner.name;
+            if (!isConfirmed && owner.name != owner.id)
+                matches[row].otherName = rows.contains(row) ? owner.name : owner.name + u'_' + owner.id;
+            matches[row].isAmbiguous |= !isConfirmed && !rows.isEmpty() && !otherRows.isEmpty();
         }
     }
     return matches;
@@ -56,17 +67,18 @@ QString noMatchReason(const Gradebook &book, const QList<Submission> &submission
     };
     for (qsizetype row = 0; row < matches.size(); ++row) {
         if (!matches[row].otherName.isEmpty())
-            return ProgramText::tr(
-                       "No student matches by both number and name. For example, row %1 is “%2”, but the download has "
-                       "“%3” with that number. Download the submissions and the worksheet again from the same "
-                       "assignment, and keep the worksheet’s columns for the name and the group.")
+            return ProgramText::tr("No student matches by both number and name. For example, row %1 is “%2”, but the download "
+                                   "has “%3” with that number. Download the submissions and the sheet again from the same "
+                                   "assignment, and keep the sheet’s columns as they are.")
                 .arg(QString::number(book.students[row].row + 1), inOneLine(book.students[row].name),
                      inOneLine(matches[row].otherName));
     }
     const QString platform = platformTitle(book.platform);
     if (isFrom(book.platform))
-        return ProgramText::tr("No student of the download is in this sheet from %1. Is it for another assignment or course?")
-            .arg(platform);
+        return ProgramText::tr("No student of the download is in this sheet from %1. For example, the download has “%2”, and row "
+                               "%3 is “%4”. Is the sheet for another assignment or course?")
+            .arg(platform, submissions.value(0).student, QString::number(book.students.constFirst().row + 1),
+                 inOneLine(book.students.constFirst().name));
     if (book.platform == LearningPlatform::Canvas && isFrom(LearningPlatform::AnonymousCanvas))
         return ProgramText::tr("The download has Canvas’s anonymous IDs, which its gradebook export lacks. Enter these scores in "
                                "SpeedGrader.");

@@ -11,8 +11,7 @@ struct StudentMatch
     QList<qsizetype> submissions = {}; ///< Their indexes.
     bool isAmbiguous = false;          ///< Several submissions fit, or the submission may be another group's.
     bool isByGroup = false;
-    /// The download has this name with the student's ID. In Canvas, that is a match, and probably a group's name. In Moodle, it
-    /// is not, because the number may be a group's.
+    /// The download has this name with the student's ID. If it is still a match, the name is probably that of a Canvas group.
     QString otherName = {};
 };
 

@@ -52,12 +52,13 @@ public:
     {
         QList<StudentMatch> matches(m_book.students.size());
         for (const MoodleFolder &folder : m_folders) {
-            const QList<qsizetype> members = m_members.value(folder.key);
-            const bool isAmbiguous = maySpanGroups(members);
+            const QString group = groupOf(folder);
+            const QList<qsizetype> members = m_members.value(group);
+            const bool isAmbiguous = maySpanGroups(members) || (group != folder.key && folder.key.contains(u'.'));
             for (const qsizetype member : members) {
                 matches[member].submissions << folder.submission;
                 matches[member].isByGroup = true;
-                matches[member].isAmbiguous = isAmbiguous;
+                matches[member].isAmbiguous |= isAmbiguous;
             }
             for (const qsizetype student : members.isEmpty() ? m_studentsById.value(folder.id) : QList<qsizetype>()) {
                 if (m_members.isEmpty() ? namesStudent(folder, student)
@@ -72,6 +73,18 @@ public:
 
 private:
     QString cell(qsizetype student, qsizetype column) const { return m_book.table.cell(m_book.students[student].row, column); }
+
+    /// A spreadsheet turns the group "01" into 1, and "1.10" into 1.1, which may also be another group.
+    static QString asSavedNumber(const QString &key)
+    {
+        static const QRegularExpression number(uR"(\A\d{1,9}(?:\.\d{1,6})?\z)"_s);
+        return key.contains(number) ? QString::number(key.toDouble(), 'g', 15) : key;
+    }
+
+    QString groupOf(const MoodleFolder &folder) const
+    {
+        return m_members.contains(folder.key) ? folder.key : asSavedNumber(folder.key);
+    }
 
     /// With blind marking, every folder has the same name, which may be in another language than the worksheet.
     bool isBlindFolder(const MoodleFolder &folder, qsizetype student) const
@@ -94,11 +107,16 @@ private:
         return isSamePersonName(folder.name, name) || isBlindFolder(folder, student);
     }
 
-    qsizetype participantMatchCount() const
+    /// With `byNameAlone`, it also counts the folders of a download from another assignment.
+    qsizetype participantMatchCount(bool byNameAlone) const
     {
-        return std::ranges::count_if(m_folders, [this](const MoodleFolder &folder) {
-            return std::ranges::any_of(m_studentsById.value(folder.id),
-                                       [&](qsizetype student) { return namesStudent(folder, student); });
+        QSet<QString> names;
+        for (qsizetype student = 0; byNameAlone && student < m_book.students.size(); ++student)
+            names << moodleNameKey(cell(student, m_nameColumn));
+        return std::ranges::count_if(m_folders, [&](const MoodleFolder &folder) {
+            return names.contains(folder.key) || std::ranges::any_of(m_studentsById.value(folder.id), [&](qsizetype student) {
+                       return namesStudent(folder, student);
+                   });
         });
     }
 
@@ -106,8 +124,10 @@ private:
     /// individuals, so a column counts only if it explains more folders than the participants do.
     void findGroups()
     {
-        const qsizetype titled = m_book.columnTitled(u"Group|그룹|모둠|Gruppe|Groupe|Grupo|Gruppo|Groep|グループ|小组"_s);
-        const qsizetype grade = m_book.columns.constLast().index, participants = participantMatchCount();
+        const qsizetype titled = m_book.columnTitled(u"Group|Team|그룹|모둠|팀|Gruppe|Groupe|Grupo|Gruppo|Groep|グループ|小组"_s);
+        if (titled < 0 && m_book.columnTitled(u"Grade|성적"_s) >= 0)
+            return;
+        const qsizetype grade = m_book.columns.constLast().index, participants = participantMatchCount(titled < 0);
         for (const qsizetype column : titled >= 0 ? QList{titled} : QList{grade - 2, grade - 1}) {
             if (column <= m_book.idColumn || column == m_nameColumn)
                 continue;
@@ -116,8 +136,9 @@ private:
                 if (const QString group = cell(student, column); !group.isEmpty())
                     members[moodleNameKey(group)] << student;
             }
-            const auto groups = std::ranges::count_if(m_folders,
-                                                      [&](const MoodleFolder &folder) { return members.contains(folder.key); });
+            const auto groups = std::ranges::count_if(m_folders, [&](const MoodleFolder &folder) {
+                return members.contains(folder.key) || members.contains(asSavedNumber(folder.key));
+            });
             if (groups > participants || (groups > 0 && groups == participants && column == titled && column < grade)) {
                 m_members = members;
                 m_groupColumn = column;

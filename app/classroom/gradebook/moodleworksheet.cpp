@@ -74,7 +74,8 @@ void addMoodleNames(Gradebook &book)
     QSet<QString> names;
     for (const Gradebook::Student &student : std::as_const(book.students))
         names << book.table.cell(student.row, column);
-    if (book.columnTitled(kNameTitles.toString()) < 0 && (names.size() < 3 || names.size() * 2 < book.students.size()))
+    if (book.columnTitled(kNameTitles.toString()) < 0 &&
+        (book.columns.constFirst().index - column < 2 || names.size() * 4 < book.students.size() * 3))
         return; // The column may be the status.
     for (Gradebook::Student &student : book.students) {
         if (const QString name = book.table.cell(student.row, column); !name.isEmpty())
@@ -109,10 +110,11 @@ Result<Gradebook::Column> moodleGradeColumn(const Gradebook &book, qsizetype col
 {
     const double maximum = usualMaximumIn(book, maximumColumn);
     if (maximum <= 0)
-        return Error{ErrorCode::BadArgument,
-                     ProgramText::tr("The worksheet has no maximum grade in points. In Moodle, check that the assignment’s grade "
-                                     "type is Point, and download the worksheet again."),
-                     {}};
+        return Error{
+            ErrorCode::BadArgument,
+            ProgramText::tr("The worksheet has no column with the maximum grade in points. In Moodle, check that the "
+                            "assignment’s grade type is Point. Then download the worksheet again, and keep all its columns."),
+            {}};
     for (const Gradebook::Student &student : book.students) {
         if (const QString cell = book.table.cell(student.row, maximumColumn); !cell.isEmpty() && gradebookNumber(cell) != maximum)
             return Error{ErrorCode::BadArgument,
@@ -154,11 +156,32 @@ qsizetype moodleNameColumn(const Gradebook &book)
     return titled >= 0 || book.columnTitled(u"Status|상태"_s) == book.idColumn + 1 ? titled : book.idColumn + 1;
 }
 
+bool isLockedInMoodle(const Gradebook &book, const Gradebook::Student &student, const Gradebook::Column &grade)
+{
+    // "Grade can be changed" follows the maximum, or the maximum and the state of the marking workflow.
+    static const QRegularExpression no(uR"(\A(?:No|아니[오요]|Nein|Non|Não|Nee|Nie|Nej|Nei|Ne|Ei|Нет|いいえ|否)\z)"_s);
+    return book.platform == LearningPlatform::Moodle && (book.table.cell(student.row, grade.index + 2).contains(no) ||
+                                                         book.table.cell(student.row, grade.index + 3).contains(no));
+}
+
+bool lacksMoodleGradingTime(const Gradebook &book)
+{
+    return book.platform == LearningPlatform::Moodle && book.columnTitled(kIdentifierTitles.toString()) >= 0 &&
+           book.columnTitled(uR"(Last modified \(grade\)|.*수정.*\(성적\))"_s) < 0;
+}
+
 std::optional<Result<Gradebook>> asMoodleWorksheet(const CsvTable &table)
 {
     Gradebook book{table, LearningPlatform::Moodle};
     const bool isTitled = findTitledMoodleHeader(book);
     book.students = moodleParticipants(book);
+    if (const qsizetype row = book.headerRow + 1;
+        book.students.isEmpty() && table.filledCellCount(row) == 1 && table.cell(row, 0).count(u',') > 3)
+        return Error{ErrorCode::BadArgument,
+                     ProgramText::tr("Row %1 is a single cell, probably because a spreadsheet used another separator. Download "
+                                     "the sheet again, and use it without saving it.")
+                         .arg(row + 1),
+                     {}};
     if (book.students.isEmpty() && isTitled)
         return Error{ErrorCode::BadArgument,
                      ProgramText::tr("The worksheet lists no participants. In Moodle, clear the filters above the submissions, "

@@ -10,4 +10,10 @@ std::optional<Result<Gradebook>> asMoodleWorksheet(const CsvTable &table);
 /// The column of the students' names. With blind marking, it can be another column, or -1.
 qsizetype moodleNameColumn(const Gradebook &book);
 
+/// Whether the worksheet says that this grade cannot be changed. Only common languages are recognised.
+bool isLockedInMoodle(const Gradebook &book, const Gradebook::Student &student, const Gradebook::Column &grade);
+
+/// Whether an English or Korean worksheet lacks the column "Last modified (grade)", without which the importer rejects it.
+bool lacksMoodleGradingTime(const Gradebook &book);
+
 } // namespace retrylab

@@ -43,12 +43,11 @@ Result<> checkGuessedEncoding(const Gradebook &book, const QList<Submission> &su
         return word.contains(korean) || (word.size() > 1 && downloaded.contains(word, Qt::CaseInsensitive));
     };
     const auto error = [&book](qsizetype row, const QString &name) {
-        return Error{
-            ErrorCode::BadArgument,
-            ProgramText::tr("The sheet is not in UTF-8, and its encoding is uncertain: as %1, row %2 reads “%3”. In your "
-                            "spreadsheet, save it as CSV UTF-8.")
-                .arg(book.table.guessedEncoding(), QString::number(row + 1), inOneLine(name)),
-            {}};
+        return Error{ErrorCode::BadArgument,
+                     ProgramText::tr("The sheet is not in UTF-8, and its encoding is uncertain: as %1, row %2 reads “%3”. "
+                                     "Download it again. If you edit it, save it as CSV UTF-8.")
+                         .arg(book.table.guessedEncoding(), QString::number(row + 1), inOneLine(name)),
+                     {}};
     };
     const qsizetype nameColumn = book.platform == LearningPlatform::Moodle ? moodleNameColumn(book) : -1;
     std::optional<Error> doubt;

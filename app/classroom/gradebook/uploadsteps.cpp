@@ -15,7 +15,7 @@ QStringList uploadSteps(LearningPlatform platform)
               << ProgramText::tr("Tick “Allow updating records that have been modified more recently in Moodle than in the "
                                  "spreadsheet”, or Moodle may skip every score. Upload, check the preview and confirm.")
               << ProgramText::tr("For the feedback pages, then choose “Upload multiple feedback files in a zip” and add "
-                                 "moodle-feedback.zip.");
+                                 "moodle-feedback.zip, which is saved with the pages.");
     } else {
         steps << ProgramText::tr("In the course’s Grades, choose “Import” and upload the copy.")
               << ProgramText::tr("Check the preview, and press “Save Changes”.");

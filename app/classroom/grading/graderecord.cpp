@@ -92,9 +92,8 @@ bool testsDurability(const Assignment &assignment)
 
 QString noteText(const GradeRecord &record)
 {
-    const QString aboutReview = record.hasConflictingEdit
-                                    ? ProgramText::tr("Two different reviews were saved. Choose one in the window.")
-                                : record.hasDamagedEdit ? ProgramText::tr("Your review cannot be read.")
+    const QString aboutReview = record.hasConflictingEdit ? ProgramText::tr("Conflicting reviews were saved.")
+                                : record.hasDamagedEdit   ? ProgramText::tr("Your review cannot be read.")
                                 : record.hasOutdatedEdit && record.edit.isEmpty()
                                     ? ProgramText::tr("The submission has changed since your review.")
                                     : QString();

@@ -176,6 +176,18 @@ QString GradeStore::stemOf(const Submission &submission) const
     return folder + u'/' + fingerprintOf(submission);
 }
 
+Result<> GradeStore::checkReadable() const
+{
+    for (const QFileInfo &folder : {QFileInfo(m_folder), QFileInfo(QDir(m_folder), m_assignment->id)}) {
+        if (folder.exists() && (!folder.isDir() || !folder.isReadable()))
+            return Error{ErrorCode::BadArgument,
+                         ProgramText::tr("Scores and comments from the window are missing, because the folder %1 cannot be read.")
+                             .arg(QDir::toNativeSeparators(folder.filePath())),
+                         {}};
+    }
+    return Done{};
+}
+
 QString GradeStore::keyOf(const Submission &submission) const
 {
     return folderByIdOf(submission) + u'/' + fingerprintOf(submission) + u'/' + submission.platformName;
@@ -202,6 +214,7 @@ Review GradeStore::readReview(const Submission &submission) const
     Review review;
     if (const auto edit = readEdit(file.filePath(), *m_assignment)) {
         review.edit = *edit;
+        review.isSaved = true;
     } else if (file.exists()) {
         review.damage = Error{
             ErrorCode::BadArgument,

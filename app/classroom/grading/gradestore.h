@@ -39,6 +39,8 @@ public:
     /// cannot be read.
     Result<> changeReview(const Submission &submission, const ReviewChange &change) const;
 
+    /// Fails if the folder exists, but cannot be read. Every review then seems to be empty.
+    Result<> checkReadable() const;
     /// Equal for the same files of the same student and assignment. Does not access the disk.
     QString keyOf(const Submission &submission) const;
 

@@ -25,8 +25,13 @@ struct Review
     QList<TeacherEdit> conflicts = {}; ///< They differ from `edit`, and are kept until the teacher has chosen.
     TeacherEdit outdatedEdit = {};     ///< The latest edit of another version of the submission.
     std::optional<Error> damage = {};  ///< There is an edit, but it cannot be read.
+    bool isSaved = false;              ///< The edit has a file. The app never deletes one, even if it is empty.
 
-    bool operator==(const Review &) const = default;
+    /// Ignores `isSaved`.
+    bool operator==(const Review &other) const
+    {
+        return edit == other.edit && conflicts == other.conflicts && outdatedEdit == other.outdatedEdit && damage == other.damage;
+    }
 };
 
 /// What the teacher has done to a review in one window. Another window may have changed the stored review in the meantime,

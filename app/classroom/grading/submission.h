@@ -45,6 +45,8 @@ struct Submission
     std::optional<AmbiguousHandIn> ambiguous = {};
     LearningPlatform platform = LearningPlatform::None; ///< It issued `id`.
     QString platformName = {};                          ///< As in the platform's file names: neither shortened nor unique.
+    /// Canvas's "team_2_48_90_a.py" is from user 2 of the group "team", or from user 48 of "team_2". This is the second reading.
+    QString otherCanvasId = {};
     /// How version 1.1 read these files, if that differs. Its grade and review are stored for that submission.
     std::shared_ptr<const Submission> former = {};
 };

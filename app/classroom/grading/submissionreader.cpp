@@ -69,7 +69,7 @@ QStringList regularPartsOf(const QString &path)
 bool isToolFile(const QStringList &parts)
 {
     return std::ranges::any_of(parts, [](const QString &part) {
-        return part.startsWith(u'.') || part == u"__pycache__" || part == u"venv" || part == u"site-packages";
+        return isHiddenName(part) || part == u"__pycache__" || part == u"venv" || part == u"site-packages";
     });
 }
 
@@ -196,6 +196,7 @@ struct StudentUploads
     QMap<QString, Upload> uploads; ///< By time.
     HandInClaim handIn;            ///< Set if the name was taken from it.
     LearningPlatform platform = LearningPlatform::None;
+    QSet<QString> otherCanvasIds; ///< Of each file.
 
     void add(const QString &time, DownloadEntry entry, const QStringList &ownParts)
     {
@@ -217,7 +218,8 @@ Submission submissionOf(const StudentUploads &student)
                           .id = student.id,
                           .moodleFolder = student.moodleFolder,
                           .platform = student.platform,
-                          .platformName = student.name};
+                          .platformName = student.name,
+                          .otherCanvasId = student.otherCanvasIds.size() == 1 ? *student.otherCanvasIds.cbegin() : QString()};
     int attempt = 0;
     bool followsBundle = false;
     for (Upload upload : student.uploads) {
@@ -243,6 +245,7 @@ void addPlatformEntry(StudentUploads &student, const DownloadEntry &entry)
     student.id = submitter.id;
     student.moodleFolder = submitter.moodleFolder;
     student.platform = submitter.platform;
+    student.otherCanvasIds << submitter.otherCanvasId();
     student.add(submitter.upload, entry, ownPartsOf(entry.file));
 }
 

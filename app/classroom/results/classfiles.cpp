@@ -195,7 +195,8 @@ private:
             std::error_code error, ignored;
             for (fs::directory_iterator it(folder.path, error), end; !error && it != end; it.increment(error)) {
                 const QByteArray name = classFileName(it->path());
-                const bool isEntered = it->is_directory(ignored) && !it->is_symlink(ignored) && !name.startsWith('.');
+                const bool isEntered = it->is_directory(ignored) && !it->is_symlink(ignored) &&
+                                       !isHiddenName(QString::fromLatin1(name));
                 if (!isSystemFile(QString::fromLatin1(name)))
                     (isEntered ? folders : files).append({it->path(), i == 0 ? name : QByteArray(folder.name + '/' + name)});
                 if (files.size() > kClassFileLimit || ++entries > kClassEntryLimit)

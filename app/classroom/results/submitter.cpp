@@ -129,6 +129,18 @@ void separateBlackboardUsers(const QList<PlatformName *> &names, const QHash<QSt
 
 } // namespace
 
+QString Submitter::otherCanvasId() const
+{
+    static const QRegularExpression fileId(QStringLiteral(R"(^[1-9]\d*_.)")), padding(QStringLiteral("^0+"));
+    return platform == LearningPlatform::Canvas && id.size() < 3 && fileName.contains(fileId) ? QString(upload).remove(padding)
+                                                                                              : QString();
+}
+
+bool isHiddenName(const QString &name)
+{
+    return name.startsWith(u'.') && !name.contains(u"_assignsubmission_");
+}
+
 bool isReceipt(const QString &path)
 {
     return !matchBlackboardName(path.section(u'/', -1)).captured(u"receipt").isEmpty();

@@ -31,7 +31,12 @@ struct Submitter
     LearningPlatform platform = LearningPlatform::None;
 
     bool isKnown() const { return !key.isEmpty(); }
+    /// The user ID if Canvas's name is read as that of a group that ends with a number, such as "team_2". Empty if it cannot be.
+    QString otherCanvasId() const;
 };
+
+/// Whether the name starts with a dot, unless it is Moodle's for a student or a group, such as ".NET".
+bool isHiddenName(const QString &name);
 
 /// Whether the file is the platform's record of an upload.
 bool isReceipt(const QString &path);

@@ -448,9 +448,12 @@ private Q_SLOTS:
 
     void resultsThatCannotBeStoredAreReported()
     {
-        writeClassFolder(m_folder->path(), {{"sheet.csv", sheetWith(kCanvasExport)}, {"data", "A file in place of the folder."}});
+        writeClassFolder(m_folder->path(), {{"sheet.csv", sheetWith(kCanvasExport)},
+                                            {"data/retrylab/retrylab/grades", "A file in place of the folder."}});
         const Ended ended = grade({{"lada_7_1_submit.py", m_syntaxError}}, {"--gradebook", path("sheet.csv"), "--column", "502"});
-        QVERIFY2(ended.code == 0 && ended.err.contains("could not be saved for the window"), qPrintable(ended.err));
+        QVERIFY2(ended.code == 0 && ended.err.contains("could not be saved for the window") &&
+                     ended.err.contains("from the window are missing"),
+                 qPrintable(ended.err));
     }
 
     /// Version 1.1 stored them under the file's whole name.

@@ -2,10 +2,10 @@
 #include "classroom/gradebook/gradebookmatch.h"
 #include "classroom/gradebook/gradebookreader.h"
 #include "classroom/gradebook/uploadsteps.h"
+#include "support/classfolder.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "support/platformsheets.h"
-#include "support/zipwriter.h"
 
 #include <QRandomGenerator>
 #include <QStringEncoder>
@@ -161,6 +161,16 @@ private Q_SLOTS:
         }
     }
 
+    void anAssignmentWithoutPointsMakesTheColumnUncertain()
+    {
+        const auto book = parseGradebook("Student,ID,Section,Quiz (1),Task (2),Survey (3),Final Score (2026)\nPoints "
+                                         "Possible,,,5,0.00,,(read only)\nAda,7,s,,,,");
+        QVERIFY(book->columns.size() == 1 && book->needsColumnChoice());
+        QVERIFY(columnsWithoutPointsText(*book).endsWith(": Task (2); Survey (3)"));
+        QVERIFY(!parseGradebook("Student,ID,Section,Task (2),Final Score\nPoints Possible,,,5,(read only)\nAda,7,s,,")
+                     ->needsColumnChoice());
+    }
+
     void columnsAreFoundByTitleOrId()
     {
         const auto book = parseGradebook(sheetWith(kCanvasExport));
@@ -190,6 +200,8 @@ private Q_SLOTS:
         QTest::newRow("no points") << QByteArray("Student,ID,Section,A (1)\nAda,7,s,") << "Points Possible";
         QTest::newRow("no Canvas IDs") << QByteArray("Student,ID,Section,A (1)\nAda,,s,") << "column “ID”";
         QTest::newRow("no participants") << QByteArray("Identifier,Grade,Maximum grade\n") << "filters";
+        QTest::newRow("rows in one cell") << QByteArray("Identifier,Name,Status,Grade,Max\n\"Participant 7,Ada,s,,5\"")
+                                          << "Row 2 is a single cell";
         QTest::newRow("no grade") << QByteArray("Identifier,Full name,Status\nParticipant 7,Ada,x") << "Row 1, the header";
         QTest::newRow("another maximum") << sheetWith(kMoodleWorksheet) + "Participant 10,Eve,,,,30,,,"
                                          << "Row 5 has the maximum grade “30”";

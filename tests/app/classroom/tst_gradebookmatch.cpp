@@ -138,7 +138,7 @@ private Q_SLOTS:
         QTest::newRow("two groups with one folder name")
             << worksheet("Full name,Status,Group", {"7,Ada L,s,A/B", "8,Ben K,s,AB", "9,Cho M,s,C++", "10,Dan N,s,C#"})
             << folders({"AB_7", "C++_8"}) << "- - 2 -"
-            << "could be theirs: Ada L (7); Ben K (8)";
+            << "could be theirs: Ada L (AB); Ben K (AB)";
         QTest::newRow("two groups with one name") << teams << folders({"Red_1", "Red_2", "Blue_3"}) << "- - 3 -"
                                                   << "could be theirs";
         QTest::newRow("two groups with one name and one submission")
@@ -149,6 +149,28 @@ private Q_SLOTS:
         QTest::newRow("Canvas") << sheetWith(kCanvasExport) << QStringList{"lada_7_1_a.py", "teamred_8_2_a.py", "김하늘_9_3_a.py"}
                                 << "1 2 3"
                                 << "enter it for the others: K, Ben (8): “teamred”\n";
+        QTest::newRow("another student's name in Canvas")
+            << sheetWith(kCanvasExport) << QStringList{"kben_7_1_a.py", "김하늘_9_3_a.py"} << "- - 2"
+            << "another name: L, Ada (7): “kben”";
+        QTest::newRow("Canvas groups with numbers")
+            << sheetWith(kCanvasExport) << QStringList{"team_1_7_50_a.py", "team_2_8_51_a.py"} << "1 2 -"
+            << "L, Ada (7): “team_1”";
+        QTest::newRow("a Canvas group's number that is a user's")
+            << sheetWith(kCanvasExport) << QStringList{"lada_7_8_2026_a.py", "team_9_8_51_a.py"} << "1 - -"
+            << "could be theirs";
+        QTest::newRow("a name with a dot") << worksheet("Full name,Status,Group", {"7,Ada L,s,.NET"}) << folders({".NET_3"})
+                                           << "1"
+                                           << "";
+        QTest::newRow("groups that a spreadsheet took for numbers")
+            << worksheet("Full name,Status,Group", {"7,Ada L,s,1", "8,Ben K,s,2.1", "9,Cho M,s,2.1"})
+            << folders({"01_1", "2.1_2", "2.10_3"}) << "1 - -"
+            << "could be theirs";
+        QTest::newRow("locked")
+            << QByteArray("Identifier,Full name,Grade,Maximum Grade,Grade can be changed\nParticipant 7,Ada "
+                          "L,5,100,No\nParticipant 8,Ben K,,100,Yes\n")
+            << folders({"Ada L_7", "Ben K_8"}) << "1 2"
+            << "lacks the column “Last modified (grade)”. Download the worksheet again, and keep all its columns.\n"
+               "Moodle will skip these scores, because the worksheet says that their grades cannot be changed: Ada L (7)";
         QTest::newRow("one Canvas student") << sheetWith(kCanvasExport) << QStringList{"kben_8_2_homework3.py"} << "- 1 -"
                                             << "";
         const QByteArray western = worksheet("Full name,Status", {"7,H\xe9l\xe8ne R,s", "8,Mu\xf1oz K,s"});
@@ -182,6 +204,10 @@ private Q_SLOTS:
         QTest::newRow("blind groups without their column")
             << worksheet("Status", {"7,s", "8,s"}) << folders({"Red_8"}) << "row 3";
         QTest::newRow("another course") << moodle << folders({"Ada L_70"}) << "another assignment or course";
+        for (const bool isEnglish : {true, false})
+            QTest::addRow("another course with a marker who submitted, %s", isEnglish ? "English" : "Finnish")
+                << worksheet("Nimi,Tila,Marker", {"7,Ada L,s,Ada L", "8,Ben K,s,Ada L"}, isEnglish) << folders({"Ada L_70"})
+                << "another assignment or course";
         QTest::newRow("another platform") << canvas << folders({"Ada L_7"}) << "the download is from Moodle";
         QTest::newRow("anonymous") << canvas << QStringList{"anon_k2Lm9_71_a.py", "anon_Zq81x_73_a.py"} << "anonymous IDs";
         QTest::newRow("only resembles Canvas") << canvas << QStringList{"lab_7_2026_kim.py"} << "such as “lab_7_2026_kim”";

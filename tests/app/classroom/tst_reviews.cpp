@@ -59,7 +59,7 @@ private Q_SLOTS:
             QVERIFY(store().readReview(m_ada) == (Review{{2, "Second"}, {{4, "First"}}}));
         }
         QCOMPARE(gradedRecord().status(), Grade::Status::Review);
-        QVERIFY(noteText(gradedRecord()).contains("Two different reviews"));
+        QVERIFY(noteText(gradedRecord()).contains("Conflicting reviews"));
         const QByteArray page = feedbackPage(gradedRecord());
         QVERIFY2(page.contains("provisional") && !page.contains("Second") && !page.contains("Score: 2"), page);
         second.dismiss({4, "First"});

@@ -51,8 +51,12 @@ ClassProgramsView::ClassProgramsView(const QString &download, const ClassGrades 
             m_review->focusScore();
         }
     });
-    connect(m_exportTable, &QPushButton::clicked, this,
-            [this] { m_session.reloadReviews([this] { Q_EMIT tableWanted(m_table->sheet()); }); });
+    connect(m_exportTable, &QPushButton::clicked, this, [this] {
+        const SheetReload reload = [this](const std::function<void(const Sheet &)> &done) {
+            m_session.reloadReviews([this, done] { done(m_table->sheet()); });
+        };
+        reload([this, reload](const Sheet &sheet) { Q_EMIT tableWanted(sheet, reload); });
+    });
     connect(m_savePages, &QPushButton::clicked, this, &ClassProgramsView::choosePageFolder);
     connect(m_fillGradebook, &QPushButton::clicked, this, [this] {
         const auto *steps = new GradebookExport(m_session, this);
@@ -210,7 +214,7 @@ QString ClassProgramsView::statusText() const
         return tr("Not graded yet.");
     QStringList lines{gradingTotalsText(records, grades.rows.size())};
     if (const auto conflicts = std::ranges::count_if(records, &GradeRecord::hasConflictingEdit); conflicts > 0)
-        lines << tr("Submissions with two different reviews: %1").arg(conflicts);
+        lines << tr("Submissions with conflicting reviews: %1").arg(conflicts);
     if (isIdle && m_settings->settings() != grades.settings)
         lines << tr("These grades are for the previous settings. Grade again to apply the new ones.");
     if (isIdle && !m_pagesMessage.isEmpty())
@@ -218,7 +222,7 @@ QString ClassProgramsView::statusText() const
     if (isIdle && m_pages == Export::Outdated)
         lines << tr("The saved feedback pages are out of date. Save them again.");
     if (isIdle && m_gradebook == Export::Outdated)
-        lines << tr("You have made changes since you filled in the gradebook.");
+        lines << tr("Grades have changed since you filled in the gradebook.");
     if (isIdle && lines.size() == 1)
         lines << tr("Saved automatically for when you reopen this class. Export again after any change.");
     return lines.join(u'\n');

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "export/sheet/sheet.h"
+#include "export/sheetreload.h"
 #include "pages/classroom/gradingsession.h"
 
 #include <QWidget>
@@ -29,7 +30,7 @@ public:
     GradingSession &session() { return m_session; }
 
 Q_SIGNALS:
-    void tableWanted(const retrylab::Sheet &sheet);
+    void tableWanted(const retrylab::Sheet &sheet, const retrylab::SheetReload &reload);
 
 protected:
     void changeEvent(QEvent *event) override;

@@ -168,8 +168,8 @@ void ClassWindow::addPrograms(const ClassGrades &grades)
 {
     m_programs = new ClassProgramsView(m_folder, grades);
     m_tabs->addTab(m_programs, QString());
-    connect(m_programs, &ClassProgramsView::tableWanted, this, [this](const Sheet &sheet) {
-        Q_EMIT tablesWanted({{m_tabs->tabText(ProgramsTab), sheet}});
+    connect(m_programs, &ClassProgramsView::tableWanted, this, [this](const Sheet &sheet, const SheetReload &reload) {
+        Q_EMIT tablesWanted({{m_tabs->tabText(ProgramsTab), sheet}}, reload);
     });
     connect(&m_programs->session(), &GradingSession::reset, this, &ClassWindow::retranslate); // It counts the students.
 }

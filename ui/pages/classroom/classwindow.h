@@ -1,6 +1,7 @@
 #pragma once
 
 #include "classroom/results/classsheets.h"
+#include "export/sheetreload.h"
 
 #include <QDialog>
 
@@ -47,8 +48,8 @@ public:
     void reject() override { closeWhenSaved(); }
 
 Q_SIGNALS:
-    /// Asks to export these tables. Each has a display name.
-    void tablesWanted(const QList<std::pair<QString, retrylab::Sheet>> &sheets);
+    /// Asks to export these tables. Each has a display name. See SheetDialog::setReload().
+    void tablesWanted(const QList<std::pair<QString, retrylab::Sheet>> &sheets, const retrylab::SheetReload &reload = {});
 
 protected:
     void changeEvent(QEvent *event) override;

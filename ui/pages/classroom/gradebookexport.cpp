@@ -68,7 +68,7 @@ void GradebookExport::read(const QString &source)
         [this](const Result<Gradebook> &book) {
             if (!book)
                 showError(book.error());
-            else if (book->columns.size() > 1)
+            else if (book->needsColumnChoice())
                 chooseColumn(*book);
             else
                 chooseTarget(*book, book->columns.constFirst());
@@ -80,13 +80,17 @@ void GradebookExport::chooseColumn(const Gradebook &book)
     auto *dialog = new QDialog(m_window);
     dialog->setWindowTitle(tr("Fill in the gradebook"));
     auto *question = new QLabel(tr("Which column gets the scores?"));
+    auto *omitted = new QLabel(columnsWithoutPointsText(book));
+    omitted->setTextFormat(Qt::PlainText);
+    omitted->setWordWrap(true);
     auto *list = new QListWidget;
     list->setObjectName(QStringLiteral("gradebookColumns"));
     question->setBuddy(list);
     for (const Gradebook::Column &column : book.columns)
         list->addItem(tr("%1, out of %2").arg(column.title.simplified(), QString::number(column.maximum)));
-    QPushButton *ok = layOutStep(dialog, {question, list}, QDialogButtonBox::Ok | QDialogButtonBox::Cancel)
+    QPushButton *ok = layOutStep(dialog, {question, list, omitted}, QDialogButtonBox::Ok | QDialogButtonBox::Cancel)
                           ->button(QDialogButtonBox::Ok);
+    omitted->setVisible(!omitted->text().isEmpty());
     ok->setEnabled(false); // No default, because a wrong column would replace the scores of another assignment.
     connect(list, &QListWidget::itemSelectionChanged, ok, [list, ok] { ok->setEnabled(!list->selectedItems().isEmpty()); });
     connect(list, &QListWidget::itemDoubleClicked, dialog, &QDialog::accept);
@@ -132,10 +136,10 @@ void GradebookExport::showReport(const QStringList &lines, LearningPlatform plat
     auto *text = new ClassTextList;
     text->setObjectName(QStringLiteral("gradebookReport"));
     text->setAccessibleName(dialog->windowTitle());
-    text->setItems({{tr("The copy"), lines.join(QStringLiteral("\n\n"))},
+    text->setItems({{tr("Result"), lines.join(QStringLiteral("\n\n"))},
                     {tr("To upload the copy to %1:").arg(platformTitle(platform)), uploadSteps(platform).join(u'\n')}});
     layOutStep(dialog, {text}, QDialogButtonBox::Close);
-    dialog->resize(720, 520);
+    dialog->resize(720, 440);
     openStep(dialog, this);
 }
 

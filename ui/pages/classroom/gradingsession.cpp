@@ -155,6 +155,15 @@ void GradingSession::setStoredReview(qsizetype row, const Review &stored)
         Q_EMIT rowChanged(row);
 }
 
+void GradingSession::adoptReview(qsizetype row, const Review &stored)
+{
+    const ClassGrades::Row &shown = m_grades.rows.at(row);
+    if (stored.isSaved || stored.damage || shown.review.edit.isEmpty())
+        return setStoredReview(row, stored);
+    m_changes[shown.key].add({}, shown.review.edit); // Its folder is gone or inaccessible, so this may be the only copy.
+    saveChange(row);
+}
+
 void GradingSession::reloadReviews(const std::function<void()> &done)
 {
     readReviews(m_grades.rows, done);
@@ -169,7 +178,7 @@ void GradingSession::readReviews(const QList<ClassGrades::Row> &rows, const std:
         context.post([this, reviews, done] {
             for (qsizetype row = 0; row < m_grades.rows.size(); ++row) {
                 if (const auto stored = reviews.constFind(m_grades.rows.at(row).key); stored != reviews.cend())
-                    setStoredReview(row, *stored);
+                    adoptReview(row, *stored);
             }
             if (done)
                 done();

@@ -54,6 +54,7 @@ private:
     void setGrades(const ClassGrades &grades);
     void saveChange(qsizetype row);
     void readReviews(const QList<ClassGrades::Row> &rows, const std::function<void()> &done);
+    void adoptReview(qsizetype row, const Review &stored);
     void setStoredReview(qsizetype row, const Review &stored);
 
     QString m_download;

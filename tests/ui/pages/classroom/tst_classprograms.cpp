@@ -1,6 +1,7 @@
 #include "classroom/gradebook/uploadsteps.h"
 #include "classroom/grading/feedbackpage.h"
 #include "course/progress/report.h"
+#include "export/sheetdialog.h"
 #include "handlers/assignments/assignments.h"
 #include "handlers/stages/starter.h"
 #include "pages/classroom/classprograms.h"
@@ -309,13 +310,51 @@ private Q_SLOTS:
         open({});
         QCOMPARE(shown(), "1.5 reviewMine");
         QCOMPARE(find<QPlainTextEdit>("otherReview")->toPlainText(), "Score: 4\nComment: <b>Theirs");
-        QVERIFY(status().contains("two different reviews: 1") && !find<QPushButton>("confirmScore")->isEnabled());
+        QVERIFY(status().contains("conflicting reviews: 1") && !find<QPushButton>("confirmScore")->isEnabled());
         click(button);
         QCOMPARE(shown(), expected);
         open({});
         waitUntilSaved();
         QTRY_COMPARE(shown(), expected);
         QVERIFY(!find<QPlainTextEdit>("otherReview")->isVisible());
+    }
+
+    void theTableIsReadAgainWhenItIsSaved()
+    {
+        open({{"ada.py", "if"}});
+        startGrading();
+        waitForGrades();
+        waitUntilSaved();
+        MainWindow main(WorkerPool::defaultProgram());
+        main.showClass(m_folder->filePath("class"));
+        QTRY_VERIFY(main.findChild<QPushButton *>("exportGrades"));
+        QTest::mouseClick(main.findChild<QPushButton *>("exportGrades"), Qt::LeftButton);
+        QTRY_VERIFY(main.findChild<SheetDialog *>());
+        reviewElsewhere({3, "Later"});
+        main.findChild<SheetDialog *>()->saveAs(m_folder->filePath("grades.csv"));
+        QTRY_VERIFY(QFile::exists(m_folder->filePath("grades.csv")));
+        QVERIFY(bytesOfFile(m_folder->filePath("grades.csv")).contains(",Later"));
+    }
+
+    void reviewsOutliveTheirFolder()
+    {
+        open({{"ada.py", "if"}});
+        startGrading();
+        waitForGrades();
+        type("3", "Kept");
+        waitUntilSaved();
+        QVERIFY(QDir(m_folder->filePath("data")).removeRecursively());
+        writeClassFolder(m_folder->path(), {{"data", "A file in place of the folder."}});
+        click("saveFeedback");
+        chooseFile(m_folder->path());
+        QTRY_VERIFY(bytesOfFile(m_folder->filePath("ada.html")).contains("Score: 3 of 5"));
+        QTRY_VERIFY(status().contains("could not be saved"));
+        QVERIFY(QFile::remove(m_folder->filePath("data")));
+        m_window.reset();
+        open({});
+        startGrading();
+        waitForGrades();
+        QCOMPARE(scoresAndStatuses() + find<QPlainTextEdit>("gradeComment")->toPlainText(), "3 reviewedKept");
     }
 
     void openingAClassAgainRaisesItsWindow()
