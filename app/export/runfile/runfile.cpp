@@ -208,7 +208,7 @@ QString killedText(const Moment &moment)
         return (kill && kill->powerCut ? RunFileText::tr("%1: traffic with a simulated power cut")
                                        : RunFileText::tr("%1: traffic"))
             .arg(ran.design.title());
-    if (!kill)
+    if (!kill || kill->step < 0)
         return ran.design.title();
     return (kill->powerCut ? RunFileText::tr("%1: simulated power cut %2") : RunFileText::tr("%1: killed %2"))
         .arg(ran.design.title(), killLabel(killedWhere(ran, kill->step, kill->op, kill->relay)));

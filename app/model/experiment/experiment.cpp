@@ -158,8 +158,9 @@ std::optional<Experiment> killedAt(Experiment experiment, QStringView killPoint)
 
 Experiment killedWhere(Experiment experiment, int gap, int op, bool isRelay)
 {
-    experiment.fault.place = isRelay ? FaultPlace::beforeRelayStep(gap)
-                                     : FaultPlace::insideStep(gap, op < 0 ? std::nullopt : std::optional(op));
+    const FaultPlace::Index step = gap < 0 ? std::nullopt : std::optional(gap); // A saved kill may have no step.
+    experiment.fault.place = isRelay ? FaultPlace::beforeRelayStep(step)
+                                     : FaultPlace::insideStep(step, op < 0 ? std::nullopt : std::optional(op));
     return experiment;
 }
 

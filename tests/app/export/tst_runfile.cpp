@@ -133,6 +133,19 @@ private Q_SLOTS:
         QVERIFY(!withCut(unreadable, R"({"ops":"many"})"));
     }
 
+    void aKillWithoutAStepHasNoKillPoint()
+    {
+        for (const bool isRelay : {false, true}) {
+            Experiment experiment = killedWhere(LabTest::experiment(u"outbox"), 1, -1, isRelay);
+            Recording run{experiment, "lab.sqlite", LabTest().run(experiment).events()};
+            const auto kill = std::ranges::find(run.events, EventKind::Killed, &Event::kind);
+            QVERIFY(kill != run.events.end());
+            kill->step = -1;
+            QCOMPARE(nameOf(run), experiment.design.title());
+            QCOMPARE(killLabel(killedWhere(experiment, -1, -1, isRelay)), QString());
+        }
+    }
+
     void selectionAndComparisonNeedVersion7()
     {
         const auto old = loadRuns(QStringLiteral(RETRYLAB_SOURCE_DIR "/tests/support/runs-of-format-1.retrylab"));
