@@ -9439,12 +9439,16 @@ email</source>
         <translation>저장된 검토 내용이 서로 충돌합니다.</translation>
     </message>
     <message>
-        <source>Scores and comments from the window are missing, because the folder %1 cannot be read.</source>
-        <translation>%1 폴더를 읽을 수 없어서 창에서 입력한 점수와 의견이 빠져 있습니다.</translation>
-    </message>
-    <message>
         <source>The sheet is not in UTF-8, and its encoding is uncertain: as %1, row %2 reads “%3”. Download it again. If you edit it, save it as CSV UTF-8.</source>
         <translation>성적부가 UTF-8이 아니며 인코딩을 확정할 수 없습니다. %1 인코딩으로 읽으면 %2행의 이름이 ‘%3’입니다. 성적부를 다시 내려받고, 편집한다면 CSV UTF-8 형식으로 저장하세요.</translation>
+    </message>
+    <message>
+        <source>%1 in the group “%2”</source>
+        <translation>‘%2’ 그룹의 %1</translation>
+    </message>
+    <message>
+        <source>Saved scores and comments may be missing, because the folder %1 cannot be read.</source>
+        <translation>%1 폴더를 읽을 수 없어서 저장된 점수와 의견이 빠져 있을 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -15454,6 +15458,10 @@ in progress</source>
     <message>
         <source>Result</source>
         <translation>결과</translation>
+    </message>
+    <message>
+        <source>This copy may be out of date</source>
+        <translation>이 사본은 최신 내용이 아닐 수 있습니다</translation>
     </message>
 </context>
 <context>

@@ -2,7 +2,7 @@
 
 #include "export/exportdialog.h"
 #include "export/sheet/sheet.h"
-#include "export/sheetreload.h"
+#include "export/sheet/sheetreload.h"
 
 class QCheckBox;
 class QComboBox;

@@ -42,6 +42,11 @@ QString columnsWithoutPointsText(const Gradebook &book)
         .arg(inOneLine(book.columnsWithoutPoints.join(u"; "_s)));
 }
 
+QString nameWithId(const QString &name, const QString &id)
+{
+    return inOneLine(id.isEmpty() || name.endsWith(id) || name.endsWith(u"(%1)"_s.arg(id)) ? name : u"%1 (%2)"_s.arg(name, id));
+}
+
 QString platformTitle(LearningPlatform platform)
 {
     return platform == LearningPlatform::Moodle       ? u"Moodle"_s

@@ -46,6 +46,9 @@ struct Gradebook
 /// Says why they are not offered. Empty if there are none.
 QString columnsWithoutPointsText(const Gradebook &book);
 
+/// For example "Ada L (7)", in one line.
+QString nameWithId(const QString &name, const QString &id);
+
 /// "Moodle", "Canvas" or "Blackboard".
 QString platformTitle(LearningPlatform platform);
 

@@ -18,11 +18,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString nameWithId(const QString &name, const QString &id)
-{
-    return inOneLine(id.isEmpty() || name.endsWith(id) || name.endsWith(u"(%1)"_s.arg(id)) ? name : u"%1 (%2)"_s.arg(name, id));
-}
-
 /// Both importers accept a decimal point in every language. Moodle skips a score above the maximum.
 QString scaledScore(const GradeRecord &record, double maximum)
 {
@@ -68,9 +63,10 @@ FilledGradebook fillGradebook(const Gradebook &book, const Gradebook::Column &co
         const Gradebook::Student &student = book.students[index];
         const StudentMatch &match = matches[index];
         matched.unite({match.submissions.cbegin(), match.submissions.cend()});
-        const QString group = match.isByGroup ? submissions[match.submissions[0]].platformName : QString();
-        const QString name = nameWithId(student.name, group.isEmpty() ? student.id : group),
-                      cell = table.cell(student.row, column.index);
+        QString name = nameWithId(student.name, student.id);
+        if (match.isByGroup && !match.isAmbiguous)
+            name = ProgramText::tr("%1 in the group “%2”").arg(name, inOneLine(submissions[match.submissions[0]].platformName));
+        const QString cell = table.cell(student.row, column.index);
         const QString withOtherName = u"%1: “%2”"_s.arg(name, inOneLine(match.otherName));
         const auto record = match.submissions.isEmpty()
                                 ? records.end()

@@ -77,8 +77,9 @@ QString noMatchReason(const Gradebook &book, const QList<Submission> &submission
     if (isFrom(book.platform))
         return ProgramText::tr("No student of the download is in this sheet from %1. For example, the download has “%2”, and row "
                                "%3 is “%4”. Is the sheet for another assignment or course?")
-            .arg(platform, submissions.value(0).student, QString::number(book.students.constFirst().row + 1),
-                 inOneLine(book.students.constFirst().name));
+            .arg(platform, nameWithId(submissions.constFirst().student, submissions.constFirst().id),
+                 QString::number(book.students.constFirst().row + 1),
+                 nameWithId(book.students.constFirst().name, book.students.constFirst().id));
     if (book.platform == LearningPlatform::Canvas && isFrom(LearningPlatform::AnonymousCanvas))
         return ProgramText::tr("The download has Canvas’s anonymous IDs, which its gradebook export lacks. Enter these scores in "
                                "SpeedGrader.");

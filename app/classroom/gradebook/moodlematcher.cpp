@@ -25,14 +25,15 @@ struct MoodleFolder
 
 QList<MoodleFolder> moodleFoldersOf(const QList<Submission> &submissions)
 {
-    static const QRegularExpression defaultGroup(uR"(\A([^_]+)_assignsubmission_file(?:_.*)?\z)"_s); // It has no number.
+
     QList<MoodleFolder> folders;
     for (qsizetype index = 0; index < submissions.size(); ++index) {
         const Submission &submission = submissions[index];
-        const bool isNumbered = submission.platform == LearningPlatform::Moodle;
-        const QString name = isNumbered ? submission.platformName : defaultGroup.match(submission.student).captured(1);
-        if (isNumbered || !name.isEmpty())
+        const QString &name = submission.platformName;
+        if (submission.platform == LearningPlatform::Moodle)
             folders.append({index, name, moodleNameKey(name), submission.id});
+        else if (submission.platform == LearningPlatform::None && !name.isEmpty())
+            folders.append({index, name, moodleNameKey(name), {}});
     }
     return folders;
 }

@@ -57,6 +57,17 @@ QList<Gradebook::Student> moodleParticipants(const Gradebook &book)
     return students;
 }
 
+/// A participant's row that has ended up in the first cell, or -1.
+qsizetype firstMergedRow(const Gradebook &book)
+{
+    static const QRegularExpression merged(uR"(\A"?[^\d,]+\d+"?(?:,[^,]*){4})"_s);
+    for (qsizetype row = book.headerRow + 1; row < book.table.rowCount(); ++row) {
+        if (book.table.filledCellCount(row) == 1 && book.table.cell(row, 0).contains(merged))
+            return row;
+    }
+    return -1;
+}
+
 /// Of the rows above the students, the header has the most cells.
 qsizetype fullestRowAbove(const CsvTable &table, qsizetype end)
 {
@@ -175,8 +186,7 @@ std::optional<Result<Gradebook>> asMoodleWorksheet(const CsvTable &table)
     Gradebook book{table, LearningPlatform::Moodle};
     const bool isTitled = findTitledMoodleHeader(book);
     book.students = moodleParticipants(book);
-    if (const qsizetype row = book.headerRow + 1;
-        book.students.isEmpty() && table.filledCellCount(row) == 1 && table.cell(row, 0).count(u',') > 3)
+    if (const qsizetype row = firstMergedRow(book); row >= 0)
         return Error{ErrorCode::BadArgument,
                      ProgramText::tr("Row %1 is a single cell, probably because a spreadsheet used another separator. Download "
                                      "the sheet again, and use it without saving it.")

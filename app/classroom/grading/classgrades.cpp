@@ -54,8 +54,7 @@ ClassGrades readClassGrades(const QString &download, const Assignment &assignmen
         return grades;
     }
     const GradeStore store(assignment);
-    if (const auto readable = store.checkReadable(); !readable)
-        grades.problem = readable.error();
+
     QList<std::optional<GradeStore::TestResult>> results;
     QDateTime latest;
     for (const Submission &submission : found->submissions) {

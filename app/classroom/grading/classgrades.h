@@ -23,7 +23,7 @@ struct ClassGrades
     const Assignment *assignment = &handlerAssignment();
     QList<Row> rows = {};
     GradingSettings settings = {};     ///< All results were made with these.
-    std::optional<Error> problem = {}; ///< The download or the store cannot be read, or grading cannot start.
+    std::optional<Error> problem = {}; ///< The download cannot be read, or grading cannot start.
 
     QList<Submission> submissions() const;
     /// Of the rows that have a result.

@@ -181,7 +181,7 @@ Result<> GradeStore::checkReadable() const
     for (const QFileInfo &folder : {QFileInfo(m_folder), QFileInfo(QDir(m_folder), m_assignment->id)}) {
         if (folder.exists() && (!folder.isDir() || !folder.isReadable()))
             return Error{ErrorCode::BadArgument,
-                         ProgramText::tr("Scores and comments from the window are missing, because the folder %1 cannot be read.")
+                         ProgramText::tr("Saved scores and comments may be missing, because the folder %1 cannot be read.")
                              .arg(QDir::toNativeSeparators(folder.filePath())),
                          {}};
     }

@@ -44,7 +44,8 @@ struct Submission
     QString moodleFolder = {}; ///< See Submitter.
     std::optional<AmbiguousHandIn> ambiguous = {};
     LearningPlatform platform = LearningPlatform::None; ///< It issued `id`.
-    QString platformName = {};                          ///< As in the platform's file names: neither shortened nor unique.
+    /// As in the platform's file names: neither shortened nor unique. Without a platform, it is that of Moodle's default group.
+    QString platformName = {};
     /// Canvas's "team_2_48_90_a.py" is from user 2 of the group "team", or from user 48 of "team_2". This is the second reading.
     QString otherCanvasId = {};
     /// How version 1.1 read these files, if that differs. Its grade and review are stored for that submission.

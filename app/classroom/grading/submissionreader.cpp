@@ -196,6 +196,7 @@ struct StudentUploads
     QMap<QString, Upload> uploads; ///< By time.
     HandInClaim handIn;            ///< Set if the name was taken from it.
     LearningPlatform platform = LearningPlatform::None;
+    QString platformName;
     QSet<QString> otherCanvasIds; ///< Of each file.
 
     void add(const QString &time, DownloadEntry entry, const QStringList &ownParts)
@@ -218,7 +219,7 @@ Submission submissionOf(const StudentUploads &student)
                           .id = student.id,
                           .moodleFolder = student.moodleFolder,
                           .platform = student.platform,
-                          .platformName = student.name,
+                          .platformName = student.platformName,
                           .otherCanvasId = student.otherCanvasIds.size() == 1 ? *student.otherCanvasIds.cbegin() : QString()};
     int attempt = 0;
     bool followsBundle = false;
@@ -241,7 +242,7 @@ Submission submissionOf(const StudentUploads &student)
 void addPlatformEntry(StudentUploads &student, const DownloadEntry &entry)
 {
     const Submitter &submitter = entry.file.submitter;
-    student.name = submitter.name;
+    student.name = student.platformName = submitter.name;
     student.id = submitter.id;
     student.moodleFolder = submitter.moodleFolder;
     student.platform = submitter.platform;
@@ -294,6 +295,8 @@ QMap<QString, StudentUploads> groupByStudent(DownloadEntries entries, const QStr
         StudentUploads &student = students[u'/' + name];
         if (student.name.isEmpty())
             student.name = name;
+        static const QRegularExpression defaultGroup(uR"((?:^|/)([^_/]+)_assignsubmission_file[_/])"_s); // It has no ID.
+        student.platformName = defaultGroup.match(entry.file.path).captured(1);
         if (!entry.isInFolder() && !entry.claim.name.isEmpty()) { // As in the class results.
             student.name = entry.claim.name;
             student.handIn = entry.claim;

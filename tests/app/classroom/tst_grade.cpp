@@ -452,7 +452,7 @@ private Q_SLOTS:
                                             {"data/retrylab/retrylab/grades", "A file in place of the folder."}});
         const Ended ended = grade({{"lada_7_1_submit.py", m_syntaxError}}, {"--gradebook", path("sheet.csv"), "--column", "502"});
         QVERIFY2(ended.code == 0 && ended.err.contains("could not be saved for the window") &&
-                     ended.err.contains("from the window are missing"),
+                     ended.err.contains("comments may be missing"),
                  qPrintable(ended.err));
     }
 

@@ -124,6 +124,9 @@ private Q_SLOTS:
                                            << "";
         QTest::newRow("a group that is not in the sheet") << teams << folders({"Red_1", "Green_9"}) << "1 1 - -"
                                                           << "not in the sheet: Green (9)";
+        QTest::newRow("only the default group")
+            << teams << QStringList{"Default group_assignsubmission_file/client.py"} << "- - - 1"
+            << "";
         QTest::newRow("groups without folders") << teams << QStringList{"Red_9_assignsubmission_file_hw.py"} << "1 1 - -"
                                                 << "";
         QTest::newRow("groups before Moodle 4.1")
@@ -138,7 +141,7 @@ private Q_SLOTS:
         QTest::newRow("two groups with one folder name")
             << worksheet("Full name,Status,Group", {"7,Ada L,s,A/B", "8,Ben K,s,AB", "9,Cho M,s,C++", "10,Dan N,s,C#"})
             << folders({"AB_7", "C++_8"}) << "- - 2 -"
-            << "could be theirs: Ada L (AB); Ben K (AB)";
+            << "could be theirs: Ada L (7); Ben K (8)";
         QTest::newRow("two groups with one name") << teams << folders({"Red_1", "Red_2", "Blue_3"}) << "- - 3 -"
                                                   << "could be theirs";
         QTest::newRow("two groups with one name and one submission")
@@ -203,7 +206,8 @@ private Q_SLOTS:
             << moodle << folders({"Red_8", "Blue_9"}) << "row 3 is “Ben K”, but the download has “Red”";
         QTest::newRow("blind groups without their column")
             << worksheet("Status", {"7,s", "8,s"}) << folders({"Red_8"}) << "row 3";
-        QTest::newRow("another course") << moodle << folders({"Ada L_70"}) << "another assignment or course";
+        QTest::newRow("another course") << moodle << folders({"Ada L_70"})
+                                        << "the download has “Ada L (70)”, and row 2 is “Ada L (7)”";
         for (const bool isEnglish : {true, false})
             QTest::addRow("another course with a marker who submitted, %s", isEnglish ? "English" : "Finnish")
                 << worksheet("Nimi,Tila,Marker", {"7,Ada L,s,Ada L", "8,Ben K,s,Ada L"}, isEnglish) << folders({"Ada L_70"})

@@ -223,7 +223,7 @@ QString ClassProgramsView::statusText() const
         lines << tr("The saved feedback pages are out of date. Save them again.");
     if (isIdle && m_gradebook == Export::Outdated)
         lines << tr("Grades have changed since you filled in the gradebook.");
-    if (isIdle && lines.size() == 1)
+    if (isIdle && lines.size() == 1 && !m_session.readError())
         lines << tr("Saved automatically for when you reopen this class. Export again after any change.");
     return lines.join(u'\n');
 }
@@ -244,7 +244,8 @@ void ClassProgramsView::updateControls()
                                                                                               : tr("Grade programs…"));
     m_progress->setVisible(isGrading);
     m_review->setHasNext(nextToReview() >= 0);
-    m_status->setText(statusText());
+    const auto &readError = m_session.readError();
+    m_status->setText((readError ? readError->text() + u'\n' : QString()) + statusText());
 }
 
 void ClassProgramsView::changeEvent(QEvent *event)

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "export/sheet/sheet.h"
-#include "export/sheetreload.h"
+#include "export/sheet/sheetreload.h"
 #include "pages/classroom/gradingsession.h"
 
 #include <QWidget>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "classroom/results/classsheets.h"
-#include "export/sheetreload.h"
+#include "export/sheet/sheetreload.h"
 
 #include <QDialog>
 

@@ -136,8 +136,12 @@ void GradebookExport::showReport(const QStringList &lines, LearningPlatform plat
     auto *text = new ClassTextList;
     text->setObjectName(QStringLiteral("gradebookReport"));
     text->setAccessibleName(dialog->windowTitle());
-    text->setItems({{tr("Result"), lines.join(QStringLiteral("\n\n"))},
-                    {tr("To upload the copy to %1:").arg(platformTitle(platform)), uploadSteps(platform).join(u'\n')}});
+    QList<ClassTextList::Item> items{
+        {tr("Result"), lines.join(QStringLiteral("\n\n"))},
+        {tr("To upload the copy to %1:").arg(platformTitle(platform)), uploadSteps(platform).join(u'\n')}};
+    if (const auto &error = m_session.readError())
+        items.prepend({tr("This copy may be out of date"), error->text()});
+    text->setItems(items);
     layOutStep(dialog, {text}, QDialogButtonBox::Close);
     dialog->resize(720, 440);
     openStep(dialog, this);

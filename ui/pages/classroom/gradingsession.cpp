@@ -9,12 +9,16 @@ namespace retrylab {
 GradingSession::GradingSession(QString download, ClassGrades grades)
     : m_download(std::move(download)), m_grades(std::move(grades))
 {
-    connect(&m_saves, &SaveQueue::errorChanged, this, &GradingSession::stateChanged);
+    connect(&m_saves, &SaveQueue::errorChanged, this, [this] {
+        Q_EMIT stateChanged();
+        reloadReviews(); // The folder may have become unreadable too, or readable again.
+    });
     connect(&m_saves, &SaveQueue::written, this, [this](const QString &key) {
         const auto row = std::ranges::find(std::as_const(m_grades.rows), key, &ClassGrades::Row::key);
         if (m_changes.remove(key) && row != m_grades.rows.cend())
             readReviews({*row}, {});
     });
+    reloadReviews();
 }
 
 void GradingSession::setState(State state, const std::optional<Error> &problem)
@@ -175,7 +179,10 @@ void GradingSession::readReviews(const QList<ClassGrades::Row> &rows, const std:
         QHash<QString, Review> reviews;
         for (const ClassGrades::Row &row : rows)
             reviews.insert(row.key, store.readReview(row.submission));
-        context.post([this, reviews, done] {
+        context.post([this, reviews, done, readable = store.checkReadable()] {
+            const auto error = readable ? std::nullopt : std::optional(readable.error());
+            if (std::exchange(m_readError, error) != error)
+                Q_EMIT stateChanged();
             for (qsizetype row = 0; row < m_grades.rows.size(); ++row) {
                 if (const auto stored = reviews.constFind(m_grades.rows.at(row).key); stored != reviews.cend())
                     adoptReview(row, *stored);

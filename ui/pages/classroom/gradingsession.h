@@ -19,6 +19,8 @@ public:
 
     const QString &download() const { return m_download; }
     const ClassGrades &grades() const { return m_grades; }
+    /// Set if the reviews could not be read at the last attempt.
+    const std::optional<Error> &readError() const { return m_readError; }
     State state() const { return m_state; }
     const SaveQueue &saves() const { return m_saves; }
     SaveQueue &saves() { return m_saves; }
@@ -43,7 +45,7 @@ Q_SIGNALS:
     /// Any row may have changed, and so may their number.
     void reset();
     void rowChanged(qsizetype row);
-    /// Also when ClassGrades::problem or the error of saves() changes.
+    /// Also when ClassGrades::problem, readError() or the error of saves() changes.
     void stateChanged();
     void progressed(int checks, int allChecks);
 
@@ -61,6 +63,7 @@ private:
     ClassGrades m_grades;
     QHash<qsizetype, Grade> m_tested;       ///< By row.
     QHash<QString, ReviewChange> m_changes; ///< By the key of their row, until they are saved.
+    std::optional<Error> m_readError;
     State m_state = State::Idle;
     SaveQueue m_saves;
     BackgroundTask m_task{QStringLiteral("grading")};

@@ -10,6 +10,7 @@
 #include "support/classfolder.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
+#include "support/platform/datafolder.h"
 #include "support/platformsheets.h"
 #include "window/mainwindow.h"
 
@@ -338,19 +339,28 @@ private Q_SLOTS:
 
     void reviewsOutliveTheirFolder()
     {
-        open({{"ada.py", "if"}});
+        open({{"Ada L_7_assignsubmission_file/hw.py", "if"}});
         startGrading();
         waitForGrades();
         type("3", "Kept");
         waitUntilSaved();
-        QVERIFY(QDir(m_folder->filePath("data")).removeRecursively());
-        writeClassFolder(m_folder->path(), {{"data", "A file in place of the folder."}});
+        const QString grades = QDir(dataFolder()).filePath("grades");
+        QVERIFY(QDir(grades).removeRecursively());
+        writeClassFolder(dataFolder(), {{"grades", "A file in place of the folder."}});
         click("saveFeedback");
         chooseFile(m_folder->path());
-        QTRY_VERIFY(bytesOfFile(m_folder->filePath("ada.html")).contains("Score: 3 of 5"));
-        QTRY_VERIFY(status().contains("could not be saved"));
-        QVERIFY(QFile::remove(m_folder->filePath("data")));
-        m_window.reset();
+        QTRY_VERIFY(bytesOfFile(m_folder->filePath("Ada L.html")).contains("Score: 3 of 5"));
+        QTRY_VERIFY(status().contains("could not be saved") && status().contains("comments may be missing"));
+        writeClassFolder(m_folder->path(), {{"sheet.csv", sheetWith(kMoodleWorksheet)}});
+        click("fillGradebook");
+        chooseFile(m_folder->filePath("sheet.csv"));
+        chooseFile(m_folder->filePath("filled.csv"));
+        QTRY_VERIFY(find<QPlainTextEdit>("gradebookReport"));
+        QVERIFY(find<QPlainTextEdit>("gradebookReport")->toPlainText().startsWith("This copy may be out of date"));
+        QCOMPARE(bytesOfFile(m_folder->filePath("filled.csv")), sheetWith(kMoodleWorksheet, "12.00"));
+        QVERIFY(QFile::remove(grades));
+        find<ClassProgramsView>()->session().saves().retry();
+        QTRY_VERIFY(status().startsWith("Graded: 1 of 1"));
         open({});
         startGrading();
         waitForGrades();
