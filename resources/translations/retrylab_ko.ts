@@ -9450,6 +9450,10 @@ email</source>
         <source>Saved scores and comments may be missing, because the folder %1 cannot be read.</source>
         <translation>%1 폴더를 읽을 수 없어서 저장된 점수와 의견이 빠져 있을 수 있습니다.</translation>
     </message>
+    <message>
+        <source>The download has been replaced since it was opened. Open it again to see the new submissions.</source>
+        <translation>학급을 연 뒤에 제출물 파일이 바뀌었습니다. 새 제출물을 보려면 다시 여세요.</translation>
+    </message>
 </context>
 <context>
     <name>Queue</name>
@@ -13994,16 +13998,16 @@ in progress</source>
         <translation>자동 저장되어 학급을 다시 열면 이어집니다. 내용을 바꾸면 다시 내보내세요.</translation>
     </message>
     <message>
-        <source>The grades could not be saved, and saving is being retried. %1</source>
-        <translation>채점 결과를 저장하지 못해 다시 시도하고 있습니다. %1</translation>
-    </message>
-    <message>
         <source>Submissions with conflicting reviews: %1</source>
         <translation>검토 내용이 충돌하는 제출물: %1</translation>
     </message>
     <message>
         <source>Grades have changed since you filled in the gradebook.</source>
         <translation>성적부를 채운 뒤에 채점 결과가 바뀌었습니다.</translation>
+    </message>
+    <message>
+        <source>The grades could not be saved. Keep this window open while saving is retried. %1</source>
+        <translation>채점 결과를 저장하지 못했습니다. 계속 다시 시도하므로 이 창을 열어 두세요. %1</translation>
     </message>
 </context>
 <context>

@@ -4,6 +4,10 @@
 #include "classroom/grading/submissionreader.h"
 #include "handlers/assignments/assignments.h"
 
+#include "support/i18n/contexts.h"
+
+#include <QFileInfo>
+
 #include <algorithm>
 
 namespace retrylab {
@@ -14,6 +18,22 @@ std::optional<GradeRecord> ClassGrades::Row::record() const
     if (edited)
         edited->setReview(review);
     return edited;
+}
+
+void ClassGrades::carryOver(const ClassGrades &earlier)
+{
+    if (records().isEmpty())
+        settings = earlier.settings;
+    for (Row &row : rows) {
+        const auto same = std::ranges::find(earlier.rows, row.key, &Row::key);
+        if (same == earlier.rows.end())
+            continue;
+        row.review = same->review;
+        if (!row.result && same->result && settings == earlier.settings) {
+            row.result = same->result;
+            row.result->student = row.submission.student; // A namesake may have joined.
+        }
+    }
 }
 
 QList<Submission> ClassGrades::submissions() const
@@ -47,7 +67,8 @@ QList<qsizetype> ClassGrades::rowsToGrade(const GradingSettings &wanted) const
 
 ClassGrades readClassGrades(const QString &download, const Assignment &assignment, const std::stop_token &stop)
 {
-    ClassGrades grades{.assignment = &assignment};
+    const QFileInfo file(download);
+    ClassGrades grades{.assignment = &assignment, .downloadTime = file.isFile() ? file.lastModified() : QDateTime()};
     const auto found = readSubmissions(download, stop, assignment);
     if (!found) {
         grades.problem = found.error();
@@ -72,6 +93,15 @@ ClassGrades readClassGrades(const QString &download, const Assignment &assignmen
                             store.readReview(submission), store.keyOf(submission)});
     }
     return grades;
+}
+
+Result<> checkDownloadUnchanged(const QString &download, const QDateTime &time)
+{
+    if (const QFileInfo file(download); !time.isValid() || !file.exists() || file.lastModified() == time)
+        return Done{};
+    return Error{ErrorCode::BadArgument,
+                 ProgramText::tr("The download has been replaced since it was opened. Open it again to see the new submissions."),
+                 {}};
 }
 
 const Assignment &likelyAssignmentOf(const QList<Submission> &submissions)

@@ -25,6 +25,10 @@ struct ClassGrades
     GradingSettings settings = {};     ///< All results were made with these.
     std::optional<Error> problem = {}; ///< The download cannot be read, or grading cannot start.
 
+    QDateTime downloadTime = {}; ///< When the download was last modified. Invalid for a folder, which also gets other files.
+
+    /// Takes over the reviews of unchanged submissions, and their results if these lack them. The store may not have them all.
+    void carryOver(const ClassGrades &earlier);
     QList<Submission> submissions() const;
     /// Of the rows that have a result.
     QList<GradeRecord> records() const;
@@ -34,6 +38,9 @@ struct ClassGrades
 
 /// Of stored results with different settings, those of the latest grading count. Runs nothing. Blocks.
 ClassGrades readClassGrades(const QString &download, const Assignment &assignment, const std::stop_token &stop = {});
+
+/// Fails if the file has been replaced since ClassGrades::downloadTime. Blocks.
+Result<> checkDownloadUnchanged(const QString &download, const QDateTime &time);
 
 /// The assignment that most of the students' files seem to be for.
 const Assignment &likelyAssignmentOf(const QList<Submission> &submissions);

@@ -207,7 +207,7 @@ QString ClassProgramsView::statusText() const
     const QList<GradeRecord> records = grades.records();
     const bool isIdle = m_session.state() == GradingSession::State::Idle;
     if (const auto &error = m_session.saves().error())
-        return tr("The grades could not be saved, and saving is being retried. %1").arg(recordError(*error));
+        return tr("The grades could not be saved. Keep this window open while saving is retried. %1").arg(recordError(*error));
     if (grades.problem)
         return recordError(*grades.problem) + (m_pagesMessage.isEmpty() ? QString() : u'\n' + m_pagesMessage);
     if (isIdle && records.isEmpty())

@@ -40,15 +40,19 @@ void GradingSession::reopen()
 {
     if (m_state != State::Idle)
         return;
-    m_task.restart([this, download = m_download, shown = m_grades](const BackgroundTask::Context &context) {
-        const ClassGrades grades = readClassGrades(download, *shown.assignment, context.stopToken());
-        const bool isUnchanged = std::ranges::equal(grades.rows, shown.rows, {}, &ClassGrades::Row::key, &ClassGrades::Row::key);
-        if (grades.problem)
-            context.post([this, problem = grades.problem] { setState(State::Idle, problem); });
-        else if (isUnchanged && grades.records().size() <= shown.records().size())
-            context.post([this] { reloadReviews(); });
-        else
-            context.post([this, grades] { setGrades(grades); });
+    m_task.restart([this, download = m_download, chosen = m_grades.assignment](const BackgroundTask::Context &context) {
+        context.post([this, read = readClassGrades(download, *chosen, context.stopToken())] {
+            if (read.problem)
+                return setState(State::Idle, read.problem);
+            ClassGrades grades = read;
+            grades.carryOver(m_grades);
+            if (!std::ranges::equal(grades.rows, m_grades.rows, {}, &ClassGrades::Row::key, &ClassGrades::Row::key) ||
+                grades.records().size() > m_grades.records().size())
+                return setGrades(grades);
+            m_grades.downloadTime = grades.downloadTime;
+            setState(State::Idle);
+            reloadReviews();
+        });
     });
 }
 
@@ -175,12 +179,15 @@ void GradingSession::reloadReviews(const std::function<void()> &done)
 
 void GradingSession::readReviews(const QList<ClassGrades::Row> &rows, const std::function<void()> &done)
 {
-    m_saves.read([this, rows, done, store = GradeStore(*m_grades.assignment)](const BackgroundTask::Context &context) {
+    m_saves.read([this, rows, done, download = m_download, time = m_grades.downloadTime,
+                  store = GradeStore(*m_grades.assignment)](const BackgroundTask::Context &context) {
         QHash<QString, Review> reviews;
         for (const ClassGrades::Row &row : rows)
             reviews.insert(row.key, store.readReview(row.submission));
-        context.post([this, reviews, done, readable = store.checkReadable()] {
-            const auto error = readable ? std::nullopt : std::optional(readable.error());
+        std::optional<Error> error;
+        for (const Result<> &checked : {checkDownloadUnchanged(download, time), store.checkReadable()})
+            error = checked ? error : checked.error();
+        context.post([this, reviews, done, error] {
             if (std::exchange(m_readError, error) != error)
                 Q_EMIT stateChanged();
             for (qsizetype row = 0; row < m_grades.rows.size(); ++row) {

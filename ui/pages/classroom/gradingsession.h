@@ -19,7 +19,7 @@ public:
 
     const QString &download() const { return m_download; }
     const ClassGrades &grades() const { return m_grades; }
-    /// Set if the reviews could not be read at the last attempt.
+    /// Set if the last reload found that the reviews cannot be read, or that the download has been replaced.
     const std::optional<Error> &readError() const { return m_readError; }
     State state() const { return m_state; }
     const SaveQueue &saves() const { return m_saves; }

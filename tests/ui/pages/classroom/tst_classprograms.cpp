@@ -367,6 +367,27 @@ private Q_SLOTS:
         QCOMPARE(scoresAndStatuses() + find<QPlainTextEdit>("gradeComment")->toPlainText(), "3 reviewedKept");
     }
 
+    void aReplacedDownloadIsNoticedAndKeepsUnsavedGrades()
+    {
+        writeClassFolder(m_folder->path(),
+                         {{"class.zip", zipOf({{"ada.py", "if"}})}, {"data", "A file in place of the folder."}});
+        QFile download(m_folder->filePath("class.zip"));
+        QVERIFY(download.open(QIODevice::ReadWrite) &&
+                download.setFileTime(QDateTime::fromSecsSinceEpoch(1'000'000'000), QFile::FileModificationTime));
+        m_window = std::make_unique<ClassWindow>(download.fileName(), QString());
+        m_window->show();
+        QTRY_VERIFY(find<QPushButton>("gradePrograms"));
+        startGrading();
+        waitForGrades();
+        type("3", "Kept");
+        writeClassFolder(m_folder->path(), {{"class.zip", zipOf({{"ada.py", "if"}, {"ben.py", "else"}})}});
+        click("exportGrades");
+        QTRY_VERIFY(status().contains("has been replaced"));
+        m_window->showAgain();
+        QTRY_COMPARE(scoresAndStatuses(), "3 reviewed; ");
+        QTRY_VERIFY(!status().contains("has been replaced"));
+    }
+
     void openingAClassAgainRaisesItsWindow()
     {
         writeClassFolder(m_folder->path(), {{"class/ada.py", "if"}, {"other/ada.py", "if"}});
