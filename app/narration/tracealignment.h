@@ -9,8 +9,8 @@ namespace retrylab {
 /// Aligns two runs in columns and finds where they diverge. A column holds at most one event of each run, and only events for
 /// which isShownInDiagram() is true.
 ///
-/// In the common prefix, equal events assignColumns a column. After it, each run's lab time is measured from the divergence, and
-/// the events are merged by time: nearly simultaneous ones assignColumns a column. The order within each run is preserved.
+/// In the common prefix, equal events share a column. After it, each run's lab time is measured from the divergence, and
+/// the events are merged by time: nearly simultaneous ones share a column. The order within each run is preserved.
 class TraceAlignment
 {
 public:
@@ -37,6 +37,11 @@ public:
 
     /// The column of the first difference, if any. Process IDs, real times and the level of tracing detail are ignored.
     std::optional<int> divergence() const { return m_divergence; }
+    /// The index of that event in a run, or -1 if it is not among the first columns.
+    int firstDifferingEvent(int run, int columns) const
+    {
+        return m_divergence && *m_divergence < columns ? int(eventsIn(run, *m_divergence)) : -1;
+    }
     /// A short description of a run's event at the divergence: "killed before COMMIT".
     QString divergenceLabel(int run) const;
     /// Describes the divergence, or says that there is none in the first columns.

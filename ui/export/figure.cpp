@@ -2,6 +2,7 @@
 
 #include "export/blocks/durabilityblocks.h"
 #include "export/blocks/runtableblock.h"
+#include "export/lecture/settingstext.h"
 #include "export/runfile/runfile.h"
 #include "export/blocks/tableblock.h"
 #include "export/blocks/timelineblock.h"
@@ -17,7 +18,7 @@
 #include "pages/crash/railrow.h"
 #include "pages/retention/retentionband.h"
 #include "support/i18n/contexts.h"
-#include "views/explanation/interleavingview.h"
+#include "trace/runtracebuilder.h"
 #include "views/guarantees/guaranteeview.h"
 #include "views/steps/fileoptrack.h"
 #include "views/steps/railview.h"
@@ -39,13 +40,18 @@ namespace retrylab {
 namespace {
 
 constexpr double kPixelsPerMm = 96 / 25.4;
-constexpr qreal kStillReadable = 0.6; ///< Times the usual size.
-constexpr qreal kColumnScale = 7.05 / 9; ///< The usual size is 9 pt, and a printed column needs at least 7 pt.
+constexpr qreal kSmallestPrintScale = 7.05 / 9; ///< The usual size is 9 pt, and print needs at least 7 pt.
 constexpr qreal kSlideLines = 50; ///< The least width of a slide, in lines of text.
+constexpr qreal kMaxSlideShrink = 2; ///< A longer trace makes the figure higher than a slide.
 constexpr int kSlideTableRows = 6, kTrafficTableRows = 6;
 constexpr std::array kParts{FigurePart::KillPointResults, FigurePart::Chaos, FigurePart::Periods, FigurePart::Rail, FigurePart::Inside, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix,
                             FigurePart::Why, FigurePart::Order, FigurePart::Endings, FigurePart::Layers,
                             FigurePart::Grid, FigurePart::Levels, FigurePart::Verdict, FigurePart::Guarantees};
+
+bool hasPageBreaks(const PlacedBlocks &blocks)
+{
+    return std::ranges::any_of(blocks, [](const PlacedBlock &one) { return !one.block->pageBreaks().isEmpty(); });
+}
 
 } // namespace
 
@@ -155,11 +161,8 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
         addRun(content, parts, options);
     if (content.showsComparison())
         addTwoRuns(content, parts, options.masked);
-    if (parts.contains(FigurePart::Order)) {
-        auto view = std::make_unique<InterleavingView>();
-        view->setEnactment(*content.schedule);
-        add(std::make_unique<PanelBlock>(m_look, std::move(view)));
-    }
+    if (parts.contains(FigurePart::Order))
+        add(TimelineBlock::of(m_look, options.masked ? masked(content.schedule->recording) : content.schedule->recording, {}));
     if (parts.contains(FigurePart::Endings)) {
         auto list = std::make_unique<SearchOutcomeList>();
         list->setSearchOutcomes(content.endings);
@@ -208,18 +211,18 @@ void Figure::layOut(const FigureOptions &options)
     const double width = options.widthMm * kPixelsPerMm;
     const bool isSlide = options.isSlide;
     const qreal margin = m_look.em() * (isSlide ? 1.2 : 0.4), gap = m_look.em() * 0.8;
-    qreal inner = isSlide ? m_look.em() * kSlideLines : width - 2 * margin;
-    for (const Placed &one : m_blocks)
-        inner = std::max(inner, one.block->wantedWidth());
     const bool isColumn = !isSlide && options.widthMm <= figurePresetWidthMm(FigurePreset::Column);
-    if (isColumn) { // It may be longer than a page.
-        inner = std::max(inner, width / kColumnScale - 2 * margin);
-        for (const Placed &one : m_blocks)
+    const qreal widest = width / kSmallestPrintScale - 2 * margin;
+    qreal inner = isSlide ? m_look.em() * kSlideLines : isColumn ? widest : width - 2 * margin;
+    m_margin = margin;
+    for (const PlacedBlock &one : m_blocks) {
+        if (isColumn)
             one.block->setMinTextScale(1);
+        inner = std::max(inner, one.block->wantedWidth());
     }
     const auto place = [&] {
         qreal y = margin;
-        for (Placed &one : m_blocks) {
+        for (PlacedBlock &one : m_blocks) {
             one.area = QRectF(margin, y, inner, one.block->heightFor(inner));
             y = one.area.bottom() + gap;
         }
@@ -229,7 +232,7 @@ void Figure::layOut(const FigureOptions &options)
     place();
     if (isSlide) {
         const qreal height = std::round(width * options.slideAspect);
-        while (m_size.height() > height && inner < m_look.em() * kSlideLines * 20) {
+        while (m_size.height() > height && inner < m_look.em() * kSlideLines * (hasPageBreaks(m_blocks) ? kMaxSlideShrink : 20)) {
             inner *= 1.05;
             place();
         }
@@ -237,8 +240,8 @@ void Figure::layOut(const FigureOptions &options)
         m_size.setHeight(std::max(height, m_size.height()));
         return;
     }
-    while (!isColumn && m_size.height() > FigureOptions::pageHeightMm * kPixelsPerMm && m_scale > kStillReadable) {
-        inner *= 1.05;
+    while (m_size.height() > FigureOptions::pageHeightMm * kPixelsPerMm && inner < widest) {
+        inner = std::min(inner * 1.05, widest);
         place();
     }
 }
@@ -290,8 +293,9 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
     for (qsizetype i = 0; i < count; ++i)
         moment.apply(run.events[i]);
 
+    const int request = content.request < moment.assessment().requestCount() ? content.request : -1;
     if (parts.contains(FigurePart::Verdict))
-        addVerdict(run, count);
+        addVerdict(moment, request);
     if (parts.contains(FigurePart::Rail))
         addRails(content, moment);
     if (parts.contains(FigurePart::Inside)) {
@@ -302,33 +306,35 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
         add(std::make_unique<PanelBlock>(m_look, std::move(track)));
     }
     if (parts.contains(FigurePart::Timeline) && !content.showsComparison())
-        add(std::make_unique<TimelineBlock>(m_look, run, content));
-    const int request = content.request < moment.assessment().requestCount() ? content.request : -1;
+        add(TimelineBlock::of(m_look, run, content));
     if (parts.contains(FigurePart::Tables) && !content.showsComparison())
         addTables(moment, request);
     if (parts.contains(FigurePart::Matrix))
         addMatrix(content);
-    if (parts.contains(FigurePart::Why)) {
-        const Why why = withEvents(request >= 0 ? explainTraffic(moment, request) : explain(moment), moment, run.events);
-        add(std::make_unique<TextBlock>(m_look, why.title, TextBlock::Rank::Heading));
-        for (const QString &paragraph : why.lines())
-            add(std::make_unique<TextBlock>(m_look, paragraph, TextBlock::Rank::Plain));
-    }
+    if (parts.contains(FigurePart::Why))
+        addWhy({run.experiment, {}, run.events.mid(0, count)}, moment, request);
 }
 
-void Figure::addVerdict(const Recording &run, qsizetype count)
+void Figure::addVerdict(const Moment &moment, int request)
 {
-    Timeline timeline;
-    timeline.start(run.experiment);
-    for (const Event &event : run.events.mid(0, count))
-        timeline.append(event);
-    const Headline headline = headlineAt(timeline, timeline.events().size(), timeline.latest());
+    const Headline headline = headlineOf(moment, request);
     add(std::make_unique<TextBlock>(m_look, headline.text, TextBlock::Rank::Heading));
-    if ((headline.verdict || timeline.latest().hasEnded()) && !headline.detail.isEmpty())
+    if ((headline.verdict || moment.hasEnded()) && !headline.detail.isEmpty())
         add(std::make_unique<TextBlock>(m_look, headline.detail, TextBlock::Rank::Plain));
 }
 
-/// One above the other, each with its name, what it says and its tables.
+void Figure::addWhy(const Recording &run, const Moment &moment, int request)
+{
+    const Why why = explain(moment, request);
+    add(std::make_unique<TextBlock>(m_look, why.title, TextBlock::Rank::Heading));
+    for (const QString &paragraph : why.paragraphs)
+        add(std::make_unique<TextBlock>(m_look, paragraph, TextBlock::Rank::Plain));
+    if (const RunTrace proof = buildTrace(run, {.request = why.request}).proofOnly(); !proof.rows.isEmpty()) {
+        add(std::make_unique<TextBlock>(m_look, FigureText::tr("Only the rows that show the harm:"), TextBlock::Rank::Caption));
+        add(std::make_unique<TimelineBlock>(m_look, nullptr, proof));
+    }
+}
+
 void Figure::addTwoRuns(const FigureContent &content, const QList<FigurePart> &parts, bool isMasked)
 {
     const auto runOf = [&](int number) {
@@ -337,15 +343,9 @@ void Figure::addTwoRuns(const FigureContent &content, const QList<FigurePart> &p
     };
     const TraceAlignment clock(runOf(0), runOf(1));
     const std::array shown{clock.runIn(0, content.columns), clock.runIn(1, content.columns)};
-    const auto addWords = [&](int number) {
-        const Timeline &run = shown[std::size_t(number)];
-        add(std::make_unique<TextBlock>(m_look, TraceAlignment::nameOf(number) + QStringLiteral(": ") + labelOf(run.latest()), TextBlock::Rank::Heading));
-        add(std::make_unique<TextBlock>(m_look, headlineAt(run, run.events().size(), run.latest()).whole(), TextBlock::Rank::Plain));
-    };
     if (parts.contains(FigurePart::Timeline)) {
-        addWords(0);
-        add(std::make_unique<ComparisonBlock>(m_look, clock, content.columns, content.fileName));
-        addWords(1);
+        add(std::make_unique<ComparisonBlock>(m_look, clock, content.columns, pairTitles(shown[0].latest(), shown[1].latest()),
+                                              std::array{headlineOf(shown[0].latest()).whole(), headlineOf(shown[1].latest()).whole()}));
     }
     for (int number : {0, 1}) {
         if (parts.contains(FigurePart::Tables)) {
@@ -458,9 +458,25 @@ void Figure::paint(QPainter &painter) const
     painter.fillRect(QRectF(QPointF(), m_size), m_look.colors().base);
     painter.translate(0, m_top);
     painter.scale(m_scale, m_scale);
-    for (const Placed &one : m_blocks)
-        one.block->paint(painter, one.area);
+    if (m_part && m_part->top > 0)
+        painter.translate(0, m_margin + m_part->repeated - m_part->top);
+    paintBlocks(painter, m_blocks, m_part ? m_part->top : 0, m_part ? m_part->bottom : std::numeric_limits<qreal>::max());
     painter.restore();
+}
+
+QList<Figure> Figure::pages() const
+{
+    const qreal pageHeight = FigureOptions::pageHeightMm * kPixelsPerMm;
+    if (m_part || m_size.height() <= pageHeight || !hasPageBreaks(m_blocks))
+        return {*this};
+    QList<Figure> pages;
+    const qreal room = pageHeight / m_scale - 2 * m_margin;
+    for (const PagePart &part : splitIntoPages(pageBreaksOf(m_blocks), m_blocks.back().area.bottom(), room)) {
+        Figure &page = pages.emplace_back(*this);
+        page.m_part = part;
+        page.m_size.setHeight(std::ceil((part.height() + m_margin * (part.top > 0 ? 2 : 1)) * m_scale));
+    }
+    return pages;
 }
 
 void Figure::setOrigin(const QString &place, const QList<PlacedText> &userTexts)

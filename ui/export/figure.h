@@ -44,8 +44,7 @@ struct FigureOptions
 };
 
 /// A figure for lecture notes: parts of the window, stacked vertically and drawn by the window's own painters. Lengths are in
-/// pixels of 1/96 inch, so it can be drawn at any resolution. Use it in the GUI thread. Long tables and runs with many requests
-/// are summarised.
+/// pixels of 1/96 inch, so it can be drawn at any resolution. Use it in the GUI thread. Long tables are summarised.
 class Figure
 {
 public:
@@ -54,13 +53,13 @@ public:
     Figure(std::vector<std::unique_ptr<FigureBlock>> blocks, const FigureOptions &options);
     /// One block that fills the figure.
     Figure(std::unique_ptr<FigureBlock> block, qreal width, Scheme scheme);
-    Figure(Figure &&) = default;
-    Figure &operator=(Figure &&) = default;
 
     QSizeF size() const { return m_size; }
     const QString &title() const { return m_title; }
     const QString &caption() const { return m_caption; }
     void paint(QPainter &painter) const;
+    /// A figure with a trace that is longer than a page continues on further pages. Any other is one page.
+    QList<Figure> pages() const;
     /// How error messages refer to the figure, and to the texts in it that a user wrote.
     const QString &place() const { return m_place; }
     const QList<PlacedText> &userTexts() const { return m_userTexts; }
@@ -75,23 +74,21 @@ private:
     void addRun(const FigureContent &content, const QList<FigurePart> &parts, const FigureOptions &options);
     void addTwoRuns(const FigureContent &content, const QList<FigurePart> &parts, bool isMasked);
     void addRails(const FigureContent &content, const Moment &moment);
-    void addVerdict(const Recording &run, qsizetype count);
+    void addVerdict(const Moment &moment, int request);
+    void addWhy(const Recording &run, const Moment &moment, int request);
     void addTables(const Moment &moment, int request = -1);
     void addList(std::unique_ptr<QListWidget> list, const QString &title);
     void addMatrix(const FigureContent &content);
     void addLevels(const QList<LevelCell> &cells, bool isMasked);
     void addGuarantees(const GuaranteeTable &table);
 
-    struct Placed
-    {
-        std::unique_ptr<FigureBlock> block;
-        QRectF area;
-    };
     FigureLook m_look;
     QString m_title, m_caption, m_place;
     QList<PlacedText> m_userTexts;
     int m_maxRunRows; ///< Of each of a run's tables.
-    std::vector<Placed> m_blocks;
+    PlacedBlocks m_blocks;
+    std::optional<PagePart> m_part; ///< Of one of several pages.
+    qreal m_margin = 0;
     QSizeF m_size;
     qreal m_top = 0;   ///< Centres the blocks on a slide.
     qreal m_scale = 1; ///< Applied to all blocks.

@@ -60,6 +60,17 @@ Result<> checkPages(const Document &document, const std::function<QString(qsizet
     return Error{ErrorCode::LettersMissing, abridgedList(placesOfCharacters(missing, document.userTexts, pages), maxPlaces, u"; "), {}};
 }
 
+/// A long trace continues on further pages, which all have the size of the largest.
+Document pagedDocumentOf(const Figure &figure)
+{
+    Document document{figure.title(), {0, 0}, {}, figure.userTexts()};
+    for (const Figure &page : figure.pages()) {
+        document.pageSize = document.pageSize.expandedTo(page.size());
+        document.pages << [page](QPainter &painter) { page.paint(painter); };
+    }
+    return document;
+}
+
 bool writePng(const Figure &figure, QIODevice &out, int scale)
 {
     return figureImage(figure, scale).save(&out, "PNG");
@@ -181,7 +192,7 @@ Result<QByteArray> figureData(const Figure &figure, QStringView format, int scal
     QByteArray data;
     QBuffer buffer(&data);
     buffer.open(QIODevice::WriteOnly);
-    if (!(format == u"pdf"   ? writePdf(documentOf(figure), buffer)
+    if (!(format == u"pdf"   ? writePdf(pagedDocumentOf(figure), buffer)
           : format == u"png" ? writePng(figure, buffer, scale)
                              : writeSvg(figure, buffer)))
         return Error{ErrorCode::CannotPrint, {}, {}};

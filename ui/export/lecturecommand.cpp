@@ -74,6 +74,17 @@ public:
             m_errors << data.error();
     }
 
+    /// Adds the pages of a step's figure to a folder, and returns their names.
+    QStringList addPages(const QString &folder, const QString &stem, const QList<Figure> &pages, const QString &format, int scale)
+    {
+        QStringList names;
+        for (const Figure &page : pages) {
+            names << stem + (names.isEmpty() ? QString() : u"-%1"_s.arg(names.size() + 1)) + u'.' + format;
+            add(folder.isEmpty() ? names.constLast() : QDir(folder).filePath(names.constLast()), figureData(page, format, scale));
+        }
+        return names;
+    }
+
     QList<Error> errors() const
     {
         constexpr qsizetype maxFiles = 20;
@@ -124,6 +135,11 @@ void warnOfShortenedTexts(const QList<SavedRun> &runs)
     }
 }
 
+QString figureStem(qsizetype index, qsizetype count, NotesFigure which)
+{
+    return figureFileName(index + 1, count, {}, notesFigureId(which)).chopped(1);
+}
+
 bool isOfficeKind(const QString &kind)
 {
     return kind == u"powerpoint" || kind == u"word";
@@ -135,11 +151,9 @@ QList<Error> writeOfficeFile(const QList<SavedRun> &runs, OfficeFormat format, c
     LectureOutput pictures, output;
     const auto addPicture = [&](qsizetype index, NotesFigure which) {
         const QSizeF size = (which == NotesFigure::Guarantees ? slideBodyArea : slidePictureArea).size();
-        const Figure figure = isDeck ? slideFigure(runs[index], index + 1, which, Scheme::Light, size)
-                                     : wordFigure(runs[index], index + 1, which);
-        QString name = figureFileName(index + 1, runs.size(), u"png"_s, notesFigureId(which));
-        pictures.add(name, figureData(figure, u"png", 2));
-        return name;
+        const QList<Figure> pages = isDeck ? slideFigures(runs[index], index + 1, which, Scheme::Light, size)
+                                           : wordFigures(runs[index], index + 1, which);
+        return pictures.addPages({}, figureStem(index, runs.size(), which), pages, u"png"_s, 2);
     };
     const QString markdown = (isDeck ? lectureDeck : lectureHandout)(runs, addPicture);
     if (!pictures.errors().isEmpty())
@@ -164,15 +178,12 @@ QList<Error> writeLecture(const QList<SavedRun> &runs, const QString &kind, cons
                            figureData(lectureFigure(runs[number - 1], number, scheme, preset), format, scale));
         }
     } else if (kind == u"notes") {
-        QSet<QString> names; // The slides and the handout can share a figure.
+        QHash<QString, QStringList> names; // The slides and the handout can share a figure.
         const auto addFigure = [&](qsizetype index, NotesFigure which) {
-            QString name = figureFileName(index + 1, runs.size(), format, notesFigureId(which));
-            if (names.contains(name))
-                return name;
-            names << name;
-            output.add(QDir(path).filePath(name),
-                       figureData(notesFigure(runs[index], index + 1, which, scheme, preset), format, scale));
-            return name;
+            const QString stem = figureStem(index, runs.size(), which);
+            if (!names.contains(stem))
+                names[stem] = output.addPages(path, stem, notesFigures(runs[index], index + 1, which, scheme, preset), format, scale);
+            return names[stem];
         };
         const QString notes = lectureNotes(runs, addFigure), handout = lectureHandout(runs, addFigure);
         output.add(QDir(path).filePath(u"notes.md"_s), notes.toUtf8());

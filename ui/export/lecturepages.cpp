@@ -56,9 +56,15 @@ QList<FigurePart> panelsOf(const SlideOptions &options, const Recording &run)
     return parts;
 }
 
-Figure figureOfPicture(SlidePicture picture, qreal width, Scheme scheme)
+/// One for each page.
+QList<Figure> figuresOfPicture(SlidePicture picture, qreal width, Scheme scheme)
 {
-    return {std::make_unique<SlidePicture>(std::move(picture)), width, scheme};
+    QList<Figure> figures;
+    for (int page = 0; page < picture.pageCount(); ++page) {
+        picture.setPage(page);
+        figures.emplace_back(std::make_unique<SlidePicture>(picture), width, scheme);
+    }
+    return figures;
 }
 
 QString runPlace(qsizetype number)
@@ -102,9 +108,12 @@ Document paginate(const PageColumn &heading, const QList<SavedRun> &runs,
         if (number != i + 1)
             item.addText(LecturePagesText::tr("Step %1 of the lecture").arg(i + 1), {11, 1});
         fill(item, slide, runs[i]);
-        if (pages.last().height() + item.height() > kPaperSize.height() - 2 * kPaperMargin)
-            pages << empty;
-        pages.last().addColumn(item);
+        const qreal room = kPaperSize.height() - 2 * kPaperMargin;
+        for (const PageColumn &part : item.split(room)) {
+            if (pages.last().height() + part.height() > room)
+                pages << empty;
+            pages.last().addColumn(part);
+        }
         pages.last().addSpace(18);
     }
     for (qsizetype i = 0; i < pages.size(); ++i)
@@ -148,7 +157,7 @@ PageColumn guaranteePage(Scheme scheme, const Slide &slide, const SavedRun &run,
     return page;
 }
 
-PageColumn questionPage(Scheme scheme, const Slide &slide, const SavedRun &run, const QString &number)
+QList<PageColumn> questionPages(Scheme scheme, const Slide &slide, const SavedRun &run, const QString &number)
 {
     PageColumn page(scheme, kSlideWidth), poll = page;
     page.addText(number, {18, 1});
@@ -158,24 +167,28 @@ PageColumn questionPage(Scheme scheme, const Slide &slide, const SavedRun &run, 
     poll.addText(questionText(slide), {28, 2, QFont::Bold});
     poll.addText(choicesText(slide), {28, 1});
     const QSizeF room(kSlideWidth, kSlideBottom - 28 - page.height() - poll.height());
-    page.addFigure(figureOfPicture(SlidePicture::ofQuestion(run, scheme, room), kSlideWidth, scheme));
-    page.addSpace(16);
-    page.addColumn(poll);
-    return page;
+    QList<PageColumn> pages;
+    for (const Figure &figure : figuresOfPicture(SlidePicture::ofQuestion(run, scheme, room), kSlideWidth, scheme)) {
+        pages.emplace_back(page).addFigure(figure);
+        pages.last().addSpace(16);
+        pages.last().addColumn(poll);
+    }
+    return pages;
 }
 
-PageColumn answerPage(Scheme scheme, const Slide &slide, const SavedRun &run, const QString &number)
+QList<PageColumn> answerPages(Scheme scheme, const Slide &slide, const SavedRun &run, const QString &number)
 {
     const SlideAnswer answer = slideAnswerOf(run);
     PageColumn page(scheme, kSlideWidth);
     page.addText(u"%1 · %2"_s.arg(number, slide.title) + (answer.choice.isEmpty() ? QString() : u" · "_s + answer.choice),
                  {18, 1});
-    page.addText(answer.title, {44, 1, QFont::Bold});
-    page.addText(answer.explanation, {26, 2});
-    page.addSpace(8);
-    const QSizeF room(kSlideWidth, kSlideBottom - 12 - page.height());
-    page.addFigure(figureOfPicture(SlidePicture::ofAnswer(run, answer, scheme, room), kSlideWidth, scheme));
-    return page;
+    page.addText(answer.title, {38, 1, QFont::Bold});
+    page.addText(answer.explanation, {22, 2});
+    const QSizeF room(kSlideWidth, kSlideBottom - page.height());
+    QList<PageColumn> pages;
+    for (const Figure &figure : figuresOfPicture(SlidePicture::ofAnswer(run, answer, scheme, room), kSlideWidth, scheme))
+        pages.emplace_back(page).addFigure(figure);
+    return pages;
 }
 
 FigureOptions optionsFor(const QList<FigurePart> &parts, Scheme scheme, FigurePreset preset)
@@ -195,14 +208,14 @@ Figure withOrigin(Figure figure, const SavedRun &run, qsizetype number)
     return figure;
 }
 
-Figure handoutFigure(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, FigurePreset preset, double widthMm)
+QList<Figure> handoutFigures(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, FigurePreset preset, double widthMm)
 {
     const FigurePart part = which == NotesFigure::Steps      ? FigurePart::Rail
                             : which == NotesFigure::Timeline ? FigurePart::Timeline
                                                              : FigurePart::Layers;
     FigureOptions options = optionsFor({part}, scheme, preset);
     options.widthMm = widthMm;
-    return withOrigin({figureContentOf(run), options}, run, number);
+    return withOrigin({figureContentOf(run), options}, run, number).pages();
 }
 
 Figure paperFigure(const SavedRun &run, FigurePart part, qsizetype position)
@@ -233,8 +246,8 @@ Document lectureSlides(const QList<SavedRun> &runs, Scheme scheme)
         } else if (run.isText()) {
             addPage(textPage(empty, slide, number, i == 0));
         } else {
-            addPage(questionPage(scheme, slide, run, number));
-            addPage(answerPage(scheme, slide, run, number));
+            for (const PageColumn &page : questionPages(scheme, slide, run, number) + answerPages(scheme, slide, run, number))
+                addPage(page);
         }
     }
     return document;
@@ -269,12 +282,14 @@ Document lectureAnswerKey(const QList<SavedRun> &runs)
             item.addText(slide.answerTitle, {13, 2, QFont::Bold});
         item.addText(slide.conclusion, {13, 10});
         const bool isTraffic = run.recording.experiment.isTraffic(); // Its tables would fill a page.
-        if (run.comparedRun)
-            item.addFigure(figureOfPicture(SlidePicture::ofAnswer(run, answer, Scheme::Print, {kPaperWidth, 380}), kPaperWidth,
-                                           Scheme::Print));
+        if (run.comparedRun) {
+            for (const Figure &page : paperFigure(run, FigurePart::Timeline, kNoPosition).pages())
+                item.addFigure(page);
+        }
         if (!answer.momentName.isEmpty())
             item.addText(LecturePagesText::tr("The tables %1:").arg(answer.momentName), {11, 1});
-        item.addFigure(paperFigure(run, isTraffic ? FigurePart::Timeline : FigurePart::Tables, answer.position));
+        for (const Figure &page : paperFigure(run, isTraffic ? FigurePart::Timeline : FigurePart::Tables, answer.position).pages())
+            item.addFigure(page);
     });
 }
 
@@ -289,33 +304,35 @@ Figure lectureFigure(const SavedRun &run, qsizetype number, Scheme scheme, Figur
     return withOrigin({figureContentOf(run), options}, run, number);
 }
 
-Figure slideFigure(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, QSizeF size)
+QList<Figure> slideFigures(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, QSizeF size)
 {
     if (which == NotesFigure::Guarantees)
-        return withOrigin(guaranteeFigure(run, scheme, size), run, number);
+        return {withOrigin(guaranteeFigure(run, scheme, size), run, number)};
     const QStringList settings = size.width() > kHalfSlideSize.width() ? QStringList{settingsText(run)} : stepSettings(run);
     SlidePicture picture = which == NotesFigure::Question ? SlidePicture::ofQuestion(run, scheme, size, settings)
                                                           : SlidePicture::ofAnswer(run, slideAnswerOf(run), scheme, size);
-    return withOrigin(figureOfPicture(std::move(picture), size.width(), scheme), run, number);
+    QList<Figure> figures = figuresOfPicture(std::move(picture), size.width(), scheme);
+    for (Figure &figure : figures)
+        figure = withOrigin(figure, run, number);
+    return figures;
 }
 
-Figure notesFigure(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, FigurePreset preset)
+QList<Figure> notesFigures(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, FigurePreset preset)
 {
     if (which == NotesFigure::Guarantees)
-        return slideFigure(run, number, which, scheme, {kSlideWidth, kHalfSlideSize.height()});
+        return slideFigures(run, number, which, scheme, {kSlideWidth, kHalfSlideSize.height()});
     if (which == NotesFigure::Question || which == NotesFigure::Answer)
-        return slideFigure(run, number, which, scheme, kHalfSlideSize);
-    // Two usual runs do not wrap in 220 mm. Pandoc scales the picture to the page.
-    const bool isPair = run.comparedRun && which == NotesFigure::Timeline && preset == FigurePreset::Page;
-    return handoutFigure(run, number, which, scheme, preset, isPair ? 220 : figurePresetWidthMm(preset));
+        return slideFigures(run, number, which, scheme, kHalfSlideSize);
+    return handoutFigures(run, number, which, scheme, preset, figurePresetWidthMm(preset));
 }
 
-Figure wordFigure(const SavedRun &run, qsizetype number, NotesFigure which)
+QList<Figure> wordFigures(const SavedRun &run, qsizetype number, NotesFigure which)
 {
-    constexpr double widthMm = 210; // On 180 mm of paper, its text has almost 8 pt, and a usual run does not wrap.
+    // The paper has 180 mm, on which text from 210 has almost 8 pt. A trace reduces its own text if it has to.
+    const double widthMm = which == NotesFigure::Timeline ? 180 : 210;
     if (which == NotesFigure::Guarantees)
-        return slideFigure(run, number, which, Scheme::Light, {kSlideWidth, kSlideSize.height()});
-    return handoutFigure(run, number, which, Scheme::Light, FigurePreset::Page, widthMm);
+        return slideFigures(run, number, which, Scheme::Light, {kSlideWidth, kSlideSize.height()});
+    return handoutFigures(run, number, which, Scheme::Light, FigurePreset::Page, widthMm);
 }
 
 } // namespace retrylab

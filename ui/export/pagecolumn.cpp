@@ -68,6 +68,21 @@ void PageColumn::addColumn(const PageColumn &other)
     add(other.height(), [other](QPainter &painter) { other.paint(painter); });
 }
 
+QList<PageColumn> PageColumn::split(qreal maxHeight) const
+{
+    PageColumn empty = *this;
+    empty.m_items.clear();
+    empty.m_height = 0;
+    QList<PageColumn> parts{empty};
+    for (qsizetype i = 0; i < m_items.size(); ++i) {
+        const qreal height = (i + 1 < m_items.size() ? m_items[i + 1].first : m_height) - m_items[i].first;
+        if (parts.constLast().height() > 0 && parts.constLast().height() + height > maxHeight)
+            parts << empty;
+        parts.last().add(height, m_items[i].second);
+    }
+    return parts;
+}
+
 PageColumn::Painting PageColumn::asPage(QSizeF size, QPointF origin, const QString &footer) const
 {
     return [*this, size, origin, footer](QPainter &painter) {

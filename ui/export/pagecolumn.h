@@ -27,6 +27,9 @@ public:
     void addFigure(Figure figure);
     void addWritingLine(const QString &label = {});
     void addColumn(const PageColumn &other);
+    /// Between its items, into parts that are at most this high unless they have only one.
+    QList<PageColumn> split(qreal maxHeight) const;
+
     /// The footer is centred at the bottom of the page.
     Painting asPage(QSizeF size, QPointF origin, const QString &footer = {}) const;
 

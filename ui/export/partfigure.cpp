@@ -18,7 +18,6 @@ namespace {
 
 constexpr qreal kCopyDotsPerMm = 300 / 25.4;
 constexpr qreal kMaxCopyHeight = 12'000;  ///< In dots.
-constexpr qreal kCopiedPairWidthMm = 220; ///< Before it is scaled to the page, so that two usual runs do not wrap.
 
 FigureOptions copyOptionsFor(const QWidget &source)
 {
@@ -32,7 +31,6 @@ Figure figureOfPair(const SideBySide &pair, bool mayHaveTables)
 {
     FigureOptions options = copyOptionsFor(pair);
     options.parts = {FigurePart::Timeline};
-    options.widthMm = kCopiedPairWidthMm;
     if (mayHaveTables && std::ranges::any_of(pair.findChildren<TablePanel *>(), &QWidget::isVisible))
         options.parts << FigurePart::Tables;
     return {pair.figureContent(), options};

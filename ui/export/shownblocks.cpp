@@ -1,6 +1,7 @@
 #include "export/shownblocks.h"
 
 #include "export/blocks/durabilityblocks.h"
+#include "export/blocks/timelineblock.h"
 #include "export/shownpart.h"
 #include "export/blocks/tableblock.h"
 #include "views/durability/cutoutcomelist.h"
@@ -25,31 +26,6 @@ namespace retrylab {
 namespace {
 
 constexpr int kMaxWholeTableRows = 12; ///< Of a longer table of a run, a copy has the rows that are in view.
-
-class ShownTimelineBlock : public FigureBlock
-{
-public:
-    ShownTimelineBlock(const FigureLook &look, const TimelineView &view) : m_look(look), m_font(look.font), m_view(view) {}
-
-    qreal heightFor(qreal width) override
-    {
-        m_scene = m_view.figureScene(m_font, width);
-        return std::ceil(m_scene.pixelSize().height());
-    }
-    void paint(QPainter &painter, const QRectF &area) override
-    {
-        painter.save();
-        painter.translate(area.topLeft());
-        paintScene(painter, m_scene, m_font, m_look.colors(), m_view.selection());
-        painter.restore();
-    }
-
-private:
-    FigureLook m_look;
-    SceneFont m_font;
-    const TimelineView &m_view;
-    Scene m_scene;
-};
 
 /// Gives a widget on screen the width of a figure, and hides its controls, for as long as it exists. No event loop may run
 /// meanwhile.
@@ -152,7 +128,12 @@ std::unique_ptr<FigureBlock> makeShownTableBlock(const FigureLook &look, const T
 std::unique_ptr<FigureBlock> makeShownBlock(const FigureLook &look, QWidget &part)
 {
     if (const auto *diagram = qobject_cast<const TimelineView *>(&part))
-        return std::make_unique<ShownTimelineBlock>(look, *diagram);
+        return std::make_unique<TimelineBlock>(
+            look,
+            [diagram](const SceneFont &font, const SceneOptions &options) {
+                return diagram->figureOverview(font, options.size.width());
+            },
+            diagram->figureTrace());
     if (const auto *layers = qobject_cast<const LayersView *>(&part))
         return makeLayersBlock(look, layers->layers());
     if (const auto *levels = qobject_cast<const LevelGridView *>(&part))

@@ -9,12 +9,10 @@
 #include "views/durability/cutoutcomelist.h"
 #include "views/durability/layersview.h"
 #include "views/durability/levelgridview.h"
-#include "views/explanation/interleavingview.h"
 #include "views/search/sharelist.h"
 #include "views/steps/fileoptrack.h"
 #include "views/steps/railview.h"
 #include "views/tables/tablepanel.h"
-#include "views/timeline/comparisonview.h"
 #include "views/timeline/timelineview.h"
 
 #include <QTableView>
@@ -35,7 +33,7 @@ bool isCopyablePart(const QWidget *widget)
     if (isWidgetOf<TablePanel, RailRow>(widget->parentWidget()) || isWidgetOf<CourseList>(widget))
         return false;
     return isWidgetOf<TablePanel, QTableView, QTreeView, ShareList, CutOutcomeList, LevelGridView>(widget) ||
-           isWidgetOf<TimelineView, ComparisonView, RailRow, RailView, FileOpTrack, LayersView, InterleavingView, RetentionBand,
+           isWidgetOf<TimelineView,  RailRow, RailView, FileOpTrack, LayersView,  RetentionBand,
                       ChaosPlot, CoverageList, PuzzleBoard>(widget);
 }
 

@@ -2,10 +2,9 @@
 
 #include "export/blocks/durabilityblocks.h"
 #include "export/blocks/runtableblock.h"
+#include "export/blocks/timelineblock.h"
+#include "export/lecture/settingstext.h"
 #include "model/history/masked.h"
-#include "views/timeline/comparison.h"
-#include "views/timeline/scenepainter.h"
-#include "views/timeline/timelinescene.h"
 
 #include <QPainter>
 
@@ -16,7 +15,9 @@ namespace retrylab {
 namespace {
 
 // Multiples of the size of a figure's text, which is 12 pixels.
-constexpr qreal kLargestSlideScale = 1.9, kSlideLabelScale = 1.6, kSmallestSlideScale = 1.17;
+constexpr qreal kLargestSlideScale = 1.9, kSlideLabelScale = 1.6, kLargestTraceScale = 21.0 / 12, kSmallestTraceScale = 14.0 / 12;
+constexpr qreal kMinTraceWidth = 340; ///< Before it is scaled.
+constexpr qreal kSlideTablesShare = 0.33;
 constexpr qreal kSlidePartGap = 10;
 constexpr qreal kStepWidthInFigure = 68;
 
@@ -42,10 +43,13 @@ SlidePicture SlidePicture::ofQuestion(const SavedRun &run, Scheme scheme, QSizeF
 SlidePicture SlidePicture::ofAnswer(const SavedRun &run, const SlideAnswer &answer, Scheme scheme, QSizeF size)
 {
     SlidePicture picture(scheme, size);
-    if (run.comparedRun)
-        picture.addComparison(masked(*run.comparedRun), masked(run.recording));
-    else
+    if (!run.comparedRun) {
         picture.addEvidence(run, slideOf(run), answer.moment, answer.momentName);
+        return picture;
+    }
+    const TraceAlignment alignment(masked(*run.comparedRun), masked(run.recording));
+    picture.addTraces(std::make_shared<ComparisonBlock>(picture.m_look, alignment, alignment.columnCount(),
+                                                        pairTitles(alignment.run(0).latest(), alignment.run(1).latest())));
     return picture;
 }
 
@@ -64,22 +68,29 @@ void SlidePicture::addEvidence(const SavedRun &run, const Slide &slide, const Mo
             return;
         m_free = whole.adjusted(0, 0, -m_free.width() - 2 * kSlidePartGap, 0);
     }
-    if (hasTables) {
+    // Beside a trace, there is room for the layers or the tables. Half a slide has none for either.
+    const bool isBesideTrace = options.showsTimeline && !isNarrow();
+    if (hasTables && (!options.showsTimeline || (isBesideTrace && !options.showsStorage))) {
         constexpr int maxRows = 4;
         const int request = isTraffic ? options.request : -1;
         std::vector<std::unique_ptr<FigureBlock>> tables;
         for (const ShownTable::Which which :
              ShownTable::askedAbout(slide.prediction ? slide.prediction->of : Counted::Jobs, moment))
-            tables.push_back(makeRunTableBlock(m_look, which, moment, {maxRows, request, momentName, !isNarrow()}));
-        const bool isLow = isNarrow() && tables.size() == 2 && (isTraffic || moment.counts().jobs <= 2); // They fit side by side.
-        addBlock(std::make_shared<RowBlock>(m_look, std::move(tables)), options.showsTimeline ? Qt::BottomEdge : Qt::TopEdge,
-                 !options.showsTimeline ? 1
-                 : isLow                ? 0.25
-                                        : 0.42,
-                 kSlideLabelScale);
+            tables.push_back(makeRunTableBlock(m_look, which, moment, {maxRows, request, momentName, !isNarrow() && !isBesideTrace}));
+        const QRectF whole = m_free;
+        if (isBesideTrace)
+            m_free.setLeft(whole.right() - whole.width() * kSlideTablesShare);
+        qreal scale = kSlideLabelScale;
+        for (const auto &table : tables)
+            scale = std::min(scale, m_free.width() / std::max(1.0, table->wantedWidth()));
+        addBlock(std::make_shared<RowBlock>(m_look, std::move(tables)), Qt::TopEdge, 1, scale);
+        m_free = whole.adjusted(0, 0, -m_free.width() - 2 * kSlidePartGap, 0);
     }
-    if (options.showsTimeline)
-        addTimeline(run.recording, options.request);
+    if (options.showsTimeline) {
+        FigureContent content;
+        content.request = options.request;
+        addTraces(TimelineBlock::of(m_look, masked(run.recording), content));
+    }
 }
 
 void SlidePicture::addBlock(const std::shared_ptr<FigureBlock> &block, Qt::Edge edge, qreal share, qreal maxScale)
@@ -121,46 +132,30 @@ void SlidePicture::addSteps(const Recording &run)
                     [figure](QPainter &painter) { figure->paint(painter); }});
 }
 
-void SlidePicture::addTimeline(const Recording &run, int request)
+/// In the largest text at which it fits, or else in the smallest that an audience can read.
+void SlidePicture::addTraces(const std::shared_ptr<FigureBlock> &block)
 {
-    const Timeline timeline = maskedTimelineOf(run);
-    TimelineModel model(&timeline);
-    model.update();
-    const SceneFont font(m_look.font);
-    const qreal smallest = isNarrow() ? 1 : kSmallestSlideScale; // Folding more would hide the evidence.
-    const Scene scene = layOutTimeline(model, font,
-                                       {.size = m_free.size() / smallest,
-                                        .position = SceneState::end,
-                                        .maxScale = kLargestSlideScale / smallest,
-                                        .minScale = 1,
-                                        .traffic = {run.baseline},
-                                        .keepsTransactionsWhole = true},
-                                       request);
-    const qreal scale = std::min(smallest, m_free.height() / std::max(1.0, scene.pixelSize().height()));
-    m_parts.append({{m_free.left(), m_free.center().y() - scene.pixelSize().height() * scale / 2},
-                    scale,
-                    [scene, font, look = m_look](QPainter &painter) {
-                        paintScene(painter, scene, font, look.colors(), {SceneState::end});
-                    }});
-}
-
-void SlidePicture::addComparison(const Recording &first, const Recording &second)
-{
-    addLabel(TraceAlignment::nameOf(0) + QStringLiteral(": ") + labelOf(first), Qt::TopEdge, TextBlock::Rank::Heading, 0.08);
-    addLabel(TraceAlignment::nameOf(1) + QStringLiteral(": ") + labelOf(second), Qt::BottomEdge, TextBlock::Rank::Heading, 0.09);
-    const TraceAlignment alignment(first, second);
-    const auto comparison = std::make_shared<Comparison>(alignment, alignment.columnCount());
-    const SceneFont font(m_look.font);
-    const qreal scale = std::min(isNarrow() ? kSmallestSlideScale : kSlideLabelScale,
-                                 m_free.width() / (comparison->sentenceWidth(font) + 1));
-    comparison->layOut(font, {.size = m_free.size() / scale, .maxScale = kSlideLabelScale / scale});
-    m_parts.append({m_free.topLeft(), scale,
-                    [comparison, font, look = m_look](QPainter &painter) { comparison->paint(painter, font, look.colors()); }});
+    constexpr qreal step = 1.0 / 12;
+    const qreal smallest = isNarrow() ? 1 : kSmallestTraceScale;
+    qreal scale = std::min(isNarrow() ? kSlideLabelScale : kLargestTraceScale, m_free.width() / kMinTraceWidth);
+    const auto heightAt = [&](qreal tried) {
+        block->setWantedHeight(m_free.height() / tried);
+        return block->heightFor(m_free.width() / tried);
+    };
+    while (scale > smallest && heightAt(scale) * scale > m_free.height() + 0.01)
+        scale = std::max(smallest, scale - step);
+    const QRectF area(0, 0, m_free.width() / scale, heightAt(scale));
+    for (const PagePart &page : splitIntoPages(block->pageBreaks(), area.height(), m_free.height() / scale)) {
+        m_pages.append({m_free.topLeft(), scale, [block, area, page](QPainter &painter) {
+                            painter.translate(0, page.repeated - page.top);
+                            block->paintPart(painter, area, page.top, page.bottom);
+                        }});
+    }
 }
 
 void SlidePicture::paint(QPainter &painter, const QRectF &area)
 {
-    for (const Part &part : std::as_const(m_parts)) {
+    for (const Part &part : m_parts + m_pages.mid(m_page, 1)) {
         painter.save();
         painter.setRenderHint(QPainter::Antialiasing);
         painter.translate(area.topLeft() + part.origin);

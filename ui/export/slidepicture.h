@@ -6,7 +6,7 @@
 namespace retrylab {
 
 /// The picture of a question or an answer, which fills a given area of a slide. Lengths are in pixels of a 1280 by 720 slide.
-/// A timeline that is too long is folded, as in the window.
+/// A trace that is too long continues on further slides.
 class SlidePicture : public FigureBlock
 {
 public:
@@ -14,6 +14,10 @@ public:
     static SlidePicture ofQuestion(const SavedRun &run, Scheme scheme, QSizeF size, const QStringList &settings = {});
     /// The whole run, and the tables that the question is about. A narrow picture has the storage layers instead of both.
     static SlidePicture ofAnswer(const SavedRun &run, const SlideAnswer &answer, Scheme scheme, QSizeF size);
+
+    int pageCount() const { return std::max(1, int(m_pages.size())); }
+    /// Selects what paint() shows of the trace. The other parts are on every page.
+    void setPage(int page) { m_page = page; }
 
     qreal heightFor(qreal) override { return m_size.height(); }
     void paint(QPainter &painter, const QRectF &area) override;
@@ -28,8 +32,7 @@ private:
     void addLabel(const QString &text, Qt::Edge edge, TextBlock::Rank rank, qreal share);
     // These fill the free area.
     void addSteps(const Recording &run);
-    void addTimeline(const Recording &run, int request);
-    void addComparison(const Recording &first, const Recording &second);
+    void addTraces(const std::shared_ptr<FigureBlock> &block);
 
     struct Part
     {
@@ -43,6 +46,8 @@ private:
     QSizeF m_size;
     QRectF m_free;
     QList<Part> m_parts;
+    QList<Part> m_pages; ///< Of the trace.
+    int m_page = 0;
 };
 
 } // namespace retrylab

@@ -59,6 +59,7 @@ Q_SIGNALS:
     void replayRequested(const retrylab::Experiment &experiment);
     /// Asks to play a failure from a table or row of guarantees on the lab page.
     void counterexampleRequested(const retrylab::Experiment &experiment);
+    void lessonRequested(const QString &id);
     void allDesignsRequested(const retrylab::GuaranteeSettings &settings);
 
 protected:

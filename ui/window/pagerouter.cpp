@@ -83,6 +83,10 @@ void PageRouter::addTabs()
             connect(view, &PageView::replayRequested, this,
                     [this, page](const Experiment &experiment) { replay(experiment, page); });
             connect(view, &PageView::counterexampleRequested, this, &PageRouter::playCounterexample);
+            connect(view, &PageView::lessonRequested, this, [this](const QString &id) {
+                showPage(Page::Lessons);
+                lessons().selectLesson(id);
+            });
             connect(view, &PageView::allDesignsRequested, this, &PageRouter::showAllDesigns);
             return view;
         });

@@ -119,7 +119,10 @@ QString lectureHandout(const QList<SavedRun> &runs, const NotesFigureSource &fig
     for (qsizetype i = hasTitleSlide(runs) ? 1 : 0; i < runs.size(); ++i) {
         const Slide slide = slideOf(runs[i]);
         const auto image = [&](NotesFigure which) { // Without the space, Pandoc would print the alternative text as a caption.
-            return u"![%1](%2)&#8203;\n\n"_s.arg(plainLine(alternativeTextOf(runs[i], which)), figureFile(i, which));
+            QString pages;
+            for (const QString &file : figureFile(i, which))
+                pages += u"![%1](%2)&#8203;\n\n"_s.arg(plainLine(alternativeTextOf(runs[i], which)), file);
+            return pages;
         };
         const QString title = markedTitle(slide.title, slide.options);
         if (runs[i].isText()) {

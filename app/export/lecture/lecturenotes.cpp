@@ -90,18 +90,30 @@ QString choiceOf(const SlideAnswer &answer)
     return answer.choice.isEmpty() ? QString() : u"**%1**\n\n"_s.arg(plainLine(answer.choice));
 }
 
-/// Returns the Markdown of a picture of the step.
-using StepPicture = std::function<QString(NotesFigure)>;
+/// Returns the Markdown of each page of a picture of the step.
+using StepPicture = std::function<QStringList(NotesFigure)>;
+
+/// A slide for each page but the first.
+QString continuedSlides(qsizetype index, const QString &title, const QStringList &pages)
+{
+    QString markdown;
+    for (const QString &page : pages.sliced(1))
+        markdown += stepHeading(index, NotesText::tr("%1 (continued)").arg(title)) + page;
+    return markdown;
+}
 
 QString slidesWithColumns(qsizetype index, const SavedRun &run, const Slide &slide, const StepPicture &picture)
 {
     const QString poll = slide.prediction ? questionOf(*slide.prediction) + choiceLinesOf(*slide.prediction, true) : QString();
     const SlideAnswer answer = slideAnswerOf(run);
     QString markdown = stepHeading(index, markedTitle(slide.title, slide.options));
-    markdown += textBesidePicture(paragraphsOf(slide.caption) + poll, picture(NotesFigure::Question));
+    const QStringList question = picture(NotesFigure::Question), evidence = picture(NotesFigure::Answer);
+    markdown += textBesidePicture(paragraphsOf(slide.caption) + poll, question.constFirst()) +
+                continuedSlides(index, slide.title, question);
     return markdown + stepHeading(index, answer.title) +
-           textBesidePicture(choiceOf(answer) + paragraphsOf(answer.explanation), picture(NotesFigure::Answer),
-                             run.comparedRun.has_value());
+           textBesidePicture(choiceOf(answer) + paragraphsOf(answer.explanation), evidence.constFirst(),
+                             run.comparedRun.has_value()) +
+           continuedSlides(index, answer.title, evidence);
 }
 
 /// A caption that does not fit above its picture gets slides before it, and such a conclusion gets slides after it.
@@ -116,12 +128,15 @@ QString wideSlides(qsizetype index, const SavedRun &run, const Slide &slide, con
                        : slide.caption.isEmpty()
                            ? stepHeading(index, title)
                            : textSlides(index, title, slide.caption, kDeckBodyBox) + stepHeading(index, title);
-    markdown += poll + picture(NotesFigure::Question);
+    const QStringList question = picture(NotesFigure::Question), pages = picture(NotesFigure::Answer);
+    markdown += poll + question.constFirst() + continuedSlides(index, title, question);
+
     const SlideAnswer answer = slideAnswerOf(run);
+    const QString evidence = pages.constFirst() + continuedSlides(index, answer.title, pages);
     markdown += stepHeading(index, answer.title) + choiceOf(answer);
     if (fitsWith(answer.explanation, choiceOf(answer)))
-        return markdown + paragraphsOf(answer.explanation) + picture(NotesFigure::Answer);
-    return markdown + picture(NotesFigure::Answer) + textSlides(index, answer.title, answer.explanation, kDeckBodyBox);
+        return markdown + paragraphsOf(answer.explanation) + evidence;
+    return markdown + evidence + textSlides(index, answer.title, answer.explanation, kDeckBodyBox);
 }
 
 QString slidesOf(const QList<SavedRun> &runs, const NotesFigureSource &figureFile, bool isWide)
@@ -131,10 +146,13 @@ QString slidesOf(const QList<SavedRun> &runs, const NotesFigureSource &figureFil
         const Slide slide = slideOf(runs[i]);
         const QString title = markedTitle(slide.title, slide.options);
         const StepPicture picture = [&](NotesFigure which) { // The title becomes PowerPoint's alternative text.
-            return u"![](%1 \"%2\")\n\n"_s.arg(figureFile(i, which), plainLine(alternativeTextOf(runs[i], which)));
+            QStringList pages;
+            for (const QString &file : figureFile(i, which))
+                pages << u"![](%1 \"%2\")\n\n"_s.arg(file, plainLine(alternativeTextOf(runs[i], which)));
+            return pages;
         };
         if (runs[i].guarantees) // As text, a table of this size would not fit on a slide.
-            markdown += stepHeading(i, title) + picture(NotesFigure::Guarantees);
+            markdown += stepHeading(i, title) + picture(NotesFigure::Guarantees).constFirst();
         else if (runs[i].isText())
             markdown += textSlides(i, title, slide.caption, isWide ? kDeckBodyBox : kWholeSlideBox);
         else

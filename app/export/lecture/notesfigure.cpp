@@ -2,8 +2,9 @@
 
 #include "export/lecture/slideanswer.h"
 #include "guarantees/guaranteetext.h"
-#include "narration/keymoments.h"
+#include "model/history/masked.h"
 #include "narration/storagelayers.h"
+#include "trace/runtracebuilder.h"
 
 #include <QCoreApplication>
 
@@ -30,19 +31,15 @@ QString stepsDescription(const Experiment &experiment)
                                   : text;
 }
 
-QString timelineDescription(const Recording &run)
+QString timelineDescription(const SavedRun &run)
 {
-    constexpr qsizetype maxMoments = 12;
-    const Timeline timeline = maskedTimelineOf(run);
-    QList<qsizetype> positions = keyMomentsOf(timeline.experiment(), timeline.events());
-    if (run.experiment.isTraffic() || positions.size() > maxMoments)
-        positions.clear();
-    QStringList sentences{NotesFigureText::tr("The timeline of the run.")};
-    for (const qsizetype position : positions << timeline.events().size()) {
-        const Headline headline = headlineAt(timeline, position, timeline.at(position));
-        sentences << (headline.verdict ? headline.whole() : headline.said());
-    }
-    sentences.removeDuplicates();
+    constexpr qsizetype maxRows = 30;
+    const Recording recording = masked(run.recording);
+    const int request = slideOptions(run).request;
+    const RunTrace trace = recording.experiment.isTraffic() && request < 0 ? RunTrace() : buildTrace(recording, {.request = request});
+    QStringList sentences{NotesFigureText::tr("What happened in the run."), trace.rows.size() > maxRows ? QString() : trace.text(),
+                          headlineOf(endOf(recording), request).whole()};
+    sentences.removeAll(QString());
     return sentences.join(u' ');
 }
 
@@ -80,9 +77,9 @@ QString alternativeTextOf(const SavedRun &run, NotesFigure which)
     if (which == NotesFigure::Question)
         return stepsDescription(experiment) + u' ' + stepSettings(run).join(u"; "_s);
     if (run.comparedRun && which != NotesFigure::Storage)
-        return NotesFigureText::tr("Two timelines. A: %1. B: %2.").arg(labelOf(*run.comparedRun), labelOf(run.recording));
+        return NotesFigureText::tr("Two traces. A: %1. B: %2.").arg(labelOf(*run.comparedRun), labelOf(run.recording));
     const bool isStorage = which == NotesFigure::Storage || (which == NotesFigure::Answer && slideOptions(run).showsStorage);
-    return isStorage ? storageDescription(run.recording) : timelineDescription(run.recording);
+    return isStorage ? storageDescription(run.recording) : timelineDescription(run);
 }
 
 } // namespace retrylab

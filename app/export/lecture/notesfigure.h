@@ -9,8 +9,8 @@ namespace retrylab {
 /// The pictures in the editable forms of a lecture. A question and an answer have the shape of half a slide.
 enum class NotesFigure { Steps, Timeline, Storage, Question, Answer, Guarantees };
 
-/// Provides a figure of the step with this index, and returns its file name.
-using NotesFigureSource = std::function<QString(qsizetype index, NotesFigure which)>;
+/// Provides a figure of the step with this index, and returns its file name. A long trace has one for each page.
+using NotesFigureSource = std::function<QStringList(qsizetype index, NotesFigure which)>;
 
 /// The part of the file name, such as "steps".
 QString notesFigureId(NotesFigure which);

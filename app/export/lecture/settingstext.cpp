@@ -1,6 +1,8 @@
 #include "export/lecture/settingstext.h"
 
+#include "export/runfile/runfile.h"
 #include "model/experiment/clientmode.h"
+#include "model/history/moment.h"
 #include "narration/scoretext.h"
 #include "support/i18n/duration.h"
 
@@ -186,6 +188,18 @@ QStringList differingSettings(const Experiment &own, const Experiment &other)
     QStringList lines = settingLines(settings);
     lines.removeDuplicates();
     return lines;
+}
+
+std::array<QString, 2> pairTitles(const Moment &first, const Moment &second)
+{
+    const auto titleOf = [](const Moment &run, Experiment other) {
+        const Experiment &own = run.experiment();
+        other.design = own.design; // The label names these.
+        other.fault = {own.fault.kind, own.fault.place, other.fault.target};
+        other.emptyFirst = own.emptyFirst; // A run on a temporary file has nothing to empty.
+        return (QStringList{labelOf(run)} + differingSettings(own, other)).join(u" · ");
+    };
+    return {titleOf(first, second.experiment()), titleOf(second, first.experiment())};
 }
 
 QStringList otherFaults(const Experiment &experiment)

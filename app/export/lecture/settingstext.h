@@ -2,13 +2,19 @@
 
 #include "model/experiment/experiment.h"
 
+#include <array>
+
 // The settings that decide how a run ends, in the current language.
 namespace retrylab {
+
+class Moment;
 
 /// "Design: …", "Clients: …" and so on. A setting that has no effect on this experiment is left out.
 QStringList decidingSettings(const Experiment &experiment);
 /// The settings of `own` that `other` does not share, unless they have no effect on either.
 QStringList differingSettings(const Experiment &own, const Experiment &other);
+/// The headings of two compared runs: the label of each, and the settings that the other does not share.
+std::array<QString, 2> pairTitles(const Moment &first, const Moment &second);
 /// The faults that the experiment injects besides the crash at its kill point.
 QStringList otherFaults(const Experiment &experiment);
 /// One entry for each difference, such as "journal: WAL → DELETE".

@@ -119,14 +119,10 @@ private:
         const Attempt &attempt = m_run.attempts[logged.attempt];
         const SteppedProcess::Status &status = attempt.status;
         const TraceEvents &events = m_traces[logged.attempt];
-        if (attempt.wasKilled()) {
-            return events.event(Step::Kind::Kill,
-                                status.wasKilledBeforeLine ? ProgramText::tr("killed before this line")
-                                                           : ProgramText::tr("killed during this line"),
-                                ProgramText::tr("The process is killed."), status.progress.line);
-        }
+        if (attempt.wasKilled())
+            return events.killEvent(status.wasKilledBeforeLine, ProgramText::tr("The process is killed."), status.progress.line);
         if (!attempt.exchange.hasResult())
-            return events.event(Step::Kind::NoReply, missingResultLabel(attempt.exchange), attempt.endDescription());
+            return events.missingResultEvent(status.end, attempt.endDescription());
         // A very long trace is cut off.
         return replyEntry(status.progress.trace, attempt.exchange) ? std::nullopt : std::optional(replyEvent(logged, {}));
     }

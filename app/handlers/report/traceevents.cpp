@@ -11,6 +11,36 @@ namespace retrylab {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+bool isKeptCall(const TraceEntry &entry, const QList<TraceEntry> &trace)
+{
+    const auto isLaterCall = [&entry](const TraceEntry &one) { return one.service && one.order > entry.order; };
+    return entry.service && (entry.service->outcome == ServiceCall::Outcome::New || std::ranges::none_of(trace, isLaterCall));
+}
+
+bool hasMalformedReply(EntryPoint entry, const ProgramEnd &end)
+{
+    return entry == EntryPoint::Submit && end.reason == ProgramEnd::Reason::Exited && end.code == 0 && !end.output.trimmed().isEmpty();
+}
+
+/// From `first` up to the next call that is shown.
+int omittedSteps(const TraceEntry &first, const QList<TraceEntry> &trace)
+{
+    using enum TraceEntry::Kind;
+    int count = 0;
+    for (const TraceEntry &entry : trace) {
+        if (entry.order < first.order || QList{Unlock, Exception, FileOperation, Output, Uncommitted}.contains(entry.kind))
+            continue;
+        if (isKeptCall(entry, trace))
+            break;
+        ++count;
+    }
+    return count;
+}
+
+} // namespace
+
 Playback::Event TraceEvents::event(Playback::Event::Kind kind, const QString &label, const QString &detail,
                                    const std::optional<SourceLine> &source) const
 {
@@ -30,6 +60,23 @@ Playback::Event TraceEvents::resultEvent(const Exchange &exchange, const std::op
                  exchange.reply ? ProgramText::tr("Reply: %1").arg(label) : returnText(exchange), source);
 }
 
+Playback::Event TraceEvents::missingResultEvent(const ProgramEnd &end, const QString &detail,
+                                                const std::optional<SourceLine> &source) const
+{
+    Playback::Event missing = event(Playback::Event::Kind::NoReply, missingResultLabel(m_entry, end), detail, source);
+    missing.isMalformed = hasMalformedReply(m_entry, end);
+    return missing;
+}
+
+Playback::Event TraceEvents::killEvent(bool precedesLine, const QString &detail, const std::optional<SourceLine> &source) const
+{
+    Playback::Event kill = event(Playback::Event::Kind::Kill,
+                                 precedesLine ? ProgramText::tr("killed before this line") : ProgramText::tr("killed during this line"),
+                                 detail, source);
+    kill.precedesLine = precedesLine;
+    return kill;
+}
+
 std::optional<Playback::Event> TraceEvents::eventFor(const TraceEntry &entry, const QList<TraceEntry> &trace)
 {
     using Kind = TraceEntry::Kind;
@@ -47,14 +94,12 @@ std::optional<Playback::Event> TraceEvents::eventFor(const TraceEntry &entry, co
     }
     if (entry.kind == Kind::FileOperation || entry.kind == Kind::Output || entry.kind == Kind::Uncommitted)
         return std::nullopt;
-    const auto isLaterCall = [&entry](const TraceEntry &one) { return one.service && one.order > entry.order; };
-    const bool isKeptCall = entry.service &&
-                            (entry.service->outcome == ServiceCall::Outcome::New || std::ranges::none_of(trace, isLaterCall));
-    const bool wasOmitting = std::exchange(m_isOmitting, ++m_count > maxEvents && !isKeptCall);
+    const bool wasOmitting = std::exchange(m_isOmitting, ++m_count > maxEvents && !isKeptCall(entry, trace));
     if (m_isOmitting) {
-        return wasOmitting ? std::nullopt
-                           : std::optional(event(Shown::Kind::Wait, ProgramText::tr("more steps"),
-                                                 ProgramText::tr("Further steps are not shown.")));
+        if (wasOmitting)
+            return std::nullopt;
+        return event(Shown::Kind::Wait, ProgramText::tr("more steps: %1").arg(omittedSteps(entry, trace)),
+                     ProgramText::tr("Further steps are not shown."));
     }
     if (entry.service) {
         Shown call = event(Shown::Kind::Call, entry.text + u"()"_s, serviceCallText(*entry.service, m_assignment), entry.source);
@@ -100,9 +145,11 @@ QString resultLabel(const Exchange &exchange)
                : ProgramText::tr("returns %1").arg(inOneLine(exchange.returned.value_or(QString()), kLongestResult));
 }
 
-QString missingResultLabel(const Exchange &exchange)
+QString missingResultLabel(EntryPoint entry, const ProgramEnd &end)
 {
-    return exchange.entry == EntryPoint::Submit ? ProgramText::tr("no reply") : ProgramText::tr("no result");
+    return hasMalformedReply(entry, end) ? ProgramText::tr("invalid reply")
+           : entry == EntryPoint::Submit ? ProgramText::tr("no reply")
+                                         : ProgramText::tr("no result");
 }
 
 const TraceEntry *replyEntry(const QList<TraceEntry> &trace, const Exchange &exchange)

@@ -25,6 +25,8 @@ public:
     Playback::Event startEvent(const Exchange &exchange) const;
     /// For an exchange that has a result.
     Playback::Event resultEvent(const Exchange &exchange, const std::optional<SourceLine> &source) const;
+    Playback::Event missingResultEvent(const ProgramEnd &end, const QString &detail, const std::optional<SourceLine> &source = {}) const;
+    Playback::Event killEvent(bool precedesLine, const QString &detail, const std::optional<SourceLine> &source) const;
 
 private:
     Playback::Event statementEvent(const TraceEntry &entry);
@@ -42,7 +44,7 @@ private:
 const TraceEntry *replyEntry(const QList<TraceEntry> &trace, const Exchange &exchange);
 /// The result in a word or two.
 QString resultLabel(const Exchange &exchange);
-QString missingResultLabel(const Exchange &exchange);
+QString missingResultLabel(EntryPoint entry, const ProgramEnd &end);
 /// Says how a request relates to the earlier ones.
 QString requestLabel(const Request &request, const QList<Request> &earlier, bool isConcurrent);
 

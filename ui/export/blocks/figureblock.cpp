@@ -42,7 +42,7 @@ TextBlock::TextBlock(const FigureLook &look, QString text, Rank rank)
 
 qreal TextBlock::heightFor(qreal width)
 {
-    return std::ceil(QFontMetricsF(m_font).boundingRect(QRectF(0, 0, width, 1e6), Qt::TextWordWrap, m_text).height());
+    return m_text.isEmpty() ? 0 : std::ceil(QFontMetricsF(m_font).boundingRect(QRectF(0, 0, width, 1e6), Qt::TextWordWrap, m_text).height());
 }
 
 void TextBlock::paint(QPainter &painter, const QRectF &area)

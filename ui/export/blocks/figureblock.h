@@ -1,5 +1,6 @@
 #pragma once
 
+#include "export/blocks/pagination.h"
 #include "widgets/theme.h"
 
 #include <QFont>
@@ -39,7 +40,14 @@ public:
     virtual qreal wantedWidth() const { return 0; }
     /// A block that scales its own text wraps instead of going below this.
     virtual void setMinTextScale(qreal) {}
+    /// A trace spaces its rows, and an overview scales itself, to come close to this height. 0: any.
+    virtual void setWantedHeight(qreal) {}
     virtual void paint(QPainter &painter, const QRectF &area) = 0;
+
+    /// After heightFor(), in ascending order.
+    virtual QList<PageBreak> pageBreaks() const { return {}; }
+    /// Paints what lies between two of them, in its usual place. They are measured from the top of `area`.
+    virtual void paintPart(QPainter &painter, const QRectF &area, qreal /*top*/, qreal /*bottom*/) { paint(painter, area); }
 };
 
 /// Words that wrap: a title, a caption, a sentence.

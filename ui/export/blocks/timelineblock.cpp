@@ -1,81 +1,197 @@
 #include "export/blocks/timelineblock.h"
 
 #include "session/exportable.h"
+#include "views/timeline/model/timelinemodel.h"
+#include "views/timeline/runpicture.h"
 #include "views/timeline/scenepainter.h"
-#include "views/timeline/timelinescene.h"
 
 #include <QPainter>
 
 #include <algorithm>
 #include <cmath>
-#include <utility>
 
 namespace retrylab {
 
 namespace {
-constexpr qreal kMinTimelineWidth = 28; ///< In lines of text.
+
+constexpr qreal kMinOverviewWidth = 28; ///< In lines of text.
+constexpr qreal kPrintedPitch = 1.55;
+// A pair that is wider would be printed below 7 pt, and one that is higher would not fit on a page. In pixels.
+constexpr qreal kMaxPairWidth = 756, kMaxPairHeight = 800;
+constexpr std::size_t kPartsOfRun = 3;
+
+/// The model points to the timeline.
+struct ModelledRun
+{
+    Timeline timeline{false};
+    TimelineModel model{&timeline};
+};
+
 } // namespace
 
-TimelineBlock::TimelineBlock(const FigureLook &look, const Recording &recording, const FigureContent &content)
-    : m_look(look), m_font(look.font), m_timeline(false), m_model(&m_timeline),
-      m_position(content.position == kNoPosition || content.position >= recording.events.size() ? SceneState::end
-                                                                                                : content.position),
-      m_request(content.request), m_fileName(content.fileName), m_traffic{recording.baseline, content.showsHistogram}
+TimelineBlock::TimelineBlock(const FigureLook &look, Overview overview, std::optional<RunTrace> trace)
+    : m_look(look), m_sceneFont(look.font), m_traceFont(look.font), m_overview(std::move(overview)), m_trace(std::move(trace))
 {
-    m_timeline.start(recording.experiment);
-    for (const Event &event : recording.events)
-        m_timeline.append(event);
-    m_model.update();
+}
+
+std::unique_ptr<TimelineBlock> TimelineBlock::of(const FigureLook &look, const Recording &run, const FigureContent &content)
+{
+    const auto shown = std::make_shared<ModelledRun>();
+    shown->timeline.start(run.experiment);
+    for (const Event &event : run.events.mid(0, content.position == kNoPosition ? -1 : content.position))
+        shown->timeline.append(event);
+    shown->model.update();
+    const RunPicture picture{.model = &shown->model,
+                             .selectedRequest = content.request,
+                             .traffic = {run.baseline, content.showsHistogram},
+                             .traceOptions = {.fileName = content.fileName}};
+    const auto overview = [shown, picture](const SceneFont &font, const SceneOptions &options) {
+        return picture.overview(font, options);
+    };
+    return std::make_unique<TimelineBlock>(look, picture.hasOverview() ? Overview(overview) : nullptr,
+                                           picture.hasTrace() ? std::optional(picture.trace()) : std::nullopt);
+}
+
+void TimelineBlock::setFirstDifference(int event)
+{
+    m_state.differingRow = m_trace ? m_trace->firstRowFrom(event) : -1;
+}
+
+qreal TimelineBlock::wideWidth() const
+{
+    return m_trace ? TraceLayout::wideWidth(m_trace->lanes, m_traceFont) : wantedWidth();
 }
 
 qreal TimelineBlock::wantedWidth() const
 {
-    return m_font.em() * kMinTimelineWidth;
+    return m_trace ? 0 : m_sceneFont.em() * kMinOverviewWidth;
 }
 
 qreal TimelineBlock::heightFor(qreal width)
 {
-    m_scene = layOutTimeline(m_model, m_font,
-                             {.size = QSizeF(width, 0),
-                              .position = m_position,
-                              .fileName = m_fileName,
-                              .showsProcessIds = true,
-                              .minScale = m_minTextScale,
-                              .traffic = m_traffic,
-                              .keepsTransactionsWhole = true},
-                             m_request);
-    return std::max(0.0, std::ceil(m_scene.pixelSize().height()));
+    if (m_overview)
+        m_scene = m_overview(m_sceneFont, {.size = {width, m_trace ? 0 : m_wantedHeight}, .minScale = m_minTextScale});
+    const qreal above = std::ceil(m_scene.pixelSize().height());
+    if (!m_trace)
+        return above;
+    m_layout.emplace(*m_trace, m_traceFont, width, kPrintedPitch);
+    if (m_wantedHeight > 0)
+        m_layout = TraceLayout(*m_trace, m_traceFont, width, m_layout->pitchFor(m_wantedHeight - above));
+    return above + m_layout->height();
+}
+
+QList<PageBreak> TimelineBlock::pageBreaks() const
+{
+    QList<PageBreak> breaks;
+    const qreal rowsTop = m_layout ? std::ceil(m_scene.pixelSize().height()) + m_layout->headerHeight() : 0;
+    for (int row = 1; m_layout && row < m_layout->trace().rows.size(); ++row)
+        breaks.append({rowsTop + m_layout->rowTop(row), m_layout->headerHeight()});
+    return breaks;
 }
 
 void TimelineBlock::paint(QPainter &painter, const QRectF &area)
 {
+    paintPart(painter, area, 0, area.height());
+}
+
+void TimelineBlock::paintPart(QPainter &painter, const QRectF &area, qreal top, qreal bottom)
+{
+    constexpr qreal tolerance = 0.5;
     painter.save();
     painter.translate(area.topLeft());
-    paintScene(painter, m_scene, m_font, m_look.colors(), {m_position});
+    if (top < tolerance)
+        paintScene(painter, m_scene, m_sceneFont, m_look.colors());
+    if (m_layout) {
+        const qreal above = std::ceil(m_scene.pixelSize().height()), rowsTop = above + m_layout->headerHeight();
+        const int first = top < rowsTop ? 0 : m_layout->endOfRows(0, top - rowsTop + tolerance);
+        painter.translate(0, above + m_layout->rowTop(first));
+        paintTrace(painter, *m_layout, m_look.colors(), m_state, first, m_layout->endOfRows(0, bottom - rowsTop + tolerance));
+    }
     painter.restore();
 }
 
-ComparisonBlock::ComparisonBlock(const FigureLook &look, const TraceAlignment &alignment, int columns, QString fileName)
-    : m_look(look), m_font(look.font), m_comparison(alignment, columns), m_fileName(std::move(fileName))
+ComparisonBlock::ComparisonBlock(const FigureLook &look, const TraceAlignment &alignment, int columns,
+                                 const std::array<QString, 2> &titles, const std::array<QString, 2> &details)
+    : m_gap(look.em() * 0.8)
 {
+    for (const int run : {0, 1}) {
+        const auto side = std::size_t(run);
+        FigureContent content;
+        content.position = alignment.eventsIn(run, columns);
+        auto picture = TimelineBlock::of(look, alignment.recordingOf(run), content);
+        picture->setFirstDifference(alignment.firstDifferingEvent(run, columns));
+        m_runs[side] = picture.get();
+        const QString title = TraceAlignment::nameOf(run) + QStringLiteral(": ") + titles[side];
+        m_parts.push_back({std::make_unique<TextBlock>(look, title, TextBlock::Rank::Heading)});
+        m_parts.push_back({std::make_unique<TextBlock>(look, details[side], TextBlock::Rank::Plain)});
+        m_parts.push_back({std::move(picture)});
+    }
+    m_parts.push_back({std::make_unique<TextBlock>(look, alignment.sentenceIn(columns), TextBlock::Rank::Caption)});
+}
+
+qreal ComparisonBlock::sideBySideWidth() const
+{
+    return 2 * std::max(m_runs[0]->wideWidth(), m_runs[1]->wideWidth()) + m_gap;
 }
 
 qreal ComparisonBlock::wantedWidth() const
 {
-    return std::max(m_font.em() * kMinTimelineWidth, m_comparison.sentenceWidth(m_font));
+    return sideBySideWidth() <= kMaxPairWidth && !m_isInColumn ? kMaxPairWidth
+                                                               : std::max(m_runs[0]->wantedWidth(), m_runs[1]->wantedWidth());
+}
+
+void ComparisonBlock::setMinTextScale(qreal scale)
+{
+    m_isInColumn = true;
+    for (TimelineBlock *run : m_runs)
+        run->setMinTextScale(scale);
 }
 
 qreal ComparisonBlock::heightFor(qreal width)
 {
-    m_comparison.layOut(m_font, {.size = QSizeF(width, 0), .fileName = m_fileName, .showsProcessIds = true});
-    return std::ceil(m_comparison.height());
+    // A slide is wide and low, so thin lanes side by side serve it better than wide ones on two slides.
+    const bool hasRoom = width >= sideBySideWidth() || (m_wantedHeight > 0 && width > 2 * m_wantedHeight);
+    if (const qreal height = hasRoom ? place(width, false) : 0; hasRoom && height <= (m_wantedHeight > 0 ? m_wantedHeight : kMaxPairHeight))
+        return height;
+    return place(width, true);
 }
 
-void ComparisonBlock::paint(QPainter &painter, const QRectF &area)
+qreal ComparisonBlock::place(qreal width, bool isStacked)
+{
+    m_isStacked = isStacked;
+    const qreal own = isStacked ? width : (width - m_gap) / 2;
+    PlacedBlock &sentence = m_parts.back();
+    const qreal sentenceHeight = sentence.block->heightFor(width);
+    qreal y = 0;
+    if (isStacked) {
+        for (std::size_t i = 0; i < 2 * kPartsOfRun; ++i) {
+            m_parts[i].block->setWantedHeight(0);
+            m_parts[i].area = {0, y + (i == kPartsOfRun ? m_gap : 0), own, m_parts[i].block->heightFor(own)};
+            m_parts[i].staysWithPrevious = i % kPartsOfRun > 0;
+            y = m_parts[i].area.bottom();
+        }
+    }
+    for (std::size_t i = 0; !isStacked && i < kPartsOfRun; ++i) {
+        qreal bottom = y;
+        for (const std::size_t side : {0U, 1U}) {
+            PlacedBlock &part = m_parts[side * kPartsOfRun + i];
+            part.block->setWantedHeight(m_wantedHeight > 0 ? 1 : 0); // The lowest rows, so that both have the same.
+            if (m_wantedHeight > 0 && !m_runs[side]->hasTrace())
+                part.block->setWantedHeight(m_wantedHeight - y - sentenceHeight - m_gap);
+            part.area = {qreal(side) * (own + m_gap), y, own, part.block->heightFor(own)};
+            bottom = std::max(bottom, part.area.bottom());
+        }
+        y = bottom;
+    }
+    sentence.area = {0, y + m_gap / 3, width, sentenceHeight};
+    return sentence.area.bottom();
+}
+
+void ComparisonBlock::paintPart(QPainter &painter, const QRectF &area, qreal top, qreal bottom)
 {
     painter.save();
     painter.translate(area.topLeft());
-    m_comparison.paint(painter, m_font, m_look.colors());
+    paintBlocks(painter, m_parts, top, bottom);
     painter.restore();
 }
 

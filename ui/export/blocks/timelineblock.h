@@ -1,57 +1,79 @@
 #pragma once
 
 #include "export/blocks/figureblock.h"
-#include "model/history/timeline.h"
-#include "views/timeline/comparison.h"
-#include "views/timeline/model/timelinemodel.h"
+#include "views/timeline/scene.h"
+#include "views/trace/tracepainter.h"
+
+#include <array>
+#include <optional>
 
 namespace retrylab {
 
 struct FigureContent;
+class TraceAlignment;
 
-/// The diagram of a whole run. A long run wraps or is summarised.
+/// What happened in a run: its overview, its trace, or one above the other.
 class TimelineBlock : public FigureBlock
 {
 public:
-    /// `recording` is the run of `content`, which may have been masked.
-    TimelineBlock(const FigureLook &look, const Recording &recording, const FigureContent &content);
-    Q_DISABLE_COPY_MOVE(TimelineBlock) // The model points to the timeline.
-    ~TimelineBlock() override = default;
+    using Overview = std::function<Scene(const SceneFont &, const SceneOptions &)>;
+
+    /// Either part may be missing.
+    TimelineBlock(const FigureLook &look, Overview overview, std::optional<RunTrace> trace);
+    /// `run` is the run of `content`, which may have been masked. Rows after the content's position are left out.
+    static std::unique_ptr<TimelineBlock> of(const FigureLook &look, const Recording &run, const FigureContent &content);
+
+    bool hasTrace() const { return m_trace.has_value(); }
+    /// Marks the first row with this event or a later one.
+    void setFirstDifference(int event);
+    /// The width from which each caption stands beside its lane.
+    qreal wideWidth() const;
 
     qreal heightFor(qreal width) override;
     qreal wantedWidth() const override;
     void setMinTextScale(qreal scale) override { m_minTextScale = scale; }
+    void setWantedHeight(qreal height) override { m_wantedHeight = height; }
+    QList<PageBreak> pageBreaks() const override;
     void paint(QPainter &painter, const QRectF &area) override;
+    void paintPart(QPainter &painter, const QRectF &area, qreal top, qreal bottom) override;
 
 private:
     FigureLook m_look;
-    qreal m_minTextScale = 0;
-    SceneFont m_font;
-    Timeline m_timeline;
-    TimelineModel m_model;
-    qsizetype m_position;
-    int m_request;
-    QString m_fileName;
-    TrafficOptions m_traffic;
+    SceneFont m_sceneFont;
+    TraceFont m_traceFont;
+    Overview m_overview;
+    std::optional<RunTrace> m_trace;
+    TraceState m_state;
+    qreal m_minTextScale = 0, m_wantedHeight = 0;
     Scene m_scene;
+    std::optional<TraceLayout> m_layout;
 };
 
-/// The diagrams of two runs, with a line where they first differ.
+/// Two runs, each under its own heading, and the sentence about their first difference. They stand side by side if there is room.
 class ComparisonBlock : public FigureBlock
 {
 public:
-    /// Shows the first `columns` columns of both runs.
-    ComparisonBlock(const FigureLook &look, const TraceAlignment &alignment, int columns, QString fileName);
+    /// Shows the first `columns` columns of the alignment. `details` are the second lines of the headings, and may be empty.
+    ComparisonBlock(const FigureLook &look, const TraceAlignment &alignment, int columns, const std::array<QString, 2> &titles,
+                    const std::array<QString, 2> &details = {});
 
     qreal heightFor(qreal width) override;
     qreal wantedWidth() const override;
-    void paint(QPainter &painter, const QRectF &area) override;
+    void setMinTextScale(qreal scale) override;
+    void setWantedHeight(qreal height) override { m_wantedHeight = height; }
+    QList<PageBreak> pageBreaks() const override { return m_isStacked ? pageBreaksOf(m_parts) : QList<PageBreak>(); }
+    void paint(QPainter &painter, const QRectF &area) override { paintPart(painter, area, 0, area.height()); }
+    void paintPart(QPainter &painter, const QRectF &area, qreal top, qreal bottom) override;
 
 private:
-    FigureLook m_look;
-    SceneFont m_font;
-    Comparison m_comparison;
-    QString m_fileName;
+    qreal sideBySideWidth() const;
+    qreal place(qreal width, bool isStacked);
+
+    qreal m_gap;
+    PlacedBlocks m_parts; ///< The title, detail and picture of each run, and then the sentence.
+    std::array<TimelineBlock *, 2> m_runs{};
+    qreal m_wantedHeight = 0;
+    bool m_isStacked = false, m_isInColumn = false;
 };
 
 } // namespace retrylab

@@ -11,7 +11,7 @@
 #include "pages/break/searchoutcomelist.h"
 #include "views/code/codepanel.h"
 #include "views/explanation/headlinebar.h"
-#include "views/explanation/storypanel.h"
+#include "pages/break/storypanel.h"
 #include "views/explanation/whypanel.h"
 #include "views/guarantees/guaranteerow.h"
 #include "widgets/card.h"

@@ -45,13 +45,13 @@ Headline searchHeadline(const SearchSession &search)
     if (failure == outcomes.end())
         failure = std::ranges::find_if(outcomes, occurs);
     if (failure != outcomes.end()) {
-        return {Kind::Sent, failureSentence(failure->verdict),
+        return {Kind::Progress, failureSentence(failure->verdict),
                 search.isRunning() ? SearchHeadlineText::tr("Still searching…")
                                    : SearchHeadlineText::tr("Select a failure to see its steps."),
                 failure->verdict};
     }
     if (search.isRunning())
-        return {Kind::Sent, SearchHeadlineText::tr("Searching for a failure…"), {}};
+        return {Kind::Progress, SearchHeadlineText::tr("Searching for a failure…"), {}};
     const auto &report = search.report();
     const QString invitation = SearchHeadlineText::tr("Press Run to test it with real kills and races.");
     if (!report)
@@ -66,7 +66,7 @@ Headline searchHeadline(const SearchSession &search)
         return {Kind::Ask, SearchHeadlineText::tr("No failure, but the service was down in every run."), {}};
     if (isIncomplete(search))
         return {Kind::Ask, SearchHeadlineText::tr("No failure yet, but the search is incomplete."), {}};
-    return {Kind::Sent, SearchHeadlineText::tr("No failure was found."),
+    return {Kind::Progress, SearchHeadlineText::tr("No failure was found."),
             SearchHeadlineText::tr("This covers only the faults that were tested."), Verdict::Once};
 }
 

@@ -41,7 +41,7 @@ QString ProcessBar::stateText(const InteractiveRun::Attempt &attempt)
     }
     return attempt.wasKilled()            ? tr("killed")
            : attempt.exchange.hasResult() ? resultLabel(attempt.exchange)
-                                          : missingResultLabel(attempt.exchange);
+                                          : missingResultLabel(attempt.exchange.entry, attempt.status.end);
 }
 
 void ProcessBar::showAttempt(const InteractiveRun::Attempt *attempt)

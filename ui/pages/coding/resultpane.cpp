@@ -96,8 +96,8 @@ void ResultPane::load(qsizetype position)
 void ResultPane::showPosition(qsizetype position)
 {
     m_viewer.setPosition(position);
-    const QString text = m_viewer.diagram()->itemText(int(m_viewer.position()));
-    m_caption->setText(position >= m_viewer.eventCount() ? text + u'\n' + tr("Drag the slider to step through the run.") : text);
+    const QString text = m_viewer.diagram()->describePosition(m_viewer.position());
+    m_caption->setText(position >= m_viewer.eventCount() ? text + u'\n' + tr("Click a row to rewind to it.") : text);
     Q_EMIT marksChanged();
 }
 

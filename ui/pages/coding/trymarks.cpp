@@ -32,7 +32,7 @@ public:
         }
         const QString cross = QStringLiteral("✕ ");
         if (status.wasKilledBeforeLine)
-            return {{line, Kind::Fault, cross + named(tr("killed before line %1").arg(line)), true}};
+            return {{line, Kind::Fault, cross + named(tr("killed before line %1").arg(line)), true, true}};
         if (status.error || status.end.reason != ProgramEnd::Reason::Exited)
             return {{line, Kind::Fault, cross + named(tr("stopped here")), true}};
         for (const TraceEntry &entry : status.progress.trace) {

@@ -2,7 +2,6 @@
 
 #include "pages/coding/playback/playbackrun.h"
 #include "widgets/codefont.h"
-#include "widgets/scaledfont.h"
 
 #include <QLabel>
 #include <QPlainTextEdit>
@@ -79,20 +78,15 @@ void TryRunView::showRun(const InteractiveRun &run)
     m_viewer.tables()->scrollToNewest();
 }
 
-/// The tables always stay in view. With large text, the diagram shrinks, and gives way once it would be unreadable.
+/// The tables always stay in view. With large text, the trace gives way once it has no room for a row.
 void TryRunView::fitDiagram()
 {
-    constexpr qreal kDiagramEms = 15, kSmallestPixelSize = 10;
+    constexpr int minTraceLines = 4;
     const int line = m_output->fontMetrics().lineSpacing();
     m_output->setFixedHeight(std::clamp(height() / (7 * line), 2, 6) * line + 12);
     const int room = height() - m_viewer.tables()->sizeHint().height() - m_viewer.slider()->sizeHint().height() -
                      (m_output->isHidden() ? 0 : m_output->height());
-    const qreal pixelSize = room / kDiagramEms;
-    TimelineView &diagram = *m_viewer.diagram();
-    diagram.setVisible(!m_codes.isEmpty() && pixelSize >= kSmallestPixelSize);
-    const qreal scale = std::min(std::max(pixelSize, kSmallestPixelSize) / fontInfo().pixelSize(), 1.0);
-    if (const QFont fitted = scaledFont(font(), scale); fitted != diagram.font())
-        diagram.setFont(fitted);
+    m_viewer.diagram()->setVisible(!m_codes.isEmpty() && room >= minTraceLines * fontMetrics().height());
 }
 
 bool TryRunView::event(QEvent *event)
@@ -129,7 +123,7 @@ void TryRunView::showOutput(const InteractiveRun &run)
 
 QString TryRunView::rewoundEvent() const
 {
-    return m_playback && m_viewer.position() < m_viewer.eventCount() ? m_viewer.diagram()->itemText(int(m_viewer.position()))
+    return m_playback && m_viewer.position() < m_viewer.eventCount() ? m_viewer.diagram()->describePosition(m_viewer.position())
                                                                      : QString();
 }
 

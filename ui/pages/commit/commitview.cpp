@@ -113,8 +113,8 @@ void CommitView::showRun()
     for (const Event &event : run ? run->events : QList<Event>())
         timeline.append(event);
     const qsizetype count = timeline.events().size();
-    m_headline->showHeadline(run ? headlineAt(timeline, count, timeline.latest())
-                                 : Headline{Headline::Kind::Sent, tr("Simulating the power cut…"), {}});
+    m_headline->showHeadline(run ? headlineOf(timeline.latest())
+                                 : Headline{Headline::Kind::Progress, tr("Simulating the power cut…"), {}});
     m_layers->setLayers(storageLayersAt(timeline, count, timeline.latest()));
     m_outcomes->setMoment(timeline.latest());
 }

@@ -74,7 +74,7 @@ public:
 
 LabLayout::LabLayout(QWidget &page, const LabPanels &panels, PanelToggles &toggles)
     : m_panels(panels), m_toggles(toggles), m_outer(makePageLayout(page)), m_body(new QHBoxLayout), m_content(new QVBoxLayout),
-      m_sidebar(new Sidebar), m_columns(new QSplitter(Qt::Horizontal)), m_guaranteeArea(new QWidget), m_aside(new QWidget)
+      m_sidebar(new Sidebar), m_columns(new QSplitter(Qt::Horizontal)), m_guaranteeArea(new QWidget), m_aside(new QWidget), m_outcomeArea(new QWidget)
 {
     m_outer->addWidget(panels.headline);
     m_outer->addWidget(panels.choices);
@@ -95,8 +95,7 @@ LabLayout::LabLayout(QWidget &page, const LabPanels &panels, PanelToggles &toggl
     panels.tables->addLayers(panels.layers);
 
     connect(m_columns, &QSplitter::splitterMoved, this, [this] {
-        if (m_columns->orientation() == Qt::Horizontal)
-            m_chosenShare = double(m_panels.tables->width()) / m_columns->width();
+        m_chosenShare = double(m_panels.tables->width()) / m_columns->width();
     });
     connect(panels.tables, &TableColumn::needsChanged, this, [this] {
         placeTables();
@@ -123,7 +122,8 @@ QWidget *LabLayout::makeCentre()
     m_happened = new QWidget;
     QVBoxLayout *happened = makeColumnLayout(*m_happened);
     happened->addWidget(m_panels.timeline, 5);
-    happened->addWidget(m_panels.outcomes);
+    makeColumnLayout(*m_outcomeArea)->addWidget(m_panels.outcomes);
+    happened->addWidget(m_outcomeArea);
     happened->addWidget(m_panels.why, 3);
     happened->addWidget(m_panels.code, 5);
     happened->addWidget(m_panels.matrix, 8);
@@ -154,7 +154,11 @@ bool LabLayout::eventFilter(QObject *watched, QEvent *event)
 
 void LabLayout::fitHeader()
 {
-    if (!m_caption || !m_isPresenting)
+    if (m_caption) // The sentence and the headline take the same room, so that the picture stays in its place.
+        m_caption->setSentenceHeight(m_header == Header::Full       ? std::nullopt
+                                     : m_header == Header::Sentence ? std::optional(m_panels.headline->height() + m_outer->spacing())
+                                                                    : 0);
+    if (!m_caption || !m_isPresenting || m_header != Header::Full)
         return;
     const QWidget *window = m_caption->window();
     const QMargins margins = m_outer->contentsMargins();
@@ -172,29 +176,22 @@ bool LabLayout::layersReplaceTables() const
            m_toggles.isOpen(PanelToggles::Storage);
 }
 
-/// On a slide, the diagram needs the whole width.
 void LabLayout::placeTables()
 {
-    const bool isRow = presentsLecture() && m_lectureView == View::Run && m_slideOptions.showsTimeline &&
-                       !m_toggles.isOpen(PanelToggles::Storage) && m_panels.tables->hasFewRequests();
+    const bool isSlide = presentsLecture() && m_lectureView == View::Run && m_slideOptions.showsTimeline &&
+                       !m_toggles.isOpen(PanelToggles::Storage) ;
     const Counted counted = m_slideOptions.question == SlideOptions::Question::Emails    ? Counted::Mails
                             : m_slideOptions.question == SlideOptions::Question::Charges ? Counted::Charges
                                                                                          : Counted::Jobs;
-    m_panels.tables->setSlideQuestion(isRow ? std::optional(counted) : std::nullopt);
-    m_columns->setOrientation(isRow ? Qt::Vertical : Qt::Horizontal);
-    m_columns->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred); // The orientation transposes it.
+    m_panels.tables->setSlideQuestion(isSlide ? std::optional(counted) : std::nullopt);
 }
 
 void LabLayout::fitColumns()
 {
-    if (m_columns->orientation() == Qt::Vertical) {
-        const int tables = m_panels.tables->wantedHeight();
-        return m_columns->setSizes({m_columns->height() - m_columns->handleWidth() - tables, tables});
-    }
     const int total = m_columns->width() - m_columns->handleWidth();
     const int most = std::max(total / 2, total - kMinCentreWidth * m_columns->fontMetrics().height());
     const int wanted = m_panels.tables->wantedWidth(total);
-    const int tables = layersReplaceTables() ? wanted
+    const int tables = presentsLecture() && m_slideOptions.showsTimeline ? wanted
                        : m_chosenShare       ? qRound(*m_chosenShare * m_columns->width())
                                              : std::min(most, wanted);
     m_columns->setSizes({total - tables, tables});
@@ -216,10 +213,10 @@ void LabLayout::placePanels()
         panel->setHidden(isHidden);
     };
     const bool isLow = tables.window()->height() < kMinHeightForOutcomes * tables.fontMetrics().height();
-    const bool isBesideDiagram = tables.hasSpareRoom() || tables.hasTallDiagram() || (isLow && tables.hasManyRows());
+    const bool isBesideDiagram = tables.hasSpareRoom() || (isLow && tables.hasManyRows());
     place(m_panels.why, m_isPresenting ? m_aside : isBesideDiagram ? &tables : m_happened, 3, 10);
     place(m_panels.code, m_isPresenting ? m_aside : m_happened, 5, 0);
-    place(m_panels.matrix, tables.hasTallDiagram() || isLow ? &tables : m_happened, 8, 19);
+    place(m_panels.matrix, isLow ? &tables : m_happened, 8, 19);
 }
 
 /// A lecture opens the set-up below the picture, where it moves neither the title nor its buttons.
@@ -237,6 +234,7 @@ void LabLayout::placeControls(bool showsRun)
         (isLecture ? m_outer : m_content)->insertWidget(0, m_caption);
     }
     m_caption->setTogglesShown(showsRun);
+    m_caption->setControlsPinned(m_toggles.isWhatIfOpen() || m_showsGrid);
     m_panels.headline->setCompact(m_isPresenting && !m_caption->isHidden());
     fitHeader();
     Q_EMIT controlsMoved();
@@ -293,6 +291,12 @@ void LabLayout::setLectureView(View view, const SlideOptions &options)
     updateVisibility();
 }
 
+void LabLayout::setHeader(Header header)
+{
+    if (std::exchange(m_header, header) != header)
+        updateVisibility();
+}
+
 void LabLayout::setGridShown(bool shown)
 {
     if (std::exchange(m_showsGrid, shown) != shown)
@@ -341,7 +345,7 @@ void LabLayout::updateVisibility()
 {
     const bool showsPanels = !m_fullPageView || m_fullPageView->isHidden();
     const bool showsRun = showsPanels && m_lectureView != View::Text;
-    m_panels.headline->setVisible(showsRun);
+    m_panels.headline->setVisible(showsRun && m_header != Header::Sentence);
     m_columns->setVisible(showsRun);
     m_guaranteeArea->setVisible(showsRun && m_toggles.isOpen(PanelToggles::Guarantees));
     placeControls(showsRun);
@@ -375,6 +379,7 @@ void LabLayout::updateVisibility()
     placeTables();
     m_panels.tables->setTablesShown(shown.showsTables && !layersReplaceTables());
     m_panels.outcomes->setSteady(m_isPresenting);
+    m_outcomeArea->setVisible(m_header == Header::Full || m_toggles.isWhatIfOpen());
     m_panels.tables->setExtras(showsStorage, isOpen(PanelToggles::Details));
     m_panels.choices->setJournalShown(showsStorage || m_showsGrid || m_lectureView != View::None);
 

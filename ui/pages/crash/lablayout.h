@@ -56,7 +56,7 @@ struct LabPanels
 ///                 | what happened     | explanation
 ///                 | code              | storage layers, files
 ///
-/// A presented lecture has its title, caption and result in the top 30%, and its tables in a row below the diagram. On request,
+/// A presented lecture has its title and one sentence at the top, the trace on the left and the tables on the right. On request,
 /// the set-up opens at the bottom, and the code or the explanation replaces the tables.
 class LabLayout : public QObject, public LectureStage
 {
@@ -73,6 +73,7 @@ public:
     void setGridShown(bool shown);
 
     void setLectureView(View view, const SlideOptions &options) override;
+    void setHeader(Header header) override;
     void addRunList(QWidget *list) override;
     void setRunListOpen(bool open) override;
     void addCaption(CaptionBar *caption) override;
@@ -112,11 +113,13 @@ private:
     QSplitter *m_columns;
     QWidget *m_guaranteeArea; ///< Hidden with the run, whatever the row itself shows.
     QWidget *m_aside;         ///< Holds the code or the explanation in a presentation.
+    QWidget *m_outcomeArea;   ///< On a slide, the outcomes of a power cut appear with the set-up.
     CaptionBar *m_caption = nullptr;
     QWidget *m_railCard = nullptr, *m_gridArea = nullptr, *m_happened = nullptr;
     QWidget *m_runList = nullptr, *m_fullPageView = nullptr, *m_textSlide = nullptr;
     std::optional<double> m_chosenShare; ///< The tables' share of the width, once the user has dragged the divider.
     View m_lectureView = View::None;
+    Header m_header = Header::Full;
     SlideOptions m_slideOptions;
     bool m_isPresenting = false;
     bool m_showsGrid = false;

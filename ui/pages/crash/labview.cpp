@@ -22,7 +22,6 @@
 #include "views/guarantees/guaranteerow.h"
 #include "views/steps/fileopstrip.h"
 #include "views/tables/matrixpanel.h"
-#include "views/timeline/timelinescene.h"
 #include "views/timeline/timelineview.h"
 
 #include <QEvent>
@@ -158,7 +157,7 @@ void LabView::connectPlayback()
     connect(&m_playback, &PlaybackModel::timelineReplaced, this, &LabView::updateHeading);
     connect(&m_playback, &PlaybackModel::subjectChanged, this, &LabView::updateSubject);
     connect(&m_rehearsal, &Rehearsal::expected, this, [this](const Recording &run, qsizetype requests) {
-        m_viewer.diagram()->setExpectedRun(run.events, requests);
+        m_viewer.diagram()->setExpectedRun(run, requests);
         m_viewer.tables()->setExpectedRun(run);
     });
     connect(&m_lecture, &LectureController::comparisonToggled, this, &LabView::updateSubject);
@@ -172,7 +171,9 @@ void LabView::connectPlayback()
     connect(&m_playback, &PlaybackModel::momentChanged, this, [this](const Moment &moment) {
         updateDeliveryBar(moment);
         coverResults();
-        m_panels.timeline->timeline().setFileName(m_playback.fileName(m_session.file()));
+        m_viewer.diagram()->setFileName(m_playback.fileName(m_session.file()));
+        const std::optional<CrashQuestion> question = m_predictions.visibleQuestion();
+        m_viewer.diagram()->setAskedRequest(question ? moment.assessment().indexOf(question->request) : -1);
     });
     connect(&m_viewer, &RunViewer::attemptSelected, &m_playback, &PlaybackModel::selectClient);
 
@@ -267,6 +268,12 @@ void LabView::connectPanels()
 {
     // Closed panels are not updated. Queued, because a panel may open while the models are announcing a change.
     connect(&m_toggles, &PanelToggles::changed, &m_playback, &PlaybackModel::refresh, Qt::QueuedConnection);
+    connect(&m_playback, &PlaybackModel::momentChanged, this, [this] {
+        if (WhyPanel *why = m_panels.why->openPanel()) {
+            why->setOffersLesson(!m_playback.isPresenting());
+            connect(why, &WhyPanel::lessonWanted, this, &PageView::lessonRequested, Qt::UniqueConnection);
+        }
+    });
     connect(&m_layout, &LabLayout::controlsMoved, this, &PageView::toolbarPlaceChanged);
     connect(&m_layout, &LabLayout::exitWanted, this, &LabView::exitWanted);
     addActions(m_toggles.lectureActions()); // Their keys work while the menus are hidden.
@@ -385,11 +392,11 @@ void LabView::updateRails(const Moment &moment, int activeWorker)
     Experiment run = moment.experiment();
     if (m_playback.isLive()) // The user may have typed another request for a retry.
         run.request = experiment().request;
-    const int request = m_playback.selectedRequest() >= 0 ? m_playback.selectedRequest() : requestShownAtEnd(moment);
+    const int request = m_viewer.diagram()->tracedRequest();
+    const bool isAboutAll = run.clients > 1 && moment.hasEnded() && activeWorker < 0; // No attempt stands for all.
     const auto [shown, worker] = request >= 0 ? m_traffic.stepsOfRequest(moment, request)
-                                 : TimelineModel::hasManyRequests(run) && moment.hasEnded()
-                                     ? std::pair(Moment(moment.experiment()), -1) // No attempt stands for all.
-                                     : std::pair(moment, activeWorker);
+                                 : isAboutAll ? std::pair(Moment(moment.experiment()), -1)
+                                              : std::pair(moment, activeWorker);
     m_panels.rails->setMoment(shown, worker,
                               {m_cases.appliesTo(run), m_tracker.differFromShownRun(), shown.eventCount() < moment.eventCount()});
 }
@@ -499,7 +506,7 @@ void LabView::setPresenting(bool presenting)
     m_playback.setPresenting(presenting);
     m_panels.choices->setPresenting(presenting);
     m_panels.rails->setPresenting(presenting);
-    m_panels.timeline->timeline().setPointing(presenting);
+    m_panels.timeline->timeline().setPresented(presenting);
     m_layout.setPresenting(presenting);
     m_lecture.updatePresenting();
     m_rehearsal.update();
@@ -517,7 +524,6 @@ PageView::ToolbarPlace LabView::toolbarPlace() const
 
 void LabView::setAnimated(bool animated)
 {
-    m_panels.timeline->timeline().setAnimated(animated);
     m_panels.layers->setAnimated(animated);
     m_viewer.tables()->setAnimated(animated);
     m_presenter.setAnimated(animated);

@@ -52,8 +52,7 @@ void ReconcileBar::showMoment(const Moment &moment, bool canReconcile)
 void ReconcileBar::setNarrow(bool narrow)
 {
     static_cast<QBoxLayout *>(layout())->setDirection(narrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
-    const QSizePolicy::Policy policy = narrow ? QSizePolicy::Ignored : QSizePolicy::Preferred;
-    setSizePolicy(policy, policy);
+    setSizePolicy(narrow ? QSizePolicy::Ignored : QSizePolicy::Preferred, QSizePolicy::Preferred);
 }
 
 void ReconcileBar::updateColor()

@@ -9,7 +9,6 @@
 #include "views/durability/layersview.h"
 #include "views/run/runtables.h"
 #include "views/tables/tablepanel.h"
-#include "views/timeline/model/timelinemodel.h"
 #include "widgets/card.h"
 
 #include <QAction>
@@ -17,7 +16,6 @@
 #include <QTableView>
 
 #include <algorithm>
-#include <tuple>
 #include <utility>
 
 namespace retrylab {
@@ -25,7 +23,7 @@ namespace retrylab {
 namespace {
 
 constexpr int kFewRequests = 5;
-constexpr int kUsualPercent = 36, kLayersPercent = 56; ///< Of the page's width.
+constexpr int kUsualPercent = 36, kLayersPercent = 47, kSlidePercent = 34; ///< Of the page's width.
 
 } // namespace
 
@@ -77,18 +75,9 @@ void TableColumn::setSlideQuestion(std::optional<Counted> counted)
     if (std::exchange(m_slideQuestion, counted) == counted)
         return;
     m_tables->setSlideQuestion(counted);
-    m_layout->setDirection(counted ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-    m_layout->setStretchFactor(m_reconcile, counted ? 2 : 0);
     m_reconcile->setNarrow(counted.has_value());
-    setVerticalScrollBarPolicy(counted ? Qt::ScrollBarAlwaysOff : Qt::ScrollBarAsNeeded);
-    updateGeometry();
     m_tables->showMoment(m_playback.moment());
     fitFont();
-}
-
-int TableColumn::wantedHeight() const
-{
-    return m_tables->sizeHint().height();
 }
 
 void TableColumn::addLayers(LayersView *layers)
@@ -139,12 +128,7 @@ void TableColumn::showMoment(const Moment &moment)
     m_subject->setSubject(subjectAt(m_playback.timeline(), m_playback.position(), moment));
     m_tableCount = 2 + ShownTable::outsideOf(moment).size();
     fitFont();
-    const Experiment &run = moment.experiment();
-    const auto before = std::tuple(m_requestCount, m_hasTallDiagram, m_hasFewRequests);
-    m_requestCount = run.plannedRequests();
-    m_hasFewRequests = !TimelineModel::hasManyRequests(run);
-    m_hasTallDiagram = run.clients > 1 && m_hasFewRequests;
-    if (before != std::tuple(m_requestCount, m_hasTallDiagram, m_hasFewRequests))
+    if (const int planned = moment.experiment().plannedRequests(); std::exchange(m_requestCount, planned) != planned)
         Q_EMIT needsChanged();
 
     if (FilesPanel *files = m_files->openPanel()) {
@@ -168,9 +152,8 @@ void TableColumn::fitFont()
     constexpr qreal minScale = 0.7;
     const qreal lines = (m_tables->isHidden() ? 0 : qreal(m_tableCount) * tableHeight) +
                         (m_layers->isHidden() ? 0 : layersHeight);
-    qreal scale = m_playback.isPresenting() && !m_slideQuestion
-                      ? std::min(1.0, height() / std::max(1.0, lines * fontMetrics().height()))
-                      : 1;
+    const qreal largest = m_slideQuestion ? std::min(window()->width() / 64.0, window()->height() / 36.0) / fontInfo().pixelSize() : 1;
+    qreal scale = m_playback.isPresenting() ? std::min(largest, height() / std::max(1.0, lines * fontMetrics().height())) : 1;
     if (presentsLayersAlone()) {
         const QSizeF room = size().shrunkBy(m_layers->layout()->contentsMargins() + m_layers->contentsMargins());
         scale = std::min(room.width() / LayersView::steadySize.width(), room.height() / LayersView::steadySize.height()) /
@@ -197,6 +180,8 @@ int TableColumn::wantedWidth(int total) const
 {
     if (presentsLayersAlone())
         return total * kLayersPercent / 100;
+    if (m_slideQuestion)
+        return total * kSlidePercent / 100;
     const int spare = m_playback.isPresenting() ? 2 * fontMetrics().height() : 0; // For the longest labels and rows.
     const int needed = std::max(m_layers->isHidden() ? 0 : m_layers->sizeHint().width() + spare,
                                 m_tables->isHidden() ? 0 : m_tables->sizeHint().width() + 2 * kPageSpacing);

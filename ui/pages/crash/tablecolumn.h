@@ -29,7 +29,7 @@ public:
 
     /// Takes ownership of the picture of the storage layers, which goes below the tables.
     void addLayers(LayersView *layers);
-    /// For a slide: the tables that the question is about, in a row as low as they allow. Nothing returns to a column.
+    /// For a slide: only the tables that the question is about, in a column of fixed width.
     void setSlideQuestion(std::optional<Counted> counted);
     /// Without them, only the extras remain.
     void setTablesShown(bool shown);
@@ -38,22 +38,16 @@ public:
     bool hasSpareRoom() const;
     /// The tables scroll anyway.
     bool hasManyRows() const;
-    /// Whether the run has one sequence diagram, and so only a few rows.
-    bool hasFewRequests() const { return m_hasFewRequests; }
-    /// Whether the run has a lane for each of several clients, so that its diagram leaves no room below.
-    bool hasTallDiagram() const { return m_hasTallDiagram; }
     /// Takes ownership of the panel, which goes below the tables.
     void addPanel(QWidget *panel);
     QAction *deleteAction() const { return m_delete; }
 
     /// How much of `total` it should get.
     int wantedWidth(int total) const;
-    /// The same for a row.
-    int wantedHeight() const;
-    QSize minimumSizeHint() const override { return QSize(12, m_slideQuestion ? 0 : 8) * fontMetrics().height(); }
+    QSize minimumSizeHint() const override { return QSize(12, 8) * fontMetrics().height(); }
 
 Q_SIGNALS:
-    /// The wanted size, hasSpareRoom() or hasTallDiagram() may have changed.
+    /// The wanted size or hasSpareRoom() may have changed.
     void needsChanged();
 
 protected:
@@ -80,7 +74,6 @@ private:
     QAction *m_delete;
     qsizetype m_tableCount = 0;
     int m_fontPixels = 0; ///< The font size of the contents, or 0 if it is inherited.
-    bool m_hasTallDiagram = false, m_hasFewRequests = true;
     int m_requestCount = 0; ///< Of the run that is shown.
 };
 

@@ -1,13 +1,12 @@
 #include "pages/crash/timelinepanel.h"
 
 #include "model/history/timeline.h"
-#include "narration/eventtext.h"
 #include "pages/crash/deliverybar.h"
 #include "pages/crash/paneltoggles.h"
 #include "pages/crash/racebar.h"
 #include "pages/crash/state/playbackmodel.h"
 #include "views/run/runviewer.h"
-#include "widgets/elidedlabel.h"
+#include "views/timeline/requestscene.h"
 #include "widgets/reservedplace.h"
 
 #include <QAction>
@@ -21,7 +20,7 @@
 namespace retrylab {
 
 TimelinePanel::TimelinePanel(PlaybackModel &playback, const PanelToggles &toggles, const RunViewer &viewer)
-    : m_playback(playback), m_heading(new QLabel), m_what(new ElidedLabel), // A long sentence must not widen the window.
+    : m_playback(playback), m_heading(new QLabel), 
       m_backToLive(new QPushButton), m_backToLecture(new QPushButton), m_resume(new QPushButton), m_add(new QPushButton),
       m_compare(new QPushButton), m_earlier(new QPushButton), m_histogram(new QPushButton), m_race(new RaceBar),
       m_messages(new DeliveryBar), m_timeline(viewer.diagram()), m_rewind(viewer.slider()), m_footer(new QWidget),
@@ -32,7 +31,6 @@ TimelinePanel::TimelinePanel(PlaybackModel &playback, const PanelToggles &toggle
     m_heading->setFont(bold);
     m_heading->setWordWrap(true);
     m_heading->setTextFormat(Qt::PlainText);
-    m_what->setObjectName(QStringLiteral("currentEvent"));
     m_backToLive->hide();
     m_backToLecture->hide();
     m_backToLecture->setObjectName(QStringLiteral("backToLecture"));
@@ -76,9 +74,8 @@ TimelinePanel::TimelinePanel(PlaybackModel &playback, const PanelToggles &toggle
     layout->setSpacing(3);
     layout->addLayout(heading);
     layout->addWidget(m_race);
-    layout->addWidget(m_messages, 0, Qt::AlignLeft);
     layout->addWidget(m_timeline, 1);
-    layout->addWidget(m_what);
+    layout->addWidget(m_messages, 0, Qt::AlignLeft); // Below, where it moves no row when it appears.
     layout->addWidget(m_footer);
 
     connect(&toggles, &PanelToggles::changed, this, &TimelinePanel::updateButtons);
@@ -96,26 +93,15 @@ TimelinePanel::TimelinePanel(PlaybackModel &playback, const PanelToggles &toggle
     retranslate();
 }
 
-void TimelinePanel::showPosition(const Moment &moment)
+void TimelinePanel::showPosition()
 {
     const Timeline &timeline = m_playback.timeline();
     const qsizetype position = m_playback.position(), count = timeline.events().size();
-    const Event *last = m_playback.lastEvent();
-    // At the end, the headline states the result.
-    const bool isOver = last && last->kind == EventKind::RunEnded && (moment.clients().isEmpty() || position == count);
-    const bool isPresentedTraffic = m_playback.isPresenting() && timeline.experiment().isTraffic(); // Its picture says more.
-    const QString what = last && !isOver && !isPresentedTraffic ? describe(*last, timeline.experiment()) : QString();
     m_forward->setEnabled(position < count);
     const PageSubject subject = m_playback.subject();
     m_replay->setEnabled((subject == PageSubject::LiveRun || subject == PageSubject::Recording) && timeline.latest().hasEnded() &&
                          m_playback.crashPosition() > 0);
     updateButtons();
-    // In a presentation, the only counter is that of the lecture.
-    const QString text = what.isEmpty() || m_playback.isPresenting()
-                             ? what
-                             : tr("%1 of %2").arg(position).arg(count) + QStringLiteral("  ·  ") + what;
-    m_what->setText(text);
-    m_what->setToolTip(text);
 }
 
 void TimelinePanel::updateButtons()
@@ -131,7 +117,7 @@ void TimelinePanel::updateButtons()
     reservePlace(*m_compare, !run.isTraffic());
     m_compare->setVisible(m_canCompare);
     m_earlier->setVisible(run.isTraffic());
-    m_histogram->setVisible(TimelineModel::hasManyRequests(run));
+    m_histogram->setVisible(hasTrafficPicture(run));
     for (int panel = 0; panel < m_toggles.size(); ++panel) {
         const bool isOffered = panel == PanelToggles::Code || (panel == PanelToggles::Explanation && hasRun);
         m_toggles[panel]->setVisible(!m_isInLecture && (panel == PanelToggles::Storage || isOffered ||
@@ -139,7 +125,6 @@ void TimelinePanel::updateButtons()
     }
     reservePlace(*m_toggles[PanelToggles::Explanation], !m_isInLecture);
     m_heading->setVisible(!m_isInLecture || !m_backToLecture->isHidden() || !m_backToLive->isHidden());
-    m_what->setVisible(!m_isInLecture);
 }
 
 void TimelinePanel::setInLecture(bool inLecture)
@@ -191,7 +176,7 @@ void TimelinePanel::retranslate()
     m_resume->setText(tr("Resume from here"));
     m_resume->setToolTip(tr(
         "Re-execute the run up to this point with real workers. You can then step, kill a worker or send a different request."));
-    m_heading->setToolTip(tr("The messages and steps of the run, in order from left to right"));
+    m_heading->setToolTip(tr("The messages and steps of the run, in order from top to bottom"));
     m_forward->setText(tr("Step forward"));
     m_forward->setToolTip(tr("After rewinding, show the next event"));
     m_replay->setText(tr("Replay the crash"));

@@ -11,7 +11,6 @@ class QToolButton;
 
 namespace retrylab {
 
-class ElidedLabel;
 class DeliveryBar;
 class PanelToggles;
 class PlaybackModel;
@@ -19,7 +18,7 @@ class RaceBar;
 class RunViewer;
 class TimelineView;
 
-/// The "What happened" panel: the timeline of the run that is shown, and a slider for the playback position.
+/// The "What happened" panel: the trace of the run that is shown, and a slider for the playback position.
 class TimelinePanel : public QWidget
 {
     Q_OBJECT
@@ -58,13 +57,12 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    void showPosition(const Moment &moment);
+    void showPosition();
     void updateButtons();
     void retranslate();
 
     PlaybackModel &m_playback;
     QLabel *m_heading;
-    ElidedLabel *m_what; ///< Describes the last event.
     QPushButton *m_backToLive, *m_backToLecture;
     QPushButton *m_resume, *m_add, *m_compare, *m_earlier, *m_histogram;
     RaceBar *m_race;

@@ -20,7 +20,7 @@ namespace retrylab {
 
 namespace {
 
-constexpr int kLinesForRailWithRun = 56; ///< The height, in lines of text, at which the step diagram stays above a run.
+constexpr int kLinesForRailWithRun = 64; ///< The height, in lines of text, at which the step diagram stays above a run.
 
 /// The step diagram shows neither constraints nor a second design.
 bool dependsOnSql(const LessonRun &run)
@@ -87,7 +87,7 @@ LessonStage::LessonStage(QWidget *parent)
         m_moment.clear();
         showPosition(count);
     });
-    connect(m_why, &WhyPanel::eventPicked, this, [this](int index) { m_viewer.slider()->setValue(index + 1); });
+    connect(&m_viewer, &RunViewer::requestSelected, this, [this] { showPosition(m_viewer.position()); });
     connect(m_showWhy, &QToolButton::clicked, this, [this](bool isOpen) { m_wantsWhy = isOpen; });
     for (const QToolButton *toggle : {m_showWhy, m_sql})
         connect(toggle, &QToolButton::toggled, this, &LessonStage::showPanels);
@@ -169,16 +169,16 @@ void LessonStage::showPosition(qsizetype count)
     m_layers->setLayers(storageLayersAt(timeline(), count, moment));
     const Finding found = m_findings.value(currentRun().id);
     const bool dropsWork = found.mended && found.mended->end == RepairResult::End::DropsWork; // The run itself looks correct.
-    const bool isJudged = !found.cut && !dropsWork && (moment.hasEnded() || (moment.kill() && moment.kill()->counts));
+    const bool isJudged = !found.cut && !dropsWork && timeline().latest().hasEnded();
     const bool isSummary = found.cut || dropsWork || (found.schedules && m_moment == u"all");
-    Why why = isSummary ? explainFinding(found, m_moment) : explain(moment, timeline().events());
+    Why why = isSummary ? explainFinding(found, m_moment) : explain(timeline().latest(), m_viewer.diagram()->openedRequest());
     if (found.cut) {
         why.paragraphs.prepend(
             timeline().experiment().fault.place.fileOp()
                 ? tr("This result covers every cut that was tested. The picture shows one: a cut during COMMIT.")
                 : tr("This result covers every cut that was tested. The picture shows one: a cut after the reply."));
     }
-    why.verdict = isJudged ? std::optional(judgementOf(moment)) : std::nullopt;
+    why.verdict = isJudged ? std::optional(judgementOf(timeline().latest())) : std::nullopt;
     m_why->show(why);
 }
 

@@ -269,6 +269,13 @@ void LessonsView::openLesson(QTreeWidgetItem *item)
     QSettings().setValue(kLastFolderSetting, m_lastFolder);
 }
 
+void LessonsView::selectLesson(const QString &id)
+{
+    setCoding(false);
+    m_lastLesson = id; // In case the list is not filled yet.
+    m_list->open(id);
+}
+
 void LessonsView::showLesson(const QString &id)
 {
     const auto lesson = m_list->lesson(id);

@@ -42,6 +42,7 @@ public:
     void setOwnLessons(const QString &directory);
     /// Creates a lesson from the template and opens it.
     void makeOwnLesson(const QString &folder);
+    void selectLesson(const QString &id);
     /// Opens the coding page for a program in any language, outside the course.
     void showOwnProgram();
     /// Results stay hidden until they have been predicted.

@@ -51,14 +51,13 @@ void PuzzleSidePanel::retranslate()
 {
     m_guide->setExperiment(m_viewer.timeline().experiment());
     m_showSql->setToolTip(tr("Show the schema and the SQL of each step instead of the tables"));
-    m_showTimeline->setText(tr("Timeline"));
-    m_showTimeline->setToolTip(tr("Show the timeline instead of the tables"));
+    m_showTimeline->setText(tr("Trace"));
+    m_showTimeline->setToolTip(tr("Show the trace instead of the tables"));
     arrange();
 }
 
-void PuzzleSidePanel::setRecording(const Recording &recording, bool isWon)
+void PuzzleSidePanel::setRecording(const Recording &recording)
 {
-    m_viewer.diagram()->setFinal(isWon);
     m_viewer.showRecording(recording);
     for (QTableView *table : findChildren<QTableView *>())
         table->setFocusPolicy(Qt::TabFocus);

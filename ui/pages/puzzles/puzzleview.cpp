@@ -174,7 +174,7 @@ void PuzzleView::showSolution()
 void PuzzleView::takeState(const PuzzleState &state, const Recording &recording)
 {
     m_state = state;
-    m_side->setRecording(recording, state.isWon);
+    m_side->setRecording(recording);
     if (!m_followsSolution && !state.moves.isEmpty() && !std::exchange(m_isAttemptCounted, true))
         Q_EMIT worked(*m_question, {.attempts = 1});
     saveDraft();

@@ -53,12 +53,6 @@ void RetentionBand::addResult(qint64 at, const Judgement &verdict)
     update();
 }
 
-void RetentionBand::setHiddenResult(std::optional<qint64> at)
-{
-    m_hiddenResult = at;
-    update();
-}
-
 qint64 RetentionBand::span() const
 {
     const qint64 longest = std::max({m_retention.keepSeconds, m_retention.windowSeconds, qint64(1)});
@@ -163,7 +157,7 @@ QString RetentionBand::itemText(int place) const
     const qint64 at = place == currentItem() ? m_at : place * step();
     const QString text = tr("retry after %1").arg(shortText(at));
     const auto found = m_results.constFind(at);
-    return found == m_results.cend() || at == m_hiddenResult ? text : text + QStringLiteral(": ") + verdictWord(*found);
+    return found == m_results.cend()  ? text : text + QStringLiteral(": ") + verdictWord(*found);
 }
 
 QSize RetentionBand::sizeHint() const { return {720, int(std::ceil(kHeight * em()))}; }
@@ -229,7 +223,6 @@ void RetentionBand::paintAxis(QPainter &p, const Colors &c) const
 void RetentionBand::paintResults(QPainter &p, const Colors &c) const
 {
     QList<qint64> times = m_results.keys();
-    times.removeIf([this](qint64 at) { return at == m_hiddenResult; });
     std::ranges::stable_sort(times, {}, [this](qint64 at) { return std::pair(at != m_at, !isBad(m_results[at].verdict)); });
     QList<QRectF> taken{QRectF(x(m_at) - 1, 0, 2, height())}; // The retry's line must not end on another time's result.
     for (const qint64 at : std::as_const(times)) {

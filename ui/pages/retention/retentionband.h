@@ -31,8 +31,6 @@ public:
     /// From 0 to where the axis ends.
     qint64 span() const;
     void addResult(qint64 at, const Judgement &verdict);
-    /// Hides the result at this time, while its run is rewound.
-    void setHiddenResult(std::optional<qint64> at);
     const QMap<qint64, Judgement> &results() const { return m_results; }
     /// Where a time lies, for clicks.
     QPoint placeOf(qint64 seconds) const;
@@ -72,7 +70,6 @@ private:
     Retention m_retention;
     qint64 m_at = 0;
     QMap<qint64, Judgement> m_results;
-    std::optional<qint64> m_hiddenResult;
 };
 
 } // namespace retrylab

@@ -57,8 +57,8 @@ RetentionView::RetentionView(const QString &workerProgram, QWidget *parent)
         }
     });
 
-    connect(m_why, &WhyPanel::eventPicked, this, [this](int index) { m_viewer.slider()->setValue(index + 1); });
-    connect(&m_viewer, &RunViewer::positionPicked, this, &RetentionView::describePosition);
+    m_why->setOffersLesson(true);
+    connect(m_why, &WhyPanel::lessonWanted, this, &PageView::lessonRequested);
 
     auto *footer = new QHBoxLayout;
     footer->addWidget(m_viewer.slider(), 1);
@@ -207,7 +207,6 @@ void RetentionView::changeEvent(QEvent *event)
 
 void RetentionView::retranslate()
 {
-    m_viewer.diagram()->setMinimumHeight(7 * fontMetrics().height()); // It has only three lanes.
     for (QLineEdit *line : {m_keep, m_window, m_at})
         line->setMaximumWidth(4 * fontMetrics().height());
     m_row->setText(m_keep, tr("Keep records"), tr("Retention period for completion records, such as 90s, 15m, 1h or 7d"));
@@ -226,7 +225,7 @@ void RetentionView::retranslate()
         return m_headline->showHeadline({Headline::Kind::Ask, tr("Is a late retry still safe?"),
                                          tr("The server processes the request and crashes before replying. Drag the retry to any time, then run.")});
     }
-    describePosition(m_viewer.position());
+    describeResult();
 }
 
 void RetentionView::explainExperiment()
@@ -238,22 +237,12 @@ void RetentionView::explainExperiment()
                  {}});
 }
 
-void RetentionView::describePosition(qsizetype count)
+void RetentionView::describeResult()
 {
-    const Timeline &timeline = m_viewer.timeline();
-    if (!m_recording)
-        return;
-    const Moment moment = timeline.at(count);
-    const bool isRewound = count < timeline.events().size();
-    m_band->setHiddenResult(isRewound ? m_recording->experiment.retryAfterSeconds : std::nullopt);
-    if (moment.clients().isEmpty())
-        explainExperiment();
-    else
-        m_why->show(explain(moment, timeline.events()));
-    if (isRewound)
-        return m_headline->showHeadline(headlineAt(timeline, count, moment));
+    const Moment &moment = m_viewer.timeline().latest();
+    m_why->show(explain(moment));
     const auto &reply = moment.clients().constFirst().reply;
-    Headline headline = headlineAt(timeline, timeline.events().size(), moment);
+    Headline headline = headlineOf(moment);
     headline.addNote(tr("Retry after %1: %2. Jobs: %3, records: %4.")
                          .arg(durationText(m_recording->experiment.retryAfterSeconds.value_or(0) * 1000),
                               reply ? replyWord(reply->kind) : tr("no reply"))

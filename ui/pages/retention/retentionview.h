@@ -46,7 +46,7 @@ private:
     Experiment experiment() const;
     void retranslate();
     void explainExperiment();
-    void describePosition(qsizetype count);
+    void describeResult();
 
     LabSession m_session; ///< Of its own, so that the lab's run goes on.
     SettingsRow *m_row;

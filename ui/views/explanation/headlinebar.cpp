@@ -73,8 +73,7 @@ HeadlineBar::HeadlineBar(QWidget *parent)
 
 void HeadlineBar::showHeadline(const Headline &headline, const QString &votes)
 {
-    m_wasAsking = m_question.has_value();
-    if (!m_wasAsking && headline == m_headline && votes == m_votes)
+    if (!m_question && headline == m_headline && votes == m_votes)
         return speakText(); // A repeated run has the same result, and it must be heard again.
     m_question.reset();
     m_headline = headline;
@@ -207,7 +206,7 @@ void HeadlineBar::update()
         shown.detail = m_votes; // The first line has every harm, and the votes must be large.
     else if (!m_votes.isEmpty())
         shown.addNote(m_votes + (shown.verdict && !shown.detail.isEmpty() ? QStringLiteral("  · ") : QString()));
-    const auto [text, detail] = asks ? wordsOf(*m_question) : std::pair(m_prefix + shown.said(), shown.detail);
+    const auto [text, detail] = asks ? wordsOf(*m_question) : std::pair( shown.text, shown.detail);
     m_sign->setVisible(!asks && m_headline.verdict);
     if (m_headline.verdict)
         m_sign->setText(verdictSign(*m_headline.verdict));
@@ -230,7 +229,7 @@ void HeadlineBar::speakText()
 {
     const QString text = m_text->text(), detail = m_detail->text();
     const bool isTurningPoint = m_question || m_headline.kind == Headline::Kind::Verdict ||
-                                m_headline.kind == Headline::Kind::KillPointResults || (m_headline.isDeath() && !m_wasAsking);
+                                m_headline.kind == Headline::Kind::KillPointResults;
     QStringList parts{m_question ? QString() : m_spokenContext, text, detail};
     const QStringList choices = m_question ? choicesOf(*m_question) : QStringList();
     const bool listsChoices = choices.size() > 3;
@@ -250,7 +249,7 @@ std::pair<QColor, QColor> HeadlineBar::colours() const
         return {c.warn, c.warnFill};
     if (m_headline.verdict)
         return verdictColors(*m_headline.verdict, c);
-    return {m_headline.isDeath() ? c.bad : c.text, c.base};
+    return {c.text, c.base};
 }
 
 void HeadlineBar::paintEvent(QPaintEvent *)

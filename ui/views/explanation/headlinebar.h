@@ -29,8 +29,6 @@ public:
     /// Both lines as they are shown.
     std::pair<QString, QString> lines() const;
     void ask(const CrashQuestion &question);
-    /// Text before the headline, such as "A: ", for when two are shown.
-    void setPrefix(const QString &whose) { m_prefix = whose; }
     bool isAsking() const { return m_question.has_value(); }
     /// Closes the question with the votes counted so far. Requires isAsking().
     void submit();
@@ -76,11 +74,10 @@ private:
     bool m_hasChoicesBelow = false;
     bool m_isCompact = false;
     Headline m_headline;
-    QString m_votes, m_prefix, m_spokenContext;
+    QString m_votes, m_spokenContext;
     std::optional<CrashQuestion> m_question;
     std::array<int, maxChoices> m_hands{};
     QPointer<QWidget> m_focusBeforeQuestion;
-    bool m_wasAsking = false; ///< A question preceded this headline, so screen readers have already announced the crash.
 };
 
 } // namespace retrylab

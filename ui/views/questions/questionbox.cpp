@@ -365,7 +365,7 @@ void QuestionBox::compare()
         if (made)
             why += answerTo(*made);
         // A correct answer needs no explanation here; it is also beside the text.
-        for (const QString &paragraph : right || made ? QStringList() : explainFor(m_lesson, m_question, m_findings).lines())
+        for (const QString &paragraph : right || made ? QStringList() : explainFor(m_lesson, m_question, m_findings).paragraphs)
             why += QStringLiteral("<p>%1</p>").arg(paragraph.toHtmlEscaped());
     }
     m_why->setText(why);

@@ -37,7 +37,7 @@ bool belongsTo(const ShownTable::Row &row, const ShownTable::Row &other)
 } // namespace
 
 RunTables::RunTables(Arrangement arrangement)
-    : m_isCompact(arrangement != Arrangement::Column), m_isRow(arrangement == Arrangement::Row)
+    : m_isCompact(arrangement != Arrangement::Column)
 {
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
 }
@@ -60,13 +60,14 @@ TablePanel &RunTables::panelAt(int place)
 void RunTables::setSlideQuestion(std::optional<Counted> counted)
 {
     m_slideQuestion = counted;
-    m_isCompact = m_isRow = counted.has_value();
+    m_isCompact = counted.has_value();
     m_arranged.clear();
 }
 
 void RunTables::setExpectedRun(const Recording &run)
 {
     m_expectedRun = run;
+    findVaryingColumns(run);
     for (TablePanel *panel : std::as_const(m_panels))
         panel->setExpectedRun(run);
     arrange();
@@ -104,10 +105,15 @@ void RunTables::markUnused(const Experiment &experiment)
     arrange();
 }
 
-void RunTables::setVarying(bool scopes, bool payloads)
+void RunTables::findVaryingColumns(const Recording &run)
 {
-    m_scopesVary = scopes;
-    m_payloadsVary = payloads;
+    const auto varies = [&run](QString Request::*field) {
+        return std::ranges::any_of(run.events, [&](const Event &event) {
+            return event.kind == EventKind::RequestSent && (*event.request).*field != run.experiment.request.*field;
+        });
+    };
+    m_scopesVary = varies(&Request::scope);
+    m_payloadsVary = varies(&Request::payload);
 }
 
 void RunTables::select(TablePanel &source, const std::optional<ShownTable::Row> &selected)
@@ -148,7 +154,7 @@ void RunTables::setAnimated(bool animated)
 int RunTables::expectedRows(const TablePanel &panel) const
 {
     const int rows = std::max(panel.rowCount(), panel.expectedRowCount());
-    return m_isCompact ? std::clamp(rows, 2, kMaxCompactRows)
+    return m_isCompact && !m_slideQuestion ? std::clamp(rows, 2, kMaxCompactRows)
                        : std::clamp(std::max(rows, 2 * m_requestCount), 2, kMaxExpectedRows);
 }
 
@@ -159,7 +165,7 @@ QList<RunTables::Line> RunTables::lines(qreal scale) const
     for (TablePanel *panel : m_used) {
         if (panel->isHidden())
             continue;
-        if (result.isEmpty() || !m_isCompact || (!m_isRow && panel->widthFor(scale) > room)) {
+        if (result.isEmpty() || !m_isCompact || m_slideQuestion || panel->widthFor(scale) > room) {
             result.emplace_back();
             room = width();
         }
@@ -185,7 +191,7 @@ int RunTables::heightOf(const QList<Line> &lines, qreal scale, bool isMinimum) c
 /// Chooses one text size for all tables, and shares the room among them.
 void RunTables::arrange()
 {
-    const bool isNarrow = m_isCompact && width() < kWidthForAllColumns * (m_isRow ? m_used.size() : 2) * fontMetrics().height();
+    const bool isNarrow = m_isCompact && width() < kWidthForAllColumns * 2 * fontMetrics().height();
     if (TablePanel *records = m_panels.value(int(ShownTable::Which::Requests)))
         records->setOmitted(isNarrow && !m_scopesVary, isNarrow && !m_payloadsVary);
     QList<int> inputs{width(), height()};
@@ -201,7 +207,7 @@ void RunTables::arrange()
 
     const qreal scale = *std::find_if(kRowScales.begin(), kRowScales.end() - 1, [this](qreal tried) {
         const auto fitsWidth = [&](const TablePanel *panel) {
-            return panel->widthFor(tried) * (m_isRow ? m_used.size() : 1) <= width();
+            return panel->widthFor(tried)  <= width();
         };
         return (!m_isCompact || tried <= kMaxCompactScale) && std::ranges::all_of(m_used, fitsWidth) &&
                heightOf(lines(tried), tried) <= height();
@@ -210,7 +216,7 @@ void RunTables::arrange()
     m_minHeight = heightOf(lines(1), 1, true);
     const QSize before = std::exchange(m_wanted, {widest, heightOf(lines(1), 1)});
     updateGeometry();
-    if (before.width() != widest || (m_slideQuestion && before != m_wanted))
+    if (before.width() != widest )
         Q_EMIT wantedSizeChanged();
 }
 
@@ -232,10 +238,7 @@ void RunTables::place(const QList<Line> &lines, qreal scale)
         for (const TablePanel *panel : line)
             widths += panel->widthFor(scale) + kPageSpacing;
         for (TablePanel *panel : line) {
-            const int needed = panel->widthFor(scale) + kPageSpacing, room = width() + kPageSpacing;
-            // On a slide, a narrow table then has room for its optional column too.
-            const int share = m_slideQuestion && widths < room ? needed + (room - widths) / int(line.size())
-                                                               : room * needed / std::max(1, widths);
+            const int share = (width() + kPageSpacing) * (panel->widthFor(scale) + kPageSpacing) / std::max(1, widths);
             panel->setRowScale(scale);
             panel->setGeometry(x, y, share - kPageSpacing, lineHeight);
             x += share;

@@ -21,11 +21,10 @@ public:
     enum class Arrangement {
         Column,  ///< One above the other, with every column.
         Compact, ///< Side by side where they fit, without unused tables.
-        Row,     ///< The same, but always side by side.
     };
     explicit RunTables(Arrangement arrangement);
 
-    /// For a slide: in a row, and only the tables that the question is about. Nothing returns to a column.
+    /// For a slide: only the tables that the question is about, and only the columns that matter. Nothing returns to all.
     void setSlideQuestion(std::optional<Counted> counted);
     /// Reserves the room that the rows of this run need. One without events reserves none.
     void setExpectedRun(const Recording &run);
@@ -34,7 +33,7 @@ public:
     /// Until there is a run, this experiment decides which tables are unused.
     void setNextExperiment(const Experiment &experiment);
     /// A narrow compact arrangement leaves out the scope and the payload of records, unless they differ between requests.
-    void setVarying(bool scopes, bool payloads);
+    void findVaryingColumns(const Recording &run);
     /// Outlines the rows whose origin matches, and clears the selection. Empty: none.
     void highlight(const std::function<bool(const Origin &)> &matches);
     void scrollToNewest();
@@ -65,7 +64,7 @@ private:
     void arrange();
     void place(const QList<Line> &lines, qreal scale);
 
-    bool m_isCompact, m_isRow;
+    bool m_isCompact;
     QMap<int, TablePanel *> m_panels; ///< By ShownTable::Which, then the custom ones. Each is created on first use.
     QList<TablePanel *> m_used;
     std::optional<Counted> m_slideQuestion;

@@ -2,19 +2,20 @@
 
 #include <algorithm>
 
+#include "trace/tracescope.h"
+
 namespace retrylab {
 
-RunViewer::RunViewer(const char *sliderName, RunTables::Arrangement arrangement) : m_tables(new RunTables(arrangement))
+RunViewer::RunViewer(const char *sliderName, RunTables::Arrangement arrangement) : m_diagram(new TimelineView), m_tables(new RunTables(arrangement))
 {
     connect(m_tables, &RunTables::rowSelected, this, &RunViewer::takeRowSelection);
-    if (!sliderName)
-        return;
-    m_diagram = new TimelineView;
-    m_slider = new RunSlider(sliderName, [this](int position) { return m_diagram->itemText(position); });
-    connect(m_slider, &QSlider::valueChanged, this, &RunViewer::pickPosition);
     connect(m_diagram, &TimelineView::positionPicked, this, &RunViewer::pickPosition);
     connect(m_diagram, &TimelineView::attemptPicked, this, &RunViewer::selectAttempt);
     connect(m_diagram, &TimelineView::requestPicked, this, &RunViewer::selectRequest);
+    if (!sliderName)
+        return;
+    m_slider = new RunSlider(sliderName, [this](int position) { return m_diagram->describePosition(position); });
+    connect(m_slider, &QSlider::valueChanged, this, &RunViewer::pickPosition);
 }
 
 void RunViewer::showRecording(const Recording &recording)
@@ -22,13 +23,7 @@ void RunViewer::showRecording(const Recording &recording)
     m_recorded.start(recording.experiment);
     for (const Event &event : recording.events)
         m_recorded.append(event);
-    const auto varies = [&recording](QString Request::*field) {
-        return std::ranges::any_of(recording.events, [&](const Event &event) {
-            return event.kind == EventKind::RequestSent && event.request &&
-                   (*event.request).*field != recording.experiment.request.*field;
-        });
-    };
-    m_tables->setVarying(varies(&Request::scope), varies(&Request::payload));
+    m_tables->findVaryingColumns(recording);
     follow(m_recorded);
     setPosition(eventCount());
 }
@@ -37,16 +32,14 @@ void RunViewer::showData(RunData run)
 {
     follow(m_recorded);
     const RunData &shown = m_data.emplace(std::move(run));
-    if (m_diagram)
-        m_diagram->setData(&shown);
+    m_diagram->setTrace(shown.trace, shown.events, shown.hasEnded);
     setPosition(eventCount());
 }
 
 void RunViewer::follow(const Timeline &timeline)
 {
     m_timeline = &timeline;
-    if (m_diagram)
-        m_diagram->setTimeline(m_timeline);
+    m_diagram->setTimeline(m_timeline);
     m_data.reset();
     m_selectedRequest = -1;
     m_tables->highlight({});
@@ -70,10 +63,9 @@ void RunViewer::setPosition(qsizetype count, const Moment &moment)
 void RunViewer::moveDiagram(qsizetype count)
 {
     m_position = count;
-    if (!m_diagram)
-        return;
     m_diagram->setPosition(count);
-    m_slider->showPosition(count, eventCount());
+    if (m_slider)
+        m_slider->showPosition(count, eventCount());
 }
 
 void RunViewer::pickPosition(qsizetype count)
@@ -100,16 +92,14 @@ void RunViewer::selectRequest(int request)
     m_tables->highlight(request < 0 ? nullptr : matches);
     if (request < 0)
         m_tables->scrollToNewest();
-    if (m_diagram)
-        m_diagram->openRequest(request);
+    m_diagram->openRequest(request);
     Q_EMIT requestSelected(request);
 }
 
 void RunViewer::takeRowSelection(const Origin &origin)
 {
-    if (!m_diagram || m_data || !TimelineModel::hasManyRequests(m_timeline->experiment())) {
-        if (m_diagram)
-            m_diagram->setHighlightedAttempt(origin.client, origin.tryNo);
+    if (m_data || !hasSeveralOperations(m_timeline->latest())) {
+        m_diagram->setHighlightedAttempt(origin.client, origin.tryNo);
         return Q_EMIT attemptSelected(origin.client, origin.tryNo);
     }
     m_selectedRequest = requestOf(origin);

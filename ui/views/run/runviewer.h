@@ -8,13 +8,13 @@
 
 namespace retrylab {
 
-/// Shows a run on any page: its diagram, its slider and its tables, with one position and one selection. The page puts the parts
+/// Shows a run on any page: its trace, its slider and its tables, with one position and one selection. The page puts the parts
 /// into its own layout, which then owns them.
 class RunViewer : public QObject
 {
     Q_OBJECT
 public:
-    /// `sliderName` is the slider's object name. Without it, there are only the tables.
+    /// `sliderName` is the slider's object name. Without it, there is no slider.
     explicit RunViewer(const char *sliderName = nullptr, RunTables::Arrangement arrangement = RunTables::Arrangement::Compact);
 
     TimelineView *diagram() const { return m_diagram; }
@@ -37,14 +37,14 @@ public:
 
     /// Client -1 is none, and `tryNo` 0 is every attempt.
     void selectAttempt(int client, int tryNo);
-    /// In traffic: by its number in the assessment, or -1.
+    /// Among several operations: by its number in the assessment, or -1.
     void selectRequest(int request);
 
 Q_SIGNALS:
     /// The user wants this position. The viewer moves there unless a receiver already has.
     void positionPicked(qsizetype count);
     void attemptSelected(int client, int tryNo);
-    /// In traffic, this replaces attemptSelected().
+    /// Among several operations, selecting a row of a table emits this instead of attemptSelected().
     void requestSelected(int request);
 
 private:
@@ -58,7 +58,7 @@ private:
     std::optional<RunData> m_data; ///< Shown instead of the timeline.
     qsizetype m_position = 0;
     int m_selectedRequest = -1;
-    TimelineView *m_diagram = nullptr;
+    TimelineView *m_diagram;
     RunSlider *m_slider = nullptr;
     RunTables *m_tables;
 };

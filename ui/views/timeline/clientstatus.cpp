@@ -4,7 +4,6 @@
 #include "support/i18n/contexts.h"
 #include "support/i18n/duration.h"
 #include "support/i18n/ordinal.h"
-#include "views/timeline/marklabels.h"
 #include "views/timeline/model/timelinemodel.h"
 #include "views/timeline/requestlabels.h"
 

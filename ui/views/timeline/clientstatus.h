@@ -2,7 +2,7 @@
 
 #include "model/history/requeststate.h"
 #include "views/timeline/model/requestlog.h"
-#include "views/timeline/model/tone.h"
+#include "views/timeline/tone.h"
 
 namespace retrylab {
 

@@ -4,7 +4,7 @@
 #include "support/i18n/contexts.h"
 #include "support/i18n/duration.h"
 #include "support/i18n/ordinal.h"
-#include "views/timeline/marklabels.h"
+#include "trace/tracecaptions.h"
 #include "views/timeline/model/timelinemodel.h"
 
 namespace retrylab {
@@ -28,6 +28,14 @@ QString attemptOutcome(const TimelineModel &model, const RequestLog::Attempt &at
 
 } // namespace
 
+QString replyLabel(const TimelineModel &model, const Event &event)
+{
+    if (event.lost)
+        return model.isQueue() && event.reply->acknowledges() ? TimelineText::tr("ack lost") : TimelineText::tr("reply lost");
+    const QString text = replyCaption(model.experiment(), *event.reply);
+    return event.late ? TimelineText::tr("%1, late").arg(text) : text;
+}
+
 Tone sceneTone(VerdictTone tone)
 {
     switch (tone) {
@@ -44,7 +52,7 @@ QString requestTitle(const TimelineModel &model, int request)
     const Experiment &run = model.experiment();
     const RequestLog::Row &row = model.requests().rows()[request];
     const QString rid = inOneLine(row.request.rid, kMaxRequestId);
-    return run.sharedRequest ? rid : TimelineText::tr("%1: %2").arg(clientTitle(model, row.client), rid);
+    return run.sharedRequest ? rid : TimelineText::tr("%1: %2").arg(clientName(model.experiment(),  row.client), rid);
 }
 
 QString describeRequest(const TimelineModel &model, int request, qsizetype position)
@@ -56,7 +64,7 @@ QString describeRequest(const TimelineModel &model, int request, qsizetype posit
             break;
         QString name = TimelineText::tr("attempt %1").arg(ordinal(attempt.tryNo));
         if (model.experiment().sharedRequest)
-            name.prepend(clientTitle(model, attempt.client) + QStringLiteral(", "));
+            name.prepend(clientName(model.experiment(),  attempt.client) + QStringLiteral(", "));
         const QString outcome = std::max(attempt.outcome, attempt.ended) < position ? attemptOutcome(model, attempt) : QString();
         lines << (outcome.isEmpty() ? name : TimelineText::tr("%1: %2").arg(name, outcome));
         if (attempt.backoff >= 0 && attempt.backoff < position)

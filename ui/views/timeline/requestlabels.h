@@ -1,7 +1,7 @@
 #pragma once
 
 #include "model/design/verdict.h"
-#include "views/timeline/model/tone.h"
+#include "views/timeline/tone.h"
 
 #include <QString>
 
@@ -9,8 +9,11 @@
 namespace retrylab {
 
 class TimelineModel;
+struct Event;
 
 Tone sceneTone(VerdictTone tone);
+/// "NEW: job 2", or that the reply was lost.
+QString replyLabel(const TimelineModel &model, const Event &event);
 /// Its client and its ID, as far as they tell it from the others.
 QString requestTitle(const TimelineModel &model, int request);
 /// Its state, attempts and backoffs after the first `position` events, for tooltips and screen readers.

@@ -6,10 +6,12 @@ namespace retrylab {
 
 class TimelineModel;
 
-/// Whether the cells of the run's requests fit above the sequence diagram of one of them.
+/// Whether the cells of the run's requests fit above the trace of one of them.
 bool hasFewRequests(const Experiment &run);
-/// The sequence diagram of one of many requests, under its title and, if there are few, the cells of all. A request that the
-/// user has chosen also gets a link back.
-Scene layOutRequest(const TimelineModel &model, const SceneFont &font, SceneOptions options, int request, bool isChosen);
+/// Whether the run can be shown as a grid of requests and a histogram of attempts.
+bool hasTrafficPicture(const Experiment &run);
+/// What stands above the trace of one of several requests: its title, with the cells of all if there are few, and otherwise
+/// with a link back to them.
+Scene layOutRequestHeading(const TimelineModel &model, const SceneFont &font, const SceneOptions &options, int request);
 
 } // namespace retrylab

@@ -8,7 +8,6 @@ namespace retrylab {
 
 namespace {
 
-constexpr qreal kArrowHitDistance = 6;
 constexpr qsizetype kMaxCachedWidths = 2000;
 
 /// Without hinting, text has the same proportions at every scale.
@@ -19,13 +18,6 @@ QFont scalableFont(QFont font, bool isBold)
     return font;
 }
 
-qreal distanceToLine(const QPointF &point, const QLineF &line)
-{
-    const QPointF along = line.p2() - line.p1();
-    const qreal part = QPointF::dotProduct(point - line.p1(), along) / std::max(1.0, QPointF::dotProduct(along, along));
-    return QLineF(point, line.pointAt(std::clamp(part, 0.0, 1.0))).length();
-}
-
 } // namespace
 
 void Scene::translate(qreal dy)
@@ -34,53 +26,18 @@ void Scene::translate(qreal dy)
         shape.rect.translate(0, dy);
         shape.line.translate(0, dy);
     }
-    for (SceneAnchor &anchor : anchors) {
-        anchor.point.ry() += dy;
-        anchor.cursor.translate(0, dy);
-    }
-    scrollArea.translate(0, dy);
     size.rheight() += dy;
-}
-
-void Scene::truncate(qsizetype count)
-{
-    shapes.removeIf([count](const SceneShape &shape) { return shape.source.event >= count; });
-    anchors.removeIf([count](const SceneAnchor &anchor) { return anchor.event >= count; });
 }
 
 const SceneShape *Scene::shapeAt(const QPointF &pixel) const
 {
-    const QPointF point = pixel / scale;
     for (auto shape = shapes.crbegin(); shape != shapes.crend(); ++shape) {
-        if (shape->source.pick < 0 && shape->source.row < 0 && shape->source.worker < 0 &&
-            shape->kind != SceneShape::Kind::Link && shape->toolTip.isEmpty())
-            continue;
-        if (shape->isLine() ? distanceToLine(point, shape->line) < kArrowHitDistance : shape->rect.contains(point))
+        const bool responds = shape->source.row >= 0 || shape->source.worker >= 0 || shape->kind == SceneShape::Kind::Link ||
+                              !shape->toolTip.isEmpty();
+        if (responds && shape->rect.contains(pixel / scale))
             return &*shape;
     }
     return nullptr;
-}
-
-int Scene::eventNear(const QPointF &pixel) const
-{
-    const QPointF point = pixel / scale;
-    int nearest = -1;
-    std::pair best(std::numeric_limits<qreal>::max(), 0.0);
-    for (const SceneAnchor &anchor : anchors) {
-        const qreal toBand = std::max({0.0, anchor.cursor.y1() - point.y(), point.y() - anchor.cursor.y2()});
-        const std::pair distance(toBand, std::abs(anchor.point.x() - point.x()));
-        if (distance <= best) {
-            best = distance;
-            nearest = anchor.event;
-        }
-    }
-    return nearest;
-}
-
-const SceneAnchor *Scene::anchorAt(qsizetype count) const
-{
-    const auto found = std::find_if(anchors.crbegin(), anchors.crend(), [count](const auto &one) { return one.event < count; });
-    return found == anchors.crend() ? nullptr : &*found;
 }
 
 QStringList Scene::texts() const

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "model/history/trafficscore.h"
-#include "views/timeline/model/tone.h"
+#include "views/timeline/tone.h"
 
 #include <QFont>
 #include <QFontMetricsF>
@@ -13,16 +13,11 @@
 
 namespace retrylab {
 
-/// The part of the run that a shape shows.
+/// What a click on a shape selects.
 struct ShapeSource
 {
-    int event = -1; ///< The shape is hidden until this event has happened. -1: always shown.
-    int pick = -1;  ///< The event that a click selects, or -1.
-    int client = -1;
-    int tryNo = 0;
-    int row = -1;        ///< The request that a click opens, or -1.
-    int worker = -1;     ///< The worker that a click kills, or -1.
-    bool isFold = false; ///< It stands for hidden steps, which a click shows.
+    int row = -1;    ///< The request that it opens, or -1.
+    int worker = -1; ///< The worker that it kills, or -1.
 };
 
 struct SceneShape
@@ -37,8 +32,6 @@ struct SceneShape
         Link, ///< Text that leads back to the list of requests.
         Line,
         Arrow,
-        Cross,
-        Dot,
     };
     Kind kind = Kind::Box;
     Tone tone = Tone::Plain;
@@ -56,38 +49,18 @@ struct SceneShape
     QRectF bounds() const { return isLine() ? QRectF(line.p1(), line.p2()).normalized() : rect; }
 };
 
-/// Where an event is drawn.
-struct SceneAnchor
-{
-    int event = 0;
-    QPointF point;
-    QLineF cursor; ///< The vertical line just after the event, as high as its band.
-    bool isFold = false;
-};
-
-/// A laid-out diagram, ready to paint. Shapes are in scene units, which `scale` converts to pixels.
+/// A laid-out picture, ready to paint. Shapes are in scene units, which `scale` converts to pixels.
 struct Scene
 {
-    QList<SceneShape> shapes;   ///< From back to front.
-    QList<SceneAnchor> anchors; ///< In the order of events.
+    QList<SceneShape> shapes; ///< From back to front.
     QSizeF size;
     qreal scale = 1;
-    qreal minHeight = 0; ///< What one band needs, if the run does not fit. With less, the scale is below the minimum.
-    QRectF scrollArea;   ///< With Overflow::Scroll, if the scene is too wide: everything but the lane titles and the heading.
-    int causeEvent = -1; ///< Where a finished run that scrolls should open. -1: at its end.
-    int requestBelowCells = -1;   ///< Whose sequence diagram it shows below the cells of all requests.
-    bool followsPosition = false; ///< It must be laid out again when the position changes.
+    qreal minHeight = 0; ///< With less, the scale is below the minimum.
 
     QSizeF pixelSize() const { return size * scale; }
     void translate(qreal dy);
-    /// Removes whatever belongs to later events than the first `count`.
-    void truncate(qsizetype count);
     /// The frontmost shape at a pixel position that can be clicked or has a tooltip, or null.
     const SceneShape *shapeAt(const QPointF &pixel) const;
-    /// The event that is drawn closest to a pixel position, or -1.
-    int eventNear(const QPointF &pixel) const;
-    /// The last anchor among the first `count` events, or null.
-    const SceneAnchor *anchorAt(qsizetype count) const;
     QStringList texts() const;
 };
 
@@ -123,13 +96,6 @@ private:
     mutable QHash<QString, qreal> m_regularWidths, m_boldWidths;
 };
 
-/// What becomes of a sequence diagram that does not fit.
-enum class Overflow : quint8 {
-    Scroll,       ///< One band, as wide as it needs to be.
-    FoldOrScroll, ///< Folds the steps that matter least. Scrolls if even the essential ones do not fit.
-    Fold,         ///< Folds whatever it has to.
-};
-
 struct TrafficOptions
 {
     Baseline baseline = {};
@@ -146,15 +112,11 @@ struct SceneOptions
     qsizetype position = 0; ///< The number of events that have happened.
     QString fileName = {};
     qreal maxScale = 1;
-    bool isInteractive = false;   ///< Adds hints about clicking.
-    bool showsProcessIds = false; ///< In the lane titles, unless the run is masked. For figures, which have no tooltips.
-    qreal minScale = 0;           ///< A longer run is wrapped, or overflows. 0: whatever is legible.
+    bool isInteractive = false; ///< Adds hints about clicking.
+    bool isPresented = false;
+    qreal minScale = 0; ///< 0: whatever is legible.
     TrafficOptions traffic = {};
-    bool keepsTransactionsWhole = false; ///< See SequenceFrame.
-    Overflow overflow = Overflow::Fold;
-    /// The run is presented to an audience. Its layout does not depend on the position, and shows nothing of later events.
-    bool isRevealed = false;
-    qreal wantedScale = 0;          ///< Steps share boxes, or wrap, if that achieves this scale or comes close to it.
+    qreal wantedScale = 0; ///< For an audience.
     qsizetype expectedRequests = 0; ///< Of a presented run with many, whose cells then keep their places. 0: unknown.
 
     bool hasHeight() const { return size.height() > 0; }

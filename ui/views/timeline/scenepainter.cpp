@@ -1,7 +1,6 @@
 #include "views/timeline/scenepainter.h"
 
 #include "views/timeline/scene.h"
-#include "widgets/signpainting.h"
 #include "widgets/theme.h"
 
 #include <QPainter>
@@ -23,37 +22,15 @@ QColor blended(const QColor &ink, const QColor &background, qreal share)
 class ScenePainter
 {
 public:
-    ScenePainter(QPainter &painter, const SceneFont &font, const Colors &colors, const SceneState &state)
-        : m_painter(painter), m_font(font), m_colors(colors), m_state(state)
+    ScenePainter(QPainter &painter, const SceneFont &font, const Colors &colors)
+        : m_painter(painter), m_font(font), m_colors(colors)
     {
     }
 
     void paint(const Scene &scene)
     {
-        const SceneAnchor *anchor = scene.anchorAt(m_state.position);
-        if (anchor && m_state.position != SceneState::end) {
-            m_painter.setPen(QPen(m_colors.dim, 1, Qt::DotLine));
-            m_painter.drawLine(anchor->cursor);
-        }
-        // The pointer never covers a label: it outlines a box, and is behind anything else.
-        const bool points = anchor && m_state.showsPointer;
-        const auto box = std::ranges::find_if(scene.shapes, [&](const SceneShape &shape) {
-            return points && shape.kind == SceneShape::Kind::Box && shape.rect.contains(anchor->point);
-        });
-        if (points && box == scene.shapes.end()) {
-            m_painter.setOpacity(0.55);
-            paintPointer(m_painter, m_colors, anchor->point, m_font.em());
-            m_painter.setOpacity(1);
-        }
-        for (const SceneShape &shape : scene.shapes) {
-            if (shape.source.event < m_state.position)
-                paintShape(shape);
-        }
-        if (box != scene.shapes.end()) {
-            m_painter.setPen(QPen(m_colors.text, 3.5));
-            m_painter.setBrush(Qt::NoBrush);
-            m_painter.drawRoundedRect(box->rect.adjusted(-1, -1, 1, 1), m_font.em() * 0.3, m_font.em() * 0.3);
-        }
+        for (const SceneShape &shape : scene.shapes)
+            paintShape(shape);
     }
 
 private:
@@ -73,24 +50,15 @@ private:
         return colors;
     }
 
-    bool isHighlighted(const SceneShape &shape) const
-    {
-        const ShapeSource &source = shape.source;
-        if (shape.kind == SceneShape::Kind::Cell || shape.kind == SceneShape::Kind::Bar)
-            return shape.isOutlined;
-        return source.client >= 0 && source.client == m_state.highlightedClient &&
-               (m_state.highlightedTry == 0 || source.tryNo == m_state.highlightedTry);
-    }
-
     void paintShape(const SceneShape &shape)
     {
         const auto [ink, fill] = inkAndFill(shape);
-        const bool highlighted = isHighlighted(shape);
+        const bool highlighted = shape.isOutlined;
         const Qt::PenStyle style = shape.isDashed ? Qt::DashLine : Qt::SolidLine;
         const qreal radius = m_font.em() * 0.25;
         switch (shape.kind) {
         case SceneShape::Kind::Box:
-            m_painter.setPen(QPen(ink, highlighted ? 2.8 : shape.tone == Tone::Bad ? 1.5 : 1, style));
+            m_painter.setPen(QPen(ink,  shape.tone == Tone::Bad ? 1.5 : 1, style));
             m_painter.setBrush(fill);
             m_painter.drawRoundedRect(shape.rect, radius, radius);
             break;
@@ -118,16 +86,7 @@ private:
             m_painter.setPen(QPen(ink, shape.lineWidth, style, Qt::FlatCap));
             m_painter.drawLine(shape.line);
             break;
-        case SceneShape::Kind::Arrow: paintArrow(shape, QPen(ink, highlighted ? 3 : shape.lineWidth, style, Qt::FlatCap)); break;
-        case SceneShape::Kind::Cross:
-            paintCross(m_painter, shape.rect.center(), shape.rect.width() * 0.4, roundPen(ink, shape.rect.width() * 0.22),
-                       roundPen(m_colors.base, shape.rect.width() * 0.4));
-            break;
-        case SceneShape::Kind::Dot:
-            m_painter.setPen(Qt::NoPen);
-            m_painter.setBrush(ink);
-            m_painter.drawEllipse(shape.rect);
-            break;
+        case SceneShape::Kind::Arrow: paintArrow(shape, QPen(ink, shape.lineWidth, style, Qt::FlatCap)); break;
         }
         if (!shape.text.isEmpty())
             paintText(shape, shape.kind == SceneShape::Kind::Bar ? m_colors.base : ink);
@@ -152,8 +111,6 @@ private:
         m_painter.setPen(Qt::NoPen);
         m_painter.setBrush(pen.color());
         m_painter.drawPolygon(QPolygonF{line.p2(), line.p2() - along + across, line.p2() - along - across});
-        if (shape.source.event >= m_state.travelFrom)
-            m_painter.drawEllipse(line.pointAt(m_state.travelled), size * 0.7, size * 0.7);
     }
 
     void paintText(const SceneShape &shape, const QColor &ink)
@@ -180,18 +137,17 @@ private:
     QPainter &m_painter;
     const SceneFont &m_font;
     const Colors &m_colors;
-    const SceneState &m_state;
 };
 
 } // namespace
 
-void paintScene(QPainter &painter, const Scene &scene, const SceneFont &font, const Colors &colors, const SceneState &state)
+void paintScene(QPainter &painter, const Scene &scene, const SceneFont &font, const Colors &colors)
 {
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setLayoutDirection(Qt::LeftToRight);
     painter.scale(scene.scale, scene.scale);
-    ScenePainter(painter, font, colors, state).paint(scene);
+    ScenePainter(painter, font, colors).paint(scene);
     painter.restore();
 }
 

@@ -1,8 +1,8 @@
 #include "views/timeline/trafficdiagram.h"
 
 #include "support/i18n/contexts.h"
+#include "trace/tracecaptions.h"
 #include "views/timeline/clientstatus.h"
-#include "views/timeline/marklabels.h"
 #include "views/timeline/model/timelinemodel.h"
 
 #include <QMap>
@@ -88,9 +88,9 @@ private:
             SceneShape{.tone = tone, .rect = rect, .text = m_font.fitted(*shown, tone, room), .source = source});
     }
 
-    void addLine(SceneShape::Kind kind, Tone tone, const QLineF &line, int event = -1, bool isDashed = false)
+    void addLine(SceneShape::Kind kind, Tone tone, const QLineF &line, bool isDashed = false)
     {
-        m_scene.shapes << SceneShape{.kind = kind, .tone = tone, .source = {.event = event}, .line = line, .isDashed = isDashed};
+        m_scene.shapes << SceneShape{.kind = kind, .tone = tone,  .line = line, .isDashed = isDashed};
     }
 
     QString nameOfProcess(int worker) const
@@ -255,7 +255,7 @@ private:
             addLine(SceneShape::Kind::Line, Tone::Transaction, line);
             m_scene.shapes.last().lineWidth = 3;
         } else if (status.phase == WorkerStatus::Phase::Blocked) {
-            addLine(SceneShape::Kind::Line, Tone::Dim, QLineF(line.p1(), line.pointAt(0.7)), -1, true);
+            addLine(SceneShape::Kind::Line, Tone::Dim, QLineF(line.p1(), line.pointAt(0.7)), true);
         }
         for (int index = m_position - 1; index >= std::max(0, m_position - kRecentEvents); --index) {
             const Event &event = m_model.event(index);
@@ -263,9 +263,9 @@ private:
             if (event.worker != worker || !(isCall || event.kind == EventKind::StepDone))
                 continue;
             if ((isCall || event.facts->called) && !m_service.isNull())
-                addLine(SceneShape::Kind::Arrow, Tone::Plain, QLineF(line.p1(), leftEdge(m_service)), index);
+                addLine(SceneShape::Kind::Arrow, Tone::Plain, QLineF(line.p1(), leftEdge(m_service)));
             else if (event.changes && !event.changes->rows.isEmpty())
-                addLine(SceneShape::Kind::Arrow, Tone::Transaction, line, index);
+                addLine(SceneShape::Kind::Arrow, Tone::Transaction, line);
             return;
         }
     }
@@ -298,10 +298,10 @@ private:
         const bool namesOrder = status.row >= 0 && m_model.experiment().sendsOrders();
         if (namesOrder || !m_model.experiment().isTraffic()) {
             const QString name = namesOrder ? inOneLine(m_now.clients().value(client).request.rid, 20)
-                                            : clientTitle(m_model, client);
+                                            : clientName(m_model.experiment(), client);
             texts.prepend(TimelineText::tr("%1: %2").arg(name, status.text));
         }
-        addBox(box, status.tone, texts, {.client = client, .row = status.row});
+        addBox(box, status.tone, texts, {.row = status.row});
 
         const RequestLog::Attempt &attempt = status.attempt;
         const int worker = attempt.received < 0 ? -1 : m_model.event(attempt.received).worker;
@@ -311,11 +311,11 @@ private:
             return;
         const QLineF line(rightEdge(box), leftEdge(m_places.value(worker)));
         if (status.hasCrashed)
-            addLine(SceneShape::Kind::Line, Tone::Warn, line, -1, true);
+            addLine(SceneShape::Kind::Line, Tone::Warn, line, true);
         else if (attempt.outcome >= 0)
-            addLine(SceneShape::Kind::Arrow, Tone::Plain, QLineF(line.p2(), line.p1()), attempt.outcome);
+            addLine(SceneShape::Kind::Arrow, Tone::Plain, QLineF(line.p2(), line.p1()));
         else
-            addLine(SceneShape::Kind::Arrow, attempt.tryNo > 1 ? Tone::Warn : Tone::Plain, line, attempt.received);
+            addLine(SceneShape::Kind::Arrow, attempt.tryNo > 1 ? Tone::Warn : Tone::Plain, line);
     }
 
     Scene &m_scene;

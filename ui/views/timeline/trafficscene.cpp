@@ -31,7 +31,6 @@ Scene layOutTraffic(const TimelineModel &model, const SceneFont &font, const Sce
     qreal extra = hasTop ? em * trafficDiagramHeight + gap : hasHistogram ? em * kMinTrafficHistogram + gap : 0;
 
     Scene scene;
-    scene.followsPosition = true;
     scene.scale = std::min(options.maxScale, std::max(options.minScale, options.size.width() / (em * kTrafficWidth)));
     const auto layOutGrids = [&] { return TrafficGrids(runs, font, options.size.width() / scene.scale - 2, expected); };
     if (options.hasHeight()) {

@@ -77,16 +77,20 @@ QList<std::pair<LineMark, QRectF>> MarkLayout::placedMarks(const QTextBlock &blo
     QList<std::pair<LineMark, QRectF>> placed;
     const QRectF row = QPlainTextDocumentLayout::blockBoundingRect(block);
     qreal right = m_viewWidth - document()->documentMargin(), bottom = row.height();
-    for (const LineMark &mark : m_marks) {
-        if (mark.line != block.blockNumber() + 1)
-            continue;
+    QList<LineMark> own;
+    for (const LineMark &mark : m_marks) { // The first line has no block above it.
+        if (block.blockNumber() + 1 == (mark.precedesLine ? std::max(1, mark.line - 1) : mark.line))
+            own << mark;
+    }
+    std::ranges::stable_sort(own, {}, &LineMark::precedesLine);
+    for (const LineMark &mark : std::as_const(own)) {
         const qreal width = QFontMetricsF(labelFont(mark)).horizontalAdvance(mark.label) + 2;
-        if (mark.prefersMargin && block.layout()->lineCount() > 0 &&
+        if (mark.prefersMargin && !mark.precedesLine && block.layout()->lineCount() > 0 &&
             right - width >= block.layout()->lineAt(0).naturalTextRect().right() + kMarkLabelGap) {
             placed.append({mark, {right - width, 0, width, row.height()}});
             right -= width + kMarkLabelGap;
         } else {
-            placed.append({mark, labelRect(block, mark).translated(0, bottom)});
+            placed.append({mark, labelRect(mark.precedesLine ? block.next() : block, mark).translated(0, bottom)});
             bottom = placed.constLast().second.bottom();
         }
     }
@@ -107,7 +111,7 @@ void MarkLayout::paintMarks(QPainter &painter, const QTextBlock &block, qreal to
     const auto placed = placedMarks(block);
     LineMark::Kind strongest = LineMark::Kind::KillPoint;
     for (const auto &[mark, label] : placed)
-        strongest = std::max(strongest, mark.kind);
+        strongest = mark.precedesLine ? strongest : std::max(strongest, mark.kind);
     painter.fillRect(row, markColors(strongest, colors).second);
     for (const auto &[mark, place] : placed) {
         const auto [ink, fill] = markColors(mark.kind, colors);

@@ -51,10 +51,11 @@ QList<LineMark> playbackMarks(const Playback &playback, int position, const QStr
         const QString process = isRace ? PlaybackMarkText::tr("process %1").arg(event.processNumber()) : QString();
         const QString label = process.isEmpty() || text.isEmpty() ? process + text
                                                                   : PlaybackMarkText::tr("%1: %2").arg(process, text);
-        const LineMark::Kind kind = isFault              ? LineMark::Kind::Fault
+        // In a run that passed, a kill or an error is the test's doing.
+        const LineMark::Kind kind = isFault && playback.violation ? LineMark::Kind::Fault
                                     : event.process == 0 ? LineMark::Kind::Current
                                                          : LineMark::Kind::OtherProcess;
-        const LineMark one{event.source ? event.source->line : 0, kind, isFault ? QStringLiteral("✕ ") + label : label};
+        const LineMark one{event.source ? event.source->line : 0, kind, isFault ? QStringLiteral("✕ ") + label : label, false, event.precedesLine};
         if (event.source && QFileInfo(event.source->file).fileName() == fileName && !marks.contains(one))
             marks << one;
     };
@@ -76,7 +77,10 @@ QList<LineMark> playbackMarks(const Playback &playback, int position, const QStr
         if (event.kind == Kind::Error && isErrorInjected && !playback.violation)
             injected(event);
         else if (isFault)
-            mark(faults, event, true, event.isException ? event.detail : event.label);
+            mark(faults, event, true,
+                 event.isException                    ? event.detail
+                 : event.precedesLine && event.source ? PlaybackMarkText::tr("killed before line %1").arg(event.source->line)
+                                                      : event.label);
         else if (isAtEnd && event.kind == Kind::Pause)
             mark(running, event, false, PlaybackMarkText::tr("was paused here"));
         else if (isAtEnd && event.process == 1 && ((playback.changesTables(i) && !event.call) || event.kind == Kind::Wait))

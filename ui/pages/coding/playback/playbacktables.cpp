@@ -1,6 +1,7 @@
 #include "pages/coding/playback/playbacktables.h"
 
 #include "handlers/report/playback.h"
+#include "handlers/report/playbacktrace.h"
 #include "handlers/report/servicetext.h"
 
 #include <QCoreApplication>
@@ -133,15 +134,6 @@ TableData playbackTableAt(const Playback &playback, const QString &name, qsizety
         violation->expected == Violation::Expected::Job)
         result.problem = PlaybackTableText::tr("job %1 is missing").arg(violation->job);
     return result;
-}
-
-int playbackAttemptOf(const Playback &playback, qsizetype event)
-{
-    const int process = playback.events[event].process;
-    while (event > 0 &&
-           (playback.events[event].kind != Playback::Event::Kind::Request || playback.events[event].process != process))
-        --event;
-    return int(event) + 1;
 }
 
 } // namespace retrylab

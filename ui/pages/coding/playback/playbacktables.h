@@ -10,7 +10,5 @@ struct Playback;
 QStringList tablesWorthShowing(const Playback &playback);
 /// One of them after `position` events.
 TableData playbackTableAt(const Playback &playback, const QString &name, qsizetype position);
-/// Identifies an attempt by the position of its request.
-int playbackAttemptOf(const Playback &playback, qsizetype event);
 
 } // namespace retrylab

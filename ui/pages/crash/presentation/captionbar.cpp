@@ -3,13 +3,16 @@
 #include "export/lecture/settingstext.h"
 #include "export/lecture/slide.h"
 #include "widgets/fittedlabel.h"
+#include "widgets/reservedplace.h"
 #include "widgets/scaledfont.h"
 #include "widgets/screenreader.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
+#include <QKeyEvent>
 #include <QMenu>
 #include <QToolButton>
+#include <QWindow>
 
 #include <algorithm>
 #include <utility>
@@ -137,6 +140,9 @@ void CaptionBar::setPlace(int index, int count)
 
 void CaptionBar::setPresenting(bool presenting)
 {
+    if (QWindow *handle = window()->windowHandle(); handle && presenting) // It gets mouse moves that no widget tracks.
+        handle->installEventFilter(this);
+    m_areControlsWanted = m_areControlsWanted && presenting == m_isPresenting;
     m_isPresenting = presenting;
     refresh();
 }
@@ -168,6 +174,37 @@ void CaptionBar::setPresentedHeight(int height)
         fitText();
 }
 
+void CaptionBar::setSentenceHeight(std::optional<int> height)
+{
+    if (std::exchange(m_sentenceHeight, height) != height)
+        refresh();
+}
+
+void CaptionBar::setFeedback(const QString &feedback)
+{
+    if (std::exchange(m_feedback, feedback) != feedback)
+        refresh();
+}
+
+void CaptionBar::setControlsPinned(bool isPinned)
+{
+    if (std::exchange(m_areControlsPinned, isPinned) != isPinned)
+        refresh();
+}
+
+/// The buttons stay until the presenter turns the page with a key.
+bool CaptionBar::eventFilter(QObject *watched, QEvent *event)
+{
+    const int key = event->type() == QEvent::KeyRelease ? static_cast<QKeyEvent *>(event)->key() : 0;
+    const bool isRequest = event->type() == QEvent::MouseMove || key == Qt::Key_Tab || key == Qt::Key_Backtab;
+    const bool turnsPage = key >= Qt::Key_Left && key <= Qt::Key_PageDown && !m_buttons->isAncestorOf(window()->focusWidget());
+    if (m_isPresenting && (m_areControlsWanted ? turnsPage : isRequest)) {
+        m_areControlsWanted = isRequest;
+        refresh();
+    }
+    return QWidget::eventFilter(watched, event);
+}
+
 bool CaptionBar::isEmpty() const
 {
     return m_text->text().isEmpty() && m_count == 0;
@@ -178,11 +215,13 @@ void CaptionBar::refresh()
     QFont weight = m_text->font();
     weight.setBold(m_isConclusion);
     m_text->setFont(weight);
-    m_settings->setText(m_experiment ? settingsLine(decidingSettings(*m_experiment) + m_interventions) : QString());
-    m_settings->setVisible(m_experiment.has_value());
-    m_text->setVisible(m_experiment || !m_text->text().isEmpty()); // A run without a caption may still get a conclusion.
+    m_settings->setText(m_sentenceHeight ? m_feedback : m_experiment ? settingsLine(decidingSettings(*m_experiment) + m_interventions) : QString());
+    const bool hasRoom = m_sentenceHeight != 0;
+    m_settings->setVisible(hasRoom && !m_settings->text().isEmpty());
+    m_text->setVisible(hasRoom && (m_experiment || !m_text->text().isEmpty())); // A run without a caption may still get a conclusion.
     m_title->setVisible(m_count > 0);
-    m_buttons->setVisible(m_count > 0);
+    reservePlace(*m_buttons, m_count > 0);
+    m_buttons->setVisible(m_count > 0 && (m_areControlsWanted || m_areControlsPinned));
     m_buttons->setFont(scaledFont(font(), kCaptionButtonScale));
     m_buttons->setFixedHeight(fontMetrics().height() * 3 / 2);
     fitText();
@@ -212,8 +251,7 @@ int CaptionBar::textHeight(const FittedLabel &label, int pixels) const
 void CaptionBar::fitText()
 {
     const int line = fontMetrics().height(), usual = fontInfo().pixelSize(), smallest = m_isPresenting ? usual * 2 / 3 : usual;
-    const int room = m_isPresenting && m_presentedHeight > 0 ? m_presentedHeight - (m_count > 0 ? m_buttons->height() : 0)
-                                                             : line * 2;
+    const int room = m_sentenceHeight.value_or(m_isPresenting && m_presentedHeight > 0 ? m_presentedHeight - (m_count > 0 ? m_buttons->height() : 0) : line * 2);
     int pixels = std::max(smallest, usual * 9 / 10);
     while (pixels > smallest && textHeight(*m_text, pixels + 1) + textHeight(*m_settings, pixels) > room)
         --pixels;

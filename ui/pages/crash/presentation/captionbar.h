@@ -41,6 +41,13 @@ public:
     void setTogglesShown(bool shown);
     /// In a presentation, the bar has this height, unless its text would not fit in the smallest font. 0: two lines.
     void setPresentedHeight(int height);
+    /// For a presented step: below the title there is only the text, with any feedback, in this height. Nothing returns to the
+    /// usual bar.
+    void setSentenceHeight(std::optional<int> height);
+    /// How the class's prediction compares with the result.
+    void setFeedback(const QString &feedback);
+    /// In a presentation, the buttons otherwise appear only when the mouse moves or Tab is pressed.
+    void setControlsPinned(bool isPinned);
     bool isEmpty() const;
     bool skipsOptionalSteps() const;
 
@@ -54,6 +61,7 @@ Q_SIGNALS:
     void stepEntered();
 
 protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
     void changeEvent(QEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
@@ -66,6 +74,9 @@ private:
     FittedLabel *m_title, *m_text, *m_settings;
     std::optional<Experiment> m_experiment;
     QStringList m_interventions;
+    QString m_feedback;
+    std::optional<int> m_sentenceHeight;
+    bool m_areControlsWanted = false, m_areControlsPinned = false;
     QWidget *m_buttons, *m_toggles;
     QToolButton *m_grid, *m_previous, *m_place, *m_next, *m_exit;
     QMenu *m_menu;

@@ -368,6 +368,12 @@ void LectureController::showMoment()
                                                                    : View::Run;
     m_stage.setLectureView(view, panelsFor(slide));
     showCaption(showsText() ? Slide() : slide);
+
+    using Header = LectureStage::Header;
+    const bool isOver = end.hasEnded() && m_playback.isAtEnd() && !m_playback.hasUnrevealed();
+    const bool needsHeadline = m_predictions.visibleQuestion() || (isOver && (slide.conclusion.isEmpty() || !hasReachedConclusion()));
+    const bool isPlanned = view == View::Run && isPresentingStep() && m_playback.subject() != PageSubject::Grid;
+    m_stage.setHeader(!isPlanned ? Header::Full : needsHeadline ? Header::Headline : Header::Sentence);
 }
 
 void LectureController::showTextSlide(const Slide &slide)
@@ -403,7 +409,10 @@ void LectureController::showCaption(const Slide &slide)
         connect(m_caption, &CaptionBar::jumpWanted, this, [this](int index) { m_list->start(index); });
     }
     const bool showsSettings = count > 0 && !showsText() && !m_comparisons.showsStep();
+    const Moment &end = m_playback.timeline().latest();
+    const Prediction *prediction = isConcluded ? m_predictions.predictionFor(end) : nullptr;
     m_caption->setText(text, isConcluded);
+    m_caption->setFeedback(prediction ? prediction->beside(end) + prediction->votes(end) : QString());
     m_caption->setTitle(isAnswered && !slide.answerTitle.isEmpty() ? slide.answerTitle : markedTitle(slide.title, slide.options));
     m_caption->setSettings(showsSettings ? std::optional(m_playback.timeline().experiment()) : std::nullopt, slide.interventions);
     m_caption->setPlace(isInLecture() ? m_list->currentRow() : -1, count);

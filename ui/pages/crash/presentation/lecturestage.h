@@ -21,9 +21,17 @@ public:
         Comparison, ///< The two runs of a step. The list of steps stays beside them.
     };
 
+    /// What stands below the title.
+    enum class Header {
+        Full,     ///< The caption, the settings and the headline.
+        Sentence, ///< Only the step's caption or conclusion.
+        Headline, ///< Only the open question, or a result that the step has no conclusion for.
+    };
+
     virtual ~LectureStage() = default;
     /// `options` select the panels of View::Run.
     virtual void setLectureView(View view, const SlideOptions &options) = 0;
+    virtual void setHeader(Header header) = 0;
     virtual void addRunList(QWidget *list) = 0;
     virtual void setRunListOpen(bool open) = 0;
     virtual void addCaption(CaptionBar *caption) = 0;

@@ -3,7 +3,7 @@
 #include "pages/crash/presentation/lecturecontroller.h"
 #include "pages/crash/state/playbackmodel.h"
 #include "simulation/engine/runexecutor.h"
-#include "views/timeline/model/timelinemodel.h"
+#include "views/timeline/requestscene.h"
 
 #include <algorithm>
 #include <utility>
@@ -18,7 +18,7 @@ constexpr int kMaxPlannedTraffic = 200; ///< With a higher limit, the presenter 
 qsizetype expectedRequestsOf(const Recording &run)
 {
     const Experiment &experiment = run.experiment;
-    if (!TimelineModel::hasManyRequests(experiment))
+    if (hasFewRequests(experiment))
         return 0;
     if (!experiment.isTraffic())
         return experiment.sharedRequest ? experiment.requestsEach : experiment.plannedRequests();
@@ -49,7 +49,7 @@ void Rehearsal::update()
     if (step.experiment == experiment)
         return expect(step);
     expect({.experiment = experiment, .file = {}, .events = {}});
-    if (!TimelineModel::hasManyRequests(experiment))
+    if (hasFewRequests(experiment))
         rehearse(experiment);
 }
 

@@ -2,9 +2,8 @@
 
 #include "export/lecture/settingstext.h"
 #include "export/sheet/labsheets.h"
-#include "narration/eventtext.h"
 #include "views/explanation/headlinebar.h"
-#include "views/timeline/comparisonview.h"
+#include "views/trace/traceview.h"
 #include "widgets/fittedlabel.h"
 #include "widgets/taborder.h"
 
@@ -20,73 +19,61 @@
 namespace retrylab {
 
 namespace {
-// Heights in lines of text.
-constexpr qreal kTables = 7;                              ///< Title, header and three rows, so that a third job is visible.
-constexpr qreal kLanes = 10.6;                            ///< One timeline.
-constexpr qreal kRest = 13, kRestPresenting = 5.5;        ///< The rest of the window: menus, tabs and slider.
-constexpr qreal kStepTexts = 3, kStepTextsPresenting = 8; ///< The title and caption of a lecture's step.
+// In lines of text.
+constexpr int kMinSideBySideWidth = 40;
+constexpr int kMinHeightForTables = 34; ///< A lower view leaves them out, since the traces also count the rows.
+constexpr int kPairTablesHeight = 7;    ///< Title, header and three rows, so that a third job is visible.
+
 } // namespace
 
 SideBySide::SideBySide(QWidget *parent)
-    : QWidget(parent), m_timelines(new ComparisonView),
+    : QWidget(parent), m_runs(new QHBoxLayout), m_difference(new FittedLabel),
       m_rewind(new RunSlider("rewindBoth", [this](int moment) { return describeColumn(moment); })), m_add(new QPushButton),
-      m_back(new QPushButton), m_tables(new QWidget), m_escape(new QShortcut(Qt::Key_Escape, this))
+      m_back(new QPushButton), m_escape(new QShortcut(Qt::Key_Escape, this))
 {
     setObjectName(QStringLiteral("sideBySide"));
-    auto &[upper, lower] = m_sides;
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(3);
-    m_timelines->setObjectName(QStringLiteral("parting"));
-    layout->addWidget(makeHead(upper));
-    layout->addWidget(m_timelines, 6);
-    layout->addWidget(makeHead(lower));
+    m_runs->setSpacing(8);
+    for (int run : {0, 1})
+        m_runs->addLayout(makeColumn(run), 1);
     auto *rewind = new QHBoxLayout;
     rewind->addWidget(m_rewind, 1);
     rewind->addWidget(m_add);
     rewind->addWidget(m_back);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(3);
+    layout->addLayout(m_runs, 1);
+    layout->addWidget(m_difference);
     layout->addLayout(rewind);
-    auto *tables = new QHBoxLayout(m_tables);
-    tables->setContentsMargins(0, 0, 0, 0);
-    tables->setSpacing(8);
-    for (int run : {0, 1}) {
-        auto *letter = new QLabel(TraceAlignment::nameOf(run));
-        QFont bold = letter->font();
-        bold.setBold(true);
-        letter->setFont(bold);
-        letter->setContentsMargins(0, 4, 0, 0); // Aligns it with the table titles.
-        const RunViewer &viewer = m_sides[std::size_t(run)].viewer;
-        tables->addWidget(letter, 0, Qt::AlignTop);
-        tables->addWidget(viewer.tables(), 1);
-        connect(&viewer, &RunViewer::attemptSelected, this,
-                [this, run](int client, int tryNo) { m_timelines->setHighlightedAttempt(run, client, tryNo); });
-    }
-    layout->addWidget(m_tables, 1);
 
-    for (int run : {0, 1})
-        m_sides[std::size_t(run)].headline->setPrefix(TraceAlignment::nameOf(run) + QStringLiteral(": "));
+    m_difference->setObjectName(QStringLiteral("firstDifference"));
     m_add->setObjectName(QStringLiteral("addComparison"));
     m_back->setObjectName(QStringLiteral("endSideBySide"));
-    connect(m_timelines, &ComparisonView::attemptPicked, this,
-            [this](int run, int client, int tryNo) { m_sides[std::size_t(run)].viewer.selectAttempt(client, tryNo); });
     connect(m_rewind, &QSlider::valueChanged, this, [this](int moment) { showMoment(moment + 1); });
-    connect(m_timelines, &ComparisonView::columnPicked, this, [this](int column) { showMoment(column + 1); });
     connect(m_add, &QPushButton::clicked, this, &SideBySide::addWanted);
     connect(m_back, &QPushButton::clicked, this, &SideBySide::closed);
     connect(m_escape, &QShortcut::activated, this, &SideBySide::closed);
     retranslate();
 }
 
-QWidget *SideBySide::makeHead(Side &side)
+QBoxLayout *SideBySide::makeColumn(int run)
 {
+    Side &side = m_sides[std::size_t(run)];
     side.name = new FittedLabel;
     side.headline = new HeadlineBar;
-    auto *head = new QWidget;
-    auto *layout = new QHBoxLayout(head);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(side.name, 2);
-    layout->addWidget(side.headline, 5);
-    return head;
+    QFont bold;
+    bold.setBold(true);
+    side.name->setFont(bold);
+    auto *column = new QVBoxLayout;
+    column->setSpacing(3);
+    column->addWidget(side.name);
+    column->addWidget(side.headline);
+    column->addWidget(side.viewer.diagram(), 1);
+    column->addWidget(side.viewer.tables());
+    side.viewer.diagram()->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    connect(&side.viewer, &RunViewer::positionPicked, this, [this, run](qsizetype position) { pickPosition(run, position); });
+    connect(&side.viewer, &RunViewer::requestSelected, this, [this] { showMoment(m_columns); });
+    return column;
 }
 
 void SideBySide::setRuns(const SavedRun &a, const SavedRun &b, bool isStep)
@@ -98,7 +85,7 @@ void SideBySide::setRuns(const SavedRun &a, const SavedRun &b, bool isStep)
         Side &side = m_sides[std::size_t(run)];
         side.words = kept.words;
         side.viewer.showRecording(kept.recording);
-        m_timelines->setHighlightedAttempt(run, -1, 0);
+        side.viewer.diagram()->setExpectedRun(kept.recording, 0);
     }
     tabThrough(*layout());
     m_columns = m_presenting && !isStep ? 1 : m_alignment.columnCount();
@@ -112,10 +99,11 @@ void SideBySide::setPresenting(bool presenting)
 {
     m_presenting = presenting;
     m_escape->setEnabled(!presenting); // In a presentation, Escape exits the presentation.
-    m_timelines->setPointing(presenting);
+    for (Side &side : m_sides)
+        side.viewer.diagram()->setPresented(presenting);
     fit();
-    if (presenting && !m_isStep && m_alignment.columnCount() > 0)
-        showMoment(1);
+    if (m_alignment.columnCount() > 0)
+        showMoment(presenting && !m_isStep ? 1 : m_columns);
 }
 
 void SideBySide::step(int by)
@@ -129,28 +117,35 @@ void SideBySide::step(int by)
 void SideBySide::showMoment(int columns)
 {
     m_columns = std::clamp(columns, 1, m_alignment.columnCount());
-    m_timelines->showRuns(m_alignment, m_columns);
-    for (int run : {0, 1})
-        showSide(m_sides[std::size_t(run)], m_timelines->comparison()->run(run));
+    const int known = m_presenting ? m_columns : m_alignment.columnCount(); // An audience has not seen the rest.
+    const std::array<QString, 2> titles = pairTitles(m_alignment.run(0).at(m_alignment.eventsIn(0, known)),
+                                                     m_alignment.run(1).at(m_alignment.eventsIn(1, known)));
+    for (int run : {0, 1}) {
+        Side &side = m_sides[std::size_t(run)];
+        const QString &title = titles[std::size_t(run)];
+        Headline headline = headlineOf(m_alignment.run(run).at(m_alignment.eventsIn(run, known)),
+                                       side.viewer.diagram()->openedRequest());
+        if (headline.kind == Headline::Kind::Ask || m_presenting)
+            headline.addNote({}); // Nothing can be run here, and a small second line is unreadable on a projector.
+        side.headline->showHeadline(headline);
+        side.name->setText(TraceAlignment::nameOf(run) + QStringLiteral(": ") +
+                           (side.words.isEmpty() ? title : side.words + QStringLiteral(" – ") + title));
+        side.viewer.setPosition(m_alignment.eventsIn(run, m_columns));
+        side.viewer.diagram()->traceView().setFirstDifference(m_alignment.firstDifferingEvent(run, known));
+        side.viewer.diagram()->traceView().setAccessibleDescription(side.name->text());
+        for (QTableView *table : side.viewer.tables()->findChildren<QTableView *>())
+            table->setAccessibleDescription(title);
+    }
+    m_difference->setText(m_alignment.sentenceIn(known));
     m_rewind->showPosition(m_columns - 1, m_alignment.columnCount() - 1);
 }
 
-void SideBySide::showSide(Side &side, const Timeline &shown)
+void SideBySide::pickPosition(int run, qsizetype position)
 {
-    const Moment &now = shown.latest();
-    Headline headline = headlineAt(shown, shown.events().size(), now);
-    if (headline.kind == Headline::Kind::Ask || m_presenting)
-        headline.addNote({}); // Nothing can be run here, and a small second line is unreadable on a projector.
-    side.headline->showHeadline(headline);
-    Experiment other = m_alignment.run(&side == &m_sides.front() ? 1 : 0).experiment();
-    other.design = now.experiment().design; // The label names these.
-    other.fault = {now.experiment().fault.kind, now.experiment().fault.place, other.fault.target};
-    other.emptyFirst = now.experiment().emptyFirst; // A run on a temporary file has nothing to empty.
-    const QString name = (QStringList{labelOf(now)} + differingSettings(now.experiment(), other)).join(u" · ");
-    side.name->setText(side.words.isEmpty() ? name : side.words + QStringLiteral(" – ") + name);
-    side.viewer.setPosition(shown.events().size());
-    for (QTableView *table : side.viewer.tables()->findChildren<QTableView *>())
-        table->setAccessibleDescription(name);
+    int columns = 1;
+    while (columns < m_alignment.columnCount() && m_alignment.eventsIn(run, columns) < position)
+        ++columns;
+    showMoment(position < m_alignment.run(run).events().size() ? columns : m_alignment.columnCount());
 }
 
 /// Describes the events in this column for screen readers.
@@ -158,10 +153,11 @@ QString SideBySide::describeColumn(int column) const
 {
     QStringList words;
     for (int run : {0, 1}) {
-        if (const Event *event = m_alignment.eventAt(run, column))
-            words << TraceAlignment::nameOf(run) + QStringLiteral(": ") + describe(*event, m_alignment.run(run).experiment());
+        if (m_alignment.eventAt(run, column))
+            words << TraceAlignment::nameOf(run) + QStringLiteral(": ") +
+                         m_sides[std::size_t(run)].viewer.diagram()->describePosition(m_alignment.eventsIn(run, column + 1));
     }
-    return words.join(u' ');
+    return words.join(QStringLiteral(". "));
 }
 
 FigureContent SideBySide::figureContent() const
@@ -184,22 +180,22 @@ QList<std::pair<QString, Sheet>> SideBySide::sheets() const
     return sheets;
 }
 
-/// In a short window, hides the tables, since the timelines also show row counts.
 void SideBySide::fit()
 {
-    const int em = fontMetrics().height(), head = std::clamp(window()->height() / 15, 44, 110);
-    const qreal room = window()->height() - 2 * head -
-                       em * ((m_presenting ? kRestPresenting : kRest) + (!m_isStep      ? 0
-                                                                         : m_presenting ? kStepTextsPresenting
-                                                                                        : kStepTexts));
+    const int line = fontMetrics().height(), head = std::clamp(window()->height() / 14, 44, 110);
+    const bool isStacked = width() < kMinSideBySideWidth * line && !m_presenting;
+    m_runs->setDirection(isStacked ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     m_add->setVisible(!m_isStep && !m_presenting);
     m_back->setVisible(!m_isStep || !m_presenting);
     m_rewind->setVisible(!m_isStep || !m_presenting);
-    m_tables->setVisible(room >= em * (kTables + 2 * kLanes));
-    m_tables->setMinimumHeight(int(em * kTables));
+    for (FittedLabel *label : {m_sides[0].name, m_sides[1].name, m_difference}) {
+        label->setFixedHeight(label == m_difference || m_presenting ? line * 6 / 5 : 2 * line);
+        label->setPixelRange(fontInfo().pixelSize() * (m_presenting ? 6 : 9) / 10, fontInfo().pixelSize());
+    }
     for (Side &side : m_sides) {
-        side.headline->parentWidget()->setFixedHeight(head);
-        side.name->setPixelRange(std::min(fontInfo().pixelSize(), head / 5), head * 3 / 10);
+        side.headline->setFixedHeight(head);
+        side.viewer.tables()->setFixedHeight(kPairTablesHeight * line);
+        side.viewer.tables()->setVisible(!m_presenting && height() >= kMinHeightForTables * line * (isStacked ? 2 : 1));
     }
 }
 

@@ -8,17 +8,17 @@
 
 #include <QWidget>
 
+class QBoxLayout;
 class QPushButton;
 class QShortcut;
 
 namespace retrylab {
 
-class ComparisonView;
 class FittedLabel;
 class HeadlineBar;
 
-/// Two aligned runs, one above the other. Shows the headline and tables of each at the slider's position, and where the runs
-/// diverge. Later events are hidden.
+/// Two aligned runs, each under its own heading. They step together, and their first difference is marked. In a narrow window,
+/// they are one above the other.
 class SideBySide : public QWidget, public Exportable
 {
     Q_OBJECT
@@ -51,11 +51,11 @@ private:
         QString words; ///< The caption.
         FittedLabel *name = nullptr;
         HeadlineBar *headline = nullptr;
-        RunViewer viewer{nullptr, RunTables::Arrangement::Row};
+        RunViewer viewer{nullptr, RunTables::Arrangement::Compact};
     };
-    QWidget *makeHead(Side &side);
+    QBoxLayout *makeColumn(int run);
     void showMoment(int columns);
-    void showSide(Side &side, const Timeline &shown);
+    void pickPosition(int run, qsizetype position);
     void retranslate();
     void fit();
     QString describeColumn(int column) const;
@@ -63,10 +63,10 @@ private:
     TraceAlignment m_alignment;
     int m_columns = 0; ///< The number of columns shown.
     std::array<Side, 2> m_sides;
-    ComparisonView *m_timelines;
+    QBoxLayout *m_runs;
+    FittedLabel *m_difference;
     RunSlider *m_rewind;
     QPushButton *m_add, *m_back;
-    QWidget *m_tables;
     QShortcut *m_escape;
     bool m_presenting = false;
     bool m_isStep = false;

@@ -5,12 +5,6 @@
 
 namespace retrylab {
 
-RequestLog::Stored RequestLog::Row::storedAt(qsizetype count) const
-{
-    const auto later = std::ranges::lower_bound(stored, count, {}, &std::pair<int, Stored>::first);
-    return later == stored.begin() ? Stored() : std::prev(later)->second;
-}
-
 void RequestLog::add(const Event &event, int index, const Moment &moment)
 {
     const Assessment &assessment = moment.assessment();
@@ -40,12 +34,7 @@ void RequestLog::add(const Event &event, int index, const Moment &moment)
     case EventKind::ClientGaveUp: addClientEvent(event, index); break;
     default: break;
     }
-    for (const int request : assessment.changedRequests()) {
-        const RequestAssessment &now = assessment.requests()[request];
-        if (const Stored stored{now.rows, now.evidence.inProgress > 0}; stored != m_rows[request].storedAt(index + 1))
-            m_rows[request].stored.append({index, stored});
     }
-}
 
 RequestLog::Place RequestLog::latestOf(int client) const
 {

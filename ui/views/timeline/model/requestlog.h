@@ -7,7 +7,7 @@
 
 namespace retrylab {
 
-/// The attempts and the stored rows of each request of a run. A row's index is the request's number in the Assessment.
+/// The attempts of each request of a run. A row's index is the request's number in the Assessment.
 class RequestLog
 {
 public:
@@ -23,32 +23,17 @@ public:
         int ended = -1;    ///< The client stopped waiting.
         int backoff = -1;
     };
-    /// The committed rows of one request.
-    struct Stored
-    {
-        Counts counts;
-        bool isInProgress = false; ///< Its record has no result yet.
-        bool operator==(const Stored &) const = default;
-    };
     struct Row
     {
         Request request;
         int client = 0; ///< Who sent it first.
         QList<Attempt> attempts = {};
-        QList<std::pair<int, Stored>> stored = {}; ///< Each change, with its event.
-
-        /// After the first `count` events.
-        Stored storedAt(qsizetype count) const;
-    };
+        };
 
     /// `moment` is the state after the event.
     void add(const Event &event, int index, const Moment &moment);
 
     const QList<Row> &rows() const { return m_rows; }
-    /// The client's latest row, or -1.
-    int currentRow(int client) const { return latestOf(client).row; }
-    /// The row of an attempt, or -1.
-    int rowOf(int client, int tryNo, const QString &rid) const { return locate(client, tryNo, rid).row; }
 
 private:
     struct Place

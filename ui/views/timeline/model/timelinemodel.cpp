@@ -1,14 +1,6 @@
 #include "views/timeline/model/timelinemodel.h"
 
-#include "model/events/eventkinds.h"
-
-#include <algorithm>
-
 namespace retrylab {
-
-namespace {
-constexpr int kMaxRacingClients = 3, kMaxSharedCopies = 4, kMaxDifferentRequests = 2;
-} // namespace
 
 TimelineModel::TimelineModel(const Timeline *timeline) : m_timeline(timeline) {}
 
@@ -25,24 +17,15 @@ void TimelineModel::update()
         const Event &next = events[m_eventCount];
         m_moment.apply(next);
         m_requests.add(next, m_eventCount, m_moment);
-        m_marks.add({events, m_eventCount, m_moment, m_requests});
+        m_index.add(next, m_moment);
         m_slots.add(next, m_eventCount);
-        if (isShownInDiagram(next.kind))
-            m_visibleEvents.append(m_eventCount);
         m_timesOfLastEvent = next.times;
     }
 }
 
-bool TimelineModel::hasManyRequests(const Experiment &run)
+RunTrace TimelineModel::trace(const Moment &now, const TraceOptions &options) const
 {
-    return run.sendsOrders() || run.clients > kMaxRacingClients ||
-           run.plannedRequests() > (run.sharedRequest ? kMaxSharedCopies : kMaxDifferentRequests);
-}
-
-qsizetype TimelineModel::steppedPosition(qsizetype position, int steps) const
-{
-    const qsizetype passed = std::ranges::lower_bound(m_visibleEvents, position) - m_visibleEvents.begin() + steps;
-    return passed <= 0 ? 0 : m_visibleEvents.value(passed, m_eventCount);
+    return buildTrace(m_timeline->events(), m_index, now, options);
 }
 
 } // namespace retrylab

@@ -1,0 +1,136 @@
+#include "trace/harmproof.h"
+
+#include "model/history/requeststate.h"
+#include "support/i18n/contexts.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+QString missingEffectWords(Counted effect)
+{
+    return effect == Counted::Jobs    ? TimelineText::tr("but a job is missing")
+           : effect == Counted::Mails ? TimelineText::tr("but the email is missing")
+                                      : TimelineText::tr("but the charge is missing");
+}
+
+/// Describes the events of one cause.
+class CauseProof
+{
+public:
+    CauseProof(QList<HarmProof> &proofs, const QList<Event> &events, const RequestTrace &trace, const Cause &cause)
+        : m_proofs(proofs), m_events(events), m_trace(trace), m_cause(cause),
+          m_provenAt(cause.events().isEmpty() ? 0 : cause.events().constLast() + 1)
+    {
+    }
+
+    void addRepetition()
+    {
+        addFault();
+        for (const int check : m_cause.racingChecks + QList{m_cause.check}) {
+            if (check >= 0 && (m_cause.byRelay || m_events[check].facts->found == false))
+                add(check, m_cause.byRelay ? TimelineText::tr("still unsent") : TimelineText::tr("so it looks new"));
+            else if (check >= 0 && m_events[check].facts->tookOver)
+                add(check, TimelineText::tr("so it runs again"));
+        }
+        const bool isReuse = m_cause.harm == Verdict::ReusedId;
+        add(m_cause.step, isReuse ? TimelineText::tr("under a used ID") : TimelineText::tr("a duplicate"));
+        add(m_cause.observed, isReuse ? TimelineText::tr("a second operation") : TimelineText::tr("a duplicate"));
+    }
+
+    void addLoss(const Evidence &evidence)
+    {
+        addFault();
+        const bool lacksEffect = !missingEffects(evidence).isEmpty();
+        if (m_cause.kind == CauseKind::PayloadNotCompared)
+            add(m_cause.check, TimelineText::tr("of another payload"));
+        else if (lacksEffect)
+            add(m_cause.check, TimelineText::tr("so it looks done"));
+        if (m_cause.observed < m_cause.fault)
+            add(m_cause.observed, TimelineText::tr("acknowledged"));
+        else if (lacksEffect)
+            add(m_cause.observed, missingEffectWords(m_cause.effect));
+    }
+
+private:
+    void add(int event, const QString &words)
+    {
+        if (event >= 0)
+            m_proofs.append({event, words, std::max<qsizetype>(m_provenAt, event + 1)});
+    }
+
+    void addFault()
+    {
+        switch (m_cause.kind) {
+        case CauseKind::RecordDeleted:
+        case CauseKind::RecordLostInPowerCut:
+        case CauseKind::RecordLostInCache:
+            return add(m_cause.fault, m_cause.byRelay ? TimelineText::tr("unsent again") : TimelineText::tr("the key is gone"));
+        case CauseKind::CommitLost: return add(m_cause.fault, TimelineText::tr("not durable"));
+        case CauseKind::Overwritten: return add(m_cause.fault, TimelineText::tr("replaces the newer value"));
+        case CauseKind::MessageIdReused: return add(m_cause.fault, TimelineText::tr("never delivered"));
+        case CauseKind::Refunded: return add(m_cause.fault, TimelineText::tr("no longer paid"));
+        case CauseKind::OtherProgram: return add(m_cause.fault, TimelineText::tr("changes this request’s rows"));
+        default: return addInterruptedAttempt();
+        }
+    }
+
+    /// What the attempt that the fault ended had left behind.
+    void addInterruptedAttempt()
+    {
+        for (int index = 0; m_cause.fault >= 0 && index < m_trace.attempts.size(); ++index) {
+            const RequestTrace::Attempt &attempt = m_trace.attempts[index];
+            if (attempt.interruptedAt != m_cause.fault)
+                continue;
+            if (m_cause.kind == CauseKind::CrashBeforeRecord || m_cause.kind == CauseKind::FailureBeforeRecord)
+                addUnrecordedEffect(index);
+            else if (m_cause.kind == CauseKind::KeyStuck)
+                add(attempt.reservedAt, TimelineText::tr("never completed"));
+            else if (m_cause.harm == Verdict::Lost || m_cause.harm == Verdict::Half)
+                add(attempt.recordedAt, attempt.message ? TimelineText::tr("before the email")
+                                                        : TimelineText::tr("before the work is done"));
+        }
+    }
+
+    void addUnrecordedEffect(int attempt)
+    {
+        const bool isRelay = m_trace.attempts[attempt].message.has_value();
+        for (const RequestTrace::Effect &effect : m_trace.effects) {
+            if (effect.what == m_cause.effect && (isRelay ? effect.relay : effect.attempt) == attempt && effect.causes.isEmpty())
+                add(effect.seenAt, isRelay ? TimelineText::tr("not marked as sent") : TimelineText::tr("without its record"));
+        }
+    }
+
+    QList<HarmProof> &m_proofs;
+    const QList<Event> &m_events;
+    const RequestTrace &m_trace;
+    const Cause &m_cause;
+    qsizetype m_provenAt;
+};
+
+} // namespace
+
+QList<HarmProof> harmProofs(const QList<Event> &events, const Moment &now, int request)
+{
+    const RequestAssessment assessed = now.assessment().at(request);
+    QList<HarmProof> proofs;
+    if (!isBad(assessed.verdict()) || assessed.verdict() == Verdict::Corrupt)
+        return proofs;
+    const RequestTrace &trace = now.assessment().trace(request);
+    const bool isSettled = now.hasEnded() || (now.experiment().isTraffic() && !pendingRequests(now).contains(request));
+    for (const Cause &cause : assessed.causes) {
+        CauseProof proof(proofs, events, trace, cause);
+        if (cause.harm == Verdict::Duplicate || cause.harm == Verdict::ReusedId)
+            proof.addRepetition();
+        else if (isSettled || cause.kind == CauseKind::Overwritten)
+            proof.addLoss(assessed.evidence);
+    }
+    if (const QList<Counted> missing = missingEffects(assessed.evidence);
+        proofs.isEmpty() && isSettled && !missing.isEmpty() && trace.acknowledgedAt >= 0)
+        proofs.append({trace.acknowledgedAt, missingEffectWords(missing.constFirst()), now.assessment().eventCount()});
+    return proofs;
+}
+
+} // namespace retrylab

@@ -1,0 +1,19 @@
+#pragma once
+
+#include "model/history/moment.h"
+
+namespace retrylab {
+
+/// An event that shows part of a request's harm.
+struct HarmProof
+{
+    int event = 0;
+    QString words;
+    qsizetype provenAt = 0; ///< The position at which the harm is complete.
+};
+
+/// The events that the assessment names for the harms of a request. Only what can no longer be undone counts while the run is
+/// under way, so that nothing predicts its result. `now` is the state after some of `events`.
+QList<HarmProof> harmProofs(const QList<Event> &events, const Moment &now, int request);
+
+} // namespace retrylab

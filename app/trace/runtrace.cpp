@@ -1,0 +1,64 @@
+#include "trace/runtrace.h"
+
+#include "support/i18n/contexts.h"
+
+#include <QStringList>
+
+#include <algorithm>
+
+namespace retrylab {
+
+QString TraceRow::text(qsizetype position) const
+{
+    QStringList parts{caption, detail, isHighlighted(position) ? proof : QString()};
+    if (line > 0)
+        parts.prepend(TimelineText::tr("line %1").arg(line));
+    parts.removeAll(QString());
+    QString whole = parts.join(QStringLiteral(", "));
+    if (!actor.isEmpty())
+        whole = TimelineText::tr("%1: %2").arg(actor, whole);
+    return change.isEmpty() ? whole : whole + QStringLiteral(" → ") + change;
+}
+
+int RunTrace::rowAt(qsizetype position) const
+{
+    return int(std::ranges::lower_bound(rows, position, {}, &TraceRow::event) - rows.begin()) - 1;
+}
+
+int RunTrace::firstRowFrom(int event) const
+{
+    const auto found = std::ranges::find_if(rows, [event](const TraceRow &row) { return row.lastEvent >= event; });
+    return event < 0 || found == rows.end() ? -1 : int(found - rows.begin());
+}
+
+int RunTrace::firstHighlightedRow() const
+{
+    const auto found = std::ranges::find_if(rows, [](const TraceRow &row) { return row.isHighlighted(end); });
+    return found == rows.end() ? -1 : int(found - rows.begin());
+}
+
+RunTrace RunTrace::proofOnly() const
+{
+    RunTrace excerpt{lanes, {}, requests};
+    qsizetype proofCount = 0;
+    for (TraceRow row : rows) {
+        const bool isCrash = row.kind == TraceRow::Kind::Kill || row.kind == TraceRow::Kind::PowerCut;
+        if (!row.isHighlighted(end) && (!isCrash || excerpt.rows.isEmpty()))
+            continue;
+        row.bars.clear();
+        excerpt.rows << row;
+        proofCount = row.isHighlighted(end) ? excerpt.rows.size() : proofCount;
+    }
+    excerpt.rows.resize(proofCount);
+    return excerpt;
+}
+
+QString RunTrace::text() const
+{
+    QStringList sentences;
+    for (const TraceRow &row : rows)
+        sentences << row.text(end) + u'.';
+    return sentences.join(u' ');
+}
+
+} // namespace retrylab

@@ -1,0 +1,112 @@
+#pragma once
+
+#include <QList>
+#include <QString>
+
+#include <limits>
+
+namespace retrylab {
+
+/// A vertical line of a trace.
+struct TraceLane
+{
+    enum class Kind : quint8 { Client, Worker, Relay, Database, Service };
+    static constexpr int otherClients = std::numeric_limits<int>::max();
+
+    Kind kind = Kind::Client;
+    int owner = 0; ///< The client, also of a worker lane, or a number that identifies the service.
+    int slot = 0;  ///< Tells concurrent attempts or relays apart.
+    QString title = {};
+    bool isShown = true; ///< False if it only reserves room for later rows.
+
+    bool storesData() const { return kind == Kind::Database || kind == Kind::Service; }
+};
+
+/// The bar of a worker's lane, in the upper and the lower half of one row.
+struct TraceBar
+{
+    enum class State : quint8 { Idle, Working, InTransaction };
+
+    int lane = 0;
+    State above = State::Idle, below = State::Idle;
+};
+
+/// One thing that happened. A position is a number of events, and a row has happened at every position above `event`.
+struct TraceRow
+{
+    enum class Kind : quint8 {
+        Request,
+        Reply,
+        Step,
+        Note, ///< A wait, a timeout, or a fault of the network.
+        Kill,
+        PowerCut,
+        State, ///< Something that no traced process did, such as an expiry or a restart.
+        Group, ///< Repeated attempts.
+    };
+    enum class Arrow : quint8 {
+        None,
+        Delivered,
+        Sent,     ///< It has not arrived in this row.
+        Arriving, ///< It was sent in an earlier row.
+        Lost,
+    };
+    enum class Change : quint8 {
+        Stored,
+        Harmful,
+        Unchanged, ///< A rollback, or a service's answer without an effect.
+    };
+
+    Kind kind = Kind::Step;
+    int event = 0;
+    int lastEvent = 0; ///< A message and its prompt arrival share a row, as do a kill and its rollback.
+    int lane = 0;
+    QString actor = {};
+    QString caption = {};
+    QString detail = {};
+    int client = -1;
+    int attempt = 0;
+    QString request = {}; ///< Of a Request row: its scope, ID and payload, which tell whether a retry is the same.
+    int line = 0;  ///< In a student's program, or 0.
+    int count = 1; ///< The attempts of a Group, or the equal rows of other clients that it stands for.
+
+    Arrow arrow = Arrow::None;
+    int target = -1; ///< The lane that receives a message, a call or a commit.
+
+    QString change = {}; ///< What the database or service in `target` has afterwards.
+    Change changeKind = Change::Stored;
+
+    QString proof = {};       ///< What the row contributes to the harm.
+    qsizetype provenAt = -1;  ///< It is highlighted from this position on. -1: never.
+    QList<TraceBar> bars = {};
+
+    bool isMessage() const { return kind == Kind::Request || kind == Kind::Reply; }
+    bool isHighlighted(qsizetype position) const { return provenAt >= 0 && position >= provenAt; }
+    /// Where selecting the row rewinds to. A message is then still in flight, so that it can be dropped or delayed.
+    qsizetype position() const { return (isMessage() && count == 1 ? event : lastEvent) + 1; }
+    /// The whole row as a line of text, for a screen reader.
+    QString text(qsizetype position) const;
+};
+
+/// Everything that happened to one operation, in order. Its texts are in the language that was current when it was built.
+struct RunTrace
+{
+    static constexpr qsizetype end = std::numeric_limits<qsizetype>::max(); ///< The position after all events.
+
+    QList<TraceLane> lanes; ///< From left to right.
+    QList<TraceRow> rows;
+    QList<int> requests = {}; ///< Those that it covers, by their number in the assessment.
+
+    /// The last row that has happened at this position, or -1.
+    int rowAt(qsizetype position) const;
+    /// The first row with this event or a later one. -1 if there is none, or if the event is -1.
+    int firstRowFrom(int event) const;
+    /// -1 if there is none.
+    int firstHighlightedRow() const;
+    /// Only the rows that prove the harm, and the crashes between them.
+    RunTrace proofOnly() const;
+    /// Every row, as sentences.
+    QString text() const;
+};
+
+} // namespace retrylab

@@ -1,0 +1,713 @@
+#include "trace/runtracebuilder.h"
+
+#include "support/i18n/contexts.h"
+#include "support/i18n/duration.h"
+#include "trace/harmproof.h"
+#include "trace/repetition.h"
+#include "trace/tracecaptions.h"
+#include "trace/tracescope.h"
+#include "trace/tracewriter.h"
+
+#include <algorithm>
+#include <tuple>
+
+namespace retrylab {
+
+namespace {
+
+/// Turns the events of the traced requests into rows.
+class RunTraceBuilder
+{
+public:
+    RunTraceBuilder(const QList<Event> &events, const TraceIndex &index, const Moment &now, const TraceOptions &options)
+        : m_events(events), m_index(index), m_now(now), m_experiment(now.experiment()),
+          m_requests(tracedRequests(now, options.request < 0 ? defaultRequest(now) : options.request)),
+          m_isWholeRun(!hasSeveralOperations(now) && (options.request < 0 || !m_requests.isEmpty()))
+    {
+        addPlannedLanes(options);
+    }
+
+    RunTrace build()
+    {
+        QList<HarmProof> proofs;
+        for (const int request : std::as_const(m_requests))
+            proofs += harmProofs(m_events, m_now, request);
+        for (const int event : relevantEvents(proofs)) {
+            m_at = event;
+            add(m_events[event]);
+        }
+        for (const HarmProof &proof : std::as_const(proofs)) {
+            if (const int row = m_rowOfEvent.value(proof.event, -1); row >= 0 && m_writer.rows()[row].provenAt < 0)
+                std::tie(m_writer.rows()[row].proof, m_writer.rows()[row].provenAt) = std::tie(proof.words, proof.provenAt);
+        }
+        RunTrace trace = m_writer.finish();
+        trace.requests = m_requests;
+        groupRepeatedAttempts(trace, m_experiment.design.isQueue());
+        mergeOtherClients(trace);
+        return trace;
+    }
+
+private:
+    using Kind = TraceRow::Kind;
+    using Arrow = TraceRow::Arrow;
+    using Change = TraceRow::Change;
+    using Bar = TraceBar::State;
+    using Stored = TraceIndex::Stored;
+    using MessageKey = std::tuple<int, int, QString, bool>; ///< Client, attempt, request ID, and whether it is the reply.
+
+    /// A worker's or relay's current or last attempt.
+    struct Process
+    {
+        int lane = -1;
+        int client = -1;
+        int attempt = 0;
+        QString rid = {};
+        bool isWorking = false;
+        bool owesReply = false;
+        bool hasUncommittedRows = false;
+        int callRow = -1; ///< Until its step is done.
+        QString nextFileOp = {};
+    };
+
+    void addPlannedLanes(const TraceOptions &options)
+    {
+        m_writer.reserveLanes(options.reservedLanes);
+        for (const TraceLane &lane : options.reservedLanes) {
+            if (lane.kind == TraceLane::Kind::Client && lane.owner != TraceLane::otherClients)
+                m_clients << lane.owner;
+        }
+        if (m_clients.isEmpty())
+            m_clients = clientsWithLanes(m_now, m_requests);
+        for (const int client : std::as_const(m_clients)) {
+            clientLane(client);
+            m_writer.lane(workerLane(client));
+        }
+        if (m_now.hasOutbox())
+            m_writer.lane(relayLane());
+        const bool hasOtherRows = !m_isWholeRun || (!m_requests.isEmpty() && m_now.start() && m_now.start()->changes &&
+                                                    m_now.start()->changes->rows.counts != storedAt(firstEvent() + 1).rows);
+        m_database = m_writer.lane({.kind = TraceLane::Kind::Database,
+                                    .title = hasOtherRows                 ? TimelineText::tr("this request’s rows")
+                                             : options.fileName.isEmpty() ? TimelineText::tr("database")
+                                                                          : options.fileName});
+        m_service = m_database;
+        for (const auto &[service, isUsed] : {std::pair(StepTarget::Cache, m_now.usesCache()),
+                                              {StepTarget::Email, m_now.wantsMail()},
+                                              {StepTarget::Payments, m_now.wantsCharge()}})
+            m_service = isUsed ? serviceLane(service) : m_service;
+    }
+
+    int firstEvent() const { return m_requests.isEmpty() ? 0 : m_index.eventsOf(m_requests.constFirst()).value(0); }
+
+    QList<int> relevantEvents(const QList<HarmProof> &proofs) const
+    {
+        const QList<int> &shared = m_index.sharedEvents();
+        QList<int> events;
+        if (m_isWholeRun || !m_requests.isEmpty())
+            events = {std::ranges::lower_bound(shared, m_isWholeRun ? 0 : firstEvent()), shared.end()};
+        // A purge concerns another request, unless it empties a worker's memory or the cache. So does a process without one.
+        events.removeIf([this](int at) {
+            const Event &event = m_events[at];
+            return !m_isWholeRun && (event.kind == EventKind::RecordsPurged ? event.worker < 0 && !event.outside
+                                                                            : event.worker >= 0 && !event.powerCut);
+        });
+        for (const int request : m_requests) {
+            events += m_index.eventsOf(request);
+            for (const Cause &cause : m_now.assessment().requests()[request].causes)
+                events << std::max(cause.fault, 0);
+        }
+        for (const HarmProof &proof : proofs)
+            events << proof.event;
+        std::ranges::sort(events);
+        events.erase(std::ranges::lower_bound(events, m_now.assessment().eventCount()), events.end());
+        events.erase(std::unique(events.begin(), events.end()), events.end());
+        return events;
+    }
+
+    // A new kind of event must be given a row here, or be listed among those without one.
+#pragma GCC diagnostic push
+#pragma GCC diagnostic error "-Wswitch-enum"
+    void add(const Event &event)
+    {
+        if (const int request = m_index.requestOf(m_at); request >= 0 && !m_requests.contains(request))
+            return addForeign(event);
+        switch (event.kind) {
+        case EventKind::RequestSent: addRequest(event); break;
+        case EventKind::RequestQueued: addQueued(event); break;
+        case EventKind::RequestLost: addLostRequest(event); break;
+        case EventKind::MessageDoubled:
+        case EventKind::MessageHeld: addMessageFault(event); break;
+        case EventKind::RequestReceived: addReceipt(event); break;
+        case EventKind::Replied: addReply(event); break;
+        case EventKind::ClientTimedOut:
+        case EventKind::ClientBacksOff:
+        case EventKind::ClientGaveUp: addClientEvent(event); break;
+        case EventKind::StepBlocked: addLockWait(event); break;
+        case EventKind::StepDone: addStep(event); break;
+        case EventKind::CallSent: addCall(event); break;
+        case EventKind::CallAnswered: addCallAnswer(event); break;
+        case EventKind::Refunded: showEffects(addState(TimelineText::tr("reconciliation refunds a charge")), true); break;
+        case EventKind::ServiceEnded: addServiceEnd(event); break;
+        case EventKind::Killed:
+        case EventKind::WorkerEnded: event.powerCut ? addPowerCut(event) : addKill(event); break;
+        case EventKind::FileRead: event.cut ? addRestart(event) : addRecovery(event); break;
+        case EventKind::RecordsDeleted:
+        case EventKind::RecordsPurged: addDeletion(event); break;
+        case EventKind::ClockMoved:
+            addState((event.ms < 0 ? TimelineText::tr("the clock is set back by %1") : TimelineText::tr("the clock jumps by %1"))
+                         .arg(durationText(qAbs(event.ms))));
+            break;
+        case EventKind::FileChanged: showRows(addState(TimelineText::tr("another program changes the file"))); break;
+        case EventKind::Failed: addError(event); break;
+        case EventKind::RunStarted:
+        case EventKind::RunEnded: addIntegrityCheck(event); break;
+        // These have no row of their own.
+        case EventKind::FileOpReached: m_processes[event.worker].nextFileOp = fileOpLabel(event.ops.value(0)); break;
+        case EventKind::WorkFinished: endAttempt(m_processes[event.worker]); break;
+        case EventKind::WorkerStarted:
+        case EventKind::StepReached:
+        case EventKind::FilesSeen:
+        case EventKind::ServiceStarted:
+        case EventKind::KillPointMissed:
+        case EventKind::TrafficStopped: break;
+        }
+        if (!storedAt(m_at + 1).hasSameRows(m_shown)) // A lock had kept an earlier commit from being read.
+            showRows(addState(TimelineText::tr("the file is read again")));
+    }
+#pragma GCC diagnostic pop
+
+    // Lanes and rows
+
+    bool hasOwnLane(int client) const { return m_clients.contains(client); }
+    int clientLane(int client)
+    {
+        if (hasOwnLane(client))
+            return m_writer.lane({.kind = TraceLane::Kind::Client, .owner = client, .title = clientName(m_experiment, client)});
+        return m_writer.lane({.kind = TraceLane::Kind::Client,
+                              .owner = TraceLane::otherClients,
+                              .title = TimelineText::tr("%1 more").arg(m_experiment.clients - m_clients.size())});
+    }
+    TraceLane workerLane(int client) const
+    {
+        return {.kind = TraceLane::Kind::Worker,
+                .owner = client,
+                .title = m_experiment.design.isQueue() ? TimelineText::tr("consumer") : TimelineText::tr("worker")};
+    }
+    static TraceLane relayLane() { return {.kind = TraceLane::Kind::Relay, .title = TimelineText::tr("relay")}; }
+    int serviceLane(StepTarget service)
+    {
+        return m_writer.lane({.kind = TraceLane::Kind::Service, .owner = int(service), .title = serviceName(service)});
+    }
+    int serviceLane(const protocol::Call &call)
+    {
+        using enum protocol::Call::Kind;
+        return serviceLane(call.kind == Mail ? StepTarget::Email : call.kind == Charge ? StepTarget::Payments : StepTarget::Cache);
+    }
+
+    TraceRow &append(Kind kind, int lane, const QString &actor, const QString &caption)
+    {
+        m_rowOfEvent.insert(m_at, m_writer.lastRow() + 1);
+        return m_writer.append({kind, m_at, m_at, lane, actor, caption});
+    }
+    /// Makes the current event part of the last row.
+    TraceRow &extendLastRow()
+    {
+        m_rowOfEvent.insert(m_at, m_writer.lastRow());
+        m_writer.rows().last().lastEvent = m_at;
+        return m_writer.rows().last();
+    }
+    TraceRow &addState(const QString &caption) { return append(Kind::State, m_database, {}, caption); }
+    TraceRow &addForClient(Kind kind, const Event &event, const QString &caption)
+    {
+        TraceRow &row = append(kind, clientLane(event.client), clientName(m_experiment, event.client), caption);
+        std::tie(row.client, row.attempt) = std::tie(event.client, event.tryNo);
+        return row;
+    }
+    TraceRow &addForProcess(Kind kind, const Event &event, const QString &caption)
+    {
+        Process &process = m_processes[event.worker];
+        const bool isShared = process.client >= 0 && !hasOwnLane(process.client);
+        if (!process.isWorking) { // Another attempt may have its lane by now.
+            process.lane = isShared ? clientLane(process.client)
+                                    : m_writer.freeLane(event.relay ? relayLane()
+                                                                    : workerLane(process.client < 0 ? m_clients.value(0) : process.client));
+        }
+        TraceRow &row = append(kind, process.lane,
+                               isShared ? clientName(m_experiment, process.client) : processName(m_experiment, event), caption);
+        std::tie(row.client, row.attempt) = std::tie(process.client, process.attempt);
+        if (event.relay && !process.isWorking && kind != Kind::Kill) { // No message starts its pass.
+            process.isWorking = true;
+            setBar(process, Bar::Working);
+        }
+        return row;
+    }
+    void setBar(const Process &process, Bar state)
+    {
+        if (process.isWorking && (process.client < 0 || hasOwnLane(process.client)))
+            m_writer.setBar(process.lane, state);
+    }
+    void endAttempt(Process &process)
+    {
+        setBar(process, Bar::Idle);
+        process.isWorking = process.owesReply = process.hasUncommittedRows = false;
+    }
+
+    // What is stored
+
+    Stored storedAt(qsizetype position) const
+    {
+        Stored sum;
+        for (const int request : m_requests) {
+            const Stored one = m_index.storedAt(request, position);
+            sum = {.rows = {sum.rows.jobs + one.rows.jobs, sum.rows.records + one.rows.records},
+                   .isInProgress = sum.isInProgress || one.isInProgress,
+                   .hasExtraJob = sum.hasExtraJob || one.hasExtraJob,
+                   .unsent = sum.unsent + one.unsent,
+                   .emails = sum.emails + one.emails,
+                   .charges = sum.charges + one.charges};
+        }
+        return sum;
+    }
+    static void setChange(TraceRow &row, int lane, const QString &text, Change kind)
+    {
+        std::tie(row.target, row.change, row.changeKind) = std::tie(lane, text, kind);
+    }
+    /// Puts the rows after the current event into the database's lane.
+    void showRows(TraceRow &row)
+    {
+        const Event &event = m_events[m_at];
+        m_shown = storedAt(m_at + 1);
+        if (!event.intact || (event.changes && event.changes->rows.damage.any())) {
+            m_hasShownCorruption = true;
+            row.proof = TimelineText::tr("fails the integrity check");
+            row.provenAt = m_at + 1;
+            return setChange(row, m_database, TimelineText::tr("corrupt"), Change::Harmful);
+        }
+        setChange(row, m_database, rowCountText(m_shown.rows, m_shown.isInProgress),
+                  m_shown.hasExtraJob ? Change::Harmful : Change::Stored);
+    }
+    /// The same for a service.
+    void showEffects(TraceRow &row, bool areCharges)
+    {
+        const auto count = areCharges ? &Stored::charges : &Stored::emails;
+        const auto isRepeated = [&](int request) { return m_index.storedAt(request, m_at + 1).*count > 1; };
+        setChange(row, serviceLane(areCharges ? StepTarget::Payments : StepTarget::Email),
+                  (areCharges ? chargeCountText : emailCountText)(storedAt(m_at + 1).*count),
+                  std::ranges::any_of(m_requests, isRepeated) ? Change::Harmful : Change::Stored);
+    }
+    void showRollback(TraceRow &row) const { setChange(row, m_database, TimelineText::tr("rolled back"), Change::Unchanged); }
+
+    // Messages
+
+    static MessageKey keyOf(const Event &event, bool isReply) { return {event.client, event.tryNo, event.request->rid, isReply}; }
+    /// Whether the last row is the sending of this message, so that its fate belongs in the same row.
+    bool continuesMessage(const MessageKey &key)
+    {
+        return std::exchange(m_lastSent, {}) == std::optional(std::pair(key, m_writer.lastRow()));
+    }
+    QString captionOf(const Event &event) const
+    {
+        return requestCaption(m_experiment, event, m_now.assessment().requests().value(m_requests.value(0, -1)).request);
+    }
+    /// The lane of the other clients has no arrows, because their workers share it.
+    void setArrow(TraceRow &row, Arrow arrow, int worker = -1)
+    {
+        if (!hasOwnLane(row.client))
+            return;
+        worker = worker < 0 ? m_writer.lane(workerLane(row.client)) : worker;
+        const int client = clientLane(row.client);
+        std::tie(row.lane, row.target) = row.kind == Kind::Request ? std::pair(client, worker) : std::pair(worker, client);
+        row.arrow = arrow;
+    }
+
+    void addRequest(const Event &event)
+    {
+        const Stored before = storedAt(m_at), stored = storedAt(m_at + 1);
+        if (!stored.hasSameRows(m_shown))
+            showRows(addState(TimelineText::tr("rows of an earlier run")));
+        if (stored.emails > before.emails || stored.charges > before.charges)
+            showEffects(addState(TimelineText::tr("effects of an earlier run")), stored.charges > before.charges);
+        TraceRow &row = addForClient(Kind::Request, event, captionOf(event));
+        row.request = event.request->reference() + u'\n' + event.request->payload;
+        setArrow(row, Arrow::Sent);
+        if (event.ms > 0)
+            row.detail = TimelineText::tr("delayed by %1").arg(durationText(event.ms));
+        else
+            m_lastSent = {keyOf(event, false), m_writer.lastRow()};
+        m_queued += event.ms == 0 && !m_experiment.messages ? 1 : 0;
+    }
+
+    void addQueued(const Event &event)
+    {
+        const bool isSameRow = continuesMessage(keyOf(event, false));
+        TraceRow &row = isSameRow ? extendLastRow() : addForClient(Kind::Note, event, captionOf(event));
+        row.detail = TimelineText::tr("waits for a worker");
+        ++m_queued;
+    }
+
+    void addLostRequest(const Event &event)
+    {
+        const bool isSameRow = continuesMessage(keyOf(event, false));
+        TraceRow &row = isSameRow ? extendLastRow() : addForClient(Kind::Request, event, captionOf(event));
+        row.detail = TimelineText::tr("lost");
+        setArrow(row, Arrow::Lost);
+    }
+
+    void addMessageFault(const Event &event)
+    {
+        const QString message = event.reply ? replyCaption(m_experiment, *event.reply) : captionOf(event);
+        addForClient(Kind::Note, event, message).detail = event.kind == EventKind::MessageHeld
+                                                              ? TimelineText::tr("delayed in the network")
+                                                              : TimelineText::tr("duplicated in the network");
+    }
+
+    void addReceipt(const Event &event)
+    {
+        endAttempt(m_processes[event.worker]);
+        Process &process = m_processes[event.worker] = {};
+        if (!event.request || event.client < 0) // A relay's bar begins with its first step.
+            return;
+        const bool isOwn = hasOwnLane(event.client), isSameRow = continuesMessage(keyOf(event, false));
+        process = {.lane = isOwn ? m_writer.freeLane(workerLane(event.client)) : clientLane(event.client),
+                   .client = event.client,
+                   .attempt = event.tryNo,
+                   .rid = event.request->rid,
+                   .isWorking = true,
+                   .owesReply = true};
+        TraceRow &row = isSameRow ? extendLastRow() : addForClient(Kind::Request, event, captionOf(event));
+        if (isOwn)
+            row.detail = (isSameRow ? TimelineText::tr("to %1") : TimelineText::tr("reaches %1")).arg(processName(m_experiment, event));
+        else
+            row.detail = isSameRow ? TimelineText::tr("to a worker") : TimelineText::tr("reaches a worker");
+        setArrow(row, isSameRow ? Arrow::Delivered : Arrow::Arriving, process.lane);
+        setBar(process, Bar::Working);
+        m_queued = std::max(0, m_queued - 1);
+    }
+
+    void sendReply(const Event &event, Process &process)
+    {
+        const bool isQueue = m_experiment.design.isQueue() && event.facts->error.isEmpty();
+        TraceRow &row = addForProcess(Kind::Reply, event, isQueue ? TimelineText::tr("ack") : TimelineText::tr("reply"));
+        row.detail = TimelineText::tr("sent");
+        setArrow(row, Arrow::Sent, process.lane);
+        process.owesReply = false;
+        m_lastSent = {{process.client, process.attempt, process.rid, true}, m_writer.lastRow()};
+    }
+
+    void addReply(const Event &event)
+    {
+        const bool isSameRow = continuesMessage(keyOf(event, true));
+        TraceRow &row = isSameRow ? extendLastRow() : addForClient(Kind::Reply, event, {});
+        row.caption = replyCaption(m_experiment, *event.reply);
+        row.detail = event.lost   ? TimelineText::tr("lost")
+                     : event.late ? TimelineText::tr("too late, ignored")
+                     : isSameRow  ? QString()
+                                  : TimelineText::tr("arrives");
+        setArrow(row, event.lost ? Arrow::Lost : isSameRow ? Arrow::Delivered : Arrow::Arriving, isSameRow ? row.lane : -1);
+    }
+
+    void addClientEvent(const Event &event)
+    {
+        const bool isQueue = m_experiment.design.isQueue();
+        if (event.kind == EventKind::ClientTimedOut) {
+            const QString text = isQueue ? TimelineText::tr("no ack: timeout after %1") : TimelineText::tr("no reply: timeout after %1");
+            addForClient(Kind::Note, event, text.arg(durationText(m_experiment.policy.timeoutMs)));
+        } else if (event.kind == EventKind::ClientGaveUp) {
+            addForClient(Kind::Note, event, TimelineText::tr("gives up")).attempt = 0;
+        } else {
+            const bool isSameRow = m_rowOfEvent.value(m_at - 1, -2) == m_writer.lastRow() &&
+                                   m_writer.rows().constLast().client == event.client;
+            TraceRow &row = isSameRow ? extendLastRow() : addForClient(Kind::Note, event, TimelineText::tr("backs off"));
+            const QString wait = event.ms == 0 ? TimelineText::tr("no backoff")
+                                               : TimelineText::tr("waits %1").arg(durationText(event.ms));
+            row.detail = joinedDetails(row.detail, wait);
+        }
+    }
+
+    // Steps
+
+    const QList<Step> &stepsOf(const Event &event) const
+    {
+        return event.relay ? m_experiment.design.relay : m_experiment.designOfTry(event.tryNo).steps;
+    }
+    Step stepOf(const Event &event) const { return stepsOf(event).value(event.step, Step::Reply); }
+    QString stepCaption(const Event &event) const { return stepLine(m_experiment.design, stepOf(event)); }
+
+    void addLockWait(const Event &event)
+    {
+        const int limit = m_experiment.file.lockWaitMs;
+        addForProcess(Kind::Step, event, stepCaption(event)).detail =
+            limit > 0 ? TimelineText::tr("waits for the lock, up to %1").arg(durationText(limit)) : TimelineText::tr("locked");
+    }
+
+    void addStep(const Event &event)
+    {
+        const protocol::StepDone &facts = *event.facts;
+        const Step step = stepOf(event);
+        const bool hasFailed = !facts.error.isEmpty();
+        if (step != Step::Reply)
+            addStepRow(event, step);
+        Process &process = m_processes[event.worker];
+        setBar(process, facts.inTransaction ? Bar::InTransaction : Bar::Working);
+        if (process.owesReply && (step == Step::Reply || hasFailed))
+            sendReply(event, process);
+        if (hasFailed || event.step + 1 >= stepsOf(event).size() || (step == Step::PickMessage && !facts.message))
+            endAttempt(process);
+    }
+
+    void addStepRow(const Event &event, Step step)
+    {
+        const protocol::StepDone &facts = *event.facts;
+        const int callRow = std::exchange(m_processes[event.worker].callRow, -1);
+        const bool hadRows = m_processes[event.worker].hasUncommittedRows;
+        const bool hasRows = hadRows || (writesFile(step) && (facts.job || facts.record || facts.message));
+        const bool isUndone = facts.rolledBack || !facts.error.isEmpty();
+        m_processes[event.worker].hasUncommittedRows = hasRows && facts.inTransaction;
+        if (callRow >= 0) { // Its row has the service's answer.
+            m_rowOfEvent.insert(m_at, callRow);
+            if (callRow == m_writer.lastRow())
+                extendLastRow();
+            if (hadRows && isUndone)
+                showRollback(addForProcess(Kind::Step, event, QStringLiteral("ROLLBACK")));
+            return;
+        }
+        TraceRow &row = addForProcess(Kind::Step, event, stepCaption(event));
+        row.detail = stepResult(step, facts);
+        if (hadRows && isUndone)
+            showRollback(row);
+        else if (hasRows && !facts.inTransaction && !isUndone)
+            showCommit(row, event, step);
+    }
+
+    void showCommit(TraceRow &row, const Event &event, Step step)
+    {
+        showRows(row);
+        row.arrow = Arrow::Delivered;
+        const bool setsValue = stepsOf(event).contains(Step::SetValue);
+        if (!event.changes || event.changes->rows.isEmpty()) // It wrote the same values, or the file could not be read yet.
+            row.change = TimelineText::tr("committed");
+        else if (step == Step::MarkSent)
+            row.change = TimelineText::tr("marked as sent");
+        else if (setsValue && !event.changes->rows.jobsAdded.isEmpty())
+            row.change = valueText(event.changes->rows.jobsAdded.constLast().payload);
+        if (m_experiment.fault.cutsPower() || m_experiment.cutAfterRequests > 0 || m_now.hasLostPower())
+            row.detail = joinedDetails(row.detail, syncResult(event.facts->ops));
+    }
+
+    // Services
+
+    void addCall(const Event &event)
+    {
+        m_service = serviceLane(*event.call);
+        TraceRow &row = addForProcess(Kind::Step, event, stepCaption(event));
+        row.target = m_service;
+        row.arrow = Arrow::Sent;
+        m_processes[event.worker].callRow = m_writer.lastRow();
+    }
+
+    void addCallAnswer(const Event &event)
+    {
+        if (event.worker < 0) {
+            TraceRow &row = addState(TimelineText::tr("reconciliation requests a charge"));
+            return showAnswer(row, event);
+        }
+        Process &process = m_processes[event.worker];
+        const bool isSameRow = process.callRow >= 0 && process.callRow == m_writer.lastRow();
+        TraceRow &row = isSameRow           ? extendLastRow()
+                        : process.isWorking ? addForProcess(Kind::Step, event, stepCaption(event))
+                                            : addState(TimelineText::tr("the service handles the last call"));
+        process.callRow = process.isWorking ? m_writer.lastRow() : -1;
+        row.target = serviceLane(*event.call);
+        if (row.kind == Kind::Step)
+            row.arrow = event.callAnswer->error.isEmpty() ? Arrow::Delivered : isSameRow ? Arrow::Lost : Arrow::None;
+        showAnswer(row, event);
+    }
+
+    void showAnswer(TraceRow &row, const Event &event)
+    {
+        const protocol::CallAnswer &answer = *event.callAnswer;
+        if (!answer.error.isEmpty())
+            row.detail = failedCallResult(answer);
+        else if (const QString text = callAnswerText(*event.call, answer); !text.isEmpty())
+            setChange(row, serviceLane(*event.call), text,
+                      event.call->kind == protocol::Call::Kind::Keep ? Change::Stored : Change::Unchanged);
+        else
+            showEffects(row, event.call->kind == protocol::Call::Kind::Charge);
+    }
+
+    void addServiceEnd(const Event &event)
+    {
+        const int lane = event.call ? serviceLane(*event.call) : m_service;
+        TraceRow &row = append(Kind::Kill, lane, {}, TimelineText::tr("the service crashes"));
+        const Stored before = storedAt(m_at), after = storedAt(m_at + 1);
+        if (after.emails != before.emails || after.charges != before.charges)
+            showEffects(row, after.charges != before.charges);
+        else if (event.outside && event.outside->rows.forgotten)
+            setChange(row, serviceLane(StepTarget::Cache), TimelineText::tr("cache cleared"), Change::Stored);
+        else if (event.outside && !event.outside->numberOrigins.isEmpty() && m_isWholeRun)
+            setChange(row, lane, TimelineText::tr("key cached"), Change::Stored);
+    }
+
+    // Crashes and other faults
+
+    /// Where the event's process was when it died.
+    QString placeOfCrash(const Event &event)
+    {
+        const Process process = m_processes.value(event.worker);
+        const bool isAtStep = process.isWorking || (event.relay && process.lane < 0);
+        if (!isAtStep || event.step < 0 || event.step >= stepsOf(event).size())
+            return event.powerCut ? QString() : TimelineText::tr("while idle");
+        if (event.op >= 0)
+            return TimelineText::tr("inside %1, before %2").arg(stepCaption(event), process.nextFileOp);
+        return (process.callRow >= 0 ? TimelineText::tr("during %1") : TimelineText::tr("before %1")).arg(stepCaption(event));
+    }
+
+    void addKill(const Event &event)
+    {
+        const QString place = placeOfCrash(event);
+        addForProcess(Kind::Kill, event,
+                      event.kind == EventKind::WorkerEnded ? TimelineText::tr("exited")
+                      : event.byHand                       ? TimelineText::tr("killed manually")
+                                                           : TimelineText::tr("killed"))
+            .detail = place;
+        Process &process = m_processes[event.worker];
+        m_lastKill = {m_writer.lastRow(), event.op >= 0,
+                      process.hasUncommittedRows || (event.op >= 0 && writesFile(stepOf(event)))};
+        endAttempt(process);
+    }
+
+    /// The first read after a kill shows whether its transaction was rolled back.
+    void addRecovery(const Event &event)
+    {
+        if (std::exchange(m_lastKill.row, -2) != m_writer.lastRow())
+            return;
+        TraceRow &row = extendLastRow();
+        const bool hasCommitted = m_lastKill.wasInsideStep && m_isWholeRun && event.changes && !event.changes->rows.isEmpty();
+        if (m_lastKill.wasInsideStep)
+            row.detail = joinedDetails(row.detail, recoveryResult(m_experiment, event));
+        if (hasCommitted || !event.intact || (m_lastKill.wasInsideStep && !storedAt(m_at + 1).hasSameRows(m_shown)))
+            showRows(row);
+        else if (m_lastKill.hadUncommittedRows && (event.changes || !m_lastKill.wasInsideStep))
+            showRollback(row);
+    }
+
+    void addPowerCut(const Event &event)
+    {
+        TraceRow &row = append(Kind::PowerCut, m_database, {}, TimelineText::tr("power cut (simulated)"));
+        row.detail = joinedDetails(placeOfCrash(event), m_queued > 0 ? TimelineText::tr("waiting requests are lost") : QString());
+        m_writer.endAllBars();
+        m_processes.clear();
+        m_queued = 0;
+    }
+
+    void addRestart(const Event &event)
+    {
+        const Stored before = m_shown;
+        TraceRow &row = addState(TimelineText::tr("restart"));
+        showRows(row);
+        if (m_hasShownCorruption)
+            return;
+        const bool losesValue = m_isWholeRun && event.changes && !event.changes->rows.jobsRemoved.isEmpty() &&
+                                event.changes->rows.jobsAdded.isEmpty();
+        const bool losesRows = losesValue || m_shown.rows.jobs < before.rows.jobs || m_shown.rows.records < before.rows.records;
+        row.detail = joinedDetails(recoveryResult(m_experiment, event), losesRows ? TimelineText::tr("a commit is lost") : QString());
+    }
+
+    void addDeletion(const Event &event)
+    {
+        const bool isExpiry = event.kind == EventKind::RecordsPurged;
+        const bool clearsCache = event.outside && event.outside->rows.forgotten;
+        const QString time = !isExpiry ? QString()
+                                       : TimelineText::tr("at %1; kept for %2")
+                                             .arg(durationText(event.labMs / 1000 * 1000),
+                                                  durationText(m_experiment.keepSeconds.value_or(0) * 1000));
+        if (event.worker >= 0) {
+            addState(TimelineText::tr("the keys in the memory of %1 expire").arg(processName(m_experiment, event))).detail = time;
+        } else if (!clearsCache || (event.changes && !event.changes->rows.isEmpty())) {
+            TraceRow &row = addState(isExpiry ? TimelineText::tr("records expire") : TimelineText::tr("the records are deleted"));
+            row.detail = time;
+            showRows(row);
+        }
+        if (clearsCache) {
+            TraceRow &row = addState(isExpiry ? TimelineText::tr("cached keys expire") : TimelineText::tr("the keys are deleted"));
+            row.detail = time;
+            setChange(row, serviceLane(StepTarget::Cache), TimelineText::tr("cache cleared"), Change::Stored);
+        }
+    }
+
+    void addError(const Event &event)
+    {
+        constexpr qsizetype maxLength = 200;
+        TraceRow &row = event.worker < 0 ? addState(TimelineText::tr("error"))
+                                         : addForProcess(Kind::Note, event, TimelineText::tr("error"));
+        row.detail = inOneLine(event.error->text(), maxLength);
+        if (event.worker >= 0)
+            endAttempt(m_processes[event.worker]);
+    }
+
+    void addIntegrityCheck(const Event &event)
+    {
+        if (!m_hasShownCorruption && (!event.intact || (event.changes && event.changes->rows.damage.any())))
+            showRows(addState(TimelineText::tr("the file is checked")));
+    }
+
+    /// Another request's event, which changed the traced rows or is the cause of their harm.
+    void addForeign(const Event &event)
+    {
+        const RequestAssessment &other = m_now.assessment().requests()[m_index.requestOf(m_at)];
+        const QString name = inOneLine(other.request.rid, 24);
+        if (event.kind == EventKind::Killed || event.kind == EventKind::WorkerEnded) {
+            addState(TimelineText::tr("%1 is killed").arg(processName(m_experiment, event))).detail =
+                TimelineText::tr("while it handles %1").arg(name);
+            return;
+        }
+        const bool commits = event.kind == EventKind::StepDone && event.changes &&
+                             m_experiment.design.steps.contains(Step::SetValue);
+        if (commits || !storedAt(m_at + 1).hasSameRows(m_shown))
+            showRows(addState(commits ? TimelineText::tr("%1 commits").arg(name) : TimelineText::tr("the file is read again")));
+    }
+
+    const QList<Event> &m_events;
+    const TraceIndex &m_index;
+    const Moment &m_now;
+    const Experiment &m_experiment;
+    QList<int> m_requests;
+    bool m_isWholeRun;
+    QList<int> m_clients; ///< Those with their own lanes.
+
+    TraceWriter m_writer;
+    int m_database = 0, m_service = 0; ///< Lanes. The service is the one that was called last.
+    int m_at = 0;                      ///< The current event.
+    QHash<int, int> m_rowOfEvent;
+    QHash<int, Process> m_processes;
+    std::optional<std::pair<MessageKey, int>> m_lastSent; ///< With its row.
+    int m_queued = 0;                                     ///< Requests that wait for a worker.
+    struct LastKill
+    {
+        int row = -2;
+        bool wasInsideStep = false;
+        bool hadUncommittedRows = false;
+    } m_lastKill;
+    Stored m_shown; ///< The latest in the database's lane.
+    bool m_hasShownCorruption = false;
+};
+
+} // namespace
+
+RunTrace buildTrace(const QList<Event> &events, const TraceIndex &index, const Moment &now, const TraceOptions &options)
+{
+    return RunTraceBuilder(events, index, now, options).build();
+}
+
+RunTrace buildTrace(const Recording &run, const TraceOptions &options)
+{
+    Moment now(run.experiment);
+    TraceIndex index;
+    for (const Event &event : run.events) {
+        now.apply(event);
+        index.add(event, now);
+    }
+    return buildTrace(run.events, index, now, options);
+}
+
+} // namespace retrylab

@@ -1,0 +1,86 @@
+#include "trace/traceindex.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+void TraceIndex::add(const Event &event, const Moment &after)
+{
+    const int index = int(m_requestOfEvent.size());
+    const Assessment &assessment = after.assessment();
+    m_requests.resize(assessment.requestCount());
+    const int request = attribute(event, after);
+    m_requestOfEvent << request;
+    if (request >= 0)
+        m_requests[request].events << index;
+    else if (event.kind != EventKind::WorkerStarted && event.kind != EventKind::FilesSeen) // Frequent, and without a row.
+        m_sharedEvents << index;
+    for (const int changed : assessment.changedRequests()) {
+        const RequestAssessment &now = assessment.requests()[changed];
+        const Evidence &evidence = now.evidence;
+        const Stored stored{.rows = now.rows,
+                            .isInProgress = evidence.inProgress > 0,
+                            .hasExtraJob = evidence.jobs > 1 || evidence.itemsRepeated > 0 || evidence.reusesKey,
+                            .unsent = evidence.unsent,
+                            .emails = evidence.mails,
+                            .charges = evidence.charges};
+        if (stored == storedAt(changed, index + 1))
+            continue;
+        m_requests[changed].changes.append({index, stored});
+        if (changed != request)
+            m_requests[changed].events << index;
+    }
+}
+
+int TraceIndex::attribute(const Event &event, const Moment &after)
+{
+    const Assessment &assessment = after.assessment();
+    if (event.powerCut || event.cut) {
+        m_sentMessages = 0;
+        return -1;
+    }
+    switch (event.kind) {
+    case EventKind::RequestSent: return m_requestOfClient[event.client] = assessment.indexOf(*event.request);
+    case EventKind::RequestQueued:
+    case EventKind::RequestLost:
+    case EventKind::MessageDoubled:
+    case EventKind::MessageHeld:
+    case EventKind::Replied: return assessment.indexOf(*event.request);
+    case EventKind::ClientTimedOut:
+    case EventKind::ClientBacksOff:
+    case EventKind::ClientGaveUp: return m_requestOfClient.value(event.client, -1);
+    case EventKind::RequestReceived:
+        return m_requestOfWorker[event.worker] = event.request ? assessment.indexOf(*event.request) : requestOfNextMessage(after);
+    case EventKind::StepDone:
+        if (event.relay && event.facts->message)
+            m_requestOfWorker[event.worker] = assessment.indexOfWorker(event.worker);
+        break;
+    case EventKind::Killed:
+    case EventKind::WorkerEnded: return m_requestOfLastKill = m_requestOfWorker.value(event.worker, -1);
+    case EventKind::FileRead: return m_requestOfLastKill;
+    case EventKind::WorkerStarted:
+    case EventKind::RecordsPurged: return -1;
+    default: break;
+    }
+    return m_requestOfWorker.value(event.worker, -1);
+}
+
+/// A relay's pass belongs to the oldest unsent message, until it has selected one.
+int TraceIndex::requestOfNextMessage(const Moment &after)
+{
+    const QList<Moment::Message> &outbox = after.outbox();
+    while (m_sentMessages < outbox.size() && outbox[m_sentMessages].row.sentAt)
+        ++m_sentMessages;
+    return m_sentMessages < outbox.size() ? after.assessment().indexOf(outbox[m_sentMessages].origin) : -1;
+}
+
+TraceIndex::Stored TraceIndex::storedAt(int request, qsizetype position) const
+{
+    if (request < 0 || request >= m_requests.size())
+        return {};
+    const auto &changes = m_requests[request].changes;
+    const auto later = std::ranges::lower_bound(changes, position, {}, &std::pair<int, Stored>::first);
+    return later == changes.begin() ? Stored() : std::prev(later)->second;
+}
+
+} // namespace retrylab

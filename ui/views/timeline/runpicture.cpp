@@ -1,0 +1,67 @@
+#include "views/timeline/runpicture.h"
+
+#include "trace/tracescope.h"
+#include "views/timeline/model/timelinemodel.h"
+#include "views/timeline/requestscene.h"
+#include "views/timeline/systemscene.h"
+#include "views/timeline/trafficscene.h"
+
+namespace retrylab {
+
+/// Opening a file is a run without clients. It has rows only if something happens to that file.
+bool RunPicture::isBeforeFirstRun() const
+{
+    return !model || model->eventCount() == 0 || (model->experiment().clients == 0 && trace().rows.isEmpty());
+}
+
+Moment RunPicture::lastKnownMoment() const
+{
+    return model->momentAt(hidesLaterRows ? position : RunTrace::end);
+}
+
+bool RunPicture::hasTrace() const
+{
+    if (isBeforeFirstRun())
+        return false;
+    const Experiment &experiment = model->experiment();
+    const bool isSelected = selectedRequest >= 0 && selectedRequest < model->requests().rows().size();
+    const bool showsHistogram = traffic.showsHistogram == true && hasTrafficPicture(experiment);
+    return isSelected || (hasFewRequests(experiment) && !showsHistogram);
+}
+
+bool RunPicture::hasOverview() const
+{
+    return !hasTrace() || hasSeveralOperations(lastKnownMoment());
+}
+
+int RunPicture::tracedRequest() const
+{
+    if (!model || model->eventCount() == 0)
+        return -1;
+    const Moment known = lastKnownMoment();
+    if (selectedRequest >= 0 && selectedRequest < model->requests().rows().size())
+        return selectedRequest;
+    return expectedRequest >= 0 && expectedRequest < known.assessment().requestCount() ? expectedRequest : defaultRequest(known);
+}
+
+RunTrace RunPicture::trace() const
+{
+    TraceOptions options = traceOptions;
+    options.request = tracedRequest();
+    return model->trace(lastKnownMoment(), options);
+}
+
+Scene RunPicture::overview(const SceneFont &font, SceneOptions options) const
+{
+    if (options.size.width() < font.em() || !hasOverview())
+        return {};
+    if (isBeforeFirstRun())
+        return layOutSystem(font, options);
+    options.position = std::min<qsizetype>(position, model->eventCount());
+    options.fileName = traceOptions.fileName;
+    options.traffic = traffic;
+    options.traffic.canKill = traffic.canKill && options.isInteractive;
+    return hasTrace() ? layOutRequestHeading(*model, font, options, tracedRequest()) : layOutTraffic(*model, font, options);
+}
+
+} // namespace retrylab

@@ -1,0 +1,36 @@
+#pragma once
+
+#include "trace/runtracebuilder.h"
+#include "views/timeline/scene.h"
+
+namespace retrylab {
+
+class TimelineModel;
+
+/// Decides what is drawn of a run, for the window, figures and slides: the trace of one request, an overview of all, or both.
+struct RunPicture
+{
+    const TimelineModel *model = nullptr;
+    qsizetype position = RunTrace::end;
+    bool hidesLaterRows = false; ///< Otherwise the rows after `position` are there to be selected.
+    int selectedRequest = -1;    ///< By its number in the assessment.
+    int expectedRequest = -1;    ///< The default of a presented run, whose trace must not change between clicks.
+    TrafficOptions traffic = {};
+    TraceOptions traceOptions = {};
+
+    /// False before the first run, and for traffic until a request is selected.
+    bool hasTrace() const;
+    bool hasOverview() const;
+    /// The selected request, or the default one. -1 before the first is sent.
+    int tracedRequest() const;
+
+    RunTrace trace() const;
+    /// With a trace, it is only as high as it has to be: the cells of the requests, and the title of the traced one.
+    Scene overview(const SceneFont &font, SceneOptions options) const;
+
+private:
+    bool isBeforeFirstRun() const;
+    Moment lastKnownMoment() const;
+};
+
+} // namespace retrylab

@@ -1,0 +1,244 @@
+#include "views/trace/tracelayout.h"
+
+#include "support/i18n/contexts.h"
+#include "trace/tracecaptions.h"
+
+#include <QTextBoundaryFinder>
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+
+namespace retrylab {
+
+namespace {
+
+using TraceStyle = TraceFont::Style;
+
+// In units of the font size.
+constexpr qreal kTraceLine = 1.25, kTraceHeader = 1.55, kTraceTextGap = 0.6, kCaptionIndent = 0.95, kThinLanePitch = 1.05;
+constexpr qreal kMinCaptionRoom = 13, kRoomyCaption = 21, kMaxLaneSpread = 2.2, kChangePadding = 0.9;
+
+qreal laneWidth(const TraceLane &lane, const TraceFont &font)
+{
+    const qreal title = font.width(lane.title) + font.size() * kTraceTextGap;
+    if (!lane.storesData())
+        return std::max(title, 2.2 * font.size());
+    const QString usual = lane.kind == TraceLane::Kind::Database ? rowCountText({2, 2}) : chargeCountText(2);
+    return std::max(title, font.width(usual, TraceStyle::Bold) + font.size() * (kChangePadding + 0.4));
+}
+
+/// Fills lines with texts, from left to right.
+class TextFlow
+{
+public:
+    TextFlow(const TraceFont &font, qreal left, qreal firstRight, qreal right, qreal firstCentre)
+        : m_font(font), m_left(left), m_right(right), m_limit(firstRight), m_x(left), m_centre(firstCentre)
+    {
+    }
+
+    /// Keeps the text together if any line has room for it.
+    void add(TraceLayout::Text text)
+    {
+        if (m_x > m_left && m_x + widthOf(text) > m_limit)
+            breakLine();
+        while (m_x + widthOf(text) > m_limit && text.text.size() > 1) {
+            TraceLayout::Text head = text;
+            head.text.truncate(fittingLength(text));
+            text.text = text.text.sliced(head.text.size()).trimmed();
+            place(head);
+            if (text.text.isEmpty())
+                return;
+            breakLine();
+        }
+        place(text);
+    }
+    void breakLine()
+    {
+        ++m_lines;
+        m_x = m_left;
+        m_limit = m_right;
+        m_centre += m_font.size() * kTraceLine;
+    }
+
+    const QList<TraceLayout::Text> &texts() const { return m_texts; }
+    int lines() const { return m_lines; }
+    QPointF end() const { return {m_x, m_centre}; }
+
+private:
+    qreal widthOf(const TraceLayout::Text &text) const { return m_font.width(text.text, text.style); }
+
+    /// Up to a space if possible, and never zero.
+    qsizetype fittingLength(const TraceLayout::Text &text) const
+    {
+        QTextBoundaryFinder finder(QTextBoundaryFinder::Grapheme, text.text);
+        qsizetype length = finder.toNextBoundary(), word = 0;
+        while (finder.toNextBoundary() > 0 && m_x + m_font.width(text.text.first(finder.position()), text.style) <= m_limit) {
+            length = finder.position();
+            word = length < text.text.size() && text.text[length] == u' ' ? length : word;
+        }
+        return word > 0 ? word : length;
+    }
+
+    void place(TraceLayout::Text text)
+    {
+        const qreal height = m_font.size() * kTraceLine;
+        text.rect = QRectF(m_x, m_centre - height / 2, widthOf(text), height);
+        m_x = text.rect.right() + m_font.size() * kTraceTextGap;
+        m_texts << text;
+    }
+
+    const TraceFont &m_font;
+    qreal m_left, m_right, m_limit, m_x, m_centre;
+    int m_lines = 1;
+    QList<TraceLayout::Text> m_texts;
+};
+
+} // namespace
+
+TraceLayout::TraceLayout(RunTrace trace, TraceFont font, qreal width, qreal pitch, const RunTrace &expected)
+    : m_trace(std::move(trace)), m_font(std::move(font)), m_width(width), m_rowHeight(std::floor(pitch * m_font.size())),
+      m_isThin(width < wideWidth(m_trace.lanes, m_font)), m_rowTops{0}
+{
+    m_namesActors = m_isThin && std::ranges::count_if(m_trace.lanes, std::not_fn(&TraceLane::storesData)) > 2;
+    placeLanes();
+    placeHeader();
+    const bool hasSameLanes = expected.lanes.size() == m_trace.lanes.size();
+    for (int index = 0; index < m_trace.rows.size(); ++index) {
+        const int later = hasSameLanes && index < expected.rows.size() ? layOutRow(expected.rows[index]).lines : 1;
+        m_rowTops << m_rowTops.constLast() + m_rowHeight +
+                         std::ceil((std::max(row(index).lines, later) - 1) * m_font.size() * kTraceLine);
+    }
+}
+
+qreal TraceLayout::wideWidth(const QList<TraceLane> &lanes, const TraceFont &font)
+{
+    qreal width = kMinCaptionRoom * font.size();
+    for (const TraceLane &lane : lanes)
+        width += laneWidth(lane, font);
+    return width;
+}
+
+qreal TraceLayout::pitchFor(qreal height) const
+{
+    const qreal spare = (height - this->height()) / qreal(std::max<qsizetype>(1, m_trace.rows.size()));
+    return std::clamp((std::floor(m_rowHeight + spare) + 0.01) / m_font.size(), minPitch, maxPitch);
+}
+
+void TraceLayout::placeLanes()
+{
+    const QList<TraceLane> &lanes = m_trace.lanes;
+    const qreal unit = m_font.size();
+    m_laneX.resize(lanes.size());
+    if (m_isThin) {
+        const qreal pitch = std::min(kThinLanePitch * unit, m_width * 0.4 / qreal(std::max<qsizetype>(1, lanes.size())));
+        for (int lane = 0; lane < lanes.size(); ++lane)
+            m_laneX[lane] = 0.8 * unit + lane * pitch;
+        return;
+    }
+    // Room that the captions do not need makes the arrows longer.
+    const auto actors = std::ranges::count_if(lanes, std::not_fn(&TraceLane::storesData));
+    const qreal spare = m_width - wideWidth(lanes, m_font) - (kRoomyCaption - kMinCaptionRoom) * unit;
+    const qreal spread = std::clamp(spare / qreal(std::max<qsizetype>(1, actors)), 0.0, kMaxLaneSpread * unit);
+    qreal left = 0.2 * unit, right = m_width;
+    for (int lane = 0; lane < actors; ++lane) {
+        m_laneX[lane] = left + laneWidth(lanes[lane], m_font) / 2;
+        left += laneWidth(lanes[lane], m_font) + spread;
+    }
+    for (qsizetype lane = lanes.size() - 1; lane >= actors; --lane) {
+        m_laneX[lane] = right - laneWidth(lanes[lane], m_font) / 2;
+        right -= laneWidth(lanes[lane], m_font);
+    }
+}
+
+void TraceLayout::placeHeader()
+{
+    const qreal unit = m_font.size();
+    m_headerHeight = std::ceil(kTraceHeader * unit);
+    TextFlow legend(m_font, 0.3 * unit, m_width, m_width, m_headerHeight / 2 - 0.1 * unit);
+    for (int index = 0; index < m_trace.lanes.size(); ++index) {
+        const TraceLane &lane = m_trace.lanes[index];
+        const qreal width = m_font.width(lane.title);
+        if (m_isThin) // In the order of the lanes.
+            legend.add({lane.title + (index + 1 < m_trace.lanes.size() ? QStringLiteral(",") : QString())});
+        if (!lane.isShown)
+            continue;
+        m_header << (m_isThin ? legend.texts().constLast()
+                              : Text{.text = lane.title, .rect = {m_laneX[index] - width / 2, 0, width, kTraceLine * unit}});
+    }
+    m_headerHeight += std::ceil((legend.lines() - 1) * unit * kTraceLine);
+}
+
+qreal TraceLayout::captionX(const TraceRow &row) const
+{
+    const QList<TraceLane> &lanes = m_trace.lanes;
+    int lane = row.isMessage() ? std::max(row.lane, row.target) : row.lane;
+    if (m_isThin)
+        lane = int(lanes.size()) - 1;
+    else if (lanes[lane].storesData() || row.kind == TraceRow::Kind::State || row.kind == TraceRow::Kind::PowerCut)
+        lane = std::min(1, int(lanes.size()) - 1);
+    return m_laneX[lane] + kCaptionIndent * m_font.size();
+}
+
+/// It is centred on its lane, and grows to the left if its text is long.
+QRectF TraceLayout::changeBox(const TraceRow &row) const
+{
+    if (row.change.isEmpty())
+        return {};
+    const qreal unit = m_font.size(), height = std::min(m_rowHeight - 2, 1.5 * unit);
+    const qreal needed = m_font.width(row.change, row.changeKind == TraceRow::Change::Harmful ? TraceStyle::Bold : TraceStyle::Regular) +
+                         kChangePadding * unit;
+    const qreal usual = m_isThin ? 0 : laneWidth(m_trace.lanes[row.target], m_font) - 0.4 * unit;
+    const qreal right = m_isThin ? m_width - 0.2 * unit : m_laneX[row.target] + usual / 2, width = std::max(needed, usual);
+    return {right - width, (m_rowHeight - height) / 2, width, height};
+}
+
+QList<TraceLayout::Text> TraceLayout::textsOf(const TraceRow &row) const
+{
+    using Kind = TraceRow::Kind;
+    const bool isBold = row.isMessage() || row.kind == Kind::Kill || row.kind == Kind::PowerCut || row.kind == Kind::Group;
+    QList<Text> texts{{m_namesActors ? row.actor : QString()},
+                      {row.line > 0 ? TimelineText::tr("line %1").arg(row.line) : QString()},
+                      {row.caption, Text::Role::Caption,
+                       isBold                   ? TraceStyle::Bold
+                       : row.kind == Kind::Step ? TraceStyle::Code
+                                                : TraceStyle::Regular},
+                      {row.detail, Text::Role::Detail},
+                      {row.proof, Text::Role::Proof}};
+    texts.removeIf([](const Text &text) { return text.text.isEmpty(); });
+    return texts;
+}
+
+TraceLayout::Row TraceLayout::layOutRow(const TraceRow &row) const
+{
+    const qreal unit = m_font.size(), left = captionX(row), right = m_width - 0.2 * unit;
+    const QList<Text> texts = textsOf(row);
+    Row result{.texts = {}, .change = changeBox(row)};
+    qreal firstRight = right;
+    if (!result.change.isNull())
+        firstRight = result.change.left() - 0.4 * unit;
+    else if (const int store = std::max(row.lane, row.target); !m_isThin && row.kind != TraceRow::Kind::State &&
+                                                               row.kind != TraceRow::Kind::PowerCut &&
+                                                               m_trace.lanes[store].storesData())
+        firstRight = m_laneX[store] - 3 * unit; // An unanswered call, or a crash of the service.
+    const bool isCrowded = !texts.isEmpty() && left + m_font.width(texts.constFirst().text, texts.constFirst().style) > firstRight;
+    TextFlow flow(m_font, left, isCrowded ? right : firstRight, right, m_rowHeight / 2);
+    for (const Text &text : texts)
+        flow.add(text);
+    if (isCrowded && !result.change.isNull()) { // The box goes below the text.
+        if (flow.end().x() > result.change.left())
+            flow.breakLine();
+        result.change.translate(0, flow.end().y() - m_rowHeight / 2);
+    }
+    result.texts = flow.texts();
+    result.lines = flow.lines();
+    return result;
+}
+
+int TraceLayout::endOfRows(int first, qreal height) const
+{
+    const auto beyond = std::ranges::upper_bound(m_rowTops, m_rowTops[first] + height + 0.01);
+    return std::min(std::max(int(beyond - m_rowTops.begin()) - 1, first + 1), int(m_trace.rows.size()));
+}
+
+} // namespace retrylab

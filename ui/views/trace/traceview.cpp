@@ -1,0 +1,260 @@
+#include "views/trace/traceview.h"
+
+#include "widgets/theme.h"
+
+#include <QHelpEvent>
+#include <QPainter>
+#include <QScrollBar>
+#include <QToolTip>
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+constexpr qreal kTraceMargin = 3;
+constexpr qreal kHiddenRowsLine = 1.5;                      ///< In units of the font size.
+constexpr int kLargestAudienceText = 21, kSmallestAudienceText = 16; ///< In pixels, in a window of 1280 by 720.
+} // namespace
+
+TraceView::TraceView(QWidget *parent) : QAbstractScrollArea(parent), m_font(font())
+{
+    setFrameShape(QFrame::NoFrame);
+    setFocusPolicy(Qt::StrongFocus);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    viewport()->setAttribute(Qt::WA_OpaquePaintEvent);
+    retranslate();
+}
+
+void TraceView::setTrace(const RunTrace &trace, qsizetype eventCount, bool isFinished)
+{
+    m_trace = trace;
+    m_eventCount = eventCount;
+    m_isFinished = isFinished;
+    m_hasPickedRow = false;
+    m_currentRow = m_trace.rowAt(m_state.position);
+    relayOut();
+}
+
+void TraceView::setPosition(qsizetype position)
+{
+    if (std::exchange(m_state.position, position) == position)
+        return;
+    m_hasPickedRow = false;
+    m_currentRow = m_trace.rowAt(position);
+    reveal();
+}
+
+void TraceView::setPresented(const std::optional<RunTrace> &expected)
+{
+    if (!expected && !m_expected)
+        return;
+    m_expected = expected;
+    relayOut();
+}
+
+void TraceView::setSelectedAttempt(int client, int attempt)
+{
+    m_state.selectedClient = client;
+    m_state.selectedAttempt = attempt;
+    viewport()->update();
+}
+
+void TraceView::setFirstDifference(int event)
+{
+    m_differingEvent = event;
+    viewport()->update();
+}
+
+/// The scroll bar always has its room, so that nothing moves when it appears.
+qreal TraceView::traceWidth() const
+{
+    return std::max(1.0, contentsRect().width() - verticalScrollBar()->sizeHint().width() - kTraceMargin);
+}
+
+TraceLayout TraceView::presentedLayout(const RunTrace &expected) const
+{
+    const qreal scale = std::min(window()->width() / 1280.0, window()->height() / 720.0);
+    const qreal room = contentsRect().height() - kTraceMargin;
+    const int smallest = std::max(8, int(kSmallestAudienceText * scale));
+    QFont sized = font();
+    for (int pixels = std::max(smallest, int(kLargestAudienceText * scale));; --pixels) {
+        sized.setPixelSize(pixels);
+        const TraceLayout whole(expected, TraceFont(sized), traceWidth(), TraceLayout::minPitch);
+        if (whole.height() <= room || pixels == smallest) {
+            const qreal pitch = expected.rows.isEmpty() ? TraceLayout::minPitch : whole.pitchFor(room);
+            return {m_trace, whole.font(), traceWidth(), pitch, expected};
+        }
+    }
+}
+
+const TraceLayout &TraceView::traceLayout() const
+{
+    if (!m_layout)
+        m_layout = m_expected ? presentedLayout(*m_expected) : TraceLayout(m_trace, m_font, traceWidth());
+    return *m_layout;
+}
+
+qreal TraceView::roomForRows() const
+{
+    const TraceLayout &layout = traceLayout();
+    const qreal room = contentsRect().height() - kTraceMargin;
+    return room - layout.headerHeight() - (layout.height() > room ? kHiddenRowsLine * layout.font().size() : 0);
+}
+
+std::pair<int, int> TraceView::visibleRows() const
+{
+    const int first = std::min(verticalScrollBar()->value(), itemCount());
+    return {first, traceLayout().endOfRows(first, roomForRows())};
+}
+
+QRectF TraceView::rowRect(int row) const
+{
+    const TraceLayout &layout = traceLayout();
+    return {kTraceMargin, kTraceMargin + layout.headerHeight() + layout.rowTop(row) - layout.rowTop(visibleRows().first),
+            layout.width(), layout.rowTop(row + 1) - layout.rowTop(row)};
+}
+
+QString TraceView::hiddenRowsText() const
+{
+    const auto [above, end] = visibleRows();
+    const int below = itemCount() - end;
+    QStringList parts;
+    if (above > 0)
+        parts << (above == 1 ? tr("1 row above") : tr("%L1 rows above").arg(above));
+    if (below > 0)
+        parts << (below == 1 ? tr("1 row below") : tr("%L1 rows below").arg(below));
+    return parts.join(QStringLiteral(" · "));
+}
+
+void TraceView::relayOut()
+{
+    m_layout.reset();
+    const TraceLayout &layout = traceLayout();
+    int lastFirst = std::max(0, itemCount() - 1);
+    while (lastFirst > 0 && layout.rowTop(itemCount()) - layout.rowTop(lastFirst - 1) <= roomForRows() + 0.01)
+        --lastFirst;
+    verticalScrollBar()->setRange(0, lastFirst);
+    verticalScrollBar()->setPageStep(std::max(1, itemCount() - lastFirst));
+    reveal();
+}
+
+void TraceView::reveal()
+{
+    QScrollBar &bar = *verticalScrollBar();
+    const int highlighted = isAtEnd() && m_isFinished && !m_hasPickedRow && !m_expected ? m_trace.firstHighlightedRow() : -1;
+    if (highlighted >= 0) {
+        bar.setValue(highlighted);
+    } else {
+        const int row = std::max(0, m_currentRow);
+        bar.setValue(std::clamp(bar.value(), row - 2 * bar.pageStep(), row));
+        while (visibleRows().second <= row && bar.value() < bar.maximum())
+            bar.setValue(bar.value() + 1);
+    }
+    viewport()->update();
+}
+
+void TraceView::paintEvent(QPaintEvent *)
+{
+    const TraceLayout &layout = traceLayout();
+    const Colors &colors = colorsOf(palette());
+    QPainter painter(viewport());
+    painter.fillRect(viewport()->rect(), colors.base);
+    painter.translate(kTraceMargin, kTraceMargin);
+    TraceState state = m_state;
+    state.cursorRow = !isAtEnd() || hasFocus() || (m_expected && !m_isFinished) ? m_currentRow : -1;
+    state.differingRow = m_trace.firstRowFrom(m_differingEvent);
+    const auto [first, end] = visibleRows();
+    paintTrace(painter, layout, colors, state, first, end);
+    if (const QString hidden = hiddenRowsText(); !hidden.isEmpty()) {
+        const QRectF line(0, layout.headerHeight() + roomForRows(), layout.width(), kHiddenRowsLine * layout.font().size());
+        painter.setFont(layout.font().font(TraceFont::Style::Regular));
+        painter.setPen(colors.dim);
+        painter.drawText(line, Qt::AlignCenter, hidden);
+    }
+}
+
+int TraceView::rowAt(const QPointF &point) const
+{
+    const auto [first, end] = visibleRows();
+    for (int row = first; row < end; ++row) {
+        if (point.y() < rowRect(row).bottom())
+            return point.y() < rowRect(row).top() ? -1 : row;
+    }
+    return end == itemCount() ? end : -1;
+}
+
+void TraceView::pickRow(int row)
+{
+    row = std::clamp(row, -1, itemCount());
+    const qsizetype position = row < 0 ? 0 : row == itemCount() ? m_eventCount : m_trace.rows[row].position();
+    if (std::exchange(m_state.position, position) != position)
+        Q_EMIT positionPicked(position);
+    m_currentRow = std::min(row, itemCount() - 1); // Two rows can have the same position.
+    m_hasPickedRow = true;
+    reveal();
+    announceCurrentItem();
+}
+
+void TraceView::mousePressEvent(QMouseEvent *event)
+{
+    if (const int row = rowAt(event->position()); event->button() == Qt::LeftButton && row >= 0)
+        pickRow(row);
+}
+
+void TraceView::keyPressEvent(QKeyEvent *event)
+{
+    const int page = verticalScrollBar()->pageStep();
+    const TraceRow current = m_trace.rows.value(m_currentRow);
+    const bool isSelected = current.client == m_state.selectedClient && current.attempt == m_state.selectedAttempt;
+    switch (m_expected ? 0 : event->key()) { // In a presentation, these keys come from the remote control.
+    case Qt::Key_Up:
+    case Qt::Key_Left: return pickRow(m_currentRow - 1);
+    case Qt::Key_Down:
+    case Qt::Key_Right: return pickRow(m_currentRow + 1);
+    case Qt::Key_PageUp: return pickRow(m_currentRow - page);
+    case Qt::Key_PageDown: return pickRow(m_currentRow + page);
+    case Qt::Key_Home: return pickRow(0);
+    case Qt::Key_End: return pickRow(itemCount());
+    case Qt::Key_Return:
+    case Qt::Key_Enter: Q_EMIT attemptPicked(isSelected ? -1 : current.client, isSelected ? 0 : current.attempt); return;
+    default: event->ignore();
+    }
+}
+
+bool TraceView::viewportEvent(QEvent *event)
+{
+    if (event->type() != QEvent::ToolTip)
+        return QAbstractScrollArea::viewportEvent(event);
+    const auto *help = static_cast<QHelpEvent *>(event);
+    const int row = rowAt(help->pos());
+    const QString text = m_toolTips && row >= 0 && row < itemCount() ? m_toolTips(m_trace.rows[row]) : QString();
+    QToolTip::showText(help->globalPos(), text.isEmpty() ? text : Qt::convertFromPlainText(text, Qt::WhiteSpaceNormal), this);
+    return true;
+}
+
+void TraceView::resizeEvent(QResizeEvent *)
+{
+    relayOut();
+}
+
+void TraceView::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::LanguageChange)
+        retranslate();
+    if (event->type() == QEvent::FontChange) {
+        m_font = TraceFont(font());
+        relayOut();
+    }
+    QAbstractScrollArea::changeEvent(event);
+}
+
+void TraceView::retranslate()
+{
+    setAccessibleName(tr("Trace"));
+    verticalScrollBar()->setAccessibleName(accessibleName());
+    setWhatsThis(tr("Everything that happened to the request, from top to bottom. Click a row, or use Up and Down, to rewind "
+                    "the tables to it. Enter marks the table rows that its attempt wrote."));
+}
+
+} // namespace retrylab
