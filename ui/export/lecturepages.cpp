@@ -184,6 +184,7 @@ QList<PageColumn> answerPages(Scheme scheme, const Slide &slide, const SavedRun 
                  {18, 1});
     page.addText(answer.title, {38, 1, QFont::Bold});
     page.addText(answer.explanation, {22, 2});
+    page.addSpace(8);
     const QSizeF room(kSlideWidth, kSlideBottom - page.height());
     QList<PageColumn> pages;
     for (const Figure &figure : figuresOfPicture(SlidePicture::ofAnswer(run, answer, scheme, room), kSlideWidth, scheme))

@@ -2,10 +2,12 @@
 
 #include "export/textprobe.h"
 #include "views/durability/layersview.h"
-#include "views/timeline/timelinescene.h"
+#include "views/timeline/overviewview.h"
 #include "views/timeline/timelineview.h"
+#include "views/trace/traceview.h"
 
 #include <QRegularExpression>
+#include <QScrollBar>
 #include <QTableView>
 
 namespace retrylab {
@@ -20,10 +22,9 @@ public:
         QStringList problems;
         QMap<QString, QRectF> places = placesOfTables(page);
         if (const auto *diagram = page.findChild<TimelineView *>(); diagram->isVisible()) {
-            const bool hasCells = TimelineModel::hasManyRequests(run.experiment());
-            places.insert(placesIn(*diagram, hasCells));
-            if (!hasCells)
-                problems += hintsIn(*diagram, run);
+            places.insert(placesOfCells(diagram->overview()));
+            places.insert(placesOfRows(diagram->traceView()));
+            problems += hintsIn(*diagram, run);
         }
         if (auto *layers = page.findChild<LayersView *>(); layers->isVisible())
             places.insert(placesIn(*layers));
@@ -56,21 +57,30 @@ private:
         return places;
     }
 
-    /// The frame of a transaction, the line of a message in flight and the title of a lane grow to the right.
-    static QMap<QString, QRectF> placesIn(const TimelineView &diagram, bool hasCells)
+    static QMap<QString, QRectF> placesOfCells(const OverviewView &view)
     {
-        using Kind = SceneShape::Kind;
         QMap<QString, QRectF> places;
-        QHash<QString, int> counts;
-        for (const SceneShape &shape : diagram.scene().shapes) {
-            QRectF rect(diagram.mapFromScene(shape.bounds().topLeft()), diagram.mapFromScene(shape.bounds().bottomRight()));
-            if (shape.kind == Kind::Frame || shape.kind == Kind::Line || shape.kind == Kind::Text)
-                rect.setWidth(1);
-            const QString name = QStringLiteral("shape %1 of event %2").arg(int(shape.kind)).arg(shape.source.event);
-            if (!hasCells)
-                places[QStringLiteral("%1, number %2").arg(name).arg(++counts[name])] = inWindow(diagram, rect);
-            else if (shape.source.row >= 0 && (shape.kind == Kind::Cell || shape.kind == Kind::Bar))
-                places[QStringLiteral("cell %1").arg(shape.source.row)] = inWindow(diagram, rect);
+        for (const SceneShape &shape : view.isVisible() ? view.scene().shapes : QList<SceneShape>()) {
+            const QRectF rect(view.mapFromScene(shape.rect.topLeft()), view.mapFromScene(shape.rect.bottomRight()));
+            if (shape.source.row >= 0 && (shape.kind == SceneShape::Kind::Cell || shape.kind == SceneShape::Kind::Bar))
+                places[QStringLiteral("cell %1").arg(shape.source.row)] = inWindow(view, rect);
+        }
+        return places;
+    }
+
+    /// A trace that is too long scrolls, and one of several requests may give way to another.
+    QMap<QString, QRectF> placesOfRows(const TraceView &view)
+    {
+        const auto [first, end] = view.visibleRows();
+        const QList<int> requests = view.trace().requests;
+        if (std::exchange(m_view, {first, requests}) != std::pair(first, requests))
+            m_places.removeIf([](const QMap<QString, QRectF>::iterator &place) { return place.key().startsWith(u"row"); });
+        QMap<QString, QRectF> places;
+        for (int row = first; view.isVisible() && row < end; ++row) {
+            const QRectF rect = inWindow(view, view.rowRect(row));
+            places[QStringLiteral("row %1").arg(row)] = rect;
+            places[QStringLiteral("row %1, its text").arg(row)] = {
+                rect.topLeft() + view.traceLayout().row(row).texts.constFirst().rect.topLeft(), QSizeF(1, view.traceLayout().font().size())};
         }
         return places;
     }
@@ -89,31 +99,25 @@ private:
         return places;
     }
 
-    static QSet<QString> wordsIn(const Scene &scene)
-    {
-        static const QRegularExpression repetitions("\\(\\d\\)"), separators("[\\s,:]+");
-        const QStringList words = scene.texts().join(u' ').remove(repetitions).split(separators, Qt::SkipEmptyParts);
-        return {words.begin(), words.end()};
-    }
-
-    /// The oracle is the diagram of a run that has no more events.
+    /// The oracle is the trace of a run that has no more events.
     static QStringList hintsIn(const TimelineView &diagram, const Timeline &run)
     {
-        TimelineModel model(&run);
-        model.update();
-        const Scene known = layOutTimeline(model, SceneFont(diagram.font()),
-                                           {.size = {1e5, 0}, .position = diagram.position(), .fileName = "lab.sqlite"});
+        const TraceView &view = diagram.traceView();
+        if (!view.isVisible())
+            return {};
+        const RunTrace known = buildTrace({run.experiment(), {}, run.events().first(diagram.position())},
+                                          {.request = diagram.tracedRequest()});
         QStringList hints;
-        for (const QString &word : wordsIn(diagram.scene()) - wordsIn(known)) {
-            if (word != QCoreApplication::translate("Timeline", "database") && word != "…")
-                hints << "gives away: " + word;
-        }
-        if (std::ranges::count(diagram.scene().shapes, Tone::Bad, &SceneShape::tone) >
-            std::ranges::count(known.shapes, Tone::Bad, &SceneShape::tone))
-            hints << "marks later harm";
+        if (view.trace().text() != known.text())
+            hints << "gives away: " + view.trace().text();
+        if (std::ranges::count_if(view.trace().lanes, &TraceLane::isShown) > known.lanes.size())
+            hints << "has the lane of a later row";
+        if (view.visibleRows() == std::pair(0, view.itemCount()) && view.verticalScrollBar()->maximum() > 0)
+            hints << "has a scroll bar for later rows";
         return hints;
     }
 
+    std::pair<int, QList<int>> m_view; ///< The first row in view, and the traced requests.
     QMap<QString, QRectF> m_places;
 };
 

@@ -111,13 +111,26 @@ class TestProjector : public QObject, private WindowTest
             m_problems << stop + ": " + problem;
     }
 
-    /// The text size of the picture that makes the step's point.
-    qreal labelPixels() const
+    const TimelineView &diagram() const { return *m_window->view().findChild<TimelineView *>(); }
+
+    /// The whole run is in view, in text that the back row can read.
+    QStringList sizeProblems() const
     {
+        QStringList problems;
+        const auto require = [&](qreal pixels, int least) {
+            if (m_window->width() == 1280 && pixels < least - 0.01)
+                problems << QStringLiteral("labels of %1 pixels").arg(pixels);
+        };
         if (const auto *layers = find<LayersView>(); layers->isVisible())
-            return layers->fontInfo().pixelSize();
-        const auto *diagram = m_window->view().findChild<TimelineView *>();
-        return diagram->scene().scale * diagram->fontInfo().pixelSize();
+            require(layers->fontInfo().pixelSize(), 20);
+        const TraceView &trace = diagram().traceView();
+        if (!trace.isVisible())
+            require(diagram().overview().scene().scale * diagram().fontInfo().pixelSize(), diagram().isVisible() ? 20 : 0);
+        else if (now().hasEnded()) // RevealCheck has shown that the size was the same before.
+            require(trace.traceLayout().font().size(), trace.itemCount() > 18 ? 16 : 20);
+        if (trace.isVisible() && !trace.hiddenRowsText().isEmpty())
+            problems << trace.hiddenRowsText();
+        return problems;
     }
 
     void inspectRun(const QString &stop, RevealCheck &reveal)
@@ -127,9 +140,8 @@ class TestProjector : public QObject, private WindowTest
             return;
         for (const QString &problem : reveal.problemsAtNextStop(m_window->view(), m_window->session().timeline()).mid(0, 3))
             m_problems << stop + ": " + problem;
-        const bool isRace = now().experiment().sharedRequest && now().experiment().clients > 1;
-        if (m_window->width() == 1280 && labelPixels() < (isRace ? 16 : 20) - 0.01)
-            m_problems << QStringLiteral("%1: labels of %2 pixels").arg(stop).arg(labelPixels());
+        for (const QString &problem : sizeProblems())
+            m_problems << stop + ": " + problem;
     }
 
     void visitRun(const Scenario &scenario, const QString &step)
@@ -149,9 +161,12 @@ class TestProjector : public QObject, private WindowTest
         int presses = 0;
         for (; !now().hasEnded(); ++presses) {
             key(Qt::Key_Y);
-            QVERIFY(!isShown("why") && isShown("caption"));
+            const bool showsSteps = now().eventCount() <= 1;
+            QVERIFY(!isShown("why") && !isShown("designs") && !isShown("exitLecture"));
             QCOMPARE(label("caption"), scenario.caption());
-            QVERIFY(isShown("slideSettings") && !isShown("designs"));
+            QCOMPARE(isShown("slideSettings"), showsSteps);
+            QCOMPARE(isShown("headline"), isAsking());
+            QCOMPARE(isShown("caption"), showsSteps || !isAsking());
             inspectRun(step + '-' + QString::number(presses), reveal);
             QVERIFY(goToNextStop());
         }
@@ -161,6 +176,7 @@ class TestProjector : public QObject, private WindowTest
         inspectRun(step + "-end", reveal);
         QCOMPARE(find<QWidget>("slideTitle")->geometry(), titlePlace);
         QCOMPARE(label("caption"), scenario.conclusion());
+        QVERIFY(isShown("caption") && !isShown("headline") && !isShown("slideSettings"));
         QCOMPARE(label("slideTitle"), scenario.answerTitle());
         QCOMPARE(isShown("layers"), scenario.options().showsStorage);
         if (scenario.experiment().design.hasOutbox() && !isShown("outbox"))
@@ -249,9 +265,9 @@ private Q_SLOTS:
                 savePicture("own-end");
                 m_problems += reveal.problemsAtNextStop(m_window->view(), playback.timeline());
             }
-            const Scene &scene = m_window->view().findChild<TimelineView *>()->scene();
-            QVERIFY(scene.scrollArea.isEmpty() && scene.texts().filter("worst of").isEmpty());
-            if (TimelineModel::hasManyRequests(playback.timeline().experiment())) // Nothing is under way any more.
+            const Scene &scene = diagram().overview().scene();
+            QVERIFY(scene.texts().filter("worst of").isEmpty());
+            if (diagram().overview().isVisible()) // Nothing is under way any more.
                 QCOMPARE(std::ranges::count(scene.shapes, SceneShape::Kind::Arrow, &SceneShape::kind), 0);
         }
     }
@@ -283,6 +299,8 @@ private Q_SLOTS:
         QVERIFY(!find<QToolButton>("showExplanationButton")->isEnabled());
         QVERIFY(isShown("emailService"));
         QCOMPARE(label("emailService"), "The email service deduplicates by message ID.");
+        QVERIFY(!isShown("showCodeButton"));
+        QTest::mouseMove(m_window->windowHandle(), {300, 300});
         click<QToolButton>("showCodeButton");
         QVERIFY(isShown("code") && isAsking());
         savePicture("code");

@@ -67,11 +67,16 @@ qreal TimelineBlock::wantedWidth() const
     return m_trace ? 0 : m_sceneFont.em() * kMinOverviewWidth;
 }
 
+qreal TimelineBlock::overviewHeight() const
+{
+    return std::round(m_scene.pixelSize().height());
+}
+
 qreal TimelineBlock::heightFor(qreal width)
 {
     if (m_overview)
-        m_scene = m_overview(m_sceneFont, {.size = {width, m_trace ? 0 : m_wantedHeight}, .minScale = m_minTextScale});
-    const qreal above = std::ceil(m_scene.pixelSize().height());
+        m_scene = m_overview(m_sceneFont, {.size = {width, m_trace ? 0 : std::floor(m_wantedHeight)}, .minScale = m_minTextScale});
+    const qreal above = overviewHeight();
     if (!m_trace)
         return above;
     m_layout.emplace(*m_trace, m_traceFont, width, kPrintedPitch);
@@ -83,7 +88,7 @@ qreal TimelineBlock::heightFor(qreal width)
 QList<PageBreak> TimelineBlock::pageBreaks() const
 {
     QList<PageBreak> breaks;
-    const qreal rowsTop = m_layout ? std::ceil(m_scene.pixelSize().height()) + m_layout->headerHeight() : 0;
+    const qreal rowsTop = m_layout ? overviewHeight() + m_layout->headerHeight() : 0;
     for (int row = 1; m_layout && row < m_layout->trace().rows.size(); ++row)
         breaks.append({rowsTop + m_layout->rowTop(row), m_layout->headerHeight()});
     return breaks;
@@ -102,7 +107,7 @@ void TimelineBlock::paintPart(QPainter &painter, const QRectF &area, qreal top, 
     if (top < tolerance)
         paintScene(painter, m_scene, m_sceneFont, m_look.colors());
     if (m_layout) {
-        const qreal above = std::ceil(m_scene.pixelSize().height()), rowsTop = above + m_layout->headerHeight();
+        const qreal above = overviewHeight(), rowsTop = above + m_layout->headerHeight();
         const int first = top < rowsTop ? 0 : m_layout->endOfRows(0, top - rowsTop + tolerance);
         painter.translate(0, above + m_layout->rowTop(first));
         paintTrace(painter, *m_layout, m_look.colors(), m_state, first, m_layout->endOfRows(0, bottom - rowsTop + tolerance));

@@ -38,6 +38,8 @@ public:
     void paintPart(QPainter &painter, const QRectF &area, qreal top, qreal bottom) override;
 
 private:
+    qreal overviewHeight() const;
+
     FigureLook m_look;
     SceneFont m_sceneFont;
     TraceFont m_traceFont;

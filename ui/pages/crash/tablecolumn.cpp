@@ -23,7 +23,7 @@ namespace retrylab {
 namespace {
 
 constexpr int kFewRequests = 5;
-constexpr int kUsualPercent = 36, kLayersPercent = 47, kSlidePercent = 34; ///< Of the page's width.
+constexpr int kUsualPercent = 36, kLayersPercent = 56, kSlidePercent = 34; ///< Of the page's width.
 
 } // namespace
 
@@ -181,7 +181,7 @@ int TableColumn::wantedWidth(int total) const
     if (presentsLayersAlone())
         return total * kLayersPercent / 100;
     if (m_slideQuestion)
-        return total * kSlidePercent / 100;
+        return std::clamp(m_tables->sizeHint().width() + 2 * kPageSpacing, total * kSlidePercent / 100, total / 2);
     const int spare = m_playback.isPresenting() ? 2 * fontMetrics().height() : 0; // For the longest labels and rows.
     const int needed = std::max(m_layers->isHidden() ? 0 : m_layers->sizeHint().width() + spare,
                                 m_tables->isHidden() ? 0 : m_tables->sizeHint().width() + 2 * kPageSpacing);

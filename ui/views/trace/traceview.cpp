@@ -14,7 +14,7 @@ namespace retrylab {
 namespace {
 constexpr qreal kTraceMargin = 3;
 constexpr qreal kHiddenRowsLine = 1.5;                      ///< In units of the font size.
-constexpr int kLargestAudienceText = 21, kSmallestAudienceText = 16; ///< In pixels, in a window of 1280 by 720.
+constexpr int kLargestAudienceText = 21, kUsualAudienceText = 20, kSmallestAudienceText = 16; ///< In pixels, in a window of 1280 by 720.
 } // namespace
 
 TraceView::TraceView(QWidget *parent) : QAbstractScrollArea(parent), m_font(font())
@@ -81,7 +81,8 @@ TraceLayout TraceView::presentedLayout(const RunTrace &expected) const
     for (int pixels = std::max(smallest, int(kLargestAudienceText * scale));; --pixels) {
         sized.setPixelSize(pixels);
         const TraceLayout whole(expected, TraceFont(sized), traceWidth(), TraceLayout::minPitch);
-        if (whole.height() <= room || pixels == smallest) {
+        const bool mayBecomeWide = whole.isThin() && pixels > int(kUsualAudienceText * scale);
+        if ((whole.height() <= room && !mayBecomeWide) || pixels == smallest) {
             const qreal pitch = expected.rows.isEmpty() ? TraceLayout::minPitch : whole.pitchFor(room);
             return {m_trace, whole.font(), traceWidth(), pitch, expected};
         }

@@ -3,7 +3,6 @@
 #include "export/lecture/settingstext.h"
 #include "export/lecture/slide.h"
 #include "widgets/fittedlabel.h"
-#include "widgets/reservedplace.h"
 #include "widgets/scaledfont.h"
 #include "widgets/screenreader.h"
 
@@ -213,17 +212,17 @@ bool CaptionBar::isEmpty() const
 void CaptionBar::refresh()
 {
     QFont weight = m_text->font();
-    weight.setBold(m_isConclusion);
+    weight.setBold(m_isConclusion && !m_sentenceHeight); // On a slide, it must not compete with the title.
     m_text->setFont(weight);
     m_settings->setText(m_sentenceHeight ? m_feedback : m_experiment ? settingsLine(decidingSettings(*m_experiment) + m_interventions) : QString());
     const bool hasRoom = m_sentenceHeight != 0;
     m_settings->setVisible(hasRoom && !m_settings->text().isEmpty());
     m_text->setVisible(hasRoom && (m_experiment || !m_text->text().isEmpty())); // A run without a caption may still get a conclusion.
     m_title->setVisible(m_count > 0);
-    reservePlace(*m_buttons, m_count > 0);
     m_buttons->setVisible(m_count > 0 && (m_areControlsWanted || m_areControlsPinned));
     m_buttons->setFont(scaledFont(font(), kCaptionButtonScale));
     m_buttons->setFixedHeight(fontMetrics().height() * 3 / 2);
+    m_title->setFixedHeight(fontMetrics().height() * 2);
     fitText();
     m_exit->setText(QKeySequence(Qt::Key_Escape).toString(QKeySequence::NativeText));
     m_exit->setToolTip(tr("Exit presentation"));
@@ -251,15 +250,15 @@ int CaptionBar::textHeight(const FittedLabel &label, int pixels) const
 void CaptionBar::fitText()
 {
     const int line = fontMetrics().height(), usual = fontInfo().pixelSize(), smallest = m_isPresenting ? usual * 2 / 3 : usual;
-    const int room = m_sentenceHeight.value_or(m_isPresenting && m_presentedHeight > 0 ? m_presentedHeight - (m_count > 0 ? m_buttons->height() : 0) : line * 2);
+    const int room = m_sentenceHeight.value_or(m_isPresenting && m_presentedHeight > 0 ? m_presentedHeight - (m_count > 0 ? m_title->height() : 0) : line * 2);
     int pixels = std::max(smallest, usual * 9 / 10);
     while (pixels > smallest && textHeight(*m_text, pixels + 1) + textHeight(*m_settings, pixels) > room)
         --pixels;
     m_settings->setFixedHeight(std::min(textHeight(*m_settings, pixels), line * 3));
     m_settings->setPixelRange(usual / 2, pixels);
     m_text->setFixedHeight(std::max(room - m_settings->height(), std::min(textHeight(*m_text, smallest), line * 8)));
-    m_text->setPixelRange(smallest, m_isPresenting ? usual * 10 / 9 : line * 6 / 5);
-    m_title->setPixelRange(smallest, line * 6 / 5);
+    m_text->setPixelRange(smallest, m_isPresenting ? usual * (m_sentenceHeight ? 12 : 10) / 9 : line * 6 / 5);
+    m_title->setPixelRange(smallest, line * 8 / 5);
 }
 
 void CaptionBar::resizeEvent(QResizeEvent *event)
