@@ -79,7 +79,7 @@ int trafficCommand(const Invocation &call, const Options &options)
         return runError(*error);
 
     Sheet sheet = scoreboardSheet({{*traffic, scoreOf(now)}});
-    sheet.notes.prepend(headlineAt(run.timeline(), run.timeline().events().size(), now).whole());
+    sheet.notes.prepend(headlineOf(now).whole());
     if (now.cut()) {
         sheet.facts[QStringLiteral("sampled")] = now.cut()->isSampled;
         sheet.notes << CommandLineText::tr("The row shows the worst outcome found.") + u' ' + cutCoverageText(*now.cut());

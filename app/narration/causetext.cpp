@@ -3,8 +3,6 @@
 #include <QCoreApplication>
 #include <QStringList>
 
-#include <algorithm>
-
 namespace retrylab {
 
 namespace {
@@ -44,8 +42,8 @@ QString labelOfKind(CauseKind kind, bool isQueue)
     case CauseKind::MessageIdReused:
         return CauseText::tr("a message ID reused after the power cut, which the receiver took for a duplicate");
     case CauseKind::Refunded: return CauseText::tr("a refund by reconciliation");
-    case CauseKind::EarlierRun: return CauseText::tr("rows left by an earlier run");
-    case CauseKind::OtherProgram: return CauseText::tr("a change by another program");
+    case CauseKind::EarlierRun:
+    case CauseKind::OtherProgram:
     case CauseKind::Unknown: break;
     }
     return CauseText::tr("not identified");
@@ -64,42 +62,30 @@ QString labelForRelay(CauseKind kind)
     }
 }
 
-} // namespace
-
 QString causeLabel(const CauseCount &cause, bool isQueue)
 {
     const QString label = cause.byRelay ? labelForRelay(cause.kind) : QString();
     return label.isEmpty() ? labelOfKind(cause.kind, isQueue) : label;
 }
 
-bool areAlternatives(const QList<CauseCount> &counts)
-{
-    return counts.size() > 1 && std::all_of(counts.begin() + 1, counts.end(), [&counts](const CauseCount &one) {
-               return one.isAlternative && one.count == counts.constFirst().count;
-           });
-}
+} // namespace
 
 QString causeList(const QList<CauseCount> &counts, bool isQueue)
 {
-    const bool needsCounts = counts.size() > 1 && std::ranges::none_of(counts, &CauseCount::isAlternative);
-    QStringList parts;
-    for (const CauseCount &one : counts) {
-        const QString label = causeLabel(one, isQueue);
-        parts << (!needsCounts     ? label
-                  : one.count == 1 ? CauseText::tr("%1 (1 time)").arg(label)
-                                   : CauseText::tr("%1 (%2 times)").arg(label, QString::number(one.count)));
-    }
-    return parts.join(CauseText::tr("; "));
+    QStringList labels;
+    for (const CauseCount &one : counts)
+        labels << causeLabel(one, isQueue);
+    return labels.join(CauseText::tr("; "));
 }
 
-QString causeSentence(const QList<CauseCount> &counts, bool isQueue)
+QString causeSentence(const QList<CauseCount> &counts, bool isQueue, const QString &request)
 {
     if (counts.isEmpty())
         return {};
-    return (counts.size() == 1        ? CauseText::tr("Cause: %1.")
-            : areAlternatives(counts) ? CauseText::tr("Causes, each enough to do harm: %1.")
-                                      : CauseText::tr("Causes: %1."))
-        .arg(causeList(counts, isQueue));
+    const QString list = causeList(counts, isQueue);
+    if (request.isEmpty())
+        return (counts.size() == 1 ? CauseText::tr("Cause: %1.") : CauseText::tr("Causes: %1.")).arg(list);
+    return (counts.size() == 1 ? CauseText::tr("Cause for %1: %2.") : CauseText::tr("Causes for %1: %2.")).arg(request, list);
 }
 
 } // namespace retrylab

@@ -5,7 +5,6 @@
 namespace retrylab {
 
 class Moment;
-class Timeline;
 
 /// A multiple-choice question about a run. By default it is "How many will there be in the end?", asked after a crash and before
 /// the retry. prediction.h has the choices.
@@ -44,83 +43,28 @@ std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last);
 /// caveats without which the first can mislead, so every output must show both.
 struct Headline
 {
-    /// headline*.cpp has the condition for each kind, and tst_headline checks it against real runs.
     enum class Kind {
-        Ask,
-        Sent,
-        SentAgain,
-        NoAnswer,
-        GaveUp,
-        Blocked,
-        Locked,
-        Opened,
-        NoRecord,
-        Finished,
-        Unfinished,
-        Inserted,
-        Outside,
-        Known,
-        Remembered,
-        Replying,
-        TooMany,
-        Together,
-        Both,
-        JobAlone,
-        RecordAlone,
-        Reserved,
-        Committed,
-        RolledBack,
-        Failed,
-        RelayPicked,
-        RelaySent,
-        RelayMarked,
-        RelayDone,
-        Late,
-        Answered,
-        Promised,
-        MessageLost,
-        Doubled,
-        HeldBack,
-        CameAgain,
-        CameLate,
-        RelayDied,
-        PowerCut,
-        ReplyLost,
-        ReplyArrived,
-        DiedAtWork,
-        DiedInside,
-        DiedUnwritten,
-        DiedOutsideFirst,
-        DiedInTransaction,
-        DiedBetween,
-        DiedBeforeOutside,
-        DiedAfterCommit,
-        Died,
-        FileChanged,
-        RecordsGone,
+        Ask,      ///< No request has been sent, or the page waits for the user.
+        Progress, ///< The counts so far of a run that is under way.
         Verdict,
         KillPointResults,
-        Traffic, ///< The counts so far.
+        Traffic, ///< The outcomes so far of running traffic.
     };
     Kind kind = Kind::Ask;
     QString text;
     QString detail;                        ///< A second, smaller line; may be empty.
-    std::optional<Judgement> verdict = {}; ///< Set for Kind::Verdict and the kinds after it.
+    std::optional<Judgement> verdict = {}; ///< Never set for Kind::Ask and Kind::Progress.
     bool operator==(const Headline &) const = default;
-    int client = -1;      ///< The client concerned, from 0, if there are several.
-    bool isQueue = false; ///< That client is a queue.
 
-    /// The first line, prefixed with the client's name if needed.
-    QString said() const;
     /// Both lines.
-    QString whole() const { return detail.isEmpty() ? said() : said() + u' ' + detail; }
-    /// Puts a note about the page into the second line. It replaces that line only if there is no verdict.
+    QString whole() const { return detail.isEmpty() ? text : text + u' ' + detail; }
+    /// Puts a note about the page at the start of the second line. It replaces that line only for Kind::Ask.
     void addNote(const QString &note);
-    bool isDeath() const { return kind >= Kind::RelayDied && kind <= Kind::Died; }
 };
 
-/// The headline after the first count events. now is the state at that point.
-Headline headlineAt(const Timeline &timeline, qsizetype count, const Moment &now);
+/// The headline of a run in this state. Once it has ended, the second line has the tested cause of the harm to `request`, which
+/// is a number in the assessment, or -1 for keyRequest(). Traffic names the causes of all its requests instead.
+Headline headlineOf(const Moment &now, int request = -1);
 /// The text of the question, and its second line.
 std::pair<QString, QString> wordsOf(const CrashQuestion &question);
 /// The current value of the count that the question asks for.

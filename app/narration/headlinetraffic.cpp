@@ -2,7 +2,9 @@
 #include "model/history/safety.h"
 #include "narration/headlineparts.h"
 
+#include "model/history/testedcauses.h"
 #include "model/history/trafficscore.h"
+#include "narration/causetext.h"
 #include "narration/powercuttext.h"
 #include "narration/requeststatetext.h"
 
@@ -29,16 +31,9 @@ QString sentenceWithCount(const QString &sentence, int count)
     return count > 0 ? sentence.arg(count) : QString();
 }
 
-QString gaveUpText(const Moment &now, const TrafficScore &score)
+QString causesOfTraffic(const Moment &now, std::optional<Verdict> harm = {})
 {
-    const auto all = std::ranges::count(now.assessment().requests(), true, &RequestAssessment::hasGivenUp);
-    if (all == 0)
-        return {};
-    const int notDone = score.count(RequestState::GaveUp); // The grid shows the others by their effects.
-    const int limit = now.experiment().policy.tries;
-    if (notDone == 0 || notDone == all)
-        return HeadlineText::tr("%L1 gave up at the attempt limit (%2).").arg(all).arg(limit);
-    return HeadlineText::tr("%L1 gave up at the attempt limit (%2); %L3 of them had no effect.").arg(all).arg(limit).arg(notDone);
+    return causeSentence(testedCauseCounts(now, harm), now.experiment().design.isQueue());
 }
 
 /// Kills cannot show the risk of a low synchronous level.
@@ -76,14 +71,14 @@ QString killCoverageText(const Moment &now)
 
 Headline headlineOfFinishedTraffic(const Moment &end, const TrafficScore &score)
 {
-    Headline headline = headlineOfVerdict(end);
+    Headline headline = headlineOfVerdict(end, causesOfTraffic(end));
     const Qualifier qualifier = judgementOf(end).qualifier;
     if (qualifier == Qualifier::GaveUp || qualifier == Qualifier::PartlyTested) {
         headline.text = HeadlineText::tr("Requests: %L1. None duplicated or lost.").arg(score.requests);
         headline.detail = end.cut() ? cutSummary(end) : QString();
     }
     const bool needsCoverage = !score.harm() && qualifier != Qualifier::FaultMissed;
-    headline.detail = joinedSentences({headline.detail, gaveUpText(end, score), needsCoverage ? killCoverageText(end) : QString(),
+    headline.detail = joinedSentences({headline.detail, gaveUpText(end), needsCoverage ? killCoverageText(end) : QString(),
                                        score.harm() ? QString() : joinedSentences({deduplicatedText(end), unsyncedText(end)}),
                                        trafficLimitText(end)});
     return headline;
@@ -93,19 +88,23 @@ Headline headlineOfRunningTraffic(const Moment &now, const TrafficScore &score)
 {
     const int atRisk = score.count(RequestState::AtRisk);
     if (score.harm() == Verdict::Corrupt)
-        return headlineOfVerdict(now);
+        return headlineOfVerdict(now, {});
     if (const auto harm = score.harm()) {
-        return {Headline::Kind::Traffic, HeadlineText::tr("So far: %1.").arg(exceptionsText(score)),
-                joinedSentences({causesOf(now, *harm), sentenceWithCount(HeadlineText::tr("%L1 more at risk."), atRisk)}),
+        return {Headline::Kind::Traffic, HeadlineText::tr("Requests so far: %1.").arg(exceptionsText(score)),
+                joinedSentences({causesOfTraffic(now, *harm),
+                                 sentenceWithCount(HeadlineText::tr("Other requests at risk: %L1."), atRisk), gaveUpText(now)}),
                 Judgement(*harm, Qualifier::None, Judgement::variousCopies)};
     }
     if (atRisk > 0) {
-        return {Headline::Kind::Traffic, HeadlineText::tr("No duplicate or loss yet, but %L1 at risk.").arg(atRisk),
-                HeadlineText::tr("The work and its record disagree, so a retry may repeat the work or skip it."),
+        return {Headline::Kind::Traffic,
+                atRisk == 1 ? HeadlineText::tr("No duplicate or loss yet, but 1 request is at risk.")
+                            : HeadlineText::tr("No duplicate or loss yet, but %L1 requests are at risk.").arg(atRisk),
+                joinedSentences({HeadlineText::tr("The work and its record disagree, so a retry may repeat the work or skip it."),
+                                 gaveUpText(now)}),
                 Judgement(Verdict::Half, Qualifier::AtRisk)};
     }
     if (score.count(RequestState::Deleted) > 0) {
-        return {Headline::Kind::Traffic, HeadlineText::tr("So far: %1.").arg(exceptionsText(score)),
+        return {Headline::Kind::Traffic, HeadlineText::tr("Requests so far: %1.").arg(exceptionsText(score)),
                 HeadlineText::tr("The traffic is still running.")};
     }
     const QString text = score.kills == 0 ? HeadlineText::tr("No kill so far, and nothing duplicated or lost.")
@@ -113,8 +112,8 @@ Headline headlineOfRunningTraffic(const Moment &now, const TrafficScore &score)
                              ? HeadlineText::tr("1 kill so far, and nothing duplicated or lost.")
                              : HeadlineText::tr("%L1 kills so far, and nothing duplicated or lost.").arg(score.kills);
     const QString detail = joinedSentences(
-        {killCoverageText(now), unsyncedText(now), gaveUpText(now, score),
-         sentenceWithCount(HeadlineText::tr("Being retried: %L1."), score.count(RequestState::AwaitingRetry))});
+        {killCoverageText(now), unsyncedText(now), gaveUpText(now),
+         sentenceWithCount(HeadlineText::tr("Requests being retried: %L1."), score.count(RequestState::AwaitingRetry))});
     return {Headline::Kind::Traffic, text, detail.isEmpty() ? HeadlineText::tr("The traffic is still running.") : detail,
             Judgement(Verdict::Once, Qualifier::Pending)};
 }
@@ -128,7 +127,7 @@ Headline headlineOfTraffic(const Moment &now)
     if (now.hasEnded())
         return headlineOfFinishedTraffic(now, scoreOf(now));
     if (now.hasLostPower() && !now.cut()) {
-        return {Headline::Kind::PowerCut, HeadlineText::tr("Simulated power cut under load."),
+        return {Headline::Kind::Progress, HeadlineText::tr("Simulated power cut under load."),
                 HeadlineText::tr("Memory and the page cache are gone. The rows shown are from before the cut.")};
     }
     Headline headline = headlineOfRunningTraffic(now, scoreOf(now));

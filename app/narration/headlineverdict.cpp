@@ -4,7 +4,6 @@
 #include "narration/headlineparts.h"
 
 #include "model/history/runfacts.h"
-#include "narration/causetext.h"
 #include "narration/harmtext.h"
 #include "narration/powercuttext.h"
 
@@ -55,37 +54,10 @@ Text once(const Moment &now, const RequestAssessment &request)
                                                            : HeadlineText::tr("1 request, 1 job: done once."),
                 detail};
     if (request.refunds > 0)
-        return {HeadlineText::tr("1 request, %1 charges, %2 refunded.").arg(e.charges + request.refunds).arg(request.refunds),
-                {}};
+        return {
+            HeadlineText::tr("1 request, %1 charges, %2 of them refunded.").arg(e.charges + request.refunds).arg(request.refunds),
+            {}};
     return {HeadlineText::tr("1 request, 1 charge: charged once."), detail};
-}
-
-/// The most common causes of a duplicate have a sentence of their own.
-QString duplicateDetail(const Moment &now, const RequestAssessment &request)
-{
-    if (countCauses(request.causes).size() != 1)
-        return causesOf(now);
-    const Cause &cause = request.causes.constFirst();
-    if (cause.effect != Counted::Jobs) {
-        const bool isKill = cause.kind == CauseKind::CrashBeforeRecord && !now.cut();
-        if (isKill && cause.byRelay)
-            return HeadlineText::tr("The relay sent the email and was killed before marking it as sent.");
-        return isKill ? HeadlineText::tr("The first attempt took effect before the kill.") : causesOf(now);
-    }
-    switch (cause.kind) {
-    case CauseKind::RecordDeleted:
-        return unlessQueue(now, HeadlineText::tr("The record had been deleted, so the server repeated the job."),
-                           HeadlineText::tr("The inbox record had been deleted, so the consumer repeated the job."));
-    case CauseKind::Race: return HeadlineText::tr("Race condition: several workers passed the lookup before any had finished.");
-    case CauseKind::RecordInMemory:
-        return HeadlineText::tr("Processes do not share memory, so the lookup could not find the key.");
-    case CauseKind::CrashBeforeRecord: return HeadlineText::tr("The lookup found no record, so the job was repeated.");
-    case CauseKind::NoDeduplication:
-        return unlessQueue(now, HeadlineText::tr("The server did not check for a record before inserting the job."),
-                           HeadlineText::tr("The consumer did not check an inbox before inserting the job."));
-    case CauseKind::NoRecordStored: return HeadlineText::tr("The first job was committed without its record.");
-    default: return causesOf(now);
-    }
 }
 
 QString duplicate(const Evidence &e)
@@ -114,7 +86,8 @@ Text lost(const Moment &now, const Evidence &e)
 {
     const QString told = e.acknowledged ? unlessQueue(now, HeadlineText::tr("The client received a success reply."),
                                                       HeadlineText::tr("The queue received the ack, so it will not redeliver."))
-                                        : HeadlineText::tr("The record is “in progress”, but no worker is handling it.");
+                         : e.isWedged() ? HeadlineText::tr("The record is “in progress”, but no worker is handling it.")
+                                        : QString();
     switch (decisive(e).what) {
     case Counted::Mails: return {HeadlineText::tr("1 request, 0 emails: lost."), told};
     case Counted::Charges: return {HeadlineText::tr("1 request, 0 charges: lost."), told};
@@ -150,18 +123,14 @@ QString half(const Evidence &e)
 Text ofOne(const Moment &now, const RequestAssessment &request)
 {
     if (request.harms().size() > 1 || (request.evidence.items > 1 && repeatedEffects(request.evidence).size() > 1))
-        return {HeadlineText::tr("1 request: %1.").arg(harmedEffectsText(request)), causesOf(now)};
+        return {HeadlineText::tr("1 request: %1.").arg(harmedEffectsText(request)), {}};
     switch (request.verdict()) {
     case Verdict::Once:
     case Verdict::OnceNoRecord: return once(now, request);
-    case Verdict::ReusedId: return {HeadlineText::tr("Reused ID accepted: same ID, different payload."), causesOf(now)};
-    case Verdict::Duplicate: return {duplicate(request.evidence), duplicateDetail(now, request)};
-    case Verdict::Lost:
-        if (request.causes.value(0).kind == CauseKind::Refunded)
-            return {lost(now, request.evidence).first,
-                    HeadlineText::tr("Reconciliation found no record for the charge and refunded it.")};
-        return lost(now, request.evidence);
-    case Verdict::Half: return {half(request.evidence), causesOf(now)};
+    case Verdict::ReusedId: return {HeadlineText::tr("Reused ID accepted: same ID, different payload."), {}};
+    case Verdict::Duplicate: return {duplicate(request.evidence), {}};
+    case Verdict::Lost: return lost(now, request.evidence);
+    case Verdict::Half: return {half(request.evidence), {}};
     case Verdict::Nothing:
         return {request.evidence.robbed ? HeadlineText::tr("1 request, 0 jobs: deleted by another program.")
                                         : HeadlineText::tr("1 request, 0 jobs: not done."),
@@ -241,6 +210,8 @@ QString caveatOf(const Moment &now, Qualifier qualifier)
     case Qualifier::Unanswered:
         if (!rejectionText(now).isEmpty())
             return HeadlineText::tr("A client never received its result.");
+        if (!gaveUpText(now).isEmpty())
+            return {}; // That sentence counts them.
         return unlessQueue(now, HeadlineText::tr("But a client gave up without receiving the result."),
                            HeadlineText::tr("But the queue stopped redelivering without receiving an ack."));
     default: return {};
@@ -273,7 +244,7 @@ Text outcomeText(const Moment &now, const Judgement &judgement)
     const Assessment &run = now.assessment();
     const RequestAssessment worst = run.worst();
     const bool isOne = run.judgedCount() < 2;
-    Text text = isOne ? ofOne(now, worst) : Text{ofMany(run), causesOf(now)};
+    Text text = isOne ? ofOne(now, worst) : Text{ofMany(run), {}};
     if (const QString detail = tookEffectOnce(judgement.verdict) ? harmlessDetail(now) : QString(); !detail.isEmpty())
         text.second = detail;
     if (!now.cut() || !isResultOfCut(now))
@@ -299,12 +270,39 @@ QString untestedText(const Moment &now)
 
 } // namespace
 
-QString causesOf(const Moment &now, std::optional<Verdict> harm)
+QString gaveUpText(const Moment &now)
 {
-    return causeSentence(now.assessment().causeCounts(harm), now.experiment().design.isQueue());
+    const Experiment &experiment = now.experiment();
+    const QList<RequestAssessment> &requests = now.assessment().requests();
+    const auto isUnanswered = [](const Moment::Client &client) {
+        return client.state == Moment::Client::State::GaveUp && !client.hasResult;
+    };
+    const auto withLimit = [&experiment](const QString &text) { return text.arg(experiment.policy.tries); };
+    if (const auto clients = std::ranges::count_if(now.clients(), isUnanswered); requests.size() == 1 && clients > 0) {
+        if (now.clients().size() == 1) {
+            return withLimit(unlessQueue(now, HeadlineText::tr("The client gave up at the attempt limit (%1)."),
+                                         HeadlineText::tr("The queue gave up at the delivery limit (%1).")));
+        }
+        return withLimit(unlessQueue(now, HeadlineText::tr("%1 of %2 clients gave up at the attempt limit (%3)."),
+                                     HeadlineText::tr("%1 of %2 queues gave up at the delivery limit (%3)."))
+                             .arg(clients)
+                             .arg(now.clients().size()));
+    }
+    const auto abandoned = std::ranges::count(requests, true, &RequestAssessment::hasGivenUp);
+    if (abandoned == 0)
+        return {};
+    const auto unhit = std::ranges::count_if(requests,
+                                             [](const RequestAssessment &one) { return one.hasGivenUp && !one.wasKilled; });
+    const QString count = withLimit(
+        unlessQueue(now, HeadlineText::tr("Clients gave up on %L1 of %L2 requests at the attempt limit (%3)."),
+                    HeadlineText::tr("%L1 of %L2 messages reached the delivery limit (%3) without an ack."))
+            .arg(abandoned)
+            .arg(requests.size()));
+    return unhit == 0 || now.totals().kills == 0 ? count
+                                                 : count + u' ' + HeadlineText::tr("No kill had hit %L1 of them.").arg(unhit);
 }
 
-Headline headlineOfVerdict(const Moment &now)
+Headline headlineOfVerdict(const Moment &now, const QString &cause)
 {
     const Judgement judgement = judgementOf(now);
     const auto headline = [&judgement](const QString &text, const QStringList &details) {
@@ -317,13 +315,14 @@ Headline headlineOfVerdict(const Moment &now)
     }
     const auto [text, explanation] = outcomeText(now, judgement);
     const bool hasMissedCut = now.experiment().fault.cutsPower() && now.experiment().fault.place && !now.hasLostPower();
+    const QString gaveUp = now.experiment().isTraffic() ? QString() : gaveUpText(now);
     const QString caveat = joinedSentences({hasMissedCut ? HeadlineText::tr("The power cut did not happen.") : QString(),
-                                            caveatOf(now, judgement.qualifier)}),
+                                            caveatOf(now, judgement.qualifier), gaveUp}),
                   rejection = rejectionText(now);
     if (judgement.qualifier == Qualifier::FaultMissed)
-        return headline(untestedText(now), {text, rejection});
+        return headline(untestedText(now), {text, rejection, gaveUp});
     if (isBad(judgement.verdict))
-        return headline(text, {explanation, now.assessment().correctlyRefused() > 0 ? rejection : QString(), caveat});
+        return headline(text, {cause, explanation, now.assessment().correctlyRefused() > 0 ? rejection : QString(), caveat});
     const auto wasJustRefused = [&now](const Moment::Client &client) {
         return now.assessment().of(client.request).isCorrectlyRefused();
     };
@@ -331,7 +330,8 @@ Headline headlineOfVerdict(const Moment &now)
         return headline(HeadlineText::tr("Payload conflict: same ID, different payload. Rejected."), {text, caveat});
     if (hasDelayedMessage(now) && judgement.qualifier == Qualifier::Pending)
         return headline(HeadlineText::tr("No duplicate so far."), {caveat});
-    const bool isExplained = (caveat.isEmpty() && rejection.isEmpty()) || (now.cut() && judgement.qualifier == Qualifier::None);
+    const bool isExplained = (caveat.isEmpty() && rejection.isEmpty()) || (now.cut() && judgement.qualifier == Qualifier::None) ||
+                             (now.cut() && hadCommittedNothingAtCut(now));
     return headline(text, {isExplained ? explanation : QString(), rejection, caveat});
 }
 

@@ -1,5 +1,6 @@
 #include "narration/killpointresults.h"
 
+#include "model/history/testedcauses.h"
 #include "narration/headlineparts.h"
 
 #include <algorithm>
@@ -10,9 +11,28 @@ namespace {
 
 using Kind = Headline::Kind;
 
+/// Whether the case did harm that the other settings could also have done without the kill.
+bool isInconclusive(const KillPointResults &fates, int index)
+{
+    const auto verdict = fates.outcomes.value(index).verdict;
+    return verdict && isBad(*verdict) && mayHarmWithoutKill(fates.cases[index].experiment, *verdict);
+}
+
+bool hasInconclusiveCase(const KillPointResults &fates)
+{
+    return std::ranges::any_of(fates.fatal(), [&fates](int index) { return isInconclusive(fates, index); });
+}
+
+QString otherFaultText()
+{
+    return HeadlineText::tr("Another fault in the settings or the design can do this harm without a kill.");
+}
+
 QString countOf(const KillPointResults &fates)
 {
     const qsizetype fatal = fates.fatal().size();
+    if (hasInconclusiveCase(fates))
+        return HeadlineText::tr("%1: harm in %2 of %3 runs").arg(fates.design().title()).arg(fatal).arg(fates.cases.size());
     return fatal == 0
                ? HeadlineText::tr("%1: no unsafe kill point").arg(fates.design().title())
                : HeadlineText::tr("%1: unsafe at %2 of %3 points").arg(fates.design().title()).arg(fatal).arg(fates.cases.size());
@@ -72,6 +92,12 @@ Headline ofOne(const KillPointResults &fates)
         if (const Judgement other = *fates.outcomes[index].judgement(); other.verdict == worst.verdict && other != worst)
             worst.copies = Judgement::variousCopies;
     }
+    if (hasInconclusiveCase(fates))
+        return {Kind::KillPointResults,
+                HeadlineText::tr("Harm in %1 of %2 runs, but the kill may not be the cause.")
+                    .arg(fatal.size())
+                    .arg(fates.cases.size()),
+                otherFaultText(), worst};
     if (fatal.size() > 1)
         return {Kind::KillPointResults,
                 HeadlineText::tr("%1 of %2 kill points are unsafe.").arg(fatal.size()).arg(fates.cases.size()),
@@ -102,8 +128,10 @@ Headline ofTwo(const QList<KillPointResults> &designs)
     if (bad == 0)
         return {Kind::KillPointResults, HeadlineText::tr("Neither design has an unsafe kill point."), killsOnlyText(),
                 Verdict::Once};
-    const QString text = bad == designs.size() ? HeadlineText::tr("Both designs have unsafe kill points.")
-                                               : HeadlineText::tr("Only one design has an unsafe kill point.");
+    const QString text = std::ranges::any_of(designs, hasInconclusiveCase)
+                             ? HeadlineText::tr("Some runs did harm, but the kill may not be the cause.")
+                         : bad == designs.size() ? HeadlineText::tr("Both designs have unsafe kill points.")
+                                                 : HeadlineText::tr("Only one design has an unsafe kill point.");
     return {Kind::KillPointResults, text, counts.join(QStringLiteral("  ·  ")), worst};
 }
 
@@ -124,7 +152,8 @@ QHash<int, Judgement> KillPointResults::from(int first, int count) const
     QHash<int, Judgement> gaps;
     for (auto it = outcomes.cbegin(); it != outcomes.cend(); ++it) {
         if (it->verdict && it.key() >= first && it.key() < first + count)
-            gaps[it.key() - first] = *it->judgement();
+            gaps[it.key() - first] = isInconclusive(*this, it.key()) ? Judgement(Verdict::Nothing, Qualifier::OtherFault)
+                                                                     : *it->judgement();
     }
     return gaps;
 }
@@ -151,7 +180,7 @@ Headline headlineOf(const QList<KillPointResults> &designs)
     const bool hasFailure = headline.verdict && isBad(headline.verdict->verdict);
     if (const QString caveat = raceCaveat(designs.constFirst().cases.constFirst().experiment); hasFailure && !caveat.isEmpty())
         headline.detail = caveat;
-    else if (cutsPower(designs.constFirst()))
+    else if (cutsPower(designs.constFirst()) && std::ranges::none_of(designs, hasInconclusiveCase))
         headline.detail = powerCutsText();
     return headline;
 }
@@ -171,7 +200,8 @@ Headline stoppedHeadline(const QList<KillPointResults> &designs)
     if (tested == all)
         return headlineOf(designs);
     return {Kind::KillPointResults, HeadlineText::tr("Stopped with results for %1 of %2 kill points.").arg(tested).arg(all),
-            failure ? HeadlineText::tr("Unsafe so far: %1.").arg(unsafe) : HeadlineText::tr("The others were not tested."),
+            failure ? HeadlineText::tr("Runs with harm so far: %1.").arg(unsafe)
+                    : HeadlineText::tr("The others were not tested."),
             failure};
 }
 

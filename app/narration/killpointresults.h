@@ -14,6 +14,7 @@ struct KillPointResults
 
     const Design &design() const { return cases.constFirst().experiment.design; }
     bool isWhole() const { return !cases.isEmpty() && outcomes.size() == cases.size(); }
+    /// The markers, by kill point. Harm that may happen without the kill too has Qualifier::OtherFault instead of its verdict.
     QHash<int, Judgement> ofSteps() const { return from(0, design().killPointCount()); }
     QHash<int, Judgement> ofRelay() const { return from(design().killPointCount(), design().relayKillPointCount()); }
     QList<int> fatal() const; ///< Indices of the cases with a bad verdict.

@@ -14,6 +14,11 @@ struct CutText
 {
     Q_DECLARE_TR_FUNCTIONS(PowerCutOutcomes)
 };
+
+bool isEmptyAndDurable(const CutOutcome &outcome)
+{
+    return outcome.effect == CutEffect::Durable && outcome.result.afterKill == Counts();
+}
 } // namespace
 
 bool isLossInCut(CauseKind cause)
@@ -61,10 +66,12 @@ QString cutOutcomeLabel(const CutOutcome &outcome, bool isQueue)
     const bool isPartlyDone = judgement == Verdict::Nothing && outcome.result.atEnd().value_or(Counts()).jobs > 0;
     const QString verdict = (isPartlyDone ? CutText::tr("at least one request not done") : verdictWord(judgement)) +
                             QStringLiteral(": ");
+    if (!isBad(judgement.verdict) && isEmptyAndDurable(outcome))
+        return verdict + CutText::tr("nothing had been committed before the cut");
     if (!isBad(judgement.verdict) || (judgement.verdict == Verdict::Half && outcome.effect == CutEffect::PartlyWritten) ||
         (losesRows(outcome.effect) && std::ranges::all_of(outcome.causes, isLossInCut, &CauseCount::kind)))
         return verdict + cutEffectClause(outcome.effect);
-    return verdict + (outcome.causes.isEmpty() ? CutText::tr("even though every committed row survived") // An older file.
+    return verdict + (outcome.causes.isEmpty() ? CutText::tr("even though every committed row survived")
                                                : causeList(outcome.causes, isQueue));
 }
 
@@ -104,6 +111,36 @@ bool survivesEveryOutcome(const Moment &end)
         cutOutcomesOf(end), [](const CutOutcome &one) { return tookEffectOnce(one.result.verdict.value_or(Verdict::Nothing)); });
 }
 
+bool hadCommittedNothingAtCut(const Moment &moment)
+{
+    const auto hadCommitted = [](const RequestTrace &trace) {
+        const auto isEarlier = [&trace](int at) { return at >= 0 && at <= trace.powerCutAt; };
+        const auto hadRecord = [&](const RequestTrace::Attempt &one) {
+            return isEarlier(one.recordedInFileAt) || isEarlier(one.reservedAt);
+        };
+        const auto isEarlierJob = [&](const RequestTrace::Effect &one) {
+            return one.what == Counted::Jobs && isEarlier(one.seenAt);
+        };
+        return std::ranges::any_of(trace.attempts, hadRecord) || std::ranges::any_of(trace.effects, isEarlierJob);
+    };
+    const auto &kill = moment.kill();
+    const auto &start = moment.start();
+    const Counts atStart = start && start->changes ? start->changes->rows.counts : Counts();
+    if (moment.cut()->effect() != CutEffect::Durable || (kill && kill->powerCut && kill->counts != atStart))
+        return false;
+    for (int request = 0; request < moment.assessment().requestCount(); ++request) {
+        if (hadCommitted(moment.assessment().trace(request)))
+            return false;
+    }
+    return true;
+}
+
+QString cutEffectSentence(const Moment &moment)
+{
+    return hadCommittedNothingAtCut(moment) ? CutText::tr("Nothing had been committed yet, so durability was not tested.")
+                                            : cutEffectSentence(moment.cut()->effect());
+}
+
 QString cutSummary(const Moment &end)
 {
     const FileSettings &file = end.experiment().file;
@@ -115,24 +152,17 @@ QString cutSummary(const Moment &end)
     };
     if (tookEffectOnce(end.verdict()) && !survivesEveryOutcome(end))
         return say(CutText::tr("this outcome is fine, but a worse one is possible"));
+    if (hadCommittedNothingAtCut(end))
+        return say(CutText::tr("nothing had been committed yet, so durability was not tested"));
     if (tookEffectOnce(end.verdict()) && losesRows(effect) && end.retriedAfterKill())
         return say(isQueue ? CutText::tr("the commit was lost, and the redelivery repaired it")
                            : CutText::tr("the commit was lost, and the retry repaired it"));
-    const auto &kill = end.kill();
-    const bool wasEmpty = effect == CutEffect::Durable && kill && kill->counts == Counts();
-    if (tookEffectOnce(end.verdict()) && wasEmpty && end.assessment().requestCount() > 1)
-        return say(CutText::tr("nothing had been committed yet, so durability was not tested"));
     if (tookEffectOnce(end.verdict()) && effect == CutEffect::Durable && end.retriedAfterKill())
         return say(isQueue                    ? CutText::tr("no committed row was lost, and the queue redelivered")
                    : end.clients().size() > 1 ? CutText::tr("no committed row was lost, and unanswered requests were retried")
                                               : CutText::tr("no committed row was lost, and the client retried"));
-    const QList<CauseCount> causes = end.assessment().causeCounts();
-    if (effect != CutEffect::Durable && !std::ranges::all_of(causes, isLossInCut, &CauseCount::kind))
-        return CutText::tr("Simulated power cut.") + u' ' + causeSentence(causes, isQueue);
     if (effect == CutEffect::NotWritten)
         return say(CutText::tr("COMMIT returned without an fsync of its pages"));
-    if (effect == CutEffect::Durable && isBad(end.verdict()))
-        return say(CutText::tr("no committed row was lost, so the level is not the cause"));
     return say(cutEffectClause(effect));
 }
 

@@ -17,54 +17,6 @@ struct QueueText
 
 constexpr qsizetype kMaxMessageText = 80;
 
-/// Empty if the usual sentence needs no change, or cannot occur in a queue design.
-QString queueSentence(SentenceId id)
-{
-    switch (id) {
-    case SentenceId::WillAskAgain: return QueueText::tr("A consumer crashed; the queue will redeliver");
-    case SentenceId::StillWaits: return QueueText::tr("A consumer crashed; the queue is still waiting");
-    case SentenceId::WorkerIsDead: return QueueText::tr("A consumer crashed");
-    case SentenceId::AsksAgain: return QueueText::tr("The queue redelivers");
-    case SentenceId::HowToBegin:
-        return QueueText::tr("Click a kill point in the step diagram and press Run. A real consumer process is killed there, and "
-                             "the queue redelivers the message unless it has received an ack.");
-    case SentenceId::OutcomeClient: return QueueText::tr("For queue %1's message:");
-    case SentenceId::LostForGood:
-        return QueueText::tr("The queue received the ack, but the power cut undid the commit. A queue that got an ack does not "
-                             "redeliver, so nothing repairs the loss.");
-    case SentenceId::OtherPayload:
-        return QueueText::tr("%1 reused a message ID with a different payload, and got a nack (PAYLOAD_CONFLICT).");
-    case SentenceId::OthersDeleted:
-        return QueueText::tr("The queue received the ack, but another program has since deleted the message's rows.");
-    case SentenceId::NothingLeft: return QueueText::tr("No job or record is stored, and no queue received an ack.");
-    case SentenceId::DoneOnce: return QueueText::tr("The message took effect exactly once: one job and one record.");
-    case SentenceId::EachOnce: return QueueText::tr("Each message took effect exactly once.");
-    case SentenceId::EachDoneOnce: return QueueText::tr("Each message took effect exactly once, with one job and one record.");
-    case SentenceId::DoneOnceWithoutRecord:
-        return QueueText::tr("The message took effect exactly once. There is no record of it.");
-    case SentenceId::EachOnceWithoutRecord:
-        return QueueText::tr("Each message took effect exactly once. Messages without a record: %1.");
-    case SentenceId::ReusedId:
-        return QueueText::tr(
-            "The queue reused the message ID with a different payload. That is another message, not a redelivery.");
-    case SentenceId::DoneAgain: return QueueText::tr("The same message was processed %1 times.");
-    case SentenceId::CameAsAnother:
-        return QueueText::tr("%1 had a different message ID, so the consumer treated it as a new message.");
-    case SentenceId::RecordWasDeleted:
-        return QueueText::tr("The inbox record had been deleted in the meantime, so the consumer could not detect the duplicate. "
-                             "An inbox deduplicates a message only while its record is retained.");
-    case SentenceId::ToldTooEarly:
-        return QueueText::tr("The consumer sent the ack before it had finished, and the remaining work was never done. A queue "
-                             "that got an ack does not redeliver.");
-    case SentenceId::ToldButIncomplete:
-        return QueueText::tr("The queue received the ack, but the job is missing. The queue has no reason to redeliver.");
-    case SentenceId::ToldButNoJob:
-        return QueueText::tr(
-            "The queue received the ack, but the job does not exist. The lookup found the message ID, so the job was skipped.");
-    default: return {};
-    }
-}
-
 /// Any reply that does not acknowledge the message is a negative acknowledgement.
 QString ackOrNack(const Reply &reply)
 {
@@ -126,12 +78,6 @@ QString describeDelivery(const Event &e)
 }
 
 } // namespace
-
-QString textInQueueTerms(const Claim &claim)
-{
-    const QString text = queueSentence(claim.says);
-    return text.isEmpty() ? claim.text() : claim.fill(text);
-}
 
 QString describeInQueueTerms(const Event &e, const Experiment &experiment, const QString &consumer)
 {

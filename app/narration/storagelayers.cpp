@@ -283,8 +283,7 @@ void markCrash(StorageLayers &picture, const Event &crash, const Moment &before,
     picture.title = LayersText::tr("Where the data was at the simulated power cut");
     wipe(StorageLayers::Memory, LayersText::tr("wiped by the power cut"));
     wipe(StorageLayers::PageCache, LayersText::tr("wiped by the power cut"));
-    picture.note = after.cut() ? cutEffectSentence(after.cut()->effect())
-                               : LayersText::tr("Only data that was synced is certain to be on disk.");
+    picture.note = after.cut() ? cutEffectSentence(after) : LayersText::tr("Only data that was synced is certain to be on disk.");
     if (isCorruptedByJournal(before, after)) {
         picture.layers[StorageLayers::Disk].items.prepend(
             {LayersText::tr("part of the journal"), LayerItem::State::Corrupt, false});

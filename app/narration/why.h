@@ -1,43 +1,25 @@
 #pragma once
 
 #include "model/history/moment.h"
-#include "narration/citedevents.h"
-#include "narration/claim.h"
 
 namespace retrylab {
 
-/// The explanation of an outcome, in the current language: a conclusion, then the recorded events that prove it.
+/// The explanation of an outcome, in the current language. It consists of fixed texts: one paragraph for each tested cause, or
+/// one about the kind of outcome. What happened in the run is left to the headline and the trace.
 struct Why
 {
     QString title;
-    QStringList paragraphs; ///< Plain text.
-    QString note;           ///< What the experiment does not show.
-    QList<Claim> claims = {}; ///< All that is said in them, in order.
-    std::optional<Judgement> verdict = {}; ///< Of the request or run that is explained; none before the first crash or result.
-    int request = -1;                      ///< Whose events to cite, by its number in the assessment.
-    QList<CitedEvent> events = {};         ///< See withEvents().
-
-    /// The paragraphs, then the numbered events, with omittedEventsText() wherever some are left out.
-    QStringList lines() const;
+    QStringList paragraphs;                ///< Plain text.
+    QString note;                          ///< What the experiment does not show.
+    QString lesson = {};                   ///< The ID of the built-in lesson that teaches it; may be empty.
+    std::optional<Judgement> verdict = {}; ///< Of the chosen request, or else of the run. None while it is under way.
+    int request = -1;                      ///< The request that is explained, by its number in the assessment.
 };
 
-/// Explains the run by its worst request.
-Why explain(const Moment &moment);
+/// Explains one request, by its number in the assessment. With -1, it explains the run by its keyRequest().
+Why explain(const Moment &moment, int request = -1);
 
-/// Explains one of many requests, by its number in the assessment. With -1, the worst request of a traffic run.
-Why explainTraffic(const Moment &moment, int chosenRequest);
-
-/// The request with the most notable state, preferably the one that explain() is about. -1 if none has been sent.
+/// The request with the most notable state, preferably the one that the last crash hit. -1 if none has been sent.
 int keyRequest(const Moment &moment);
-
-/// Adds the events to a conclusion about this moment. They are those of its run, and may go on past it.
-Why withEvents(Why why, const Moment &moment, const QList<Event> &events);
-inline Why explain(const Moment &moment, const QList<Event> &events)
-{
-    return withEvents(explain(moment), moment, events);
-}
-
-/// The outcome of a request and its causes. With `isWholeRun`, a good outcome is stated for all requests.
-QList<Claim> whatCameOfIt(const Moment &moment, const RequestAssessment &request, bool isWholeRun);
 
 } // namespace retrylab

@@ -1,6 +1,6 @@
 #include "support/labtest.h"
 
-#include "narration/why.h"
+#include "narration/eventtext.h"
 #include "support/answerfirst.h"
 
 #include <QCoreApplication>
@@ -69,9 +69,12 @@ Event lastEventOfKind(const Timeline &timeline, EventKind kind)
     return {};
 }
 
-QString explanationOf(const Timeline &timeline)
+QString describedEvents(const Timeline &timeline)
 {
-    return explain(timeline.latest(), timeline.events()).lines().join(u'\n');
+    QStringList lines;
+    for (const Event &event : timeline.events())
+        lines << describe(event, timeline.experiment());
+    return lines.join(u'\n');
 }
 
 QList<Reply> repliesOf(const Timeline &timeline)

@@ -35,8 +35,8 @@ private:
 int countOf(const Timeline &timeline, EventKind kind);
 /// The last event of this kind. Fails the test if there is none.
 Event lastEventOfKind(const Timeline &timeline, EventKind kind);
-/// The conclusion and the cited events at the end of the run, one to a line.
-QString explanationOf(const Timeline &timeline);
+/// The description of each event, one to a line.
+QString describedEvents(const Timeline &timeline);
 QList<Reply> repliesOf(const Timeline &timeline);
 
 /// What another program does to the file; a failure fails the test.

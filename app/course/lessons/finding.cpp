@@ -1,5 +1,6 @@
 #include "course/lessons/finding.h"
 
+#include "narration/headline.h"
 #include "support/i18n/contexts.h"
 
 #include <QLocale>
@@ -98,6 +99,15 @@ qint64 largestRetryBurst(const QList<Event> &events)
             largest = std::max(largest, ++retries[event.labMs]);
     }
     return largest;
+}
+
+/// A lesson has no headline, so the explanation starts with it.
+Why explainWithResult(const Moment &moment)
+{
+    Why why = explain(moment);
+    if (const Headline headline = headlineOf(moment); headline.kind != Headline::Kind::Ask)
+        why.paragraphs.prepend(headline.whole());
+    return why;
 }
 
 } // namespace
@@ -312,7 +322,7 @@ Why explainFinding(const Finding &finding, const QString &moment)
                                     "produced. A repair must keep every effect.")},
                     {}};
         }
-        Why why = explain(finding.moments.value(moment), finding.recording.events);
+        Why why = explainWithResult(finding.moments.value(moment));
         if (!mended.weakness.isEmpty())
             why.paragraphs.insert(std::min<qsizetype>(1, why.paragraphs.size()), // After the conclusion.
                                   LessonText::tr("Counterexample: %1.").arg(mended.weakness));
@@ -326,14 +336,11 @@ Why explainFinding(const Finding &finding, const QString &moment)
         why.title = bad > 0 ? LessonText::tr("Some interleavings fail") : LessonText::tr("No interleaving fails");
         why.paragraphs << LessonText::tr("Possible interleavings of the workers' steps: %1. Failing interleavings: %2.")
                               .arg(locale.toString(report.schedules, 'f', 0), locale.toString(bad, 'f', 0));
-        if (bad > 0) {
-            const Why shortest = explain(finding.moments.value(QStringLiteral("shortest")), finding.recording.events);
-            why.paragraphs << shortest.paragraphs;
-            why.events = shortest.events;
-        }
+        if (bad > 0)
+            why.paragraphs << explainWithResult(finding.moments.value(QStringLiteral("shortest"))).paragraphs;
         return why;
     }
-    return explain(finding.moments.value(moment), finding.recording.events);
+    return explainWithResult(finding.moments.value(moment));
 }
 
 } // namespace retrylab

@@ -51,7 +51,7 @@ QList<Verdict> verdictsOfValue(const QString &value, const LessonRun *run);
 /// "jobs and records just after the kill", in the present language.
 QString factText(const FactName &name);
 
-/// In words, what happened up to that moment. For a power cut and all schedules, what was found.
+/// The result at that moment, and its explanation. For a power cut and all schedules, what was found.
 Why explainFinding(const Finding &finding, const QString &moment);
 
 } // namespace retrylab

@@ -185,7 +185,7 @@ Slide printedSlideOf(const SavedRun &run)
     timeline.start(run.recording.experiment);
     for (const Event &event : run.recording.events)
         timeline.append(event);
-    slide.conclusion = headlineAt(timeline, timeline.events().size(), timeline.latest()).whole();
+    slide.conclusion = headlineOf(timeline.latest()).whole();
     return slide;
 }
 

@@ -57,7 +57,7 @@ QString answerSentence(const CrashQuestion &question, const Moment &end, const H
         return result == verdictWord(Verdict::Once)        ? SlideAnswerText::tr("Each request took effect once.")
                : result == verdictWord(Verdict::Duplicate) ? SlideAnswerText::tr("At least one request was duplicated.")
                : result == verdictWord(Verdict::Lost)      ? SlideAnswerText::tr("At least one request was lost.")
-                                                           : headline.said();
+                                                           : headline.text;
     case CrashQuestion::Topic::Count: break;
     }
     const QString count = countedEffects(question.of, answerTo(question, end));
@@ -75,7 +75,7 @@ QString generatedTitle(const SavedRun &run, const Slide &slide, const Moment &en
         const QList<TrafficCaption> pair = trafficCaptions(withBaseline(run.recording.baseline, summarizeTraffic(end)));
         return SlideAnswerText::tr("Before: %1. After: %2.").arg(pair.constFirst().result, pair.constLast().result);
     }
-    const QString sentence = slide.prediction ? answerSentence(*slide.prediction, end, headline) : headline.said();
+    const QString sentence = slide.prediction ? answerSentence(*slide.prediction, end, headline) : headline.text;
     return run.comparedRun          ? SlideAnswerText::tr("Run B: %1").arg(sentence)
            : run.recording.baseline ? SlideAnswerText::tr("After: %1").arg(sentence)
                                     : sentence;
@@ -103,12 +103,12 @@ SlideAnswer slideAnswerOf(const SavedRun &run)
     const Slide slide = slideOf(run);
     const Timeline timeline = maskedTimelineOf(run.recording);
     const Moment &end = timeline.latest();
-    const Headline headline = headlineAt(timeline, timeline.events().size(), end);
+    const Headline headline = headlineOf(end);
     SlideAnswer answer{slide.answerTitle, slide.conclusion, {}, timeline.events().size(), end, {}};
     if (answer.title.isEmpty())
         answer.title = generatedTitle(run, slide, end, headline);
     if (answer.explanation.isEmpty())
-        answer.explanation = answer.title.endsWith(headline.said()) ? headline.detail : headline.whole();
+        answer.explanation = answer.title.endsWith(headline.text) ? headline.detail : headline.whole();
     if (slide.prediction) {
         answer.choice = (run.comparedRun          ? SlideAnswerText::tr("Answer for run B: %1")
                          : run.recording.baseline ? SlideAnswerText::tr("Answer after the change: %1")

@@ -1,7 +1,6 @@
 #include "export/sheet/labsheets.h"
 
 #include "model/history/moment.h"
-#include "narration/claim.h"
 #include "storage/labfile/labfile.h"
 #include "support/i18n/contexts.h"
 #include "support/platform/death.h"
@@ -240,7 +239,7 @@ Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int,
         const Experiment &experiment = cases[i].experiment;
         if (!experiment.receiverRecognises || experiment.design.hasOutbox() || outcomes.value(i).outside.mails.value_or(0) < 2)
             continue;
-        sheet.notes << Claim{SentenceId::MailHadNoNumber}.text();
+        sheet.notes << CommandLineText::tr("The email had no message ID, so the receiver could not deduplicate it.");
         break;
     }
     return sheet;

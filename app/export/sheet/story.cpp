@@ -4,6 +4,7 @@
 #include "model/history/masked.h"
 #include "model/history/moment.h"
 #include "model/history/safety.h"
+#include "model/history/testedcauses.h"
 #include "narration/causetext.h"
 #include "narration/eventtext.h"
 #include "narration/harmtext.h"
@@ -84,7 +85,7 @@ QString endingOf(const Moment &end)
     }
     const QString ending = CommandLineText::tr("(jobs, records) %1: %2")
                                .arg(countsText(end.counts()), parts.join(QStringLiteral(", ")));
-    const QString causes = causeSentence(run.causeCounts(), end.experiment().design.isQueue());
+    const QString causes = causeSentence(testedCauseCounts(end), end.experiment().design.isQueue());
     return causes.isEmpty() ? ending : causes + u'\n' + ending;
 }
 

@@ -155,6 +155,7 @@ QString qualifierId(const Judgement &judgement)
     case Qualifier::FaultMissed: return QStringLiteral("fault-missed");
     case Qualifier::Unanswered: // Other fields have the reply and the fault.
     case Qualifier::GaveUp:
+    case Qualifier::OtherFault:
     case Qualifier::NoFault:
     case Qualifier::None: break;
     }
@@ -183,6 +184,7 @@ QString verdictWord(const Judgement &judgement)
     case Qualifier::GaveUp: return VerdictText::tr("once, but some gave up");
     case Qualifier::PartlyTested: return VerdictText::tr("once, some kill points untested");
     case Qualifier::AtRisk: return VerdictText::tr("at risk");
+    case Qualifier::OtherFault: return VerdictText::tr("inconclusive");
     case Qualifier::None: break;
     }
     QStringList words{VerdictText::tr(verdictRow(judgement.verdict).word)};
@@ -199,6 +201,7 @@ QString verdictSign(const Judgement &judgement)
     case Qualifier::AtRisk: return QStringLiteral("!");
     case Qualifier::PartlyTested:
     case Qualifier::FaultMissed:
+    case Qualifier::OtherFault:
     case Qualifier::NoFault: return QStringLiteral("–");
     case Qualifier::GaveUp:
     case Qualifier::Unanswered:

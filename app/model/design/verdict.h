@@ -62,6 +62,7 @@ enum class Qualifier {
     PartlyTested, ///< Kills anywhere have hit only some of the kill points.
     GaveUp,      ///< In traffic: some clients gave up with nothing done, and every other request was done once.
     AtRisk,      ///< In running traffic: see RequestState::AtRisk.
+    OtherFault,  ///< At a kill point: harm was done, but it may not need the kill.
 };
 
 /// A verdict as people are shown it.

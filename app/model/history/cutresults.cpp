@@ -2,6 +2,7 @@
 
 #include "model/history/moment.h"
 #include "model/history/safety.h"
+#include "model/history/testedcauses.h"
 
 namespace retrylab {
 
@@ -59,7 +60,8 @@ Qualifier qualifierOfStored(const CutOutcome &stored, const Moment &moment)
     if (stored.missingEvidence != Qualifier::None)
         return stored.missingEvidence;
     const Outcome &outcome = stored.result;
-    if (outcome.outside.mails && *outcome.outside.mails < moment.assessment().requestCount())
+    if (moment.experiment().design.sendsMail() && outcome.outside.mails &&
+        *outcome.outside.mails < moment.assessment().requestCount())
         return Qualifier::Pending;
     if (hasMissedKillPoint(moment))
         return moment.experiment().fault.place.isAnywhere() && moment.totals().kills > 0 ? Qualifier::PartlyTested
@@ -97,6 +99,8 @@ void CutResults::publish(const Moment &moment)
     for (CutOutcome &outcome : m_outcomes) {
         Outcome &result = outcome.result;
         result.detail.otherHarms = outcome.otherHarms;
+        if (!areCausesTested(moment, outcome))
+            outcome.causes.clear();
         restoreOnceNoRecord(result.verdictAfterKill, result.afterKill, result.outsideAfterKill, moment);
         restoreOnceNoRecord(result.verdict, result.atEnd(), result.outside, moment);
         if (own.detail.qualifier == Qualifier::Uncertain && result.verdict != Verdict::Duplicate &&
@@ -106,7 +110,7 @@ void CutResults::publish(const Moment &moment)
             result.detail.qualifier = qualifierOfStored(outcome, moment);
     }
     if (!m_isRunExtended)
-        m_outcomes[moment.cut()->shown] = {moment.cut()->effect(), own, moment.assessment().causeCounts(),
+        m_outcomes[moment.cut()->shown] = {moment.cut()->effect(), own, testedCauseCounts(moment),
                                            own.detail.otherHarms.values()};
     else if (m_outcomes.size() == 1)
         m_outcomes.clear();

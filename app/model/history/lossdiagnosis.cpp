@@ -21,21 +21,6 @@ const RequestTrace::Attempt *interruptedAttempt(const RequestTrace &trace)
     return nullptr;
 }
 
-bool alwaysSkips(const QList<Step> &steps, Counted effect)
-{
-    const auto makesEffect = [effect](Step step) {
-        return effect == Counted::Jobs      ? storesJob(step)
-               : effect == Counted::Charges ? writesTo(step, StepTarget::Payments)
-                                            : step == Step::SendMail || step == Step::InsertOutbox;
-    };
-    const QList<Step> before(steps.begin(), std::find_if(steps.rbegin(), steps.rend(), makesEffect).base());
-    const auto findsOwn = [&before](Step write, Step lookup) {
-        return before.contains(write) && before.indexOf(write) < before.lastIndexOf(lookup);
-    };
-    return (before.isEmpty() && effect == Counted::Jobs) || findsOwn(Step::InsertRecord, Step::LookUp) ||
-           findsOwn(Step::KeepInCache, Step::LookUpCache) || findsOwn(Step::Remember, Step::LookUpMemory);
-}
-
 CauseKind kindOfInterruption(const RequestTrace::Attempt &attempt, const Evidence &evidence)
 {
     if (attempt.repliedAt >= 0 && (!evidence.hasEveryJob() || evidence.lacksOutside()))
@@ -92,6 +77,21 @@ std::optional<Cause> causeBesidesInterruption(const RequestTrace &trace, const E
 }
 
 } // namespace
+
+bool alwaysSkips(const QList<Step> &steps, Counted effect)
+{
+    const auto makesEffect = [effect](Step step) {
+        return effect == Counted::Jobs      ? storesJob(step)
+               : effect == Counted::Charges ? writesTo(step, StepTarget::Payments)
+                                            : step == Step::SendMail || step == Step::InsertOutbox;
+    };
+    const QList<Step> before(steps.begin(), std::find_if(steps.rbegin(), steps.rend(), makesEffect).base());
+    const auto findsOwn = [&before](Step write, Step lookup) {
+        return before.contains(write) && before.indexOf(write) < before.lastIndexOf(lookup);
+    };
+    return (before.isEmpty() && effect == Counted::Jobs) || findsOwn(Step::InsertRecord, Step::LookUp) ||
+           findsOwn(Step::KeepInCache, Step::LookUpCache) || findsOwn(Step::Remember, Step::LookUpMemory);
+}
 
 QList<Cause> diagnoseIncomplete(const RequestTrace &trace, const Evidence &evidence, bool isServiceDown)
 {

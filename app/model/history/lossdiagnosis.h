@@ -2,9 +2,11 @@
 
 #include "model/history/requesttrace.h"
 
-// The rules that say why an effect or a record is missing. Only the assessment calls them.
+// The rules that say why an effect or a record is missing.
 namespace retrylab {
 
+/// Whether these steps leave out the effect even without a fault.
+bool alwaysSkips(const QList<Step> &steps, Counted effect);
 /// Why a lost or half-done request is incomplete: one cause and its alternatives. Empty if no fault has hit the request and an
 /// attempt may still complete it.
 QList<Cause> diagnoseIncomplete(const RequestTrace &trace, const Evidence &evidence, bool isServiceDown);

@@ -35,6 +35,11 @@ void Moment::applyToProcesses(const Event &event)
     const WorkerStatus *sender = m_network.senderOf(event);
     m_assessment.ledger().apply(event, eventCount(), worker);
     m_faults.apply(event, m_experiment, worker);
+    if (event.kind == EventKind::RequestSent && event.tryNo > 1) {
+        const Client::State state = clients().value(event.client).state;
+        if (state == Client::State::Answered || state == Client::State::GaveUp)
+            m_faults.countResend();
+    }
     m_files.apply(event, eventCount(), m_experiment, worker);
     m_clients.apply(event, m_experiment, sender ? *sender : worker);
     m_network.apply(event, m_experiment, worker,

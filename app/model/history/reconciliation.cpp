@@ -36,7 +36,7 @@ QList<Difference> reconciliationOf(const Moment &moment)
         const Request request{record.row.scope, record.row.rid, record.row.payload};
         if (!record.row.result)
             continue; // Nobody has said yet that it is done.
-        if (!charged.contains(request.reference()))
+        if (!charged.contains(request.reference()) && moment.assessment().of(request).evidence.wantsCharge)
             differences.append({Difference::Kind::RecordedNotCharged, {}, request});
     }
     return differences;

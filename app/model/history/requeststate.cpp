@@ -158,9 +158,11 @@ QList<RequestCell> requestCells(const Moment &moment)
         const int index = isTrying(client) ? assessment.indexOf(client.request) : -1;
         if (index < 0 || cells[index].state != RequestState::InProgress)
             continue;
-        const bool hasFailed = client.tryNo > 1 || client.state == Moment::Client::State::BackingOff ||
-                               assessment.requests()[index].wasKilled;
-        if ((hasFailed && client.tryNo < moment.experiment().policy.tries) || moment.hasLostPower())
+        const RequestAssessment &request = assessment.requests()[index];
+        const bool wasCut = moment.cut() ? assessment.trace(index).powerCutAt >= 0 : moment.hasLostPower();
+        const bool hasFailed = request.wasRetried || request.wasKilled || wasCut ||
+                               client.state == Moment::Client::State::BackingOff;
+        if (hasFailed && (client.tryNo < moment.experiment().policy.tries || (wasCut && request.wasRetried)))
             cells[index] = {RequestState::AwaitingRetry};
     }
     return cells;

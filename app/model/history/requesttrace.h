@@ -44,6 +44,7 @@ struct RequestTrace
         int recordedInFileAt = -1, recordedInCacheAt = -1; ///< The same for each of these places.
         int reservedAt = -1;                               ///< Its in-progress record was committed.
         int repliedAt = -1;
+        int nextStep = 0;         ///< The index of the step after the last one that succeeded.
         int interruptedAt = -1;   ///< Its worker died, or a step failed.
         int memoryExpiredAt = -1; ///< The keys in its worker's memory expired.
         bool crashed = false;

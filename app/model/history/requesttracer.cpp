@@ -193,6 +193,7 @@ void RequestTracer::applyStep(const Input &input)
     }
     if (step == Step::Reply)
         attempt->repliedAt = input.index;
+    attempt->nextStep = event.step + 1;
     attempt->isFinished = event.step + 1 == steps.size();
 }
 

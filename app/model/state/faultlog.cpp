@@ -54,7 +54,10 @@ bool hasSkippedWork(const Experiment &experiment, const WorkerStatus &worker, in
 
 void FaultLog::apply(const Event &event, const Experiment &experiment, const WorkerStatus &worker)
 {
+    m_totals.delays += int(event.instead == Choice::Kind::Client || event.instead == Choice::Kind::Lock);
     switch (event.kind) {
+    case EventKind::MessageHeld: ++m_totals.delays; break;
+    case EventKind::RecordsDeleted: ++m_totals.deletions; break;
     case EventKind::RequestSent:
         m_totals.retries += event.tryNo > 1 ? 1 : 0;
         m_wasRetried = m_kill.has_value();

@@ -47,12 +47,16 @@ public:
         int killsAfterSkipping = 0;                          ///< At the kill point, of attempts that had skipped the work.
         int messageFaults = 0;                               ///< Lost or duplicated requests and replies.
         int failedCalls = 0;
+        int resends = 0;   ///< Retries by a client that had finished: by hand or in a script.
+        int deletions = 0; ///< How often the records were deleted, even if there were none.
+        int delays = 0;    ///< Messages that were held back, and timers that were made to expire early.
         /// With kills anywhere: the (is relay, step) of each crash, except in attempts that had skipped the work.
         QSet<std::pair<bool, int>> killPointsHit;
     };
 
     /// `worker` is the event's worker before the event.
     void apply(const Event &event, const Experiment &experiment, const WorkerStatus &worker);
+    void countResend() { ++m_totals.resends; }
     bool needsStateAfterKill() const { return m_kill && !m_kill->counts; }
     void setStateAfterKill(const Counts &counts, qint64 mails, qint64 charges, const Judgement &judgement);
 

@@ -19,19 +19,34 @@ bool rejectsBeforeAnyEffect(const Design &design)
     return first != design.steps.end() && *first == Step::CheckAge;
 }
 
+/// What an operation needs if it uses these two designs, which may be the same. `retry` handles its retries in any case.
+Evidence requirementsOf(const Design &one, const Design &other, const Design &retry)
+{
+    Evidence required;
+    required.wantsMail = one.sendsMail() || other.sendsMail();
+    required.wantsCharge = one.charges() || other.charges();
+    required.expectsRecord = storesRecord(one) && storesRecord(other);
+    required.items = std::max({1, one.itemCount(), other.itemCount()});
+    required.leased = retry.leaseSeconds > 0 || retry.goesOnFromRecord();
+    required.expired = rejectsBeforeAnyEffect(retry);
+    return required;
+}
+
+bool reportsWrite(const protocol::StepDone &facts, Step step)
+{
+    return facts.error.isEmpty() && (facts.job || facts.record || facts.message || hasExternalEffect(step));
+}
+
 } // namespace
 
 RequestLedger::RequestLedger(const Experiment &experiment)
-    : m_setsValue(experiment.design.steps.contains(Step::SetValue) || experiment.designOfTry(2).steps.contains(Step::SetValue)),
-      m_items(std::max({1, experiment.design.itemCount(), experiment.designOfTry(2).itemCount()}))
+    : m_requirements(requirementsOf(experiment.design, experiment.designOfTry(2), experiment.designOfTry(2))),
+      m_firstRequirements(requirementsOf(experiment.design, experiment.design, experiment.designOfTry(2))),
+      m_retryRequirements(requirementsOf(experiment.designOfTry(2), experiment.designOfTry(2), experiment.designOfTry(2))),
+      m_retrySteps(experiment.retryDesign ? experiment.retryDesign->steps : QList<Step>()),
+      m_setsValue(experiment.design.steps.contains(Step::SetValue) || experiment.designOfTry(2).steps.contains(Step::SetValue)),
+      m_items(m_requirements.items)
 {
-    const Design &first = experiment.design, &retry = experiment.designOfTry(2);
-    m_requirements.wantsMail = first.sendsMail() || retry.sendsMail();
-    m_requirements.wantsCharge = first.charges() || retry.charges();
-    m_requirements.leased = retry.leaseSeconds > 0 || retry.goesOnFromRecord();
-    m_requirements.expectsRecord = storesRecord(first) && storesRecord(retry);
-    m_requirements.expired = rejectsBeforeAnyEffect(retry);
-    m_requirements.items = m_items;
 }
 
 void RequestLedger::apply(const Event &event, int time, const WorkerStatus &worker)
@@ -50,13 +65,20 @@ void RequestLedger::apply(const Event &event, int time, const WorkerStatus &work
     } else if (event.kind == EventKind::StepDone && !worker.relay && event.facts->called &&
                !event.facts->called->error.isEmpty()) {
         update(worker.origin(event.worker), [](Tally &own) { own.callFailed = true; });
+    } else if (event.kind == EventKind::StepDone && !worker.relay && worker.tryNo > 1 && !m_retrySteps.isEmpty() &&
+               reportsWrite(*event.facts, m_retrySteps.value(event.step, Step::Reply))) {
+        update(worker.origin(event.worker), [](Tally &own) { own.usesRetryDesign = true; });
     }
 }
 
 void RequestLedger::enterAttempt(const Event &sent, int time)
 {
     const int operation = m_index.enterAttempt(sent, m_setsValue);
-    update(operation, [time](Tally &own) { own.sentAt = own.isSent() ? own.sentAt : time; });
+    update(operation, [time, isRetry = sent.tryNo > 1](Tally &own) {
+        own.usesFirstDesign |= !isRetry;
+        own.usesRetryDesign |= isRetry && !own.isSent();
+        own.sentAt = own.isSent() ? own.sentAt : time;
+    });
     if (const RequestKey key{sent.request->scope, sent.request->rid}; m_index.isShared(key)) {
         for (const int sharing : {operation, m_index.find(key, std::nullopt)}) {
             if (sharing >= 0) // The key's other operations were flagged when they were sent.
@@ -138,7 +160,9 @@ const RequestLedger::Tally &RequestLedger::tally(int operation) const
 
 Evidence RequestLedger::evidence(const Tally &tally) const
 {
-    Evidence evidence = m_requirements;
+    Evidence evidence = tally.usesFirstDesign == tally.usesRetryDesign ? m_requirements
+                        : tally.usesFirstDesign                        ? m_firstRequirements
+                                                                       : m_retryRequirements;
     evidence.jobs = tally.jobsOf(0);
     // A cache entry or a key on the job substitutes for a missing record. It is not a second record.
     if (tally.records == 0)
@@ -158,7 +182,7 @@ Evidence RequestLedger::evidence(const Tally &tally) const
     evidence.sharesKey = tally.sharesKey;
     evidence.toldOfConflict = tally.toldOfConflict;
     evidence.expectsRecord = evidence.expectsRecord && !tally.recordDeleted;
-    for (int item = 0; m_items > 1 && item < m_items; ++item) {
+    for (int item = 0; evidence.items > 1 && item < evidence.items; ++item) {
         const qint64 jobs = tally.jobsOf(item);
         evidence.jobs = std::max(evidence.jobs, jobs);
         evidence.itemsMissing += jobs == 0 ? 1 : 0;

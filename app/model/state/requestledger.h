@@ -54,6 +54,8 @@ public:
         int refunds = 0;      ///< Made by reconciliation.
         int addedCharges = 0; ///< Made by reconciliation.
         int sentAt = 0;       ///< The event count when a client first sent it; 0 if it is not an operation of this run.
+        /// The designs whose effects it needs: that of its first attempt, and the retries' once a retry has written something.
+        bool usesFirstDesign = false, usesRetryDesign = false;
         bool sharesKey = false;
         bool acknowledged = false;
         bool toldToWait = false;
@@ -85,7 +87,7 @@ public:
     const Tally &tally(const Origin &row) const { return tally(operationOf(row)); }
     /// Leaves `intact` and `abandoned` at their defaults, because they do not follow from the counts.
     Evidence evidence(const Tally &tally) const;
-    /// The fields of the evidence that depend only on the designs.
+    /// The fields of the evidence that depend only on the designs, for an operation that uses both.
     const Evidence &requirements() const { return m_requirements; }
     /// Whether a retry can complete a record that another attempt left in progress.
     bool canResume() const { return m_requirements.leased; }
@@ -136,7 +138,8 @@ private:
     void enterAttempt(const Event &sent, int time);
     void addJobsUnderKey(const Origin &job, qint64 by);
 
-    Evidence m_requirements;
+    Evidence m_requirements, m_firstRequirements, m_retryRequirements;
+    QList<Step> m_retrySteps; ///< Empty if the retries have no design of their own.
     bool m_setsValue;
     int m_items;
     OperationIndex m_index;

@@ -394,7 +394,7 @@ private Q_SLOTS:
         QCOMPARE(foundFor(q[2], findings), "duplicate");
         QVERIFY(isRight(q[2], "before-insert-record", "duplicate"));
         QVERIFY(!foundFor(q[3], findings));
-        QVERIFY(!explainFor(*lesson, q[0], findings).lines().isEmpty());
+        QVERIFY(!explainFor(*lesson, q[0], findings).paragraphs.isEmpty());
         QCOMPARE(explainFor(*lesson, q[1], findings).paragraphs.size(), 2);
         runs = {*runForAnswer(*lesson, q[2], "before-look-up")};
         findings = run(runs);

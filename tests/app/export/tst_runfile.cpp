@@ -19,7 +19,7 @@ namespace {
 QStringList toldAt(const Timeline &timeline, qsizetype position)
 {
     const Moment moment = timeline.at(position);
-    QStringList told{headlineAt(timeline, position, moment).text, explain(moment).title};
+    QStringList told{headlineOf(moment).text, explain(moment).title};
     told << explain(moment).paragraphs;
     if (position > 0)
         told << describe(timeline.events()[position - 1], timeline.experiment());

@@ -56,13 +56,6 @@ private Q_SLOTS:
         const QList<qsizetype> moments = keyMomentsOf(run.experiment, run.events);
         QVERIFY(moments.size() >= 2 && moments.size() <= maxKeyMoments);
         QCOMPARE(moments.constLast(), run.events.size());
-        Timeline timeline;
-        timeline.start(run.experiment);
-        for (const Event &event : run.events) {
-            timeline.append(event);
-            const Headline headline = headlineAt(timeline, timeline.events().size(), timeline.latest());
-            QVERIFY(!event.lost || end.kill() || headline.kind == Headline::Kind::MessageLost);
-        }
         for (qsizetype i = 0; i < moments.size(); ++i) // A live run, which has no future, stops at the same moments.
             QCOMPARE(keyMomentsOf(run.experiment, run.events.first(moments[i])), moments.first(i + 1));
 

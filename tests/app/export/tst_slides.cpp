@@ -113,7 +113,7 @@ private Q_SLOTS:
         Experiment experiment = LabTest::experiment(u"one-commit");
         experiment = killedWhere(experiment, int(experiment.design.steps.indexOf(Step::Commit)), 10, false);
         const QByteArray page = *webPage({recordedStep(experiment, "Half a commit")});
-        QVERIFY(page.contains("inside COMMIT\"") && page.contains("\"recovery: journal restores"));
+        QVERIFY(page.contains("\"inside COMMIT, before ") && page.contains("the journal restores"));
         SavedRun step = recordedStep(experiment, "Storage");
         step.options = SlideOptions{.showsStorage = true};
         QVERIFY(alternativeTextOf(step, NotesFigure::Storage).contains("the commit was incomplete"));
@@ -213,21 +213,6 @@ private Q_SLOTS:
             QVERIFY(read->constFirst().isText() && read->constLast().isText());
             QCOMPARE(notesOf(*read), notesOf(m_own));
         }
-    }
-
-    void aLostErrorReplyIsNotACrashBeforeReplying()
-    {
-        Experiment race = LabTest::experiment(u"effect-first");
-        race.clients = race.workers = 3;
-        race.sharedRequest = true;
-        race.fault.place = FaultPlace::beforeStep(int(race.design.steps.size()));
-        LabTest lab;
-        const Timeline timeline = lab.run(race);
-        QStringList headlines;
-        for (qsizetype position = 1; position <= timeline.events().size(); ++position)
-            headlines << headlineAt(timeline, position, timeline.at(position)).said();
-        QVERIFY2(!headlines.filter("No reply arrived").isEmpty(), qPrintable(headlines.join(u'\n')));
-        QCOMPARE(headlines.filter("before replying"), QStringList());
     }
 
     void earlierLecturesOpenWhole()

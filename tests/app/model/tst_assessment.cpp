@@ -28,8 +28,7 @@ class TestAssessment : public QObject
         experiment.file.synchronous = level;
         return experiment;
     }
-    static Headline lastHeadline(const Timeline &run) { return headlineAt(run, run.events().size(), run.latest()); }
-    static bool says(const Why &why, SentenceId id) { return std::ranges::count(why.claims, id, &Claim::says) > 0; }
+    static Headline lastHeadline(const Timeline &run) { return headlineOf(run.latest()); }
     /// "crash-before-record 2, race 1"
     static QString causesOf(const Timeline &run)
     {
@@ -164,9 +163,7 @@ private Q_SLOTS:
         QCOMPARE(causesOf(run), QStringLiteral("crash-before-record %1, race 1").arg(jobs - 2));
         const Headline headline = lastHeadline(run);
         QCOMPARE(verdictSign(*headline.verdict), QStringLiteral("×%1").arg(jobs));
-        QCOMPARE(headline.detail,
-                 QStringLiteral("Causes: a crash between an effect and its record (%1 times); a race condition (1 time).")
-                     .arg(jobs - 2));
+        QCOMPARE(headline.detail, "Causes: a crash between an effect and its record; a race condition.");
         QCOMPARE(explain(run.latest()).verdict, headline.verdict);
     }
 
@@ -184,7 +181,7 @@ private Q_SLOTS:
         for (qsizetype count = endOfExperiment; count <= run.timeline().events().size(); ++count)
             QCOMPARE(cutOutcomesOf(run.timeline().at(count)), outcomes);
         QCOMPARE(lastHeadline(run.timeline()).verdict, Judgement(Verdict::Once, Qualifier::Repaired));
-        QVERIFY(says(explain(run.timeline().latest()), SentenceId::IsRepairedByResending));
+        QCOMPARE(explain(run.timeline().latest()).title, "Repaired afterwards");
     }
 
     void aLossThatIsResentByHandCountsAsRepaired()
@@ -255,7 +252,7 @@ private Q_SLOTS:
         QCOMPARE(causesOf(run.timeline()), "record-deleted 1");
         const Cause cause = run.timeline().latest().assessment().worst().causes.constFirst();
         QCOMPARE(run.timeline().events()[cause.fault].kind, EventKind::RecordsDeleted);
-        QCOMPARE(lastHeadline(run.timeline()).detail, "The record had been deleted, so the server repeated the job.");
+        QCOMPARE(lastHeadline(run.timeline()).detail, "Cause: a deleted record.");
         const QList<CutOutcome> outcomes = cutOutcomesOf(run.timeline().latest());
         QCOMPARE(outcomes.size(), 2);
         for (const CutOutcome &outcome : outcomes)
@@ -270,10 +267,14 @@ private Q_SLOTS:
         const Moment end = lab.run(experiment).latest();
         QCOMPARE(end.assessment().count(Verdict::Lost), 1);
         for (int client = 0; client < experiment.clients; ++client) {
-            const Why why = explainTraffic(end, client);
+            const Why why = explain(end, client);
             QCOMPARE(why.verdict, end.assessment().of(experiment.requestOf(client)).judgement);
-            QVERIFY(why.title.startsWith("request-7: ") && why.request == client);
-            QVERIFY(!why.paragraphs.join(u' ').contains(u"Each request"));
+            QCOMPARE(why.request, client);
+            const bool isLost = why.verdict == Verdict::Lost;
+            QCOMPARE(why.title == u"A commit that was not durable", isLost);
+            QCOMPARE(headlineOf(end, client)
+                         .detail.startsWith(QString("Cause for request-7 from client %1: a commit").arg(client + 1)),
+                     isLost);
         }
     }
 
@@ -326,7 +327,8 @@ private Q_SLOTS:
         const Timeline &run = live.timeline();
         QCOMPARE(run.latest().assessment().refunds(), 1);
         QCOMPARE(lastHeadline(run).verdict, Judgement(Verdict::Nothing));
-        QCOMPARE(lastHeadline(run).detail, "Reconciliation had to correct the charges.");
+        QCOMPARE(lastHeadline(run).detail,
+                 "Reconciliation had to correct the charges. The client gave up at the attempt limit (1).");
     }
 
     /// The run file stores the ID "half" for these outcomes.

@@ -1,10 +1,13 @@
+#include "model/history/testedcauses.h"
+#include "narration/killpointresults.h"
 #include "support/harm/causerepairs.h"
 #include "support/labtest.h"
 #include "support/randomruns.h"
 
 using namespace retrylab;
 
-/// Every harm that one fault does to a built-in design has a cause, and removing that cause removes the harm.
+/// Removing the causes that are stated for a harm removes that harm. With one fault in a built-in design, a cause is always
+/// stated, and repairing the design removes the harm too. RETRYLAB_SEEDS=5000 tries more combinations of faults.
 class TestCauses : public QObject
 {
     Q_OBJECT
@@ -13,15 +16,18 @@ class TestCauses : public QObject
     std::unique_ptr<WorkerPool> m_pool;
     int m_files = 0;
 
-    Moment endOfRun(const Experiment &experiment)
+    Timeline play(FaultPlan &plan)
     {
         const QString file = m_folder.filePath(QString("lab-%1.sqlite").arg(++m_files));
-        if (!LabFile::create(file, experiment.design.recordKey, LabFile::Care::Scratch))
+        if (!LabFile::create(file, plan.experiment.design.recordKey, LabFile::Care::Scratch))
             qFatal("Cannot create a lab file");
-        Run run(experiment, file, *m_pool, {.skipsSyncs = true});
-        run.start();
-        LabTest::settle(run);
-        return run.timeline().latest();
+        return playFaultPlan(plan, file, *m_pool);
+    }
+
+    Moment endOfRun(const Experiment &experiment)
+    {
+        FaultPlan plan{experiment};
+        return play(plan).latest();
     }
 
     /// The worst outcome of a power cut, but without a loss of rows if the original outcome had none.
@@ -99,6 +105,178 @@ class TestCauses : public QObject
         return {};
     }
 
+    struct Results
+    {
+        int runs = 0, harmed = 0, explained = 0, removals = 0;
+        QSet<CauseKind> kinds;
+        QStringList problems;
+    };
+
+    static QString idsOf(const QList<Cause> &causes)
+    {
+        QStringList ids;
+        for (const Cause &cause : causes)
+            ids << causeId(cause.kind) + (cause.byRelay ? " by the relay" : "");
+        ids.removeDuplicates();
+        return ids.join(" + ");
+    }
+
+    /// Plays the plan without the causes. A power cut has its worst outcome, but loses rows only if the original one did.
+    Moment endWithout(FaultPlan plan, const QList<Cause> &causes, const Timeline &original)
+    {
+        for (const Cause &cause : causes) {
+            if (!removeCause(plan, cause, original.events()))
+                qFatal("%s is stated, but cannot be removed", qPrintable(causeId(cause.kind)));
+        }
+        const auto &cut = original.latest().cut();
+        const auto isComparable = [&cut](CutEffect effect) {
+            return effect != CutEffect::Corrupt && (!losesRows(effect) || (cut && losesRows(cut->effect())));
+        };
+        plan.experiment.cutOutcome = 0;
+        FaultPlan worstPlan = plan;
+        Moment worst = play(worstPlan).latest();
+        if (!worst.cut() || isComparable(worst.cut()->effect()))
+            return worst;
+        const QList<CutOutcome> &outcomes = worst.cut()->outcomes;
+        plan.experiment.cutOutcome = int(std::ranges::find_if(outcomes, isComparable, &CutOutcome::effect) - outcomes.begin());
+        return play(plan).latest();
+    }
+
+    /// What remains of a harm to one request, or to any. Another harm in place of a half-done request is no improvement.
+    static QString remainingHarm(const Moment &end, Verdict harm, const Request *request)
+    {
+        if (end.error())
+            return end.error()->text();
+        const auto isSame = [&](const Request &other) {
+            const bool isKnown = end.assessment().indexOf(*request) >= 0; // Otherwise it now has another request ID.
+            return end.experiment().isTraffic() ? other.rid == request->rid
+                   : isKnown                    ? end.assessment().indexOf(other) == end.assessment().indexOf(*request)
+                                                : other.scope == request->scope && other.payload == request->payload;
+        };
+        for (const RequestAssessment &one : end.assessment().requests()) {
+            if ((!request || isSame(one.request)) && (harm == Verdict::Half ? isBad(one.verdict()) : one.harms().contains(harm)))
+                return verdictId(one.verdict()) + " by " + idsOf(one.causes);
+        }
+        return {};
+    }
+
+    void check(FaultPlan plan, const QString &name, Results &results)
+    {
+        const Timeline run = play(plan);
+        const Moment &end = run.latest();
+        ++results.runs;
+        if (!isBad(end.verdict()) || end.verdict() == Verdict::Corrupt || end.error())
+            return;
+        ++results.harmed;
+        QMap<QString, Moment> endsWithout; // By the IDs of the removed causes.
+        QSet<QString> reported;
+        const auto verify = [&](const QList<Cause> &causes, Verdict harm, const Request *request) {
+            const QString ids = idsOf(causes);
+            if (!endsWithout.contains(ids))
+                endsWithout.insert(ids, endWithout(plan, causes, run));
+            for (const Cause &cause : causes)
+                results.kinds << cause.kind;
+            if (const QString rest = remainingHarm(endsWithout[ids], harm, request); !rest.isEmpty() && !reported.contains(ids)) {
+                reported << ids;
+                results.problems
+                    << QString("%1: %2 by %3; without it, %4. %5").arg(name, verdictId(harm), ids, rest, plan.description());
+            }
+        };
+        QMap<Verdict, QList<Cause>> causesOfRun;
+        for (int index = 0; index < end.assessment().requestCount(); ++index) {
+            const RequestAssessment request = end.assessment().at(index);
+            const bool isStated = !testedCauses(end, index).isEmpty();
+            for (const Verdict harm : request.harms()) {
+                causesOfRun[harm] += request.causesOf(harm);
+                if (isStated)
+                    verify(request.causes, harm, &request.request);
+            }
+        }
+        results.explained += int(!endsWithout.isEmpty());
+        QList<Cause> allCauses;
+        for (const QList<Cause> &causes : std::as_const(causesOfRun))
+            allCauses += causes;
+        for (const Verdict harm : causesOfRun.keys()) {
+            if (!testedCauseCounts(end).isEmpty())
+                verify(allCauses, harm, nullptr);
+            if (!testedCauseCounts(end, harm).isEmpty())
+                verify(causesOfRun[harm], harm, nullptr);
+        }
+        results.removals += int(endsWithout.size());
+        checkMarker(plan, run, name, results);
+    }
+
+    /// A kill point's marker shows a harm only if the same settings do not do that harm without the kill.
+    void checkMarker(const FaultPlan &plan, const Timeline &run, const QString &name, Results &results)
+    {
+        const Experiment &experiment = plan.experiment;
+        if (!plan.actions.isEmpty() || !plan.turns.isEmpty() || experiment.isTraffic() || experiment.script != Script())
+            return;
+        const KillPointResults markers{{Case{{}, experiment}}, {{0, outcomeOf(run.latest())}}};
+        const Verdict harm = markers.ofSteps().value(0).verdict;
+        if (!isBad(harm))
+            return;
+        FaultPlan unkilled = plan;
+        unkilled.experiment.fault.place = {};
+        if (const Moment end = play(unkilled).latest(); end.assessment().harmCount(harm) > 0)
+            results.problems << QString("%1: marked %2, which needs no kill. %3").arg(name, verdictId(harm), plan.description());
+    }
+
+    static QList<FaultPlan> examplesOfEachKind()
+    {
+        using enum Step;
+        using Action = FaultPlan::Action;
+        QList<FaultPlan> plans;
+        const auto add = [&plans](QStringView design, const char *killPoint = nullptr,
+                                  const QList<Action> &actions = {}) -> Experiment & {
+            Experiment experiment;
+            experiment.design = *findDesign(design);
+            plans << FaultPlan{killPoint ? *killedAt(experiment, QString(killPoint)) : experiment, actions};
+            return plans.last().experiment;
+        };
+        const auto cutPower = [](Experiment &experiment, const FileSettings &file) {
+            experiment.fault.setCutsPower(true);
+            experiment.file = file;
+        };
+        add(u"effect-only", "before-reply");
+        add(u"effect-only", "before-reply").retryDesign = *findDesign(u"one-commit");
+        add(u"memory-only", "before-reply").retryDesign = *findDesign(u"one-commit");
+        add(u"memory-only", "before-reply");
+        add(u"one-commit", nullptr, {Action::RetryWithNewId});
+        add(u"one-commit", nullptr, {Action::DeleteRecords, Action::Retry});
+        add(u"effect-first", "before-insert-record");
+        add(u"record-first", "before-insert-job");
+        add(u"queue-done-first", "before-commit");
+        add(u"in-progress-key", "before-commit");
+        add(u"outbox").relays = 2;
+        add(u"payment-no-key").service = ServiceFate::DiesBeforeAnswering;
+        add(u"payment-after-commit").service = ServiceFate::Down;
+        add(u"payment-after-commit", "after-commit").service = ServiceFate::Down;
+        add(u"payment-with-key", nullptr, {Action::DeleteRecords, Action::Reconcile});
+        add(u"cache-before-commit", nullptr, {Action::RetryWithOtherPayload});
+        add(u"one-commit").design.steps = {InsertRecord, LookUp, InsertJob, Reply};
+        cutPower(add(u"one-commit", "after-reply"), {Journal::Wal, Synchronous::Normal});
+        cutPower(add(u"mail-after-commit", "before-reply"), {Journal::Wal, Synchronous::Normal});
+
+        Experiment *last = &add(u"outbox", "relay-before-mark-sent");
+        cutPower(*last, {Journal::Delete, Synchronous::Full});
+        last->clients = 3;
+        last->receiverRecognises = true;
+        last = &add(u"set-value");
+        last->requestsEach = 2;
+        last->firstTryDelayMs = 5000;
+        last = &add(u"cache-before-commit", nullptr, {Action::Retry});
+        last->requestsEach = 2;
+        last->service = ServiceFate::DiesBeforeStoring;
+        last->fatefulCall = 1;
+        last = &add(u"in-progress-lease");
+        last->design.steps.insert(2, Charge);
+        last->policy.timeoutMs = 20'000;
+        plans.last().turns = QList<FaultPlan::Turn>(2, {3, {Choice::Kind::Client, 0}});
+        plans.last().turns += QList<FaultPlan::Turn>(3, {3, {Choice::Kind::Step, 1}});
+        return plans;
+    }
+
 private Q_SLOTS:
     void initTestCase()
     {
@@ -128,6 +306,9 @@ private Q_SLOTS:
             for (const RequestAssessment &request : end.assessment().requests()) {
                 for (const Verdict harm : end.verdict() == Verdict::Corrupt ? QList<Verdict>() : request.harms()) {
                     ++harms;
+                    if (testedCauses(end, end.assessment().indexOf(request.request)).isEmpty())
+                        problems << verdictId(harm) + " with " + settingsSummary(end.experiment()) +
+                                        ": not stated: " + idsOf(request.causes);
                     if (const QString problem = problemWithCauses(end, request, harm); !problem.isEmpty())
                         problems << verdictId(harm) + " with " + settingsSummary(end.experiment()) + ": " + problem;
                 }
@@ -137,6 +318,40 @@ private Q_SLOTS:
         for (const QString &problem : std::as_const(problems))
             qInfo("%s", qUtf8Printable(problem));
         QCOMPARE(problems.size(), 0);
+    }
+
+    SAMPLED void statedCausesAreNecessaryAmongSeveralFaults()
+    {
+        Results results;
+        Sample sample = Sample::everyNth(10);
+        for (int seed = 1; seed <= seedCount(1000); ++seed) {
+            if (sample.selects())
+                check(drawFaultPlan(seed), QString("Seed %1").arg(seed), results);
+        }
+        for (const int seed : {1383, 1857, 2889}) { // These have found mistakes.
+            if (sample.selects())
+                check(drawFaultPlan(seed), QString("Seed %1").arg(seed), results);
+        }
+        qInfo("%d runs, %d with harm, %d of them with a stated cause; %d removals", results.runs, results.harmed,
+              results.explained, results.removals);
+        for (const QString &problem : std::as_const(results.problems))
+            qInfo("%s", qUtf8Printable(problem));
+        QCOMPARE(results.problems.size(), 0);
+        QVERIFY(2 * results.explained > results.harmed); // Stating nothing would pass otherwise.
+    }
+
+    void everyKindThatIsStatedIsRemovedByATest()
+    {
+        Results results;
+        for (const FaultPlan &plan : examplesOfEachKind())
+            check(plan, "Example", results);
+        QVERIFY2(results.problems.isEmpty(), qPrintable(results.problems.join(u'\n')));
+        QStringList wrong;
+        for (int kind = 0; kind < kCauseKinds; ++kind) {
+            if (results.kinds.contains(CauseKind(kind)) != isTestable(CauseKind(kind)))
+                wrong << causeId(CauseKind(kind));
+        }
+        QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u' ')));
     }
 };
 

@@ -40,19 +40,6 @@ class TestMoment : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    /// The client has its answer already: it is not the one who waits.
-    void relayDies()
-    {
-        LabTest lab;
-        Experiment experiment = LabTest::experiment(u"outbox");
-        experiment.fault.place = FaultPlace::beforeRelayStep(int(experiment.design.relay.indexOf(Step::MarkSent)));
-        const Timeline timeline = lab.run(experiment);
-        const auto &events = timeline.events();
-        const auto killed = std::find_if(events.begin(), events.end(), [](const Event &e) { return e.kind == EventKind::Killed; });
-        QVERIFY(killed != events.end());
-        QCOMPARE(explain(timeline.at(killed - events.begin() + 1)).title, "The relay crashed");
-    }
-
     void rewindIsTheFoldFromTheStart()
     {
         LabTest lab;

@@ -4,12 +4,12 @@
 #include "model/history/trafficscore.h"
 #include "narration/killpointresults.h"
 #include "narration/powercuttext.h"
-#include "narration/shortlabels.h"
 #include "narration/turndescription.h"
 #include "narration/why.h"
 #include "simulation/engine/replayer.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
+#include "trace/runtracebuilder.h"
 
 #include <QSignalSpy>
 
@@ -24,7 +24,7 @@ class TestOperations : public QObject
     {
         return LabTest::experiment(design, killPoint.isEmpty() ? std::nullopt : std::optional(killPoint));
     }
-    static Headline headlineOfEnd(const Timeline &run) { return headlineAt(run, run.events().size(), run.latest()); }
+    static Headline headlineOfEnd(const Timeline &run) { return headlineOf(run.latest()); }
     static Request changed(QString Request::*field, const QString &value, Request request = Experiment().request)
     {
         request.*field = value;
@@ -82,7 +82,8 @@ private Q_SLOTS:
         const Request first = Experiment().request, invoice = changed(&Request::payload, "invoice"),
                       newId = changed(&Request::rid, "request-8"), next = changed(&Request::payload, "invoice", newId);
         row("replayed for another payload", setUp("cache-before-commit", "before-reply"), {invoice}, "once; lost",
-            "1 of 2 requests: job lost. Cause: a lookup that does not compare the payload.");
+            "1 of 2 requests: job lost. Cause for request-7 with the payload “invoice”: a lookup that does not compare the "
+            "payload.");
         row("another scope", setUp("one-commit"), {changed(&Request::scope, "reader-2")}, "once; once",
             "2 requests, each done once. Another scope makes it another request.");
         row("another ID and payload", setUp("one-commit"), {next}, "once; once", "2 requests, each done once.");
@@ -91,17 +92,19 @@ private Q_SLOTS:
         row("refused", setUp("one-commit"), {invoice}, "once; refused",
             "Payload conflict: same ID, different payload. Rejected. 1 request, 1 job: done once.");
         row("accepted", setUp("effect-only"), {invoice}, "once, no record; reused ID accepted",
-            "1 of 2 requests: reused ID accepted. Cause: no check for duplicates before the effect.");
+            "1 of 2 requests: reused ID accepted. Cause for request-7 with the payload “invoice”: no check for duplicates before "
+            "the effect.");
         row("accepted as a value", setUp("set-value"), {invoice}, "once; reused ID accepted",
-            "1 of 2 requests: reused ID accepted. Cause: no check for duplicates before the effect.");
+            "1 of 2 requests: reused ID accepted. Cause for request-7 with the payload “invoice”: no check for duplicates before "
+            "the effect.");
         row("a newer value", setUp("set-value"), {next}, "once; once", "2 requests, each done once.");
         row("an older value", setUp("set-value"), {next, first}, "once; lost",
-            "1 of 2 requests: value lost to an older write. Cause: a late write of an older value.");
+            "1 of 2 requests: value lost to an older write. Cause for request-8: a late write of an older value.");
         row("a value is set back", setUp("set-value"), {next, changed(&Request::rid, "request-9")}, "once; once; once",
             "3 requests, each done once.");
         row("two harms", emailThenCharge(), {}, "duplicate + lost",
-            "1 request: email duplicated, charge lost. Causes: no check for duplicates before the effect (1 time); a crash "
-            "between the record and its effect (1 time).");
+            "1 request: email duplicated, charge lost. Causes: no check for duplicates before the effect; a crash between the "
+            "record and its effect.");
 
         row("two duplicated effects", setUp("payment-with-key"), {newId}, "duplicate",
             "1 request, 2 jobs, 2 charges: duplicated. Cause: a retry with a new request ID.");
@@ -109,11 +112,13 @@ private Q_SLOTS:
         Experiment unpaid = setUp("payment-with-key", "before-commit");
         unpaid.policy.tries = 1;
         row("the payment service refuses", unpaid, {invoice}, "half; refused",
-            "Half done: a charge, but no job. Cause: a crash between an effect and its record. PAYLOAD_CONFLICT: same ID, "
-            "different payload. Rejected.");
+            "Half done: a charge, but no job. Cause for request-7 with the payload “report”: a crash between an effect and its "
+            "record. PAYLOAD_CONFLICT: same ID, different payload. Rejected. Clients gave up on 1 of 2 requests at the attempt "
+            "limit (1).");
         Experiment undone = setUp("one-commit", "before-commit");
         undone.policy.tries = 1;
-        row("the key was never completed", undone, {invoice}, "not done; once", "1 of 2 requests: not done.");
+        row("the key was never completed", undone, {invoice}, "not done; once",
+            "1 of 2 requests: not done. Clients gave up on 1 of 2 requests at the attempt limit (1).");
     }
     void aRetryIsJudgedByWhatItAsksFor()
     {
@@ -129,13 +134,8 @@ private Q_SLOTS:
         Experiment experiment = setUp("payment-with-key", "before-commit");
         experiment.policy.tries = 1;
         const Timeline run = withRetries(experiment, {changed(&Request::payload, "invoice")});
-        QStringList labels;
-        for (const Event &event : run.events())
-            labels << shortLabels(event, experiment);
-        QCOMPARE(labels.count("key rejected: different payload"), 1);
-        const QList<Claim> claims = explain(run.latest()).claims;
-        QCOMPARE(std::ranges::count(claims, SentenceId::ChargeKeyReused, &Claim::says), 1);
-        QCOMPARE(std::ranges::count(claims, SentenceId::OtherPayload, &Claim::says), 0);
+        const RunTrace trace = buildTrace(Recording{run.experiment(), {}, run.events()});
+        QCOMPARE(trace.text().count("key rejected: different payload"), 1);
     }
 
     void thePaymentServiceAcceptsTheSameJson()

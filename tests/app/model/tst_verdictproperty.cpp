@@ -18,7 +18,7 @@ class TestVerdictProperty : public QObject
     Q_OBJECT
 
     std::unique_ptr<WorkerPool> m_pool;
-    QSet<SentenceId> m_claims;
+    QSet<QString> m_titles;
 
     /// Whether the events to which a cause points are of the kinds that it names.
     static bool isShownByItsEvents(const Cause &cause, const QList<Event> &events)
@@ -76,7 +76,7 @@ class TestVerdictProperty : public QObject
     }
 
     /// The first thing that the app says and the oracle contradicts; empty if there is none.
-    QString falseClaim(const Timeline &timeline, const ExpectedRun &expected)
+    QString falseStatement(const Timeline &timeline, const ExpectedRun &expected)
     {
         const Moment &now = timeline.latest();
         if (now.error() && now.error()->code == ErrorCode::Locked) // There is no other program.
@@ -86,12 +86,10 @@ class TestVerdictProperty : public QObject
                 return problem;
         }
         const Why why = explain(now);
-        for (const Claim &claim : why.claims) {
-            m_claims << claim.says;
-            if (!isConsistent(claim, expected))
-                return claim.text();
-        }
-        const Headline headline = headlineAt(timeline, timeline.events().size(), now);
+        m_titles << why.title;
+        const Headline headline = headlineOf(now);
+        if (now.hasEnded() && why.verdict != headline.verdict)
+            return why.title;
         static const QRegularExpression speculation(R"(\b([Ss]afe|may fail|could (create|repeat|insert)|would resume)\b)");
         if (QString text = (why.paragraphs + QStringList{why.title, headline.whole()}).join(u' '); text.contains(speculation))
             return text;
@@ -110,7 +108,7 @@ class TestVerdictProperty : public QObject
             const Timeline &timeline = session.run->timeline();
             const ExpectedRun expected = expectedResult(session.run->recording(), session.labFile);
             if (expected.skipReason.isEmpty() && !expected.operations.isEmpty())
-                played.problem = falseClaim(timeline, expected);
+                played.problem = falseStatement(timeline, expected);
             if (!played.problem.isEmpty())
                 played.problem += u'\n' + session.description() + u'\n' + expected.summary();
             for (const Event &event : timeline.events()) {
@@ -150,10 +148,15 @@ private Q_SLOTS:
     /// Guards against a generator that passes because it produces nothing of interest.
     SLOW void generatorReachesTheRareSentences()
     {
-        const QSet<SentenceId> claims{SentenceId::IsOnce,           SentenceId::IsReused,    SentenceId::HasSeveralHarms,
-                                      SentenceId::NoFault,          SentenceId::Refunded,    SentenceId::CausesEachSuffice,
-                                      SentenceId::RecordWasDeleted, SentenceId::IsNotTested, SentenceId::IsUnanswered};
-        for (int seed = 1; !m_claims.contains(claims); ++seed) {
+        const QSet<QString> titles{"No effect was duplicated or lost",
+                                   "A reused ID was accepted",
+                                   "More than one cause",
+                                   "No fault was tested",
+                                   "Repaired afterwards",
+                                   "The record was deleted",
+                                   "The fault was not tested",
+                                   "No result for the client"};
+        for (int seed = 1; !m_titles.contains(titles); ++seed) {
             QVERIFY(seed <= 1000);
             play(seed);
         }

@@ -19,8 +19,8 @@ class TestVerdicts : public QObject
         experiment.file.synchronous = Synchronous::Off;
         return experiment;
     }
-    static Headline lastHeadline(const Timeline &run) { return headlineAt(run, run.events().size(), run.latest()); }
-    static SentenceId title(const Timeline &run) { return explain(run.latest()).claims.constFirst().says; }
+    static Headline lastHeadline(const Timeline &run) { return headlineOf(run.latest()); }
+    static QString title(const Timeline &run) { return explain(run.latest()).title; }
     static KillPointResults killEverywhere(const Experiment &base)
     {
         LabTest lab;
@@ -35,12 +35,11 @@ private Q_SLOTS:
     {
         LabTest lab;
         const Timeline undisturbed = lab.run(setUp(u"payment-no-key"));
-        QCOMPARE(title(undisturbed), SentenceId::IsOnce);
-        QVERIFY(explain(undisturbed.latest()).claims.contains(Claim{SentenceId::NoFault}));
+        QCOMPARE(title(undisturbed), "No fault was tested");
         Experiment killed = setUp(u"one-commit", QStringLiteral("after-commit"));
-        QCOMPARE(title(lab.run(killed)), SentenceId::IsOnce);
+        QCOMPARE(title(lab.run(killed)), "No effect was duplicated or lost");
         killed.policy.tries = 1;
-        QCOMPARE(title(lab.run(killed)), SentenceId::IsUnanswered);
+        QCOMPARE(title(lab.run(killed)), "No result for the client");
     }
 
     /// The second run knows nothing of the first but its rows, as after a restart.
@@ -70,7 +69,7 @@ private Q_SLOTS:
             QCOMPARE(evidence.charges, end.chargeCount());
             // Extra rows are either counted or prevent a verdict.
             if ((end.counts().jobs > evidence.items || end.mails().size() > 1) && end.verdict() != Verdict::Duplicate) {
-                QVERIFY2(title(second) == SentenceId::EarlierRowsNotCounted, where);
+                QVERIFY2(title(second) == "Rows from an earlier run", where);
                 QVERIFY2(lastHeadline(second).verdict->qualifier == Qualifier::Uncertain, where);
             }
         }
@@ -95,18 +94,18 @@ private Q_SLOTS:
         Experiment experiment = setUp(u"outbox");
         experiment.service = ServiceFate::Down;
         experiment.fault.place = FaultPlace::beforeRelayStep(int(experiment.design.relay.size()));
-        QVERIFY(explain(lab.run(experiment).latest()).claims.contains(Claim{SentenceId::MailStillWaits}));
+        QVERIFY(lastHeadline(lab.run(experiment)).text.contains(u"still in the outbox"));
     }
 
     void earlierChargesAreNotBlamedOnThisKill()
     {
         LabTest lab;
         Experiment experiment = setUp(u"payment-no-key", QStringLiteral("before-commit"));
-        QVERIFY(lastHeadline(lab.run(experiment)).detail.contains(u"before the kill"));
+        QVERIFY(lastHeadline(lab.run(experiment)).detail.contains(u"Cause: a crash"));
         experiment.emptyFirst = false;
         const Timeline second = lab.run(experiment);
         QCOMPARE(second.latest().verdict(), Verdict::Duplicate);
-        QVERIFY(!lastHeadline(second).detail.contains(u"before the kill"));
+        QVERIFY(!lastHeadline(second).detail.contains(u"Cause: a crash"));
     }
 
     void aReferenceNamesItsRequest()
@@ -143,8 +142,7 @@ private Q_SLOTS:
         LabTest::settle(run);
         run.reconcile();
         LabTest::settle(run);
-        QCOMPARE(title(run.timeline()), SentenceId::IsRepaired);
-        QVERIFY(!explain(run.timeline().latest()).claims.contains(Claim{SentenceId::OneCharge}));
+        QCOMPARE(title(run.timeline()), "Repaired afterwards");
         QCOMPARE(lastHeadline(run.timeline()).verdict->qualifier, Qualifier::Repaired);
         QVERIFY(lastHeadline(run.timeline()).text.contains(QStringLiteral("2 charges")));
     }
@@ -185,7 +183,7 @@ private Q_SLOTS:
     {
         LabTest lab;
         const auto blamesRace = [&lab](const Experiment &experiment) {
-            return lastHeadline(lab.run(experiment)).detail.startsWith(u"Race condition");
+            return lastHeadline(lab.run(experiment)).detail.startsWith(u"Cause: a race condition");
         };
         QVERIFY(blamesRace(raceOf(setUp(u"lookup-outside-no-key"), 2)));
         QVERIFY(blamesRace(raceOf(setUp(u"effect-first"), 2)));

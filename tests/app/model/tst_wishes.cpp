@@ -164,7 +164,7 @@ private Q_SLOTS:
         QCOMPARE(end.clients()[0].reply->kind, reply);
         QCOMPARE(end.verdict(), Verdict::Once);
         QVERIFY(end.interfered());
-        QVERIFY(explain(end).paragraphs.constFirst().endsWith("the result reflects both."));
+        QVERIFY(explain(end).paragraphs.constLast().endsWith("the result reflects both."));
         const Moment::Job &theirs = end.jobs().constFirst();
         QVERIFY(theirs.isFromOtherProgram());
         QCOMPARE(end.assessment().copiesOf(Counted::Jobs, theirs.origin), reply == ReplyKind::Replay ? 1 : 0);

@@ -1,8 +1,10 @@
 // The wording of results. RETRYLAB_SENTENCES=FILE writes every sentence of the generated runs, with examples, for a review.
+#include "model/history/requeststate.h"
 #include "model/history/safety.h"
 #include "narration/commitphases.h"
 #include "narration/eventtext.h"
 #include "narration/headline.h"
+#include "narration/killpointresults.h"
 #include "narration/powercuttext.h"
 #include "narration/storagelayers.h"
 #include "narration/why.h"
@@ -45,11 +47,11 @@ public:
                              .arg(now.mails().size())
                              .arg(now.chargeCount())
                              .arg(verdictLabel(judgementOf(now)));
-            const Headline headline = headlineAt(run, i + 1, now);
-            note("headline", headline.said());
+            const Headline headline = headlineOf(now);
+            note("headline", headline.text);
             note("detail", headline.detail);
-            for (const Claim &claim : explain(now).claims)
-                note("why", claim.text());
+            for (const QString &paragraph : explain(now).paragraphs)
+                note("why", paragraph);
             for (const CutOutcome &outcome : cutOutcomesOf(now).mid(now.cut()->shown, 1))
                 note("outcome", cutOutcomeLabel(outcome, experiment.design.isQueue()));
         }
@@ -70,7 +72,7 @@ class TestSentences : public QObject
 {
     Q_OBJECT
 
-    static Headline finalHeadline(const Timeline &run) { return headlineAt(run, run.events().size(), run.latest()); }
+    static Headline finalHeadline(const Timeline &run) { return headlineOf(run.latest()); }
     static Experiment cutAt(QStringView design, const QString &killPoint, Synchronous level)
     {
         Experiment experiment = LabTest::experiment(design, killPoint);
@@ -82,14 +84,10 @@ class TestSentences : public QObject
     static void checkEvidence(const Timeline &run)
     {
         const Moment &end = run.latest();
-        const Why why = explain(end, run.events());
+        const Why why = explain(end);
         if (run.events().constLast().kind == EventKind::RunEnded)
             QCOMPARE(finalHeadline(run).verdict, why.verdict);
         QCOMPARE(outcomeOf(end).judgement(), why.verdict);
-        QVERIFY(!why.events.isEmpty() && why.events.size() <= maxCitedEvents);
-        QVERIFY(std::ranges::is_sorted(why.events, {}, &CitedEvent::index));
-        if (const int fault = end.assessment().at(why.request).causes.value(0).fault; fault >= 0)
-            QCOMPARE(std::ranges::count(why.events, fault, &CitedEvent::index), 1);
         if (verdictTone(judgementOf(end)) != VerdictTone::Good)
             return;
         const Fault &fault = run.experiment().fault;
@@ -134,7 +132,7 @@ private Q_SLOTS:
         experiment.script.followUps = {FollowUp::DeleteRecords, FollowUp::RetryWithOtherPayload};
         const Timeline run = LabTest().run(experiment);
         QCOMPARE(finalHeadline(run).text, "1 of 2 requests: reused ID accepted.");
-        QVERIFY(explanationOf(run).contains("carried out instead of rejected. Cause: a deleted record."));
+        QCOMPARE(finalHeadline(run).detail, "Cause for request-7 with the payload “different”: a deleted record.");
     }
 
     void aLateLookupIsNotDenied()
@@ -142,9 +140,7 @@ private Q_SLOTS:
         Experiment experiment = LabTest::experiment(u"one-commit", "before-reply");
         experiment.design.steps.move(1, 2);
         const Timeline run = LabTest().run(experiment);
-        QCOMPARE(finalHeadline(run).detail, "The server did not check for a record before inserting the job.");
-        QVERIFY2(explanationOf(run).contains(QRegularExpression("job 2, not committed yet\n.*found")),
-                 qPrintable(explanationOf(run)));
+        QCOMPARE(finalHeadline(run).detail, "Cause: no check for duplicates before the effect.");
     }
 
     void aCheckThatCannotStopARetryIsNoRecord()
@@ -191,17 +187,132 @@ private Q_SLOTS:
         QCOMPARE(LabTest().run(experiment).latest().assessment().worst().causes.value(0).kind, CauseKind::RecordInMemory);
     }
 
-    void aLostReplyIsNoLongerInFlight()
-    {
-        const Timeline run = LabTest().run(LabTest::experiment(u"one-commit", "after-reply"));
-        const qsizetype count = std::ranges::find_if(run.events(), &Event::lost) - run.events().begin() + 1;
-        QCOMPARE(headlineAt(run, count, run.at(count)).kind, Headline::Kind::MessageLost);
-    }
-
     void anIdempotentWriteRunsTwice()
     {
-        const QString text = explanationOf(LabTest().run(LabTest::experiment(u"set-value", "before-reply")));
-        QVERIFY2(text.count("REPLACE") == 2 && !text.contains("exactly once"), qPrintable(text));
+        const Timeline run = LabTest().run(LabTest::experiment(u"set-value", "before-reply"));
+        QCOMPARE(std::ranges::count_if(run.events(), [](const Event &event) { return event.facts->job.has_value(); }), 2);
+        QCOMPARE(finalHeadline(run).text, "1 request, 1 value: no duplicate.");
+    }
+
+    void aPowerCutDoesNotHideTheCause()
+    {
+        Experiment experiment = cutAt(u"outbox-mark-first", "before-insert-outbox", Synchronous::Normal);
+        experiment.file.journal = Journal::Wal;
+        experiment.clients = 2;
+        experiment.policy.timeoutMs = 50;
+        experiment.policy.jitter = 100;
+        experiment.service = ServiceFate::Down;
+        const QString detail = finalHeadline(LabTest().run(experiment)).detail;
+        QVERIFY2(detail.contains(QRegularExpression("^Cause for .*: a message marked as sent before sending it failed")),
+                 qPrintable(detail));
+    }
+
+    void racingClientsShareTheCauseOfTheirRequest()
+    {
+        Experiment experiment = cutAt(u"mail-before-commit", "before-commit", Synchronous::Full);
+        experiment.file.journal = Journal::Wal;
+        experiment.file.lockWaitMs = experiment.policy.backoffMs = 0;
+        experiment.clients = 3;
+        experiment.sharedRequest = true;
+        const Headline headline = finalHeadline(LabTest().run(experiment));
+        QVERIFY2(headline.whole().startsWith("1 request, 2 emails: sent twice. Cause: a crash between an effect and its record."),
+                 qPrintable(headline.whole()));
+    }
+
+    void aLostCommitIsNotBlamedIfTheEmailIsLostAnyway()
+    {
+        Experiment experiment = cutAt(u"outbox-mark-first", "after-reply", Synchronous::Normal);
+        experiment.file.journal = Journal::Wal;
+        experiment.service = ServiceFate::Down;
+        const Headline headline = finalHeadline(LabTest().run(experiment));
+        QCOMPARE(headline.verdict, Judgement(Verdict::Lost));
+        QVERIFY2(!headline.detail.contains("Cause: a commit lost"), qPrintable(headline.detail));
+    }
+
+    void aMarkerDoesNotClaimALossThatNeedsNoKill()
+    {
+        const auto sweep = [](ServiceFate service) {
+            Experiment experiment = LabTest::experiment(u"payment-after-commit");
+            experiment.service = service;
+            LabTest lab;
+            KillPointResults results{killPointCases(experiment)};
+            for (const int point : {3, 5})
+                results.outcomes[point] = outcomeOf(lab.run(results.cases[point].experiment).latest());
+            return results;
+        };
+        const KillPointResults down = sweep(ServiceFate::Down), up = sweep(ServiceFate::Up);
+        QCOMPARE(down.ofSteps().values(), QList<Judgement>(2, {Verdict::Nothing, Qualifier::OtherFault}));
+        QCOMPARE(headlineOf({down}).text, "Harm in 2 of 8 runs, but the kill may not be the cause.");
+        QCOMPARE(up.ofSteps()[5], Judgement(Verdict::Lost));
+        QCOMPARE(headlineOf({up}).text, "1 of 8 kill points is unsafe.");
+    }
+
+    void aFirstAttemptAfterAPowerCutIsNoRetry()
+    {
+        Experiment experiment = cutAt(u"set-value-version", "before-set-value", Synchronous::Full);
+        experiment.clients = experiment.requestsEach = 2;
+        const Timeline run = LabTest().run(experiment);
+        Moment now(experiment);
+        int firstAttempts = 0, retries = 0;
+        for (const Event &event : run.events()) {
+            now.apply(event);
+            if (event.kind != EventKind::RequestSent || !now.cut())
+                continue;
+            ++(event.tryNo > 1 ? retries : firstAttempts);
+            QCOMPARE(requestCells(now)[now.assessment().indexOf(*event.request)].state,
+                     event.tryNo > 1 ? RequestState::AwaitingRetry : RequestState::InProgress);
+        }
+        QVERIFY(firstAttempts > 0 && retries > 0);
+    }
+
+    void aRetryDesignCountsOnlyOnceItWrites_data()
+    {
+        QTest::addColumn<QString>("killPoint");
+        QTest::addColumn<QString>("headline");
+        QTest::newRow("no retry") << QString() << "1 request, 1 job: done once.";
+        QTest::newRow("the retry replays") << "before-reply"
+                                           << "1 request, 1 job: done once.";
+        QTest::newRow("the retry does the work") << "before-insert-record"
+                                                 << "1 request, 1 email: delivered once.";
+    }
+    void aRetryDesignCountsOnlyOnceItWrites()
+    {
+        QFETCH(QString, killPoint);
+        Experiment experiment = LabTest::experiment(u"record-first",
+                                                    killPoint.isEmpty() ? std::nullopt : std::optional(killPoint));
+        experiment.retryDesign = *findDesign(u"mail-before-commit");
+        QTEST(finalHeadline(LabTest().run(experiment)).text, "headline");
+    }
+
+    void aCutBeforeTheFirstCommitTestsNoDurability()
+    {
+        for (const bool hasCommitted : {false, true}) {
+            const Timeline run = LabTest().run(
+                cutAt(u"one-commit", hasCommitted ? "before-reply" : "before-commit", Synchronous::Extra));
+            const Moment &end = run.latest();
+            for (const QString &text :
+                 {finalHeadline(run).detail, cutEffectSentence(end), cutOutcomeLabel(cutOutcomesOf(end).value(0), false)}) {
+                QVERIFY2(text.contains("no committed row", Qt::CaseInsensitive) == hasCommitted, qPrintable(text));
+                QVERIFY2(text.contains("nothing had been committed", Qt::CaseInsensitive) != hasCommitted, qPrintable(text));
+            }
+        }
+    }
+
+    void requestsThatTimeOutAreCountedApartFromKills()
+    {
+        for (const ClientWorkload workload : {ClientWorkload::Orders, ClientWorkload::Traffic}) {
+            Experiment experiment = LabTest::experiment(u"effect-first", "before-insert-record");
+            experiment.workload = workload;
+            experiment.clients = experiment.trafficRequests = 4;
+            experiment.fault.target = FaultTarget::onlyRequest(1);
+            experiment.firstTryDelayMs = 1000;
+            experiment.policy.tries = 1;
+            const Timeline run = LabTest().run(experiment);
+            QCOMPARE(countOf(run, EventKind::ClientGaveUp), 4);
+            const QString detail = finalHeadline(run).detail;
+            QVERIFY2(detail.contains("Clients gave up on 4 of 4 requests at the attempt limit (1). No kill had hit 3 of them."),
+                     qPrintable(detail));
+        }
     }
 
     void normalSyncsOnlyTheWalHeader()

@@ -20,7 +20,7 @@ void replaceSteps(Experiment &experiment, const QList<Step> &steps)
     if (const auto point = experiment.fault.place.step()) {
         const QList<Step> &old = experiment.design.steps;
         const qsizetype moved = *point == old.size() ? steps.size() : *point == 0 ? 0 : counterpart(old[*point - 1]) + 1;
-        experiment.fault.place = FaultPlace::beforeStep(int(moved));
+        experiment.fault.place = FaultPlace::beforeStep(int(moved)).withRelayStep(experiment.fault.place.relayStep());
     }
     experiment.design.setSteps(steps);
     experiment.design.recordKey = true;
@@ -70,7 +70,131 @@ void commitEffectWithRecord(Experiment &experiment, const Cause &cause)
     experiment.receiverRecognises |= cause.effect == Counted::Mails && experiment.service != ServiceFate::Up;
 }
 
+/// The same checks and effects in one transaction with a lookup and a record.
+QList<Step> withDeduplication(const QList<Step> &old, bool addsVersionCheck)
+{
+    const auto only = [&old](auto matches) {
+        QList<Step> steps;
+        std::ranges::copy_if(old, std::back_inserter(steps), matches);
+        return steps;
+    };
+    QList<Step> steps{Step::BeginImmediate, Step::LookUp};
+    if (addsVersionCheck && old.contains(Step::SetValue))
+        steps << Step::CheckVersion;
+    steps += only([](Step step) { return step == Step::CheckAge || step == Step::CheckVersion; });
+    steps += std::ranges::any_of(old, storesJob) ? only(storesJob) : QList{Step::InsertJob};
+    steps += only(
+        [](Step step) { return step == Step::InsertOutbox || step == Step::SendMail || writesTo(step, StepTarget::Payments); });
+    return steps << Step::InsertRecord << Step::Commit << Step::Reply;
+}
+
+void forEachDesign(Experiment &experiment, const auto &change)
+{
+    change(experiment.design);
+    if (experiment.retryDesign)
+        change(*experiment.retryDesign);
+}
+
+void addDeduplication(Experiment &experiment, bool addsVersionCheck = false)
+{
+    replaceSteps(experiment, withDeduplication(experiment.design.steps, addsVersionCheck));
+    if (std::optional<Design> &retry = experiment.retryDesign) {
+        retry->setSteps(withDeduplication(retry->steps, addsVersionCheck));
+        retry->recordKey = true;
+    }
+}
+
+/// The kill point stays before the same step.
+void moveReplyToEnd(Experiment &experiment)
+{
+    FaultPlace &place = experiment.fault.place;
+    const qsizetype reply = experiment.design.steps.indexOf(Step::Reply);
+    if (const auto point = place.step(); point && *point > reply && *point < experiment.design.steps.size())
+        place = FaultPlace::insideStep(*point - 1, place.fileOp()).withRelayStep(place.relayStep());
+    forEachDesign(experiment,
+                  [](Design &design) { design.steps.move(design.steps.indexOf(Step::Reply), design.steps.size() - 1); });
+}
+
+/// A power cut, or kills anywhere, hit both the workers and the relay.
+void removeCrashes(FaultPlan &plan, bool ofRelay)
+{
+    Fault &fault = plan.experiment.fault;
+    fault.place = fault.cutsPower() || fault.place.isAnywhere() ? FaultPlace()
+                  : ofRelay                                     ? fault.place.withRelayStep({})
+                                                                : FaultPlace::beforeRelayStep(fault.place.relayStep());
+    plan.experiment.cutAfterRequests = 0;
+    plan.turns.removeIf([](const FaultPlan::Turn &turn) { return turn.choice.kind == Choice::Kind::Kill; });
+}
+
+void serialise(Experiment &experiment)
+{
+    experiment.workers = experiment.relays = 1;
+}
+
+void removeErrors(Experiment &experiment, const Event &failure)
+{
+    experiment.service = ServiceFate::Up;
+    if (failure.facts->called)
+        return;
+    serialise(experiment);
+    experiment.file.lockWaitMs = limits::lockWaitMs.high;
+}
+
 } // namespace
+
+bool removeCause(FaultPlan &plan, const Cause &cause, const QList<Event> &events)
+{
+    using Action = FaultPlan::Action;
+    Experiment &experiment = plan.experiment;
+    const Event fault = events.value(cause.fault);
+    switch (cause.kind) {
+    case CauseKind::PayloadNotCompared:
+        forEachDesign(experiment, [](Design &design) { design.anyPayload = false; });
+        [[fallthrough]];
+    case CauseKind::NoDeduplication:
+    case CauseKind::NoRecordStored:
+    case CauseKind::RecordElsewhere:
+    case CauseKind::RecordInMemory:
+    case CauseKind::SkippedByDesign: addDeduplication(experiment); break;
+    case CauseKind::Overwritten: // A retry by hand is based on the current value, so it passes the version check.
+        addDeduplication(experiment, true);
+        experiment.script.followUps.removeAll(FollowUp::Retry);
+        plan.actions.removeIf([](Action action) { return action == Action::Retry || action == Action::RetryWithNewId; });
+        break;
+    case CauseKind::NewRequestId:
+        experiment.policy.retryAs = RetryAs::Same;
+        std::ranges::replace(plan.actions, Action::RetryWithNewId, Action::Retry);
+        break;
+    case CauseKind::RecordDeleted: plan.actions.removeAll(Action::DeleteRecords); [[fallthrough]];
+    case CauseKind::RecordLostInPowerCut:
+    case CauseKind::CommitLost:
+    case CauseKind::MessageIdReused: return repairCause(experiment, cause);
+    case CauseKind::RecordLostInCache: experiment.service = ServiceFate::Up; break;
+    case CauseKind::Race: serialise(experiment); break;
+    case CauseKind::LeaseExpired:
+        forEachDesign(experiment,
+                      [](Design &design) { design.leaseSeconds = design.leaseSeconds > 0 ? Design::maxLeaseSeconds : 0; });
+        break;
+    case CauseKind::CrashBeforeRecord:
+    case CauseKind::CrashAfterRecord: removeCrashes(plan, cause.byRelay); break;
+    case CauseKind::FailureBeforeRecord:
+    case CauseKind::FailureAfterRecord: removeErrors(experiment, fault); break;
+    case CauseKind::ServiceDown:
+        experiment.service = ServiceFate::Up;
+        removeCrashes(plan, false);
+        removeCrashes(plan, true);
+        break;
+    case CauseKind::KeyStuck:
+        fault.kind == EventKind::Killed ? removeCrashes(plan, false) : removeErrors(experiment, fault);
+        break;
+    case CauseKind::RepliedEarly: moveReplyToEnd(experiment); break;
+    case CauseKind::Refunded: plan.actions.removeAll(Action::Reconcile); break;
+    case CauseKind::EarlierRun:
+    case CauseKind::OtherProgram:
+    case CauseKind::Unknown: return false;
+    }
+    return true;
+}
 
 bool repairCause(Experiment &experiment, const Cause &cause)
 {

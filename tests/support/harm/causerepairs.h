@@ -1,12 +1,15 @@
 #pragma once
 
 #include "model/events/cause.h"
-#include "model/experiment/experiment.h"
+#include "support/harm/faultplan.h"
 
 namespace retrylab {
 
 /// Removes one cause of harm from an experiment with a built-in design, and keeps its fault: a kill point stays behind the same
 /// step. Returns false if there is no repair for that cause.
 bool repairCause(Experiment &experiment, const Cause &cause);
+/// Takes what a cause names out of any plan, and leaves its other faults: the crash, the error, the deletion, the overlap of
+/// attempts, or the flaw in the design. `events` are those of the run that had the cause. Returns false if it cannot be removed.
+bool removeCause(FaultPlan &plan, const Cause &cause, const QList<Event> &events);
 
 } // namespace retrylab

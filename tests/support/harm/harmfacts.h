@@ -11,6 +11,8 @@ namespace retrylab::harmoracle {
 struct OperationFacts
 {
     ExpectedOperation counts; ///< Without the jobs and the judgement.
+    bool hasFirstAttempt = false;
+    bool wasWrittenByRetry = false;
     bool wasRecordDeleted = false;
     bool wasRefusedAsTooOld = false;
     bool wasRefusedForReuse = false; ///< It was told PAYLOAD_CONFLICT under a key that another operation had sent.
@@ -158,6 +160,7 @@ private:
             operation = int(m_facts.operations.size());
             m_facts.operations.emplace_back().counts.request = request;
         }
+        m_facts.operations[operation].hasFirstAttempt |= event.tryNo == 1;
         m_sent << Sent{request, operation, event.client};
     }
 
@@ -206,6 +209,9 @@ private:
                 ledger->endTransaction(event.worker, !done.rolledBack && done.error.isEmpty());
         }
         const Step step = m_experiment.designOfTry(event.tryNo).steps[event.step];
+        const bool hasWritten = done.job || done.record || done.message || (done.called && isWrite(step));
+        if (event.tryNo > 1 && hasWritten && done.error.isEmpty())
+            factsOf(handling.operation).wasWrittenByRetry = true;
         if (step == Step::Reply && handling.endsWithAgeCheck)
             m_repliesAfterAgeCheck << QList<int>{event.worker, event.client, event.tryNo, handling.operation};
         if (step != Step::Commit)

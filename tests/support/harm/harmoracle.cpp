@@ -96,7 +96,7 @@ OutsideTables readServicesFile(FileReader &file)
     return tables;
 }
 
-/// What the rules ask about "the design", which is two designs if retries have their own.
+/// What the rules ask about "the design", which can be two designs if retries have their own.
 struct Needs
 {
     int items = 1;
@@ -107,7 +107,7 @@ struct Needs
     bool checksAgeFirst = false;
 };
 
-Needs needsOf(const Experiment &experiment)
+Needs needsOf(const Experiment &experiment, const OperationFacts &operation)
 {
     const auto storesRecord = [](Step step) { return writesTo(step, StepTarget::Records) || writesTo(step, StepTarget::Cache); };
     const auto isEffect = [](Step step) {
@@ -116,7 +116,10 @@ Needs needsOf(const Experiment &experiment)
     };
     const Design &retry = experiment.designOfTry(2);
     Needs needs;
-    for (const Design *design : {&experiment.design, &retry}) {
+    QList<const Design *> used{operation.hasFirstAttempt ? &experiment.design : &retry};
+    if (operation.wasWrittenByRetry)
+        used << &retry;
+    for (const Design *design : std::as_const(used)) {
         needs.items = std::max(needs.items, design->itemCount());
         needs.email |= design->sendsMail();
         needs.charge |= design->charges();
@@ -180,7 +183,7 @@ QList<JobFacts> jobsOf(const Facts &facts, int items)
 ExpectedOperation judgeOperation(const OperationFacts &facts, const JobFacts &jobs, const Needs &needs)
 {
     ExpectedOperation own = facts.counts;
-    own.jobs = jobs.perItem;
+    own.jobs = jobs.perItem.first(needs.items);
     own.isAcknowledged = own.replies.contains(ReplyKind::New) || own.replies.contains(ReplyKind::Replay);
 
     const int mostCopies = std::max({std::ranges::max(own.jobs), own.emails, own.charges});
@@ -246,11 +249,11 @@ ExpectedRun judgeRun(const Recording &run, const QString &labFile)
     const Facts facts = reader.finish(lab, outside);
     if (!facts.skipReason.isEmpty())
         return undecided(facts.skipReason);
-    const Needs needs = needsOf(run.experiment);
-    const QList<JobFacts> jobs = jobsOf(facts, needs.items);
+    const int mostItems = std::max({1, run.experiment.design.itemCount(), run.experiment.designOfTry(2).itemCount()});
+    const QList<JobFacts> jobs = jobsOf(facts, mostItems);
     ExpectedRun expected;
     for (qsizetype i = 0; i < facts.operations.size(); ++i)
-        expected.operations << judgeOperation(facts.operations[i], jobs[i], needs);
+        expected.operations << judgeOperation(facts.operations[i], jobs[i], needsOf(run.experiment, facts.operations[i]));
     expected.verdict = verdictOfRun(expected.operations);
     return expected;
 }

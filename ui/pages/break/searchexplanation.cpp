@@ -14,12 +14,7 @@ struct SearchExplanationText
 Why searchExplanation(Way way, const SearchOutcome *chosen, const AttackReport *attack)
 {
     if (chosen && chosen->isTold()) {
-        const Recording &run = chosen->story.recording;
-        Moment end(run.experiment);
-        for (const Event &event : run.events)
-            end.apply(event);
-        Why why = explain(end, run.events);
-        why.title = SearchExplanationText::tr("What happens in this run");
+        Why why = explain(endOf(chosen->story.recording));
         why.verdict.reset();
         return why;
     }

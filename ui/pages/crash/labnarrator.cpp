@@ -15,25 +15,16 @@ namespace retrylab {
 
 namespace {
 
-/// A saved run can end with a deletion of the records, whose headline is no verdict.
 bool showsFinalResult(const PlaybackModel &playback, const Headline &headline)
 {
-    const bool isEndOfSavedRun = playback.source() == PlaybackModel::Source::Saved && !playback.hasUnrevealed() &&
-                                 playback.timeline().latest().hasEnded();
-    return playback.isAtEnd() &&
-           (headline.kind == Headline::Kind::Verdict || (isEndOfSavedRun && headline.kind == Headline::Kind::RecordsGone));
+    return playback.isAtEnd() && headline.kind == Headline::Kind::Verdict;
 }
 
-/// While the user rewinds, the headline is about the client whose worker the step diagram shows.
-Headline headlineAtPosition(const PlaybackModel &playback, const Moment &moment)
+bool followsMessageFault(const PlaybackModel &playback)
 {
-    const bool isRewinding = !playback.isAtEnd() && !playback.isPresenting();
-    const int client = isRewinding ? moment.workers().value(playback.activeWorker(moment)).client : -1;
-    qsizetype count = playback.position();
-    Headline headline = headlineAt(playback.timeline(), count, moment);
-    while (client >= 0 && headline.client >= 0 && headline.client != client && headline.kind != Headline::Kind::PowerCut)
-        headline = headlineAt(playback.timeline(), --count, moment);
-    return headline;
+    const Event *last = playback.lastEvent();
+    return last && (last->lost || last->kind == EventKind::RequestLost || last->kind == EventKind::MessageDoubled ||
+                    last->kind == EventKind::MessageHeld);
 }
 
 } // namespace
@@ -50,13 +41,10 @@ LabNarrator::LabNarrator(const LabSession &session, const ExperimentModel &exper
 void LabNarrator::subscribe()
 {
     connect(&m_playback, &PlaybackModel::momentChanged, this, [this](const Moment &moment) {
-        showExplanation(moment);
+        showExplanation();
         showHeadline(moment);
     });
-    connect(&m_playback, &PlaybackModel::timelineReplaced, this, [this] {
-        m_pickedPosition = -1;
-        m_showsStoppedSweep = false;
-    });
+    connect(&m_playback, &PlaybackModel::timelineReplaced, this, [this] { m_showsStoppedSweep = false; });
     connect(&m_cases, &CaseRunner::sweepCancelled, this, [this] {
         m_showsStoppedSweep = true;
         showHeadline(m_playback.moment());
@@ -68,16 +56,19 @@ void LabNarrator::subscribe()
     connect(&m_session, &LabSession::timelineReset, this,
             [this] { m_hasOnlyStepped = m_session.state() == LabSession::State::Paused; });
     connect(&m_session, &LabSession::stateChanged, this, [this] { m_hasOnlyStepped = false; });
-    connect(&m_session, &LabSession::casesEnded, this, [this] { showExplanation(m_playback.moment()); });
-    connect(&m_playback, &PlaybackModel::requestSelected, this, [this] { showExplanation(m_playback.moment()); });
+    connect(&m_session, &LabSession::casesEnded, this, [this] { showExplanation(); });
+    connect(&m_playback, &PlaybackModel::requestSelected, this, [this] {
+        showExplanation();
+        showHeadline(m_playback.moment());
+    });
     connect(&m_durability, &DurabilityController::gridChanged, this, [this] {
         if (m_playback.subject() == PageSubject::Grid)
             showHeadline(m_playback.moment());
     });
     connect(&m_experiment, &ExperimentModel::changed, this, [this] { showHeadline(m_playback.moment()); });
     connect(&m_experiment, &ExperimentModel::edited, this, [this] {
-        if (const Moment &latest = m_playback.timeline().latest(); latest.clients().isEmpty()) // A run keeps its explanation.
-            showExplanation(latest);
+        if (m_playback.timeline().latest().clients().isEmpty()) // A run keeps its explanation.
+            showExplanation();
     });
 }
 
@@ -108,11 +99,12 @@ Headline LabNarrator::headlineFor(const Moment &moment) const
 Headline LabNarrator::runHeadline(const Moment &moment) const
 {
     using Kind = Headline::Kind;
-    Headline headline = headlineAtPosition(m_playback, moment);
+    const Moment &latest = m_playback.timeline().latest();
+    Headline headline = headlineOf(latest, m_playback.selectedRequest());
     const Kind kind = headline.kind;
     if (kind == Kind::Verdict && m_playback.source() == PlaybackModel::Source::Saved && m_playback.hasUnrevealed())
         return interimHeadline(headline);
-    if (kind == Kind::Verdict && m_predictions.awaitsTablePrediction(moment))
+    if (kind == Kind::Verdict && m_predictions.awaitsTablePrediction(latest))
         return {Kind::Ask, tr("What is your verdict?"), tr("To answer, open “Table” and click a “?” in the marked row.")};
     const bool hasPendingSettings = m_tracker.differFromShownRun();
     if (hasPendingSettings && m_playback.isAtEnd() && moment.hasEnded())
@@ -121,15 +113,15 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
     if (kind == Kind::Ask && m_playback.isOfRun() &&
         (m_playback.source() == PlaybackModel::Source::Saved || m_playback.isPresenting()))
         headline.text = tr("What will happen?"); // The usual opening assumes that a reply will be lost.
-    if (const auto question = kind == Kind::Ask && !m_playback.isAtEnd() && !hasPendingSettings ? m_openingQuestion()
-                                                                                                : std::nullopt) {
+    const bool isRewoundToStart = !m_playback.isAtEnd() && moment.assessment().requestCount() == 0;
+    if (const auto question = isRewoundToStart && !hasPendingSettings ? m_openingQuestion() : std::nullopt) {
         const auto [text, conditions] = wordsOf(*question);
         return {Kind::Ask, text, QString(conditions + u' ' + tr("Viewing an earlier point in the run.")).trimmed()};
     }
 
     const bool isPaused = m_playback.isLive() && m_session.state() == LabSession::State::Paused;
-    const bool awaitsUser = kind == Kind::Ask || kind == Kind::MessageLost || kind == Kind::Doubled || kind == Kind::HeldBack;
-    if (kind == Kind::PowerCut && !moment.cut())
+    const bool awaitsUser = kind == Kind::Ask || (kind == Kind::Progress && followsMessageFault(m_playback));
+    if (m_playback.isAtEnd() && latest.hasLostPower() && !latest.cut())
         return headline; // Its second line explains why the tables still have their rows.
     if (!m_playback.isAtEnd())
         headline.addNote(hasPendingSettings ? tr("Viewing an earlier point. The changed settings apply to the next run.")
@@ -165,37 +157,24 @@ void LabNarrator::showHeadline(const Moment &moment)
     m_headline.showHeadline(headline, prediction ? prediction->votes(moment) : QString());
 }
 
-void LabNarrator::showExplanation(const Moment &shown)
+void LabNarrator::showExplanation()
 {
     WhyPanel *panel = m_why.openPanel();
     if (!panel)
         return;
-    connect(panel, &WhyPanel::eventPicked, this, &LabNarrator::goToEvent, Qt::UniqueConnection);
-    if (m_playback.position() != m_pickedPosition) {
-        m_pickedPosition = -1;
-        m_explainedPosition = m_playback.position();
-    }
-    const Timeline &timeline = m_playback.timeline();
-    const Moment moment = m_pickedPosition < 0 ? shown : timeline.at(m_explainedPosition);
+    const Moment &moment = m_playback.timeline().latest();
     const auto showHint = [panel](const QString &title, const QString &text) { panel->show({title, {text}, {}}); };
     if (m_predictions.awaitsTablePrediction(moment))
         showHint(tr("What will happen?"),
                  tr("To see the explanation, open “Table”, click a “?” in the marked row and make a prediction."));
     else if (moment.clients().isEmpty() && m_cases.outcomes().size() == m_cases.cases().size())
         showHint(tr("All cases have been run"), tr("Click a marker between two steps to see that run and its explanation."));
-    else if (m_playback.selectedRequest() >= 0)
-        panel->show(withEvents(explainTraffic(moment, m_playback.selectedRequest()), moment, timeline.events()));
     else {
-        Why why = explain(moment, timeline.events());
-        why.verdict.reset(); // The headline has the verdict of the whole run.
+        Why why = explain(moment, m_playback.selectedRequest());
+        if (m_playback.selectedRequest() < 0 || moment.assessment().requestCount() < 2)
+            why.verdict.reset(); // The headline has the verdict of the whole run.
         panel->show(why);
     }
-}
-
-void LabNarrator::goToEvent(int index)
-{
-    m_pickedPosition = index + 1;
-    m_playback.seek(m_pickedPosition);
 }
 
 } // namespace retrylab

@@ -35,15 +35,14 @@ public:
 
     /// Starts following the models. Call it last: the texts depend on the other subscribers being up to date.
     void subscribe();
-    /// `moment` is the state at the playback position.
+    /// `moment` is the state at the playback position. The headline is about the run's latest state, even while rewinding.
     Headline headlineFor(const Moment &moment) const;
     bool showsStoppedSweep() const { return m_showsStoppedSweep; }
 
 private:
     Headline runHeadline(const Moment &moment) const;
     void showHeadline(const Moment &moment);
-    void showExplanation(const Moment &shown);
-    void goToEvent(int index);
+    void showExplanation();
 
     const LabSession &m_session;
     const ExperimentModel &m_experiment;
@@ -55,8 +54,6 @@ private:
     OpeningQuestion m_openingQuestion;
     HeadlineBar &m_headline;
     LazyPanel<WhyPanel> &m_why;
-    qsizetype m_explainedPosition = 0;
-    qsizetype m_pickedPosition = -1;  ///< While the slider is at an event that it cites, the explanation stays.
     bool m_showsStoppedSweep = false; ///< Until another run is shown.
     bool m_hasOnlyStepped = false;    ///< The live run began paused, as a resumed one does, and has not run by itself since.
 };

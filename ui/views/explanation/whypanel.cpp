@@ -5,11 +5,7 @@
 
 #include <QEvent>
 #include <QHBoxLayout>
-#include <QKeyEvent>
 #include <QLabel>
-#include <QMetaMethod>
-#include <QScopedValueRollback>
-#include <QTextBlock>
 #include <QTextBrowser>
 #include <QVBoxLayout>
 
@@ -17,7 +13,8 @@
 
 namespace retrylab {
 
-WhyPanel::WhyPanel(QWidget *parent) : QWidget(parent), m_title(new QLabel), m_badge(new QLabel), m_text(new QTextBrowser)
+WhyPanel::WhyPanel(QWidget *parent)
+    : QWidget(parent), m_title(new QLabel), m_badge(new QLabel), m_text(new QTextBrowser), m_lessonLink(new QLabel)
 {
     QFont bold = m_title->font();
     bold.setBold(true);
@@ -35,14 +32,15 @@ WhyPanel::WhyPanel(QWidget *parent) : QWidget(parent), m_title(new QLabel), m_ba
     m_title->setAlignment(Qt::AlignLeft | Qt::AlignTop);
     m_text->setObjectName(QStringLiteral("why"));
     m_text->setReadOnly(true);
-    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard | Qt::LinksAccessibleByMouse);
-    m_text->setOpenLinks(false);
-    m_text->installEventFilter(this);
-    connect(m_text, &QTextBrowser::anchorClicked, this, [this](const QUrl &link) { pick(link.fragment().toInt()); });
+    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_text->setTabChangesFocus(true);
     m_text->setUndoRedoEnabled(false);
     m_text->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_text->document()->setDocumentMargin(8);
+    m_lessonLink->setObjectName(QStringLiteral("whyLesson"));
+    m_lessonLink->setTextFormat(Qt::RichText);
+    m_lessonLink->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
+    connect(m_lessonLink, &QLabel::linkActivated, this, [this] { Q_EMIT lessonWanted(QString(m_why.lesson)); });
 
     auto *head = new QHBoxLayout;
     head->addWidget(m_title, 1);
@@ -52,39 +50,20 @@ WhyPanel::WhyPanel(QWidget *parent) : QWidget(parent), m_title(new QLabel), m_ba
     layout->setSpacing(4);
     layout->addLayout(head);
     layout->addWidget(m_text, 1);
+    layout->addWidget(m_lessonLink);
     update();
 }
 
 void WhyPanel::show(const Why &why)
 {
-    if (m_isPicking)
-        return;
     m_why = why;
-    m_text->setExtraSelections({});
     update();
 }
 
-/// A line of the text stores its index in Why::events as its user state.
-void WhyPanel::pick(int line)
+void WhyPanel::setOffersLesson(bool offers)
 {
-    const QTextBlock block = m_text->document()->findBlockByNumber(line);
-    if (block.userState() < 0)
-        return;
-    QTextEdit::ExtraSelection selection{QTextCursor(block), {}};
-    selection.cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
-    selection.format.setBackground(palette().highlight());
-    selection.format.setForeground(palette().highlightedText());
-    m_text->setExtraSelections({selection});
-    const QScopedValueRollback picking(m_isPicking, true);
-    Q_EMIT eventPicked(m_why.events.value(block.userState()).index);
-}
-
-bool WhyPanel::eventFilter(QObject *watched, QEvent *event)
-{
-    if (event->type() != QEvent::KeyPress || !static_cast<QKeyEvent *>(event)->matches(QKeySequence::InsertParagraphSeparator))
-        return QWidget::eventFilter(watched, event);
-    pick(m_text->textCursor().blockNumber());
-    return true;
+    m_offersLesson = offers;
+    update();
 }
 
 void WhyPanel::changeEvent(QEvent *event)
@@ -99,9 +78,13 @@ void WhyPanel::update()
     const Colors &c = colorsOf(palette());
     m_title->setText(m_why.title);
     m_text->setMinimumHeight(3 * fontMetrics().height()); // Less than the default, for small screens.
-    const QString text = m_why.lines().join(u'\n');
-    m_text->setWhatsThis(tr("Explains whether the retry was safe and why, based on the run up to this point."));
-    write(text);
+    const QString text = m_why.paragraphs.join(u'\n');
+    m_text->setWhatsThis(tr("Explains the outcome of the selected request, and its cause if one is known."));
+    write();
+    const QString link = tr("Open the lesson on this topic");
+    m_lessonLink->setText(QStringLiteral("<a href=\"lesson\">%1</a>").arg(link.toHtmlEscaped()));
+    m_lessonLink->setAccessibleName(link);
+    m_lessonLink->setVisible(m_offersLesson && !m_why.lesson.isEmpty());
     m_badge->setVisible(m_why.verdict.has_value());
     const QString verdict = m_why.verdict ? verdictWord(*m_why.verdict) + u'.' : QString();
     QStringList all{tr("Why") + u':', m_why.title, verdict, text, m_why.note};
@@ -119,45 +102,26 @@ void WhyPanel::update()
 }
 
 /// Keeps the scroll position if the text is unchanged.
-void WhyPanel::write(const QString &text)
+void WhyPanel::write()
 {
     const QColor ink = colorsOf(palette()).dim;
-    const auto all = std::tuple(text, m_why.note, ink);
+    const auto all = std::tuple(m_why.paragraphs, m_why.note, ink);
     if (std::exchange(m_written, all) == all)
         return;
     m_text->clear();
     QTextCursor end(m_text->document());
-    const auto startLine = [&end](int gap, int indent) {
-        QTextBlockFormat format;
-        format.setTopMargin(gap);
-        format.setLeftMargin(indent);
-        format.setTextIndent(-indent);
-        end.atStart() ? end.setBlockFormat(format) : end.insertBlock(format, {});
-        end.block().setUserState(-1);
+    QTextBlockFormat spaced;
+    spaced.setTopMargin(fontMetrics().height() / 2.0);
+    const auto addParagraph = [&](const QString &text, const QTextCharFormat &format) {
+        end.atStart() ? end.setBlockFormat(spaced) : end.insertBlock(spaced, {});
+        end.insertText(text, format);
     };
-    const QStringList lines = m_why.lines();
-    const int gap = fontMetrics().height() / 2;
-    int cited = 0;
-    for (int i = 0; i < lines.size(); ++i) {
-        const int listed = i - int(m_why.paragraphs.size());
-        startLine(listed > 0 ? 2 : gap, listed < 0 ? 0 : fontMetrics().horizontalAdvance(QStringLiteral("1. ")));
-        QTextCharFormat format;
-        if (lines[i] == omittedEventsText()) {
-            format.setForeground(ink);
-        } else if (listed >= 0 && isSignalConnected(QMetaMethod::fromSignal(&WhyPanel::eventPicked))) {
-            end.block().setUserState(cited++);
-            format.setAnchor(true);
-            format.setAnchorHref(QStringLiteral("#%1").arg(end.blockNumber()));
-            format.setForeground(palette().link());
-            format.setToolTip(tr("Go to this event (Enter)"));
-        }
-        end.insertText(lines[i], format);
-    }
+    for (const QString &paragraph : std::as_const(m_why.paragraphs))
+        addParagraph(paragraph, {});
     if (!m_why.note.isEmpty()) {
         QTextCharFormat dim;
         dim.setForeground(ink);
-        startLine(gap, 0);
-        end.insertText(m_why.note, dim);
+        addParagraph(m_why.note, dim);
     }
     m_text->moveCursor(QTextCursor::Start);
 }

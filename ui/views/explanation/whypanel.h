@@ -5,7 +5,6 @@
 #include <QColor>
 #include <QWidget>
 
-#include <optional>
 #include <tuple>
 
 class QLabel;
@@ -13,7 +12,7 @@ class QTextBrowser;
 
 namespace retrylab {
 
-/// The verdict on what is shown, and why.
+/// Shows an explanation with its verdict, and optionally a link to its lesson.
 class WhyPanel : public QWidget
 {
     Q_OBJECT
@@ -21,30 +20,30 @@ public:
     explicit WhyPanel(QWidget *parent = nullptr);
 
     using QWidget::show;
-    /// No verdict while there is nothing to judge.
     void show(const Why &why);
+    /// Whether an explanation that has a lesson links to it. Off by default.
+    void setOffersLesson(bool offers);
     /// Otherwise the wrapped title would make the preferred height the minimum.
     bool hasHeightForWidth() const override { return false; }
 
 Q_SIGNALS:
-    /// The user has selected this event of the run. The panel keeps its text while the receiver moves there.
-    void eventPicked(int index);
+    /// The user has followed the link to this built-in lesson.
+    void lessonWanted(const QString &id);
 
 protected:
-    bool eventFilter(QObject *watched, QEvent *event) override;
     void changeEvent(QEvent *event) override;
 
 private:
     void update();
-    void write(const QString &text);
-    void pick(int line);
+    void write();
 
     QLabel *m_title;
     QLabel *m_badge;
-    QTextBrowser *m_text; ///< With a caret: who only hears it reads it line by line.
-    std::tuple<QString, QString, QColor> m_written; ///< Text, note, and the note's ink.
+    QTextBrowser *m_text; ///< It has a text cursor, so that a screen reader can read it line by line.
+    QLabel *m_lessonLink;
+    std::tuple<QStringList, QString, QColor> m_written; ///< The paragraphs, the note and its colour.
     Why m_why;
-    bool m_isPicking = false;
+    bool m_offersLesson = false;
 };
 
 } // namespace retrylab

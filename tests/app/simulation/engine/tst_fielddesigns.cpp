@@ -1,23 +1,12 @@
 #include "narration/why.h"
 #include "simulation/search/attack.h"
 #include "storage/labfile/labfile.h"
-#include "support/history.h"
 #include "support/labtest.h"
 #include "support/limitedeventloop.h"
 
 #include <QSqlQuery>
 
 using namespace retrylab;
-
-namespace {
-
-bool isSaid(const Moment &moment, SentenceId says)
-{
-    const QList<Claim> claims = explain(moment).claims;
-    return std::any_of(claims.begin(), claims.end(), [says](const Claim &one) { return one.says == says; });
-}
-
-} // namespace
 
 /// The designs of real services, beside the chapter's: by what nobody sees from their kill points alone.
 class TestFieldDesigns : public QObject
@@ -112,13 +101,7 @@ private Q_SLOTS:
         QCOMPARE(end.jobs().size(), 1);
         QCOMPARE(end.jobs().constFirst().row.payload, left);
         QVERIFY(!end.interfered());
-        History history;
-        history.experiment = experiment;
-        for (const Event &event : run.events())
-            history.add(event);
-        for (const Claim &claim : explain(end).claims) // Two requests have a first try: which one is meant, no name tells.
-            QVERIFY2(!claim.values.isEmpty() || isTrue(claim, history), qPrintable(claim.text()));
-        QCOMPARE(isSaid(end, SentenceId::UndoneByOlder), end.verdict() == Verdict::Lost);
+        QCOMPARE(explain(end).title == u"An older write arrived late", end.verdict() == Verdict::Lost);
     }
 
     /// A cache that is restarted has lost its numbers, and so it has when somebody deletes them.
@@ -153,8 +136,8 @@ private Q_SLOTS:
         const Timeline run = lab.run(LabTest::experiment(u"payment-phases", QStringLiteral("before-finish-record")));
         const QList<bool> done = run.latest().clients().constFirst().by.done;
         QCOMPARE(done, (QList<bool>{true, true, false, false, true, true, true, true}));
-        QVERIFY(explanationOf(run).contains("found, in progress"));
-        QVERIFY(explanationOf(run).contains("duplicate of ID 1, ignored"));
+        QVERIFY(describedEvents(run).contains("found, in progress"));
+        QVERIFY(describedEvents(run).contains("duplicate of ID 1, ignored"));
         QCOMPARE(run.latest().charges().size(), 1);
     }
 
@@ -187,7 +170,10 @@ private Q_SLOTS:
         LabTest::settle(run);
         QTEST(run.timeline().latest().clients().constFirst().reply->kind, "reply");
         QCOMPARE(run.timeline().latest().counts().jobs, 1);
-        QCOMPARE(isSaid(run.timeline().latest(), SentenceId::AsHttp), !any);
+        QCOMPARE(explain(run.timeline().latest())
+                     .paragraphs.join(u' ')
+                     .contains("HTTP status " + httpStatus(ReplyKind::PayloadConflict)),
+                 !any);
     }
 
     void statusCodes()

@@ -271,8 +271,8 @@ private Q_SLOTS:
             QCOMPARE(told, 7);
             const Why why = explain(moment);
             QVERIFY2(why.title.contains(QStringLiteral("stuck in progress")), qPrintable(why.title));
-            const QString text = explanationOf(timeline);
-            for (const char *words : {"reserve key: committed", "IN_PROGRESS", "no lease to release the key"})
+            const QString text = describedEvents(timeline);
+            for (const char *words : {"reserve key: committed", "IN_PROGRESS"})
                 QVERIFY2(text.contains(QString::fromUtf8(words)), qPrintable(text));
             // A server with a lease gets past it: the key is as old as its stored_at says, whoever reserved it.
             experiment.emptyFirst = false;
@@ -321,14 +321,14 @@ private Q_SLOTS:
         QVERIFY(back - told >= hint * 1000);
         const Moment &moment = timeline.latest();
         QCOMPARE(moment.clients().constFirst().reply, std::optional(Reply{ReplyKind::New, 1, {}}));
-        QVERIFY(explanationOf(timeline).contains("lease expired, key taken over"));
+        QVERIFY(describedEvents(timeline).contains("lease expired, key taken over"));
         // With too few tries the lease still runs at the end: not done, and not lost either.
         Experiment hasty = timeline.experiment();
         hasty.policy.tries = 2;
         const Moment early = lab.run(hasty).latest();
         QCOMPARE(early.counts(), (Counts{0, 1}));
         QCOMPARE(early.verdict(), Verdict::Half);
-        QVERIFY(explain(early).title.contains(QStringLiteral("lease")));
+        QVERIFY(explain(early).paragraphs.join(u' ').contains(QStringLiteral("lease")));
     }
 
     /// Inside the two commits: each is whole or not there.

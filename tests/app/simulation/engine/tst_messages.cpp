@@ -1,11 +1,9 @@
 #include "export/runfile/runfile.h"
 #include "narration/headline.h"
-#include "narration/why.h"
 #include "simulation/engine/replayer.h"
 #include "simulation/search/chaos.h"
 #include "simulation/search/schedules.h"
 #include "support/answerfirst.h"
-#include "support/history.h"
 #include "support/labtest.h"
 #include "support/limitedeventloop.h"
 
@@ -78,10 +76,6 @@ class TestMessages : public QObject
         run.setPace(Run::Unlimited);
         LabTest::settle(run);
     }
-    static QString headline(const Run &run)
-    {
-        return headlineAt(run.timeline(), run.timeline().events().size(), run.timeline().latest()).text;
-    }
 
 private Q_SLOTS:
     /// Nobody touches them: it comes out as ever.
@@ -114,7 +108,6 @@ private Q_SLOTS:
         Run run(byHand(), lab.file(), lab.pool());
         begin(run);
         doNext(run, lost(kRequest));
-        QCOMPARE(headline(run), QStringLiteral("The request was lost. The server never saw it."));
         QCOMPARE(countOf(run.timeline(), EventKind::RequestReceived), 0);
         finish(run);
         QCOMPARE(countOf(run.timeline(), EventKind::RequestSent), 2);
@@ -136,7 +129,6 @@ private Q_SLOTS:
         Run run(byHand(design), lab.file(), lab.pool());
         begin(run);
         doNext(run, lost(kReply));
-        QCOMPARE(headline(run), QStringLiteral("The reply was lost. The client got nothing."));
         QVERIFY(!run.timeline().latest().clients()[0].reply);
         finish(run);
         QCOMPARE(run.timeline().latest().verdict(), verdict);
@@ -152,7 +144,6 @@ private Q_SLOTS:
         QVERIFY(!run.choices().contains(doubled(kRequest))); // Once is enough.
         doNext(run, kRequest);
         doNext(run, kRequest);
-        QCOMPARE(headline(run), QStringLiteral("A duplicate request arrived."));
         finish(run);
         QCOMPARE(run.timeline().latest().verdict(), Verdict::Once);
         QCOMPARE(repliesOf(run.timeline()).size(), 2);
@@ -171,7 +162,7 @@ private Q_SLOTS:
         qsizetype last = timeline.events().size();
         while (timeline.events()[last - 1].kind != EventKind::Replied)
             --last;
-        QCOMPARE(headlineAt(timeline, last, timeline.at(last)).text, QStringLiteral("A duplicate reply arrived."));
+        QVERIFY(timeline.events()[last - 1].late);
         finish(run);
         QCOMPARE(countsByShell(lab.file()), QStringLiteral("1,1"));
     }
@@ -204,7 +195,6 @@ private Q_SLOTS:
         run.setPace(Run::Paused);
         run.step(kRequest);
         rest(run);
-        QCOMPARE(headline(run), QStringLiteral("A request arrived after its client got a reply."));
         finish(run);
         QCOMPARE(run.timeline().latest().verdict(), verdict);
         QCOMPARE(countsByShell(lab.file()), isForgotten ? QStringLiteral("2,1") : QStringLiteral("1,1"));
@@ -339,8 +329,7 @@ private Q_SLOTS:
         QVERIFY(report->totals.of(Verdict::Once) > 0);
     }
 
-    /// By chance for more clients, and every sentence about it is true.
-    void tellsTheTruthByChance()
+    void randomMessageFaultsLeaveNothingInFlight()
     {
         for (quint32 seed = 0; seed < 40; ++seed) {
             QRandomGenerator chance(seed);
@@ -353,19 +342,9 @@ private Q_SLOTS:
                 [&chance](const QList<Choice> &among) { return std::optional(among[chance.bounded(int(among.size()))]); });
             run.start();
             LabTest::settle(run);
-            History history;
-            history.experiment = experiment;
-            Moment moment(experiment);
-            for (const Event &event : run.timeline().events()) {
-                history.add(event);
-                moment.apply(event);
-            }
-            QVERIFY(moment.onTheWay().isEmpty());
-            if (moment.error())
-                continue;
-            for (const Claim &claim : explain(moment).claims) {
-                QVERIFY2(isTrue(claim, history), qPrintable(QString::number(seed) + u' ' + claim.text()));
-            }
+            const Moment &end = run.timeline().latest();
+            QVERIFY(end.onTheWay().isEmpty());
+            QVERIFY(end.error() || headlineOf(end).kind == Headline::Kind::Verdict);
         }
     }
 

@@ -14,13 +14,12 @@ constexpr char16_t kOrder[] = u"{\"item\":\"A4 paper\",\"qty\":1}";
 
 QString endOfStory(const Timeline &run)
 {
-    return headlineAt(run, run.events().size(), run.latest()).text;
+    return headlineOf(run.latest()).text;
 }
 
-bool explains(const Timeline &run, SentenceId says)
+bool explains(const Timeline &run, const QString &title)
 {
-    const auto claims = explain(run.latest()).claims;
-    return std::any_of(claims.begin(), claims.end(), [says](const Claim &claim) { return claim.says == says; });
+    return explain(run.latest()).title == title;
 }
 
 Design ofItems(const QList<Step> &steps)
@@ -41,13 +40,14 @@ private Q_SLOTS:
         QTest::addColumn<bool>("asJson");
         QTest::addColumn<ReplyKind>("reply");
         QTest::addColumn<int>("jobs");
-        QTest::addColumn<int>("why");
-        QTest::newRow("unchanged") << RetryAs::Same << false << ReplyKind::Replay << 1 << int(SentenceId::IsOnce);
-        QTest::newRow("a new number") << RetryAs::NewNumber << false << ReplyKind::New << 2 << int(SentenceId::CameAsAnother);
-        QTest::newRow("in capitals") << RetryAs::UpperCase << false << ReplyKind::New << 2 << int(SentenceId::CameAsAnother);
+        QTest::addColumn<QString>("why");
+        QTest::newRow("unchanged") << RetryAs::Same << false << ReplyKind::Replay << 1 << "No effect was duplicated or lost";
+        QTest::newRow("a new number") << RetryAs::NewNumber << false << ReplyKind::New << 2 << "A retry with a new request ID";
+        QTest::newRow("in capitals") << RetryAs::UpperCase << false << ReplyKind::New << 2 << "A retry with a new request ID";
         QTest::newRow("fields moved, text") << RetryAs::OtherOrder << false << ReplyKind::PayloadConflict << 1
-                                            << int(SentenceId::SameAsJson);
-        QTest::newRow("fields moved, JSON") << RetryAs::OtherOrder << true << ReplyKind::Replay << 1 << int(SentenceId::IsOnce);
+                                            << "A retry was rejected";
+        QTest::newRow("fields moved, JSON") << RetryAs::OtherOrder << true << ReplyKind::Replay << 1
+                                            << "No effect was duplicated or lost";
     }
     /// The job was done and the reply lost: what comes of asking again depends on how the client writes it.
     void retriesAreWrittenAnew()
@@ -56,7 +56,7 @@ private Q_SLOTS:
         QFETCH(bool, asJson);
         QFETCH(ReplyKind, reply);
         QFETCH(int, jobs);
-        QFETCH(int, why);
+        QFETCH(QString, why);
         LabTest lab;
         Experiment experiment = LabTest::experiment(u"one-commit", QStringLiteral("after-commit"));
         experiment.design.payloadAsJson = asJson;
@@ -66,15 +66,7 @@ private Q_SLOTS:
         QCOMPARE(run.latest().clients()[0].reply->kind, reply);
         QCOMPARE(run.latest().verdict(), jobs == 1 ? Verdict::Once : Verdict::Duplicate);
         QCOMPARE(run.latest().counts(), (Counts{jobs, jobs}));
-        QVERIFY(explains(run, SentenceId(why)));
-        const Headline asked = [&run] {
-            qsizetype last = 0;
-            for (qsizetype i = 0; i < run.events().size(); ++i)
-                last = run.events()[i].kind == EventKind::RequestSent ? i + 1 : last;
-            return headlineAt(run, last, run.at(last));
-        }();
-        QCOMPARE(asked.kind, Headline::Kind::SentAgain);
-        QCOMPARE(asked.text.contains(QStringLiteral("a different request ID")), jobs == 2);
+        QVERIFY(explains(run, why));
     }
 
     void numbersAreNew()
@@ -204,7 +196,7 @@ private Q_SLOTS:
         const Timeline run = lab.run(experiment);
         QCOMPARE(run.latest().verdict(), Verdict::Lost);
         QCOMPARE(endOfStory(run), QStringLiteral("1 request: 1 of 2 items lost."));
-        QVERIFY(explains(run, SentenceId::ToldButNotAll));
+        QVERIFY(explains(run, "A crash between the record and its effect"));
         experiment.policy.tries = 1;
         const Timeline half = lab.run(experiment);
         QCOMPARE(half.latest().verdict(), Verdict::Half);
@@ -244,7 +236,7 @@ private Q_SLOTS:
             const Timeline run = lab.run(experiment);
             QCOMPARE(run.latest().mails().size(), recognises ? 1 : 2);
             QCOMPARE(run.latest().verdict(), recognises ? Verdict::Once : Verdict::Duplicate);
-            QCOMPARE(explains(run, SentenceId::RelaysPickedSame), !recognises);
+            QCOMPARE(explains(run, "A race condition"), !recognises);
         }
     }
 
@@ -259,7 +251,7 @@ private Q_SLOTS:
         QCOMPARE(run.latest().verdict(), Verdict::Lost);
         QCOMPARE(run.latest().chargeCount(), 0);
         QCOMPARE(endOfStory(run), QStringLiteral("1 request, 0 charges: lost."));
-        QVERIFY(explains(run, SentenceId::CallHadFailed));
+        QVERIFY(explains(run, "An error between the record and its effect"));
     }
 
     void inTheTerminal_data()

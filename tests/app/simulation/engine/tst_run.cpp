@@ -368,12 +368,8 @@ private Q_SLOTS:
         relaxed.file.synchronous = Synchronous::Off;
         const Timeline goodRun = lab.run(relaxed);
         const Moment &bad = badRun.latest(), &good = goodRun.latest();
-        const QString badWhy = explanationOf(badRun), goodWhy = explanationOf(goodRun);
-        QVERIFY(badWhy.contains(QStringLiteral("INSERT jobs: job 1, committed")));
-        QVERIFY(badWhy.contains(QStringLiteral("jobs 1, records 0")));
-        QVERIFY(goodWhy.contains(QStringLiteral("killed before COMMIT")));
-        QVERIFY(goodWhy.contains(QStringLiteral("jobs 0, records 0")));
-        QVERIFY(goodWhy.contains(QStringLiteral("NEW: job 1 reaches")));
+        QVERIFY(describedEvents(badRun).contains(QStringLiteral("jobs 1, records 0")));
+        QVERIFY(describedEvents(goodRun).contains(QStringLiteral("jobs 0, records 0")));
         QVERIFY(explain(good).title != explain(bad).title);
         QVERIFY(explain(bad).note.isEmpty());
         QVERIFY(!explain(good).note.isEmpty()); // That synchronous makes no difference here.

@@ -193,7 +193,7 @@ private Q_SLOTS:
         experiment.receiverRecognises = true;
         const Moment end = endOf(record(deduplicated, experiment));
         QCOMPARE(verdictTone(judgementOf(end)), VerdictTone::Good);
-        QVERIFY(explainTraffic(end, -1).paragraphs.value(0).contains(QString("receiver discarded: %1.").arg(duplicates)));
+        QVERIFY(headlineOf(end).detail.contains(QString("receiver discarded: %1.").arg(duplicates)));
     }
 
     void aRunThatMissedAKillPointIsNotSafe()
@@ -203,7 +203,7 @@ private Q_SLOTS:
         QVERIFY(scoreOf(end).kills > 0 && scoreOf(end).once == 3);
         QCOMPARE(verdictTone(judgementOf(end)), VerdictTone::Neutral);
         QVERIFY(headlineOfTraffic(end).detail.contains("of 7 kill points"));
-        QCOMPARE(explainTraffic(end, -1).title, "Requests: 3. None duplicated or lost.");
+        QCOMPARE(headlineOf(end).text, "Requests: 3. None duplicated or lost.");
         QCOMPARE(resultText({.request = {}, .topic = CrashQuestion::Topic::Outcome}, end), "once, some kill points untested");
     }
 
@@ -241,7 +241,7 @@ private Q_SLOTS:
         QCOMPARE(countKind(run, EventKind::ClientGaveUp), 1);
         QTEST(encodeCells(requestCells(endOf(run))), "cell");
         QTEST(scoreOf(endOf(run)).gaveUp, "gaveUp");
-        QVERIFY(headlineOfTraffic(endOf(run)).detail.contains("1 gave up at the attempt limit"));
+        QVERIFY(headlineOfTraffic(endOf(run)).detail.contains("gave up at the attempt limit"));
     }
 
     void aFixWhoseClientsGaveUpDoesNotLookBroken()
@@ -252,8 +252,9 @@ private Q_SLOTS:
         const Recording run = record(lab, experiment);
         const Moment end = endOf(run);
         QCOMPARE(headlineOfTraffic(end).text, "Requests: 20. None duplicated or lost.");
-        QVERIFY(headlineOfTraffic(end).detail.startsWith(QString("%1 gave up").arg(countKind(run, EventKind::ClientGaveUp))));
-        QCOMPARE(explainTraffic(end, -1).title, headlineOfTraffic(end).text);
+        QVERIFY(headlineOfTraffic(end).detail.startsWith(
+            QString("Clients gave up on %1 of 20 requests").arg(countKind(run, EventKind::ClientGaveUp))));
+        QCOMPARE(explain(end).title, "No result for the client");
         const CrashQuestion question{.request = {}, .topic = CrashQuestion::Topic::Outcome};
         QCOMPARE(resultText(question, end), "once, but some gave up");
         QCOMPARE(choicesOf(question).value(correctChoice(question, end)), "once");
@@ -268,12 +269,12 @@ private Q_SLOTS:
         const Moment end = endOf(run);
         int unanswered = 0;
         for (int request = 0; request < 20; ++request)
-            unanswered += int(explainTraffic(end, request).verdict == Judgement(Verdict::Once, Qualifier::Unanswered));
+            unanswered += int(explain(end, request).verdict == Judgement(Verdict::Once, Qualifier::Unanswered));
         QCOMPARE(unanswered, countKind(run, EventKind::ClientGaveUp));
         QVERIFY(unanswered > 0 && unanswered < 20);
         const QList<RequestCell> cells = requestCells(end);
         for (int request = 0; request < 20; ++request)
-            QCOMPARE(stateTone(cells[request].state), verdictTone(*explainTraffic(end, request).verdict));
+            QCOMPARE(stateTone(cells[request].state), verdictTone(*explain(end, request).verdict));
         QCOMPARE(scoreOf(end).once, 20);
         QCOMPARE(exceptionsText(scoreOf(end)), QString("%1 done but unanswered").arg(unanswered));
         QCOMPARE(decodeCells(encodeCells(cells)), cells);
@@ -296,7 +297,7 @@ private Q_SLOTS:
         QVERIFY(late > 0);
         QCOMPARE(scoreOf(end).count(RequestState::Unanswered), late);
         QCOMPARE(judgementOf(end), Judgement(Verdict::Once, Qualifier::Unanswered));
-        QCOMPARE(explainTraffic(end, 0).verdict, Judgement(Verdict::Once, Qualifier::Unanswered));
+        QCOMPARE(explain(end, 0).verdict, Judgement(Verdict::Once, Qualifier::Unanswered));
     }
 
     void theOutcomeOfACutDoesNotDenyTheRequestsThatWereDone()
@@ -341,8 +342,7 @@ private Q_SLOTS:
         QVERIFY(!end.error());
         QCOMPARE(scoreText(run), "12,11,1,0,0");
         QCOMPARE(headlineOfTraffic(end).detail, "Cause: a deleted record.");
-        const QString why = explain(end, run.events).lines().join(u'\n');
-        QVERIFY2(why.contains(QRegularExpression("\\n[0-9]\\. .*deleted")), qPrintable(why));
+        QCOMPARE(explain(end).title, "The record was deleted");
         QVERIFY(trafficCaptions({summarizeTraffic(end)}).constFirst().settings.contains("records deleted"));
     }
 

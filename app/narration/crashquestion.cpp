@@ -1,97 +1,11 @@
-// The headline for a crash, from the analysis in Moment::Kill, and the question that follows it.
+// The prediction question that follows a crash.
 #include "model/history/moment.h"
 #include "narration/headlineparts.h"
-#include "narration/powercuttext.h"
 #include "support/i18n/duration.h"
 
 #include <algorithm>
 
 namespace retrylab {
-
-namespace {
-
-using Kind = Headline::Kind;
-
-/// The worker had more to do than close a transaction in which it had found the record.
-bool isWorkLeft(const WorkerStatus &worker, const Moment::Kill &kill)
-{
-    return worker.found != true && (kill.inTransaction || kill.commitsAhead || kill.externalEffectAhead);
-}
-
-Headline headlineOfWorkerCrash(const Moment &now, const Moment::Kill &kill)
-{
-    if (kill.replyLost)
-        return {Kind::ReplyLost, HeadlineText::tr("The server crashed and its reply was lost."), {}};
-    if (kill.replied && isWorkLeft(now.workers()[kill.worker], kill))
-        return {Kind::DiedAtWork, HeadlineText::tr("The server replied, then crashed before finishing."), {}};
-    if (kill.replied)
-        return {Kind::ReplyArrived, HeadlineText::tr("The server crashed after the client got its reply."), {}};
-    const Step step = now.stepsOf(now.workers()[kill.worker]).value(kill.step);
-    if (kill.op >= 0)
-        return {Kind::DiedInside, HeadlineText::tr("The server crashed during %1.").arg(stepLine(step)), {}};
-    if (!kill.hadWritten)
-        return {Kind::DiedUnwritten, HeadlineText::tr("The server crashed before writing anything."), {}};
-    if (kill.inTransaction && kill.hadCommitted && (kill.mailSent || kill.charged || kill.numberKept))
-        return {Kind::DiedInTransaction, HeadlineText::tr("The server crashed in a transaction, after an earlier commit."), {}};
-    if (kill.inTransaction && kill.mailSent)
-        return {Kind::DiedOutsideFirst, HeadlineText::tr("The server crashed after the email, before COMMIT."), {}};
-    if (kill.inTransaction && kill.charged)
-        return {Kind::DiedOutsideFirst, HeadlineText::tr("The server crashed after the charge, before COMMIT."), {}};
-    if (kill.inTransaction && kill.numberKept)
-        return {Kind::DiedOutsideFirst, HeadlineText::tr("The server crashed after caching the key, before COMMIT."), {}};
-    if (kill.inTransaction)
-        return {Kind::DiedInTransaction, HeadlineText::tr("The server crashed before COMMIT."), {}};
-    if (kill.hadCommitted && kill.commitsAhead)
-        return {Kind::DiedBetween, HeadlineText::tr("The server crashed between two commits."), {}};
-    if (kill.hadCommitted && kill.externalEffectAhead) {
-        const StepTarget ahead = targetOf(*kill.externalEffectAhead);
-        return {Kind::DiedBeforeOutside,
-                ahead == StepTarget::Email   ? HeadlineText::tr("The server crashed before sending the email.")
-                : ahead == StepTarget::Cache ? HeadlineText::tr("The server crashed before caching the key.")
-                                             : HeadlineText::tr("The server crashed before charging."),
-                {}};
-    }
-    if (kill.hadCommitted && now.workers()[kill.worker].failed >= 0) // It may have sent an error reply that was lost.
-        return {Kind::DiedAfterCommit, HeadlineText::tr("The server committed and crashed. No reply arrived."), {}};
-    if (kill.hadCommitted)
-        return {Kind::DiedAfterCommit, HeadlineText::tr("The server committed, then crashed before replying."), {}};
-    return {Kind::Died, HeadlineText::tr("The server crashed."), {}};
-}
-
-Headline headlineOfPowerCut(const Moment &now, const Moment::Kill &kill)
-{
-    const QString text = kill.relay     ? HeadlineText::tr("Simulated power cut while the relay was working.")
-                         : kill.replied ? HeadlineText::tr("Simulated power cut after the client got its reply.")
-                                        : HeadlineText::tr("Simulated power cut before the reply arrived.");
-    return {Kind::PowerCut, text,
-            now.cut() ? cutEffectSentence(now.cut()->effect())
-                      : HeadlineText::tr("Memory and the page cache are gone. The rows shown are from before the cut.")};
-}
-
-} // namespace
-
-std::optional<Headline> headlineOfCrash(const Event &event, const Moment &now)
-{
-    const auto &kill = now.kill();
-    if (!kill || event.kind != EventKind::Killed || kill->worker != event.worker) {
-        if (event.kind == EventKind::WorkerEnded && event.tryNo > 0)
-            return Headline{Kind::Died, HeadlineText::tr("The server crashed."), {}};
-        return std::nullopt;
-    }
-    if (kill->powerCut)
-        return headlineOfPowerCut(now, *kill);
-    if (event.relay)
-        return Headline{Kind::RelayDied, HeadlineText::tr("The relay crashed."), {}};
-    if (event.tryNo == 0)
-        return std::nullopt; // The worker was idle.
-    Headline headline = headlineOfWorkerCrash(now, *kill);
-    if (kill->counts && headline.kind != Kind::ReplyArrived) {
-        const Committed left = committedOf(now.workers()[kill->worker].request, now);
-        headline.detail = left.jobs == 0 && left.records == 0 ? HeadlineText::tr("Nothing is committed for this request.")
-                                                              : stateInFile(left).text;
-    }
-    return headline;
-}
 
 bool offersCorruption(const Experiment &experiment)
 {
@@ -180,7 +94,10 @@ std::pair<QString, QString> wordsOf(const CrashQuestion &question)
                                 : HeadlineText::tr("The server crashed. How many jobs in total for this request?");
     };
     const auto text = [&] {
-        return Headline{.text = aboutOne(), .detail = {}, .client = question.client, .isQueue = question.isQueue}.said();
+        if (question.client < 0)
+            return aboutOne();
+        return (question.isQueue ? HeadlineText::tr("Queue %1: %2") : HeadlineText::tr("Client %1: %2"))
+            .arg(QString::number(question.client + 1), aboutOne());
     };
     if (question.isQueue && question.wasReplied)
         return {text(), HeadlineText::tr("The queue has its ack and will not redeliver.")};

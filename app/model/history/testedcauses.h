@@ -1,0 +1,23 @@
+#pragma once
+
+#include "model/events/outcome.h"
+
+// Which of the diagnosed causes may be stated to the user. Causes are stated only if removing them removes the harm, so they are
+// left out wherever another fault of the run could do the same harm. tst_causes checks this by running again without them.
+namespace retrylab {
+
+class Moment;
+struct Experiment;
+
+/// False for the kinds that no test can remove.
+bool isTestable(CauseKind kind);
+/// The causes of all harms of a request, by its number in the assessment. Empty unless removing them all removes each harm.
+QList<Cause> testedCauses(const Moment &moment, int request);
+/// The same for all requests together, and for one harm or all.
+QList<CauseCount> testedCauseCounts(const Moment &moment, std::optional<Verdict> harm = {});
+/// The same rule for another outcome of the run's power cut.
+bool areCausesTested(const Moment &end, const CutOutcome &outcome);
+/// Whether the other settings of an experiment could do this harm if it had no kill point.
+bool mayHarmWithoutKill(const Experiment &experiment, Verdict harm);
+
+} // namespace retrylab

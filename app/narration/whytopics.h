@@ -1,0 +1,20 @@
+#pragma once
+
+#include "model/events/cause.h"
+
+// The fixed texts of explanations, in the current language.
+namespace retrylab {
+
+struct WhyTopic
+{
+    QString title;
+    QString paragraph;
+    QString lesson = {}; ///< The ID of a built-in lesson.
+};
+
+/// The text depends only on the kind of cause. Empty for a kind that is never stated.
+WhyTopic topicOfCause(const Cause &cause);
+/// For an outcome without harm, or with harm that has no tested cause.
+WhyTopic topicOfOutcome(const Judgement &judgement);
+
+} // namespace retrylab

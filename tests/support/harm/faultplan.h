@@ -1,0 +1,33 @@
+#pragma once
+
+#include "model/history/timeline.h"
+#include "simulation/engine/run.h"
+
+namespace retrylab {
+
+/// An experiment with everything that a user does to its run, as data, so that it can be played again with one fault removed.
+struct FaultPlan
+{
+    /// A kill, an early timeout, a message fault or a step. It is applied as soon as it is possible after so many decisions.
+    struct Turn
+    {
+        int after = 0;
+        Choice choice;
+    };
+    /// What the user does when the run has settled.
+    enum class Action { Retry, RetryWithNewId, RetryWithOtherPayload, DeleteRecords, MoveClock, Reconcile };
+
+    Experiment experiment;
+    QList<Action> actions = {};
+    QList<Turn> turns = {};
+    std::optional<quint32> interleaving = {}; ///< The seed of a random order of steps.
+
+    QString description() const;
+};
+
+/// Several faults at once, for 1 to 10 clients.
+FaultPlan drawFaultPlan(int seed);
+/// Plays it on an existing, empty lab file, and removes from it the turns and actions that changed nothing.
+Timeline playFaultPlan(FaultPlan &plan, const QString &file, WorkerPool &pool);
+
+} // namespace retrylab
