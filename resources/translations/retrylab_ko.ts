@@ -238,24 +238,8 @@
         <translation>대사 과정에서 환불됨</translation>
     </message>
     <message>
-        <source>rows left by an earlier run</source>
-        <translation>이전 실행이 남긴 행</translation>
-    </message>
-    <message>
-        <source>a change by another program</source>
-        <translation>다른 프로그램이 파일을 변경함</translation>
-    </message>
-    <message>
         <source>not identified</source>
         <translation>확인되지 않음</translation>
-    </message>
-    <message>
-        <source>%1 (1 time)</source>
-        <translation>%1(1건)</translation>
-    </message>
-    <message>
-        <source>%1 (%2 times)</source>
-        <translation>%1(%2건)</translation>
     </message>
     <message>
         <source>; </source>
@@ -314,10 +298,6 @@
         <translation>원인: %1.</translation>
     </message>
     <message>
-        <source>Causes, each enough to do harm: %1.</source>
-        <translation>원인(어느 하나만으로도 피해 발생): %1.</translation>
-    </message>
-    <message>
         <source>Causes: %1.</source>
         <translation>원인: %1.</translation>
     </message>
@@ -325,52 +305,13 @@
         <source>a message’s sent status lost in the power cut</source>
         <translation>전원 차단으로 메시지의 발송 완료 표시가 유실됨</translation>
     </message>
-</context>
-<context>
-    <name>CitedEvents</name>
     <message>
-        <source>job %1</source>
-        <translation>작업 #%1</translation>
+        <source>Cause for %1: %2.</source>
+        <translation>원인(%1): %2.</translation>
     </message>
     <message>
-        <source>record</source>
-        <translation>완료 기록</translation>
-    </message>
-    <message>
-        <source>in-progress record</source>
-        <translation>처리 중 기록</translation>
-    </message>
-    <message>
-        <source>outbox message %1</source>
-        <translation>아웃박스 메시지 #%1</translation>
-    </message>
-    <message>
-        <source>simulated power cut %1</source>
-        <translation>%1 전원 차단(시뮬레이션)</translation>
-    </message>
-    <message>
-        <source>killed %1</source>
-        <translation>%1 강제 종료</translation>
-    </message>
-    <message>
-        <source>Relay pass %1</source>
-        <translation>전달 %1회차</translation>
-    </message>
-    <message>
-        <source>%1 on consumer %2</source>
-        <translation>%1(소비자 %2)</translation>
-    </message>
-    <message>
-        <source>%1 on worker %2</source>
-        <translation>%1(worker %2)</translation>
-    </message>
-    <message>
-        <source>… (events omitted)</source>
-        <translation>… (일부 이벤트 생략)</translation>
-    </message>
-    <message>
-        <source>Another program deleted the record.</source>
-        <translation>다른 프로그램이 완료 기록을 삭제했습니다.</translation>
+        <source>Causes for %1: %2.</source>
+        <translation>원인(%1): %2.</translation>
     </message>
 </context>
 <context>
@@ -2141,6 +2082,10 @@
         <source>Results could not be saved for the window, which will have to grade again. %1</source>
         <translation>결과를 저장하지 못했으므로 창에서는 다시 채점해야 합니다. %1</translation>
     </message>
+    <message>
+        <source>The email had no message ID, so the receiver could not deduplicate it.</source>
+        <translation>메일에 메시지 번호가 없어 받는 쪽이 중복을 제거할 수 없었습니다.</translation>
+    </message>
 </context>
 <context>
     <name>CommitPhase</name>
@@ -3801,6 +3746,10 @@ email</source>
         <source>The run is rewound to event %L1 of %L2.</source>
         <translation>이벤트 %L2개 중 %L1번 이벤트로 되감은 시점입니다.</translation>
     </message>
+    <message>
+        <source>Only the rows that show the harm:</source>
+        <translation>피해를 보여 주는 줄만 표시:</translation>
+    </message>
 </context>
 <context>
     <name>FileOp</name>
@@ -4200,62 +4149,6 @@ email</source>
         <translation>중지하는 중입니다. 새 요청은 보내지 않고, 진행 중인 요청만 마무리합니다.</translation>
     </message>
     <message>
-        <source>The file is locked. The relay has to wait.</source>
-        <translation>파일이 잠겨 있어 전달 프로세스가 기다리고 있습니다.</translation>
-    </message>
-    <message>
-        <source>The file is locked. The server has to wait.</source>
-        <translation>파일이 잠겨 있어 서버가 기다리고 있습니다.</translation>
-    </message>
-    <message>
-        <source>Completion records were deleted.</source>
-        <translation>완료 기록이 삭제됐습니다.</translation>
-    </message>
-    <message>
-        <source>Another program changed the file.</source>
-        <translation>다른 프로그램이 파일을 변경했습니다.</translation>
-    </message>
-    <message>
-        <source>Its rows are counted too.</source>
-        <translation>그 프로그램이 삽입한 행도 집계됩니다.</translation>
-    </message>
-    <message>
-        <source>The server found no record of this request.</source>
-        <translation>이 요청의 완료 기록을 찾지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>The server found a record: in progress.</source>
-        <translation>‘처리 중’이라는 기록이 있습니다.</translation>
-    </message>
-    <message>
-        <source>The charge has been made.</source>
-        <translation>결제가 처리됐습니다.</translation>
-    </message>
-    <message>
-        <source>The change is committed.</source>
-        <translation>변경이 커밋됐습니다.</translation>
-    </message>
-    <message>
-        <source>Job and record are both committed.</source>
-        <translation>작업과 완료 기록이 모두 커밋됐습니다.</translation>
-    </message>
-    <message>
-        <source>The job is committed. There is no record.</source>
-        <translation>작업은 커밋됐고, 완료 기록은 없습니다.</translation>
-    </message>
-    <message>
-        <source>The record says “in progress”. There is no job.</source>
-        <translation>기록은 ‘처리 중’이고, 작업은 없습니다.</translation>
-    </message>
-    <message>
-        <source>The record is committed. There is no job.</source>
-        <translation>완료 기록은 커밋됐고, 작업은 없습니다.</translation>
-    </message>
-    <message>
-        <source>A transaction is open, with no lock yet.</source>
-        <translation>트랜잭션을 열었습니다. 잠금은 아직 잡지 않았습니다.</translation>
-    </message>
-    <message>
         <source>1 request, 1 job: done once.</source>
         <translation>요청 1개에 작업 1개, 한 번만 처리됐습니다.</translation>
     </message>
@@ -4344,10 +4237,6 @@ email</source>
         <translation>클라이언트 %1: %2</translation>
     </message>
     <message>
-        <source>The server found this request&apos;s job: already done.</source>
-        <translation>이 요청의 작업이 있습니다. 이미 처리된 요청입니다.</translation>
-    </message>
-    <message>
         <source>Incomplete: %1 of %2 kill points tested.</source>
         <translation>미완료: 종료 지점 %2개 중 %1개만 테스트했습니다.</translation>
     </message>
@@ -4362,10 +4251,6 @@ email</source>
     <message>
         <source>Done once at each of the %1 kill points.</source>
         <translation>종료 지점 %1개 모두에서 한 번 처리되었습니다.</translation>
-    </message>
-    <message>
-        <source>1 request, %1 charges, %2 refunded.</source>
-        <translation>요청 1개, 결제 %1건, 환불 %2건.</translation>
     </message>
     <message>
         <source>1 request, 1 job, but %1 records.</source>
@@ -4412,188 +4297,8 @@ email</source>
         <translation>한 설계에만 실패하는 종료 지점이 있습니다.</translation>
     </message>
     <message>
-        <source>The reply was lost. The client got nothing.</source>
-        <translation>응답이 유실되어 클라이언트가 받지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>A duplicate reply arrived.</source>
-        <translation>중복 응답이 도착했습니다.</translation>
-    </message>
-    <message>
-        <source>NEW: the request was just processed.</source>
-        <translation>NEW: 요청을 방금 처리했습니다.</translation>
-    </message>
-    <message>
-        <source>REPLAY: the stored result was returned.</source>
-        <translation>REPLAY: 저장된 결과를 반환했습니다.</translation>
-    </message>
-    <message>
-        <source>KEY_TAKEN: another attempt holds this key.</source>
-        <translation>KEY_TAKEN: 다른 시도가 이 키를 선점했습니다.</translation>
-    </message>
-    <message>
-        <source>IN_PROGRESS: another attempt has already started.</source>
-        <translation>IN_PROGRESS: 다른 시도가 이미 시작한 요청입니다.</translation>
-    </message>
-    <message>
-        <source>FAILED: a step returned an error.</source>
-        <translation>FAILED: 단계에서 오류가 발생했습니다.</translation>
-    </message>
-    <message>
-        <source>The client received a reply.</source>
-        <translation>클라이언트가 응답을 받았습니다.</translation>
-    </message>
-    <message>
-        <source>NEW: the server reported success before committing the job.</source>
-        <translation>NEW: 서버가 작업을 커밋하기 전에 성공 응답을 보냈습니다.</translation>
-    </message>
-    <message>
-        <source>A duplicate request arrived.</source>
-        <translation>중복 요청이 도착했습니다.</translation>
-    </message>
-    <message>
-        <source>Another worker is handling it.</source>
-        <translation>다른 worker가 이미 처리하고 있습니다.</translation>
-    </message>
-    <message>
-        <source>A request arrived after its client got a reply.</source>
-        <translation>클라이언트가 응답을 받은 뒤에 요청이 도착했습니다.</translation>
-    </message>
-    <message>
-        <source>A request arrived after its client gave up.</source>
-        <translation>클라이언트가 포기한 뒤에 요청이 도착했습니다.</translation>
-    </message>
-    <message>
-        <source>The client retried the same request.</source>
-        <translation>클라이언트가 같은 요청을 재시도했습니다.</translation>
-    </message>
-    <message>
-        <source>Client %1 retried the same request.</source>
-        <translation>클라이언트 %1: 같은 요청을 재시도했습니다.</translation>
-    </message>
-    <message>
-        <source>The client retried with a different request ID.</source>
-        <translation>클라이언트가 다른 요청 번호로 재시도했습니다.</translation>
-    </message>
-    <message>
-        <source>Client %1 retried with a different request ID.</source>
-        <translation>클라이언트 %1: 다른 요청 번호로 재시도했습니다.</translation>
-    </message>
-    <message>
-        <source>The client retried with the same ID but different payload text.</source>
-        <translation>클라이언트가 같은 번호, 다른 내용 문자열로 재시도했습니다.</translation>
-    </message>
-    <message>
-        <source>Client %1 retried with the same ID but different payload text.</source>
-        <translation>클라이언트 %1: 같은 번호, 다른 내용 문자열로 재시도했습니다.</translation>
-    </message>
-    <message>
-        <source>The client sent a request.</source>
-        <translation>클라이언트가 요청을 보냈습니다.</translation>
-    </message>
-    <message>
-        <source>Client %1 sent a request.</source>
-        <translation>클라이언트 %1: 요청을 보냈습니다.</translation>
-    </message>
-    <message>
-        <source>The request timed out.</source>
-        <translation>요청이 타임아웃됐습니다.</translation>
-    </message>
-    <message>
-        <source>The client is about to retry.</source>
-        <translation>클라이언트가 곧 재시도합니다.</translation>
-    </message>
-    <message>
-        <source>Client %1 gave up.</source>
-        <translation>클라이언트 %1: 포기했습니다.</translation>
-    </message>
-    <message>
-        <source>The client gave up.</source>
-        <translation>클라이언트가 포기했습니다.</translation>
-    </message>
-    <message>
-        <source>The request was lost. The server never saw it.</source>
-        <translation>요청이 유실되어 서버에 도착하지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>The reply is delayed. The client has not seen it.</source>
-        <translation>응답이 지연되어 클라이언트가 아직 받지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>The request is delayed. The server has not seen it.</source>
-        <translation>요청이 지연되어 서버가 아직 받지 못했습니다.</translation>
-    </message>
-    <message>
         <source>Press Run to find out.</source>
         <translation>‘실행’을 눌러 확인해 보세요.</translation>
-    </message>
-    <message>
-        <source>The server crashed and its reply was lost.</source>
-        <translation>서버가 비정상 종료됐고 응답은 유실됐습니다.</translation>
-    </message>
-    <message>
-        <source>The server replied, then crashed before finishing.</source>
-        <translation>서버가 응답 후 처리 도중에 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The server crashed after the client got its reply.</source>
-        <translation>클라이언트가 응답을 받은 뒤 서버가 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The server crashed during %1.</source>
-        <translation>%1 도중에 서버가 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The server crashed before writing anything.</source>
-        <translation>아무것도 쓰기 전에 서버가 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The server crashed after the email, before COMMIT.</source>
-        <translation>메일 발송 후, 커밋 전에 서버가 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The server crashed after the charge, before COMMIT.</source>
-        <translation>결제 후, 커밋 전에 서버가 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The server crashed after caching the key, before COMMIT.</source>
-        <translation>캐시에 키 저장 후, 커밋 전에 서버가 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The server crashed before COMMIT.</source>
-        <translation>커밋 전에 서버가 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The server crashed between two commits.</source>
-        <translation>두 커밋 사이에 서버가 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The server crashed before sending the email.</source>
-        <translation>메일 발송 전에 서버가 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The server crashed before caching the key.</source>
-        <translation>캐시에 키를 저장하기 전에 서버가 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The server crashed before charging.</source>
-        <translation>결제 전에 서버가 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The server committed, then crashed before replying.</source>
-        <translation>커밋 후, 응답 전에 서버가 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The server crashed.</source>
-        <translation>서버가 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The relay crashed.</source>
-        <translation>전달 프로세스가 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>Nothing is committed for this request.</source>
-        <translation>이 요청으로 커밋된 것은 없습니다.</translation>
     </message>
     <message>
         <source>The relay crashed. How many emails in total for this request?</source>
@@ -4624,102 +4329,6 @@ email</source>
         <translation>클라이언트는 응답을 받지 못해 재시도합니다.</translation>
     </message>
     <message>
-        <source>Job, record and email are inserted but not committed.</source>
-        <translation>작업, 완료 기록, 메일을 삽입했지만 커밋 전입니다.</translation>
-    </message>
-    <message>
-        <source>Job and record are inserted but not committed.</source>
-        <translation>작업과 완료 기록을 삽입했지만 커밋 전입니다.</translation>
-    </message>
-    <message>
-        <source>The email is inserted but not committed.</source>
-        <translation>보낼 메일을 삽입했지만 커밋 전입니다.</translation>
-    </message>
-    <message>
-        <source>The job is inserted but not committed.</source>
-        <translation>작업을 삽입했지만 커밋 전입니다.</translation>
-    </message>
-    <message>
-        <source>The record is inserted but not committed.</source>
-        <translation>완료 기록을 삽입했지만 커밋 전입니다.</translation>
-    </message>
-    <message>
-        <source>The key is not in the cache.</source>
-        <translation>캐시에 이 키가 없습니다.</translation>
-    </message>
-    <message>
-        <source>The key is now in the cache.</source>
-        <translation>캐시에 키를 저장했습니다.</translation>
-    </message>
-    <message>
-        <source>The service recognised the key and ignored the call.</source>
-        <translation>외부 서비스가 중복된 키를 감지해 호출을 무시했습니다.</translation>
-    </message>
-    <message>
-        <source>The email has been sent.</source>
-        <translation>메일이 발송됐습니다.</translation>
-    </message>
-    <message>
-        <source>The relay found an email to send.</source>
-        <translation>전달 프로세스가 보낼 메일을 찾았습니다.</translation>
-    </message>
-    <message>
-        <source>The relay sends messages from the outbox.</source>
-        <translation>아웃박스의 메시지를 발송합니다.</translation>
-    </message>
-    <message>
-        <source>The email is sent and marked as sent.</source>
-        <translation>메일을 보내고 발송 완료로 표시했습니다.</translation>
-    </message>
-    <message>
-        <source>The email is sent but not yet marked as sent.</source>
-        <translation>메일은 보냈지만 발송 완료 표시 전입니다.</translation>
-    </message>
-    <message>
-        <source>The email is marked as sent but not yet sent.</source>
-        <translation>발송 완료로 표시했지만 메일은 아직 보내지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>1 item now has %1 jobs.</source>
-        <translation>항목은 1개인데 작업이 %1개가 됐습니다.</translation>
-    </message>
-    <message>
-        <source>1 request now has %1 jobs.</source>
-        <translation>요청은 1개인데 작업이 %1개가 됐습니다.</translation>
-    </message>
-    <message>
-        <source>Job and record were committed atomically.</source>
-        <translation>작업과 완료 기록을 원자적으로 함께 커밋했습니다.</translation>
-    </message>
-    <message>
-        <source>The job is committed with its request ID.</source>
-        <translation>작업을 요청 번호와 함께 커밋했습니다.</translation>
-    </message>
-    <message>
-        <source>A step failed. The transaction was rolled back.</source>
-        <translation>단계가 실패해 트랜잭션이 롤백됐습니다.</translation>
-    </message>
-    <message>
-        <source>A step failed.</source>
-        <translation>단계가 실패했습니다.</translation>
-    </message>
-    <message>
-        <source>The server holds the write lock.</source>
-        <translation>서버가 쓰기 잠금을 잡았습니다.</translation>
-    </message>
-    <message>
-        <source>Other workers cannot see this yet.</source>
-        <translation>다른 worker에는 아직 보이지 않습니다.</translation>
-    </message>
-    <message>
-        <source>The server stored the result in memory.</source>
-        <translation>서버가 결과를 메모리에 저장했습니다.</translation>
-    </message>
-    <message>
-        <source>The reply is in flight.</source>
-        <translation>응답이 전송 중입니다.</translation>
-    </message>
-    <message>
         <source>The client retried without causing a duplicate.</source>
         <translation>재시도했지만 중복은 생기지 않았습니다.</translation>
     </message>
@@ -4730,14 +4339,6 @@ email</source>
     <message>
         <source>1 request, 1 charge: charged once.</source>
         <translation>요청 1개에 결제 1건, 한 번만 결제됐습니다.</translation>
-    </message>
-    <message>
-        <source>The record had been deleted, so the server repeated the job.</source>
-        <translation>완료 기록이 삭제되어 작업을 다시 처리했습니다.</translation>
-    </message>
-    <message>
-        <source>The lookup found no record, so the job was repeated.</source>
-        <translation>확인 시점에 완료 기록이 없어 작업을 다시 처리했습니다.</translation>
     </message>
     <message>
         <source>1 request, 2 emails: sent twice.</source>
@@ -4808,24 +4409,12 @@ email</source>
         <translation>요청에 응답이 없으면 재시도해도 안전할까요?</translation>
     </message>
     <message>
-        <source>The first attempt took effect before the kill.</source>
-        <translation>첫 효과는 강제 종료 전에 이미 일어났습니다.</translation>
-    </message>
-    <message>
         <source>No verdict: an earlier run left matching rows.</source>
         <translation>판정 불가: 이전 실행이 내용이 같은 행을 남겼습니다.</translation>
     </message>
     <message>
         <source>They have no request ID, so they may be duplicates. Empty the tables and run again.</source>
         <translation>요청 번호가 없어 중복인지 알 수 없습니다. 테이블을 비우고 다시 실행하세요.</translation>
-    </message>
-    <message>
-        <source>Simulated power cut while the relay was working.</source>
-        <translation>전달 프로세스가 작업하는 중에 전원이 차단되었습니다(시뮬레이션).</translation>
-    </message>
-    <message>
-        <source>Simulated power cut after the client got its reply.</source>
-        <translation>클라이언트가 응답을 받은 뒤 전원이 차단되었습니다(시뮬레이션).</translation>
     </message>
     <message>
         <source>Simulated power cut. At worst, how many emails for this request?</source>
@@ -4868,10 +4457,6 @@ email</source>
         <translation>전원 차단으로 생길 수 있는 최악의 결과를 가정하세요.</translation>
     </message>
     <message>
-        <source>The server found this request ID with another payload.</source>
-        <translation>서버가 같은 요청 번호에 다른 내용이 기록된 것을 찾았습니다.</translation>
-    </message>
-    <message>
         <source>Queue %1: %2</source>
         <translation>큐 %1: %2</translation>
     </message>
@@ -4896,136 +4481,8 @@ email</source>
         <translation>큐는 ack를 받지 못해 재전달합니다.</translation>
     </message>
     <message>
-        <source>The queue redelivered the message with a different ID.</source>
-        <translation>큐가 메시지를 다른 번호로 재전달했습니다.</translation>
-    </message>
-    <message>
-        <source>The queue redelivered the message.</source>
-        <translation>큐가 메시지를 재전달했습니다.</translation>
-    </message>
-    <message>
-        <source>The queue delivered the same ID with different payload text.</source>
-        <translation>큐가 번호는 같고 내용 문자열이 다른 메시지를 전달했습니다.</translation>
-    </message>
-    <message>
-        <source>No ack arrived in time.</source>
-        <translation>제시간에 ack가 오지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>The queue stopped redelivering.</source>
-        <translation>큐가 재전달을 중단했습니다.</translation>
-    </message>
-    <message>
-        <source>The ack is in flight.</source>
-        <translation>ack가 전송 중입니다.</translation>
-    </message>
-    <message>
-        <source>The queue received the %1.</source>
-        <translation>큐가 %1 응답을 받았습니다.</translation>
-    </message>
-    <message>
-        <source>The consumer sent the ack before committing the job.</source>
-        <translation>소비자가 작업을 커밋하기 전에 ack를 보냈습니다.</translation>
-    </message>
-    <message>
-        <source>The %1 arrived after the queue had stopped waiting for it.</source>
-        <translation>큐가 기다리기를 멈춘 뒤에 %1 응답이 도착했습니다.</translation>
-    </message>
-    <message>
-        <source>The %1 was lost. The queue got nothing.</source>
-        <translation>%1 응답이 유실되어 큐가 받지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>The delivery was lost. No consumer saw it.</source>
-        <translation>메시지가 전달 중에 유실되어 소비자가 받지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>The %1 is delayed. The queue has not seen it.</source>
-        <translation>%1 응답이 지연되어 큐가 아직 받지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>The delivery is delayed. No consumer has seen it.</source>
-        <translation>전달이 지연되어 소비자가 아직 받지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>A duplicate delivery arrived.</source>
-        <translation>메시지가 중복 전달됐습니다.</translation>
-    </message>
-    <message>
-        <source>A delivery arrived after the queue had finished with the message.</source>
-        <translation>큐가 처리를 끝낸 메시지가 뒤늦게 전달됐습니다.</translation>
-    </message>
-    <message>
-        <source>The file is locked. The consumer has to wait.</source>
-        <translation>파일이 잠겨 있어 소비자가 기다리고 있습니다.</translation>
-    </message>
-    <message>
-        <source>The consumer holds the write lock.</source>
-        <translation>소비자가 쓰기 잠금을 잡았습니다.</translation>
-    </message>
-    <message>
-        <source>The inbox has no record of this message.</source>
-        <translation>인박스에 이 메시지의 기록이 없습니다.</translation>
-    </message>
-    <message>
-        <source>Simulated power cut after the queue got its ack.</source>
-        <translation>큐가 ack를 받은 뒤 전원이 차단되었습니다(시뮬레이션).</translation>
-    </message>
-    <message>
-        <source>The consumer crashed and its ack was lost.</source>
-        <translation>소비자가 비정상 종료되어 ack가 유실됐습니다.</translation>
-    </message>
-    <message>
-        <source>The consumer crashed after the queue got its ack.</source>
-        <translation>큐가 ack를 받은 뒤 소비자가 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The consumer sent the ack, then crashed before finishing.</source>
-        <translation>소비자가 ack를 보낸 뒤 처리 도중에 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The consumer crashed during %1.</source>
-        <translation>%1 도중에 소비자가 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The consumer crashed before writing anything.</source>
-        <translation>아무것도 쓰기 전에 소비자가 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The consumer crashed before COMMIT.</source>
-        <translation>커밋 전에 소비자가 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The consumer committed, then crashed before the ack.</source>
-        <translation>커밋 후, ack 전에 소비자가 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The consumer crashed.</source>
-        <translation>소비자가 비정상 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The queue is about to redeliver the message.</source>
-        <translation>큐가 곧 메시지를 재전달합니다.</translation>
-    </message>
-    <message>
-        <source>Another consumer is handling it.</source>
-        <translation>다른 소비자가 이미 처리하고 있습니다.</translation>
-    </message>
-    <message>
-        <source>Other consumers cannot see this yet.</source>
-        <translation>다른 소비자에게는 아직 보이지 않습니다.</translation>
-    </message>
-    <message>
-        <source>The queue will not deliver this message again.</source>
-        <translation>큐는 이 메시지를 다시 전달하지 않습니다.</translation>
-    </message>
-    <message>
         <source>The redelivery caused no duplicate.</source>
         <translation>재전달됐지만 중복은 생기지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>The inbox record had been deleted, so the consumer repeated the job.</source>
-        <translation>인박스의 기록이 삭제되어 소비자가 작업을 다시 처리했습니다.</translation>
     </message>
     <message>
         <source>The queue received the ack, so it will not redeliver.</source>
@@ -5058,10 +4515,6 @@ email</source>
     <message>
         <source>%2 requests, each done once; %1 with no record.</source>
         <translation>요청 %2개가 모두 한 번씩 처리됐고, %1개는 기록이 없습니다.</translation>
-    </message>
-    <message>
-        <source>Reconciliation found no record for the charge and refunded it.</source>
-        <translation>대사에서 이 결제의 완료 기록을 찾지 못해 환불했습니다.</translation>
     </message>
     <message>
         <source>The clients send the same request, so a race may be the cause rather than the crash.</source>
@@ -5104,28 +4557,8 @@ email</source>
         <translation>클라이언트 %1의 첫 요청만 셉니다.</translation>
     </message>
     <message>
-        <source>Race condition: several workers passed the lookup before any had finished.</source>
-        <translation>경쟁 조건: 어느 worker도 끝나지 않은 상태에서 여러 worker가 완료 기록 확인을 통과했습니다.</translation>
-    </message>
-    <message>
-        <source>The server committed and crashed. No reply arrived.</source>
-        <translation>커밋 후 서버가 비정상 종료됐고, 응답은 도착하지 않았습니다.</translation>
-    </message>
-    <message>
         <source>1 request, 1 value: no duplicate.</source>
         <translation>요청 1건, 값 1개: 중복이 없습니다.</translation>
-    </message>
-    <message>
-        <source>Processes do not share memory, so the lookup could not find the key.</source>
-        <translation>프로세스는 메모리를 공유하지 않으므로 조회에서 키를 찾을 수 없었습니다.</translation>
-    </message>
-    <message>
-        <source>The server did not check for a record before inserting the job.</source>
-        <translation>서버가 작업을 삽입하기 전에 완료 기록을 확인하지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>The consumer did not check an inbox before inserting the job.</source>
-        <translation>소비자가 작업을 삽입하기 전에 인박스를 확인하지 않았습니다.</translation>
     </message>
     <message>
         <source>Not finished: the relay gave up before the outbox was empty.</source>
@@ -5152,66 +4585,6 @@ email</source>
         <translation>빈 테이블에서 테스트했습니다.</translation>
     </message>
     <message>
-        <source>A reply arrived after the client had stopped waiting.</source>
-        <translation>클라이언트가 대기를 끝낸 뒤에 응답이 도착했습니다.</translation>
-    </message>
-    <message>
-        <source>BUSY: the file was locked, so this attempt stopped.</source>
-        <translation>BUSY: 파일이 잠겨 있어 이 시도는 중단됐습니다.</translation>
-    </message>
-    <message>
-        <source>The steps before the check had already run.</source>
-        <translation>확인보다 앞선 단계는 이미 실행됐습니다.</translation>
-    </message>
-    <message>
-        <source>Two copies of the reply are in flight.</source>
-        <translation>같은 응답 두 개가 전송 중입니다.</translation>
-    </message>
-    <message>
-        <source>Two copies of the request are in flight.</source>
-        <translation>같은 요청 두 개가 전송 중입니다.</translation>
-    </message>
-    <message>
-        <source>The server crashed in a transaction, after an earlier commit.</source>
-        <translation>서버가 한 번 커밋한 뒤 트랜잭션 도중에 종료됐습니다.</translation>
-    </message>
-    <message>
-        <source>Simulated power cut before the reply arrived.</source>
-        <translation>응답이 도착하기 전에 전원이 차단되었습니다(시뮬레이션).</translation>
-    </message>
-    <message>
-        <source>The queue sent a message.</source>
-        <translation>큐가 메시지를 보냈습니다.</translation>
-    </message>
-    <message>
-        <source>Two copies of the %1 are in flight.</source>
-        <translation>같은 %1 두 개가 전송 중입니다.</translation>
-    </message>
-    <message>
-        <source>Two copies of the message are in flight.</source>
-        <translation>같은 메시지 두 개가 전송 중입니다.</translation>
-    </message>
-    <message>
-        <source>Simulated power cut before the ack arrived.</source>
-        <translation>ack가 도착하기 전에 전원이 차단되었습니다(시뮬레이션).</translation>
-    </message>
-    <message>
-        <source>The server found a record that says “done”.</source>
-        <translation>서버가 ‘완료’라고 적힌 기록을 찾았습니다.</translation>
-    </message>
-    <message>
-        <source>It runs the remaining steps.</source>
-        <translation>남은 단계를 실행합니다.</translation>
-    </message>
-    <message>
-        <source>The server found the key in the cache.</source>
-        <translation>서버가 캐시에서 키를 찾았습니다.</translation>
-    </message>
-    <message>
-        <source>The relay sent the email and was killed before marking it as sent.</source>
-        <translation>전달 프로세스가 메일을 보낸 뒤 발송 표시를 하기 전에 강제 종료됐습니다.</translation>
-    </message>
-    <message>
         <source>Half done: a cached key, but no job.</source>
         <translation>캐시에 키는 있는데 작업이 없습니다.</translation>
     </message>
@@ -5224,24 +4597,8 @@ email</source>
         <translation>테스트하지 못함: 종료 지점에서 장애가 없었습니다.</translation>
     </message>
     <message>
-        <source>A record with this message ID exists.</source>
-        <translation>이 메시지 번호의 기록이 있습니다.</translation>
-    </message>
-    <message>
-        <source>It has just written that key itself.</source>
-        <translation>그 키는 방금 자신이 쓴 것입니다.</translation>
-    </message>
-    <message>
-        <source>This transaction is not committed yet.</source>
-        <translation>이 트랜잭션은 아직 커밋되지 않았습니다.</translation>
-    </message>
-    <message>
         <source>Tested without the manual or scripted actions of the live run.</source>
         <translation>현재 실행에서 직접 한 조작과 시나리오 동작은 빼고 테스트했습니다.</translation>
-    </message>
-    <message>
-        <source>%L1 gave up at the attempt limit (%2).</source>
-        <translation>%L1건은 시도 한도(%2회)에 이르러 포기했습니다.</translation>
     </message>
     <message>
         <source>All %1 kill points have been hit.</source>
@@ -5250,18 +4607,6 @@ email</source>
     <message>
         <source>Requests: %L1. None duplicated or lost.</source>
         <translation>요청 %L1건, 중복도 유실도 없습니다.</translation>
-    </message>
-    <message>
-        <source>So far: %1.</source>
-        <translation>지금까지 %1.</translation>
-    </message>
-    <message>
-        <source>%L1 more at risk.</source>
-        <translation>위험한 요청이 %L1건 더 있습니다.</translation>
-    </message>
-    <message>
-        <source>No duplicate or loss yet, but %L1 at risk.</source>
-        <translation>아직 중복이나 유실은 없지만 %L1건이 위험합니다.</translation>
     </message>
     <message>
         <source>The work and its record disagree, so a retry may repeat the work or skip it.</source>
@@ -5288,14 +4633,6 @@ email</source>
         <translation>전원 차단은 테스트하지 않았습니다.</translation>
     </message>
     <message>
-        <source>A client that gets no reply cannot know how far its request got, so it retries. The server must then recognise the work that it has already finished.</source>
-        <translation>응답을 받지 못한 클라이언트는 요청이 어디까지 처리되었는지 알 수 없어 재시도합니다. 이때 서버는 이미 끝낸 일을 알아볼 수 있어야 합니다.</translation>
-    </message>
-    <message>
-        <source>Let the traffic run for longer to test the remaining kill points.</source>
-        <translation>나머지 종료 지점까지 테스트하려면 트래픽을 더 오래 실행하세요.</translation>
-    </message>
-    <message>
         <source>Repeated emails that the receiver discarded: %L1.</source>
         <translation>받는 쪽이 중복 메일 %L1통을 걸러 냈습니다.</translation>
     </message>
@@ -5312,18 +4649,6 @@ email</source>
         <translation>중지했습니다. 종료 지점 %2개 중 %1개만 결과가 있습니다.</translation>
     </message>
     <message>
-        <source>Unsafe so far: %1.</source>
-        <translation>지금까지 안전하지 않은 지점: %1개.</translation>
-    </message>
-    <message>
-        <source>PAYLOAD_CONFLICT: the same JSON, but different text. Rejected.</source>
-        <translation>PAYLOAD_CONFLICT: JSON은 같지만 표기가 달라 거절했습니다.</translation>
-    </message>
-    <message>
-        <source>The cache was cleared.</source>
-        <translation>캐시를 비웠습니다.</translation>
-    </message>
-    <message>
         <source>Only your own kills were tested.</source>
         <translation>직접 종료한 경우만 테스트했습니다.</translation>
     </message>
@@ -5334,10 +4659,6 @@ email</source>
     <message>
         <source>The database has no record of it.</source>
         <translation>데이터베이스에 완료 기록은 없습니다.</translation>
-    </message>
-    <message>
-        <source>The first job was committed without its record.</source>
-        <translation>첫 작업이 완료 기록 없이 커밋되었습니다.</translation>
     </message>
     <message>
         <source>1 request: %1.</source>
@@ -5400,20 +4721,8 @@ email</source>
         <translation>나머지는 테스트하지 않았습니다.</translation>
     </message>
     <message>
-        <source>A client that gave up received no success reply, so nothing was promised to it.</source>
-        <translation>포기한 클라이언트는 성공 응답을 받지 않았으므로, 서버가 약속한 것도 없습니다.</translation>
-    </message>
-    <message>
-        <source>%L1 gave up at the attempt limit (%2); %L3 of them had no effect.</source>
-        <translation>%L1건은 시도 한도(%2회)에 이르러 포기했고, 그중 %L3건은 전혀 처리되지 않았습니다.</translation>
-    </message>
-    <message>
         <source>1 request, %1: duplicated.</source>
         <translation>요청 1개에 %1, 중복입니다.</translation>
-    </message>
-    <message>
-        <source>The keys in memory have expired.</source>
-        <translation>메모리의 키가 만료됐습니다.</translation>
     </message>
     <message>
         <source>1 request, 0 jobs: deleted by another program.</source>
@@ -5424,20 +4733,148 @@ email</source>
         <translation>요청 %2개 중 %1개의 행을 다른 프로그램이 삭제했습니다.</translation>
     </message>
     <message>
-        <source>Being retried: %L1.</source>
-        <translation>%L1건을 재시도하는 중입니다.</translation>
-    </message>
-    <message>
-        <source>The power cut, over all requests: %1</source>
-        <translation>전체 요청에 대한 전원 차단의 결과: %1</translation>
-    </message>
-    <message>
         <source>The power cut did not happen.</source>
         <translation>전원 차단은 일어나지 않았습니다.</translation>
     </message>
     <message>
         <source>Memory and the page cache are gone. The rows shown are from before the cut.</source>
         <translation>메모리와 페이지 캐시가 사라졌습니다. 표시된 행은 전원 차단 전의 것입니다.</translation>
+    </message>
+    <message>
+        <source>%1 requests</source>
+        <translation>요청 %1개</translation>
+    </message>
+    <message>
+        <source>1 job</source>
+        <translation>작업 1개</translation>
+    </message>
+    <message>
+        <source>%1 jobs</source>
+        <translation>작업 %1개</translation>
+    </message>
+    <message>
+        <source>1 record</source>
+        <translation>완료 기록 1개</translation>
+    </message>
+    <message>
+        <source>%1 records</source>
+        <translation>완료 기록 %1개</translation>
+    </message>
+    <message>
+        <source>1 email</source>
+        <translation>메일 1통</translation>
+    </message>
+    <message>
+        <source>%1 emails</source>
+        <translation>메일 %1통</translation>
+    </message>
+    <message>
+        <source>1 charge</source>
+        <translation>결제 1건</translation>
+    </message>
+    <message>
+        <source>%1 charges</source>
+        <translation>결제 %1건</translation>
+    </message>
+    <message>
+        <source>The database cannot be read.</source>
+        <translation>데이터베이스를 읽을 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Before the power cut: %1</source>
+        <translation>전원 차단 전: %1</translation>
+    </message>
+    <message>
+        <source>So far: %1</source>
+        <translation>지금까지: %1</translation>
+    </message>
+    <message>
+        <source>%1 in the scope %2</source>
+        <translation>scope %2의 %1</translation>
+    </message>
+    <message>
+        <source>%1 with the payload “%2”</source>
+        <translation>%1 “%2”</translation>
+    </message>
+    <message>
+        <source>%1 from queue %2</source>
+        <translation>큐 %2의 %1</translation>
+    </message>
+    <message>
+        <source>%1 from client %2</source>
+        <translation>클라이언트 %2의 %1</translation>
+    </message>
+    <message>
+        <source>Requests so far: %1.</source>
+        <translation>지금까지의 요청: %1.</translation>
+    </message>
+    <message>
+        <source>Other requests at risk: %L1.</source>
+        <translation>그 밖에 위험한 요청이 %L1건 있습니다.</translation>
+    </message>
+    <message>
+        <source>No duplicate or loss yet, but 1 request is at risk.</source>
+        <translation>아직 중복이나 유실은 없지만 요청 1건이 위험합니다.</translation>
+    </message>
+    <message>
+        <source>No duplicate or loss yet, but %L1 requests are at risk.</source>
+        <translation>아직 중복이나 유실은 없지만 요청 %L1건이 위험합니다.</translation>
+    </message>
+    <message>
+        <source>Requests being retried: %L1.</source>
+        <translation>요청 %L1건을 재시도하고 있습니다.</translation>
+    </message>
+    <message>
+        <source>1 request, %1 charges, %2 of them refunded.</source>
+        <translation>요청 1개에 결제 %1건, 그중 %2건은 환불되었습니다.</translation>
+    </message>
+    <message>
+        <source>The client gave up at the attempt limit (%1).</source>
+        <translation>클라이언트가 시도 한도(%1회)에 이르러 포기했습니다.</translation>
+    </message>
+    <message>
+        <source>The queue gave up at the delivery limit (%1).</source>
+        <translation>큐가 전달 한도(%1회)에 이르러 포기했습니다.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 clients gave up at the attempt limit (%3).</source>
+        <translation>클라이언트 %2개 중 %1개가 시도 한도(%3회)에 이르러 포기했습니다.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 queues gave up at the delivery limit (%3).</source>
+        <translation>큐 %2개 중 %1개가 전달 한도(%3회)에 이르러 포기했습니다.</translation>
+    </message>
+    <message>
+        <source>Clients gave up on %L1 of %L2 requests at the attempt limit (%3).</source>
+        <translation>요청 %L2건 중 %L1건은 시도 한도(%3회)에 이르러 클라이언트가 포기했습니다.</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 messages reached the delivery limit (%3) without an ack.</source>
+        <translation>메시지 %L2건 중 %L1건은 ack 없이 전달 한도(%3회)에 이르렀습니다.</translation>
+    </message>
+    <message>
+        <source>No kill had hit %L1 of them.</source>
+        <translation>그중 %L1건은 강제 종료를 겪지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Another fault in the settings or the design can do this harm without a kill.</source>
+        <translation>설정에 있는 다른 장애나 설계의 결함 때문에 강제 종료 없이도 이 피해가 생길 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>%1: harm in %2 of %3 runs</source>
+        <translation>%1: 실행 %3회 중 %2회에서 피해 발생</translation>
+    </message>
+    <message>
+        <source>Harm in %1 of %2 runs, but the kill may not be the cause.</source>
+        <translation>실행 %2회 중 %1회에서 피해가 생겼지만, 강제 종료가 원인이 아닐 수도 있습니다.</translation>
+    </message>
+    <message>
+        <source>Some runs did harm, but the kill may not be the cause.</source>
+        <translation>일부 실행에서 피해가 생겼지만, 강제 종료가 원인이 아닐 수도 있습니다.</translation>
+    </message>
+    <message>
+        <source>Runs with harm so far: %1.</source>
+        <translation>지금까지 피해가 생긴 실행은 %1회입니다.</translation>
     </message>
 </context>
 <context>
@@ -5549,10 +4986,6 @@ email</source>
         <translation>강제 종료 지점: %1.</translation>
     </message>
     <message>
-        <source>The timeline of the run.</source>
-        <translation>실행의 타임라인입니다.</translation>
-    </message>
-    <message>
         <source>Result</source>
         <translation>결과</translation>
     </message>
@@ -5577,16 +5010,20 @@ email</source>
         <translation>%1 (계속)</translation>
     </message>
     <message>
-        <source>Two timelines. A: %1. B: %2.</source>
-        <translation>타임라인 두 개입니다. A: %1. B: %2.</translation>
-    </message>
-    <message>
         <source>this request</source>
         <translation>이 요청</translation>
     </message>
     <message>
         <source>Step %1 of the lecture</source>
         <translation>강의의 %1번 항목</translation>
+    </message>
+    <message>
+        <source>What happened in the run.</source>
+        <translation>실행 중에 일어난 일입니다.</translation>
+    </message>
+    <message>
+        <source>Two traces. A: %1. B: %2.</source>
+        <translation>트레이스 두 개입니다. A: %1. B: %2.</translation>
     </message>
 </context>
 <context>
@@ -6875,6 +6312,10 @@ email</source>
         <source>the test injected an error here: %1</source>
         <translation>테스트가 여기에 주입한 오류: %1</translation>
     </message>
+    <message>
+        <source>killed before line %1</source>
+        <translation>%1행 직전에 강제 종료됨</translation>
+    </message>
 </context>
 <context>
     <name>PlaybackRun</name>
@@ -6883,60 +6324,8 @@ email</source>
         <translation>작업 #%1 유실</translation>
     </message>
     <message>
-        <source>client</source>
-        <translation>클라이언트</translation>
-    </message>
-    <message>
-        <source>process %1</source>
-        <translation>프로세스 %1</translation>
-    </message>
-    <message>
-        <source>process</source>
-        <translation>프로세스</translation>
-    </message>
-    <message>
-        <source>database</source>
-        <translation>데이터베이스</translation>
-    </message>
-    <message>
-        <source>jobs %1, requests %2</source>
-        <translation>jobs %1, requests %2</translation>
-    </message>
-    <message>
-        <source>corrupt</source>
-        <translation>손상</translation>
-    </message>
-    <message>
-        <source>killed</source>
-        <translation>강제 종료</translation>
-    </message>
-    <message>
         <source>Line %1 · %2</source>
         <translation>%1행 · %2</translation>
-    </message>
-    <message>
-        <source>caller</source>
-        <translation>호출자</translation>
-    </message>
-    <message>
-        <source>relay %1</source>
-        <translation>전달 프로세스 %1</translation>
-    </message>
-    <message>
-        <source>relay</source>
-        <translation>전달 프로세스</translation>
-    </message>
-    <message>
-        <source>%1 updated</source>
-        <translation>%1 변경됨</translation>
-    </message>
-    <message>
-        <source>key %1</source>
-        <translation>키 %1</translation>
-    </message>
-    <message>
-        <source>%1, reply lost</source>
-        <translation>%1, 응답 유실</translation>
     </message>
     <message>
         <source>key expires</source>
@@ -6945,14 +6334,6 @@ email</source>
     <message>
         <source>no such table</source>
         <translation>테이블 없음</translation>
-    </message>
-    <message>
-        <source>same key</source>
-        <translation>같은 키</translation>
-    </message>
-    <message>
-        <source>another key</source>
-        <translation>다른 키</translation>
     </message>
 </context>
 <context>
@@ -7113,10 +6494,6 @@ email</source>
         <translation>커밋이 유실되었지만 재시도로 복구됨</translation>
     </message>
     <message>
-        <source>no committed row was lost, so the level is not the cause</source>
-        <translation>커밋된 행은 유실되지 않았으므로 synchronous 수준 때문이 아님</translation>
-    </message>
-    <message>
         <source>the cut lost no committed row</source>
         <translation>커밋된 행은 유실되지 않음</translation>
     </message>
@@ -7149,16 +6526,20 @@ email</source>
         <translation>페이지를 fsync하지 않은 채 COMMIT이 반환됨</translation>
     </message>
     <message>
-        <source>Simulated power cut.</source>
-        <translation>전원 차단(시뮬레이션)이 있었습니다.</translation>
-    </message>
-    <message>
         <source>nothing had been committed yet, so durability was not tested</source>
         <translation>아직 커밋된 것이 없어 지속성은 테스트되지 않았습니다</translation>
     </message>
     <message>
         <source>no committed row was lost, and unanswered requests were retried</source>
         <translation>커밋된 행은 유실되지 않았고, 응답을 받지 못한 요청은 재시도되었습니다</translation>
+    </message>
+    <message>
+        <source>nothing had been committed before the cut</source>
+        <translation>전원 차단 전에 커밋된 내용 없음</translation>
+    </message>
+    <message>
+        <source>Nothing had been committed yet, so durability was not tested.</source>
+        <translation>아직 커밋된 내용이 없어 지속성은 테스트하지 못했습니다.</translation>
     </message>
 </context>
 <context>
@@ -9099,10 +8480,6 @@ email</source>
         <translation>%1() 호출에서 KeyConflict가 발생했습니다. 롤백된 행의 ID는 다음 요청이 다시 쓰므로, 키는 scope와 요청 번호로 만드세요.</translation>
     </message>
     <message>
-        <source>more steps</source>
-        <translation>단계 생략</translation>
-    </message>
-    <message>
         <source>Further steps are not shown.</source>
         <translation>이어지는 단계는 생략했습니다.</translation>
     </message>
@@ -9454,73 +8831,17 @@ email</source>
         <source>The download has been replaced since it was opened. Open it again to see the new submissions.</source>
         <translation>학급을 연 뒤에 제출물 파일이 바뀌었습니다. 새 제출물을 보려면 다시 여세요.</translation>
     </message>
+    <message>
+        <source>more steps: %1</source>
+        <translation>이후 단계 %1개</translation>
+    </message>
+    <message>
+        <source>invalid reply</source>
+        <translation>응답 형식 오류</translation>
+    </message>
 </context>
 <context>
     <name>Queue</name>
-    <message>
-        <source>A consumer crashed; the queue will redeliver</source>
-        <translation>소비자가 비정상 종료되었고 큐가 재전달합니다</translation>
-    </message>
-    <message>
-        <source>A consumer crashed; the queue is still waiting</source>
-        <translation>소비자가 비정상 종료되었고 큐는 아직 기다립니다</translation>
-    </message>
-    <message>
-        <source>A consumer crashed</source>
-        <translation>소비자가 비정상 종료되었습니다</translation>
-    </message>
-    <message>
-        <source>The queue redelivers</source>
-        <translation>큐가 재전달합니다</translation>
-    </message>
-    <message>
-        <source>Click a kill point in the step diagram and press Run. A real consumer process is killed there, and the queue redelivers the message unless it has received an ack.</source>
-        <translation>단계 그림에서 종료 지점을 클릭한 뒤 ‘실행’을 누르세요. 실제 소비자 프로세스가 그 지점에서 강제 종료되고, 큐는 ack를 받지 못했으면 메시지를 재전달합니다.</translation>
-    </message>
-    <message>
-        <source>For queue %1&apos;s message:</source>
-        <translation>큐 %1의 메시지:</translation>
-    </message>
-    <message>
-        <source>The queue received the ack, but another program has since deleted the message&apos;s rows.</source>
-        <translation>큐는 ack를 받았지만, 그 뒤 다른 프로그램이 이 메시지의 행을 삭제했습니다.</translation>
-    </message>
-    <message>
-        <source>No job or record is stored, and no queue received an ack.</source>
-        <translation>저장된 작업도 완료 기록도 없고, ack를 받은 큐도 없습니다.</translation>
-    </message>
-    <message>
-        <source>The message took effect exactly once: one job and one record.</source>
-        <translation>메시지의 효과는 정확히 한 번 적용되었습니다. 작업과 완료 기록이 하나씩 있습니다.</translation>
-    </message>
-    <message>
-        <source>Each message took effect exactly once.</source>
-        <translation>각 메시지의 효과가 정확히 한 번 적용되었습니다.</translation>
-    </message>
-    <message>
-        <source>Each message took effect exactly once, with one job and one record.</source>
-        <translation>각 메시지의 효과가 정확히 한 번 적용되어 작업과 완료 기록이 하나씩 있습니다.</translation>
-    </message>
-    <message>
-        <source>The same message was processed %1 times.</source>
-        <translation>같은 메시지가 %1번 처리되었습니다.</translation>
-    </message>
-    <message>
-        <source>%1 had a different message ID, so the consumer treated it as a new message.</source>
-        <translation>%1에서는 메시지 번호가 달라 소비자가 새 메시지로 처리했습니다.</translation>
-    </message>
-    <message>
-        <source>The inbox record had been deleted in the meantime, so the consumer could not detect the duplicate. An inbox deduplicates a message only while its record is retained.</source>
-        <translation>그사이 인박스의 기록이 삭제되어 소비자가 중복을 감지하지 못했습니다. 인박스는 기록을 보관하는 동안만 중복을 제거합니다.</translation>
-    </message>
-    <message>
-        <source>The consumer sent the ack before it had finished, and the remaining work was never done. A queue that got an ack does not redeliver.</source>
-        <translation>소비자가 처리를 마치기 전에 ack를 보냈고, 남은 단계는 실행되지 않았습니다. ack를 받은 큐는 재전달하지 않습니다.</translation>
-    </message>
-    <message>
-        <source>The queue received the ack, but the job is missing. The queue has no reason to redeliver.</source>
-        <translation>큐는 ack를 받았지만 작업이 없습니다. 큐는 재전달할 이유가 없습니다.</translation>
-    </message>
     <message>
         <source>Queue %1 sends message %2 “%3”, delivery %4.</source>
         <translation>큐 %1: 메시지 %2 “%3” 전송, %4 번째 전달.</translation>
@@ -9622,22 +8943,6 @@ email</source>
         <translation>%1: 완료</translation>
     </message>
     <message>
-        <source>The queue received the ack, but the power cut undid the commit. A queue that got an ack does not redeliver, so nothing repairs the loss.</source>
-        <translation>큐는 ack를 받았지만 전원 차단으로 커밋이 사라졌습니다. ack를 받은 큐는 재전달하지 않으므로 이 유실은 복구되지 않습니다.</translation>
-    </message>
-    <message>
-        <source>%1 reused a message ID with a different payload, and got a nack (PAYLOAD_CONFLICT).</source>
-        <translation>%1에서는 같은 메시지 번호를 다른 내용으로 재사용해 nack를 받았습니다(PAYLOAD_CONFLICT).</translation>
-    </message>
-    <message>
-        <source>The queue reused the message ID with a different payload. That is another message, not a redelivery.</source>
-        <translation>큐가 같은 메시지 번호를 다른 내용으로 재사용했습니다. 이것은 재전달이 아니라 별개의 메시지입니다.</translation>
-    </message>
-    <message>
-        <source>The queue received the ack, but the job does not exist. The lookup found the message ID, so the job was skipped.</source>
-        <translation>큐는 ack를 받았지만 작업이 없습니다. 조회에서 메시지 번호를 찾았기 때문에 작업을 건너뛰었습니다.</translation>
-    </message>
-    <message>
         <source>The queue sends %1, delivery %2.</source>
         <translation>큐가 %1 메시지를 보냅니다(%2 전달).</translation>
     </message>
@@ -9664,14 +8969,6 @@ email</source>
     <message>
         <source>The queue stops redelivering a message.</source>
         <translation>큐가 메시지 하나의 재전달을 중단합니다.</translation>
-    </message>
-    <message>
-        <source>The message took effect exactly once. There is no record of it.</source>
-        <translation>메시지의 효과는 정확히 한 번 반영되었습니다. 완료 기록은 없습니다.</translation>
-    </message>
-    <message>
-        <source>Each message took effect exactly once. Messages without a record: %1.</source>
-        <translation>각 메시지의 효과는 정확히 한 번씩 반영되었습니다. 그중 %1건은 완료 기록이 없습니다.</translation>
     </message>
 </context>
 <context>
@@ -10086,10 +9383,6 @@ email</source>
     <message>
         <source>Every run uses real processes and a real SQLite file. A run fails if an effect is duplicated, lost or only partly applied.</source>
         <translation>모든 실행은 실제 프로세스와 실제 SQLite 파일을 사용합니다. 효과가 중복되거나 유실되거나 일부만 적용되면 실패입니다.</translation>
-    </message>
-    <message>
-        <source>What happens in this run</source>
-        <translation>이 실행에서 일어나는 일</translation>
     </message>
     <message>
         <source>What the search tests</source>
@@ -11367,24 +10660,8 @@ email</source>
 <context>
     <name>Timeline</name>
     <message>
-        <source>total: %1</source>
-        <translation>합계: %1</translation>
-    </message>
-    <message>
-        <source>killed (SIGKILL)</source>
-        <translation>강제 종료(SIGKILL)</translation>
-    </message>
-    <message>
         <source>killed</source>
         <translation>강제 종료</translation>
-    </message>
-    <message>
-        <source>timeout</source>
-        <translation>타임아웃</translation>
-    </message>
-    <message>
-        <source>timeout: retry</source>
-        <translation>타임아웃: 재시도</translation>
     </message>
     <message>
         <source>gives up</source>
@@ -11403,16 +10680,8 @@ email</source>
         <translation>잠금 대기</translation>
     </message>
     <message>
-        <source>waits</source>
-        <translation>대기</translation>
-    </message>
-    <message>
         <source>%1, late</source>
         <translation>%1, 늦음</translation>
-    </message>
-    <message>
-        <source>jobs %1 · records %2</source>
-        <translation>작업 %1 · 완료 기록 %2</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -11423,26 +10692,6 @@ email</source>
         <translation>롤백</translation>
     </message>
     <message>
-        <source>records deleted</source>
-        <translation>완료 기록 삭제</translation>
-    </message>
-    <message>
-        <source>changed by another program</source>
-        <translation>다른 프로그램이 변경</translation>
-    </message>
-    <message>
-        <source>%1
-failed</source>
-        <translation>%1
-실패</translation>
-    </message>
-    <message>
-        <source>%1
-found</source>
-        <translation>%1
-있음</translation>
-    </message>
-    <message>
         <source>client %1</source>
         <translation>클라이언트 %1</translation>
     </message>
@@ -11451,38 +10700,12 @@ found</source>
         <translation>손상</translation>
     </message>
     <message>
-        <source>%1
-in progress</source>
-        <translation>%1
-처리 중</translation>
-    </message>
-    <message>
-        <source>write lock</source>
-        <translation>쓰기 잠금</translation>
-    </message>
-    <message>
-        <source>charge %1 made</source>
-        <translation>결제 %1 완료</translation>
-    </message>
-    <message>
-        <source>old records deleted</source>
-        <translation>오래된 완료 기록 삭제</translation>
-    </message>
-    <message>
         <source>worker %1</source>
         <translation>worker %1</translation>
     </message>
     <message>
         <source>relay %1</source>
         <translation>전달 프로세스 %1</translation>
-    </message>
-    <message>
-        <source>%1, lost</source>
-        <translation>%1, 유실</translation>
-    </message>
-    <message>
-        <source>killed (%1)</source>
-        <translation>강제 종료(%1)</translation>
     </message>
     <message>
         <source>waits for a worker</source>
@@ -11521,36 +10744,12 @@ in progress</source>
         <translation>키 저장됨</translation>
     </message>
     <message>
-        <source>charge %1 refunded</source>
-        <translation>결제 %1 환불</translation>
-    </message>
-    <message>
-        <source>duplicate of %1, ignored</source>
-        <translation>%1번과 중복, 무시</translation>
-    </message>
-    <message>
-        <source>email %1 sent</source>
-        <translation>메일 %1 발송</translation>
-    </message>
-    <message>
         <source>delayed</source>
         <translation>지연</translation>
     </message>
     <message>
-        <source>duplicated</source>
-        <translation>중복</translation>
-    </message>
-    <message>
         <source>exited</source>
         <translation>종료</translation>
-    </message>
-    <message>
-        <source>services</source>
-        <translation>서비스</translation>
-    </message>
-    <message>
-        <source>found</source>
-        <translation>있음</translation>
     </message>
     <message>
         <source>in progress</source>
@@ -11559,22 +10758,6 @@ in progress</source>
     <message>
         <source>no record</source>
         <translation>기록 없음</translation>
-    </message>
-    <message>
-        <source>duplicate</source>
-        <translation>중복</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>실패</translation>
-    </message>
-    <message>
-        <source>redelivery</source>
-        <translation>재전달</translation>
-    </message>
-    <message>
-        <source>delivery</source>
-        <translation>전달</translation>
     </message>
     <message>
         <source>ack</source>
@@ -11597,44 +10780,12 @@ in progress</source>
         <translation>완료 기록 %1</translation>
     </message>
     <message>
-        <source>1 row never committed</source>
-        <translation>커밋되지 않은 행 1개</translation>
-    </message>
-    <message>
-        <source>%1 rows never committed</source>
-        <translation>커밋되지 않은 행 %1개</translation>
-    </message>
-    <message>
-        <source>email sent, then killed</source>
-        <translation>메일 발송 후 강제 종료</translation>
-    </message>
-    <message>
-        <source>charge made, then killed</source>
-        <translation>결제 후 강제 종료</translation>
-    </message>
-    <message>
         <source>no ack</source>
         <translation>ack 없음</translation>
     </message>
     <message>
         <source>power cut (simulated)</source>
         <translation>전원 차단(시뮬레이션)</translation>
-    </message>
-    <message>
-        <source>reply delayed</source>
-        <translation>응답 지연</translation>
-    </message>
-    <message>
-        <source>request delayed</source>
-        <translation>요청 지연</translation>
-    </message>
-    <message>
-        <source>reply duplicated</source>
-        <translation>응답 중복</translation>
-    </message>
-    <message>
-        <source>request duplicated</source>
-        <translation>요청 중복</translation>
     </message>
     <message>
         <source>marked as sent</source>
@@ -11649,16 +10800,8 @@ in progress</source>
         <translation>%1(처리 중)</translation>
     </message>
     <message>
-        <source>write, fsync</source>
-        <translation>쓰기, fsync</translation>
-    </message>
-    <message>
         <source>last fsync missing</source>
         <translation>마지막 fsync 없음</translation>
-    </message>
-    <message>
-        <source>write, no fsync</source>
-        <translation>쓰기, fsync 없음</translation>
     </message>
     <message>
         <source>queue</source>
@@ -11713,20 +10856,8 @@ in progress</source>
         <translation>%1 번째 전달</translation>
     </message>
     <message>
-        <source>payment</source>
-        <translation>결제</translation>
-    </message>
-    <message>
-        <source>email</source>
-        <translation>메일</translation>
-    </message>
-    <message>
         <source>database</source>
         <translation>데이터베이스</translation>
-    </message>
-    <message>
-        <source>(external)</source>
-        <translation>(외부)</translation>
     </message>
     <message>
         <source>relay</source>
@@ -11737,18 +10868,6 @@ in progress</source>
         <translation>worker</translation>
     </message>
     <message>
-        <source>%1 relays</source>
-        <translation>전달 프로세스 %1개</translation>
-    </message>
-    <message>
-        <source>%1 workers</source>
-        <translation>worker %1개</translation>
-    </message>
-    <message>
-        <source>Process ID: %1</source>
-        <translation>프로세스 ID: %1</translation>
-    </message>
-    <message>
         <source>‹ All requests</source>
         <translation>‹ 모든 요청</translation>
     </message>
@@ -11757,60 +10876,12 @@ in progress</source>
         <translation>ack 유실</translation>
     </message>
     <message>
-        <source>stale value</source>
-        <translation>오래된 값</translation>
-    </message>
-    <message>
-        <source>outbox change lost</source>
-        <translation>아웃박스 변경 유실</translation>
-    </message>
-    <message>
-        <source>lease expired</source>
-        <translation>임대 만료</translation>
-    </message>
-    <message>
-        <source>%1, payload “%2”</source>
-        <translation>%1, 내용 “%2”</translation>
-    </message>
-    <message>
         <source>consumer</source>
         <translation>소비자</translation>
     </message>
     <message>
         <source>consumer %1</source>
         <translation>소비자 %1</translation>
-    </message>
-    <message>
-        <source>%1 consumers</source>
-        <translation>소비자 %1개</translation>
-    </message>
-    <message>
-        <source>(this request)</source>
-        <translation>(이 요청)</translation>
-    </message>
-    <message>
-        <source>%1 later</source>
-        <translation>%1 뒤</translation>
-    </message>
-    <message>
-        <source>clock back %1</source>
-        <translation>시계 %1 뒤로</translation>
-    </message>
-    <message>
-        <source>clock forward %1</source>
-        <translation>시계 %1 앞으로</translation>
-    </message>
-    <message>
-        <source>has its ack, no automatic redelivery</source>
-        <translation>ack를 받아 자동 재전달 없음</translation>
-    </message>
-    <message>
-        <source>has its reply, no automatic retry</source>
-        <translation>응답을 받아 자동 재시도 없음</translation>
-    </message>
-    <message>
-        <source>%1; now %2</source>
-        <translation>%1. 현재 %2</translation>
     </message>
     <message>
         <source>not started</source>
@@ -11849,16 +10920,8 @@ in progress</source>
         <translation>한 칸은 요청 %1건 중 가장 나쁜 결과입니다.</translation>
     </message>
     <message>
-        <source>same value</source>
-        <translation>같은 값</translation>
-    </message>
-    <message>
         <source>committed</source>
         <translation>커밋됨</translation>
-    </message>
-    <message>
-        <source>Click to show every step. Folded here:</source>
-        <translation>클릭하면 모든 단계를 표시합니다. 접힌 단계:</translation>
     </message>
     <message>
         <source>Sends a request, and retries it if no reply arrives.</source>
@@ -11887,10 +10950,6 @@ in progress</source>
     <message>
         <source>read</source>
         <translation>읽기</translation>
-    </message>
-    <message>
-        <source>records deleted by another program</source>
-        <translation>다른 프로그램이 기록 삭제</translation>
     </message>
     <message>
         <source>Database</source>
@@ -11989,64 +11048,460 @@ in progress</source>
         <translation>키 거절: 내용이 다름</translation>
     </message>
     <message>
-        <source>key rejected</source>
-        <translation>키 거절</translation>
-    </message>
-    <message>
         <source>gave up</source>
         <translation>포기함</translation>
-    </message>
-    <message>
-        <source>keys in the worker’s memory expired</source>
-        <translation>worker 메모리의 키 만료</translation>
     </message>
     <message>
         <source>about to retry</source>
         <translation>곧 재시도</translation>
     </message>
     <message>
-        <source>%1 of the %2 clients are drawn</source>
-        <translation>클라이언트 %2개 중 %1개만 표시</translation>
-    </message>
-    <message>
         <source>Click a cell for another request</source>
         <translation>다른 요청을 보려면 칸을 클릭하세요</translation>
-    </message>
-    <message>
-        <source>keys expired</source>
-        <translation>키 만료</translation>
-    </message>
-    <message>
-        <source>connection refused</source>
-        <translation>연결 거부</translation>
-    </message>
-    <message>
-        <source>killed during the call</source>
-        <translation>호출 도중 강제 종료</translation>
     </message>
     <message>
         <source>starting</source>
         <translation>처리 시작</translation>
     </message>
     <message>
-        <source>queued request lost</source>
+        <source>last kill: %1</source>
+        <translation>최근 강제 종료: %1</translation>
+    </message>
+    <message>
+        <source>caller</source>
+        <translation>호출자</translation>
+    </message>
+    <message>
+        <source>process</source>
+        <translation>프로세스</translation>
+    </message>
+    <message>
+        <source>process %1</source>
+        <translation>프로세스 %1</translation>
+    </message>
+    <message>
+        <source>%1 changed</source>
+        <translation>%1 변경됨</translation>
+    </message>
+    <message>
+        <source>same key</source>
+        <translation>같은 키</translation>
+    </message>
+    <message>
+        <source>another key</source>
+        <translation>다른 키</translation>
+    </message>
+    <message>
+        <source>key %1</source>
+        <translation>키 %1</translation>
+    </message>
+    <message>
+        <source>at %1</source>
+        <translation>%1 시점</translation>
+    </message>
+    <message>
+        <source>a duplicate</source>
+        <translation>중복</translation>
+    </message>
+    <message>
+        <source>a wrong reply</source>
+        <translation>잘못된 응답</translation>
+    </message>
+    <message>
+        <source>the check fails here</source>
+        <translation>여기서 검사 실패</translation>
+    </message>
+    <message>
+        <source>to %1</source>
+        <translation>%1에 전달</translation>
+    </message>
+    <message>
+        <source>caught</source>
+        <translation>예외 처리됨</translation>
+    </message>
+    <message>
+        <source>not caught</source>
+        <translation>예외 미처리</translation>
+    </message>
+    <message>
+        <source>injected</source>
+        <translation>주입됨</translation>
+    </message>
+    <message>
+        <source>the file is read again</source>
+        <translation>파일 다시 읽음</translation>
+    </message>
+    <message>
+        <source>but a job is missing</source>
+        <translation>하지만 작업 누락</translation>
+    </message>
+    <message>
+        <source>but the email is missing</source>
+        <translation>하지만 메일 누락</translation>
+    </message>
+    <message>
+        <source>but the charge is missing</source>
+        <translation>하지만 결제 누락</translation>
+    </message>
+    <message>
+        <source>under a used ID</source>
+        <translation>이미 쓴 번호로</translation>
+    </message>
+    <message>
+        <source>without its record</source>
+        <translation>완료 기록 없이</translation>
+    </message>
+    <message>
+        <source>never completed</source>
+        <translation>끝내 미완료</translation>
+    </message>
+    <message>
+        <source>still unsent</source>
+        <translation>아직 미발송</translation>
+    </message>
+    <message>
+        <source>so it looks new</source>
+        <translation>새 요청으로 판단</translation>
+    </message>
+    <message>
+        <source>so it runs again</source>
+        <translation>그래서 재실행</translation>
+    </message>
+    <message>
+        <source>a second operation</source>
+        <translation>별개의 연산</translation>
+    </message>
+    <message>
+        <source>of another payload</source>
+        <translation>내용이 다른 요청</translation>
+    </message>
+    <message>
+        <source>so it looks done</source>
+        <translation>완료로 판단</translation>
+    </message>
+    <message>
+        <source>acknowledged</source>
+        <translation>성공으로 응답</translation>
+    </message>
+    <message>
+        <source>unsent again</source>
+        <translation>다시 미발송</translation>
+    </message>
+    <message>
+        <source>the key is gone</source>
+        <translation>키 사라짐</translation>
+    </message>
+    <message>
+        <source>not durable</source>
+        <translation>지속성 없음</translation>
+    </message>
+    <message>
+        <source>replaces the newer value</source>
+        <translation>더 새로운 값을 덮어씀</translation>
+    </message>
+    <message>
+        <source>never delivered</source>
+        <translation>끝내 미전달</translation>
+    </message>
+    <message>
+        <source>no longer paid</source>
+        <translation>결제 취소됨</translation>
+    </message>
+    <message>
+        <source>changes this request’s rows</source>
+        <translation>이 요청의 행을 변경</translation>
+    </message>
+    <message>
+        <source>before the email</source>
+        <translation>메일 발송 전</translation>
+    </message>
+    <message>
+        <source>before the work is done</source>
+        <translation>처리가 끝나기 전</translation>
+    </message>
+    <message>
+        <source>not marked as sent</source>
+        <translation>발송 표시 없이</translation>
+    </message>
+    <message>
+        <source>deliveries %1 to %2: %3</source>
+        <translation>전달 %1~%2회차: %3</translation>
+    </message>
+    <message>
+        <source>attempts %1 to %2: %3</source>
+        <translation>시도 %1~%2회차: %3</translation>
+    </message>
+    <message>
+        <source>same steps as above</source>
+        <translation>위와 같은 단계</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>그 외 %1개</translation>
+    </message>
+    <message>
+        <source>line %1</source>
+        <translation>%1행</translation>
+    </message>
+    <message>
+        <source>this request’s rows</source>
+        <translation>이 요청의 행</translation>
+    </message>
+    <message>
+        <source>the clock is set back by %1</source>
+        <translation>시계를 %1 되돌림</translation>
+    </message>
+    <message>
+        <source>the clock jumps by %1</source>
+        <translation>시계를 %1 건너뜀</translation>
+    </message>
+    <message>
+        <source>another program changes the file</source>
+        <translation>다른 프로그램이 파일 변경</translation>
+    </message>
+    <message>
+        <source>fails the integrity check</source>
+        <translation>무결성 검사 실패</translation>
+    </message>
+    <message>
+        <source>rows of an earlier run</source>
+        <translation>이전 실행이 남긴 행</translation>
+    </message>
+    <message>
+        <source>effects of an earlier run</source>
+        <translation>이전 실행이 남긴 효과</translation>
+    </message>
+    <message>
+        <source>delayed by %1</source>
+        <translation>%1 지연</translation>
+    </message>
+    <message>
+        <source>delayed in the network</source>
+        <translation>네트워크에서 지연</translation>
+    </message>
+    <message>
+        <source>duplicated in the network</source>
+        <translation>네트워크에서 복제</translation>
+    </message>
+    <message>
+        <source>reaches %1</source>
+        <translation>%1에 도착</translation>
+    </message>
+    <message>
+        <source>to a worker</source>
+        <translation>worker에 전달</translation>
+    </message>
+    <message>
+        <source>reaches a worker</source>
+        <translation>worker에 도착</translation>
+    </message>
+    <message>
+        <source>sent</source>
+        <translation>전송</translation>
+    </message>
+    <message>
+        <source>too late, ignored</source>
+        <translation>늦어서 무시</translation>
+    </message>
+    <message>
+        <source>arrives</source>
+        <translation>도착</translation>
+    </message>
+    <message>
+        <source>no ack: timeout after %1</source>
+        <translation>ack 없음: %1 뒤 타임아웃</translation>
+    </message>
+    <message>
+        <source>no reply: timeout after %1</source>
+        <translation>응답 없음: %1 뒤 타임아웃</translation>
+    </message>
+    <message>
+        <source>backs off</source>
+        <translation>백오프</translation>
+    </message>
+    <message>
+        <source>no backoff</source>
+        <translation>백오프 없음</translation>
+    </message>
+    <message>
+        <source>waits %1</source>
+        <translation>%1 대기</translation>
+    </message>
+    <message>
+        <source>waits for the lock, up to %1</source>
+        <translation>잠금 대기, 최대 %1</translation>
+    </message>
+    <message>
+        <source>locked</source>
+        <translation>잠김</translation>
+    </message>
+    <message>
+        <source>reconciliation requests a charge</source>
+        <translation>대사 중 결제 요청</translation>
+    </message>
+    <message>
+        <source>the service handles the last call</source>
+        <translation>서비스가 마지막 호출 처리</translation>
+    </message>
+    <message>
+        <source>reconciliation refunds a charge</source>
+        <translation>대사 중 결제 환불</translation>
+    </message>
+    <message>
+        <source>the service crashes</source>
+        <translation>서비스 비정상 종료</translation>
+    </message>
+    <message>
+        <source>inside %1, before %2</source>
+        <translation>%1 도중, %2 직전</translation>
+    </message>
+    <message>
+        <source>during %1</source>
+        <translation>%1 도중</translation>
+    </message>
+    <message>
+        <source>before %1</source>
+        <translation>%1 직전</translation>
+    </message>
+    <message>
+        <source>killed manually</source>
+        <translation>수동 강제 종료</translation>
+    </message>
+    <message>
+        <source>waiting requests are lost</source>
         <translation>대기 중인 요청 유실</translation>
     </message>
     <message>
-        <source>interrupted</source>
-        <translation>중단됨</translation>
+        <source>restart</source>
+        <translation>재시작</translation>
     </message>
     <message>
-        <source>recovery: journal restores 1 page</source>
-        <translation>복구: 저널로 페이지 1개 복원</translation>
+        <source>a commit is lost</source>
+        <translation>커밋 유실</translation>
     </message>
     <message>
-        <source>recovery: journal restores %1 pages</source>
-        <translation>복구: 저널로 페이지 %1개 복원</translation>
+        <source>at %1; kept for %2</source>
+        <translation>%1 시점, %2 보관</translation>
     </message>
     <message>
-        <source>last kill: %1</source>
-        <translation>최근 강제 종료: %1</translation>
+        <source>the keys in the memory of %1 expire</source>
+        <translation>%1 메모리의 키 만료</translation>
+    </message>
+    <message>
+        <source>records expire</source>
+        <translation>완료 기록 만료</translation>
+    </message>
+    <message>
+        <source>the records are deleted</source>
+        <translation>완료 기록 삭제</translation>
+    </message>
+    <message>
+        <source>cached keys expire</source>
+        <translation>캐시 키 만료</translation>
+    </message>
+    <message>
+        <source>the keys are deleted</source>
+        <translation>키 삭제</translation>
+    </message>
+    <message>
+        <source>the file is checked</source>
+        <translation>파일 검사</translation>
+    </message>
+    <message>
+        <source>%1 is killed</source>
+        <translation>%1 강제 종료</translation>
+    </message>
+    <message>
+        <source>while it handles %1</source>
+        <translation>%1 처리 도중</translation>
+    </message>
+    <message>
+        <source>%1 commits</source>
+        <translation>%1 커밋</translation>
+    </message>
+    <message>
+        <source>email service</source>
+        <translation>메일 서비스</translation>
+    </message>
+    <message>
+        <source>payments</source>
+        <translation>결제</translation>
+    </message>
+    <message>
+        <source>%1, delivery %2</source>
+        <translation>%1, %2 번째 전달</translation>
+    </message>
+    <message>
+        <source>key taken</source>
+        <translation>키 선점됨</translation>
+    </message>
+    <message>
+        <source>failed: %1</source>
+        <translation>실패: %1</translation>
+    </message>
+    <message>
+        <source>lease expired, key taken over</source>
+        <translation>임대 만료, 키 넘겨받음</translation>
+    </message>
+    <message>
+        <source>message %1</source>
+        <translation>메시지 %1</translation>
+    </message>
+    <message>
+        <source>no unsent message</source>
+        <translation>미발송 메시지 없음</translation>
+    </message>
+    <message>
+        <source>found job %1</source>
+        <translation>작업 #%1 찾음</translation>
+    </message>
+    <message>
+        <source>job %1</source>
+        <translation>작업 #%1</translation>
+    </message>
+    <message>
+        <source>not set by this request</source>
+        <translation>이 요청이 쓴 값 아님</translation>
+    </message>
+    <message>
+        <source>no reply, outcome unknown</source>
+        <translation>응답 없음, 결과 모름</translation>
+    </message>
+    <message>
+        <source>deduplicated</source>
+        <translation>중복 제거됨</translation>
+    </message>
+    <message>
+        <source>synced</source>
+        <translation>동기화됨</translation>
+    </message>
+    <message>
+        <source>not synced</source>
+        <translation>동기화 안 됨</translation>
+    </message>
+    <message>
+        <source>the journal restores 1 page</source>
+        <translation>저널로 페이지 1개 복원</translation>
+    </message>
+    <message>
+        <source>the journal restores %1 pages</source>
+        <translation>저널로 페이지 %1개 복원</translation>
+    </message>
+    <message>
+        <source>1 email</source>
+        <translation>메일 1통</translation>
+    </message>
+    <message>
+        <source>%1 emails</source>
+        <translation>메일 %1통</translation>
+    </message>
+    <message>
+        <source>1 charge</source>
+        <translation>결제 1건</translation>
+    </message>
+    <message>
+        <source>%1 charges</source>
+        <translation>결제 %1건</translation>
     </message>
 </context>
 <context>
@@ -12581,6 +12036,10 @@ in progress</source>
         <source>reused ID accepted</source>
         <translation>재사용된 번호 수락</translation>
     </message>
+    <message>
+        <source>inconclusive</source>
+        <translation>원인 불확실</translation>
+    </message>
 </context>
 <context>
     <name>WebPage</name>
@@ -12626,26 +12085,6 @@ in progress</source>
         <translation>전달 프로세스</translation>
     </message>
     <message>
-        <source>client %1</source>
-        <translation>클라이언트 %1</translation>
-    </message>
-    <message>
-        <source>worker %1</source>
-        <translation>worker %1</translation>
-    </message>
-    <message>
-        <source>services</source>
-        <translation>외부 서비스</translation>
-    </message>
-    <message>
-        <source>file</source>
-        <translation>파일</translation>
-    </message>
-    <message>
-        <source>What happened</source>
-        <translation>실행 과정</translation>
-    </message>
-    <message>
         <source>Why</source>
         <translation>이유</translation>
     </message>
@@ -12668,10 +12107,6 @@ in progress</source>
     <message>
         <source>worker</source>
         <translation>worker</translation>
-    </message>
-    <message>
-        <source>no reply</source>
-        <translation>응답 없음</translation>
     </message>
     <message>
         <source>Dark</source>
@@ -12786,8 +12221,20 @@ in progress</source>
         <translation>트래픽이 아닌 실행 하나가 웹 페이지의 크기 한도(%1)를 넘습니다: %2. 이 항목을 빼거나 줄이세요. 대신 .retrylab 파일로 저장할 수도 있습니다.</translation>
     </message>
     <message>
-        <source>%1 inside %2</source>
-        <translation>%2 도중 %1</translation>
+        <source>Rows above: %1</source>
+        <translation>위에 %1줄</translation>
+    </message>
+    <message>
+        <source>Rows below: %1</source>
+        <translation>아래에 %1줄</translation>
+    </message>
+    <message>
+        <source>first difference</source>
+        <translation>첫 차이</translation>
+    </message>
+    <message>
+        <source>Trace</source>
+        <translation>트레이스</translation>
     </message>
 </context>
 <context>
@@ -12824,364 +12271,20 @@ in progress</source>
         <translation>아직 실행하지 않았습니다</translation>
     </message>
     <message>
-        <source>Nothing was done</source>
-        <translation>처리된 것이 없습니다</translation>
-    </message>
-    <message>
-        <source>The lab file is corrupt</source>
-        <translation>실험 파일이 손상되었습니다</translation>
-    </message>
-    <message>
-        <source>Items without a job: %1 of %2.</source>
-        <translation>작업이 없는 항목: %2개 중 %1개.</translation>
-    </message>
-    <message>
-        <source>Done once in this interleaving</source>
-        <translation>이 실행 순서에서는 한 번 처리되었습니다</translation>
-    </message>
-    <message>
-        <source>No job or record is stored, and no client received a success reply.</source>
-        <translation>저장된 작업도 완료 기록도 없고, 성공 응답을 받은 클라이언트도 없습니다.</translation>
-    </message>
-    <message>
-        <source>No process was killed and no message was dropped or duplicated, so this run does not test those faults.</source>
-        <translation>강제 종료된 프로세스도, 유실되거나 중복된 메시지도 없었으므로 이 실행은 그런 장애를 테스트하지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>Charges refunded by reconciliation: %1. A refund compensates for a wrong charge; it does not prevent one.</source>
-        <translation>대사로 환불한 결제: %1건. 환불은 잘못된 결제를 보상할 뿐, 막지는 못합니다.</translation>
-    </message>
-    <message>
-        <source>Missing charges made by reconciliation: %1.</source>
-        <translation>누락되어 대사로 처리한 결제: %1건.</translation>
-    </message>
-    <message>
-        <source>The request has one job but %1 records.</source>
-        <translation>이 요청의 작업은 하나인데 완료 기록은 %1개입니다.</translation>
-    </message>
-    <message>
-        <source>The client received a success reply, but a job, email or charge is missing. The client has no reason to retry.</source>
-        <translation>클라이언트는 성공 응답을 받았지만 작업, 메일, 결제 중 빠진 것이 있습니다. 클라이언트는 재시도할 이유가 없습니다.</translation>
-    </message>
-    <message>
-        <source>The client retries</source>
-        <translation>클라이언트가 재시도합니다</translation>
-    </message>
-    <message>
         <source>The run is in progress</source>
         <translation>실행이 진행 중입니다</translation>
-    </message>
-    <message>
-        <source>Not done: no retry after the lease expired</source>
-        <translation>처리되지 않았습니다: 임대 기간이 끝난 뒤 재시도가 없었습니다</translation>
-    </message>
-    <message>
-        <source>The key is stuck in progress</source>
-        <translation>키가 ‘처리 중’ 상태로 막혔습니다</translation>
-    </message>
-    <message>
-        <source>Another program also changed the file</source>
-        <translation>다른 프로그램도 파일을 변경했습니다</translation>
-    </message>
-    <message>
-        <source>Processed, but there is no record</source>
-        <translation>처리되었지만 완료 기록이 없습니다</translation>
-    </message>
-    <message>
-        <source>Only partly processed</source>
-        <translation>일부만 처리되었습니다</translation>
-    </message>
-    <message>
-        <source>Choose a design, click a kill point in the step diagram, and press Run. A real worker process is killed there, and the client retries.</source>
-        <translation>설계를 고르고 단계 그림에서 종료 지점을 클릭한 뒤 ‘실행’을 누르세요. 실제 worker 프로세스가 그 지점에서 강제 종료되고 클라이언트가 재시도합니다.</translation>
-    </message>
-    <message>
-        <source>Delayed messages still in flight: %1.</source>
-        <translation>지연되어 아직 전송 중인 메시지: %1개.</translation>
-    </message>
-    <message>
-        <source>The two payloads are equivalent as JSON, but this design compares them as text, character by character.</source>
-        <translation>두 요청 내용은 JSON으로는 같지만, 이 설계는 문자열로 한 글자씩 비교합니다.</translation>
-    </message>
-    <message>
-        <source>%1 tried to insert a record whose key already existed. The primary key rejected it: KEY_TAKEN. SQLite undid only that INSERT.</source>
-        <translation>%1에서는 키가 이미 있는 완료 기록을 삽입하려다 기본 키 제약으로 거절되었습니다: KEY_TAKEN. SQLite는 그 INSERT 문만 취소했습니다.</translation>
-    </message>
-    <message>
-        <source>%1 no longer held the key: KEY_TAKEN. Its lease had expired and another attempt had taken over.</source>
-        <translation>%1에서는 임대 기간이 끝나 키가 다른 시도로 넘어간 뒤였습니다: KEY_TAKEN.</translation>
-    </message>
-    <message>
-        <source>This corresponds to HTTP status %1 in the IETF draft “The Idempotency-Key HTTP Header Field”.</source>
-        <translation>HTTP에서는 상태 코드 %1에 해당합니다(IETF 초안 “The Idempotency-Key HTTP Header Field”).</translation>
-    </message>
-    <message>
-        <source>The client received a success reply, but another program has since deleted the request&apos;s rows.</source>
-        <translation>클라이언트는 성공 응답을 받았지만, 그 뒤 다른 프로그램이 이 요청의 행을 삭제했습니다.</translation>
-    </message>
-    <message>
-        <source>The request took effect exactly once: one job and one record.</source>
-        <translation>요청이 정확히 한 번 반영되어 작업과 완료 기록이 하나씩 있습니다.</translation>
-    </message>
-    <message>
-        <source>The request took effect exactly once: one job exists, and its key is in the cache.</source>
-        <translation>요청이 정확히 한 번 반영되어 작업이 하나 있고 캐시에 키가 있습니다.</translation>
-    </message>
-    <message>
-        <source>Each request took effect exactly once, with one job and one record.</source>
-        <translation>각 요청이 정확히 한 번 반영되어 작업과 완료 기록이 하나씩 있습니다.</translation>
-    </message>
-    <message>
-        <source>Each of the %1 items was processed once: one job per item and one record for the request.</source>
-        <translation>항목 %1개가 한 번씩 처리되었습니다. 작업은 항목마다 하나, 완료 기록은 요청에 하나입니다.</translation>
-    </message>
-    <message>
-        <source>One email was sent.</source>
-        <translation>메일은 한 통 발송되었습니다.</translation>
-    </message>
-    <message>
-        <source>One charge was made.</source>
-        <translation>결제는 한 건 처리되었습니다.</translation>
-    </message>
-    <message>
-        <source>Its message is still waiting in the outbox.</source>
-        <translation>보낼 메시지는 아직 아웃박스에 있습니다.</translation>
-    </message>
-    <message>
-        <source>The record is in progress, but no worker is handling the request and there is no lease to release the key. Every retry gets IN_PROGRESS.</source>
-        <translation>기록은 ‘처리 중’이지만 처리하는 worker가 없고, 임대가 없어 키도 해제되지 않습니다. 재시도할 때마다 IN_PROGRESS 응답을 받습니다.</translation>
-    </message>
-    <message>
-        <source>An email was sent for a job that does not exist.</source>
-        <translation>존재하지 않는 작업에 대한 메일이 발송되었습니다.</translation>
-    </message>
-    <message>
-        <source>The charge was made, but the database has no record of it. Reconciling the service&apos;s charges with the records would reveal it.</source>
-        <translation>결제는 처리되었지만 데이터베이스에 기록이 없습니다. 결제 서비스의 내역과 완료 기록을 대사하면 찾을 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>The same request was processed %1 times.</source>
-        <translation>같은 요청이 %1번 처리되었습니다.</translation>
-    </message>
-    <message>
-        <source>Items processed more than once: %1 of %2.</source>
-        <translation>두 번 이상 처리된 항목: %2개 중 %1개.</translation>
-    </message>
-    <message>
-        <source>%1 used a different request ID, so the server treated it as a new request.</source>
-        <translation>%1에서는 요청 번호가 달라 서버가 새 요청으로 처리했습니다.</translation>
-    </message>
-    <message>
-        <source>The record had been deleted in the meantime, so the server could not detect the duplicate. A request is idempotent only while its record is retained.</source>
-        <translation>그사이 완료 기록이 삭제되어 서버가 중복을 감지하지 못했습니다. 멱등성은 완료 기록을 보관하는 동안만 보장됩니다.</translation>
-    </message>
-    <message>
-        <source>%1 checked for a record before the other attempt had stored one: a check-then-act race condition.</source>
-        <translation>%1에서는 다른 시도가 완료 기록을 저장하기 전에 확인을 마쳤습니다. 확인과 실행 사이에 다른 시도가 끼어든 경쟁 조건입니다.</translation>
-    </message>
-    <message>
-        <source>It committed its job before its record, so the primary key could not prevent the duplicate.</source>
-        <translation>작업을 완료 기록보다 먼저 커밋했으므로 기본 키로도 중복을 막을 수 없었습니다.</translation>
-    </message>
-    <message>
-        <source>Two relays read it from the outbox before either had marked it as sent.</source>
-        <translation>발송 완료로 표시되기 전에 두 전달 프로세스가 모두 아웃박스에서 이 메시지를 읽었습니다.</translation>
-    </message>
-    <message>
-        <source>The email was sent %1 times, each time by a different attempt.</source>
-        <translation>메일이 서로 다른 시도에서 %1번 발송되었습니다.</translation>
-    </message>
-    <message>
-        <source>The email had no message ID, so the receiver could not deduplicate it.</source>
-        <translation>메일에 메시지 번호가 없어 받는 쪽이 중복을 제거할 수 없었습니다.</translation>
-    </message>
-    <message>
-        <source>The charge was made %1 times, each time by a different attempt.</source>
-        <translation>서로 다른 시도에서 %1번 결제되었습니다.</translation>
-    </message>
-    <message>
-        <source>The payment service received no idempotency key, so it could not detect the duplicate.</source>
-        <translation>결제 서비스가 멱등성 키를 받지 못해 중복을 감지할 수 없었습니다.</translation>
-    </message>
-    <message>
-        <source>The server reported success before it had finished, and the remaining work was never done. A client that got a reply does not retry.</source>
-        <translation>서버가 처리를 마치기 전에 성공 응답을 보냈고, 남은 단계는 실행되지 않았습니다. 응답을 받은 클라이언트는 재시도하지 않습니다.</translation>
-    </message>
-    <message>
-        <source>The client received a success reply, but no email was sent. The message is marked as sent, so no relay will send it.</source>
-        <translation>클라이언트는 성공 응답을 받았지만 메일은 발송되지 않았습니다. 메시지가 발송 완료로 표시되어 있어 어떤 전달 프로세스도 보내지 않습니다.</translation>
-    </message>
-    <message>
-        <source>The client received a success reply, but reconciliation found no record for the charge and refunded it.</source>
-        <translation>클라이언트는 성공 응답을 받았지만, 대사에서 그 결제의 완료 기록을 찾지 못해 환불했습니다.</translation>
-    </message>
-    <message>
-        <source>The service call failed after the request had already been recorded as complete.</source>
-        <translation>요청이 이미 완료로 기록된 뒤에 외부 서비스 호출이 실패했습니다.</translation>
-    </message>
-    <message>
-        <source>Attempt %1</source>
-        <translation>%1 번째 시도</translation>
-    </message>
-    <message>
-        <source>Client %2&apos;s attempt %1</source>
-        <translation>클라이언트 %2의 %1 번째 시도</translation>
     </message>
     <message>
         <source>When a process is killed, the outcome is the same at every synchronous level: the writes survive in the operating system&apos;s page cache. The level affects the outcome only in an OS crash or power cut.</source>
         <translation>프로세스가 강제 종료될 때는 synchronous 수준과 관계없이 결과가 같습니다. 이미 쓴 내용은 운영체제의 페이지 캐시에 남기 때문입니다. 이 수준은 운영체제가 비정상 종료되거나 전원이 끊길 때만 결과에 영향을 줍니다.</translation>
     </message>
     <message>
-        <source>Possible duplicate: an earlier run left matching rows without a request ID</source>
-        <translation>중복 가능성: 이전 실행이 남긴 같은 내용의 행에 요청 번호가 없습니다</translation>
-    </message>
-    <message>
-        <source>For client %1&apos;s request:</source>
-        <translation>클라이언트 %1의 요청:</translation>
-    </message>
-    <message>
-        <source>A worker crashed; the client will retry</source>
-        <translation>worker가 비정상 종료되었고 클라이언트가 재시도합니다</translation>
-    </message>
-    <message>
-        <source>A worker crashed; the client is still waiting</source>
-        <translation>worker가 비정상 종료되었고 클라이언트는 아직 기다립니다</translation>
-    </message>
-    <message>
-        <source>A worker crashed</source>
-        <translation>worker가 비정상 종료되었습니다</translation>
-    </message>
-    <message>
-        <source>Delivery %1</source>
-        <translation>%1 번째 전달</translation>
-    </message>
-    <message>
-        <source>Queue %2&apos;s delivery %1</source>
-        <translation>큐 %2의 %1 번째 전달</translation>
-    </message>
-    <message>
-        <source>The simulated copy is corrupt</source>
-        <translation>시뮬레이션용 사본이 손상되었습니다</translation>
-    </message>
-    <message>
-        <source>Processed once, with no record</source>
-        <translation>한 번 처리되었고, 완료 기록은 없습니다</translation>
-    </message>
-    <message>
-        <source>Cause: %1.</source>
-        <translation>원인: %1.</translation>
-    </message>
-    <message>
-        <source>The client received a success reply, but the job is missing for %1 of %2 items.</source>
-        <translation>클라이언트는 성공 응답을 받았지만, 항목 %2개 중 %1개의 작업이 없습니다.</translation>
-    </message>
-    <message>
-        <source>The client received a success reply, but no email was sent. The retry replayed the stored result without sending it.</source>
-        <translation>클라이언트는 성공 응답을 받았지만 메일은 발송되지 않았습니다. 재시도에서는 메일을 보내지 않고 저장된 결과만 돌려주었습니다.</translation>
-    </message>
-    <message>
-        <source>The client received a success reply, but no charge was made. The retry replayed the stored result; only reconciliation with the payment service reveals the missing charge.</source>
-        <translation>클라이언트는 성공 응답을 받았지만 결제는 이루어지지 않았습니다. 재시도에서는 저장된 결과만 돌려주었으므로, 결제 서비스와 대사해야만 누락을 찾을 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>An effect had been lost, and nothing would have restored it automatically. It exists now only because of a later intervention.</source>
-        <translation>효과가 유실되었고 자동으로는 복구되지 않는 상태였습니다. 지금 효과가 있는 것은 그 뒤에 따로 개입했기 때문입니다.</translation>
-    </message>
-    <message>
-        <source>The client received a success reply, but the power cut undid the commit. A client that got a reply does not retry, so nothing repairs the loss.</source>
-        <translation>클라이언트는 성공 응답을 받았지만 전원 차단으로 커밋이 사라졌습니다. 응답을 받은 클라이언트는 재시도하지 않으므로 이 유실은 복구되지 않습니다.</translation>
-    </message>
-    <message>
-        <source>Not finished: a message is still pending</source>
-        <translation>미완료: 아직 처리되지 않은 메시지가 있습니다</translation>
-    </message>
-    <message>
-        <source>No duplicate, but the sender never got the result</source>
-        <translation>중복은 없지만 보낸 쪽이 결과를 받지 못했습니다</translation>
-    </message>
-    <message>
         <source>No effect was duplicated or lost</source>
         <translation>중복되거나 유실된 효과가 없습니다</translation>
     </message>
     <message>
-        <source>The request took effect exactly once: one job exists, and it has the request ID.</source>
-        <translation>요청의 효과가 정확히 한 번 발생했습니다. 작업이 하나 있고, 그 행에 요청 번호가 들어 있습니다.</translation>
-    </message>
-    <message>
-        <source>No request has a duplicate or lost effect.</source>
-        <translation>효과가 중복되거나 유실된 요청이 없습니다.</translation>
-    </message>
-    <message>
-        <source>%1 reused a request ID with a different payload: PAYLOAD_CONFLICT. The reply did not reveal the stored result.</source>
-        <translation>%1에서는 같은 요청 번호를 다른 내용으로 재사용했습니다(PAYLOAD_CONFLICT). 저장된 결과는 응답에 담지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>%1 found the database locked and stopped: BUSY.</source>
-        <translation>%1에서는 데이터베이스가 잠겨 있어 중단했습니다(BUSY).</translation>
-    </message>
-    <message>
-        <source>%1 found the key reserved: IN_PROGRESS. That does not show whether its holder is still running.</source>
-        <translation>%1에서는 키가 이미 예약돼 있었습니다(IN_PROGRESS). 예약한 쪽이 아직 실행 중인지는 이 응답으로 알 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>%1 found the key reserved: IN_PROGRESS. The lease had %2 s left.</source>
-        <translation>%1에서는 키가 이미 예약돼 있었습니다(IN_PROGRESS). 그때 임대 기간은 %2초 남아 있었습니다.</translation>
-    </message>
-    <message>
-        <source>The server&apos;s ROLLBACK removed this attempt&apos;s uncommitted job.</source>
-        <translation>이 시도에서 커밋하지 않은 작업은 서버의 ROLLBACK으로 취소됐습니다.</translation>
-    </message>
-    <message>
-        <source>The request is so old that its record may have been deleted: EXPIRED. The client must check some other way whether it took effect.</source>
-        <translation>완료 기록이 삭제됐을 수 있을 만큼 오래된 요청입니다(EXPIRED). 효과가 발생했는지는 클라이언트가 다른 방법으로 확인해야 합니다.</translation>
-    </message>
-    <message>
-        <source>The version check failed because another request had changed the value: EXPIRED.</source>
-        <translation>다른 요청이 값을 바꿔 놓아 버전 확인에 실패했습니다(EXPIRED).</translation>
-    </message>
-    <message>
-        <source>One row holds the last value written. Repeating a write with the same value leaves the same row: it is idempotent.</source>
-        <translation>행 하나에 마지막으로 쓴 값이 들어 있습니다. 같은 값을 다시 써도 행은 그대로이므로 이 쓰기는 멱등합니다.</translation>
-    </message>
-    <message>
-        <source>The client reused the request ID with a different payload. That is another request, not a retry.</source>
-        <translation>클라이언트가 같은 요청 번호를 다른 내용으로 재사용했습니다. 이것은 재시도가 아니라 별개의 요청입니다.</translation>
-    </message>
-    <message>
-        <source>The key is stored, but its job is missing.</source>
-        <translation>키는 저장돼 있지만 작업이 없습니다.</translation>
-    </message>
-    <message>
-        <source>The job exists, but its record is stuck in progress, so a retry cannot get the result.</source>
-        <translation>작업은 있지만 완료 기록이 처리 중 상태에 멈춰 있어, 재시도해도 결과를 받을 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>The job exists, but no email was sent.</source>
-        <translation>작업은 있지만 메일은 발송되지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>The job exists, but no charge was made.</source>
-        <translation>작업은 있지만 결제는 이루어지지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>The same message was sent %1 times. An outbox can deliver a message again, and the receiver did not deduplicate.</source>
-        <translation>같은 메시지가 %1번 발송됐습니다. 아웃박스는 메시지를 다시 전달할 수 있는데 받는 쪽이 중복을 제거하지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>The client received a success reply, but the job does not exist. The lookup found the request ID, so the job was skipped.</source>
-        <translation>클라이언트는 성공 응답을 받았지만 작업이 없습니다. 조회에서 요청 번호를 찾았기 때문에 작업을 건너뛰었습니다.</translation>
-    </message>
-    <message>
         <source>Another program changed the file. Its changes are counted too, so the result reflects both.</source>
         <translation>다른 프로그램이 파일을 변경했습니다. 결과에는 양쪽의 변경이 모두 반영됩니다.</translation>
-    </message>
-    <message>
-        <source>Reconciliation had to repair it</source>
-        <translation>대사로 바로잡아야 했습니다</translation>
-    </message>
-    <message>
-        <source>A later intervention had to repair it</source>
-        <translation>나중에 따로 복구해야 했습니다</translation>
     </message>
     <message>
         <source>An effect was duplicated</source>
@@ -13196,84 +12299,352 @@ in progress</source>
         <translation>재사용된 번호를 수락했습니다</translation>
     </message>
     <message>
-        <source>More than one kind of harm was done</source>
-        <translation>두 가지 이상의 피해가 생겼습니다</translation>
+        <source>Choose a design and a kill point, and press Run. A real worker process is killed there, and the client retries.</source>
+        <translation>설계와 종료 지점을 고르고 ‘실행’을 누르세요. 실제 worker 프로세스가 그 지점에서 강제 종료되고, 클라이언트가 재시도합니다.</translation>
     </message>
     <message>
-        <source>For %1 with the payload “%2”:</source>
-        <translation>내용이 “%2”인 %1의 경우:</translation>
+        <source>What survives a power cut</source>
+        <translation>전원 차단 뒤에 남는 것</translation>
     </message>
     <message>
-        <source>%1 was a retry of the same request, but got PAYLOAD_CONFLICT.</source>
-        <translation>%1에서는 같은 요청을 다시 보냈는데도 PAYLOAD_CONFLICT를 받았습니다.</translation>
+        <source>A power cut ends every process and empties the page cache. Only writes that have reached the disk survive, and only fsync guarantees that they have. Emails and charges are not undone.</source>
+        <translation>전원이 끊기면 모든 프로세스가 종료되고 페이지 캐시가 비워집니다. 디스크에 반영된 쓰기만 남으며, 반영을 보장하는 것은 fsync뿐입니다. 메일과 결제는 취소되지 않습니다.</translation>
     </message>
     <message>
-        <source>The request took effect exactly once. The database has no record of it.</source>
-        <translation>요청의 효과는 정확히 한 번 반영되었습니다. 데이터베이스에 완료 기록은 없습니다.</translation>
+        <source>What survives a crash</source>
+        <translation>비정상 종료 뒤에 남는 것</translation>
     </message>
     <message>
-        <source>Each request took effect exactly once. Requests without a record: %1.</source>
-        <translation>각 요청의 효과는 정확히 한 번씩 반영되었습니다. 그중 %1건은 완료 기록이 없습니다.</translation>
+        <source>When a process is killed, its committed writes survive and its open transaction is rolled back. Emails and charges are not undone. A client that gets no reply cannot tell how far its request got.</source>
+        <translation>프로세스가 강제 종료되면 커밋한 쓰기는 남고, 열려 있던 트랜잭션은 롤백됩니다. 메일과 결제는 취소되지 않습니다. 응답을 받지 못한 클라이언트는 요청이 어디까지 처리되었는지 알 수 없습니다.</translation>
     </message>
     <message>
-        <source>Causes, each enough to do harm: %1.</source>
-        <translation>원인(어느 하나만으로도 피해 발생): %1.</translation>
+        <source>A client that gets no reply cannot tell how far its request got, so it retries. The server must then recognise the work that it has already done.</source>
+        <translation>응답을 받지 못한 클라이언트는 요청이 어디까지 처리되었는지 알 수 없으므로 재시도합니다. 이때 서버는 이미 처리한 일을 식별할 수 있어야 합니다.</translation>
     </message>
     <message>
-        <source>Exactly one job exists. It has no record, but the late retry was rejected rather than processed again.</source>
-        <translation>작업은 정확히 하나입니다. 완료 기록은 없지만, 늦은 재시도는 다시 처리되지 않고 거절되었습니다.</translation>
+        <source>A reused ID was rejected</source>
+        <translation>재사용된 번호 거절</translation>
     </message>
     <message>
-        <source>The job exists but has no record.</source>
-        <translation>작업은 있지만 완료 기록이 없습니다.</translation>
+        <source>A request ID that comes with a different payload is another request, not a retry. Rejecting it with PAYLOAD_CONFLICT is correct, and corresponds to HTTP status 422.</source>
+        <translation>요청 번호가 같아도 내용이 다르면 재시도가 아니라 다른 요청입니다. PAYLOAD_CONFLICT로 거절하는 것이 올바른 동작이며, HTTP 상태 코드 422에 해당합니다.</translation>
     </message>
     <message>
-        <source>The job exists, but a record is still in progress, and no worker is handling it.</source>
-        <translation>작업은 있지만 기록은 아직 처리 중이며, 이를 처리하는 worker가 없습니다.</translation>
+        <source>A retry was rejected</source>
+        <translation>거절된 재시도</translation>
     </message>
     <message>
-        <source>The key is in progress, but no worker is handling it. The client stopped retrying before any attempt could take over the lease and finish.</source>
-        <translation>키는 처리 중이지만 이를 처리하는 worker가 없습니다. 임대를 넘겨받아 일을 끝낸 시도가 나오기 전에 클라이언트가 재시도를 멈췄습니다.</translation>
+        <source>Two payloads can be equal as JSON but differ as text. A server that compares the text rejects such a retry with PAYLOAD_CONFLICT, so the client never gets its result.</source>
+        <translation>두 요청 내용이 JSON으로는 같아도 텍스트로는 다를 수 있습니다. 텍스트를 비교하는 서버는 이런 재시도를 PAYLOAD_CONFLICT로 거절하므로, 클라이언트는 끝내 결과를 받지 못합니다.</translation>
     </message>
     <message>
-        <source>The job exists and its record is in progress. The client stopped retrying before any attempt had finished the remaining steps.</source>
-        <translation>작업은 있고 기록은 ‘처리 중’입니다. 남은 단계를 끝낸 시도가 나오기 전에 클라이언트가 재시도를 멈췄습니다.</translation>
+        <source>Deleted by another program</source>
+        <translation>다른 프로그램이 삭제함</translation>
     </message>
     <message>
-        <source>This ID already had a job for another payload. The new payload was carried out instead of rejected.</source>
-        <translation>이 번호에는 이미 다른 내용의 작업이 있었는데도, 새 내용을 거절하지 않고 처리했습니다.</translation>
+        <source>Rows that another program deletes after the success reply do not count against the design.</source>
+        <translation>성공 응답 뒤에 다른 프로그램이 삭제한 행은 설계의 결함으로 보지 않습니다.</translation>
     </message>
     <message>
-        <source>The success reply was the stored result of another payload with the same ID. This payload was never carried out.</source>
-        <translation>성공 응답은 같은 번호로 보낸 다른 내용의 저장된 결과였습니다. 이 내용은 처리되지 않았습니다.</translation>
+        <source>A cause is named only where removing it is known to remove the harm. With several faults or rows from elsewhere, that may not be known. To find the cause, start with empty tables and try one fault at a time.</source>
+        <translation>원인은 그것을 없애면 피해도 사라진다고 확인된 경우에만 표시합니다. 장애가 여러 개이거나 다른 곳에서 생긴 행이 있으면 확인하지 못할 수 있습니다. 원인을 찾으려면 빈 테이블에서 시작해 장애를 하나씩 테스트하세요.</translation>
     </message>
     <message>
-        <source>The value was set, but an older request arrived later and overwrote it.</source>
-        <translation>값은 저장되었지만, 이전 요청이 뒤늦게 도착해 덮어썼습니다.</translation>
+        <source>More than one cause</source>
+        <translation>여러 가지 원인</translation>
     </message>
     <message>
-        <source>Causes: %1.</source>
-        <translation>원인: %1.</translation>
+        <source>With a queue, the queue is the client, a consumer is the worker, an ack is the reply, and a redelivery is the retry.</source>
+        <translation>큐를 쓰는 설계에서는 큐가 클라이언트, 소비자가 worker, ack가 응답, 재전달이 재시도에 해당합니다.</translation>
     </message>
     <message>
-        <source>There was no primary key to reject a second record, so every job remained.</source>
-        <translation>두 번째 기록을 거절할 기본 키도 없어, 작업이 모두 남았습니다.</translation>
+        <source>A request may be delivered several times and still take effect exactly once. One run tests only the faults and the interleaving that occurred in it, so try the other kill points and a race too.</source>
+        <translation>요청이 여러 번 전달되더라도 효과는 정확히 한 번만 일어날 수 있습니다. 실행 한 번으로는 그 실행에서 일어난 장애와 실행 순서만 테스트하므로, 다른 종료 지점과 경쟁도 테스트해 보세요.</translation>
     </message>
     <message>
-        <source>The power was cut (simulated)</source>
-        <translation>전원이 차단되었습니다(시뮬레이션)</translation>
+        <source>Done once, with no record</source>
+        <translation>한 번 처리, 완료 기록 없음</translation>
     </message>
     <message>
-        <source>The relay crashed</source>
-        <translation>전달 프로세스가 비정상 종료되었습니다</translation>
+        <source>Without a record, the server cannot recognise a retry. A request is then done once only as long as no further attempt is processed.</source>
+        <translation>완료 기록이 없으면 서버는 재시도를 식별할 수 없습니다. 시도가 더 처리되지 않는 동안에만 요청이 한 번 처리된 상태로 남습니다.</translation>
     </message>
     <message>
-        <source>%1 got PAYLOAD_CONFLICT: the payment service had already seen its key with a different payload.</source>
-        <translation>%1에서는 PAYLOAD_CONFLICT를 받았습니다. 결제 서비스가 같은 키를 이미 다른 내용으로 받았기 때문입니다.</translation>
+        <source>Not done</source>
+        <translation>처리 안 됨</translation>
     </message>
     <message>
-        <source>Not tested: the chosen fault did not happen as planned</source>
-        <translation>테스트하지 못함: 선택한 장애가 의도대로 일어나지 않았습니다</translation>
+        <source>A request that leaves no effect and gets no success reply is not done, but it is not lost either: nothing was promised, and the client can send it again.</source>
+        <translation>효과도 없고 성공 응답도 받지 못한 요청은 처리되지 않았을 뿐 유실된 것은 아닙니다. 서버가 약속한 것이 없고, 클라이언트가 다시 보낼 수 있기 때문입니다.</translation>
+    </message>
+    <message>
+        <source>The database is corrupt</source>
+        <translation>데이터베이스 손상</translation>
+    </message>
+    <message>
+        <source>A database that fails SQLite’s integrity check cannot be trusted, so no request is judged. This can happen if only some of a commit’s writes reach the disk, or if another program damages the file.</source>
+        <translation>SQLite의 무결성 검사에 실패한 데이터베이스는 신뢰할 수 없으므로 어떤 요청도 판정하지 않습니다. 커밋의 쓰기 중 일부만 디스크에 반영되거나 다른 프로그램이 파일을 훼손하면 이렇게 될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Only partly done</source>
+        <translation>일부만 처리됨</translation>
+    </message>
+    <message>
+        <source>A request is half done if some of its effects and its record exist without the others.</source>
+        <translation>요청의 효과와 완료 기록 중 일부만 있고 나머지는 없으면 ‘한쪽만 남음’으로 판정합니다.</translation>
+    </message>
+    <message>
+        <source>A request ID that comes with a different payload is another request, not a retry. The server should reject it.</source>
+        <translation>요청 번호가 같아도 내용이 다르면 재시도가 아니라 다른 요청입니다. 서버는 이런 요청을 거절해야 합니다.</translation>
+    </message>
+    <message>
+        <source>A request is duplicated if it has one of its effects more than once: a job, an email or a charge.</source>
+        <translation>요청 하나의 효과(작업, 메일, 결제) 중 어느 하나라도 두 번 이상 일어나면 중복입니다.</translation>
+    </message>
+    <message>
+        <source>A request is lost if an effect is missing although the client received a success reply, if an older write replaced its value, or if its key is blocked for good.</source>
+        <translation>클라이언트가 성공 응답을 받았는데 효과가 없거나, 이전 쓰기가 값을 덮어썼거나, 키가 영구히 막힌 요청은 유실된 것입니다.</translation>
+    </message>
+    <message>
+        <source>No deduplication</source>
+        <translation>중복 제거 없음</translation>
+    </message>
+    <message>
+        <source>A client that gets no reply cannot tell whether its request took effect, so it retries. A server that does not look up the request ID before it acts treats every attempt as new work. To make the request idempotent, look up its ID first, and commit the effect and its record in one transaction.</source>
+        <translation>응답을 받지 못한 클라이언트는 요청이 반영되었는지 알 수 없으므로 재시도합니다. 처리하기 전에 요청 번호를 조회하지 않는 서버는 모든 시도를 새 요청으로 취급합니다. 요청을 멱등하게 만들려면 요청 번호를 먼저 조회하고, 효과와 완료 기록을 한 트랜잭션으로 커밋하세요.</translation>
+    </message>
+    <message>
+        <source>Work without a record</source>
+        <translation>완료 기록이 없는 작업</translation>
+    </message>
+    <message>
+        <source>A lookup can recognise only the requests that left a record. Work that was committed without one, for example by an older version of the server, looks as if it had never been done. Every version that handles requests must store the record together with the effect.</source>
+        <translation>조회로는 완료 기록을 남긴 요청만 식별할 수 있습니다. 이전 버전의 서버가 처리한 경우처럼 기록 없이 커밋된 작업은 처리한 적이 없는 것처럼 보입니다. 요청을 처리하는 모든 버전이 효과와 함께 완료 기록을 저장해야 합니다.</translation>
+    </message>
+    <message>
+        <source>The key is stored in another place</source>
+        <translation>다른 곳에 저장된 키</translation>
+    </message>
+    <message>
+        <source>Deduplication works only if every attempt looks for the idempotency key where the others store it. If one version of a server keeps its keys in memory or in a cache and another reads a table, neither sees the other’s work.</source>
+        <translation>중복 제거가 동작하려면 모든 시도가 같은 곳에 멱등성 키를 저장하고 조회해야 합니다. 서버의 한 버전은 키를 메모리나 캐시에 두고 다른 버전은 테이블을 읽는다면, 서로가 처리한 일을 알 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>A retry with a new request ID</source>
+        <translation>새 요청 번호로 보낸 재시도</translation>
+    </message>
+    <message>
+        <source>The request ID is the idempotency key: it is how the server tells a retry from a new request. A retry with another ID, even one that differs only in case, is processed again. The client must create the ID once and send it unchanged with every attempt.</source>
+        <translation>요청 번호는 멱등성 키입니다. 서버는 이것으로 재시도와 새 요청을 구별합니다. 대소문자만 다르더라도 번호가 다른 재시도는 다시 처리됩니다. 클라이언트는 번호를 한 번만 만들고 모든 시도에 그대로 보내야 합니다.</translation>
+    </message>
+    <message>
+        <source>The record was deleted</source>
+        <translation>삭제된 완료 기록</translation>
+    </message>
+    <message>
+        <source>A request is idempotent only while its record is retained. Once the record has been deleted or has expired, the server treats the same request ID as new. Keep records for longer than any client may retry, or reject requests that are older than the retention period.</source>
+        <translation>요청은 완료 기록이 보관되는 동안에만 멱등합니다. 기록이 삭제되거나 만료되면 서버는 같은 요청 번호를 새 요청으로 취급합니다. 클라이언트가 재시도할 수 있는 기간보다 기록을 오래 보관하거나, 보관 기간보다 오래된 요청을 거절하세요.</translation>
+    </message>
+    <message>
+        <source>A record that was not durable</source>
+        <translation>지속성이 없었던 완료 기록</translation>
+    </message>
+    <message>
+        <source>A commit that has not been synced exists only in the page cache, and a power cut can undo it. An email or a charge is not undone with it, so the effect remains while its record is gone, and the work is repeated. With synchronous=EXTRA, or FULL in WAL mode, a commit is durable when COMMIT returns.</source>
+        <translation>동기화하지 않은 커밋은 페이지 캐시에만 있으므로 전원이 끊기면 사라질 수 있습니다. 메일이나 결제는 함께 취소되지 않으므로, 효과는 남고 완료 기록만 사라져 같은 일이 반복됩니다. synchronous=EXTRA 또는 WAL 모드의 FULL에서는 COMMIT이 반환될 때 지속성이 보장됩니다.</translation>
+    </message>
+    <message>
+        <source>The cache lost its keys</source>
+        <translation>캐시에서 사라진 키</translation>
+    </message>
+    <message>
+        <source>A cache keeps its keys in memory and loses them when it restarts. The effects remain in the database, but nothing shows which requests made them. Store the idempotency key in the same database and transaction as the effect.</source>
+        <translation>캐시는 키를 메모리에 두므로 재시작하면 키가 사라집니다. 효과는 데이터베이스에 남지만 어느 요청의 효과인지는 알 수 없습니다. 멱등성 키는 효과와 같은 데이터베이스에, 같은 트랜잭션으로 저장하세요.</translation>
+    </message>
+    <message>
+        <source>Deduplication in memory</source>
+        <translation>메모리에 의존한 중복 제거</translation>
+    </message>
+    <message>
+        <source>Each process has its own memory, and loses it when it ends. A retry that reaches another worker, or the same worker after a restart, finds no key. Store the idempotency key in the database, in the same transaction as the effect.</source>
+        <translation>메모리는 프로세스마다 따로 있고 프로세스가 종료되면 사라집니다. 재시도가 다른 worker나 재시작한 worker에 도착하면 키를 찾지 못합니다. 멱등성 키는 효과와 같은 트랜잭션으로 데이터베이스에 저장하세요.</translation>
+    </message>
+    <message>
+        <source>A race condition</source>
+        <translation>경쟁 조건</translation>
+    </message>
+    <message>
+        <source>This is a check-then-act race: two processes both check whether the work is done before either has recorded it, so both do it. The check and the write must be atomic. Take the write lock before the lookup, or let a unique key reject the second write before its effect is committed.</source>
+        <translation>‘확인 후 행동’ 경쟁 조건입니다. 어느 쪽도 기록을 남기기 전에 두 프로세스가 처리 여부를 확인하므로, 둘 다 같은 일을 처리합니다. 확인과 쓰기는 원자적이어야 합니다. 조회하기 전에 쓰기 잠금을 얻거나, 효과가 커밋되기 전에 고유 키로 두 번째 쓰기를 거절하세요.</translation>
+    </message>
+    <message>
+        <source>A lease expired too early</source>
+        <translation>너무 일찍 만료된 임대</translation>
+    </message>
+    <message>
+        <source>A lease lets a retry take over a key whose holder seems to have crashed. If the holder is only slow, both attempts do the work. Fencing rejects the old holder’s commit, but it cannot undo an email or a charge, so those need an idempotency key of their own.</source>
+        <translation>임대를 쓰면 키를 예약한 시도가 비정상 종료된 것으로 보일 때 재시도가 그 키를 넘겨받을 수 있습니다. 그 시도가 느렸을 뿐이라면 두 시도가 모두 일을 처리합니다. 펜싱은 이전 시도의 커밋을 거절하지만 메일이나 결제를 취소하지는 못하므로, 여기에는 별도의 멱등성 키가 필요합니다.</translation>
+    </message>
+    <message>
+        <source>A crash between an effect and its record</source>
+        <translation>효과 발생 후 기록 전의 비정상 종료</translation>
+    </message>
+    <message>
+        <source>If an effect becomes permanent before its record, a crash between them leaves work that nothing remembers, and a retry repeats it: at-least-once. Two rows of one database can be committed atomically in one transaction. An email or a charge cannot join that transaction, so its receiver must deduplicate.</source>
+        <translation>효과가 완료 기록보다 먼저 확정되면, 그 사이에 비정상 종료될 때 기록 없는 효과가 남고 재시도가 이를 반복합니다(최소 한 번). 같은 데이터베이스의 두 행은 한 트랜잭션으로 원자적으로 커밋할 수 있습니다. 메일이나 결제는 그 트랜잭션에 넣을 수 없으므로 받는 쪽이 중복을 제거해야 합니다.</translation>
+    </message>
+    <message>
+        <source>An error between an effect and its record</source>
+        <translation>효과 발생 후 기록 전의 오류</translation>
+    </message>
+    <message>
+        <source>An error does not mean that nothing happened. A service can act and then fail to answer, and a statement can fail after an earlier one was committed. The effect then has no record, and a retry repeats it. Commit both in one transaction, and send an idempotency key with each external call.</source>
+        <translation>오류가 났다고 해서 아무 일도 일어나지 않은 것은 아닙니다. 서비스가 처리를 마치고도 응답하지 못할 수 있고, 앞의 SQL 문이 커밋된 뒤에 다음 문이 실패할 수도 있습니다. 그러면 효과만 있고 완료 기록은 없어 재시도가 효과를 반복합니다. 둘을 한 트랜잭션으로 커밋하고, 외부 호출마다 멱등성 키를 보내세요.</translation>
+    </message>
+    <message>
+        <source>A crash between the record and its effect</source>
+        <translation>기록 후 효과 발생 전의 비정상 종료</translation>
+    </message>
+    <message>
+        <source>If the record becomes permanent before its effect, a crash between them leaves a record of work that was never done. A retry finds the record and skips the work: at-most-once. Commit both in one transaction. For an external effect, record only the intent, as an outbox does, and mark it as done after the call.</source>
+        <translation>완료 기록이 효과보다 먼저 확정되면, 그 사이에 비정상 종료될 때 하지 않은 일의 기록이 남습니다. 재시도는 이 기록을 찾고 처리를 건너뜁니다(최대 한 번). 둘을 한 트랜잭션으로 커밋하세요. 외부 효과라면 아웃박스처럼 할 일만 기록해 두고, 호출한 뒤에 완료로 표시하세요.</translation>
+    </message>
+    <message>
+        <source>An error between the record and its effect</source>
+        <translation>기록 후 효과 발생 전의 오류</translation>
+    </message>
+    <message>
+        <source>If the record is committed before its effect, an error in between leaves a record of work that was never done. A retry finds the record and skips the work. Mark work as done only after it has succeeded.</source>
+        <translation>완료 기록을 효과보다 먼저 커밋하면, 그 사이에 오류가 날 때 하지 않은 일의 기록이 남습니다. 재시도는 이 기록을 찾고 처리를 건너뜁니다. 처리에 성공한 뒤에만 완료로 표시하세요.</translation>
+    </message>
+    <message>
+        <source>Success reported too early</source>
+        <translation>너무 일찍 보낸 성공 응답</translation>
+    </message>
+    <message>
+        <source>A success reply or an ack is a promise: whoever receives it stops retrying. If it is sent before the work is committed, anything that stops the worker afterwards loses the work. Commit first, then reply.</source>
+        <translation>성공 응답이나 ack는 약속입니다. 받은 쪽은 더 이상 재시도하지 않습니다. 커밋하기 전에 보내면, 그 뒤 어떤 이유로든 worker가 멈출 때 작업이 유실됩니다. 먼저 커밋하고 나서 응답하세요.</translation>
+    </message>
+    <message>
+        <source>A key that is stuck in progress</source>
+        <translation>‘처리 중’에 머무는 키</translation>
+    </message>
+    <message>
+        <source>Reserving the key keeps other attempts out while one does the work. If that attempt ends early, the record stays in progress, and retries get IN_PROGRESS. A lease lets a later attempt take over the key, provided that the client is still retrying when the lease expires.</source>
+        <translation>키를 예약하면 한 시도가 처리하는 동안 다른 시도가 끼어들지 못합니다. 그 시도가 도중에 끝나면 기록이 ‘처리 중’으로 남고, 재시도는 IN_PROGRESS를 받습니다. 임대를 쓰면 이후의 시도가 키를 넘겨받을 수 있습니다. 단, 임대가 만료될 때까지 클라이언트가 재시도하고 있어야 합니다.</translation>
+    </message>
+    <message>
+        <source>A commit that was not durable</source>
+        <translation>지속성이 없었던 커밋</translation>
+    </message>
+    <message>
+        <source>A commit that has not been synced exists only in the page cache. It survives a killed process, but a power cut can undo it, and a client that has its success reply does not retry. With synchronous=EXTRA, or FULL in WAL mode, a commit is durable when COMMIT returns.</source>
+        <translation>동기화하지 않은 커밋은 페이지 캐시에만 있습니다. 프로세스가 강제 종료되어도 남지만 전원이 끊기면 사라질 수 있고, 이미 성공 응답을 받은 클라이언트는 재시도하지 않습니다. synchronous=EXTRA 또는 WAL 모드의 FULL에서는 COMMIT이 반환될 때 지속성이 보장됩니다.</translation>
+    </message>
+    <message>
+        <source>An older write arrived late</source>
+        <translation>뒤늦게 도착한 이전 쓰기</translation>
+    </message>
+    <message>
+        <source>Setting a value is idempotent, but the order of writes still matters. A delayed or repeated older request can arrive after a newer one and overwrite its value. A version check rejects a write that is not based on the current value.</source>
+        <translation>값을 설정하는 연산은 멱등하지만 쓰기 순서는 여전히 중요합니다. 지연되거나 반복된 이전 요청이 새 요청보다 늦게 도착해 값을 덮어쓸 수 있습니다. 버전을 확인하면 현재 값을 기준으로 하지 않은 쓰기를 거절할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The payload was not compared</source>
+        <translation>요청 내용을 비교하지 않음</translation>
+    </message>
+    <message>
+        <source>A request ID that comes with a different payload is another request, not a retry. A lookup that compares only the ID replays the old result, so the new request is acknowledged but never carried out. Store the payload with the key, and reject a mismatch.</source>
+        <translation>요청 번호가 같아도 내용이 다르면 재시도가 아니라 다른 요청입니다. 번호만 비교하는 조회는 이전 결과를 그대로 반환하므로, 새 요청은 성공 응답을 받고도 처리되지 않습니다. 요청 내용을 키와 함께 저장하고, 내용이 다르면 거절하세요.</translation>
+    </message>
+    <message>
+        <source>A refund by reconciliation</source>
+        <translation>대사에 따른 환불</translation>
+    </message>
+    <message>
+        <source>Reconciliation compares the payment service’s charges with the records, and refunds each charge that has no record. If the record of a valid charge was deleted or never stored, that charge is refunded too. Keep records until their charges have been reconciled.</source>
+        <translation>대사는 결제 서비스의 결제를 완료 기록과 대조해 기록이 없는 결제를 환불합니다. 정상 결제라도 기록이 삭제되었거나 저장된 적이 없으면 함께 환불됩니다. 해당 결제의 대사가 끝날 때까지 완료 기록을 보관하세요.</translation>
+    </message>
+    <message>
+        <source>A message ID was reused</source>
+        <translation>재사용된 메시지 번호</translation>
+    </message>
+    <message>
+        <source>A power cut can undo an outbox row whose email has already been sent. The next message then gets the same row ID, and a receiver that deduplicates by ID discards it. Make the commit durable before the relay sends the message.</source>
+        <translation>전원이 끊기면 이미 메일을 발송한 아웃박스 행이 사라질 수 있습니다. 그러면 다음 메시지가 같은 행 번호를 받고, 번호로 중복을 제거하는 수신 측은 이 메시지를 버립니다. 전달 프로세스가 메시지를 보내기 전에 커밋의 지속성을 보장하세요.</translation>
+    </message>
+    <message>
+        <source>The steps skip an effect</source>
+        <translation>효과를 건너뛰는 단계 구성</translation>
+    </message>
+    <message>
+        <source>A design can lose work without any fault. It may have no step for the effect, or a lookup may find the record that the same attempt has just stored and skip the rest. Look up the request ID before writing anything.</source>
+        <translation>장애가 없어도 설계 때문에 효과가 유실될 수 있습니다. 효과를 내는 단계가 아예 없거나, 같은 시도가 방금 저장한 기록을 조회 단계가 찾아 나머지를 건너뛰는 경우입니다. 쓰기를 시작하기 전에 요청 번호를 조회하세요.</translation>
+    </message>
+    <message>
+        <source>Recorded before the call succeeded</source>
+        <translation>호출이 성공하기 전에 기록함</translation>
+    </message>
+    <message>
+        <source>If work is recorded as done before the external call, nothing repeats a call that fails or is never made. While the service is down, every such effect is lost, with or without a crash. Mark work as done only after the service has confirmed it.</source>
+        <translation>외부 호출 전에 완료로 기록하면, 호출이 실패하거나 아예 이루어지지 않아도 다시 호출하지 않습니다. 서비스가 중단된 동안에는 비정상 종료 여부와 관계없이 이런 효과가 모두 유실됩니다. 서비스가 성공을 확인해 준 뒤에만 완료로 표시하세요.</translation>
+    </message>
+    <message>
+        <source>Repaired afterwards</source>
+        <translation>사후 복구</translation>
+    </message>
+    <message>
+        <source>An effect was missing or duplicated until reconciliation or a manual retry corrected it. A correction compensates for the harm; it does not prevent it.</source>
+        <translation>효과가 누락되거나 중복되었다가 대사 또는 수동 재시도로 바로잡혔습니다. 사후 복구는 피해를 보상할 뿐 예방하지는 못합니다.</translation>
+    </message>
+    <message>
+        <source>Rows from an earlier run</source>
+        <translation>이전 실행이 남긴 행</translation>
+    </message>
+    <message>
+        <source>A job or email without a request ID cannot be traced to its request, so a matching one from an earlier run may be a duplicate. Empty the tables and run again.</source>
+        <translation>요청 번호가 없는 작업이나 메일은 어느 요청에서 생겼는지 알 수 없으므로, 이전 실행이 같은 내용을 남겼다면 중복일 수 있습니다. 테이블을 비우고 다시 실행하세요.</translation>
+    </message>
+    <message>
+        <source>Not finished</source>
+        <translation>미완료</translation>
+    </message>
+    <message>
+        <source>A delayed message or an email in the outbox can still change the outcome, so there is no final verdict yet.</source>
+        <translation>지연된 메시지나 아웃박스에 남은 메일 때문에 결과가 바뀔 수 있어, 아직 최종 판정을 내릴 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>The fault was not tested</source>
+        <translation>테스트하지 못한 장애</translation>
+    </message>
+    <message>
+        <source>A run tests a fault only if that fault hits an attempt that is doing the work. An attempt that finds its record, or fails earlier, may never reach the kill point.</source>
+        <translation>장애는 실제로 일을 처리하는 시도에서 일어나야 테스트됩니다. 완료 기록을 찾았거나 그 전에 실패한 시도는 종료 지점에 도달하지 않을 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Some kill points are untested</source>
+        <translation>일부 종료 지점은 테스트 안 됨</translation>
+    </message>
+    <message>
+        <source>Random kills test only the kill points that they hit. Let the traffic run for longer to test the others.</source>
+        <translation>무작위 강제 종료로는 실제로 종료가 일어난 지점만 테스트됩니다. 나머지 지점도 테스트하려면 트래픽을 더 오래 실행하세요.</translation>
+    </message>
+    <message>
+        <source>No result for the client</source>
+        <translation>결과를 받지 못한 클라이언트</translation>
+    </message>
+    <message>
+        <source>A client that gives up or is rejected has received no success reply, so nothing was promised to it. It cannot tell whether its request took effect, and must find out in another way.</source>
+        <translation>포기했거나 거절당한 클라이언트는 성공 응답을 받지 않았으므로 약속받은 것도 없습니다. 요청이 반영되었는지 알 수 없어 다른 방법으로 확인해야 합니다.</translation>
+    </message>
+    <message>
+        <source>No fault was tested</source>
+        <translation>테스트한 장애 없음</translation>
+    </message>
+    <message>
+        <source>Without a crash, a retry or a race, even an unsafe design does the work once. Choose a kill point and run again.</source>
+        <translation>비정상 종료도 재시도도 경쟁도 없으면 안전하지 않은 설계도 일을 한 번만 처리합니다. 종료 지점을 고르고 다시 실행하세요.</translation>
     </message>
 </context>
 <context>
@@ -15655,33 +15026,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     </message>
 </context>
 <context>
-    <name>retrylab::InterleavingView</name>
-    <message>
-        <source>worker %1</source>
-        <translation>worker %1</translation>
-    </message>
-    <message>
-        <source>relay</source>
-        <translation>전달 프로세스</translation>
-    </message>
-    <message>
-        <source>worker %1, client %2</source>
-        <translation>worker %1, 클라이언트 %2</translation>
-    </message>
-    <message>
-        <source>Interleaving, step by step</source>
-        <translation>실행 순서, 한 단계씩</translation>
-    </message>
-    <message>
-        <source>consumer %1</source>
-        <translation>소비자 %1</translation>
-    </message>
-    <message>
-        <source>consumer %1, queue %2</source>
-        <translation>소비자 %1, 큐 %2</translation>
-    </message>
-</context>
-<context>
     <name>retrylab::LabFiles</name>
     <message>
         <source>New lab file…</source>
@@ -15825,6 +15169,10 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>Paused.</source>
         <translation>일시 정지 중입니다.</translation>
+    </message>
+    <message>
+        <source>Viewing an earlier point. The rows shown are from before the cut.</source>
+        <translation>이전 시점을 보고 있습니다. 표시된 행은 전원 차단 전의 상태입니다.</translation>
     </message>
 </context>
 <context>
@@ -17026,6 +16374,21 @@ end</source>
     </message>
 </context>
 <context>
+    <name>retrylab::OverviewView</name>
+    <message>
+        <source>Press Run to see the clients, workers and database file here.</source>
+        <translation>‘실행’을 누르면 클라이언트, worker, 데이터베이스 파일이 여기에 나타납니다.</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>요청</translation>
+    </message>
+    <message>
+        <source>One cell for each request. Click one, or use the arrow keys, to see its trace. In traffic, the keys 1 to 9 kill a worker.</source>
+        <translation>한 칸이 요청 하나입니다. 칸을 클릭하거나 화살표 키로 고르면 그 요청의 트레이스가 보입니다. 트래픽에서는 1~9 키로 worker를 강제 종료합니다.</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::PageRouter</name>
     <message>
         <source>Lessons</source>
@@ -17461,12 +16824,12 @@ end</source>
         <translation>테이블 대신 스키마와 각 단계의 SQL을 표시합니다</translation>
     </message>
     <message>
-        <source>Timeline</source>
-        <translation>타임라인</translation>
+        <source>Trace</source>
+        <translation>트레이스</translation>
     </message>
     <message>
-        <source>Show the timeline instead of the tables</source>
-        <translation>테이블 대신 타임라인을 표시합니다</translation>
+        <source>Show the trace instead of the tables</source>
+        <translation>테이블 대신 트레이스를 보여 줍니다</translation>
     </message>
 </context>
 <context>
@@ -18305,8 +17668,8 @@ end</source>
         <translation>결과</translation>
     </message>
     <message>
-        <source>Drag the slider to step through the run.</source>
-        <translation>슬라이더를 움직여 실행을 한 단계씩 살펴보세요.</translation>
+        <source>Click a row to rewind to it.</source>
+        <translation>줄을 클릭하면 그 시점으로 되감습니다.</translation>
     </message>
 </context>
 <context>
@@ -19670,16 +19033,8 @@ end</source>
         <translation>단계별 과정</translation>
     </message>
     <message>
-        <source>The shortest recorded run with this outcome, with one column per worker.</source>
-        <translation>이 결과가 나온 가장 짧은 실행의 기록입니다. worker마다 열이 하나씩 있습니다.</translation>
-    </message>
-    <message>
         <source>Replay step by step</source>
         <translation>한 단계씩 다시 보기</translation>
-    </message>
-    <message>
-        <source>Time runs downwards. Box: transaction. Padlock and thick border: write lock held. Hatching: waiting.</source>
-        <translation>시간은 아래로 흐릅니다. 상자: 트랜잭션. 자물쇠와 굵은 테두리: 쓰기 잠금 보유. 빗금: 대기.</translation>
     </message>
     <message>
         <source>Copy the schedule for retrylab run race DESIGN --schedule. Use the same design and settings.</source>
@@ -19888,10 +19243,6 @@ end</source>
 <context>
     <name>retrylab::TimelinePanel</name>
     <message>
-        <source>%1 of %2</source>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
         <source>Back to the live run</source>
         <translation>현재 실행으로 돌아가기</translation>
     </message>
@@ -19932,10 +19283,6 @@ end</source>
         <translation>비교</translation>
     </message>
     <message>
-        <source>The messages and steps of the run, in order from left to right</source>
-        <translation>실행 중의 메시지와 단계를 왼쪽부터 순서대로 보여 줍니다</translation>
-    </message>
-    <message>
         <source>Step forward</source>
         <translation>한 단계 앞으로</translation>
     </message>
@@ -19971,40 +19318,51 @@ end</source>
         <source>Show when the first attempts and the retries were sent</source>
         <translation>첫 시도와 재시도를 보낸 시각을 보여 줍니다</translation>
     </message>
+    <message>
+        <source>The messages and steps of the run, in order from top to bottom</source>
+        <translation>실행의 메시지와 단계를 위에서 아래로 순서대로 보여 줍니다</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::TimelineView</name>
-    <message>
-        <source>What happened</source>
-        <translation>실행 과정</translation>
-    </message>
-    <message>
-        <source>%1 ms after the start, lab clock %2 ms</source>
-        <translation>시작 후 %1 ms, 실험 시계 %2 ms</translation>
-    </message>
     <message>
         <source>Before the run.</source>
         <translation>실행하기 전입니다.</translation>
     </message>
     <message>
-        <source>Press Run to see the clients, workers and database file here.</source>
-        <translation>‘실행’을 누르면 클라이언트, worker, 데이터베이스 파일이 여기에 나타납니다.</translation>
+        <source>Lab time: %1</source>
+        <translation>실험 시계: %1</translation>
     </message>
     <message>
-        <source>A message in flight. Click to drop, duplicate or delay it.</source>
-        <translation>전송 중인 메시지입니다. 클릭하면 유실, 중복 또는 지연시킬 수 있습니다.</translation>
+        <source>Click to drop, duplicate or delay this message.</source>
+        <translation>클릭하면 이 메시지를 유실, 복제 또는 지연시킬 수 있습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::TraceView</name>
+    <message>
+        <source>1 row above</source>
+        <translation>위에 1줄</translation>
     </message>
     <message>
-        <source>Fold</source>
-        <translation>접기</translation>
+        <source>%L1 rows above</source>
+        <translation>위에 %L1줄</translation>
     </message>
     <message>
-        <source>Show only the steps that matter most</source>
-        <translation>가장 중요한 단계만 표시합니다</translation>
+        <source>1 row below</source>
+        <translation>아래에 1줄</translation>
     </message>
     <message>
-        <source>The events in order, not to scale. Click one to show that point in every panel. With many requests, click one, or use Up and Down, to see its steps. In traffic, the keys 1 to 9 kill a worker.</source>
-        <translation>이벤트를 순서대로 보여 주며, 간격은 실제 시간과 다릅니다. 이벤트를 클릭하면 모든 패널이 그 시점을 보여 줍니다. 요청이 많을 때는 요청을 클릭하거나 위·아래 화살표를 누르면 처리 단계를 볼 수 있습니다. 트래픽에서는 1~9 키로 worker를 강제 종료합니다.</translation>
+        <source>%L1 rows below</source>
+        <translation>아래에 %L1줄</translation>
+    </message>
+    <message>
+        <source>Trace</source>
+        <translation>트레이스</translation>
+    </message>
+    <message>
+        <source>Everything that happened to the request, from top to bottom. Click a row, or use Up and Down, to rewind the tables to it. Enter marks the table rows that its attempt wrote.</source>
+        <translation>요청에 일어난 모든 일을 위에서 아래로 보여 줍니다. 줄을 클릭하거나 위아래 화살표 키를 누르면 테이블을 그 시점으로 되감습니다. Enter 키를 누르면 그 시도가 쓴 테이블 행을 표시합니다.</translation>
     </message>
 </context>
 <context>
@@ -20051,6 +19409,10 @@ end</source>
     <message>
         <source>Line %1: %2.</source>
         <translation>%1행: %2.</translation>
+    </message>
+    <message>
+        <source>killed before line %1</source>
+        <translation>%1행 직전에 강제 종료됨</translation>
     </message>
 </context>
 <context>
@@ -20257,12 +19619,12 @@ end</source>
         <translation>이유</translation>
     </message>
     <message>
-        <source>Explains whether the retry was safe and why, based on the run up to this point.</source>
-        <translation>이 시점까지의 실행을 바탕으로 재시도가 안전했는지와 그 이유를 설명합니다.</translation>
+        <source>Explains the outcome of the selected request, and its cause if one is known.</source>
+        <translation>선택한 요청의 결과를 설명하고, 원인이 확인되었으면 원인도 설명합니다.</translation>
     </message>
     <message>
-        <source>Go to this event (Enter)</source>
-        <translation>이 이벤트로 이동(Enter)</translation>
+        <source>Open the lesson on this topic</source>
+        <translation>이 주제의 수업 열기</translation>
     </message>
 </context>
 <context>
