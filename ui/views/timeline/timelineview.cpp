@@ -204,11 +204,12 @@ void TimelineView::refresh() const
     m_model.update();
     const bool hasTrace = m_given || m_picture.hasTrace(), hadFocus = m_trace->hasFocus();
     const bool hasEnded = m_given ? m_given->hasEnded : m_model.hasEnded() && (!m_picture.hidesLaterRows || position() == m_eventCount);
-    m_overview->setVisible(!m_given && m_picture.hasOverview());
+    const bool keepsFocus = hadFocus && m_eventCount == 0; // Until the first event of a new run.
+    m_overview->setVisible(!m_given && !keepsFocus && m_picture.hasOverview());
     m_overview->refresh();
-    if (hadFocus && !hasTrace)
+    if (hadFocus && !hasTrace && !keepsFocus)
         m_overview->setFocus();
-    m_trace->setVisible(hasTrace);
+    m_trace->setVisible(hasTrace || keepsFocus);
     m_trace->setPosition(position());
     m_trace->setTrace(m_given    ? m_given->trace
                       : hasTrace ? m_picture.trace()
