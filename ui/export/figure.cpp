@@ -19,6 +19,7 @@
 #include "pages/retention/retentionband.h"
 #include "support/i18n/contexts.h"
 #include "trace/runtracebuilder.h"
+#include "trace/tracecaptions.h"
 #include "views/guarantees/guaranteeview.h"
 #include "views/steps/fileoptrack.h"
 #include "views/steps/railview.h"
@@ -47,6 +48,18 @@ constexpr int kSlideTableRows = 6, kTrafficTableRows = 6;
 constexpr std::array kParts{FigurePart::KillPointResults, FigurePart::Chaos, FigurePart::Periods, FigurePart::Rail, FigurePart::Inside, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix,
                             FigurePart::Why, FigurePart::Order, FigurePart::Endings, FigurePart::Layers,
                             FigurePart::Grid, FigurePart::Levels, FigurePart::Verdict, FigurePart::Guarantees};
+
+/// "worker 1: PID 4711 · worker 2: PID 4712", since a trace names processes only by their numbers.
+QString processIdsText(const Experiment &experiment, const QList<Event> &events)
+{
+    constexpr qsizetype maxProcesses = 12;
+    QMap<int, QString> processes;
+    for (const Event &event : events) {
+        if (event.worker >= 0 && event.pid > 0)
+            processes[event.worker] = QStringLiteral("%1: PID %2").arg(processName(experiment, event)).arg(event.pid);
+    }
+    return abridgedList(processes.values(), maxProcesses, u" · ");
+}
 
 bool hasPageBreaks(const PlacedBlocks &blocks)
 {
@@ -305,8 +318,11 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
             track->setKill(FileOpTrack::Place{*place.step(), *place.fileOp()});
         add(std::make_unique<PanelBlock>(m_look, std::move(track)));
     }
-    if (parts.contains(FigurePart::Timeline) && !content.showsComparison())
+    if (parts.contains(FigurePart::Timeline) && !content.showsComparison()) {
         add(TimelineBlock::of(m_look, run, content));
+        if (!options.masked)
+            add(std::make_unique<TextBlock>(m_look, processIdsText(run.experiment, run.events.mid(0, count)), TextBlock::Rank::Caption));
+    }
     if (parts.contains(FigurePart::Tables) && !content.showsComparison())
         addTables(moment, request);
     if (parts.contains(FigurePart::Matrix))
@@ -348,6 +364,10 @@ void Figure::addTwoRuns(const FigureContent &content, const QList<FigurePart> &p
                                               std::array{headlineOf(shown[0].latest()).whole(), headlineOf(shown[1].latest()).whole()}));
     }
     for (int number : {0, 1}) {
+        if (const Timeline &run = shown[std::size_t(number)]; parts.contains(FigurePart::Timeline) && !isMasked) {
+            const QString ids = TraceAlignment::nameOf(number) + QStringLiteral(": ") + processIdsText(run.experiment(), run.events());
+            add(std::make_unique<TextBlock>(m_look, ids, TextBlock::Rank::Caption));
+        }
         if (parts.contains(FigurePart::Tables)) {
             add(std::make_unique<TextBlock>(m_look, TraceAlignment::nameOf(number) + QStringLiteral(": ") + shown[std::size_t(number)].experiment().design.title(),
                                             TextBlock::Rank::Heading));

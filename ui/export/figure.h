@@ -55,6 +55,7 @@ public:
     Figure(std::unique_ptr<FigureBlock> block, qreal width, Scheme scheme);
 
     QSizeF size() const { return m_size; }
+    QColor paper() const { return m_look.colors().base; }
     const QString &title() const { return m_title; }
     const QString &caption() const { return m_caption; }
     void paint(QPainter &painter) const;

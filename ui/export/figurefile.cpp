@@ -64,9 +64,15 @@ Result<> checkPages(const Document &document, const std::function<QString(qsizet
 Document pagedDocumentOf(const Figure &figure)
 {
     Document document{figure.title(), {0, 0}, {}, figure.userTexts()};
-    for (const Figure &page : figure.pages()) {
+    const QList<Figure> pages = figure.pages();
+    for (const Figure &page : pages)
         document.pageSize = document.pageSize.expandedTo(page.size());
-        document.pages << [page](QPainter &painter) { page.paint(painter); };
+    for (const Figure &page : pages) {
+        document.pages << [page, size = document.pageSize](QPainter &painter) {
+            if (page.size() != size)
+                painter.fillRect(QRectF({}, size), page.paper());
+            page.paint(painter);
+        };
     }
     return document;
 }

@@ -36,6 +36,12 @@ Figure figureOfPair(const SideBySide &pair, bool mayHaveTables)
     return {pair.figureContent(), options};
 }
 
+bool isRewoundTrace(const QWidget *part)
+{
+    const auto *diagram = qobject_cast<const TimelineView *>(part);
+    return diagram && diagram->position() < diagram->eventCount();
+}
+
 std::optional<Figure> figureOfParts(const QList<QWidget *> &parts, const FigureOptions &options)
 {
     const FigureLook look(options.scheme);
@@ -48,7 +54,7 @@ std::optional<Figure> figureOfParts(const QList<QWidget *> &parts, const FigureO
         if (auto block = makeShownBlock(look, *part))
             (qobject_cast<TablePanel *>(part) ? tables : blocks).push_back(std::move(block));
         if (const auto *diagram = qobject_cast<const TimelineView *>(part);
-            diagram && diagram->position() < diagram->eventCount()) {
+            isRewoundTrace(diagram)) {
             const QString note = FigureText::tr("The run is rewound to event %L1 of %L2.")
                                      .arg(diagram->position())
                                      .arg(diagram->eventCount());
@@ -80,7 +86,9 @@ std::optional<Figure> figureOfPage(const QWidget &window)
     }
     FigureOptions options = copyOptionsFor(window);
     const QList<HeadlineBar *> bars = window.findChildren<HeadlineBar *>();
-    if (const auto bar = std::ranges::find_if(bars, &QWidget::isVisible); bar != bars.end()) {
+    const auto bar = std::ranges::find_if(bars, &QWidget::isVisible);
+    // Unless it is a question, the headline is about the run's latest state, which a rewound picture does not show.
+    if (bar != bars.end() && ((*bar)->isAsking() || std::ranges::none_of(parts, isRewoundTrace))) {
         std::tie(options.title, options.caption) = (*bar)->lines();
         if ((*bar)->isAsking() || !(*bar)->headline().verdict) // Then the second line is about the window.
             options.caption.clear();

@@ -9,6 +9,7 @@
 #include "views/durability/levelgridview.h"
 #include "views/tables/tablepanel.h"
 #include "views/timeline/timelineview.h"
+#include "views/trace/traceview.h"
 #include "widgets/printing.h"
 
 #include <QAbstractButton>
@@ -112,6 +113,16 @@ QList<int> copiedRows(const QAbstractItemView &view, int limit)
     return rows;
 }
 
+std::unique_ptr<FigureBlock> makeShownTimelineBlock(const FigureLook &look, const TimelineView &diagram)
+{
+    const auto overview = [&diagram](const SceneFont &font, const SceneOptions &options) {
+        return diagram.figureOverview(font, options.size.width());
+    };
+    auto block = std::make_unique<TimelineBlock>(look, overview, diagram.figureTrace());
+    block->setState(diagram.traceView().state());
+    return block;
+}
+
 std::unique_ptr<FigureBlock> makeShownTableBlock(const FigureLook &look, const TablePanel &panel)
 {
     if (panel.isCollapsed())
@@ -128,12 +139,7 @@ std::unique_ptr<FigureBlock> makeShownTableBlock(const FigureLook &look, const T
 std::unique_ptr<FigureBlock> makeShownBlock(const FigureLook &look, QWidget &part)
 {
     if (const auto *diagram = qobject_cast<const TimelineView *>(&part))
-        return std::make_unique<TimelineBlock>(
-            look,
-            [diagram](const SceneFont &font, const SceneOptions &options) {
-                return diagram->figureOverview(font, options.size.width());
-            },
-            diagram->figureTrace());
+        return makeShownTimelineBlock(look, *diagram);
     if (const auto *layers = qobject_cast<const LayersView *>(&part))
         return makeLayersBlock(look, layers->layers());
     if (const auto *levels = qobject_cast<const LevelGridView *>(&part))

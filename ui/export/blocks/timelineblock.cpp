@@ -15,6 +15,7 @@ namespace retrylab {
 namespace {
 
 constexpr qreal kMinOverviewWidth = 28; ///< In lines of text.
+constexpr qreal kCaptionColumnWidth = 26; ///< Beside thin lanes, in units of the font size.
 constexpr qreal kPrintedPitch = 1.55;
 // A pair that is wider would be printed below 7 pt, and one that is higher would not fit on a page. In pixels.
 constexpr qreal kMaxPairWidth = 756, kMaxPairHeight = 800;
@@ -57,9 +58,12 @@ void TimelineBlock::setFirstDifference(int event)
     m_state.differingRow = m_trace ? m_trace->firstRowFrom(event) : -1;
 }
 
-qreal TimelineBlock::wideWidth() const
+qreal TimelineBlock::legibleWidth() const
 {
-    return m_trace ? TraceLayout::wideWidth(m_trace->lanes, m_traceFont) : wantedWidth();
+    if (!m_trace)
+        return wantedWidth();
+    const qreal withThinLanes = (kCaptionColumnWidth + qreal(m_trace->lanes.size())) * m_traceFont.size();
+    return std::min(withThinLanes, TraceLayout::wideWidth(m_trace->lanes, m_traceFont));
 }
 
 qreal TimelineBlock::wantedWidth() const
@@ -136,7 +140,7 @@ ComparisonBlock::ComparisonBlock(const FigureLook &look, const TraceAlignment &a
 
 qreal ComparisonBlock::sideBySideWidth() const
 {
-    return 2 * std::max(m_runs[0]->wideWidth(), m_runs[1]->wideWidth()) + m_gap;
+    return 2 * std::max(m_runs[0]->legibleWidth(), m_runs[1]->legibleWidth()) + m_gap;
 }
 
 qreal ComparisonBlock::wantedWidth() const
@@ -154,7 +158,7 @@ void ComparisonBlock::setMinTextScale(qreal scale)
 
 qreal ComparisonBlock::heightFor(qreal width)
 {
-    // A slide is wide and low, so thin lanes side by side serve it better than wide ones on two slides.
+    // A slide is wide and low, so wrapped captions side by side serve it better than two slides.
     const bool hasRoom = width >= sideBySideWidth() || (m_wantedHeight > 0 && width > 2 * m_wantedHeight);
     if (const qreal height = hasRoom ? place(width, false) : 0; hasRoom && height <= (m_wantedHeight > 0 ? m_wantedHeight : kMaxPairHeight))
         return height;
@@ -167,16 +171,18 @@ qreal ComparisonBlock::place(qreal width, bool isStacked)
     const qreal own = isStacked ? width : (width - m_gap) / 2;
     PlacedBlock &sentence = m_parts.back();
     const qreal sentenceHeight = sentence.block->heightFor(width);
+    const auto gapAbove = [this](std::size_t part) { return part % kPartsOfRun == kPartsOfRun - 1 ? m_gap / 3 : 0; };
     qreal y = 0;
     if (isStacked) {
         for (std::size_t i = 0; i < 2 * kPartsOfRun; ++i) {
             m_parts[i].block->setWantedHeight(0);
-            m_parts[i].area = {0, y + (i == kPartsOfRun ? m_gap : 0), own, m_parts[i].block->heightFor(own)};
+            m_parts[i].area = {0, y + (i == kPartsOfRun ? m_gap : gapAbove(i)), own, m_parts[i].block->heightFor(own)};
             m_parts[i].staysWithPrevious = i % kPartsOfRun > 0;
             y = m_parts[i].area.bottom();
         }
     }
     for (std::size_t i = 0; !isStacked && i < kPartsOfRun; ++i) {
+        y += gapAbove(i);
         qreal bottom = y;
         for (const std::size_t side : {0U, 1U}) {
             PlacedBlock &part = m_parts[side * kPartsOfRun + i];

@@ -24,10 +24,11 @@ public:
     static std::unique_ptr<TimelineBlock> of(const FigureLook &look, const Recording &run, const FigureContent &content);
 
     bool hasTrace() const { return m_trace.has_value(); }
+    void setState(const TraceState &state) { m_state = state; }
     /// Marks the first row with this event or a later one.
     void setFirstDifference(int event);
-    /// The width from which each caption stands beside its lane.
-    qreal wideWidth() const;
+    /// The least width at which few captions wrap.
+    qreal legibleWidth() const;
 
     qreal heightFor(qreal width) override;
     qreal wantedWidth() const override;

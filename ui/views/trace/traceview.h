@@ -31,6 +31,7 @@ public:
     void setToolTips(std::function<QString(const TraceRow &)> toolTips) { m_toolTips = std::move(toolTips); }
 
     const RunTrace &trace() const { return m_trace; }
+    const TraceState &state() const { return m_state; }
     const TraceLayout &traceLayout() const;
     /// The first row in view, and the index after the last.
     std::pair<int, int> visibleRows() const;
