@@ -10,9 +10,12 @@
 #include "model/experiment/clientmode.h"
 #include "pages/crash/presentation/runlist.h"
 #include "pages/crash/presentation/sidebyside.h"
+#include "ui/export/pairwords.h"
 #include "ui/window/windowtest.h"
 #include "views/explanation/headlinebar.h"
+#include "views/timeline/overviewview.h"
 #include "views/timeline/timelineview.h"
+#include "views/trace/traceview.h"
 
 #include <QClipboard>
 #include <QLineEdit>
@@ -181,7 +184,7 @@ private Q_SLOTS:
     void copiesPicturesTablesAndText()
     {
         runWith(u"effect-first");
-        const QImage page = pressCopy(&diagram());
+        const QImage page = pressCopy(&diagram().traceView());
         QCOMPARE(qRound(page.dotsPerMeterX() * 0.0254), 300);
         QVERIFY(page.width() > 1500 && page.width() <= 1890 && !copied().hasText());
         QCOMPARE(m_window->statusBar()->currentMessage(), "Picture copied.");
@@ -214,7 +217,7 @@ private Q_SLOTS:
         QVERIFY(copied().text().contains("\trid\t") && !copied().hasImage());
         rightClick(jobs->viewport(), 2);
         QVERIFY(QGuiApplication::clipboard()->image().height() >= page.height() && !copied().hasText());
-        QCOMPARE(rightClick(&diagram()).size(), 1);
+        QCOMPARE(rightClick(diagram().traceView().viewport()).size(), 1);
         QVERIFY(copied().hasImage() && !copied().hasText());
     }
 
@@ -247,7 +250,7 @@ private Q_SLOTS:
         fullSpeed();
         press("run");
         settle();
-        QVERIFY(std::ranges::any_of(diagram().scene().anchors, &SceneAnchor::isFold));
+        QVERIFY(!diagram().traceView().hiddenRowsText().isEmpty());
         const auto isLookup = [](const Event &event) { return event.kind == EventKind::StepDone && event.step == 0; };
         const QStringList words = copiedWords("race");
         // The step diagram has one more.
@@ -274,7 +277,8 @@ private Q_SLOTS:
         copiedWords("selected");
         find<QSlider>("rewind")->setValue(int(m_window->view().playback().crashPosition()));
         const QString text = copiedWords("crash").join(u' ');
-        QVERIFY2(text.contains("killed") && !text.contains("duplicate") && !text.contains("1, 2") && text.contains("rewound"),
+        QVERIFY2(text.contains("killed") && !text.contains("duplicate") && !text.contains("twice") && !text.contains("worker 2") &&
+                     text.contains("rewound"),
                  qPrintable(text));
     }
 
@@ -338,7 +342,7 @@ private Q_SLOTS:
         QCOMPARE(find<RunList>()->current()->recording.experiment, cut);
         m_window->showPage(MainWindow::Page::Lab);
         const QString text = copiedWords("inside-commit").join(u' ');
-        QVERIFY2(text.contains("interrupted") && text.contains("recovery: journal restores"), qPrintable(text));
+        QVERIFY2(text.contains("power cut (simulated) inside COMMIT") && text.contains("the journal restores"), qPrintable(text));
     }
 
     void cellsStayText()
@@ -366,8 +370,8 @@ private Q_SLOTS:
         QCOMPARE(overview.parts().contains(FigurePart::Verdict), isTraffic);
         QVERIFY(!isTraffic || Figure(overview, {}).size().height() < 130 * 96 / 25.4);
         QVERIFY(!diagram().pickRequest(1000));
-        for (const Qt::Key key : {Qt::Key_Down, Qt::Key_Down, Qt::Key_Return})
-            QTest::keyClick(&diagram(), key);
+        for (const Qt::Key key : {Qt::Key_Up, Qt::Key_Up, Qt::Key_Up, Qt::Key_Up, Qt::Key_Down, Qt::Key_Return})
+            QTest::keyClick(&diagram().overview(), key);
         QCOMPARE(m_window->view().figureContent().request, 1);
         QVERIFY(figureImage(Figure(m_window->view().figureContent(), {}), 1) != figureImage(Figure(overview, {}), 1));
 
@@ -375,6 +379,26 @@ private Q_SLOTS:
         reopenLecture();
         QCOMPARE(figureContentOf(*find<RunList>()->current()).request, 1);
         present([this] { return diagram().openedRequest() == 1; });
+    }
+
+    void eachHeadingOfACopiedPairIsAboveItsOwnTrace()
+    {
+        runWith(u"effect-first");
+        QTRY_COMPARE(nextStep(), "Try the fix");
+        click<QPushButton>("nextStep");
+        QTRY_COMPARE(now().experiment().design.id, "one-commit");
+        settle();
+        click<QPushButton>("comparePrevious");
+
+        QWidget &second = *lecture().comparison()->findChildren<TimelineView *>().constLast();
+        for (const std::optional<Figure> &figure : {figureOfPage(*m_window), figureOfPart(second)}) {
+            QVERIFY(figure);
+            const PairWords words(*figure);
+            QCOMPARE(words.counts("killed"), (QList<qsizetype>{1, 1}));
+            QCOMPARE(words.counts("a duplicate"), (QList<qsizetype>{1, 0}));
+            QCOMPARE(words.counts("BEGIN IMMEDIATE"), (QList<qsizetype>{0, 2}));
+        }
+        copiedWords("pair");
     }
 
     void keepsTheComparison()

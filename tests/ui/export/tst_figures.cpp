@@ -4,9 +4,12 @@
 #include "export/textprobe.h"
 #include "pages/retention/retentionband.h"
 #include "storage/durability/workload.h"
+#include "support/files/atomicwrite.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
+#include "trace/runtracebuilder.h"
+#include "ui/export/pairwords.h"
 #include "views/search/searchsession.h"
 #include "views/tables/rowsmodel.h"
 
@@ -269,7 +272,7 @@ private Q_SLOTS:
         FigureOptions withOutcomes = options();
         withOutcomes.parts = {FigurePart::Rail, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix};
         const QStringList words = wordsOf(Figure(m_contents["relay killed"], withOutcomes));
-        for (const char *word : {"✕ kill here", "relay 1, 2", "outbox", "mails", "1 · 1  ×2 duplicate, emails: 2"})
+        for (const char *word : {"✕ kill here", "relay", "killed", "before UPDATE outbox", "2 emails", "outbox", "mails", "1 · 1  ×2 duplicate, emails: 2"})
             QVERIFY2(words.contains(QString::fromUtf8(word)), word);
         QVERIFY(wordsOf(Figure(m_contents["payment"], options())).contains("charges"));
     }
@@ -283,10 +286,51 @@ private Q_SLOTS:
         QCOMPARE(words.count(divergence), 1);
         QCOMPARE(words.count("killed"), 2);
         QCOMPARE(words.count("id"), 2); // One jobs table each. The word "jobs" also occurs in the steps.
-        QVERIFY(words.contains("worker 1, 2") && words.contains("1 request, 2 jobs: done twice. The lookup found no record, so the job was repeated."));
+        QCOMPARE(words.count("to worker 2"), 2);
+        const QString text = words.join(u' ').simplified();
+        QVERIFY2(text.contains("1 request, 2 jobs: done twice. Cause: a crash between an effect and its record."), qPrintable(text));
         content.columns = *content.clock->divergence();
         const QStringList before = wordsOf(Figure(content, options()));
         QVERIFY(before.contains("Identical so far") && !before.contains(divergence) && !before.contains("killed"));
+    }
+
+    void eachHeadingOfAPairIsAboveItsOwnTrace()
+    {
+        const FigureContent pair = twoRuns(killed(u"effect-first", "before-insert-record"), killed(u"one-commit", "before-commit"));
+        for (const FigurePreset preset : {FigurePreset::Page, FigurePreset::Slide, FigurePreset::Column}) {
+            FigureOptions chosen = options(Scheme::Light, figurePresetWidthMm(preset));
+            chosen.isSlide = preset == FigurePreset::Slide;
+            chosen.parts = {FigurePart::Timeline};
+            const PairWords words(Figure(pair, chosen));
+            QCOMPARE(words.isSideBySide(), preset != FigurePreset::Column);
+            QCOMPARE(words.counts("killed"), (QList<qsizetype>{1, 1}));
+            QCOMPARE(words.counts("a duplicate"), (QList<qsizetype>{1, 0}));
+            QCOMPARE(words.counts("BEGIN IMMEDIATE"), (QList<qsizetype>{0, 2}));
+        }
+    }
+
+    void aLongTraceContinuesOnPagesOfTheSamePaper()
+    {
+        Experiment race = killed(u"one-commit", "before-commit");
+        race.clients = race.workers = 4;
+        race.sharedRequest = true;
+        const Figure figure(contentOf(race), options(Scheme::Dark));
+        const QList<Figure> pages = figure.pages();
+        QVERIFY(pages.size() > 1);
+        QStringList words;
+        for (const Figure &page : pages) {
+            QVERIFY(page.size().height() <= FigureOptions::pageHeightMm * kPixelsPerMm + 1);
+            words += wordsOf(page);
+        }
+        for (const QString &word : QStringList{"killed", "BEGIN IMMEDIATE", "COMMIT", "payload", "Caption"})
+            QCOMPARE(words.count(word), wordsOf(figure).count(word));
+
+        const QTemporaryDir folder;
+        const QString path = folder.filePath("long.pdf"), last = QString::number(pages.size());
+        QVERIFY(writeWhole(path, *figureData(figure, u"pdf", 1)));
+        QCOMPARE(runProgram("pdftoppm", {"-r", "20", "-f", last, "-png", "-singlefile", path, path}).code, 0);
+        const QImage image(path + ".png");
+        QVERIFY(image.pixelColor(image.width() / 2, image.height() - 3).lightness() < 100);
     }
 
     void hiddenColumnsAreLeftOut()
@@ -528,6 +572,8 @@ private Q_SLOTS:
         FigureOptions unmasked = options();
         unmasked.masked = false;
         QVERIFY(*figureData(Figure(before, unmasked), u"svg", 1) != *figureData(Figure(again, unmasked), u"svg", 1));
+        const QString killedProcess = QString("worker 1: PID %1 · worker 2: PID ").arg(endOf(*again.run).kill()->pid);
+        QCOMPARE(wordsOf(Figure(again, unmasked)).filter(killedProcess).size(), 1);
     }
 
     void theExplanationIsOfTheSelectedRequest()
@@ -539,7 +585,49 @@ private Q_SLOTS:
         FigureOptions why = options();
         why.parts = {FigurePart::Why};
         const QString text = wordsOf(Figure(content, why)).join(u' ');
-        QVERIFY2(text.contains("Client 2") && !text.contains("Client 3"), qPrintable(text));
+        QVERIFY2(text.contains("client 2") && !text.contains("client 3"), qPrintable(text));
+    }
+
+    void theExplanationHasTheCauseAndOnlyTheRowsThatShowIt()
+    {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath("why.pdf");
+        const auto textOfPart = [&path](const QString &design, const QString &killPoint) {
+            const FigureCommandResult ended =
+                runFigure({"check", design, "--kill", killPoint, "--parts", "why", "--lang", "en", "--caption", "", "-o", path});
+            return ended.code == 0 ? runProgram("pdftotext", {"-layout", path, "-"}).out.simplified() : ended.errors;
+        };
+        const QString harm = textOfPart("effect-first", "before-insert-record");
+        QVERIFY2(harm.contains("A crash between an effect and its record If an effect becomes permanent"), qPrintable(harm));
+        QCOMPARE(harm.section("Only the rows that show the harm: ", 1),
+                 "client worker database INSERT jobs job 1 without its record 1 job, 0 records killed before INSERT requests "
+                 "SELECT requests no record so it looks new INSERT jobs job 2 a duplicate 2 jobs, 0 records");
+
+        const QString safe = textOfPart("one-commit", "before-commit");
+        QVERIFY2(safe.contains("No effect was duplicated or lost") && !safe.contains("Only the rows") && !safe.contains("INSERT"),
+                 qPrintable(safe));
+    }
+
+    void theScheduleIsItsTrace()
+    {
+        const FigureContent &content = m_contents["schedules"];
+        FigureOptions chosen;
+        chosen.parts = {*figurePartFromId(u"schedule")};
+        const QStringList words = wordsOf(Figure(content, chosen));
+        const RunTrace trace = buildTrace(content.schedule->recording);
+        QVERIFY(trace.rows.size() >= 10 && words.contains("client 1") && words.contains("client 2"));
+        qsizetype at = -1;
+        for (const TraceRow &row : trace.rows) {
+            at = words.indexOf(row.caption, at + 1);
+            QVERIFY2(at >= 0, qPrintable(row.caption));
+        }
+
+        const QTemporaryDir folder;
+        const QString path = folder.filePath("schedule.pdf");
+        QCOMPARE(runFigure({"schedules", "effect-first", "--parts", "schedule", "--lang", "en", "-o", path}).errors, "");
+        const QString text = runProgram("pdftotext", {"-layout", path, "-"}).out.simplified();
+        QVERIFY2(text.count("so it looks new") == 2 && text.contains("a duplicate") && !text.contains("Possible outcomes"),
+                 qPrintable(text));
     }
 
     void onlyThePartsAskedFor()

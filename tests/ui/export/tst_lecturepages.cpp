@@ -163,8 +163,10 @@ private Q_SLOTS:
     void tablesShowTheMomentAskedAbout()
     {
         const SavedRun step = *std::ranges::find(m_chapter, QString("effect-only"), &SavedRun::scenario);
-        for (const QString &text : {textOf(lectureSlides({step}, Scheme::Light), 1), textOf(lectureAnswerKey({step}))})
-            QVERIFY2(text.contains("rightafterthecrash") && text.contains("result(writtenby)norows") && text.count("norows") == 1,
+        // Beside a trace, a table has only its SQL columns.
+        for (const auto &[text, lastColumn] : {std::pair(textOf(lectureSlides({step}, Scheme::Light), 1), QString("result")),
+                                               std::pair(textOf(lectureAnswerKey({step})), QString("result(writtenby)"))})
+            QVERIFY2(text.contains("rightafterthecrash") && text.contains(lastColumn + "norows") && text.count("norows") == 1,
                      qPrintable(text));
     }
 
@@ -233,7 +235,7 @@ private Q_SLOTS:
         for (const QString &text :
              {textOf(lectureSlides({pair, traffic}, Scheme::Light)), textOf(lectureAnswerKey({pair, traffic}))})
             QVERIFY2(text.contains("Firstdifference") && text.contains("order-13"), qPrintable(text));
-        const QString handout = lectureHandout({pair, traffic}, [](qsizetype, NotesFigure) { return QString("a.png"); });
+        const QString handout = lectureHandout({pair, traffic}, [](qsizetype, NotesFigure) { return QStringList{"a.png"}; });
         for (const char *table : {"Rows in jobs: 2", "Rows in jobs: 1", "Rows in jobs (this request): 3"})
             QVERIFY2(handout.contains(table), table);
     }

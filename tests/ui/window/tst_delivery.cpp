@@ -1,11 +1,12 @@
 #include "model/history/safety.h"
 #include "pages/crash/labview.h"
+#include "ui/window/showntrace.h"
 #include "ui/window/windowtest.h"
-#include "views/timeline/timelineview.h"
 
 #include <QComboBox>
 #include <QLabel>
 #include <QPushButton>
+#include <QScrollBar>
 
 using namespace retrylab;
 
@@ -15,6 +16,8 @@ class TestDelivery : public QObject, private WindowTest
     Q_OBJECT
 
     QString headline() const { return label("headlineText"); }
+    TraceView &trace() const { return showntrace::view(m_window->view()); }
+    QString currentRow() const { return showntrace::currentRow(m_window->view()); }
     void run()
     {
         fullSpeed();
@@ -61,9 +64,10 @@ private Q_SLOTS:
         chooseDesign(u"one-commit");
         run();
         QVERIFY(!find<QPushButton>("loseMessage")->isVisible());
-        goBackTo(true);
+        trace().verticalScrollBar()->triggerAction(QAbstractSlider::SliderToMaximum);
+        QTest::mouseClick(trace().viewport(), Qt::LeftButton, {}, trace().rowRect(trace().itemCount() - 1).center().toPoint());
         click<QPushButton>("loseMessage");
-        QTRY_COMPARE(headline(), "The reply was lost. The client got nothing.");
+        QTRY_COMPARE(currentRow(), "worker 2: NEW: job 1, lost");
         press("run");
         settle();
         QCOMPARE(headline(), "1 request, 1 job: done once.");
@@ -76,16 +80,16 @@ private Q_SLOTS:
         open();
         chooseDesign(u"one-commit");
         run();
-        auto *timeline = find<TimelineView>();
-        timeline->setFocus();
+        trace().setFocus();
         const auto *lose = find<QPushButton>("loseMessage");
-        for (int i = 0; i < 100 && !lose->isVisible(); ++i)
-            QTest::keyClick(timeline, Qt::Key_Left);
+        QTest::keyClick(&trace(), Qt::Key_Home);
+        for (int i = 0; i < 100 && !currentRow().contains("NEW"); ++i)
+            QTest::keyClick(&trace(), Qt::Key_Down);
         for (int i = 0; i < 100 && !lose->hasFocus(); ++i)
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
         QVERIFY(lose->hasFocus() && lose->accessibleDescription().contains("Reply"));
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Space);
-        QTRY_COMPARE(headline(), "The reply was lost. The client got nothing.");
+        QTRY_COMPARE(currentRow(), "worker 2: NEW: job 1, lost");
     }
 
     /// It comes after the client has its answer.
@@ -96,14 +100,15 @@ private Q_SLOTS:
         run();
         goBackTo(false);
         click<QPushButton>("holdMessage");
-        QTRY_COMPARE(headline(), "The request is delayed. The server has not seen it.");
+        QTRY_COMPARE(currentRow(), "client: request-7, attempt 2, delayed in the network");
         QVERIFY(!find<QPushButton>("holdMessage")->isEnabled());
         press("run");
         settle();
         QCOMPARE(now().counts(), (Counts{1, 1}));
         QTRY_VERIFY(find<QPushButton>("letMessageArrive")->isVisible());
         click<QPushButton>("letMessageArrive");
-        QTRY_COMPARE(headline(), "A request arrived after its client got a reply.");
+        QTRY_VERIFY2(currentRow().startsWith("client: request-7, attempt 2, reaches worker"), qPrintable(currentRow()));
+        QVERIFY(trace().itemText(trace().currentItem() - 1).endsWith("NEW: job 1"));
         press("run");
         settle();
         QCOMPARE(countsByShell(file()), "1,1");
@@ -132,10 +137,10 @@ private Q_SLOTS:
         run();
         rewindToFirstRequest();
         click<QPushButton>("loseMessage");
-        QTRY_COMPARE(headline(), "The request was lost. The server never saw it.");
+        QTRY_COMPARE(currentRow(), "client: request-7, lost");
         run();
         QCOMPARE(headline(), "Not tested: the kill point was not hit.");
-        QCOMPARE(label("whyTitle"), "Not tested: the chosen fault did not happen as planned");
+        QCOMPARE(label("whyTitle"), "The fault was not tested");
     }
 
     void aDelayedRequestIsPendingUntilItIsHandled()
@@ -143,9 +148,10 @@ private Q_SLOTS:
         runWithoutKill(u"effect-only");
         goBackTo(false);
         click<QPushButton>("holdMessage");
-        QTRY_COMPARE(headline(), "The request is delayed. The server has not seen it.");
+        QTRY_COMPARE(currentRow(), "client: request-7, delayed in the network");
         run();
-        QCOMPARE(label("whyTitle"), "Not finished: a message is still pending");
+        QCOMPARE(label("whyTitle"), "Not finished");
+        QVERIFY2(headlineDetail().contains("A message is still delayed"), qPrintable(headlineDetail()));
         QTRY_VERIFY(find<QPushButton>("letMessageArrive")->isVisible());
         click<QPushButton>("letMessageArrive");
         QTRY_COMPARE(label("whyTitle"), "The run is in progress");

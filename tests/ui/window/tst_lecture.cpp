@@ -1,6 +1,7 @@
 #include "export/runfile/runfile.h"
 #include "pages/break/breakview.h"
 #include "pages/crash/presentation/runlist.h"
+#include "ui/window/showntrace.h"
 #include "ui/window/windowtest.h"
 #include "views/explanation/headlinebar.h"
 
@@ -53,7 +54,9 @@ class TestLecture : public QObject, private WindowTest
         QDropEvent event({50, 50}, Qt::CopyAction, &data, Qt::LeftButton, {});
         QApplication::sendEvent(m_window.get(), &event);
     }
-    QString headline() const { return label("headlineText"); }
+    /// Empty while a presented step has its sentence instead.
+    QString headline() const { return find<QLabel>("headlineText")->isVisible() ? label("headlineText") : QString(); }
+    QStringList traceRows() const { return showntrace::rows(m_window->view()); }
     QString rows() const { return column("jobs", 1).join(u'|') + u'/' + column("requests", 2).join(u'|'); }
 
 private Q_SLOTS:
@@ -94,7 +97,8 @@ private Q_SLOTS:
         clickGap(2);
         QCOMPARE(headline(), said);
         QVERIFY(m_window->view().presenter().stepBack());
-        QVERIFY(headline() != said);
+        QCOMPARE(headline(), said);
+        QVERIFY2(headlineDetail().startsWith("Viewing an earlier point"), qPrintable(headlineDetail()));
         click<QToolButton>("closeRuns");
         QCOMPARE(m_window->view().experiment().design.id, "one-commit");
         QCOMPARE(now().experiment().design.id, "one-commit");
@@ -135,14 +139,14 @@ private Q_SLOTS:
         const auto tellUntil = [this](const QString &end) {
             QVERIFY(headline() != end); // It begins, and gives nothing away.
             for (int i = 0; i < 60 && headline() != end; ++i) {
-                const QString before = headline();
+                QVERIFY(find<QWidget>("caption")->isVisible() || label("caption").isEmpty());
+                const QStringList before = traceRows() << headline();
                 key(Qt::Key_PageDown);
-                QVERIFY(headline() != before); // Each press tells something.
+                QVERIFY2((traceRows() << headline()) != before, qPrintable(before.join(u'\n'))); // Each press shows something.
             }
             QCOMPARE(headline(), end);
         };
         tellUntil(once);
-        QVERIFY(find<QWidget>("caption")->isVisible());
         key(Qt::Key_PageDown);
         QVERIFY(label("caption").isEmpty());
         QCOMPARE(find<QToolButton>("lecturePlace")->text(), "2 of 2");
@@ -150,8 +154,9 @@ private Q_SLOTS:
         key(Qt::Key_PageDown);
         QCOMPARE(headline(), twice);
         QCOMPARE(m_window->session().timeline().events().size(), events); // Nothing began by itself.
+        const QStringList whole = traceRows();
         key(Qt::Key_PageUp);
-        QVERIFY(headline() != twice);
+        QVERIFY(headline() != twice && traceRows().size() < whole.size());
         key(Qt::Key_Space); // Another run in between; then the same one again, from its beginning.
         settle();
         click<QPushButton>("backToLecture");

@@ -1,9 +1,9 @@
 #include "pages/crash/state/playbackmodel.h"
 #include "pages/retention/retentionband.h"
 #include "ui/window/pagestest.h"
+#include "ui/window/showntrace.h"
 #include "views/explanation/headlinebar.h"
 #include "views/tables/tablepanel.h"
-#include "views/timeline/timelineview.h"
 
 #include <QHeaderView>
 #include <QSignalSpy>
@@ -15,6 +15,8 @@ class TestLiveTables : public QObject, PagesTest
     Q_OBJECT
 
     TablePanel *panel(const char *table) const { return qobject_cast<TablePanel *>(find<QTableView>(table)->parentWidget()); }
+    QStringList traceRows() const { return showntrace::rows(m_window->view()); }
+
     void run(QStringView design, const char *killPoint, int clients = 1)
     {
         Experiment experiment = LabTest::experiment(design, QString::fromLatin1(killPoint));
@@ -108,31 +110,35 @@ private Q_SLOTS:
     {
         run(u"effect-first", "before-insert-record", 3);
         auto *diagram = m_window->view().findChild<TimelineView *>();
-        const QImage plain = diagram->grab().toImage();
+        QVERIFY(traceRows().constFirst().startsWith("client 3: "));
         clickRow("jobs", 0);
-        QVERIFY(diagram->grab().toImage() != plain);
+        QVERIFY(traceRows().constFirst().startsWith("client 1: "));
         diagram->pickRequest(1); // tst_timelineview clicks for this.
         QCOMPARE(panel("jobs")->highlightedRows().size(), 2);
         QCOMPARE(panel("requests")->highlightedRows().size(), 1);
         QVERIFY(!find<QTableView>("jobs")->selectionModel()->hasSelection());
         QVERIFY(column("jobs", 4).value(1).contains("client 2"));
-        QVERIFY2(label("whyTitle").contains("An effect was duplicated") && !label("why").contains("Client 3"),
-                 qPrintable(label("why")));
+        QCOMPARE(label("whyTitle"), "A crash between an effect and its record");
+        QCOMPARE(label("verdict"), "×2 duplicate");
+        QVERIFY2(headlineDetail().contains("from client 2") && !headlineDetail().contains("client 3"), qPrintable(headlineDetail()));
         const QList<Event> events = m_window->session().timeline().events();
         const Event kill = *std::ranges::find_if(
             events, [](const Event &one) { return one.kind == EventKind::Killed && one.client == 1; });
         QVERIFY(kill.worker != now().kill()->worker);
-        QVERIFY(label("why").contains("Client 2's attempt 1 · killed before INSERT requests"));
+        const auto killRowOf = [](int worker) { return QString("worker %1: killed, before INSERT requests").arg(worker + 1); };
+        QCOMPARE(traceRows().filter("killed"), QStringList{killRowOf(kill.worker)});
+        QVERIFY(traceRows().constFirst().startsWith("client 2: "));
         openPanel("showStorage");
         QVERIFY(m_window->view().findChild<QWidget *>("layers")->accessibleName().contains("the last kill (client 3)"));
         trigger("watchDeath");
-        QTRY_VERIFY(label("headlineText").startsWith("Client 2: The server crashed"));
+        QTRY_COMPARE(showntrace::currentRow(m_window->view()), killRowOf(kill.worker));
         QSignalSpy moments(m_window->view().findChild<PlaybackModel *>(), &PlaybackModel::momentChanged);
         find<QSlider>("rewind")->setValue(find<QSlider>("rewind")->value() + 6); // Another client's worker is acting.
         QCOMPARE(moments.constLast().at(1).toInt(), kill.worker);
         find<QSlider>("rewind")->setValue(find<QSlider>("rewind")->maximum());
-        QTest::keyClick(diagram, Qt::Key_Escape);
-        QVERIFY(label("why").contains("Client 3's attempt 1 · killed") && label("why").contains("For client 3's request:"));
+        QTest::keyClick(&diagram->traceView(), Qt::Key_Escape);
+        QCOMPARE(traceRows().filter("killed"), QStringList{killRowOf(now().kill()->worker)});
+        QVERIFY2(headlineDetail().contains("from client 3"), qPrintable(headlineDetail()));
     }
 
     void bothRowsOfADuplicateAreInView()
@@ -172,7 +178,7 @@ private Q_SLOTS:
     {
         run(u"queue-done-last", "after-commit");
         QCOMPARE(column("jobs", 4), (QStringList{"delivery 1", "delivery 2"}));
-        QVERIFY2(label("why").contains("killed before ack"), qPrintable(label("why")));
+        QCOMPARE(traceRows().filter("killed"), QStringList{"consumer 1: killed, before ack"});
         QCOMPARE(subjectHistory(),
                  (QStringList{"request-7: waiting in the queue", "request-7: delivered, no ack yet",
                               "request-7: no ack, so it will be redelivered", "request-7: redelivered, no ack yet",
@@ -208,27 +214,28 @@ private Q_SLOTS:
             slider->setValue(position);
             counts << QStringLiteral("%1,%2").arg(rows("jobs")).arg(rows("requests"));
             const auto [title, detail] = slider->parent()->findChild<HeadlineBar *>()->lines();
-            QVERIFY2(!title.contains("2 jobs") || rows("jobs") == 2, qPrintable(title));
-            QCOMPARE(detail.contains("Jobs: 2, records: 1."), position == slider->maximum());
+            QVERIFY2(title.contains("2 jobs") && detail.contains("Jobs: 2, records: 1."), qPrintable(title + detail));
         }
         counts.removeDuplicates();
         QCOMPARE(counts, (QStringList{"0,0", "1,1", "1,0", "2,1"}));
     }
 
-    void aRewoundRetentionRunDoesNotShowItsResult()
+    void aRewoundRetentionRunHighlightsItsHarmOnlyOnceItHasHappened()
     {
         turnTo(MainWindow::Page::Retention);
         auto *slider = find<QSlider>("retentionRewind");
         QTRY_VERIFY(slider->maximum() > 0);
-        const auto *band = slider->parent()->findChild<RetentionBand *>();
-        const auto *title = slider->parent()->findChild<QLabel *>("whyTitle");
+        const QWidget &page = *slider->parentWidget();
+        const auto *band = page.findChild<RetentionBand *>();
+        const auto *jobs = page.findChild<QTableView *>("jobs")->model();
         for (int position = 0; position <= slider->maximum(); ++position) {
             slider->setValue(position);
-            const bool isAtEnd = position == slider->maximum();
-            QCOMPARE(title->text().contains("duplicated"), isAtEnd);
-            QCOMPARE(band->itemText(band->currentItem()).contains("duplicate"), isAtEnd);
-            QVERIFY(!title->text().contains("Nothing has been run"));
+            const bool hasDuplicate = jobs->index(1, 0).data().toString() == u"×2";
+            QCOMPARE(showntrace::rows(page).filter("the key is gone").size(), hasDuplicate ? 1 : 0);
+            QCOMPARE(page.findChild<QLabel *>("whyTitle")->text(), "The record was deleted");
+            QVERIFY(band->itemText(band->currentItem()).contains("duplicate"));
         }
+        QCOMPARE(jobs->index(1, 0).data().toString(), "×2");
     }
 
     void animationsCanBeSwitchedOffForGood()

@@ -48,7 +48,8 @@ private Q_SLOTS:
         QCOMPARE(column("charges", 0).last(), QStringLiteral("↩"));
         QCOMPARE(now().verdict(), Verdict::Once);
         QTRY_VERIFY(!find<QPushButton>("reconcile")->isEnabled());
-        QCOMPARE(label("whyTitle"), "Reconciliation had to repair it");
+        QCOMPARE(label("whyTitle"), "Repaired afterwards");
+        QCOMPARE(headlineDetail(), "Reconciliation had to correct the charges.");
         QVERIFY(find<QLabel>("countsAfterRetry")->text().startsWith("↩"));
         QVERIFY(!explain(now()).paragraphs.join(u' ').contains("exactly once"));
         QVERIFY(labelOf(now()).endsWith("↩ repaired"));

@@ -1,12 +1,12 @@
 #include "narration/eventtext.h"
 #include "pages/break/searchoutcomelist.h"
+#include "pages/break/storypanel.h"
 #include "pages/crash/tablecolumn.h"
 #include "ui/window/pagestest.h"
+#include "ui/window/showntrace.h"
 #include "views/durability/layersview.h"
-#include "views/explanation/interleavingview.h"
-#include "views/explanation/storypanel.h"
 #include "views/explanation/whypanel.h"
-#include "views/timeline/timelineview.h"
+#include "views/timeline/overviewview.h"
 #include "widgets/style.h"
 #include "window/appearance.h"
 #include "window/pages.h"
@@ -197,14 +197,13 @@ private Q_SLOTS:
         QTRY_VERIFY(find<SearchOutcomeList>("endings")->count() > 0 && canRunPage());
         chooseIn("builtDesign", findDesign(u"queue-done-last")->title());
         press("run");
-        const auto *trace = page()->findChild<InterleavingView *>();
         QTRY_COMPARE(find<SearchOutcomeList>("endings")->count(), 3);
         QCOMPARE(find<SearchOutcomeList>("endings")->chosen()->verdict, Verdict::Duplicate);
         QCOMPARE(page()->findChild<QLabel *>("headlineText")->text(), "This design can duplicate an effect.");
         find<SearchOutcomeList>("endings")->setCurrentRow(1);
-        QVERIFY(trace->accessibleDescription().contains("queue 1 redelivers"));
-        const QString text = trace->accessibleDescription();
-        QVERIFY2(text.contains("consumer 2, queue 1: ack") && !text.contains("client") && !text.contains("reply"),
+        const QString text = showntrace::rows(*page()).join(u'\n');
+        QVERIFY2(text.contains("queue: request-7, delivery 2, to consumer 2"), qPrintable(text));
+        QVERIFY2(text.contains("consumer 2: ack") && !text.contains("client") && !text.contains("reply"),
                  qPrintable(text));
     }
 
@@ -232,7 +231,7 @@ private Q_SLOTS:
         runClients(10);
         QTRY_VERIFY2(visibleRows("jobs") >= 6 && visibleRows("requests") >= 6, qPrintable(QString::number(visibleRows("jobs"))));
         const auto isCell = [](const SceneShape &shape) { return shape.source.row >= 0; };
-        const Scene &scene = m_window->view().findChild<TimelineView *>()->scene();
+        const Scene &scene = m_window->view().findChild<TimelineView *>()->overview().scene();
         QCOMPARE(std::ranges::count_if(scene.shapes, isCell), 10);
         QVERIFY(!pageScrolls());
         if (qEnvironmentVariableIsSet("RETRYLAB_PICTURES"))
@@ -279,7 +278,7 @@ private Q_SLOTS:
         openWindow({1366, 768});
         turnTo(MainWindow::Page::Break);
         const auto *text = page()->findChild<WhyPanel *>()->findChild<QTextEdit *>();
-        QTRY_VERIFY(text->toPlainText().contains("was processed 2 times"));
+        QTRY_VERIFY(text->toPlainText().startsWith("If an effect becomes permanent before its record"));
         QVERIFY(text->isVisible() && page()->findChild<StoryPanel *>()->isVisible());
         chooseIn("builtDesign", findDesign(u"one-commit")->title());
         QTRY_VERIFY(text->toPlainText().startsWith("Kills:"));
@@ -287,7 +286,7 @@ private Q_SLOTS:
         savePicture("break-before");
     }
 
-    void eventsNameWorkersAsTheirLanesDo()
+    void eventsNameWorkersAsTheTraceDoes()
     {
         openWindow({1366, 768});
         fullSpeed();
@@ -295,7 +294,9 @@ private Q_SLOTS:
         QStringList sentences;
         for (const Event &event : m_window->session().timeline().events())
             sentences << describe(event, now().experiment());
-        QVERIFY(m_window->view().findChild<TimelineView *>()->scene().texts().contains("worker 1, 2"));
+        const QStringList rows = showntrace::rows(m_window->view());
+        QVERIFY2(rows.contains("worker 1: killed, before INSERT requests") && rows.constLast().startsWith("worker 2: NEW"),
+                 qPrintable(rows.join(u'\n')));
         QVERIFY(sentences.contains("Worker 2, next step: reply."));
         const QString killed = QStringLiteral("Worker 1 (PID %1) was killed").arg(now().kill()->pid);
         QCOMPARE(sentences.filter(killed).size(), 1);

@@ -1,9 +1,10 @@
 #include "pages/commit/levelsview.h"
 #include "pages/crash/labview.h"
+#include "pages/lessons/lessonpage.h"
 #include "ui/window/pagestest.h"
+#include "ui/window/showntrace.h"
 #include "views/steps/fileopstrip.h"
 #include "views/steps/fileoptrack.h"
-#include "views/timeline/timelineview.h"
 #include "window/help/helpwindow.h"
 
 #include <QAbstractButton>
@@ -57,7 +58,8 @@ private Q_SLOTS:
         QCOMPARE(kill->counts, Counts());
         QCOMPARE(now().verdict(), Verdict::Once);
         QCOMPARE(countsByShell(file()), "1,1");
-        QVERIFY(label("why").contains("Recovery steps: restore database pages"));
+        const QString row = showntrace::rows(m_window->view()).filter("killed").join(u'\n');
+        QVERIFY2(row.contains("inside COMMIT") && row.contains("the journal restores") && row.endsWith("rolled back"), qPrintable(row));
         QCOMPARE(column("matrix", 1).join(u'|'), matrix); // Its rows are the places between the steps.
     }
 
@@ -86,7 +88,7 @@ private Q_SLOTS:
         QVERIFY(now().kill()->op >= 0);
     }
 
-    /// With large text nothing makes the window outgrow a small screen, and the timeline keeps a worker's lane in sight.
+    /// With large text nothing makes the window outgrow a small screen, and the trace keeps some rows in view.
     void largeTextStaysOnTheScreen()
     {
         for (const char *language : {"en", "ko"}) {
@@ -110,10 +112,11 @@ private Q_SLOTS:
                 QCoreApplication::processEvents();
                 QCOMPARE(m_window->size(), QSize(1366, 768));
             }
-            const auto *timeline = find<TimelineView>();
+            const TraceView &trace = showntrace::view(m_window->view());
             const auto isInSight = [&] { // Its room grows once the page has become longer than the screen.
-                const Scene &scene = timeline->scene();
-                return !scene.shapes.isEmpty() && scene.scale >= 1 && scene.pixelSize().height() <= timeline->height();
+                const auto [first, end] = trace.visibleRows();
+                return end - first >= 3 && trace.traceLayout().font().size() >= m_window->fontInfo().pixelSize() &&
+                       QRectF(trace.viewport()->rect()).contains(trace.rowRect(end - 1));
             };
             QTRY_VERIFY(isInSight());
             for (int i = 0; i < 5; ++i)
@@ -207,6 +210,38 @@ private Q_SLOTS:
         QCOMPARE(powerCut()->findChild<QComboBox *>("journal")->currentText(), "WAL");
         QVERIFY(powerCut()->findChild<QComboBox *>("synchronous")->currentText().startsWith("NORMAL"));
         QTRY_VERIFY(powerCut()->findChild<QListWidget *>("cutOutcomes")->count() > 1);
+    }
+
+    void theExplanationLinksToItsLesson()
+    {
+        qputenv("XDG_DATA_HOME", m_folder->path().toUtf8()); // Lesson progress is saved there.
+        openWindow({1366, 768});
+        fullSpeed();
+        // The first link builds the lessons page, and the second finds it with another lesson.
+        for (const auto &[design, point, lesson] : {std::tuple(u"effect-first", "before-insert-record", "07-effect-only"),
+                                                    std::tuple(u"record-first", "before-insert-job", "08-record-first")}) {
+            turnTo(MainWindow::Page::Lab);
+            m_window->view().setExperiment(LabTest::experiment(design, point));
+            const quint64 before = now().fold();
+            press("run");
+            QTRY_VERIFY(now().fold() != before);
+            settle();
+            openPanel("showExplanation");
+            auto *link = m_window->view().findChild<QLabel *>("whyLesson");
+            QTRY_VERIFY(link->isVisible());
+            QTest::mouseClick(link, Qt::LeftButton, {}, {link->height(), link->height() / 2});
+            QCOMPARE(tabs()->currentIndex(), int(MainWindow::Page::Lessons));
+            QTRY_VERIFY(find<LessonPage>()->lesson());
+            QTRY_COMPARE(find<LessonPage>()->lesson()->id, lesson);
+        }
+
+        turnTo(MainWindow::Page::Lab);
+        const auto *link = m_window->view().findChild<QLabel *>("whyLesson");
+        m_window->setPresenting(true);
+        openPanel("showExplanation");
+        const bool isExplained = m_window->view().findChild<QTextEdit *>("why")->isVisible(), isLinked = link->isVisible();
+        m_window->setPresenting(false);
+        QVERIFY(isExplained && !isLinked);
     }
 
     void helpIsReached()

@@ -62,9 +62,18 @@ class TestPresenting : public QObject, private WindowTest
         m_window->appearance().setAnimated(false);
         fullSpeed();
     }
+    /// A presented step shows its buttons after that.
+    void moveMouse() const
+    {
+        for (const int x : {1, 2}) // Qt drops a move to the position that the mouse already has.
+            QTest::mouseMove(m_window->windowHandle(), {x, 1});
+        finishLayout();
+    }
+
     /// Two clicks: the button, then the entry of its menu.
     void clickEntry(const char *button, const std::function<QAction *(QMenu &)> &entry)
     {
+        moveMouse();
         QMenu *menu = find<QToolButton>(button)->menu();
         QTimer::singleShot(0, menu, [menu, entry] {
             clickInMenu(*menu, entry(*menu));
@@ -531,6 +540,7 @@ private Q_SLOTS:
         QVERIFY(pressThroughRun(cut.conclusion()) > 0);
         savePicture("lecture-before-levels");
         const auto *grid = find<LevelGridView>();
+        moveMouse();
         click<QToolButton>("compareLevelsInLecture");
         QVERIFY(grid->isVisible());
         QTRY_VERIFY(grid->itemCount() > 0);
@@ -809,8 +819,8 @@ private Q_SLOTS:
         click<QPushButton>("predict2");
         bool hasShownInterim = false;
         for (int presses = 0; presses < 30 && m_window->view().playback().hasUnrevealed(); ++presses) {
-            QVERIFY2(!headlineDetail().contains("predicted") && !headline().contains("done once"), qPrintable(headline()));
-            if (headlineDetail().startsWith("So far") && !std::exchange(hasShownInterim, true))
+            QVERIFY2(!find<HeadlineBar>()->isVisible() && !find<QLabel>("slideSettings")->isVisible(), qPrintable(headline()));
+            if (m_window->view().playback().timeline().latest().hasEnded() && !std::exchange(hasShownInterim, true))
                 savePicture("interim");
             key(Qt::Key_PageDown);
         }

@@ -1,13 +1,13 @@
 #include "pages/break/searchoutcomelist.h"
 #include "pages/lessons/lessonpage.h"
 #include "pages/retention/retentionband.h"
+#include "ui/window/showntrace.h"
 #include "ui/window/windowtest.h"
 #include "views/durability/levelgridview.h"
 #include "views/questions/questionbox.h"
 #include "views/steps/fileopstrip.h"
 #include "views/steps/fileoptrack.h"
 #include "views/steps/raileditor.h"
-#include "views/timeline/timelineview.h"
 #include "widgets/plaincombo.h"
 #include "window/help/manualview.h"
 #include "window/messagebar.h"
@@ -173,7 +173,8 @@ private Q_SLOTS:
         click<QPushButton>("predict2");
         settle();
         QTRY_COMPARE(timesSpoken("done twice"), 1);
-        QVERIFY2(timesSpoken("crashed between two commits") <= 1, qPrintable(s_spoken.join(u'\n')));
+        QVERIFY2(timesSpoken("So far: 1 job, 0 records") <= 1 && s_spoken.constLast().contains("done twice"),
+                 qPrintable(s_spoken.join(u'\n')));
     }
 
     void aSweepAndTheGridAreHeard()
@@ -301,7 +302,7 @@ private Q_SLOTS:
         press("run");
         settle();
         hearPlaces(find<RailView>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right, Qt::Key_Delete});
-        hearPlaces(find<TimelineView>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right, Qt::Key_End});
+        hearPlaces(&showntrace::view(m_window->view()), {Qt::Key_Home, Qt::Key_Down, Qt::Key_Down, Qt::Key_End});
         hearPlaces(find<QSlider>("rewind"), {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right});
         if (!find<FileOpTrack>()->isVisible())
             QTest::mouseClick(find<FileOpStrip>()->findChild<QToolButton *>(), Qt::LeftButton);
@@ -318,14 +319,51 @@ private Q_SLOTS:
         hearPlaces(find<RailEditor>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right});
     }
 
-    /// A run moves the slider, the timeline and the rail: their words would drown what the run says.
+    void aTraceIsReadRowByRow()
+    {
+        openWindow({1366, 768});
+        fullSpeed();
+        press("run");
+        settle();
+        // Each row, and the number of rows in jobs after it. The cursor reaches the harm at the second job.
+        const QList<std::pair<QString, int>> expected{
+            {"client: request-7, to worker 1", 0},
+            {"worker 1: SELECT requests, no record", 0},
+            {"worker 1: INSERT jobs, job 1 → 1 job, 0 records", 1},
+            {"worker 1: killed, before INSERT requests", 1},
+            {"client: no reply: timeout after 300 ms, waits 100 ms", 1},
+            {"client: request-7, attempt 2, to worker 2", 1},
+            {"worker 2: SELECT requests, no record", 1},
+            {"worker 2: INSERT jobs, job 2, a duplicate → 2 jobs, 0 records", 2},
+            {"worker 2: INSERT requests → 2 jobs, 1 record", 2},
+            {"worker 2: NEW: job 2", 2},
+        };
+        TraceView &trace = showntrace::view(m_window->view());
+        const QAccessibleInterface *list = QAccessible::queryAccessibleInterface(&trace);
+        QCOMPARE(list->role(), QAccessible::List);
+        QCOMPARE(list->text(QAccessible::Name), "Trace");
+        QCOMPARE(list->childCount(), expected.size());
+
+        reach(&trace);
+        QTRY_COMPARE(s_places, QStringList{expected.constLast().first});
+        for (int row = 0; row < expected.size(); ++row) {
+            s_places.clear();
+            QTest::keyClick(&trace, row == 0 ? Qt::Key_Home : Qt::Key_Down);
+            QTRY_COMPARE(s_places, QStringList{expected[row].first});
+            QVERIFY(list->focusChild() == list->child(row) && list->child(row)->state().selected);
+            QCOMPARE(column("jobs", 1).size(), expected[row].second);
+        }
+        QCOMPARE(list->child(2)->text(QAccessible::Name), "worker 1: INSERT jobs, job 1, without its record → 1 job, 0 records");
+    }
+
+    /// A run moves the slider, the trace and the rail: their words would drown what the run says.
     void runLeavesPlacesQuiet()
     {
         open();
         fullSpeed();
         press("run"); // The slider appears with the first run.
         settle();
-        for (QWidget *widget : std::initializer_list<QWidget *>{find<QSlider>("rewind"), find<TimelineView>()}) {
+        for (QWidget *widget : std::initializer_list<QWidget *>{find<QSlider>("rewind"), &showntrace::view(m_window->view())}) {
             reach(widget);
             QTRY_VERIFY(!s_places.isEmpty());
             s_places.clear();
@@ -333,6 +371,7 @@ private Q_SLOTS:
             settle();
             QCoreApplication::processEvents();
             QVERIFY2(s_places.isEmpty(), qPrintable(s_places.join(u'\n')));
+            QVERIFY(widget->hasFocus());
             QVERIFY(!QAccessible::queryAccessibleInterface(widget)->valueInterface()); // So its numbers are no news, either.
         }
     }

@@ -69,7 +69,7 @@ class TestTextSize : public QObject, private PagesTest
     static bool isMainPageView(const QWidget *widget)
     {
         for (; widget; widget = widget->parentWidget()) {
-            for (const char *name : {"RailView", "TimelineView", "LayersView", "HeadlineBar"}) {
+            for (const char *name : {"RailView", "OverviewView", "LayersView", "HeadlineBar"}) {
                 if (widget->inherits(QByteArray("retrylab::").append(name)))
                     return true;
             }

@@ -1,5 +1,6 @@
 #include "pages/crash/filespanel.h"
 #include "pages/crash/labview.h"
+#include "ui/window/showntrace.h"
 #include "ui/window/windowtest.h"
 #include "views/timeline/timelineview.h"
 #include "window/files/labfiles.h"
@@ -70,7 +71,7 @@ private Q_SLOTS:
         QCOMPARE(label("countsAfterKill"), "✓ 1 · 0");
         QCOMPARE(label("countsAfterRetry"), "×2 2 · 1");
         QCOMPARE(column("jobs", 0), (QStringList{"×2", "×2"}));
-        QCOMPARE(label("whyTitle"), QCoreApplication::translate("Why", "An effect was duplicated"));
+        QCOMPARE(label("whyTitle"), QCoreApplication::translate("Why", "Work without a record"));
         QVERIFY(find<QLabel>("verdict")->isHidden()); // The headline has it.
         QCOMPARE(countsByShell(file()), "2,1");
     }
@@ -245,7 +246,7 @@ private Q_SLOTS:
         QTest::mouseClick(matrix->viewport(), Qt::LeftButton, {}, matrix->visualItemRect(matrix->item(4, 2)).center());
         QTRY_VERIFY(find<QMenu>("predict"));
         find<QMenu>("predict")->actions().last()->trigger();
-        QVERIFY2(label("why").contains("killed before COMMIT"), qPrintable(label("why")));
+        QVERIFY2(label("why").contains("take effect exactly once"), qPrintable(label("why")));
         QCOMPARE(label("whyTitle"), "No effect was duplicated or lost");
         QVERIFY(isTold());
     }
@@ -471,7 +472,6 @@ private Q_SLOTS:
                 reached.insert(QApplication::focusWidget());
         }
         QVERIFY(reached.contains(find<RailView>()));
-        QVERIFY(reached.contains(find<TimelineView>()));
         QVERIFY(reached.contains(find<QTableWidget>("matrix")));
         QVERIFY(reached.contains(find<QTableView>("jobs")));
         QVERIFY(reached.contains(find<QToolButton>("designs")));
@@ -483,6 +483,10 @@ private Q_SLOTS:
         QTRY_VERIFY(!now().clients().isEmpty());
         settle();
         QCOMPARE(now().verdict(), Verdict::Once);
+        const TraceView &trace = showntrace::view(m_window->view());
+        for (int i = 0; i < 80 && !trace.hasFocus(); ++i)
+            QTest::keyClick(m_window.get(), Qt::Key_Tab);
+        QVERIFY(trace.hasFocus() && !trace.accessibleName().isEmpty());
     }
 
     void workersEndWithTheWindow()

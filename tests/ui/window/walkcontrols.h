@@ -219,10 +219,12 @@ private:
     {
         const QList<Qt::Key> keys{Qt::Key_Left, Qt::Key_Right, Qt::Key_Up,    Qt::Key_Down,
                                   Qt::Key_Home, Qt::Key_End,   Qt::Key_Space, Qt::Key_Return};
-        const int x = random.bounded(std::max(1, widget.width())), y = random.bounded(std::max(1, widget.height()));
+        const auto *area = qobject_cast<QAbstractScrollArea *>(&widget);
+        QWidget &surface = area ? *area->viewport() : widget;
+        const int x = random.bounded(std::max(1, surface.width())), y = random.bounded(std::max(1, surface.height()));
         const QPointer guard(&widget);
         widget.setFocus();
-        QTest::mouseClick(&widget, Qt::LeftButton, {}, QPoint(x, y));
+        QTest::mouseClick(&surface, Qt::LeftButton, {}, QPoint(x, y));
         if (guard && widget.isVisible())
             QTest::keyClick(&widget, keys[random.bounded(int(keys.size()))]);
     }
