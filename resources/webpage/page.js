@@ -15,32 +15,72 @@ function el(tag, properties, ...children) {
     return element;
 }
 
-// Restore the fields that a moment shares with the previous one (see app/export/webpage/pagedata.h).
-for (const run of Object.values(languages).flatMap(language => language.runs).flatMap(one => one.compared ? [one, one.compared] : [one])) {
-    const fields = [];
-    run.moments = run.moments.map(changed => {
-        const [event, headline, detail, why, whyTitle, tone] = Object.assign(fields, changed);
-        return {event, headline, detail, why, whyTitle, tone};
-    });
-}
-
 const prefersDark = window.matchMedia('(prefers-color-scheme: dark)');
-const shown = {run: 0, at: 0, language: document.documentElement.lang, isDark: prefersDark.matches, timer: 0,
+/// A position is a number of events, or an index into the clock of a comparison. `at` is the cursor, and `reached` the furthest that
+/// it has been in this run. `row` is the {side, index} of the row that put the cursor there, if one did.
+const shown = {run: 0, at: 0, reached: 0, row: null, language: document.documentElement.lang, isDark: prefersDark.matches, timer: 0,
                seen: new Set(), said: new Map(), // By run: whether its end was viewed, and the reader's prediction.
                requests: new Map()}; // By run: the request that the reader selected.
 
 const spoken = () => languages[shown.language];
 const told = () => spoken().runs[shown.run];
-const last = () => runs[shown.run].events.length;
-const isAsking = () => told().ask !== undefined && told().ask.at === shown.at && !shown.said.has(shown.run);
+const evidence = () => told().evidence || {};
+const last = () => evidence().clock ? evidence().clock.length - 1 : runs[shown.run].events.length;
+const isOver = () => shown.reached === last();
+const isTraffic = () => runs[shown.run].experiment.workload === 'traffic' && !runs[shown.run].compared;
+const isBeforeAnswer = () => told().ask !== undefined && shown.reached <= told().ask.at;
+const isAsking = () => isBeforeAnswer() && shown.reached === told().ask.at && !shown.said.has(shown.run);
+
+/// The number of events that have happened at a position. In a comparison, side 0 is run A.
+const eventsAt = (position, side) => evidence().clock ? evidence().clock[position][side] : position;
+/// The evidence of the run, or of both compared runs.
+const sides = () => evidence().compared ? [evidence().compared, evidence()] : [evidence()];
+/// Until the reader is past the question, they are built from the earlier events alone.
+const tracesOf = own => isBeforeAnswer() ? own.tracesAtQuestion : own.traces;
 
 const isAuthored = run => run.scenario || run.isText || run.name || run.options || run.compared;
 
 /// The request that the reader or else the author selected, once it has been sent. Otherwise -1.
 function selectedRequest() {
-    const request = shown.requests.has(shown.run) ? shown.requests.get(shown.run) : told().request;
-    return request >= 0 && states.runs[shown.run].requestOf.slice(0, shown.at).includes(request) ? request : -1;
+    if (!evidence().requests)
+        return -1;
+    const request = shown.requests.has(shown.run) ? shown.requests.get(shown.run) : tracesOf(evidence()).selected;
+    const sentAt = request < 0 ? -1 : states.runs[shown.run].requestOf.indexOf(request);
+    if (sentAt >= 0 && sentAt < shown.reached)
+        return request;
+    return isTraffic() || !states.runs[shown.run].requestOf.slice(0, shown.reached).includes(0) ? -1 : 0;
 }
+
+const decodedTraces = new WeakMap();
+
+/// The trace of the selected request, or of the only operation. Undefined if there is none.
+function traceOf(own) {
+    const data = tracesOf(own).all[own.requests ? selectedRequest() : 0];
+    if (data && !decodedTraces.has(data))
+        decodedTraces.set(data, decodeTrace(data, spoken().texts));
+    return decodedTraces.get(data);
+}
+
+/// The position that each row rewinds to. The last row of a run with one operation stands for the end.
+function positionsOfRows(own, side) {
+    const {clock} = evidence(), {rows = []} = traceOf(own) || {};
+    const positions = rows.map(({position}) => clock ? clock.findIndex(counts => counts[side] >= position) : position);
+    if (rows.length > 0 && !clock && !own.requests)
+        positions[rows.length - 1] = isBeforeAnswer() ? told().ask.at : last();
+    return positions;
+}
+
+/// The text of the row under the cursor. In a comparison, it has one for each run.
+function textAtCursor() {
+    return sides().flatMap((own, side) => {
+        const count = eventsAt(shown.at, side), {rows = []} = traceOf(own) || {};
+        const row = shown.row?.side === side ? rows[shown.row.index] : rows.filter(one => one.event < count).pop();
+        return row ? [(evidence().compared ? `${'AB'[side]}: ` : '') + textOfRow(row, count)] : [];
+    }).join(' · ');
+}
+
+/// The headline and the explanation at the end of the run.
+const result = () => selectedRequest() < 0 ? evidence().result : evidence().requests[selectedRequest()];
 
 /// Each run's experiment without its kill point.
 const settings = runs.map(({experiment: {killGap, killOp, relayKillGap, ...others}}) => JSON.stringify(others));
@@ -58,8 +98,8 @@ function siblings() {
 
 // ---- navigation ----
 
-function go(at = shown.at) {
-    shown.at = at;
+function go(at = shown.at, row = null) {
+    Object.assign(shown, {at, row, reached: Math.max(shown.reached, at)});
     if (shown.at === last())
         shown.seen.add(shown.run);
     draw();
@@ -69,21 +109,25 @@ function go(at = shown.at) {
 const hasMore = by => by > 0 ? shown.at < last() || !areOnRail() && shown.run + 1 < runs.length
     : shown.at > 0 || !areOnRail() && shown.run > 0;
 
-/// Moves to the next or previous moment that has a different headline or a question. Traffic stops only at its key moments.
+/// The positions of the rows and of the question. Traffic stops only at its key moments.
+function stops() {
+    const {ask} = told(), isUnsent = evidence().requests && selectedRequest() < 0;
+    const ofRows = () => isUnsent ? [states.runs[shown.run].requestOf.indexOf(0) + 1] : sides().flatMap(positionsOfRows);
+    return [0, last(), ...ask ? [ask.at] : [], ...isTraffic() ? told().stops : ofRows()].sort((a, b) => a - b);
+}
+
 function step(by) {
     if (!hasMore(by))
         return;
     if (by > 0 ? shown.at === last() : shown.at === 0) {
-        shown.run += by;
+        Object.assign(shown, {run: shown.run + by, reached: 0});
         return go(by > 0 ? 0 : last());
     }
-    const {moments, ask, stops: keyMoments} = told();
-    if (by > 0 && isAsking())
-        shown.said.set(shown.run, null); // Moving on skips the question.
-    const isNews = at => keyMoments ? keyMoments.includes(at) : moments[at].headline !== moments[at - 1].headline;
-    const isStop = (_, at) => at === 0 || at === last() || isNews(at) || ask && ask.at === at;
-    const stops = [...moments.keys()].filter(isStop);
-    go(by > 0 ? stops.find(at => at > shown.at) : stops.reverse().find(at => at < shown.at));
+    if (by > 0 && isBeforeAnswer() && shown.at === told().ask.at) { // Moving on skips the question, and needs the later rows.
+        shown.said.set(shown.run, shown.said.get(shown.run) ?? null);
+        shown.reached = Math.min(shown.at + 1, last());
+    }
+    go(by > 0 ? stops().find(at => at > shown.at) : stops().filter(at => at < shown.at).pop());
 }
 
 function pause() {
@@ -99,8 +143,8 @@ function play() {
         shown.at = 0;
     const next = () => {
         step(1);
-        const goesOn = shown.at < last() && !isAsking();
-        shown.timer = goesOn ? setTimeout(next, 900 + 35 * spoken().texts[told().moments[shown.at].headline].length) : 0;
+        const goesOn = shown.at < last() && !(isAsking() && shown.at === shown.reached);
+        shown.timer = goesOn ? setTimeout(next, isTraffic() ? 2500 : 600 + 15 * textAtCursor().length) : 0;
         draw();
     };
     next();
@@ -108,7 +152,7 @@ function play() {
 
 function choose(run) {
     pause();
-    shown.run = run;
+    Object.assign(shown, {run, reached: 0});
     go(0);
 }
 
@@ -117,23 +161,32 @@ function seek(at) {
     go(at);
 }
 
+function selectRow(side, index) {
+    const own = sides()[side], row = traceOf(own).rows[index];
+    pause();
+    if (row && row.event < eventsAt(shown.reached, side))
+        go(Math.min(positionsOfRows(own, side)[index], shown.reached), {side, index});
+    else if (!isOver() && !isAsking())
+        step(1);
+}
+
 function selectRequest(request) {
     shown.requests.set(shown.run, request);
     seek(shown.at);
-    if (request >= 0)
-        parts.happened.firstChild.scrollIntoView({block: 'nearest'});
+    if (request >= 0 && isTraffic())
+        parts.traceHeading.scrollIntoView({block: 'nearest'});
 }
 
 function answer(place) {
     shown.said.set(shown.run, place);
+    shown.at = shown.reached;
     play();
 }
 
 // ---- rendering ----
 
 function headline(texts, words) {
-    const {headline: text, detail, tone} = told().moments[shown.at];
-    const side = told().compared && shown.at > 0 ? 'B: ' : '';
+    const side = evidence().compared && shown.reached > 0 ? 'B: ' : '';
     if (isAsking()) {
         const {ask} = told();
         const choices = ask.choices.map((choice, i) => el('button', {type: 'button', className: 'answer', onclick: () => answer(i)}, texts[choice]));
@@ -147,12 +200,14 @@ function headline(texts, words) {
         });
         return box;
     }
-    const said = shown.said.get(shown.run);
-    const isOver = shown.at === last();
-    const beside = isOver && typeof said === 'number' ? texts[told().ask.said[said]] : '';
-    const sign = isOver ? el('span', {className: 'sign'}, told().end.sign) : null;
-    return el('section', {className: `headline ${tone}`}, sign,
-              el('div', {}, el('p', {className: 'said'}, side + texts[text]), el('p', {}, beside + texts[detail])));
+    if (!isOver()) {
+        return el('section', {className: shown.reached === 0 ? 'headline ask' : 'headline'},
+                  el('div', {}, el('p', {className: 'said'}, texts[told().opening]), el('p', {}, shown.reached === 0 ? words.start : '')));
+    }
+    const [text, detail, tone] = result().headline, prediction = shown.said.get(shown.run);
+    return el('section', {className: `headline ${tone}`}, el('span', {className: 'sign'}, told().end.sign),
+              el('div', {}, el('p', {className: 'said'}, side + texts[text]), el('p', {}, texts[detail]),
+                 typeof prediction === 'number' ? el('p', {}, texts[told().ask.said[prediction]]) : null));
 }
 
 /// The summary of all kill points, or a button that reveals it until every run has been viewed.
@@ -221,14 +276,15 @@ function rail(texts, words, isRelay) {
     return el('section', {}, el('p', {className: 'whose'}, whose), el('ol', {className: 'rail', 'aria-label': whose || words.rail}, ...items));
 }
 
-function table({name, columns, rows}, words, id = name) {
+/// It marks the rows of the request `selected`.
+function table({name, columns, rows}, words, id = name, selected = -1) {
     const heads = ['', ...columns, words.worker, words.try];
     const isIn = rows.map(row => !row.committed ? ['…', words.uncommitted, 'ghost'] : row.copies > 1
         ? [`×${row.copies}`, fill(words.times, row.copies), 'twice'] : row.isNew ? ['+', words.isNew, 'new'] : ['', '', '']);
     const lines = rows.map((row, i) => {
         const [sign, meaning, className] = isIn[i];
         const cells = [...row.cells.map((cell, at) => cell === null ? 'NULL' : columns[at] === 'sent_at' ? words.sent : String(cell)), ...row.worker < 0 ? ['', ''] : [row.worker + 1, row.tryNo]];
-        return el('tr', {className}, el('td', {title: meaning}, sign, el('span', {className: 'heard'}, meaning)),
+        return el('tr', {className: selected >= 0 && row.owner === selected ? `${className} selected` : className}, el('td', {title: meaning}, sign, el('span', {className: 'heard'}, meaning)),
                   ...cells.map(cell => el('td', {}, String(cell))));
     });
     const none = el('tr', {}, el('td', {colSpan: heads.length, className: 'none'}, words.noRows));
@@ -260,8 +316,8 @@ const controls = {
     now: el('p', {className: 'now'}),
 
     show(texts, words) {
-        const now = runs[shown.run].isText ? ''
-            : [fill(words.of, shown.at, last()), texts[told().moments[shown.at].event]].filter(Boolean).join(' · ');
+        const now = runs[shown.run].isText || isTraffic() && !shown.row ? '' : textAtCursor();
+        const end = isBeforeAnswer() && !shown.said.has(shown.run) ? told().ask.at : last(); // The run's length could give the answer away.
         const names = {back: words.back, play: shown.timer ? words.pause : words.play, next: words.next, slider: words.moment};
         for (const [part, name] of Object.entries(names)) {
             this[part].setAttribute('aria-label', name);
@@ -270,9 +326,10 @@ const controls = {
         this.play.textContent = shown.timer ? '❚❚' : '▶';
         this.back.disabled = !hasMore(-1);
         this.next.disabled = !hasMore(1);
-        this.slider.max = last();
+        this.slider.max = end;
+        this.slider.disabled = end === 0;
         this.slider.value = shown.at;
-        this.slider.setAttribute('aria-valuetext', now);
+        this.slider.setAttribute('aria-valuetext', now || fill(words.of, shown.at, end));
         this.now.textContent = now;
     },
 };
@@ -309,49 +366,56 @@ function foot(words) {
 }
 
 const part = className => el('div', {className});
-const parts = {head: part('head'), rails: part('rails'), happened: el('section', {className: 'happened'}), beside: part('beside'),
-               traffic: part('traffic'), comparison: part('comparison'), foot: el('details', {})};
-const show = (where, ...what) => where.replaceChildren(...what.filter(one => one !== null));
-const drawn = {}; // The cached diagrams, with the key that identifies them.
+const parts = {head: part('head'), rails: part('rails'), traffic: part('traffic'), traceHeading: el('header', {}), beside: part('beside'),
+               happened: el('section', {className: 'happened'}), comparison: part('comparison'), difference: el('p', {}),
+               columns: [0, 1].map(() => ({whole: el('section', {}), above: part(''), trace: part(''), below: part('')})), foot: el('details', {})};
 
-function cachedDiagrams(build) {
-    const key = [shown.run, shown.language, selectedRequest()].join();
-    if (drawn.key !== key)
-        Object.assign(drawn, {key, diagrams: build()});
-    return drawn.diagrams;
+/// If nothing changes, the elements stay in place, and keep their focus and scroll position.
+function show(where, ...what) {
+    const children = what.filter(one => one !== null);
+    if (children.length !== where.children.length || children.some((child, i) => child !== where.children[i]))
+        where.replaceChildren(...children);
 }
 
-const explanation = ({whyTitle, why}, texts, words) =>
-    el('section', {className: 'why'}, el('h2', {}, words.why), el('h3', {}, texts[whyTitle]), ...why.map(i => el('p', {}, texts[i])));
+const traceViews = []; // By side.
+
+/// Shows the trace of one side in `where`, after the elements `before`.
+function drawTrace(where, side, words, ...before) {
+    const trace = traceOf(sides()[side]);
+    if (trace && traceViews[side]?.trace !== trace) {
+        traceViews[side]?.dispose();
+        traceViews[side] = new TraceView(`trace${side}`, trace, words, index => selectRow(side, index));
+    }
+    show(where, ...trace ? [...before, traceViews[side].element] : []);
+    if (trace)
+        traceViews[side].show(eventsAt(shown.at, side), eventsAt(shown.reached, side), shown.row?.side === side ? shown.row.index : -1);
+}
+
+function explanation({why}, texts, words) {
+    const [title, ...paragraphs] = isOver() ? why.map(i => texts[i]) : [words.recording, words.aboutRecording];
+    return el('section', {className: 'why'}, el('h2', {}, words.why), el('h3', {}, title), ...paragraphs.map(text => el('p', {}, text)));
+}
 
 function drawRails(texts, words) {
     show(parts.rails, rail(texts, words, false), told().relay.length > 0 ? rail(texts, words, true) : null, sum(texts, words));
 }
 
-/// Traffic has a diagram only for the selected request.
+/// Traffic has a trace only for the selected request, and then its tables have only the rows of that request.
 function drawRun(texts, words) {
-    const {traffic, requests, moments, panels: [hasTimeline, hasTables]} = told(), request = selectedRequest();
+    const {grids, requests} = evidence(), [hasTimeline, hasTables] = told().panels, request = selectedRequest();
     drawRails(texts, words);
-    show(parts.traffic, traffic ? trafficGrids(told(), shown.at, texts, words, request, selectRequest) : null);
-    const tables = hasTables ? tablesAt(shown.run, shown.at, request).map(one => table(one, words)) : [];
-    const [, after] = traffic ? trafficAt(traffic, shown.at).captions : []; // Of a pair, only the later run has rows.
+    show(parts.traffic, grids ? trafficGrids(evidence(), shown.at, shown.at === last(), texts, words, request, selectRequest) : null);
+    const [only, marked] = isTraffic() ? [request, -1] : [-1, request];
+    const tables = hasTables ? tablesAt(shown.run, shown.at, only).map(one => table(one, words, one.name, marked)) : [];
+    const [, after] = grids ? trafficAt(grids, shown.at).captions : []; // Of a pair, only the later run has rows.
     show(parts.beside, after ? el('h2', {className: 'later-run'}, texts[after[0]]) : null,
-         storage(storageAt(told(), shown.at), texts, words), el('div', {className: 'tables'}, ...tables),
-         explanation(request >= 0 && shown.at === last() ? requests[request] : moments[shown.at], texts, words));
-    parts.happened.hidden = request < 0 && (!hasTimeline || !!traffic);
-    if (traffic)
+         storage(storageAt(evidence(), shown.at), texts, words), el('div', {className: 'tables'}, ...tables), explanation(result(), texts, words));
+    parts.happened.hidden = isTraffic() ? request < 0 : !hasTimeline && !shown.requests.has(shown.run);
+    if (isTraffic())
         tables.forEach(scrollToNotableRow);
-    if (parts.happened.hidden)
-        return;
-    const [view] = cachedDiagrams(() => {
-        const built = diagram(shown.run, told(), texts, words, seek, request);
-        const heading = request < 0 ? el('h2', {}, words.happened)
-            : el('header', {}, el('h2', {}, `${words.happened}: ${texts[requests[request].name]}`),
-                 el('button', {type: 'button', id: 'allRequests', onclick: () => selectRequest(-1)}, words.allRequests));
-        show(parts.happened, heading, built.drawing);
-        return [built];
-    });
-    view.show(shown.at);
+    show(parts.traceHeading, el('h2', {}, request < 0 ? words.trace : `${words.trace}: ${texts[requests[request].name]}`),
+         only < 0 ? null : el('button', {type: 'button', id: 'allRequests', onclick: () => selectRequest(-1)}, words.allRequests));
+    drawTrace(parts.happened, 0, words, parts.traceHeading);
 }
 
 /// The first duplicate, or else the newest row.
@@ -361,21 +425,24 @@ function scrollToNotableRow(box) {
 
 /// Both runs on one clock. The controls and the question belong to the second.
 function drawComparison(texts, words) {
-    const {compared, panels: [hasTimeline, hasTables]} = told(), [otherAt, difference] = compared.clock[shown.at];
-    const sides = [{number: runs[shown.run].compared, own: compared, at: otherAt, pick: at => seek(compared.clock.findIndex(([count]) => count >= at))},
-                   {number: shown.run, own: told(), at: shown.at, pick: seek}];
-    const views = cachedDiagrams(() => sides.map(({number, own, pick}) => diagram(number, own, texts, words, pick)));
-    const column = ({number, own, at}, i) => {
-        const moment = own.moments[at], tables = hasTables ? tablesAt(number, at).map(one => table(one, words, one.name + i)) : [];
-        const evidence = at === 0 ? [] : [
-            el('p', {className: `outcome ${moment.tone}`}, texts[moment.headline]), hasTimeline ? views[i].drawing : null,
-            storage(storageAt(told().storage ? own : {}, at), texts, words), el('div', {className: 'tables'}, ...tables), explanation(moment, texts, words)];
-        return el('section', {}, el('h2', {}, texts[compared.headings[i]]), ...evidence);
-    };
-    if (shown.at === 0)
+    const [hasTimeline, hasTables] = told().panels;
+    if (shown.reached === 0) {
         drawRails(texts, words);
-    show(parts.comparison, ...shown.at > 0 ? [el('p', {}, texts[difference]), ...sides.map(column)] : []);
-    views.forEach((view, i) => view.show(sides[i].at));
+        return show(parts.comparison);
+    }
+    parts.difference.textContent = texts[evidence().clock[shown.reached][2]];
+    show(parts.comparison, parts.difference, ...parts.columns.map(column => column.whole));
+    sides().forEach((own, side) => {
+        const {whole, above, trace, below} = parts.columns[side], count = eventsAt(shown.at, side), [text, detail, tone] = own.result.headline;
+        const tables = hasTables ? tablesAt(side === 0 ? runs[shown.run].compared : shown.run, count) : [];
+        show(whole, above, trace, below);
+        show(above, el('h2', {}, texts[own.headings[Number(isOver())]]),
+             isOver() ? el('p', {className: `outcome ${tone}`}, el('b', {}, texts[text]), ` ${texts[detail]}`) : null);
+        show(below, storage(storageAt(own, count), texts, words), el('div', {className: 'tables'}, ...tables.map(one => table(one, words, one.name + side))),
+             isOver() ? explanation(own.result, texts, words) : null);
+        trace.hidden = !hasTimeline;
+        drawTrace(trace, side, words);
+    });
 }
 
 /// The table and its legend. Cells without a class are headers.
@@ -391,10 +458,11 @@ function draw() {
     document.documentElement.lang = shown.language;
     document.documentElement.dataset.theme = shown.isDark ? 'dark' : 'light';
     document.title = texts[told().name];
-    const title = shown.at === last() && texts[told().answerTitle] || texts[told().title];
-    const caption = shown.at === last() && texts[told().conclusion] || texts[told().caption];
-    const settingsLine = !run.isText && (shown.at === 0 || isAsking()) && texts[told().settings];
-    Object.assign(document.documentElement.dataset, {started: shown.at > 0, text: !!run.isText, lecture: !areOnRail(), traffic: !!told().traffic});
+    const title = isOver() && texts[told().answerTitle] || texts[told().title];
+    const caption = isOver() && texts[told().conclusion] || texts[told().caption];
+    const settingsLine = !run.isText && (shown.reached === 0 || isAsking()) && texts[told().settings];
+    Object.assign(document.documentElement.dataset, {started: shown.reached > 0, over: isOver(), text: !!run.isText,
+                                                     lecture: !areOnRail(), traffic: isTraffic()});
     show(parts.head, el('header', {}, el('h1', {}, title), chooser(texts, words), tools(words)),
          caption ? el('p', {className: 'words'}, caption) : null, settingsLine ? el('p', {className: 'settings'}, settingsLine) : null,
          run.isText ? null : headline(texts, words), ...told().guarantees ? guarantees(told().guarantees, texts) : []);
@@ -404,13 +472,17 @@ function draw() {
         show(parts.comparison);
     if (run.isText || run.compared) {
         [parts.traffic, parts.rails, parts.beside].forEach(one => show(one));
+        show(parts.happened);
         parts.happened.hidden = true;
     }
     if (run.isText)
         return hear(`${texts[told().title]}. ${caption}`);
     (run.compared ? drawComparison : drawRun)(texts, words);
-    hear(isAsking() ? `${texts[told().ask.text]} ${texts[told().ask.detail]}` : texts[told().moments[shown.at].headline]);
-    const wanted = isAsking() ? document.querySelector('.answer') : focus && document.getElementById(focus);
+    const isRewound = shown.at < shown.reached || shown.row !== null;
+    if (shown.row === null) // A screen reader announces a selected row by itself.
+        hear(isAsking() && !isRewound ? `${texts[told().ask.text]} ${texts[told().ask.detail]}`
+            : shown.at === last() ? texts[result().headline[0]] : textAtCursor());
+    const wanted = isAsking() && !isRewound && !focus.startsWith('request') ? document.querySelector('.answer') : focus && document.getElementById(focus);
     if (wanted && wanted !== document.activeElement)
         wanted.focus({preventScroll: true});
 }
@@ -423,7 +495,7 @@ function hear(sentence) {
 }
 
 document.addEventListener('keydown', event => {
-    const isTyping = event.target.matches('input, select, .diagram, .table, .cells button') || event.altKey || event.ctrlKey || event.metaKey;
+    const isTyping = event.target.matches('input, select, .table, .cells button') || event.altKey || event.ctrlKey || event.metaKey;
     const by = {PageDown: 1, PageUp: -1, ArrowRight: 1, ArrowLeft: -1}[event.key];
     if (!by || isTyping && !event.key.startsWith('Page'))
         return;
@@ -433,13 +505,15 @@ document.addEventListener('keydown', event => {
 });
 /// Print a run that has not been started in its final state. A lecture and traffic print their question until it is answered.
 window.addEventListener('beforeprint', () => {
-    const keepsQuestion = told().ask && !shown.said.has(shown.run) && (isAuthored(runs[shown.run]) || told().traffic);
-    if (shown.at > 0 || keepsQuestion)
-        return;
-    const {seen} = shown;
-    shown.seen = new Set(seen);
-    go(last());
-    window.addEventListener('afterprint', () => { shown.seen = seen; go(0); }, {once: true});
+    const PAPER_WIDTH = 690; // Of A4 within its margins, in CSS pixels.
+    const keepsQuestion = told().ask && !shown.said.has(shown.run) && (isAuthored(runs[shown.run]) || isTraffic());
+    const {seen, reached, at} = shown;
+    if (reached === 0 && !keepsQuestion) {
+        shown.seen = new Set(seen);
+        go(last());
+    }
+    traceViews.forEach(view => view.fit(PAPER_WIDTH));
+    window.addEventListener('afterprint', () => { Object.assign(shown, {seen, reached}); go(at); }, {once: true});
 });
 prefersDark.addEventListener('change', () => { shown.isDark = prefersDark.matches; draw(); });
 

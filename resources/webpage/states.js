@@ -13,10 +13,8 @@ entries.forEach((run, i) => {
         entries[i + 1].compared = recordings.push(run) - 1;
 });
 
-const EVERY_REQUEST = -2;
-
-/// Whether an event is shown while a request is selected. With -1, all are.
-const concerns = (run, event, request) => request < 0 || [request, EVERY_REQUEST].includes(states.runs[run].requestOf[event]);
+/// Whether an event is about the selected request. With -1, all are.
+const concerns = (run, event, request) => request < 0 || states.runs[run].requestOf[event] === request || recordings[run].events[event].powerCut;
 
 /// The state of the worker of an event, after that event. Undefined if the event has no worker.
 const workerAfter = (run, event) => states.workerStates[states.runs[run].workerAfter[event]];
@@ -27,9 +25,9 @@ const storageAt = ({storage = []}, count) => (storage.filter(([at]) => at <= cou
 /// The tables after the first count events, with the rows of one request or of all. Uncommitted rows come last, by worker.
 function tablesAt(run, count, request = -1) {
     return states.runs[run].tables.map(({name, columns, rows}) => {
-        const present = rows.filter(([, , , , , owner]) => request < 0 || owner === request).flatMap(([id, worker, tryNo, cells, history]) => {
+        const present = rows.filter(([, , , , , owner]) => request < 0 || owner === request).flatMap(([id, worker, tryNo, cells, history, owner]) => {
             const [, mark] = history.filter(([at]) => at <= count).pop() || [];
-            return mark ? [{id, worker, tryNo, cells, committed: mark !== -1, isNew: mark === -2, copies: Math.max(1, mark)}] : [];
+            return mark ? [{id, worker, tryNo, cells, owner, committed: mark !== -1, isNew: mark === -2, copies: Math.max(1, mark)}] : [];
         });
         present.sort((a, b) => b.committed - a.committed || !a.committed && a.worker - b.worker || a.id - b.id);
         return {name, columns, rows: present};

@@ -1,4 +1,4 @@
-// Traffic: one cell for each request, beside the cells of the earlier run. app/export/webpage/pagetraffic.h describes the data.
+// One cell for each request; in traffic, beside those of the earlier run. app/export/webpage/pagetraffic.h describes the data.
 
 const HISTOGRAM_BINS = 60;
 
@@ -32,18 +32,18 @@ function moveBetweenCells(event) {
         next.focus();
 }
 
-/// A click on a cell calls select() with its request, or with -1 if it was selected.
-function trafficGrids({traffic, requests, moments}, count, texts, words, selected, select) {
-    const {before, looks, note, times} = traffic, {cells, legend, captions} = trafficAt(traffic, count);
+/// A click on a cell calls select() with its request, or in traffic with -1 if it was selected.
+function trafficGrids({grids, requests}, count, isAtEnd, texts, words, selected, select) {
+    const {before, looks, note, times} = grids, {cells, legend, captions} = trafficAt(grids, count), isTraffic = captions.length > 0;
     const nameOf = code => texts[looks[code][2]];
     const cell = (code, tag = 'span', properties = {}) => el(tag, {className: looks[code][1], title: nameOf(code), ...properties}, looks[code][0]);
     const button = (code, request) => {
         const title = `${texts[requests[request].name]}: ${nameOf(code)}`;
         return cell(code, 'button', {type: 'button', id: `request${request}`, title, 'aria-label': title, 'aria-pressed': request === selected,
-                                     tabIndex: request === Math.max(0, selected) ? 0 : -1, onkeydown: moveBetweenCells,
-                                     onclick: () => select(request === selected ? -1 : request)});
+                                     tabIndex: request === (selected in cells ? selected : 0) ? 0 : -1, onkeydown: moveBetweenCells,
+                                     onclick: () => select(isTraffic && request === selected ? -1 : request)});
     };
-    const histograms = times && count === moments.length - 1 ? attemptHistograms(times, words) : [];
+    const histograms = times && isAtEnd ? attemptHistograms(times, words) : [];
     const grid = (caption, i) => {
         const [title, faults, result, totals, tone] = caption.map(text => texts[text]), isBefore = i + 1 < captions.length;
         const score = isBefore || cells.length > 0 ? [el('b', {className: tone}, result), el('span', {}, totals)] : [];
@@ -53,7 +53,8 @@ function trafficGrids({traffic, requests, moments}, count, texts, words, selecte
     };
     if (cells.length === 0 && before === undefined)
         return null;
-    return el('section', {}, el('div', {className: 'grids'}, ...captions.map(grid)),
+    return el('section', {}, isTraffic ? el('div', {className: 'grids'}, ...captions.map(grid))
+        : el('div', {className: 'cells', role: 'toolbar', 'aria-label': words.selectRequest}, ...cells.map(button)),
               el('p', {className: 'legend'}, ...[...texts[legend]].map(code => el('span', {}, cell(code), ` ${texts[looks[code][3]]}`)),
-                 el('span', {}, texts[note]), cells.length > 0 && selected < 0 ? el('b', {className: 'hint'}, before === undefined ? words.selectRequest : words.selectLaterRequest) : null));
+                 el('span', {}, texts[note]), cells.length > 0 && (selected < 0 || !isTraffic) ? el('b', {className: 'hint'}, before === undefined ? words.selectRequest : words.selectLaterRequest) : null));
 }

@@ -39,7 +39,7 @@ const tests = {
         assert.strictEqual(await place(page), '0');
         await page.click('#next');
         assert.notStrictEqual(await place(page), '0');
-        // The saved diagram has style attributes, which the page's policy rejects before the script redraws it.
+        // The saved trace has style attributes, which the page's policy rejects before the script redraws it.
         page.complaints = page.complaints.filter(text => !/inline style/.test(text));
         return page;
     },
@@ -66,15 +66,15 @@ const tests = {
     async isSteppedWithMouseAndKeys() {
         const page = await Page.open(file);
         assert.strictEqual(await place(page), '0');
-        const first = await said(page);
         await page.click('#next');
-        assert.notStrictEqual(await said(page), first); // A sentence at a press.
+        const rows = selector => page.run(`document.querySelectorAll('${selector}').length`);
+        assert.strictEqual(await rows('.row'), 1); // One row for each press.
         const second = await place(page);
         await page.press('PageDown');
         await page.press('PageUp');
         assert.strictEqual(await place(page), second);
         await page.click('#back');
-        assert.strictEqual(await said(page), first);
+        assert.deepStrictEqual([await place(page), await rows('.row'), await rows('.row.later')], ['0', 2, 2]);
         await page.run(`document.getElementById('slider').focus()`);
         await page.press('ArrowRight'); // There, an event at a press.
         assert.strictEqual(await place(page), '1');
@@ -93,7 +93,7 @@ const tests = {
         assert.strictEqual(await page.run(`document.activeElement.className`), 'answer');
         await page.press('1', '1');
         await toEnd(page);
-        assert.match(await said(page), /×2\s+1 request, 2 jobs: done twice\.\s+You predicted 1; the result is 2\./);
+        assert.match(await said(page), /×2\s+1 request, 2 jobs: done twice\.\s+.*\s+You predicted 1; the result is 2\./);
         assert.strictEqual(await page.run(`document.querySelectorAll('tr.twice').length`), 2);
         assert.strictEqual(await page.run(`document.querySelector('[aria-pressed=true]').innerText`), '×2');
         return page;
@@ -187,7 +187,7 @@ const tests = {
         const {root} = await page.send('DOM.getDocument');
         const {nodeId} = await page.send('DOM.querySelector', {nodeId: root.nodeId, selector: '#story'});
         const {outerHTML} = await page.send('DOM.getOuterHTML', {nodeId});
-        assert.match(outerHTML, /<li>worker 2: INSERT jobs: job 2, committed<\/li>/);
+        assert.match(outerHTML, /<li>worker 2: INSERT jobs, job 2, a duplicate → 2 jobs, 0 records<\/li>/);
         assert.match(outerHTML, /lang="ko"/);
         return page;
     },
@@ -198,7 +198,7 @@ const tests = {
         await page.press('2', '2');
         await toEnd(page);
         await page.send('Emulation.setEmulatedMedia', {media: 'print'});
-        const shown = await page.run(`['.headline', '.rail', '.diagram', '.table', '.why', '#next', '#slider', '#theme']
+        const shown = await page.run(`['.headline', '.rail', '.trace', '.table', '.why', '#next', '#slider', '#theme']
             .map(part => document.querySelector(part).checkVisibility())`);
         assert.deepStrictEqual(shown, [true, true, true, true, true, false, false, false]);
         return page;

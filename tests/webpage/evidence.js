@@ -20,7 +20,7 @@ async function checkPair(page) {
     await page.press('PageDown');
     assert.strictEqual(await signsOf(page), `${before},${after}`);
     assert.deepStrictEqual(await textsOf(page, '.score b'), ['3 duplicated', '0 duplicated, 0 lost']);
-    assert.strictEqual(await countOf(page, '.diagram'), 0);
+    assert.strictEqual(await countOf(page, '.trace'), 0);
 
     await page.click('#request0');
     await page.press('ArrowRight');
@@ -33,26 +33,31 @@ async function checkPair(page) {
 
 async function checkSelectedRequest(page) {
     await page.press('PageDown');
-    assert.strictEqual(await countOf(page, '.diagram, .cells, .twice'), 0);
+    assert.strictEqual(await countOf(page, '.trace, .cells, .twice'), 0);
     await page.press('PageDown');
     await page.press('PageDown');
     assert.deepStrictEqual(await textsOf(page, '.cells [aria-pressed=true]'), ['2']);
-    assert.strictEqual(await countOf(page, '.lane'), 4); // Its client, two workers and the file.
-    assert.strictEqual(await countOf(page, '.dead'), 1);
-    assert.strictEqual((await textsOf(page, '.boxed')).pop(), 'jobs 2 · records 1');
-    assert.deepStrictEqual(await textsOf(page, '.boxed.bad'), ['jobs 2 · records 0']);
-    assert.deepStrictEqual(await textsOf(page, '.boxed.good'), ['jobs 1 · records 0']);
+    assert.strictEqual(await countOf(page, '.lane'), 3); // Its client, a worker and the database.
+    assert.strictEqual(await countOf(page, '.is-kill'), 1);
+    assert.deepStrictEqual(await textsOf(page, '.stored .change'), ['1 job, 0 records']);
+    assert.deepStrictEqual(await textsOf(page, '.harmful .change'), ['2 jobs, 0 records', '2 jobs, 1 record']);
     assert.strictEqual(await countOf(page, '#jobs tbody tr'), 2);
 }
 
 async function checkComparison(page) {
     await page.press('PageDown');
-    assert.strictEqual(await countOf(page, '.diagram li, .once, .duplicate'), 0);
-    for (let i = 0; i < 60 && await countOf(page, '#next:enabled'); ++i)
+    assert.strictEqual(await countOf(page, '.row, .once, .duplicate'), 0);
+    for (let i = 0; i < 60 && await countOf(page, '#next:enabled'); ++i) {
+        assert.doesNotMatch((await textsOf(page, '.comparison > section h2')).join(), /duplicate/);
         await page.press('PageDown');
-    assert.strictEqual(await countOf(page, '.diagram'), 2);
+    }
+    assert.strictEqual(await countOf(page, '.trace'), 2);
+    assert.strictEqual(await countOf(page, '.difference'), 2);
     assert.deepStrictEqual([await countOf(page, '#jobs0 tbody tr'), await countOf(page, '#jobs1 tbody tr')], [2, 1]);
     assert.match((await textsOf(page, '.comparison > p'))[0], /First difference/);
+    await page.click('#trace0-0'); // It rewinds both runs.
+    assert.strictEqual(await countOf(page, '.row:not(.later)'), 2);
+    assert.strictEqual(await countOf(page, '#jobs0 .none, #jobs1 .none'), 2);
 }
 
 async function checkWithoutScripts(page) {

@@ -44,7 +44,7 @@ async function checkLecture(file, screen, evidence) {
 
 async function main() {
     await checkLecture(process.argv[2], {width: 390, height: 844, mobile: true}, '.words, .headline, .beside > :first-child .layer, .beside > .tables:first-child .table');
-    await checkLecture(process.argv[2], {width: 1366, height: 650}, '.words, .headline, .table, .layer, .diagram');
+    await checkLecture(process.argv[2], {width: 1366, height: 650}, '.words, .headline, .table, .layer, .trace');
 }
 
 main().catch(error => { console.error(error); process.exitCode = 1; });

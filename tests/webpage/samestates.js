@@ -5,10 +5,10 @@ const {readFileSync} = require('node:fs');
 const vm = require('node:vm');
 
 const [page, expected] = process.argv.slice(2).map(file => readFileSync(file, 'utf8'));
-const script = page.match(/<script>([^]*?)\nfunction lanesOf/)[1]; // As it stands in the page, up to the diagram.
+const script = page.match(/<script>([^]*?)\nconst LANE_KINDS/)[1]; // The part of the page's script before the trace.
 const contentOf = id => ({textContent: page.match(new RegExp(`id="${id}">(.*?)</script>`, 's'))[1]});
 const document = {getElementById: contentOf, querySelector: () => contentOf('retrylab-runs-\\d+')};
-const {runs, tablesAt, workerAfter} = vm.runInNewContext(`${script}; ({runs, tablesAt, workerAfter})`, {document});
+const {runs, tablesAt, workerAfter} = vm.runInNewContext(`${script}\n({runs, tablesAt, workerAfter})`, {document});
 const expectedStates = JSON.parse(expected);
 let compared = 0;
 

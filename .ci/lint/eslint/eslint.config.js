@@ -4,8 +4,8 @@ const js = require('@eslint/js');
 const globals = require('globals');
 
 // The web page's scripts are concatenated into one, and share these names.
-const shared = ['concerns', 'diagram', 'el', 'fill', 'languages', 'recordings', 'runs', 'states', 'storageAt', 'tablesAt',
-                'trafficAt', 'trafficGrids', 'workerAfter'];
+const shared = ['TraceView', 'concerns', 'decodeTrace', 'el', 'fill', 'languages', 'runs', 'states', 'storageAt', 'tablesAt',
+                'textOfRow', 'trafficAt', 'trafficGrids', 'workerAfter'];
 
 module.exports = [
     js.configs.recommended,

@@ -1,10 +1,10 @@
 #include "export/webpage/pagedata.h"
 
-#include "export/lecture/interventions.h"
 #include "export/lecture/settingstext.h"
 #include "export/lecture/slide.h"
 #include "export/webpage/jsonpool.h"
 #include "export/webpage/pageguarantees.h"
+#include "export/webpage/pagetrace.h"
 #include "export/webpage/pagetraffic.h"
 #include "guarantees/guaranteetext.h"
 #include "model/experiment/tellinggap.h"
@@ -16,11 +16,12 @@
 #include "narration/killpointresults.h"
 #include "narration/prediction.h"
 #include "narration/scoretext.h"
-#include "narration/shortlabels.h"
 #include "narration/storagelayers.h"
 #include "narration/tracealignment.h"
 #include "narration/why.h"
 #include "support/i18n/contexts.h"
+#include "trace/tracecaptions.h"
+#include "trace/tracescope.h"
 
 #include <QJsonArray>
 
@@ -31,14 +32,6 @@ namespace retrylab {
 namespace {
 
 using Texts = JsonPool<QString>;
-
-/// Most fields stay the same from one moment to the next. page.js restores the omitted ones.
-QJsonArray withoutRepeatedTail(QJsonArray fields, const QJsonArray &previous)
-{
-    while (!fields.isEmpty() && fields.last() == previous.at(fields.size() - 1))
-        fields.removeLast();
-    return fields;
-}
 
 QStringList labelsOf(const Design &design, const QList<Step> &steps)
 {
@@ -85,10 +78,7 @@ QString classOf(const Judgement &judgement)
 
 QString toneOf(const Headline &headline)
 {
-    return headline.verdict                       ? classOf(*headline.verdict)
-           : headline.kind == Headline::Kind::Ask ? QStringLiteral("ask")
-           : headline.isDeath()                   ? QStringLiteral("death")
-                                                  : QString();
+    return headline.verdict ? classOf(*headline.verdict) : QString();
 }
 
 QJsonObject questionJson(qsizetype at, const CrashQuestion &question, const Moment &end, Texts &texts)
@@ -121,8 +111,12 @@ QJsonArray storageJson(const StorageLayers &picture, Texts &texts)
 }
 
 /// [number of events, picture] for each change.
-QJsonArray storageHistory(const Timeline &timeline, Texts &texts)
+QJsonArray storageHistory(const Recording &run, Texts &texts)
 {
+    Timeline timeline;
+    timeline.start(run.experiment);
+    for (const Event &event : run.events)
+        timeline.append(event);
     QJsonArray history;
     StorageLayers previous;
     Moment now(timeline.experiment());
@@ -136,16 +130,105 @@ QJsonArray storageHistory(const Timeline &timeline, Texts &texts)
     return history;
 }
 
-QJsonArray requestTextsJson(const Moment &end, Texts &texts)
+QJsonObject resultJson(const Headline &headline, const Why &why, Texts &texts)
 {
-    QJsonArray requests;
-    for (int request = 0; request < end.assessment().requestCount(); ++request) {
-        const Why why = explainTraffic(end, request);
-        requests.append(QJsonObject{{QStringLiteral("name"), texts(inOneLine(end.assessment().at(request).request.rid))},
-                                    {QStringLiteral("whyTitle"), texts(why.title)},
-                                    {QStringLiteral("why"), texts(why.lines())}});
+    return {{QStringLiteral("headline"), QJsonArray{texts(headline.text), texts(headline.detail), toneOf(headline)}},
+            {QStringLiteral("why"), texts(QStringList{why.title} + why.paragraphs)}};
+}
+
+struct EvidenceOptions
+{
+    int request = -1;       ///< The one that the author selected.
+    qsizetype askedAt = -1; ///< The position of the question, if there is one.
+    int differingEvent = -1;
+    bool hasCells = false;
+    bool showsStorage = false;
+};
+
+/// With cells, there is a trace for each request that has been sent. Otherwise there is one.
+QJsonObject tracesJson(const RunReader &reader, const EvidenceOptions &options, Texts &texts)
+{
+    const Moment &now = reader.now();
+    QJsonArray traces;
+    for (int index = 0; index < (options.hasCells ? now.assessment().requestCount() : 1); ++index)
+        traces.append(traceJson(reader.trace(options.hasCells ? index : options.request), options.differingEvent, texts));
+    const int selected = !options.hasCells                                      ? -1
+                         : options.request >= 0 || now.experiment().isTraffic() ? options.request
+                                                                                : defaultRequest(now);
+    return {{QStringLiteral("all"), traces}, {QStringLiteral("selected"), selected}};
+}
+
+/// What is shown of a run, whether it stands alone or is one of a pair.
+QJsonObject evidenceJson(const Recording &run, const EvidenceOptions &options, Texts &texts)
+{
+    QJsonObject json;
+    RunReader reader(run);
+    if (options.askedAt >= 0) {
+        reader.advanceTo(options.askedAt);
+        json[u"tracesAtQuestion"] = tracesJson(reader, options, texts);
     }
-    return requests;
+    reader.advanceTo();
+    json[u"traces"] = tracesJson(reader, options, texts);
+    const Moment &end = reader.now();
+    const Headline headline = headlineOf(end, options.request);
+    json[u"result"] = resultJson(headline, explain(end, options.hasCells ? -1 : options.request), texts);
+    if (options.showsStorage)
+        json[u"storage"] = storageHistory(run, texts);
+    if (!options.hasCells)
+        return json;
+    QJsonArray requests;
+    for (int index = 0; index < end.assessment().requestCount(); ++index) {
+        QJsonObject request = resultJson(run.experiment.isTraffic() ? headline : headlineOf(end, index), explain(end, index),
+                                         texts);
+        const RequestAssessment &own = end.assessment().requests()[index];
+        const bool needsClient = !run.experiment.isTraffic() && !run.experiment.sharedRequest && run.experiment.clients > 1;
+        request[u"name"] = texts(inOneLine(own.request.rid) +
+                                 (needsClient ? QStringLiteral(" · ") + clientName(run.experiment, own.client) : QString()));
+        requests.append(request);
+    }
+    json[u"requests"] = requests;
+    json[u"grids"] = pageTraffic(run, options.askedAt, texts);
+    return json;
+}
+
+/// The first question that the app would ask during the run, and its position.
+std::pair<std::optional<CrashQuestion>, qsizetype> firstQuestionOf(const Recording &run)
+{
+    Moment now(run.experiment);
+    for (qsizetype index = 0; index < run.events.size(); ++index) {
+        now.apply(run.events[index]);
+        if (const auto question = questionNow(now, run.events[index]))
+            return {question, index + 1};
+    }
+    return {std::nullopt, -1};
+}
+
+/// The run of a step and the one that it is compared with. Their positions, also `askedAt`, become columns of their alignment.
+QJsonObject comparisonJson(const SavedRun &saved, EvidenceOptions options, qsizetype &askedAt, Texts &texts)
+{
+    const TraceAlignment alignment(*saved.comparedRun, saved.recording);
+    QJsonArray clock;
+    int askedColumn = 0;
+    for (int column = 0; column <= alignment.columnCount(); ++column) {
+        clock.append(
+            QJsonArray{alignment.eventsIn(0, column), alignment.eventsIn(1, column), texts(alignment.sentenceIn(column))});
+        askedColumn += int(alignment.eventsIn(1, column) < askedAt);
+    }
+    const auto titles = pairTitles(alignment.run(0).latest(), alignment.run(1).latest());
+    const auto sideJson = [&](int side, const Recording &run) {
+        options.askedAt = askedAt < 0 ? -1 : alignment.eventsIn(side, askedColumn);
+        options.differingEvent = alignment.firstDifferingEvent(side, alignment.columnCount());
+        QJsonObject json = evidenceJson(run, options, texts);
+        const QString name = TraceAlignment::nameOf(side) + QStringLiteral(": ");
+        json[u"headings"] = texts(QStringList{name + slideTitle({.recording = run}), name + titles[std::size_t(side)]});
+        return json;
+    };
+    QJsonObject json = sideJson(1, saved.recording);
+    options.request = -1;
+    json[u"compared"] = sideJson(0, *saved.comparedRun);
+    json[u"clock"] = clock;
+    askedAt = askedAt < 0 ? -1 : askedColumn;
+    return json;
 }
 
 QJsonObject guaranteesJson(const GuaranteeTable &table, Texts &texts)
@@ -166,25 +249,10 @@ QJsonObject textsOfTextSlide(const SavedRun &saved, Texts &texts)
     const int title = texts(markedTitle(slide.title, slide.options));
     QJsonObject step{{QStringLiteral("name"), title},
                      {QStringLiteral("title"), title},
-                     {QStringLiteral("caption"), texts(withBullets(slide.caption))},
-                     {QStringLiteral("moments"), QJsonArray()}};
+                     {QStringLiteral("caption"), texts(withBullets(slide.caption))}};
     if (saved.guarantees)
         step[u"guarantees"] = guaranteesJson(*saved.guarantees, texts);
     return step;
-}
-
-/// `now` is the state after the event.
-QString diagramLabel(const Event &event, const Moment &now)
-{
-    const Experiment &experiment = now.experiment();
-    QString label = shortLabels(event, experiment).value(0);
-    if (!now.kill() || now.kill()->op < 0)
-        return label;
-    const QList<Step> &steps = event.relay ? experiment.design.relay : experiment.designOfTry(event.tryNo).steps;
-    if (event.kind == EventKind::Killed && event.step >= 0 && event.step < steps.size())
-        return WebPageText::tr("%1 inside %2").arg(label, stepLine(steps[event.step]));
-    const int pages = restoredPages(event, experiment);
-    return pages > 0 ? recoveryLabel(pages) : label;
 }
 
 /// In a sweep, the reader picks a kill point and is asked after the crash, as in the app.
@@ -214,59 +282,19 @@ QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
         {QStringLiteral("relayGaps"), texts(killPointLabels(design, design.relayKillPointCount(), relayKillPointLabel))}};
     if (retry != design)
         words[u"retryTitle"] = texts(retry.title());
-    Timeline timeline;
-    timeline.start(run.experiment);
-    for (const Event &event : run.events)
-        timeline.append(event);
-    const Moment &end = timeline.latest();
-    if (slide.prediction && !isSweep)
-        words[u"ask"] = questionJson(slide.askedAt > 1 ? slide.askedAt : 0, *slide.prediction, end, texts);
-    if (slide.options.showsStorage)
-        words[u"storage"] = storageHistory(timeline, texts);
-    Moment now(run.experiment);
-    QJsonArray moments, marks, previous;
-    for (qsizetype count = 0; count <= run.events.size(); ++count) {
-        const Event *last = count > 0 ? &run.events[count - 1] : nullptr;
-        if (last) {
-            now.apply(*last);
-            const QString label = diagramLabel(*last, now), counts = countLabels(*last).value(0);
-            marks.append(QJsonArray{texts(label), texts(counts)});
-        }
-        Headline headline = headlineAt(timeline, count, now);
-        Why why = explain(now, run.events);
-        if (headline.kind == Headline::Kind::Ask && !isSweep)
-            headline.text = WebPageText::tr("What will happen?");
-        if (headline.kind == Headline::Kind::Verdict && count < run.events.size())
-            headline = interimHeadline(headline);
-        if (!last) { // The app's texts for this moment ask the user to start a run.
-            headline.detail = WebPageText::tr("Press ▶ to start.");
-            why = {WebPageText::tr("A recording of a real run"),
-                   {WebPageText::tr(
-                       "Real processes handled these requests on a real SQLite file. Everything shown here was recorded during "
-                       "that run.")},
-                   {}};
-        }
-        const QJsonArray fields{texts(last ? describe(*last, run.experiment) : QString()),
-                                texts(headline.said()),
-                                texts(headline.detail),
-                                texts(why.lines()),
-                                texts(why.title),
-                                toneOf(headline)};
-        moments.append(withoutRepeatedTail(fields, previous));
-        previous = fields;
-        if (last && isSweep && !words.contains(u"ask")) {
-            if (const auto question = questionNow(now, *last))
-                words[u"ask"] = questionJson(count, *question, end, texts);
-        }
-    }
-    words[u"moments"] = moments;
-    words[u"marks"] = marks;
-    if (run.experiment.isTraffic() || slide.options.request >= 0) {
-        words[u"requests"] = requestTextsJson(end, texts);
-        words[u"request"] = slide.options.request;
-    }
+    const Moment end = endOf(run);
+    words[u"opening"] = texts(isSweep ? headlineOf(Moment(run.experiment)).text : WebPageText::tr("What will happen?"));
+    auto [question, askedAt] = isSweep            ? firstQuestionOf(run)
+                               : slide.prediction ? std::pair(slide.prediction, slide.askedAt > 1 ? slide.askedAt : 0)
+                                                  : std::pair(slide.prediction, qsizetype(-1));
+    const EvidenceOptions options{.request = slide.options.request,
+                                  .askedAt = askedAt,
+                                  .hasCells = !saved.comparedRun && hasSeveralOperations(end),
+                                  .showsStorage = slide.options.showsStorage};
+    words[u"evidence"] = saved.comparedRun ? comparisonJson(saved, options, askedAt, texts) : evidenceJson(run, options, texts);
+    if (question)
+        words[u"ask"] = questionJson(askedAt, *question, end, texts);
     if (const FaultPlace &place = run.experiment.fault.place; run.experiment.isTraffic()) { // It has crashes at other places too.
-        words[u"traffic"] = pageTraffic(run, texts);
         QJsonArray stops;
         for (const qsizetype position : keyMomentsOf(run.experiment, run.events))
             stops.append(position);
@@ -284,25 +312,6 @@ QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
                                 {QStringLiteral("tone"), classOf(judgement)},
                                 {QStringLiteral("sign"), verdictSign(judgement)},
                                 {QStringLiteral("word"), texts(verdictWord(judgement))}};
-    return words;
-}
-
-QJsonObject textsOfComparison(const Recording &first, const Recording &second, Texts &texts)
-{
-    const TraceAlignment alignment(first, second);
-    QJsonArray clock;
-    int columns = 0;
-    for (qsizetype count = 0; count <= second.events.size(); ++count) {
-        while (columns < alignment.columnCount() && (alignment.eventsIn(1, columns) < count || count == second.events.size()))
-            ++columns;
-        clock.append(QJsonArray{alignment.eventsIn(0, columns), texts(alignment.sentenceIn(columns))});
-    }
-    const auto heading = [](int side, const Recording &run) -> QString {
-        return TraceAlignment::nameOf(side) + QStringLiteral(": ") + slideTitle({.recording = run});
-    };
-    QJsonObject words = textsOfRun({.recording = first}, false, texts);
-    words[u"clock"] = clock;
-    words[u"headings"] = texts(QStringList{heading(0, first), heading(1, second)});
     return words;
 }
 
@@ -334,12 +343,8 @@ QJsonObject pageData(const QList<SavedRun> &runs)
     Texts texts;
     const std::optional<Headline> sum = runs.constFirst().isText() ? std::nullopt : summaryOf(runs);
     QJsonArray runTexts;
-    for (const SavedRun &run : runs) {
-        QJsonObject step = run.isText() ? textsOfTextSlide(run, texts) : textsOfRun(run, sum.has_value(), texts);
-        if (run.comparedRun)
-            step[u"compared"] = textsOfComparison(*run.comparedRun, run.recording, texts);
-        runTexts.append(step);
-    }
+    for (const SavedRun &run : runs)
+        runTexts.append(run.isText() ? textsOfTextSlide(run, texts) : textsOfRun(run, sum.has_value(), texts));
     const QJsonObject page{
         {QStringLiteral("language"), WebPageText::tr("English", "the name of this language")},
         {QStringLiteral("every"), WebPageText::tr("Try every kill point")},
@@ -361,11 +366,15 @@ QJsonObject pageData(const QList<SavedRun> &runs)
         {QStringLiteral("together"), WebPageText::tr("one COMMIT")},
         {QStringLiteral("relay"), WebPageText::tr("relay")},
         {QStringLiteral("handledBy"), WebPageText::tr("This attempt uses: %1")},
-        {QStringLiteral("client"), WebPageText::tr("client %1")},
-        {QStringLiteral("server"), WebPageText::tr("worker %1")},
-        {QStringLiteral("outside"), WebPageText::tr("services")},
-        {QStringLiteral("file"), WebPageText::tr("file")},
-        {QStringLiteral("happened"), WebPageText::tr("What happened")},
+        {QStringLiteral("start"), WebPageText::tr("Press ▶ to start.")},
+        {QStringLiteral("recording"), WebPageText::tr("A recording of a real run")},
+        {QStringLiteral("aboutRecording"),
+         WebPageText::tr("Real processes handled these requests on a real SQLite file. Everything shown here was recorded during "
+                         "that run.")},
+        {QStringLiteral("rowsAbove"), WebPageText::tr("Rows above: %1")},
+        {QStringLiteral("rowsBelow"), WebPageText::tr("Rows below: %1")},
+        {QStringLiteral("firstDifference"), WebPageText::tr("first difference")},
+        {QStringLiteral("trace"), WebPageText::tr("Trace")},
         {QStringLiteral("why"), WebPageText::tr("Why")},
         {QStringLiteral("goOn"), WebPageText::tr("Skip")},
         {QStringLiteral("sent"), WebPageText::tr("sent")},
@@ -375,14 +384,11 @@ QJsonObject pageData(const QList<SavedRun> &runs)
         {QStringLiteral("times"), WebPageText::tr("%1 times")},
         {QStringLiteral("worker"), WebPageText::tr("worker")},
         {QStringLiteral("try"), WebPageText::tr("attempt")},
-        {QStringLiteral("noReply"), WebPageText::tr("no reply")},
         {QStringLiteral("dark"), WebPageText::tr("Dark")},
         {QStringLiteral("light"), WebPageText::tr("Light")},
         {QStringLiteral("selectRequest"), TimelineText::tr("Select a request to see its steps")},
         {QStringLiteral("selectLaterRequest"), TimelineText::tr("Select a request under “After” to see its steps")},
         {QStringLiteral("allRequests"), TimelineText::tr("‹ All requests")},
-        {QStringLiteral("counts"), TimelineText::tr("jobs %1 · records %2")},
-        {QStringLiteral("change"), TimelineText::tr("%1; now %2")},
         {QStringLiteral("firstAttempts"), TimelineText::tr("first attempts: %1")},
         {QStringLiteral("retries"), TimelineText::tr("retries: %1")},
         {QStringLiteral("overTime"), TimelineText::tr("attempts sent over time")},

@@ -3,7 +3,7 @@
 #include "export/sheet/labsheets.h"
 #include "export/sheet/rowstatus.h"
 #include "export/webpage/jsonpool.h"
-#include "export/webpage/pagerequests.h"
+#include "export/webpage/pagetrace.h"
 #include "model/history/moment.h"
 
 #include <QHash>
@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 #include <tuple>
 #include <unordered_map>
 #include <utility>
@@ -41,10 +42,14 @@ public:
             row.status.request = statuses[i].request;
             row.status.seenAt = statuses[i].seenAt;
             row.setMark(eventCount, statuses[i].mark);
+            m_presentRows.emplace(row.status.seenAt, &row - m_rows.data());
         }
-        for (Row &row : m_rows) {
-            if (row.presentAt != eventCount && row.status.seenAt >= since)
+        for (auto entry = m_presentRows.lower_bound({since, 0}); entry != m_presentRows.end();) {
+            Row &row = m_rows[entry->second];
+            const bool isCurrent = row.status.seenAt == entry->first;
+            if (isCurrent && row.presentAt != eventCount)
                 row.setMark(eventCount, kAbsentMark);
+            entry = isCurrent && row.presentAt == eventCount ? std::next(entry) : m_presentRows.erase(entry);
         }
     }
 
@@ -92,6 +97,7 @@ private:
     QStringList m_columns;
     QList<Row> m_rows;
     QMultiHash<qint64, qsizetype> m_indexById;
+    std::set<std::pair<int, qsizetype>> m_presentRows; ///< When each appeared, and its index.
 };
 
 /// Finds the earliest event whose rows may have changed. In traffic that is usually a recent one, because a row changes only
@@ -152,16 +158,18 @@ auto uncommittedRows(const Moment &moment, int number)
 
 QJsonObject runStates(const Recording &run, JsonPool<QJsonObject> &workerStates)
 {
-    Moment now(run.experiment);
+    RunReader reader(run);
+    const Moment &now = reader.now();
     QList<TableHistory> histories;
     for (const Sheet &sheet : tableSheets(now))
         histories.emplaceBack(sheet);
-    QJsonArray workerAfter;
+    QJsonArray workerAfter, requests;
     ChangedRows changed;
     for (qsizetype count = 1; count <= run.events.size(); ++count) {
         const Event &event = run.events[count - 1];
         const auto uncommittedBefore = uncommittedRows(now, event.worker);
-        now.apply(event);
+        reader.advanceTo(count);
+        requests.append(reader.index().requestOf(int(count) - 1));
         changed.note(event, now);
         // Most events change no row. A retry with a new request ID can turn rows into duplicates.
         if (event.changes || event.outside || event.wish || event.powerCut ||
@@ -180,9 +188,6 @@ QJsonObject runStates(const Recording &run, JsonPool<QJsonObject> &workerStates)
     QJsonArray tables;
     for (const TableHistory &history : std::as_const(histories))
         tables.append(history.toJson());
-    QJsonArray requests;
-    for (const int request : requestOfEachEvent(run))
-        requests.append(request);
     return {{QStringLiteral("workerAfter"), workerAfter},
             {QStringLiteral("requestOf"), requests},
             {QStringLiteral("tables"), tables}};

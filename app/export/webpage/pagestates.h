@@ -12,7 +12,7 @@ namespace retrylab {
 ///   workerStates  [{phase, step, failed, done, inTransaction, isRetry, relay}]
 ///   runs          for each run, and then for each run that one of them is compared with:
 ///     workerAfter   for each event, the state of its worker afterwards, as an index into workerStates; -1 if it has no worker
-///     requestOf     see requestOfEachEvent()
+///     requestOf     for each event, the request that it is about, or -1
 ///     tables        [{name, columns, rows}]; a row is [id, worker, attempt, cells, history, request], with -1 for unknown
 ///
 /// A history is a list of [number of events, mark], one for each change of the row's mark:

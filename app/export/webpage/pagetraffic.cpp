@@ -1,6 +1,7 @@
 #include "export/webpage/pagetraffic.h"
 
 #include "export/lecture/trafficcaption.h"
+#include "narration/keymoments.h"
 #include "narration/requeststatetext.h"
 #include "narration/scoretext.h"
 #include "support/i18n/contexts.h"
@@ -52,7 +53,7 @@ QJsonObject attemptTimesJson(const QList<TrafficSummary> &runs)
 
 } // namespace
 
-QJsonObject pageTraffic(const Recording &run, JsonPool<QString> &texts)
+QJsonObject pageTraffic(const Recording &run, qsizetype askedAt, JsonPool<QString> &texts)
 {
     QJsonObject looks;
     const auto encode = [&](const QList<RequestCell> &cells) {
@@ -63,12 +64,18 @@ QJsonObject pageTraffic(const Recording &run, JsonPool<QString> &texts)
         }
         return encodeCells(cells);
     };
+    constexpr qsizetype maxSamples = 4000; // Each one reads every request.
+    const qsizetype stride = run.events.size() / maxSamples + 1;
+    const QList<qsizetype> stops = keyMomentsOf(run.experiment, run.events) << askedAt << run.events.size();
+    const bool isTraffic = run.experiment.isTraffic();
     QJsonArray frames;
     Moment now(run.experiment);
     TrafficSummary previous = summarizeTraffic(now);
     for (qsizetype count = 0; count <= run.events.size(); ++count) {
         if (count > 0)
             now.apply(run.events[count - 1]);
+        if (count % stride != 0 && !stops.contains(count))
+            continue;
         const TrafficSummary current = summarizeTraffic(now);
         if (count > 0 && current == previous)
             continue;
@@ -78,13 +85,14 @@ QJsonObject pageTraffic(const Recording &run, JsonPool<QString> &texts)
                 changes[QString::number(i)] = encode({current.cells[i]});
         }
         const QList<TrafficSummary> shown = withBaseline(run.baseline, current);
-        frames.append(QJsonArray{count, changes, texts(encode(legendCells(shown))), gridCaptionsJson(shown, texts)});
+        frames.append(QJsonArray{count, changes, texts(encode(legendCells(shown))),
+                                 isTraffic ? gridCaptionsJson(shown, texts) : QJsonArray()});
         previous = current;
     }
     QJsonObject json{{u"frames"_s, frames}, {u"note"_s, texts(trafficGridNote(run.experiment))}};
     if (run.baseline)
         json[u"before"] = encode(run.baseline->cells);
-    if (const auto runs = withBaseline(run.baseline, summarizeTraffic(now, run.events)); isAboutRetryTiming(runs))
+    if (const auto runs = withBaseline(run.baseline, summarizeTraffic(now, run.events)); isTraffic && isAboutRetryTiming(runs))
         json[u"times"] = attemptTimesJson(runs);
     json[u"looks"] = looks;
     return json;
@@ -98,7 +106,7 @@ QString cssClassOf(const RequestCell &cell)
 QString trafficGridNote(const Experiment &experiment)
 {
     QString note = TimelineText::tr("One cell per request.");
-    if (experiment.fault.place)
+    if (experiment.isTraffic() && experiment.fault.place)
         note += u' ' + killRateCaveat();
     return note;
 }

@@ -3,16 +3,17 @@
 #include "export/lecture/settingstext.h"
 #include "export/lecture/slide.h"
 #include "export/lecture/trafficcaption.h"
-#include "export/sheet/story.h"
 #include "export/webpage/pageguarantees.h"
+#include "export/webpage/pagetrace.h"
 #include "export/webpage/pagetraffic.h"
 #include "guarantees/guaranteetext.h"
-#include "model/history/masked.h"
 #include "narration/prediction.h"
 #include "narration/requeststatetext.h"
 #include "narration/tracealignment.h"
 #include "narration/why.h"
 #include "support/i18n/contexts.h"
+
+#include <QSet>
 
 namespace retrylab {
 
@@ -52,22 +53,38 @@ QByteArray staticGrids(const QList<TrafficSummary> &runs)
     return html + textElement("span", trafficGridNote(runs.constLast().experiment)) + "</p>\n";
 }
 
+QByteArray staticTrace(const RunTrace &trace)
+{
+    QByteArray html = "<ol>\n";
+    for (const TraceRow &row : trace.rows)
+        html += textElement("li", row.text(RunTrace::end));
+    return html + "</ol>\n";
+}
+
+/// Traffic has its grid, and the trace of the selected request. Any other run has the traces of all its requests.
 QByteArray staticEvidence(const Recording &run, int request)
 {
-    const Recording recording = masked(run); // Worker numbers instead of PIDs, as in storyOf().
-    const Moment end = endOf(recording);
-    QByteArray html;
+    RunReader reader(run);
+    reader.advanceTo();
+    const Moment &end = reader.now();
+    QByteArray html = textElement("p", headlineOf(end, request).whole());
     if (run.experiment.isTraffic()) {
-        html = staticGrids(withBaseline(run.baseline, summarizeTraffic(end)));
+        html += staticGrids(withBaseline(run.baseline, summarizeTraffic(end)));
+        if (request >= 0)
+            html += staticTrace(reader.trace(request));
     } else {
-        html = "<ol>\n";
-        for (const QString &line : storyOf(recording))
-            html += textElement("li", line);
-        html += "</ol>\n" + textElement("p", endingOf(end));
+        QSet<int> listed;
+        for (int index = 0; index < end.assessment().requestCount(); ++index) {
+            if (listed.contains(index))
+                continue;
+            const RunTrace trace = reader.trace(index);
+            listed += QSet(trace.requests.cbegin(), trace.requests.cend());
+            html += staticTrace(trace);
+        }
     }
-    const Why why = withEvents(request >= 0 ? explainTraffic(end, request) : explain(end), end, recording.events);
+    const Why why = explain(end, request);
     html += textElement("h3", why.title);
-    for (const QString &paragraph : why.lines())
+    for (const QString &paragraph : why.paragraphs)
         html += textElement("p", paragraph);
     return html;
 }
@@ -97,10 +114,11 @@ QByteArray staticStep(const SavedRun &run)
             textElement("p", (decidingSettings(run.recording.experiment) + slide.interventions).join(u" · "));
     QByteArray answer = textElement("h3", slide.answerTitle) + textElement("p", slide.conclusion);
     if (run.comparedRun) {
-        const auto heading = [](int side, const Recording &one) {
-            return textElement("h3", TraceAlignment::nameOf(side) + QStringLiteral(": ") + nameOf(one));
+        const auto titles = pairTitles(endOf(*run.comparedRun), endOf(run.recording));
+        const auto heading = [&titles](int side) {
+            return textElement("h3", TraceAlignment::nameOf(side) + QStringLiteral(": ") + titles[std::size_t(side)]);
         };
-        answer += heading(0, *run.comparedRun) + staticEvidence(*run.comparedRun, -1) + heading(1, run.recording);
+        answer += heading(0) + staticEvidence(*run.comparedRun, -1) + heading(1);
     }
     answer += staticEvidence(run.recording, slide.options.request);
     if (!slide.prediction)

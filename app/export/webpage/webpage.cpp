@@ -58,7 +58,7 @@ Error tooLarge(const QList<SavedRun> &runs, qsizetype limit)
             {}};
 }
 
-Result<> checkDiagramSizes(const QList<SavedRun> &runs)
+Result<> checkRunSizes(const QList<SavedRun> &runs)
 {
     for (qsizetype i = 0; i < runs.size(); ++i) {
         if (!runs[i].recording.experiment.isTraffic() && !runsToJson({runs[i]}, maxPlainPageBytes)) {
@@ -82,7 +82,7 @@ struct PageContent
 QByteArray assemblePage(const QList<SavedRun> &runs, const PageContent &content, bool isCompressed)
 {
     const QByteArray style = part("style.css"), loader = part("decompress.js");
-    const QByteArray player = part("states.js") + part("diagram.js") + part("traffic.js") + part("page.js");
+    const QByteArray player = part("states.js") + part("trace.js") + part("traffic.js") + part("page.js");
     QByteArray sources = cspSourceOf(player), scripts = "<script>" + player + "</script>\n";
     if (isCompressed) {
         sources += ' ' + cspSourceOf(loader);
@@ -104,10 +104,10 @@ QByteArray assemblePage(const QList<SavedRun> &runs, const PageContent &content,
 
 Result<QByteArray> webPage(const QList<SavedRun> &runs)
 {
-    if (const auto fits = checkDiagramSizes(runs); !fits)
+    if (const auto fits = checkRunSizes(runs); !fits)
         return fits.error();
     const auto json = runsToJson(runs, maxWebPageRunBytes);
-    if (!json) // Fail early, before generating the text of every moment.
+    if (!json) // Fail early, before generating the traces.
         return tooLarge(runs, maxWebPageRunBytes);
     if (const auto readable = runFileData(runs, WebPageText::tr("The web page")); !readable)
         return readable.error();

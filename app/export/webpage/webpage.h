@@ -6,8 +6,8 @@ namespace retrylab {
 
 /// The data of a larger page is compressed.
 inline constexpr qsizetype maxPlainPageBytes = 2'000'000;
-/// The limits of the file, and of the JSON of all its runs. A run that is not traffic has one diagram for all its events, so its
-/// JSON is limited to maxPlainPageBytes.
+/// The limits of the file, and of the JSON of all its runs. The text version lists every row of a run that is not traffic,
+/// so its JSON is limited to maxPlainPageBytes.
 inline constexpr qsizetype maxWebPageBytes = 8'000'000, maxWebPageRunBytes = 15'000'000;
 
 /// Exports runs as one self-contained web page in every language. It steps through them like the app, shows them as text if

@@ -1,5 +1,6 @@
 // Runs as a web page: the same as in the app, in a browser.
 #include "export/lecture/scenario.h"
+#include "export/lecture/slide.h"
 #include "export/runfile/runfile.h"
 #include "export/sheet/labsheets.h"
 #include "export/webpage/webpage.h"
@@ -7,15 +8,19 @@
 #include "model/history/timeline.h"
 #include "narration/requeststatetext.h"
 #include "support/answerfirst.h"
+#include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "support/samplelecture.h"
 #include "support/terminal.h"
 #include "support/tools.h"
+#include "trace/runtracebuilder.h"
+#include "trace/tracescope.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QProcess>
+#include <QRandomGenerator>
 #include <QStandardPaths>
 
 using namespace retrylab;
@@ -77,6 +82,64 @@ QJsonObject stateOf(const Moment &moment)
                                    {"isRetry", worker.tryNo > 1}});
     }
     return {{"tables", tables}, {"workers", workers}};
+}
+
+/// What tests/webpage/samerows.js should read from the screen.
+QJsonObject expectedPainting(const RunTrace &trace, qsizetype position)
+{
+    QJsonArray lanes, rows;
+    for (const TraceLane &lane : trace.lanes)
+        lanes.append(lane.title);
+    for (const TraceRow &row : trace.rows) {
+        const auto barsOf = [&row](TraceBar::State TraceBar::*half) {
+            QJsonArray bars;
+            for (const TraceBar &bar : row.bars) {
+                if (bar.*half != TraceBar::State::Idle)
+                    bars.append(QJsonArray{bar.lane, bar.*half == TraceBar::State::InTransaction ? "thick" : "thin"});
+            }
+            return bars;
+        };
+        const bool isDelivered = row.isMessage() && row.arrow == TraceRow::Arrow::Delivered;
+        const bool isOnLane = row.kind == TraceRow::Kind::Step || row.kind == TraceRow::Kind::Kill;
+        rows.append(QJsonObject{{"text", row.text(position)},
+                                {"caption", row.caption},
+                                {"detail", row.detail},
+                                {"change", row.change},
+                                {"proof", row.isHighlighted(position) ? row.proof : QString()},
+                                {"isHighlighted", row.isHighlighted(position)},
+                                {"isLost", row.arrow == TraceRow::Arrow::Lost},
+                                {"message", isDelivered ? QJsonArray{row.lane, row.target} : QJsonArray()},
+                                {"step", isOnLane ? row.lane : -1},
+                                {"above", barsOf(&TraceBar::above)},
+                                {"below", barsOf(&TraceBar::below)}});
+    }
+    return {{"lanes", lanes}, {"rows", rows}};
+}
+
+QJsonObject expectedPaintings(const SavedRun &step)
+{
+    Recording run = step.recording;
+    const Moment end = endOf(run);
+    QJsonArray atEnd;
+    for (int request = 0; request < (hasSeveralOperations(end) ? end.assessment().requestCount() : 1); ++request)
+        atEnd.append(expectedPainting(buildTrace(run, {.request = request}), run.events.size()));
+    QJsonObject paintings{{"atEnd", atEnd}};
+    if (const qsizetype askedAt = slideOf(step).askedAt; askedAt > 1) {
+        run.events.resize(askedAt);
+        paintings["atQuestion"] = expectedPainting(buildTrace(run), askedAt);
+    }
+    return paintings;
+}
+
+Experiment seededPageExperiment(quint32 seed)
+{
+    QRandomGenerator random(seed);
+    const QList<Design> designs = builtInDesigns();
+    Experiment experiment = LabTest::experiment(designs[random.bounded(designs.size())].id);
+    experiment.fault.place = FaultPlace::beforeStep(random.bounded(experiment.design.killPointCount()));
+    experiment.clients = experiment.workers = random.bounded(1, 7);
+    experiment.sharedRequest = random.bounded(3) > 0;
+    return experiment;
 }
 
 } // namespace
@@ -179,6 +242,32 @@ private Q_SLOTS:
         const QString mail = m_folder.filePath("mail.html");
         QCOMPARE(retrylabRun({"page", "check", "mail-before-commit", "-o", mail, "--lang", "en"}).code, 0);
         node({kScripts + "asareader.js", page, lecture, mail});
+    }
+
+    SLOW void paintsTheRowsOfTheTrace()
+    {
+        SKIP_WITHOUT("chromium");
+        QList<Experiment> experiments;
+        for (const char *id : {"effect-first", "outbox", "lost-reply", "power-cut", "payment"})
+            experiments << findScenario(QString::fromLatin1(id))->experiment();
+        experiments.first().request.rid = QString(60, u'W');
+        for (quint32 seed = 1; seed <= 8; ++seed)
+            experiments << seededPageExperiment(seed);
+        QList<SavedRun> steps;
+        for (const Experiment &experiment : std::as_const(experiments)) {
+            steps << recordedStep(experiment, "Step");
+            steps.last().options = SlideOptions{SlideOptions::Question::Outcome, SlideOptions::AskedAt::AfterCrash};
+        }
+        QJsonObject expected;
+        for (const QString &language : Language::all()) {
+            Language::use(language);
+            QJsonArray paintings;
+            for (const SavedRun &step : std::as_const(steps))
+                paintings.append(expectedPaintings(step));
+            expected[language] = paintings;
+        }
+        Language::use("en");
+        node({kScripts + "samerows.js", write("rows.html", pageOf(steps)), write("rows.json", QJsonDocument(expected).toJson())});
     }
 
     SLOW void theChapterFitsAPhoneAndALaptop()

@@ -1,0 +1,38 @@
+#include "export/webpage/pagetrace.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace retrylab {
+
+void RunReader::advanceTo(qsizetype position)
+{
+    for (; m_position < std::min(position, m_run.events.size()); ++m_position) {
+        m_now.apply(m_run.events[m_position]);
+        m_index.add(m_run.events[m_position], m_now);
+    }
+}
+
+RunTrace RunReader::trace(int request) const
+{
+    return buildTrace(m_run.events, m_index, m_now, {.request = request < m_now.assessment().requestCount() ? request : -1});
+}
+
+QJsonObject traceJson(const RunTrace &trace, int differingEvent, JsonPool<QString> &texts)
+{
+    QJsonArray lanes, rows;
+    for (const TraceLane &lane : trace.lanes)
+        lanes.append(QJsonArray{int(lane.kind), texts(lane.title)});
+    for (const TraceRow &row : trace.rows) {
+        QJsonArray bars;
+        for (const TraceBar &bar : row.bars)
+            bars.append(QJsonArray{bar.lane, int(bar.above), int(bar.below)});
+        const QStringList words{row.actor, row.caption, row.detail, row.change, row.proof, row.text(0), row.text(RunTrace::end)};
+        rows.append(QJsonArray{int(row.kind), row.event, row.position(), row.lane, row.target, int(row.arrow),
+                               int(row.changeKind), row.provenAt, bars, texts(words)});
+    }
+    return {{u"lanes"_s, lanes}, {u"rows"_s, rows}, {u"differs"_s, trace.firstRowFrom(differingEvent)}};
+}
+
+} // namespace retrylab
