@@ -16,6 +16,17 @@ QString missingEffectWords(Counted effect)
                                       : TimelineText::tr("but the charge is missing");
 }
 
+QString finalStateWords(const RequestAssessment &request)
+{
+    if (request.verdict() == Verdict::Duplicate)
+        return TimelineText::tr("a duplicate");
+    if (request.verdict() == Verdict::ReusedId)
+        return TimelineText::tr("under a used ID");
+    if (const QList<Counted> missing = missingEffects(request.evidence); !missing.isEmpty())
+        return missingEffectWords(missing.constFirst());
+    return request.evidence.records == 0 ? TimelineText::tr("without its record") : TimelineText::tr("never completed");
+}
+
 /// Describes the events of one cause.
 class CauseProof
 {
@@ -89,8 +100,8 @@ private:
             else if (m_cause.kind == CauseKind::KeyStuck)
                 add(attempt.reservedAt, TimelineText::tr("never completed"));
             else if (m_cause.harm == Verdict::Lost || m_cause.harm == Verdict::Half)
-                add(attempt.recordedAt, attempt.message ? TimelineText::tr("before the email")
-                                                        : TimelineText::tr("before the work is done"));
+                add(attempt.recordedAt,
+                    attempt.message ? TimelineText::tr("before the email") : TimelineText::tr("before the work is done"));
         }
     }
 
@@ -130,6 +141,8 @@ QList<HarmProof> harmProofs(const QList<Event> &events, const Moment &now, int r
     if (const QList<Counted> missing = missingEffects(assessed.evidence);
         proofs.isEmpty() && isSettled && !missing.isEmpty() && trace.acknowledgedAt >= 0)
         proofs.append({trace.acknowledgedAt, missingEffectWords(missing.constFirst()), now.assessment().eventCount()});
+    if (proofs.isEmpty() && isSettled)
+        proofs.append({-1, finalStateWords(assessed), now.assessment().eventCount()});
     return proofs;
 }
 

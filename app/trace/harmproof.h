@@ -7,7 +7,7 @@ namespace retrylab {
 /// An event that shows part of a request's harm.
 struct HarmProof
 {
-    int event = 0;
+    int event = 0; ///< -1 if no single event shows it, but only what is stored in the end.
     QString words;
     qsizetype provenAt = 0; ///< The position at which the harm is complete.
 };

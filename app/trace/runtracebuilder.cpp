@@ -37,7 +37,8 @@ public:
             add(m_events[event]);
         }
         for (const HarmProof &proof : std::as_const(proofs)) {
-            if (const int row = m_rowOfEvent.value(proof.event, -1); row >= 0 && m_writer.rows()[row].provenAt < 0)
+            const int row = proof.event < 0 ? rowOfFinalState() : m_rowOfEvent.value(proof.event, -1);
+            if (row >= 0 && m_writer.rows()[row].provenAt < 0)
                 std::tie(m_writer.rows()[row].proof, m_writer.rows()[row].provenAt) = std::tie(proof.words, proof.provenAt);
         }
         RunTrace trace = m_writer.finish();
@@ -82,8 +83,8 @@ private:
             clientLane(client);
             m_writer.lane(workerLane(client));
         }
-        if (m_now.hasOutbox())
-            m_writer.lane(relayLane());
+        if (m_now.hasOutbox() && m_experiment.relays < 2)
+            m_writer.lane(relayLane(-1));
         const bool hasOtherRows = !m_isWholeRun || (!m_requests.isEmpty() && m_now.start() && m_now.start()->changes &&
                                                     m_now.start()->changes->rows.counts != storedAt(firstEvent() + 1).rows);
         m_database = m_writer.lane({.kind = TraceLane::Kind::Database,
@@ -97,7 +98,31 @@ private:
             m_service = isUsed ? serviceLane(service) : m_service;
     }
 
+    /// The last row with a harmful change, or else the last that has stored something.
+    int rowOfFinalState()
+    {
+        for (const Change kind : {Change::Harmful, Change::Stored}) {
+            for (int row = m_writer.lastRow(); row >= 0; --row) {
+                if (!m_writer.rows()[row].change.isEmpty() && m_writer.rows()[row].changeKind == kind)
+                    return row;
+            }
+        }
+        return m_writer.lastRow();
+    }
+
     int firstEvent() const { return m_requests.isEmpty() ? 0 : m_index.eventsOf(m_requests.constFirst()).value(0); }
+
+    /// Whether the service crashed while it handled the email or the charge of another request.
+    bool interruptsForeignCall(int crash) const
+    {
+        const Event &ended = m_events[crash];
+        if (!ended.call || (ended.outside && ended.outside->rows.forgotten))
+            return false;
+        int sent = crash;
+        while (sent > 0 && (m_events[sent].kind != EventKind::CallSent || *m_events[sent].call != *ended.call))
+            --sent;
+        return m_index.requestOf(sent) >= 0 && !m_requests.contains(m_index.requestOf(sent));
+    }
 
     QList<int> relevantEvents(const QList<HarmProof> &proofs) const
     {
@@ -108,6 +133,8 @@ private:
         // A purge concerns another request, unless it empties a worker's memory or the cache. So does a process without one.
         events.removeIf([this](int at) {
             const Event &event = m_events[at];
+            if (event.kind == EventKind::ServiceEnded)
+                return !m_isWholeRun && interruptsForeignCall(at);
             return !m_isWholeRun && (event.kind == EventKind::RecordsPurged ? event.worker < 0 && !event.outside
                                                                             : event.worker >= 0 && !event.powerCut);
         });
@@ -117,7 +144,7 @@ private:
                 events << std::max(cause.fault, 0);
         }
         for (const HarmProof &proof : proofs)
-            events << proof.event;
+            events << std::max(proof.event, 0);
         std::ranges::sort(events);
         events.erase(std::ranges::lower_bound(events, m_now.assessment().eventCount()), events.end());
         events.erase(std::unique(events.begin(), events.end()), events.end());
@@ -146,7 +173,7 @@ private:
         case EventKind::StepDone: addStep(event); break;
         case EventKind::CallSent: addCall(event); break;
         case EventKind::CallAnswered: addCallAnswer(event); break;
-        case EventKind::Refunded: showEffects(addState(TimelineText::tr("reconciliation refunds a charge")), true); break;
+        case EventKind::Refunded: addRefund(event); break;
         case EventKind::ServiceEnded: addServiceEnd(event); break;
         case EventKind::Killed:
         case EventKind::WorkerEnded: event.powerCut ? addPowerCut(event) : addKill(event); break;
@@ -178,7 +205,10 @@ private:
 
     // Lanes and rows
 
-    bool hasOwnLane(int client) const { return m_clients.contains(client); }
+    bool hasOwnLane(int client) const
+    {
+        return m_clients.contains(client);
+    }
     int clientLane(int client)
     {
         if (hasOwnLane(client))
@@ -193,7 +223,14 @@ private:
                 .owner = client,
                 .title = m_experiment.design.isQueue() ? TimelineText::tr("consumer") : TimelineText::tr("worker")};
     }
-    static TraceLane relayLane() { return {.kind = TraceLane::Kind::Relay, .title = TimelineText::tr("relay")}; }
+    /// Several relays are numbered in the order in which they were started, as on a puzzle's board.
+    TraceLane relayLane(int worker) const
+    {
+        if (m_experiment.relays < 2)
+            return {.kind = TraceLane::Kind::Relay, .title = TimelineText::tr("relay")};
+        const int number = int(std::ranges::count_if(m_now.workers().mid(0, worker + 1), &WorkerStatus::relay));
+        return {.kind = TraceLane::Kind::Relay, .slot = number, .title = TimelineText::tr("relay %1").arg(number)};
+    }
     int serviceLane(StepTarget service)
     {
         return m_writer.lane({.kind = TraceLane::Kind::Service, .owner = int(service), .title = serviceName(service)});
@@ -201,7 +238,9 @@ private:
     int serviceLane(const protocol::Call &call)
     {
         using enum protocol::Call::Kind;
-        return serviceLane(call.kind == Mail ? StepTarget::Email : call.kind == Charge ? StepTarget::Payments : StepTarget::Cache);
+        return serviceLane(call.kind == Mail     ? StepTarget::Email
+                           : call.kind == Charge ? StepTarget::Payments
+                                                 : StepTarget::Cache);
     }
 
     TraceRow &append(Kind kind, int lane, const QString &actor, const QString &caption)
@@ -216,7 +255,10 @@ private:
         m_writer.rows().last().lastEvent = m_at;
         return m_writer.rows().last();
     }
-    TraceRow &addState(const QString &caption) { return append(Kind::State, m_database, {}, caption); }
+    TraceRow &addState(const QString &caption)
+    {
+        return append(Kind::State, m_database, {}, caption);
+    }
     TraceRow &addForClient(Kind kind, const Event &event, const QString &caption)
     {
         TraceRow &row = append(kind, clientLane(event.client), clientName(m_experiment, event.client), caption);
@@ -228,12 +270,17 @@ private:
         Process &process = m_processes[event.worker];
         const bool isShared = process.client >= 0 && !hasOwnLane(process.client);
         if (!process.isWorking) { // Another attempt may have its lane by now.
-            process.lane = isShared ? clientLane(process.client)
-                                    : m_writer.freeLane(event.relay ? relayLane()
-                                                                    : workerLane(process.client < 0 ? m_clients.value(0) : process.client));
+            process.lane = isShared
+                               ? clientLane(process.client)
+                               : m_writer.freeLane(event.relay
+                                                       ? relayLane(event.worker)
+                                                       : workerLane(process.client < 0 ? m_clients.value(0) : process.client));
         }
         TraceRow &row = append(kind, process.lane,
-                               isShared ? clientName(m_experiment, process.client) : processName(m_experiment, event), caption);
+                               isShared      ? clientName(m_experiment, process.client)
+                               : event.relay ? relayLane(event.worker).title
+                                             : processName(m_experiment, event),
+                               caption);
         std::tie(row.client, row.attempt) = std::tie(process.client, process.attempt);
         if (event.relay && !process.isWorking && kind != Kind::Kill) { // No message starts its pass.
             process.isWorking = true;
@@ -283,8 +330,23 @@ private:
             row.provenAt = m_at + 1;
             return setChange(row, m_database, TimelineText::tr("corrupt"), Change::Harmful);
         }
-        setChange(row, m_database, rowCountText(m_shown.rows, m_shown.isInProgress),
+        const bool countsWholeFile = m_requests.isEmpty() && event.changes; // The file is only being watched.
+        const JobRow *value = newValue();
+        const Counts &counts = countsWholeFile ? event.changes->rows.counts : m_shown.rows;
+        setChange(row, m_database, value ? valueText(value->payload) : rowCountText(counts, m_shown.isInProgress),
                   m_shown.hasExtraJob ? Change::Harmful : Change::Stored);
+    }
+    /// The value that the current event has put into the scope of the traced requests, or null.
+    const JobRow *newValue() const
+    {
+        const Event &event = m_events[m_at];
+        const auto setsValue = [this](int attempt) { return m_experiment.designOfTry(attempt).steps.contains(Step::SetValue); };
+        if (!event.changes || m_requests.isEmpty() || !(setsValue(1) || setsValue(2)))
+            return nullptr;
+        const QString &scope = m_now.assessment().requests()[m_requests.constFirst()].request.scope;
+        const QList<JobRow> &jobs = event.changes->rows.jobsAdded;
+        const auto own = std::ranges::find_if(jobs, [&scope](const JobRow &job) { return job.hasKey() && job.scope == scope; });
+        return own == jobs.end() ? nullptr : &*own;
     }
     /// The same for a service.
     void showEffects(TraceRow &row, bool areCharges)
@@ -295,15 +357,22 @@ private:
                   (areCharges ? chargeCountText : emailCountText)(storedAt(m_at + 1).*count),
                   std::ranges::any_of(m_requests, isRepeated) ? Change::Harmful : Change::Stored);
     }
-    void showRollback(TraceRow &row) const { setChange(row, m_database, TimelineText::tr("rolled back"), Change::Unchanged); }
+    void showRollback(TraceRow &row) const
+    {
+        setChange(row, m_database, TimelineText::tr("rolled back"), Change::Unchanged);
+    }
 
     // Messages
 
-    static MessageKey keyOf(const Event &event, bool isReply) { return {event.client, event.tryNo, event.request->rid, isReply}; }
-    /// Whether the last row is the sending of this message, so that its fate belongs in the same row.
+    static MessageKey keyOf(const Event &event, bool isReply)
+    {
+        return {event.client, event.tryNo, event.request->rid, isReply};
+    }
+    /// Whether the last row is the sending of this message and no time has passed, so that its fate belongs in the same row.
     bool continuesMessage(const MessageKey &key)
     {
-        return std::exchange(m_lastSent, {}) == std::optional(std::pair(key, m_writer.lastRow()));
+        return std::exchange(m_lastSent, {}) == std::optional(std::pair(key, m_writer.lastRow())) &&
+               m_events[m_writer.rows().constLast().event].labMs == m_events[m_at].labMs;
     }
     QString captionOf(const Event &event) const
     {
@@ -325,8 +394,10 @@ private:
         const Stored before = storedAt(m_at), stored = storedAt(m_at + 1);
         if (!stored.hasSameRows(m_shown))
             showRows(addState(TimelineText::tr("rows of an earlier run")));
-        if (stored.emails > before.emails || stored.charges > before.charges)
-            showEffects(addState(TimelineText::tr("effects of an earlier run")), stored.charges > before.charges);
+        if (stored.emails > before.emails)
+            showEffects(addState(TimelineText::tr("effects of an earlier run")), false);
+        if (stored.charges > before.charges)
+            showEffects(addState(TimelineText::tr("effects of an earlier run")), true);
         TraceRow &row = addForClient(Kind::Request, event, captionOf(event));
         row.request = event.request->reference() + u'\n' + event.request->payload;
         setArrow(row, Arrow::Sent);
@@ -376,7 +447,8 @@ private:
                    .owesReply = true};
         TraceRow &row = isSameRow ? extendLastRow() : addForClient(Kind::Request, event, captionOf(event));
         if (isOwn)
-            row.detail = (isSameRow ? TimelineText::tr("to %1") : TimelineText::tr("reaches %1")).arg(processName(m_experiment, event));
+            row.detail = (isSameRow ? TimelineText::tr("to %1") : TimelineText::tr("reaches %1"))
+                             .arg(processName(m_experiment, event));
         else
             row.detail = isSameRow ? TimelineText::tr("to a worker") : TimelineText::tr("reaches a worker");
         setArrow(row, isSameRow ? Arrow::Delivered : Arrow::Arriving, process.lane);
@@ -410,7 +482,8 @@ private:
     {
         const bool isQueue = m_experiment.design.isQueue();
         if (event.kind == EventKind::ClientTimedOut) {
-            const QString text = isQueue ? TimelineText::tr("no ack: timeout after %1") : TimelineText::tr("no reply: timeout after %1");
+            const QString text = isQueue ? TimelineText::tr("no ack: timeout after %1")
+                                         : TimelineText::tr("no reply: timeout after %1");
             addForClient(Kind::Note, event, text.arg(durationText(m_experiment.policy.timeoutMs)));
         } else if (event.kind == EventKind::ClientGaveUp) {
             addForClient(Kind::Note, event, TimelineText::tr("gives up")).attempt = 0;
@@ -430,14 +503,21 @@ private:
     {
         return event.relay ? m_experiment.design.relay : m_experiment.designOfTry(event.tryNo).steps;
     }
-    Step stepOf(const Event &event) const { return stepsOf(event).value(event.step, Step::Reply); }
-    QString stepCaption(const Event &event) const { return stepLine(m_experiment.design, stepOf(event)); }
+    Step stepOf(const Event &event) const
+    {
+        return stepsOf(event).value(event.step, Step::Reply);
+    }
+    QString stepCaption(const Event &event) const
+    {
+        return stepLine(m_experiment.design, stepOf(event));
+    }
 
     void addLockWait(const Event &event)
     {
         const int limit = m_experiment.file.lockWaitMs;
-        addForProcess(Kind::Step, event, stepCaption(event)).detail =
-            limit > 0 ? TimelineText::tr("waits for the lock, up to %1").arg(durationText(limit)) : TimelineText::tr("locked");
+        addForProcess(Kind::Step, event, stepCaption(event)).detail = limit > 0 ? TimelineText::tr("waits for the lock, up to %1")
+                                                                                      .arg(durationText(limit))
+                                                                                : TimelineText::tr("locked");
     }
 
     void addStep(const Event &event)
@@ -483,15 +563,20 @@ private:
     {
         showRows(row);
         row.arrow = Arrow::Delivered;
-        const bool setsValue = stepsOf(event).contains(Step::SetValue);
         if (!event.changes || event.changes->rows.isEmpty()) // It wrote the same values, or the file could not be read yet.
             row.change = TimelineText::tr("committed");
         else if (step == Step::MarkSent)
             row.change = TimelineText::tr("marked as sent");
-        else if (setsValue && !event.changes->rows.jobsAdded.isEmpty())
-            row.change = valueText(event.changes->rows.jobsAdded.constLast().payload);
-        if (m_experiment.fault.cutsPower() || m_experiment.cutAfterRequests > 0 || m_now.hasLostPower())
+        if (m_now.hasLostPower() || plansPowerCut())
             row.detail = joinedDetails(row.detail, syncResult(event.facts->ops));
+    }
+
+    bool plansPowerCut() const
+    {
+        const auto isKill = [](const Choice &choice) { return choice.kind == Choice::Kind::Kill; };
+        return (m_experiment.isTraffic() && m_experiment.cutAfterRequests > 0) ||
+               (m_experiment.fault.cutsPower() &&
+                (m_experiment.fault.place || std::ranges::any_of(m_experiment.schedule, isKill)));
     }
 
     // Services
@@ -535,6 +620,15 @@ private:
             showEffects(row, event.call->kind == protocol::Call::Kind::Charge);
     }
 
+    void addRefund(const Event &event)
+    {
+        TraceRow &row = addState(TimelineText::tr("reconciliation refunds a charge"));
+        if (event.callAnswer && !event.callAnswer->error.isEmpty())
+            row.detail = failedCallResult(*event.callAnswer);
+        else
+            showEffects(row, true);
+    }
+
     void addServiceEnd(const Event &event)
     {
         const int lane = event.call ? serviceLane(*event.call) : m_service;
@@ -554,7 +648,7 @@ private:
     QString placeOfCrash(const Event &event)
     {
         const Process process = m_processes.value(event.worker);
-        const bool isAtStep = process.isWorking || (event.relay && process.lane < 0);
+        const bool isAtStep = process.isWorking || (event.relay && m_processes.contains(event.worker) && process.lane < 0);
         if (!isAtStep || event.step < 0 || event.step >= stepsOf(event).size())
             return event.powerCut ? QString() : TimelineText::tr("while idle");
         if (event.op >= 0)
@@ -607,10 +701,12 @@ private:
         showRows(row);
         if (m_hasShownCorruption)
             return;
-        const bool losesValue = m_isWholeRun && event.changes && !event.changes->rows.jobsRemoved.isEmpty() &&
-                                event.changes->rows.jobsAdded.isEmpty();
-        const bool losesRows = losesValue || m_shown.rows.jobs < before.rows.jobs || m_shown.rows.records < before.rows.records;
-        row.detail = joinedDetails(recoveryResult(m_experiment, event), losesRows ? TimelineText::tr("a commit is lost") : QString());
+        const bool losesValue = newValue() ? losesRows(event.cut->effect())
+                                           : m_isWholeRun && event.changes && !event.changes->rows.jobsRemoved.isEmpty() &&
+                                                 event.changes->rows.jobsAdded.isEmpty();
+        const bool losesCommit = losesValue || m_shown.rows.jobs < before.rows.jobs || m_shown.rows.records < before.rows.records;
+        row.detail = joinedDetails(recoveryResult(m_experiment, event),
+                                   losesCommit ? TimelineText::tr("a commit is lost") : QString());
     }
 
     void addDeletion(const Event &event)
@@ -629,7 +725,8 @@ private:
             showRows(row);
         }
         if (clearsCache) {
-            TraceRow &row = addState(isExpiry ? TimelineText::tr("cached keys expire") : TimelineText::tr("the keys are deleted"));
+            TraceRow &row = addState(isExpiry ? TimelineText::tr("cached keys expire")
+                                              : TimelineText::tr("the keys are deleted"));
             row.detail = time;
             setChange(row, serviceLane(StepTarget::Cache), TimelineText::tr("cache cleared"), Change::Stored);
         }
@@ -657,12 +754,11 @@ private:
         const RequestAssessment &other = m_now.assessment().requests()[m_index.requestOf(m_at)];
         const QString name = inOneLine(other.request.rid, 24);
         if (event.kind == EventKind::Killed || event.kind == EventKind::WorkerEnded) {
-            addState(TimelineText::tr("%1 is killed").arg(processName(m_experiment, event))).detail =
-                TimelineText::tr("while it handles %1").arg(name);
+            addState(TimelineText::tr("%1 is killed").arg(processName(m_experiment, event)))
+                .detail = TimelineText::tr("while it handles %1").arg(name);
             return;
         }
-        const bool commits = event.kind == EventKind::StepDone && event.changes &&
-                             m_experiment.design.steps.contains(Step::SetValue);
+        const bool commits = event.kind == EventKind::StepDone && newValue();
         if (commits || !storedAt(m_at + 1).hasSameRows(m_shown))
             showRows(addState(commits ? TimelineText::tr("%1 commits").arg(name) : TimelineText::tr("the file is read again")));
     }

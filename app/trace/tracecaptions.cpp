@@ -8,8 +8,20 @@
 namespace retrylab {
 
 namespace {
+
 constexpr qsizetype kMaxCaptionText = 24, kMaxErrorText = 80;
+
+/// The IDs of related requests differ at their ends, so a long one loses its middle.
+QString shortRequestId(const QString &id)
+{
+    if (id.size() <= kMaxCaptionText)
+        return inOneLine(id);
+    constexpr qsizetype half = kMaxCaptionText / 2;
+    const QString end = id.last(half);
+    return inOneLine(id, half) + inOneLine(end.sliced(end.front().isLowSurrogate() ? 1 : 0));
 }
+
+} // namespace
 
 QString clientName(const Experiment &experiment, int client)
 {
@@ -36,7 +48,7 @@ QString serviceName(StepTarget service)
 QString requestCaption(const Experiment &experiment, const Event &event, const Request &first)
 {
     const Request &request = *event.request;
-    QString caption = inOneLine(request.rid, kMaxCaptionText);
+    QString caption = shortRequestId(request.rid);
     if (request.payload != first.payload || experiment.design.steps.contains(Step::SetValue))
         caption += QStringLiteral(" “%1”").arg(inOneLine(request.payload, kMaxCaptionText));
     if (request.scope != first.scope)

@@ -4,6 +4,21 @@
 
 namespace retrylab {
 
+namespace {
+
+/// The request whose charge reconciliation has refunded or asked for, or -1.
+int reconciledRequestOf(const Event &event, const Moment &after)
+{
+    if (const auto key = event.call ? Request::fromReference(event.call->number) : std::nullopt)
+        return after.assessment().indexOf(Origin{.scope = key->scope, .rid = key->rid});
+    const auto refunded = std::ranges::find_if(after.charges(), [&event](const Moment::Charge &charge) {
+        return event.outside && event.outside->rows.refunded.contains(charge.row.id);
+    });
+    return refunded == after.charges().end() ? -1 : after.assessment().indexOf(refunded->origin);
+}
+
+} // namespace
+
 void TraceIndex::add(const Event &event, const Moment &after)
 {
     const int index = int(m_requestOfEvent.size());
@@ -18,7 +33,10 @@ void TraceIndex::add(const Event &event, const Moment &after)
     for (const int changed : assessment.changedRequests()) {
         const RequestAssessment &now = assessment.requests()[changed];
         const Evidence &evidence = now.evidence;
-        const Stored stored{.rows = now.rows,
+        // The assessment counts a value that a later request has replaced as the request's job, but it is no longer a row.
+        const RequestLedger &ledger = assessment.ledger();
+        const qint64 jobs = evidence.items > 1 ? now.rows.jobs : ledger.tally(ledger.operationOf(now.request)).jobs.of(0);
+        const Stored stored{.rows = {jobs, now.rows.records},
                             .isInProgress = evidence.inProgress > 0,
                             .hasExtraJob = evidence.jobs > 1 || evidence.itemsRepeated > 0 || evidence.reusesKey,
                             .unsent = evidence.unsent,
@@ -57,6 +75,11 @@ int TraceIndex::attribute(const Event &event, const Moment &after)
         break;
     case EventKind::Killed:
     case EventKind::WorkerEnded: return m_requestOfLastKill = m_requestOfWorker.value(event.worker, -1);
+    case EventKind::CallAnswered:
+    case EventKind::Refunded:
+        if (event.worker < 0)
+            return reconciledRequestOf(event, after);
+        break;
     case EventKind::FileRead: return m_requestOfLastKill;
     case EventKind::WorkerStarted:
     case EventKind::RecordsPurged: return -1;

@@ -159,12 +159,13 @@ void TraceLayout::placeHeader()
     for (int index = 0; index < m_trace.lanes.size(); ++index) {
         const TraceLane &lane = m_trace.lanes[index];
         const qreal width = m_font.width(lane.title);
+        const qsizetype firstLine = legend.texts().size();
         if (m_isThin) // In the order of the lanes.
             legend.add({lane.title + (index + 1 < m_trace.lanes.size() ? QStringLiteral(",") : QString())});
-        if (!lane.isShown)
-            continue;
-        m_header << (m_isThin ? legend.texts().constLast()
-                              : Text{.text = lane.title, .rect = {m_laneX[index] - width / 2, 0, width, kTraceLine * unit}});
+        if (lane.isShown && m_isThin)
+            m_header << legend.texts().sliced(firstLine);
+        else if (lane.isShown)
+            m_header << Text{.text = lane.title, .rect = {m_laneX[index] - width / 2, 0, width, kTraceLine * unit}};
     }
     m_headerHeight += std::ceil((legend.lines() - 1) * unit * kTraceLine);
 }
@@ -186,7 +187,8 @@ QRectF TraceLayout::changeBox(const TraceRow &row) const
     if (row.change.isEmpty())
         return {};
     const qreal unit = m_font.size(), height = std::min(m_rowHeight - 2, 1.5 * unit);
-    const qreal needed = m_font.width(row.change, row.changeKind == TraceRow::Change::Harmful ? TraceStyle::Bold : TraceStyle::Regular) +
+    const qreal needed = m_font.width(row.change,
+                                      row.changeKind == TraceRow::Change::Harmful ? TraceStyle::Bold : TraceStyle::Regular) +
                          kChangePadding * unit;
     const qreal usual = m_isThin ? 0 : laneWidth(m_trace.lanes[row.target], m_font) - 0.4 * unit;
     const qreal right = m_isThin ? m_width - 0.2 * unit : m_laneX[row.target] + usual / 2, width = std::max(needed, usual);
@@ -212,8 +214,13 @@ QList<TraceLayout::Text> TraceLayout::textsOf(const TraceRow &row) const
 TraceLayout::Row TraceLayout::layOutRow(const TraceRow &row) const
 {
     const qreal unit = m_font.size(), left = captionX(row), right = m_width - 0.2 * unit;
-    const QList<Text> texts = textsOf(row);
+    QList<Text> texts = textsOf(row);
     Row result{.texts = {}, .change = changeBox(row)};
+    if (!result.change.isNull() && m_isThin && result.change.left() < left - 0.5 * unit) { // A box cannot wrap.
+        result.change = {};
+        texts.append({QStringLiteral("→ ") + row.change, Text::Role::Caption,
+                      row.changeKind == TraceRow::Change::Harmful ? TraceStyle::Bold : TraceStyle::Regular});
+    }
     qreal firstRight = right;
     if (!result.change.isNull())
         firstRight = result.change.left() - 0.4 * unit;
@@ -221,7 +228,8 @@ TraceLayout::Row TraceLayout::layOutRow(const TraceRow &row) const
                                                                row.kind != TraceRow::Kind::PowerCut &&
                                                                m_trace.lanes[store].storesData())
         firstRight = m_laneX[store] - 3 * unit; // An unanswered call, or a crash of the service.
-    const bool isCrowded = !texts.isEmpty() && left + m_font.width(texts.constFirst().text, texts.constFirst().style) > firstRight;
+    const bool isCrowded = !texts.isEmpty() &&
+                           left + m_font.width(texts.constFirst().text, texts.constFirst().style) > firstRight;
     TextFlow flow(m_font, left, isCrowded ? right : firstRight, right, m_rowHeight / 2);
     for (const Text &text : texts)
         flow.add(text);

@@ -169,7 +169,9 @@ void TraceView::paintEvent(QPaintEvent *)
     paintTrace(painter, layout, colors, state, first, end);
     if (const QString hidden = hiddenRowsText(); !hidden.isEmpty()) {
         const QRectF line(0, layout.headerHeight() + roomForRows(), layout.width(), kHiddenRowsLine * layout.font().size());
-        painter.setFont(layout.font().font(TraceFont::Style::Regular));
+        QFont fitting = layout.font().font(TraceFont::Style::Regular);
+        fitting.setPixelSize(std::max(1, int(layout.font().size() * std::min(1.0, line.width() / layout.font().width(hidden)))));
+        painter.setFont(fitting);
         painter.setPen(colors.dim);
         painter.drawText(line, Qt::AlignCenter, hidden);
     }
