@@ -80,7 +80,7 @@ BreakView::BreakView(DesignShelf &shelf, const QString &workerProgram, QWidget *
     m_answer->addWidget(m_why);
     m_answer->addWidget(m_plot);
     m_answer->setChildrenCollapsible(false);
-    m_answer->setSizes({2900, 4300, 2800, 2800});
+    m_answer->setSizes({2900, 4900, 2200, 2800});
     m_beside->addWidget(m_answer);
     m_beside->setChildrenCollapsible(false);
     auto *right = new QWidget;

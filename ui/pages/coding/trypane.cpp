@@ -233,7 +233,11 @@ QList<LineMark> TryPane::marks() const
         const Kind kind = event->kind == Playback::Event::Kind::Kill ? Kind::Fault
                           : event->process == 0                      ? Kind::Current
                                                                      : Kind::OtherProcess;
-        marks.prepend({event->source->line, kind, event->found.isEmpty() ? event->label : event->found, true});
+        const int line = event->source->line;
+        const QString label = event->precedesLine      ? tr("killed before line %1").arg(line)
+                              : event->found.isEmpty() ? event->label
+                                                       : event->found;
+        marks.prepend({line, kind, label, true, event->precedesLine});
     }
     return marks;
 }

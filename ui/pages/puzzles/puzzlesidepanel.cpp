@@ -6,6 +6,7 @@
 #include <QTableView>
 #include <QVBoxLayout>
 
+#include <algorithm>
 #include <utility>
 
 namespace retrylab {
@@ -77,7 +78,8 @@ bool PuzzleSidePanel::eventFilter(QObject *, QEvent *event)
 
 void PuzzleSidePanel::arrange()
 {
-    const int needed = m_history->minimumSizeHint().height();
+    constexpr int minHistoryLines = 12; // The slider, and a trace of about five rows.
+    const int needed = std::max(m_history->minimumSizeHint().height(), minHistoryLines * fontMetrics().height());
     const bool showsSql = m_showSql->isChecked(), showsOnlyTimeline = m_showTimeline->isChecked();
     const bool isBelow = !showsOnlyTimeline && m_below->height() >= needed;
     const bool fitsBeside = height() >= m_viewer.tables()->sizeHint().height() + layout()->spacing() + needed;

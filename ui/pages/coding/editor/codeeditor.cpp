@@ -106,8 +106,11 @@ void CodeEditor::scrollToMarks()
 {
     QList<LineMark> shown = marks();
     shown.removeIf([](const LineMark &mark) { return mark.kind == LineMark::Kind::Note; });
-    for (auto mark = shown.crbegin(); mark != shown.crend(); ++mark) // If they do not all fit, the first is visible.
+    for (auto mark = shown.crbegin(); mark != shown.crend(); ++mark) { // If they do not all fit, the first is visible.
         scrollToLine(mark->line);
+        if (mark->precedesLine && mark->line > 1) // Its label belongs to the block above.
+            scrollToLine(mark->line - 1);
+    }
     if (!shown.isEmpty())
         horizontalScrollBar()->setValue(0);
 }

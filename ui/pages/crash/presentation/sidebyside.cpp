@@ -189,6 +189,7 @@ void SideBySide::fit()
     m_back->setVisible(!m_isStep || !m_presenting);
     m_rewind->setVisible(!m_isStep || !m_presenting);
     for (FittedLabel *label : {m_sides[0].name, m_sides[1].name, m_difference}) {
+        label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // Otherwise the layout gives it no height.
         label->setFixedHeight(label == m_difference || m_presenting ? line * 6 / 5 : 2 * line);
         label->setPixelRange(fontInfo().pixelSize() * (m_presenting ? 6 : 9) / 10, fontInfo().pixelSize());
     }
