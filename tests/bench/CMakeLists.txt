@@ -29,7 +29,7 @@ add_executable(retrylab-bench-grade bench_grade.cpp)
 target_link_libraries(retrylab-bench-grade PRIVATE retrylab-app)
 target_compile_definitions(retrylab-bench-grade PRIVATE RETRYLAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
-foreach(name class levels load puzzle rest scale traffic tryit)
+foreach(name class frames levels load puzzle rest scale traffic tryit)
     add_executable(retrylab-bench-${name} bench_${name}.cpp)
     target_link_libraries(retrylab-bench-${name} PRIVATE retrylab-testsupport retrylab-ui)
     add_dependencies(retrylab-bench-${name} retrylab-worker)
@@ -50,13 +50,13 @@ endforeach()
 target_compile_definitions(retrylab-guide-pictures PRIVATE RETRYLAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
 add_custom_target(benches DEPENDS retrylab-traffic-frames retrylab-guide-pictures
-    retrylab-bench retrylab-bench-class retrylab-bench-scale retrylab-bench-load retrylab-bench-schedules retrylab-bench-powercut
+    retrylab-bench retrylab-bench-frames retrylab-bench-class retrylab-bench-scale retrylab-bench-load retrylab-bench-schedules retrylab-bench-powercut
     retrylab-bench-levels retrylab-bench-program retrylab-bench-puzzle retrylab-bench-rest retrylab-bench-traffic
     retrylab-bench-grade retrylab-bench-tryit retrylab-bench-guarantees)
 
 # Each goes on where one before it missed its figures; the exit code is that of any.
 add_custom_target(bench
-    COMMAND sh -c "bad=0; for one in '' -class -scale -load -schedules -guarantees -powercut -levels -program -puzzle -rest -traffic '-traffic kills' '-traffic first' '-traffic search' -grade -tryit; do ./retrylab-bench$one || bad=1; done; exit $bad"
+    COMMAND sh -c "bad=0; for one in '' -class -frames -scale -load -schedules -guarantees -powercut -levels -program -puzzle -rest -traffic '-traffic kills' '-traffic first' '-traffic search' -grade -tryit; do ./retrylab-bench$one || bad=1; done; exit $bad"
     WORKING_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
     USES_TERMINAL VERBATIM)
 add_dependencies(bench benches)

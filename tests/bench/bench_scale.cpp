@@ -1,10 +1,8 @@
-// A lab file with 1,000,000 jobs and records that another program goes on writing, in the real window; and the timelines
-// of runs with many clients.
+// A lab file with 1,000,000 jobs and records that another program goes on writing, in the real window.
 #include "figures.h"
 #include "rawfile.h"
 #include "storage/labfile/labfile.h"
 #include "support/labtest.h"
-#include "views/timeline/timelineview.h"
 #include "window/mainwindow.h"
 
 #include <QApplication>
@@ -220,39 +218,6 @@ bool bigFile()
     return all;
 }
 
-/// A real run of many requests, in a view of its own. Each frame is laid out and painted from scratch.
-bool timelineFrames(int clients, int requestsEach, QStringView design, const std::optional<QString> &killPoint)
-{
-    LabTest lab;
-    Experiment experiment = LabTest::experiment(design, killPoint);
-    experiment.clients = clients;
-    experiment.requestsEach = requestsEach;
-    experiment.policy.jitter = 50;
-    const Timeline timeline = lab.run(experiment);
-    TimelineView view;
-    view.resize(900, 250);
-    view.show();
-    view.setTimeline(&timeline);
-    wait(100);
-    const QString what = QStringLiteral("%1 clients, %2 events: a frame when ").arg(clients).arg(timeline.events().size());
-    // The least of three rounds for each frame: what it takes, and not what else the machine did then.
-    const auto frames = [&](const QString &name, const std::function<void(int)> &move) {
-        QList<double> each(300, 1e9);
-        for (int n = 0; n < 3 * each.size(); ++n) {
-            const int i = int(n % each.size());
-            const double before = workedMs();
-            move(i);
-            QCoreApplication::processEvents();
-            each[i] = std::min(each[i], workedMs() - before);
-        }
-        const double high = percentile(each, 0.99);
-        return line(what + name, ms(median(each)), QStringLiteral("p99 %1").arg(ms(high)), QStringLiteral("under 8 ms"), high < 8);
-    };
-    bool all = frames(QStringLiteral("resizing"), [&](int i) { view.resize(900 + i, 250); });
-    all &= frames(QStringLiteral("rewinding"), [&](int i) { view.setPosition(timeline.events().size() * i / 300); });
-    return all;
-}
-
 } // namespace
 
 int main(int argc, char *argv[])
@@ -269,10 +234,5 @@ int main(int argc, char *argv[])
     QSettings::setDefaultFormat(QSettings::IniFormat);
     QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, settings.path());
     heading();
-    const bool file = argc > 1 && std::strcmp(argv[1], "--timeline") == 0 ? true : bigFile();
-    bool frames = timelineFrames(200, 1, u"effect-first", QStringLiteral("before-insert-record"));
-    frames &= timelineFrames(10, 1, u"effect-first", QStringLiteral("before-insert-record"));
-    frames &= timelineFrames(1, 1, u"outbox", QStringLiteral("before-commit"));
-    frames &= timelineFrames(100, 250, u"one-commit", std::nullopt);
-    return frames && file ? 0 : 1;
+    return bigFile() ? 0 : 1;
 }

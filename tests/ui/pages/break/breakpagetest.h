@@ -3,8 +3,8 @@
 #include "pages/break/coveragelist.h"
 #include "pages/break/searchoutcomelist.h"
 #include "pages/crash/labview.h"
+#include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
-#include "views/explanation/interleavingview.h"
 #include "views/search/searchsession.h"
 
 #include <QPushButton>
@@ -20,7 +20,8 @@ class BreakPageTest : public WindowTest
 {
 protected:
     SearchOutcomeList *endings() const { return find<SearchOutcomeList>("endings"); }
-    InterleavingView *story() const { return find<InterleavingView>("story"); }
+    TimelineView *story() const { return find<TimelineView>("story"); }
+    QStringList storyRows() const { return TraceReader(story()).texts(); }
     QString tried() const { return label("tried"); }
     QStringList checklist() const
     {

@@ -136,7 +136,7 @@ private Q_SLOTS:
         press("run");
         QTRY_VERIFY(endings()->count() > 0);
         QVERIFY(early);
-        QVERIFY(story()->rowCount() > 0);
+        QVERIFY(storyRows().size() > 0);
     }
 
     /// The toolbar's Run is what the page is for, and the lab's again on the lab's page.

@@ -52,7 +52,7 @@ private Q_SLOTS:
             QCOMPARE(amount(bad), QStringLiteral("0"));
         QVERIFY(amount(Verdict::Once).toInt() > 10);
         QVERIFY(!find<ChaosPlot>()->samples().isEmpty());
-        QCOMPARE(story()->rowCount(), 0);
+        QCOMPARE(storyRows().size(), 0);
         QVERIFY(!find<QPushButton>("replay")->isEnabled());
     }
 
@@ -62,8 +62,7 @@ private Q_SLOTS:
         press("run");
         QTRY_VERIFY(!isTrying());
         QCOMPARE(endings()->chosen()->verdict, Verdict::Lost); // The fault is shown without a click.
-        const int turns = story()->rowCount();
-        QVERIFY(turns > 0 && turns < 20);
+        QVERIFY2(storyRows().size() < 20 && !storyRows().filter("killed").isEmpty(), qPrintable(storyRows().join(u'\n')));
         // It can be taken along: the lines and the story as a figure, the numbers as text.
         QCOMPARE(find<BreakView>()->figureContent().parts(), (QList{FigurePart::Chaos, FigurePart::Order}));
         QVERIFY(checkCharacters(Figure(find<BreakView>()->figureContent(), {})));
@@ -87,10 +86,10 @@ private Q_SLOTS:
         QTRY_VERIFY(amount(Verdict::Duplicate).toInt() > 0);
         trigger("stopTraffic");
         QTRY_VERIFY(!isTrying());
-        QVERIFY(story()->rowCount() > 0);
+        QVERIFY(storyRows().size() > 0);
         QTest::keyClick(find<QSpinBox>("chaosSeed"), Qt::Key_Up); // Another question: the answers go.
         QCOMPARE(amount(Verdict::Duplicate), QStringLiteral("0"));
-        QCOMPARE(story()->rowCount(), 0);
+        QCOMPARE(storyRows().size(), 0);
         press("run"); // The window can be closed in the middle.
         QTRY_VERIFY(amount(Verdict::Duplicate).toInt() > 0);
         m_window.reset();

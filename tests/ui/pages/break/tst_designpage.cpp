@@ -207,8 +207,7 @@ private Q_SLOTS:
             QCOMPARE(one.verdict, Verdict::Duplicate); // A run that only lacks a record is not a failure.
         QCOMPARE(endings()->currentRow(), 0);
         QCOMPARE(endings()->chosen()->verdict, Verdict::Duplicate);
-        auto *way = story();
-        QVERIFY(way->rowCount() > 2);
+        QCOMPARE(storyRows().filter("INSERT jobs").size(), 2);
         QVERIFY(checklist().constFirst().startsWith("Kills: failure at "));
 
         click<QPushButton>("replay");
@@ -245,7 +244,7 @@ private Q_SLOTS:
         QTRY_VERIFY(tried().contains("Only kill points were tested"));
         QCOMPARE(endings()->chosen()->experiment().file.journal, Journal::Wal);
         QCOMPARE(endings()->chosen()->verdict, Verdict::Lost);
-        QVERIFY(story()->rowCount() > 0);
+        QVERIFY(storyRows().size() > 0);
         // It is a guest: the first change makes a copy, and that is the user's own.
         click<QToolButton>("changeSteps");
         QVERIFY(!find<QPushButton>("removeDesign")->isEnabled());

@@ -1,5 +1,6 @@
 #include "pages/break/breakview.h"
 #include "pages/break/designshelf.h"
+#include "pages/break/storypanel.h"
 #include "pages/crash/racebar.h"
 #include "ui/pages/break/breakpagetest.h"
 
@@ -28,12 +29,10 @@ class TestSchedulesPage : public QObject, private BreakPageTest
         press("run");
         QTRY_VERIFY(endings()->count() > 0);
     }
-    static QString rowsOf(const InterleavingView &view)
+    /// The workers' own rows.
+    static QStringList stepsIn(const StoryPanel &panel)
     {
-        QStringList rows;
-        for (int row = 0; row < view.rowCount(); ++row)
-            rows << view.rowText(row);
-        return rows.join(u'\n');
+        return TraceReader(panel.findChild<TimelineView *>()).texts().filter(QRegularExpression("^worker"));
     }
     static Schedule scheduleOf(const SearchOutcome &ending) { return ending.story.recording.experiment.schedule; }
     /// The workers of this program, which each was started with its number.
@@ -72,7 +71,7 @@ private Q_SLOTS:
         const SearchOutcome worst = endings()->endings().constFirst();
         QCOMPARE(worst.verdict, Verdict::Duplicate);
         QCOMPARE(endings()->currentRow(), 0);
-        QCOMPARE(story()->rowCount(), int(scheduleOf(worst).size()));
+        QCOMPARE(stepsIn(*find<StoryPanel>()).size(), scheduleOf(worst).size());
         QCOMPARE(label("scheduleText"), "Schedule: " + scheduleText(scheduleOf(worst)));
         click<QPushButton>("copySchedule");
         QCOMPARE(QGuiApplication::clipboard()->text(), scheduleText(scheduleOf(worst)));
@@ -170,13 +169,14 @@ private Q_SLOTS:
         QCOMPARE(session.endings().size(), report.classes.size());
         SearchOutcomeList list;
         list.setSearchOutcomes(session.endings());
-        InterleavingView view;
+        StoryPanel panel;
         int busy = 0;
         for (qsizetype i = 0; i < report.classes.size(); ++i) {
-            view.setEnactment(session.endings()[i].story);
-            QCOMPARE(view.rowCount(), int(report.classes[i].shortest.size()));
+            panel.show(&session.endings()[i].story);
+            const QList<Event> &events = session.endings()[i].story.recording.events;
+            QCOMPARE(stepsIn(panel).filter("SELECT").size(), std::ranges::count(events, EventKind::RequestReceived, &Event::kind));
             busy += report.classes[i].busy;
-            QCOMPARE(rowsOf(view).contains("BUSY"), report.classes[i].busy);
+            QCOMPARE(!stepsIn(panel).filter("BUSY").isEmpty(), report.classes[i].busy);
             QCOMPARE(list.item(int(i))->data(Qt::AccessibleTextRole).toString().contains("a client received BUSY"),
                      report.classes[i].busy);
         }
@@ -184,30 +184,26 @@ private Q_SLOTS:
     }
 
     /// What one worker does while the other waits for its lock.
-    void interleavingTellsWhoWaits()
+    void theTraceShowsWhoWaits()
     {
         LabTest lab;
         Experiment race = raceOf(LabTest::experiment(), 2);
         race.schedule = *scheduleFromText(u"1 2 1 1 k1 2 2 2 2");
         Run run(race, lab.file(), lab.pool());
-        run.keepDecisions();
         run.start();
         LabTest::settle(run);
         QVERIFY(!run.timeline().latest().error());
-        Enactment way{run.recording(), {}};
-        for (const Decision &decision : run.decisions())
-            way.turns.append({decision.chosen, decision.events});
-        InterleavingView view;
-        view.resize(600, 500);
-        view.setEnactment(way);
-        QCOMPARE(view.rowText(0), "1. worker 1, client 1: BEGIN IMMEDIATE");
-        QCOMPARE(view.rowText(1), "2. worker 2, client 2 → 1: BEGIN IMMEDIATE · waiting for the lock");
-        QCOMPARE(view.rowText(4), "5. worker 1, client 1: INSERT requests · killed just before");
-        QCOMPARE(view.rowText(5), "6. worker 2, client 2 → 1: BEGIN IMMEDIATE");
-        QCOMPARE(view.rowText(7), "8. worker 2, client 2 → 1: INSERT jobs · job 1");
-        QVERIFY(!view.grab().isNull());
+        const Enactment story{run.recording(), {}};
+        StoryPanel panel;
+        panel.show(&story);
+        const QStringList steps = stepsIn(panel);
+        QCOMPARE(steps.value(0), "worker 1: BEGIN IMMEDIATE");
+        QVERIFY2(steps.value(1).startsWith("worker 2: BEGIN IMMEDIATE, waits for the lock"), qPrintable(steps.value(1)));
+        QCOMPARE(steps.value(4), "worker 1: killed, before INSERT requests → rolled back");
+        QCOMPARE(steps.value(5), "worker 2: BEGIN IMMEDIATE");
+        QCOMPARE(steps.value(7), "worker 2: INSERT jobs, job 1");
         Language::use(QStringLiteral("ko"));
-        QTRY_VERIFY(view.rowText(1).contains(QStringLiteral("잠금을 기다림")));
+        QTRY_VERIFY(TraceReader(panel.findChild<TimelineView *>()).text().contains(QStringLiteral("잠금")));
     }
 
     void rightDesignDoesNotBreak()
@@ -217,7 +213,7 @@ private Q_SLOTS:
         searchOf(u"one-commit");
         for (const SearchOutcome &one : endings()->endings())
             QVERIFY(!isBad(one.verdict));
-        QVERIFY(rowsOf(*story()).contains("BEGIN IMMEDIATE"));
+        QVERIFY(storyRows().contains("worker 1: BEGIN IMMEDIATE"));
         tick("withKills");
         QCOMPARE(endings()->count(), 0); // That was another question.
         QVERIFY(tried().startsWith("Not tested"));
@@ -252,7 +248,7 @@ private Q_SLOTS:
         open();
         turnToPage();
         searchOf(u"lookup-outside");
-        const QString english = endings()->item(0)->data(Qt::AccessibleTextRole).toString(), row = story()->rowText(0);
+        const QString english = endings()->item(0)->data(Qt::AccessibleTextRole).toString();
         const int chosen = endings()->count() - 1;
         endings()->setFocus();
         QTest::keyClick(endings(), Qt::Key_End);
@@ -260,7 +256,7 @@ private Q_SLOTS:
         Language::use(QStringLiteral("ko"));
         QTRY_VERIFY(endings()->item(0)->data(Qt::AccessibleTextRole).toString() != english);
         QCOMPARE(endings()->currentRow(), chosen); // Another language is no reason to lose it.
-        QVERIFY(story()->rowCount() > 0);
+        QVERIFY(storyRows().size() > 0);
         QVERIFY(tried().contains(QStringLiteral("실행 순서")));
         click<QPushButton>("replay");
         QVERIFY(label("followedSchedule").contains(QStringLiteral("실행 순서")));

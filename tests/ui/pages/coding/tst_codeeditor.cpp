@@ -1,5 +1,6 @@
 #include "pages/coding/editor/codeeditor.h"
 #include "support/testprogram.h"
+#include "widgets/theme.h"
 
 #include <QTest>
 #include <QTextBlock>
@@ -26,6 +27,23 @@ private Q_SLOTS:
         editor.show();
         QCOMPARE(placeOf(editor, 2, 8).left(), placeOf(editor, 1, 8).left());
         QCOMPARE(placeOf(editor, 3, 8).left(), placeOf(editor, 1, 8).left());
+    }
+
+    void aKillIsMarkedAboveTheLineThatItPrecedes()
+    {
+        CodeEditor editor;
+        editor.resize(400, 200);
+        editor.show();
+        editor.setPlainText(QString("pass\n").repeated(100));
+        editor.moveCursor(QTextCursor::End); // So that it scrolls up to the mark.
+        editor.setMarks({{60, LineMark::Kind::Fault, "✕ killed before line 60", false, true}});
+        const QImage picture = editor.viewport()->grab().toImage();
+        const auto isRed = [&](int y) { return picture.pixelColor(picture.width() - 8, y) == colorsOf(editor.palette()).badFill; };
+        const QRect above = placeOf(editor, 59, 0), line = placeOf(editor, 60, 0);
+        QVERIFY(above.top() >= 0 && line.bottom() < picture.height() && line.top() - above.bottom() >= line.height());
+        QVERIFY(isRed((above.bottom() + line.top()) / 2));
+        for (const QRect &code : {above, line, placeOf(editor, 61, 0)})
+            QVERIFY(!isRed(code.center().y()));
     }
 
     void aReadOnlyViewKeepsItsMarkInSightWhenItShrinks()

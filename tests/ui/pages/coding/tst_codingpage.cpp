@@ -13,7 +13,7 @@
 #include "support/programtest.h"
 #include "support/stagesolution.h"
 #include "support/tools.h"
-#include "views/timeline/timelineview.h"
+#include "ui/views/trace/tracereader.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/theme.h"
 
@@ -78,7 +78,7 @@ class TestCodingPage : public QObject
             .arg(find<QTableView>("jobs")->model()->rowCount())
             .arg(find<QTableView>("requests")->model()->rowCount());
     }
-    QStringList timelineTexts() const { return m_page->findChild<ResultPane *>()->findChild<TimelineView *>()->scene().texts(); }
+    TraceReader trace() const { return TraceReader(m_page->findChild<ResultPane *>()->findChild<TimelineView *>()); }
     /// Steps from the start of the run, by keyboard, to the first event with this text.
     bool stepTo(const QString &text) const
     {
@@ -503,10 +503,13 @@ private Q_SLOTS:
         const int record = statementLine("INTO requests"), job = statementLine("INTO jobs");
         QCOMPARE(title(), QString("A crash before line %1 creates a duplicate job.").arg(record));
         QVERIFY2(detail().contains(QString("Line %1 had already committed").arg(job)), qPrintable(detail()));
-        QTRY_COMPARE(editor().marks(), (QList<LineMark>{{record, LineMark::Kind::Fault, "✕ killed before this line"}}));
+        const LineMark kill{record, LineMark::Kind::Fault, QString("✕ killed before line %1").arg(record), false, true};
+        QTRY_COMPARE(editor().marks(), QList{kill});
         QCOMPARE(find<QPushButton>("stage2")->text(), "✓ 2 Conflict");
         QCOMPARE(rowCounts(), "2 1");
-        QVERIFY(timelineTexts().contains("killed") && timelineTexts().contains("NEW 2"));
+        QCOMPARE(trace().rows().value(trace().rowWith("killed")).line, record);
+        QVERIFY(trace().captions().contains("NEW 2"));
+        QTRY_VERIFY(trace().showsResult());
         keepPicture("crash");
 
         QVERIFY(stepTo("INSERT INTO jobs"));
@@ -515,7 +518,8 @@ private Q_SLOTS:
 
         testCode(codeAfterHints(3));
         QTRY_COMPARE(editor().marks().value(0).line, statementLine("INTO requests"));
-        QCOMPARE(editor().marks().value(0).kind, LineMark::Kind::Fault);
+        QCOMPARE(std::ranges::count(editor().marks(), LineMark::Kind::Fault, &LineMark::kind), 0); // It passed.
+        QCOMPARE(trace().view().trace().firstHighlightedRow(), -1);
         QCOMPARE(rowCounts(), "1 1");
         keepPicture("survived");
         QVERIFY(stepTo("is killed"));
@@ -527,8 +531,8 @@ private Q_SLOTS:
         const HistorySample histories;
         openStage(ProgramStage::Conflict);
         testCode(codeAfterHints(2));
-        QTRY_VERIFY(timelineTexts().contains("PAYLOAD_CONFLICT"));
-        QCOMPARE(timelineTexts().filter("payload “").size(), timelineTexts().count("PAYLOAD_CONFLICT"));
+        QTRY_VERIFY(trace().captions().contains("PAYLOAD_CONFLICT"));
+        QCOMPARE(trace().captions().filter("payload “").size(), trace().captions().count("PAYLOAD_CONFLICT"));
     }
 
     SLOW EXHAUSTIVE void showsBothProcessesOfARace()
@@ -664,7 +668,7 @@ private Q_SLOTS:
         QTRY_VERIFY(!m_page->isTesting());
         QCOMPARE(status(ProgramCheck::Replay), "✗ failed");
         QCOMPARE(status(ProgramCheck::PowerCut), "– not run");
-        QTRY_VERIFY(timelineTexts().contains("commit") && timelineTexts().contains("NEW 2")); // Without source lines.
+        QTRY_VERIFY(trace().captions().contains("commit") && trace().captions().contains("NEW 2")); // Without source lines.
         editor("ownSource").replaceCode(stored(right));
         m_page->test();
         QCOMPARE(status(ProgramCheck::Replay), "");

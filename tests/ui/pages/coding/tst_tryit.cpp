@@ -3,7 +3,6 @@
 #include "pages/coding/codingpage.h"
 #include "pages/coding/editor/pythonlines.h"
 #include "pages/coding/playback/playbackmarks.h"
-#include "pages/coding/playback/playbackrun.h"
 #include "pages/coding/resultpane.h"
 #include "pages/coding/trypane.h"
 #include "support/files/atomicwrite.h"
@@ -11,8 +10,8 @@
 #include "support/labtest.h"
 #include "support/programtest.h"
 #include "support/stagesolution.h"
+#include "ui/views/trace/tracereader.h"
 #include "views/tables/rowsmodel.h"
-#include "views/timeline/sequencefold.h"
 #include "widgets/theme.h"
 
 #include <QApplication>
@@ -37,6 +36,7 @@ class TestTryIt : public QObject
     std::unique_ptr<CodingPage> m_page;
 
     TryPane &pane() const { return *m_page->findChild<TryPane *>(); }
+    TraceReader trace() const { return TraceReader(pane().findChild<TimelineView *>()); }
     CodeEditor *editor() const
     {
         auto editors = m_page->findChildren<CodeEditor *>();
@@ -384,39 +384,51 @@ private Q_SLOTS:
         QCOMPARE(playbackMarks(playback, 3, "submit.py").constLast().kind, LineMark::Kind::Fault);
     }
 
-    void foldingDropsThePragmaBeforeTheStepsThatMatter()
+    void aPassedRunMarksNoLineAsAFault()
     {
         using Kind = Playback::Event::Kind;
-        const auto playback = std::make_shared<Playback>();
-        playback->tables << TableSnapshot();
-        playback->events.append({.kind = Kind::Request});
-        for (const char *word : {"PRAGMA", "BEGIN", "waits", "INSERT", "ROLLBACK"})
-            playback->events.append({.kind = word[0] == 'w' ? Kind::Wait : Kind::Statement, .label = word});
-        QStringList shown;
-        for (const Sequence::Item &item : SequenceFolder(runDataOf(playback).diagram(StepDetail::OneLine)).folded(4).items)
-            shown << (item.kind == Sequence::Item::Kind::Step ? QStringList{item.text} : QStringList());
-        QCOMPARE(shown, (QStringList{"BEGIN", "INSERT", "ROLLBACK"}));
+        const SourceLine line{"submit.py", 3, {}};
+        Playback playback{.events = {{.kind = Kind::Request}, {.kind = Kind::Kill, .source = line, .precedesLine = true}},
+                          .tables = {TableSnapshot()},
+                          .violation = {},
+                          .duplicateJobs = {},
+                          .duplicateEffects = {}};
+        LineMark kill{3, LineMark::Kind::Current, "✕ killed before line 3", false, true};
+        QCOMPARE(playbackMarks(playback, 2, "submit.py"), QList{kill});
+        playback.violation = Violation();
+        kill.kind = LineMark::Kind::Fault;
+        QCOMPARE(playbackMarks(playback, 2, "submit.py"), QList{kill});
     }
 
-    /// Otherwise the steps of a later request would seem to belong to the one that is shown.
-    void foldingNeverShowsARequestWithoutTheLaterOnes()
+    void aKillPrecedesItsLineAlsoWhenRewound()
     {
-        using Kind = Playback::Event::Kind;
-        const auto playback = std::make_shared<Playback>();
-        playback->assignment = &assignmentOf(ProgramStage::Payment);
-        playback->tables << TableSnapshot();
-        const QStringList labels{"", "another payload", "retry"};
-        for (const QString &label : labels) {
-            playback->events.append({.kind = Kind::Request, .label = label});
-            playback->events.append({.kind = Kind::Call, .call = ServiceCall()});
-        }
-        const SequenceFolder folder(runDataOf(playback).diagram(StepDetail::OneLine));
-        for (int count = 0; count <= folder.itemCount(); ++count) {
-            QStringList shown;
-            for (const Sequence::Item &item : folder.folded(count).items)
-                shown << (item.kind == Sequence::Item::Kind::Message ? QStringList{item.text} : QStringList());
-            QCOMPARE(shown, labels.last(shown.size()));
-        }
+        openCode(codeAfterHints(2));
+        const int fatal = lineOf("INSERT INTO requests") - 1;
+        const auto isMarkedAbove = [&] {
+            return std::ranges::any_of(editor()->marks(), [fatal](const LineMark &mark) {
+                return mark.line == fatal && mark.precedesLine && mark.label.endsWith(QString("killed before line %1").arg(fatal));
+            });
+        };
+        clickLineNumber(fatal);
+        click("trySend");
+        QVERIFY(isMarkedAbove());
+        click("trySend");
+        trace().clickRow(trace().rowWith("killed"));
+        QVERIFY(title().contains("earlier moment") && rows("jobs") == 1);
+        QVERIFY(isMarkedAbove());
+    }
+
+    void aMalformedReplyIsCalledInvalid()
+    {
+        openCode("print('NWE 1')");
+        click("showTry");
+        click("trySend");
+        QCOMPARE(trace().rows().constLast().caption, "invalid reply");
+        QCOMPARE(trace().rows().constLast().arrow, TraceRow::Arrow::Delivered);
+        QVERIFY(!trace().text().contains("no reply"));
+        editor()->replaceCode("pass");
+        click("trySend");
+        QCOMPARE(trace().rows().constLast().caption, "no reply");
     }
 
     void aSyllableFromAnotherFieldIsNotTyped()

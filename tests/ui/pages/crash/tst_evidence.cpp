@@ -1,4 +1,5 @@
 #include "pages/crash/labview.h"
+#include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
 
 #include <QListWidget>
@@ -11,6 +12,7 @@ class TestEvidence : public QObject, private WindowTest
 {
     Q_OBJECT
 
+    TraceReader trace() const { return TraceReader(find<TimelineView>()); }
     void run()
     {
         press("run");
@@ -27,48 +29,40 @@ private Q_SLOTS:
     }
     void cleanup() { tidyUp(); }
 
-    void selectingAnEventMovesTheSlider()
+    void selectingARowMovesTheSlider()
     {
         run();
-        const QString explanation = label("why");
-        auto *text = find<QTextEdit>("why");
+        const QString explanation = label("why"), headline = label("headlineText");
         const PlaybackModel &playback = m_window->view().playback();
-        QVERIFY(text->find("kill"));
-        const QPoint link = text->cursorRect().center();
-        text->moveCursor(QTextCursor::Right);
-        QTest::mouseClick(text->viewport(), Qt::LeftButton, {}, link);
-        QCOMPARE(playback.lastEvent()->kind, EventKind::Killed);
-        QCOMPARE(label("why"), explanation);
-        QVERIFY(text->find("SELECT"));
-        QTest::keyClick(text, Qt::Key_Return);
+        trace().clickRow(trace().rowWith("killed"));
+        QCOMPARE(find<QSlider>("rewind")->value(), playback.position());
+        QVERIFY(playback.moment().kill() && playback.moment().totals().retries == 0);
+
+        trace().clickRow(trace().rowWith("worker 2: SELECT"));
         QCOMPARE(playback.lastEvent()->facts->found, false);
         QCOMPARE(label("why"), explanation);
-        QVERIFY(m_window->view().presenter().stepBack());
-        QVERIFY(!label("why").contains("job 2"));
+        QCOMPARE(label("headlineText"), headline);
         QCOMPARE(nextStep(), "Back to the result");
         click<QPushButton>("nextStep");
         QCOMPARE(nextStep(), "Try the fix");
     }
 
-    void omittedEventsAreMarked()
+    void repeatedAttemptsAreCounted()
     {
         run();
-        QVERIFY2(!label("why").contains("omitted"), qPrintable(label("why")));
+        QCOMPARE(trace().rowWith("attempts"), -1);
         for (int retries = 2; retries <= 5; ++retries) {
             press("retry");
             QTRY_COMPARE(now().totals().retries, retries);
             settle();
         }
-        QVERIFY2(label("why").contains("\n… (events omitted)\n7. "), qPrintable(label("why")));
-        auto *text = find<QTextEdit>("why");
-        const PlaybackModel &playback = m_window->view().playback();
-        QVERIFY(text->find("omitted"));
-        QTest::keyClick(text, Qt::Key_Return);
-        QVERIFY(playback.isAtEnd());
-        QVERIFY(text->find("7. "));
-        QTest::keyClick(text, Qt::Key_Return);
-        QCOMPARE(playback.lastEvent()->kind, EventKind::Replied);
-        QCOMPARE(playback.lastEvent()->tryNo, 6);
+        const int group = trace().rowWith("attempts 4 to 6: REPLAY");
+        QVERIFY2(group > 0, qPrintable(trace().text()));
+        trace().clickRow(group - 1);
+        QCOMPARE(m_window->view().playback().moment().totals().retries, 2);
+        trace().press(Qt::Key_Down);
+        QCOMPARE(m_window->view().playback().lastEvent()->kind, EventKind::Replied);
+        QCOMPARE(m_window->view().playback().lastEvent()->tryNo, 6);
     }
 
     void aResumedRunSaysThatItIsPaused()

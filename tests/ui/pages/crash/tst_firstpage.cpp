@@ -1,7 +1,7 @@
 #include "pages/crash/raildeck.h"
+#include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
 #include "views/explanation/headlinebar.h"
-#include "views/timeline/timelineview.h"
 #include "widgets/fittedlabel.h"
 
 #include <QApplication>
@@ -37,6 +37,7 @@ class TestFirstPage : public QObject, private WindowTest
         }
         QFAIL(qPrintable(id));
     }
+    TraceReader trace() const { return TraceReader(find<TimelineView>()); }
     RailView *rail() const { return m_window->view().findChild<RailView *>(); }
 
 private Q_SLOTS:
@@ -87,12 +88,14 @@ private Q_SLOTS:
         QVERIFY(label("headlineDetail").startsWith("You predicted 1; the result is 2."));
         // The death again, with every panel.
         trigger("watchDeath");
-        QVERIFY2(!headline().startsWith("The server crashed"), qPrintable(headline()));    // It begins a little before,
-        QTRY_VERIFY2(headline().startsWith("The server crashed"), qPrintable(headline())); // and plays up to it.
+        QVERIFY(trace().view().currentItem() < trace().rowWith("killed")); // It begins a little before, and plays up to it.
+        QTRY_COMPARE(trace().currentText(), "worker 1: killed, before INSERT requests");
         QCOMPARE(column("requests", 1).size(), 0);
         QVERIFY(find<QAction>("watchDeath")->isEnabled()); // As often as it is asked for.
-        QTest::keyClick(find<TimelineView>(), Qt::Key_End);
         QCOMPARE(headline(), "1 request, 2 jobs: done twice.");
+        trace().press(Qt::Key_End);
+        QVERIFY(m_window->view().playback().isAtEnd());
+        QCOMPARE(column("requests", 1).size(), 1);
     }
 
     /// Who looks at another moment meanwhile is left there.
@@ -103,10 +106,9 @@ private Q_SLOTS:
         press("run");
         settle();
         trigger("watchDeath");
-        QTest::keyClick(find<TimelineView>(), Qt::Key_Home);
-        const QString before = headline();
+        trace().rewindToStart();
         QTRY_VERIFY(!find<QTimer>("replay")->isActive());
-        QCOMPARE(headline(), before);
+        QCOMPARE(m_window->view().playback().position(), 0);
     }
 
     /// Nobody is told to press a button that has another name now.
@@ -170,7 +172,8 @@ private Q_SLOTS:
         QVERIFY(std::all_of(other.begin(), other.end(), [](const Judgement &one) { return one == Verdict::Once; }));
         // A click on a sign shows that death, beginning at the kill, and leaves the kill point there.
         QTest::mouseClick(rail(), Qt::LeftButton, {}, rail()->gapCentre(3));
-        QVERIFY2(headline().startsWith("The server committed, then crashed"), qPrintable(headline()));
+        QVERIFY2(trace().currentText().startsWith("worker 1: killed"), qPrintable(trace().text()));
+        QVERIFY2(trace().texts().value(trace().view().currentItem() - 1).endsWith("1 job, 1 record"), qPrintable(trace().text()));
         QCOMPARE(m_window->view().experiment().fault.place.step(), 3);
         // Its flag goes by its own cross only.
         QTest::mouseClick(rail(), Qt::LeftButton, {}, rail()->gapCentre(3));
@@ -198,7 +201,7 @@ private Q_SLOTS:
         QVERIFY(playFailureUnder(FaultClass::Race));
         QTRY_COMPARE(now().verdict(), Verdict::Duplicate);
         settle();
-        QVERIFY(label("headlineDetail").startsWith("Race condition"));
+        QVERIFY(label("headlineDetail").startsWith("Cause: a race condition."));
         QVERIFY(rail()->fates()->isEmpty());
         QCOMPARE(nextStep(), "Try the fix");
     }
@@ -272,8 +275,8 @@ private Q_SLOTS:
         QCOMPARE(m_window->view().experiment(), ExperimentModel::defaults());
     }
 
-    /// The whole run is in view, also beside another design and before an audience.
-    void nothingIsScrolled_data()
+    /// The page fits, and the trace shows the result, also beside another design and before an audience.
+    void theResultIsInView_data()
     {
         QTest::addColumn<QString>("language");
         QTest::addColumn<QSize>("size");
@@ -285,7 +288,7 @@ private Q_SLOTS:
             }
         }
     }
-    void nothingIsScrolled()
+    void theResultIsInView()
     {
         QFETCH(QString, language);
         QFETCH(QSize, size);
@@ -299,13 +302,12 @@ private Q_SLOTS:
         settle();
         const auto isWhole = [this] {
             const auto *page = m_window->view().parentWidget();
-            return find<TimelineView>()->scene().scrollArea.isEmpty() &&
-                   page->height() >= m_window->view().minimumSizeHint().height();
+            return page->height() >= m_window->view().minimumSizeHint().height();
         };
-        QTRY_VERIFY(isWhole());
+        QTRY_VERIFY(isWhole() && trace().showsResult());
         QTest::keyClick(m_window.get(), Qt::Key_F11);
         m_window->resize(size); // The offscreen platform's screen is smaller.
-        QTRY_VERIFY(isWhole());
+        QTRY_VERIFY(isWhole() && trace().isInView(trace().view().itemCount() - 1));
         QTest::keyClick(m_window.get(), Qt::Key_F11); // The size of the letters is the application's.
     }
 

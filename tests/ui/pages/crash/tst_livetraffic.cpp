@@ -1,10 +1,9 @@
 #include "export/lecture/scenario.h"
 #include "model/experiment/clientmode.h"
 #include "support/trafficcount.h"
+#include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
 #include "views/tables/rowsmodel.h"
-#include "views/timeline/sequencefold.h"
-#include "views/timeline/timelineview.h"
 #include "widgets/choicebutton.h"
 
 #include <QComboBox>
@@ -20,7 +19,9 @@ class TestLiveTraffic : public QObject, WindowTest
     Q_OBJECT
 
     TimelineView &timeline() const { return *m_window->view().findChild<TimelineView *>(); }
-    QString sceneText() const { return timeline().scene().texts().join(u'\n'); }
+    TraceReader trace() const { return TraceReader(&timeline()); }
+    const Scene &scene() const { return timeline().overview().scene(); }
+    QString sceneText() const { return scene().texts().join(u'\n'); }
     TrafficScore score() const { return scoreOf(now()); }
     Recording liveRun() const
     {
@@ -39,7 +40,7 @@ class TestLiveTraffic : public QObject, WindowTest
     QStringList scoreboard() const
     {
         QStringList rows;
-        for (const SceneShape &shape : timeline().scene().shapes) {
+        for (const SceneShape &shape : scene().shapes) {
             if (shape.toolTip.contains("\nrequests: "))
                 rows << shape.toolTip.section(u'\n', -1);
         }
@@ -49,7 +50,7 @@ class TestLiveTraffic : public QObject, WindowTest
     template<typename Predicate>
     std::optional<SceneShape> shapeWhere(Predicate matches) const
     {
-        const QList<SceneShape> shapes = timeline().scene().shapes;
+        const QList<SceneShape> shapes = scene().shapes;
         const auto found = std::ranges::find_if(shapes, matches);
         return found == shapes.end() ? std::nullopt : std::optional(*found);
     }
@@ -57,7 +58,7 @@ class TestLiveTraffic : public QObject, WindowTest
     void clickShape(const std::optional<SceneShape> &shape) const
     {
         QVERIFY(shape);
-        QTest::mouseClick(&timeline(), Qt::LeftButton, {}, timeline().mapFromScene(shape->bounds().center()).toPoint());
+        trace().clickShape(*shape);
     }
 
     void playUntil(const std::function<bool(const Moment &)> &isThere)
@@ -172,9 +173,9 @@ private Q_SLOTS:
         press("run");
         QTRY_COMPARE(now().experiment().clients, 3);
         settle();
-        QTRY_VERIFY(!timeline().scene().anchors.isEmpty()); // A sequence diagram.
+        QTRY_VERIFY(trace().view().isVisible());
         for (const char *lane : {"worker 1", "worker 2", "worker 3"})
-            QVERIFY2(sceneText().contains(lane), lane);
+            QVERIFY2(trace().text().contains(lane), lane);
     }
 
     void oneClickKillsAWorker()
@@ -227,7 +228,7 @@ private Q_SLOTS:
         QCOMPARE(sceneText().count("first attempts"), 2);
     }
 
-    void selectingADuplicateOpensItsTimelineAndCause()
+    void selectingADuplicateOpensItsTraceAndCause()
     {
         fullSpeed();
         chooseScenario("traffic-duplicates");
@@ -236,8 +237,8 @@ private Q_SLOTS:
         const auto isDuplicate = [](const SceneShape &shape) { return shape.tone == Tone::Bad && shape.source.row >= 0; };
         QTRY_VERIFY(shapeWhere(isDuplicate));
         clickShape(shapeWhere(isDuplicate));
-        QTRY_VERIFY(sceneText().contains("killed"));
-        QTRY_VERIFY2(label("why").contains("a crash between an effect and its record"), qPrintable(label("why")));
+        QTRY_VERIFY(trace().view().isVisible() && trace().captions().contains("killed"));
+        QTRY_COMPARE(label("whyTitle"), "A crash between an effect and its record");
         const QString order = now().assessment().at(m_window->view().playback().selectedRequest()).request.rid;
         QVERIFY(m_window->view().findChild<RailView *>()->caption().contains(order + " · Attempt"));
         clickShape(shapeWhere([](const SceneShape &shape) { return shape.kind == SceneShape::Kind::Link; }));
@@ -304,7 +305,7 @@ private Q_SLOTS:
         for (int worker = 0; worker < 36; ++worker) {
             const auto target = shapeWhere([worker](const SceneShape &shape) { return shape.source.worker == worker; });
             QVERIFY(target);
-            QCOMPARE(timeline().scene().shapeAt(target->rect.center() * timeline().scene().scale)->source.worker, worker);
+            QCOMPARE(scene().shapeAt(target->rect.center() * scene().scale)->source.worker, worker);
         }
         QVERIFY2(sceneText().contains("write lock:\nworker 1\n") && sceneText().contains("emails: "), qPrintable(sceneText()));
     }
@@ -314,7 +315,7 @@ private Q_SLOTS:
         chooseDesign(u"queue-done-last");
         chooseClients(u"continuous");
         playUntil([](const Moment &moment) { return moment.assessment().requestCount() == 6; });
-        QCOMPARE(timeline().scene().texts().count("Queue"), 1);
+        QCOMPARE(scene().texts().count("Queue"), 1);
         QVERIFY(!sceneText().contains(QRegularExpression("[Qq]ueue [0-9]")));
         QVERIFY2(sceneText().contains(QRegularExpression("order-6: (queued|waiting)")), qPrintable(sceneText()));
     }
@@ -326,7 +327,7 @@ private Q_SLOTS:
         playUntil([](const Moment &moment) { return moment.totals().kills == 1; });
         const QAbstractItemModel *jobs = find<QTableView>("jobs")->model();
         QCOMPARE(jobs->match(jobs->index(0, 0), Qt::DisplayRole, "!", -1).size(), 1);
-        QTRY_VERIFY2(label("why").contains("1 at risk"), qPrintable(label("why")));
+        QTRY_COMPARE(label("headlineText"), "No duplicate or loss yet, but 1 request is at risk.");
         QCOMPARE(find<QToolButton>("speedButton")->text(), "12 steps/s");
 
         playUntil([](const Moment &moment) { return moment.counts().records > 2; });
@@ -370,19 +371,6 @@ private Q_SLOTS:
         QVERIFY(find<QComboBox>("journal")->isVisible());
     }
 
-    void aFoldedTimelineNamesTheAttemptThatDidTheHarm()
-    {
-        using Item = Sequence::Item;
-        Sequence whole;
-        whole.lanes.resize(2);
-        for (int attempt = 1; attempt <= 5; ++attempt)
-            whole.items.append(
-                {Item::Kind::Message, Tone::Plain, 0, 1, QString::number(attempt), {.client = 0, .tryNo = attempt}});
-        whole.items.append({Item::Kind::Step, Tone::Bad, 1, -1, "INSERT", {.client = 0, .tryNo = 5}});
-        whole.items.last().role = Item::Role::Harm;
-        QCOMPARE(std::ranges::count(SequenceFolder(whole).folded(2).items, QString("5"), &Item::text), 1);
-    }
-
     void theFixForAStuckKeyIsALease()
     {
         chooseDesign(u"in-progress-key");
@@ -401,7 +389,7 @@ private Q_SLOTS:
         QCOMPARE(scoreboard().size(), 1); // The two have too little in common.
         finishScenario("traffic-jitter");
         QTRY_VERIFY(sceneText().contains("Before · Jitter: 0%") && sceneText().contains("2 gave up"));
-        const QStringList ends = timeline().scene().texts().filter(QRegularExpression("^[0-9].* m?s$"));
+        const QStringList ends = scene().texts().filter(QRegularExpression("^[0-9].* m?s$"));
         QCOMPARE(ends, QStringList(2, ends.value(0)));
     }
 

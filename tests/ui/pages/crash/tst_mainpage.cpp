@@ -5,13 +5,13 @@
 #include "pages/crash/filespanel.h"
 #include "pages/crash/knownfix.h"
 #include "pages/crash/tablecolumn.h"
+#include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
 #include "views/durability/layersview.h"
 #include "views/explanation/headlinebar.h"
 #include "views/explanation/whypanel.h"
 #include "views/guarantees/guaranteerow.h"
 #include "views/tables/rowsmodel.h"
-#include "views/timeline/timelineview.h"
 #include "widgets/choicebutton.h"
 #include "window/appearance.h"
 
@@ -122,8 +122,10 @@ class TestMainPage : public QObject, WindowTest
                 faults << QStringLiteral("small text: %1 %2").arg(widget->metaObject()->className(), widget->objectName());
         }
         for (const TimelineView *timeline : visible<TimelineView>()) {
-            if (timeline->scene().scale < 0.999)
-                faults << QStringLiteral("timeline at scale %1").arg(timeline->scene().scale);
+            if (const OverviewView &overview = timeline->overview(); overview.isVisible() && overview.scene().scale < 0.999)
+                faults << QStringLiteral("overview at scale %1").arg(overview.scene().scale);
+            if (const TraceReader trace(timeline); trace.view().isVisible() && !trace.showsResult())
+                faults << "the trace does not show the result";
         }
         for (const RailView *rail : visible<RailView>()) {
             if (RailLayout(rail->shownDesign(), rail->font(), rail->width(), true).cutLabels)

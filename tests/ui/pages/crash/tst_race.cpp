@@ -1,7 +1,7 @@
 #include "pages/crash/labview.h"
 #include "pages/crash/racebar.h"
+#include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
-#include "views/timeline/timelineview.h"
 
 #include <QApplication>
 #include <QMenu>
@@ -80,7 +80,7 @@ class TestRace : public QObject, private WindowTest
         QVERIFY2(opens && opens->isVisible() && opens->isEnabled(), name);
         QTest::mouseClick(m_window->windowHandle(), Qt::LeftButton, {}, opens->mapTo(m_window.get(), opens->rect().center()));
     }
-    QString drawn() const { return find<TimelineView>()->scene().texts().join(u'|'); }
+    TraceReader trace() const { return TraceReader(find<TimelineView>()); }
 
 private Q_SLOTS:
     void initTestCase() { nameTheTest(); }
@@ -98,12 +98,14 @@ private Q_SLOTS:
         step(1);
         QCOMPARE(worker(1).txn, protocol::TxnState::Write);
         QTRY_VERIFY(!button(1)->icon().isNull());
-        QVERIFY(drawn().contains("write lock"));
+        const TraceRow begun = trace().rows().constLast();
+        QCOMPARE(trace().currentText(), "worker 1: BEGIN IMMEDIATE");
+        QCOMPARE(std::ranges::find(begun.bars, begun.lane, &TraceBar::lane)->below, TraceBar::State::InTransaction);
         step(2, true);
         QCOMPARE(worker(2).phase, Phase::Blocked);
         QTRY_VERIFY(!button(2)->isEnabled());
         QVERIFY(button(2)->isVisible() && button(2)->text().contains(QStringLiteral("waiting for the lock")));
-        QVERIFY(drawn().contains("waits for the lock"));
+        QVERIFY2(trace().currentText().startsWith("worker 2: BEGIN IMMEDIATE, waits for the lock"), qPrintable(trace().text()));
         for (const char *what : {"SELECT requests", "INSERT jobs", "INSERT requests", "COMMIT"}) {
             QTRY_VERIFY(button(1)->text().contains(QString::fromUtf8(what)));
             QVERIFY(!button(2)->isEnabled());
@@ -200,7 +202,7 @@ private Q_SLOTS:
     {
         begin(u"one-commit");
         step(1);
-        QTest::keyClick(find<TimelineView>(), Qt::Key_Home);
+        trace().rewindToStart();
         QVERIFY(isReady(1) && isReady(2));
         Language::use(QStringLiteral("ko"));
         QTRY_VERIFY(!button(1)->text().contains(QStringLiteral("worker 1 (")) || button(1)->toolTip().contains(QStringLiteral("단계")));

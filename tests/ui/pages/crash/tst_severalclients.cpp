@@ -1,10 +1,9 @@
 #include "export/runfile/runfile.h"
 #include "model/history/safety.h"
 #include "support/terminal.h"
+#include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
 #include "views/durability/layersview.h"
-#include "views/explanation/headlinebar.h"
-#include "views/timeline/timelineview.h"
 
 #include <QActionGroup>
 #include <QPushButton>
@@ -20,7 +19,9 @@ class TestSeveralClients : public QObject, WindowTest
     const Experiment &settings() const { return m_window->view().experiment(); }
     void edit(const std::function<void(Experiment &)> &change) const { m_window->view().settings().edit(change); }
     TimelineView &timeline() const { return *m_window->view().findChild<TimelineView *>(); }
-    QString sceneText() const { return timeline().scene().texts().join(u' '); }
+    TraceReader trace() const { return TraceReader(&timeline()); }
+    QString sceneText() const { return timeline().overview().scene().texts().join(u' '); }
+    QString stepsCaption() const { return m_window->view().findChild<RailView *>()->caption(); }
     bool isPair() const { return bool(m_window->view().playback().baseline()); }
     QString otherFaults() const { return find<QLabel>("otherFaults")->isVisible() ? label("otherFaults") : QString(); }
 
@@ -91,7 +92,7 @@ private Q_SLOTS:
         });
         speed().setSpeed(SpeedMenu::unlimited - 1); // The workers take turns, so the second finds the file locked.
         run();
-        QCOMPARE(label("whyTitle"), "1 of 2 requests: not done.");
+        QCOMPARE(label("headlineText"), "1 of 2 requests: not done.");
         QVERIFY(!now().hasLostPower() && otherFaults().contains("no waiting for locks"));
         QVERIFY2(headlineDetail().contains("The power cut did not happen."), qPrintable(headlineDetail()));
     }
@@ -107,25 +108,35 @@ private Q_SLOTS:
         });
         run();
         QCOMPARE(requestCells(now()), QList<RequestCell>(2, {RequestState::Unanswered}));
-        QVERIFY2(sceneText().contains(", late"), qPrintable(sceneText()));
+        QVERIFY2(trace().text().contains("too late, ignored"), qPrintable(trace().text()));
     }
 
-    void theHeadlineAndTheStepDiagramRewindTogether()
+    void theTraceAndTheStepDiagramRewindTogether_data()
     {
+        QTest::addColumn<QString>("mode");
+        QTest::newRow("different requests") << "different";
+        QTest::newRow("the same request") << "same";
+    }
+
+    void theTraceAndTheStepDiagramRewindTogether()
+    {
+        QFETCH(QString, mode);
         chooseClients(u"2");
-        speed().setSpeed(SpeedMenu::unlimited - 1); // The workers take turns.
+        chooseClients(mode);
+        almostFullSpeed(); // The workers take turns.
         run();
-        const PlaybackModel &playback = m_window->view().playback();
-        const auto *bar = m_window->view().findChild<HeadlineBar *>();
         QSet<int> followed;
-        for (int position = now().eventCount() - 1; position > 0; --position) {
-            find<QSlider>("rewind")->setValue(position);
-            const Moment moment = playback.moment();
-            const int client = moment.workers().value(playback.activeWorker(moment)).client;
-            if (client < 0)
-                continue;
-            followed << client;
-            QCOMPARE(bar->headline().client, client);
+        for (int cell = 0; cell < std::max<qsizetype>(1, trace().cells().size()); ++cell) {
+            if (mode == "different")
+                trace().clickShape(trace().cells().value(cell));
+            const QList<TraceRow> rows = trace().rows();
+            for (int row = 0; row < rows.size(); ++row) {
+                if (rows[row].kind != TraceRow::Kind::Step)
+                    continue;
+                trace().clickRow(row);
+                followed << rows[row].client;
+                QCOMPARE(stepsCaption(), QString("Client %1 · Attempt %2").arg(rows[row].client + 1).arg(rows[row].attempt));
+            }
         }
         QCOMPARE(followed.size(), 2);
     }
@@ -311,8 +322,7 @@ private Q_SLOTS:
         press("retry");
         QTRY_COMPARE(now().totals().retries, 4);
         settle();
-        QCOMPARE(std::ranges::count_if(timeline().scene().shapes, [](const SceneShape &shape) { return shape.source.row >= 0; }),
-                 6);
+        QCOMPARE(trace().cells().size(), 6);
         QMap<QString, int> sent;
         for (const Event &event : m_window->session().timeline().events()) {
             if (event.kind == EventKind::RequestSent)
@@ -325,12 +335,13 @@ private Q_SLOTS:
     {
         chooseClients(u"3");
         run();
-        const int shown = timeline().scene().requestBelowCells;
-        QTest::mouseClick(&timeline(), Qt::LeftButton, {},
-                          timeline().mapFromScene(timeline().scene().anchors.at(2).point).toPoint());
+        const int shown = timeline().tracedRequest();
+        const QStringList captions = trace().captions();
+        trace().clickRow(2);
         QVERIFY(!m_window->view().playback().isAtEnd());
-        QCOMPARE(timeline().scene().requestBelowCells, shown);
-        QCOMPARE(m_window->view().playback().selectedRequest(), shown);
+        QCOMPARE(timeline().tracedRequest(), shown);
+        QCOMPARE(trace().captions(), captions);
+        QVERIFY2(stepsCaption().startsWith(QString("Client %1 ").arg(shown + 1)), qPrintable(stepsCaption()));
     }
 
     void presentingKeepsThePaceAndTheNewestRows()

@@ -1,8 +1,9 @@
 // Two kept runs on one clock.
 #include "pages/crash/presentation/runlist.h"
 #include "pages/crash/presentation/sidebyside.h"
+#include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
-#include "views/timeline/comparisonview.h"
+#include "widgets/theme.h"
 
 #include <QListWidget>
 #include <QPushButton>
@@ -46,13 +47,22 @@ class TestSideBySide : public QObject, private WindowTest
     }
     SideBySide &pair() const { return *find<SideBySide>(); }
     void key(Qt::Key which) { QTest::keyClick(QApplication::focusWidget(), which); }
-    /// What is said of a run, without its letter.
-    QString said(int run) const
+    QString said(int run) const { return pair().findChildren<QLabel *>("headlineText").at(run)->text(); }
+    QString divergence() const { return pair().findChild<QLabel *>("firstDifference")->text(); }
+    TraceReader trace(int run) const { return TraceReader(pair().findChildren<TimelineView *>().at(run)); }
+    /// The rows that are painted with the line of the first difference above them.
+    QList<int> markedRows(int run) const
     {
-        const QString text = pair().findChildren<QLabel *>("headlineText").at(run)->text();
-        return text.mid(text.indexOf(u' ') + 1);
+        const TraceView &view = trace(run).view();
+        const QImage picture = view.viewport()->grab().toImage();
+        QList<int> marked;
+        for (int row = view.visibleRows().first; row < view.visibleRows().second; ++row) {
+            const QRect rect = view.rowRect(row).toRect();
+            if (picture.pixelColor(rect.right() - 2, rect.top()) == colorsOf(view.palette()).warn)
+                marked << row;
+        }
+        return marked;
     }
-    QString divergence() const { return pair().findChild<QWidget *>("parting")->accessibleName(); }
     QStringList rowsOf(int run) const
     {
         QStringList rows;
@@ -84,34 +94,25 @@ private Q_SLOTS:
         const int end = position();
         key(Qt::Key_Home);
         QCOMPARE(position(), 0);
-        const auto texts = [this] {
-            QStringList all;
-            for (const auto *label : pair().findChildren<QLabel *>())
-                all << label->text();
-            return all.join(u' ');
-        };
-        while (divergence() == "Identical so far") {
-            QCOMPARE(said(0), said(1));
+        const int killed = trace(0).rowWith("killed, before INSERT requests");
+        QVERIFY(killed > 0);
+        QVERIFY2(trace(1).texts().value(killed).startsWith("worker 1: INSERT requests"), qPrintable(trace(1).text()));
+        for (; trace(0).view().currentItem() < killed; key(Qt::Key_Right)) {
+            QCOMPARE(trace(0).view().currentItem(), trace(1).view().currentItem());
             QCOMPARE(rowsOf(0), rowsOf(1));
-            QVERIFY2(!texts().contains("killed") && !texts().contains("duplicate"),
-                     qPrintable(texts())); // It gives nothing away.
             QVERIFY(position() < end);
-            key(Qt::Key_Right);
         }
+        QCOMPARE(trace(1).view().currentItem(), killed);
+        QVERIFY(rowsOf(0) != rowsOf(1));
+        QCOMPARE(said(0), "1 request, 2 jobs: done twice."); // Rewinding writes no new sentence.
         QCOMPARE(divergence(), there);
-        QVERIFY(said(0) != said(1) && rowsOf(0) != rowsOf(1));
-        QVERIFY(texts().contains("killed before INSERT requests") && !texts().contains("killed before reply"));
-        // The line stands at the same place in both, after what was the same.
-        auto *timelines = pair().findChild<ComparisonView *>();
-        const auto lineX = [timelines](int run) {
-            const Scene &scene = timelines->comparison()->scene(run);
-            const auto line = std::ranges::find_if(scene.shapes, [](const SceneShape &shape) {
-                return shape.kind == SceneShape::Kind::Line && shape.tone == Tone::Warn;
-            });
-            return line == scene.shapes.end() ? -1 : line->line.x1() * scene.scale;
-        };
-        QVERIFY(lineX(0) > 0);
-        QCOMPARE(lineX(0), lineX(1));
+        key(Qt::Key_Home); // The cursor would cover the line.
+        QCOMPARE(markedRows(0), QList{killed});
+        QCOMPARE(markedRows(1), QList{killed});
+        trace(1).clickRow(killed);
+        QCOMPARE(trace(0).view().currentItem(), killed);
+        pair().findChild<QSlider *>("rewindBoth")->setFocus();
+
         const int parted = position();
         // The toolbar's Step goes on here, and begins no run.
         const auto live = m_window->session().timeline().events().size();
@@ -124,12 +125,35 @@ private Q_SLOTS:
         press("step");
         QCOMPARE(position(), end);
         QCOMPARE(m_window->session().timeline().events().size(), live);
-        const Scene &upper = timelines->comparison()->scene(0);
-        QTest::mouseClick(timelines, Qt::LeftButton, {}, (upper.anchors.constFirst().point * upper.scale).toPoint());
+        trace(0).clickRow(0);
         QCOMPARE(position(), 1); // The request is sent.
         key(Qt::Key_Escape);
         QVERIFY(!pair().isVisible() && list().isVisible() && find<RailView>()->isVisible());
         QCOMPARE(list().selectedItems().size(), 2);
+    }
+
+    void eachRunStandsUnderItsOwnHeading()
+    {
+        open();
+        openRuns({killed(u"effect-first", "before-insert-record"), killed(u"one-commit", "before-insert-record")});
+        putSideBySide();
+        for (const int width : {1366, 1024}) {
+            m_window->resize(width, 768);
+            const auto overlaps = [this] {
+                QList<QWidget *> parts = pair().findChildren<QWidget *>(Qt::FindDirectChildrenOnly);
+                parts.removeIf([](const QWidget *part) { return !part->isVisible(); });
+                return std::ranges::any_of(parts, [&](const QWidget *part) {
+                    return std::ranges::count_if(parts, [part](const QWidget *other) { return other->geometry().intersects(part->geometry()); }) > 1;
+                });
+            };
+            QTRY_VERIFY(pair().width() < width && !overlaps());
+            for (const int run : {0, 1}) {
+                const QLabel *heading = pair().findChildren<QLabel *>(Qt::FindDirectChildrenOnly).at(run);
+                const QRect rows = pair().findChildren<TimelineView *>().at(run)->geometry();
+                QVERIFY2(heading->text().startsWith(run == 0 ? "A: effect first" : "B: effect and record"), qPrintable(heading->text()));
+                QVERIFY(heading->geometry().bottom() < rows.top() && heading->x() == rows.x());
+            }
+        }
     }
 
     void takenAlong()
@@ -162,8 +186,10 @@ private Q_SLOTS:
         QCOMPARE(list().selectedItems().size(), 2);
         QTest::keyClick(find<QPushButton>("sideBySideWanted"), Qt::Key_Space);
         QCOMPARE(divergence(), "Identical at every step");
+        const int end = position();
         key(Qt::Key_Left);
-        QCOMPARE(divergence(), "Identical so far");
+        QCOMPARE(position(), end - 1);
+        QCOMPARE(markedRows(0) + markedRows(1), QList<int>());
         fullSpeed();
         press("run"); // Which has the page for itself.
         settle();
@@ -185,6 +211,17 @@ private Q_SLOTS:
         QTest::keyClick(m_window.get(), Qt::Key_F11);
         QCOMPARE(position(), 0);
         QVERIFY(pair().isVisible());
+        while (divergence() == "Identical so far") { // It gives nothing away.
+            QCOMPARE(said(0), said(1));
+            QCOMPARE(trace(0).texts(), trace(1).texts());
+            QCOMPARE(markedRows(0) + markedRows(1), QList<int>());
+            for (const auto *label : pair().findChildren<QLabel *>())
+                QVERIFY2(!label->text().contains("killed") && !label->text().contains("twice"), qPrintable(label->text()));
+            QVERIFY(position() < end);
+            QTest::keyClick(m_window.get(), Qt::Key_PageDown);
+        }
+        QCOMPARE(divergence(), "First difference. A: killed before INSERT requests · B: INSERT requests");
+        QVERIFY(trace(0).text().contains("killed") && !trace(1).text().contains("killed"));
         for (int i = 0; i < end + 3; ++i)
             QTest::keyClick(m_window.get(), Qt::Key_PageDown);
         QCOMPARE(position(), end);
@@ -212,7 +249,7 @@ private Q_SLOTS:
         QVERIFY(divergence().startsWith("First difference."));
         const int end = position();
         key(Qt::Key_Home);
-        QCOMPARE(divergence(), "Identical so far");
+        QCOMPARE(position(), 0);
         key(Qt::Key_PageDown);
         key(Qt::Key_End);
         QCOMPARE(position(), end);

@@ -2,11 +2,11 @@
 #include "pages/crash/presentation/sidebyside.h"
 #include "pages/crash/raildeck.h"
 #include "pages/crash/tablecolumn.h"
+#include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
 #include "views/durability/levelgridview.h"
 #include "views/explanation/headlinebar.h"
 #include "views/tables/matrixpanel.h"
-#include "views/timeline/timelineview.h"
 #include "widgets/elidedlabel.h"
 #include "window/messagebar.h"
 
@@ -31,6 +31,7 @@ class TestSubject : public QObject, WindowTest
     }
     LabView &lab() const { return m_window->view(); }
     RailView *rail() const { return lab().findChild<RailView *>(); }
+    TraceReader trace() const { return TraceReader(find<TimelineView>()); }
     Marks marks() const { return rail()->fates().value_or(Marks()); }
     QString headline() const { return label("headlineText"); }
     QString status() const { return textOf(find<QLabel>("labStatus")); }
@@ -119,7 +120,7 @@ private Q_SLOTS:
         retry();
         QCOMPARE(now().verdict(), Verdict::Once);
         QCOMPARE(marks(), before);
-        QVERIFY(find<TimelineView>()->scene().texts().filter("never retries").isEmpty());
+        QVERIFY2(trace().rowWith("attempt 2") > trace().rowWith("a commit is lost") && trace().text().contains("a commit is lost"), qPrintable(trace().text()));
     }
 
     void aMarkComesFromAFreshRun()
@@ -162,12 +163,13 @@ private Q_SLOTS:
         openWith(race);
         sweep();
         const Marks swept = marks();
-        QVERIFY(swept.values().contains(Verdict::Duplicate));
+        const Judgement inconclusive(Verdict::Nothing, Qualifier::OtherFault); // The race alone can cause a duplicate.
+        QVERIFY(swept.values().contains(inconclusive));
         QVERIFY2(headlineDetail().contains("a race may be the cause"), qPrintable(headlineDetail()));
         for (const int point : {0, 3, 6}) {
             clickGap(point);
             run();
-            QCOMPARE(now().verdict(), swept.value(point));
+            QCOMPARE(now().verdict(), swept.value(point) == inconclusive ? Verdict::Duplicate : swept.value(point).verdict);
             QCOMPARE(marks(), swept);
         }
     }
@@ -186,7 +188,7 @@ private Q_SLOTS:
         QVERIFY(rail()->flag().isPending());
         QCOMPARE(fileStatus(), "recording, not the lab file");
         QVERIFY(!status().contains("workers"));
-        QVERIFY(!find<TimelineView>()->scene().texts().contains("lab.sqlite"));
+        QCOMPARE(trace().laneTitles().constLast(), "database");
         for (const char *action : {"retry", "kill", "clockHour"})
             QVERIFY2(!isEnabled(action), action);
 
@@ -398,7 +400,7 @@ private Q_SLOTS:
         Language::use("ko");
         QCOMPARE(rail()->caption(), "세 번째 시도");
         Language::use("en");
-        QTest::keyClick(find<TimelineView>(), Qt::Key_Home);
+        trace().rewindToStart();
         while (!lab().playback().moment().kill())
             lab().presenter().stepForward();
         QCOMPARE(rail()->caption(), "Attempt 1");
@@ -416,7 +418,7 @@ private Q_SLOTS:
         run();
         QCOMPARE(now().verdict(), Verdict::Corrupt);
         QCOMPARE(countsByShell(file()), "0,0");
-        QVERIFY(!find<TimelineView>()->scene().texts().contains("lab.sqlite"));
+        QCOMPARE(trace().laneTitles().constLast(), "database");
         int momentsBeforeRecovery = 0;
         do {
             QVERIFY(!showsText("lab file is corrupt"));

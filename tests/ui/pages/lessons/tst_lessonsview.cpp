@@ -3,12 +3,12 @@
 #include "pages/lessons/lessonpage.h"
 #include "pages/lessons/lessonstage.h"
 #include "pages/lessons/lessonsview.h"
+#include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
 #include "views/durability/layersview.h"
 #include "views/questions/answerfield.h"
 #include "views/questions/questionbox.h"
 #include "views/tables/matrixpanel.h"
-#include "views/timeline/timelineview.h"
 #include "widgets/plaincombo.h"
 #include "widgets/style.h"
 #include "widgets/theme.h"
@@ -338,7 +338,7 @@ private Q_SLOTS:
         runLesson();
         find<LessonStage>()->show("jitter", {});
         savePicture("jitter");
-        const Scene &scene = find<LessonStage>()->findChild<TimelineView *>()->scene();
+        const Scene &scene = find<LessonStage>()->findChild<TimelineView *>()->overview().scene();
         const auto isRetryBar = [](const SceneShape &shape) {
             return shape.kind == SceneShape::Kind::Bar && shape.tone == Tone::Warn;
         };
@@ -396,10 +396,11 @@ private Q_SLOTS:
         choose("01-first-request");
         runLesson();
         const auto *timeline = find<LessonStage>()->findChild<TimelineView *>();
-        QTRY_VERIFY(timeline->scene().texts().contains("request-7"));
+        const TraceReader trace(timeline);
+        QTRY_VERIFY(trace.captions().contains("request-7"));
         finishLayout(); // The step guide gives up its room only in the next pass.
-        QTRY_VERIFY(timeline->scene().scrollArea.isEmpty());
-        QVERIFY(timeline->scene().pixelSize().width() <= timeline->width());
+        QTRY_COMPARE(trace.view().hiddenRowsText(), "");
+        QVERIFY(trace.isInView(0) && trace.isInView(trace.view().itemCount() - 1));
         auto *rewind = find<QSlider>("lessonRewind");
         QCOMPARE(rewind->value(), timeline->position());
         QTest::keyClick(rewind, Qt::Key_Home);

@@ -9,12 +9,12 @@
 #include "pages/puzzles/puzzleview.h"
 #include "support/files/atomicwrite.h"
 #include "support/platform/datafolder.h"
+#include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
 #include "views/questions/answerfield.h"
 #include "views/questions/questionbox.h"
 #include "views/steps/raileditor.h"
 #include "views/steps/steppalette.h"
-#include "views/timeline/timelineview.h"
 #include "widgets/style.h"
 #include "widgets/theme.h"
 
@@ -226,9 +226,11 @@ private Q_SLOTS:
             QVERIFY(puzzle().state().isWon);
             const auto *history = find<TimelineView>("puzzleHistory");
             QTRY_VERIFY(history->isVisible() && history->visibleRegion().boundingRect().size() == history->size());
-            QTRY_VERIFY(std::ranges::none_of(history->findChildren<QScrollBar *>(), &QWidget::isVisible));
+            savePicture(QString(id) + "-whole");
+            QTRY_COMPARE(history->traceView().hiddenRowsText(), "");
         }
-        QCOMPARE(find<TimelineView>("puzzleHistory")->scene().texts().filter(QRegularExpression("^결제 #?[12]")).size(), 2);
+        const TraceReader trace(find<TimelineView>("puzzleHistory"));
+        QCOMPARE(trace.texts().filter(QRegularExpression("→ (결제 [12]|[12] charge)")).size(), 2);
     }
 
     void runTakesTheRoomOfTheList()
@@ -500,7 +502,7 @@ private Q_SLOTS:
         QVERIFY2(stops.contains("attempt 1 of 2 timed out; outcome unknown"), qPrintable(stops));
     }
 
-    void relaysAreNumberedAsInTheTimeline()
+    void relaysAreNumberedAsInTheTrace()
     {
         openWindow({1920, 1080});
         openPuzzle(QStringLiteral("54-two-relays"));
@@ -508,7 +510,7 @@ private Q_SLOTS:
         QVERIFY2(label("puzzleLastMove").startsWith("Last move: relay 2,"), qPrintable(label("puzzleLastMove")));
         const QString stops = tabStopsIn(puzzle());
         QVERIFY2(stops.contains("Relay 2, running. SELECT outbox, done") && stops.contains("Relay 1,"), qPrintable(stops));
-        const QStringList lanes = find<TimelineView>("puzzleHistory")->scene().texts();
+        const QStringList lanes = TraceReader(find<TimelineView>("puzzleHistory")).laneTitles();
         QVERIFY2(!lanes.filter("relay 2").isEmpty() && lanes.filter("relay 1").isEmpty(), qPrintable(lanes.join(u'|')));
     }
 

@@ -1,6 +1,7 @@
-// The run viewer in the real window: what a finished run shows without scrolling, and the selection on every page.
+// The run viewer in the real window: where a finished run opens, and the selection on every page.
 #include "simulation/search/schedules.h"
 #include "support/labtest.h"
+#include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
 #include "views/run/runviewer.h"
 #include "views/tables/tablepanel.h"
@@ -54,8 +55,6 @@ class TestRunViewer : public QObject, WindowTest
         }
         if (now().verdict() == Verdict::Duplicate)
             decisive = now().assessment().worst().causes.value(0).step;
-        if (decisive > 0 && events[decisive - 1].kind == EventKind::CallAnswered) // A call is drawn when it is answered.
-            --decisive;
         story << lastReply << decisive;
         story.removeAll(-1);
         return story;
@@ -74,19 +73,15 @@ class TestRunViewer : public QObject, WindowTest
 
     QString missingFromView() const
     {
-        const auto *diagram = onPage<TimelineView>();
-        const Scene &scene = diagram->scene();
-        if (scene.scale < 0.999 || !scene.scrollArea.isEmpty())
-            return QString("scale %1, width %2").arg(scene.scale).arg(scene.size.width());
+        const TraceReader trace(onPage<TimelineView>());
         for (const int event : storyEvents()) {
-            const auto isShown = [&](const SceneShape &shape) {
-                return shape.source.event <= event && event <= std::max(shape.source.event, shape.source.pick) &&
-                       !shape.source.isFold && !shape.text.isEmpty() &&
-                       diagram->visibleRegion().contains(diagram->mapFromScene(shape.rect.bottomRight()).toPoint());
-            };
-            if (std::ranges::none_of(scene.shapes, isShown))
-                return diagram->itemText(event + 1);
+            if (std::ranges::none_of(trace.rows(), [event](const TraceRow &row) { return row.event <= event && event <= row.lastEvent; }))
+                return QString("a row for event %1").arg(event);
         }
+        if (now().verdict() == Verdict::Duplicate && trace.view().trace().firstHighlightedRow() < 0)
+            return "a highlighted row";
+        if (!trace.showsResult())
+            return "the result, with " + trace.view().hiddenRowsText();
         return showsHarmfulRows() ? QString() : QString("a harmful row");
     }
 
@@ -162,7 +157,7 @@ private Q_SLOTS:
     {
         openWindow({1024, 768});
         for (const char *part : {"client", "worker", "database"})
-            QVERIFY(onPage<TimelineView>()->scene().texts().contains(part));
+            QVERIFY(onPage<TimelineView>()->overview().scene().texts().contains(part));
     }
 
     void theOutcomeTableFillsItself()
@@ -188,12 +183,12 @@ private Q_SLOTS:
             const TablePanel &jobs = onPage<RunTables>()->table(ShownTable::Which::Jobs);
             QTRY_COMPARE(jobs.rowCount(), 2);
             finishLayout();
-            QTest::keyClick(diagram, Qt::Key_Return);
+            TraceReader(diagram).press(Qt::Key_Return);
             QCOMPARE(jobs.highlightedRows(), QList{1});
             const QImage second = diagram->grab().toImage();
             jobs.view()->selectRow(0);
             QVERIFY(diagram->grab().toImage() != second);
-            QTest::keyClick(diagram, Qt::Key_Home);
+            TraceReader(diagram).rewindToStart();
             QCOMPARE(jobs.rowCount(), 0);
             QCOMPARE(onPage<QSlider>()->value(), 0);
         }

@@ -40,13 +40,12 @@ inline QString faultOf(const Scene &scene, const SceneFont &font, QSizeF room)
         labelled << &shape;
     }
     for (const SceneShape &shape : scene.shapes) {
-        const bool isCrossing = shape.isLine() && shape.line.dy() != 0;
-        if (!isCrossing && shape.kind != SceneShape::Kind::Cross && shape.kind != SceneShape::Kind::Dot)
+        if (!shape.isLine() || shape.line.dy() == 0)
             continue;
         for (const SceneShape *label : std::as_const(labelled)) {
             const QRectF inner = label->rect.adjusted(0.5, 0.5, -0.5, -0.5);
-            if (isCrossing ? lineCrosses(shape.line, inner) : shape.rect.intersects(inner))
-                return QStringLiteral("a line or symbol covers ") + label->text;
+            if (lineCrosses(shape.line, inner))
+                return QStringLiteral("a line covers ") + label->text;
         }
     }
     return {};

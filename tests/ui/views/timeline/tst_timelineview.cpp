@@ -1,19 +1,16 @@
 #include "model/history/timeline.h"
 #include "narration/eventtext.h"
-#include "support/samplelecture.h"
 #include "support/testprogram.h"
 #include "ui/views/timeline/scenechecks.h"
 #include "ui/views/timeline/writtenrun.h"
-#include "views/timeline/timelineview.h"
+#include "ui/views/trace/tracereader.h"
 
 #include <QApplication>
 #include <QHelpEvent>
 #include <QImage>
-#include <QRegularExpression>
-#include <QScrollBar>
 #include <QSignalSpy>
 #include <QTest>
-#include <QToolButton>
+#include <QTextDocumentFragment>
 #include <QToolTip>
 
 using namespace retrylab;
@@ -25,13 +22,9 @@ class TestTimelineView : public QObject
     static void show(TimelineView &view, const Timeline *timeline)
     {
         view.setTimeline(timeline);
-        view.resize(900, 250);
+        view.resize(900, 400);
         view.show();
         QVERIFY(QTest::qWaitForWindowExposed(&view));
-    }
-    static QPoint spot(const TimelineView &view, const QString &label)
-    {
-        return view.mapFromScene(shapesWith(view.scene(), label).value(0).rect.center()).toPoint();
     }
     static WrittenRun runOfClients(int clients)
     {
@@ -43,26 +36,26 @@ class TestTimelineView : public QObject
 
 private Q_SLOTS:
 
-    void clicksAndDragsPickAMoment()
+    void clicksPickAMoment()
     {
         WrittenRun story = runOfClients(1);
         TimelineView view;
         show(view, &story.timeline());
+        const TraceReader trace(&view);
         const qsizetype all = story.timeline().events().size();
         QCOMPARE(view.position(), all);
-        QSignalSpy positions(&view, &TimelineView::positionPicked), attempts(&view, &TimelineView::attemptPicked);
-        QTest::mouseClick(&view, Qt::LeftButton, {}, spot(view, "request-7"));
+        QSignalSpy positions(&view, &TimelineView::positionPicked);
+
+        trace.clickRow(trace.rowWith("request-7"));
         QCOMPARE(positions.count(), 1);
-        QCOMPARE(positions.takeFirst().at(0).toLongLong(), 3); // Includes the worker's start, which is not drawn.
-        QCOMPARE(attempts.takeFirst(), (QVariantList{0, 1}));
-        QTest::mousePress(&view, Qt::LeftButton, {}, spot(view, "request-7"));
+        QCOMPARE(positions.takeFirst().at(0).toLongLong(), 2); // It has been sent, and has not arrived.
+        trace.clickRow(0);
         QVERIFY(positions.isEmpty());
-        const QPointF end(view.width() - 5, view.height() / 2.0);
-        QMouseEvent move(QEvent::MouseMove, end, view.mapToGlobal(end), Qt::NoButton, Qt::LeftButton, {});
-        QApplication::sendEvent(&view, &move);
+
+        QWidget *rows = trace.view().viewport();
+        QTest::mouseClick(rows, Qt::LeftButton, {}, rows->rect().bottomLeft() + QPoint(20, -5));
         QCOMPARE(view.position(), all);
         QCOMPARE(positions.count(), 1);
-        QTest::mouseRelease(&view, Qt::LeftButton);
     }
 
     void keysPickAMoment()
@@ -70,21 +63,24 @@ private Q_SLOTS:
         WrittenRun story = runOfClients(1);
         TimelineView view;
         show(view, &story.timeline());
-        const qsizetype all = story.timeline().events().size();
+        const TraceReader trace(&view);
         QSignalSpy positions(&view, &TimelineView::positionPicked), attempts(&view, &TimelineView::attemptPicked);
-        QTest::keyClick(&view, Qt::Key_Left);
-        QCOMPARE(view.position(), all - 1);
-        QTest::keyClick(&view, Qt::Key_Return);
+        trace.press(Qt::Key_Up);
+        QCOMPARE(story.timeline().events()[view.position() - 1].step, 4);
+        QVERIFY2(trace.currentText().startsWith("worker 1: COMMIT"), qPrintable(trace.text()));
+        trace.press(Qt::Key_Return);
         QCOMPARE(attempts.takeFirst(), (QVariantList{0, 1}));
-        QTest::keyClick(&view, Qt::Key_Home);
+        trace.press(Qt::Key_Return);
+        QCOMPARE(attempts.takeFirst(), (QVariantList{-1, 0}));
+        trace.rewindToStart();
         QCOMPARE(view.position(), 0);
-        QTest::keyClick(&view, Qt::Key_Left);
-        QCOMPARE(positions.count(), 2);
-        QTest::keyClick(&view, Qt::Key_Right);
-        QCOMPARE(view.position(), 1);
-        QTest::keyClick(&view, Qt::Key_End);
-        QCOMPARE(view.position(), all);
-        QCOMPARE(view.accessibleDescription(), describe(story.timeline().events().last(), story.timeline().experiment()));
+        trace.press(Qt::Key_Up);
+        QCOMPARE(positions.count(), 3);
+        trace.press(Qt::Key_Down);
+        QCOMPARE(view.position(), 2);
+        trace.press(Qt::Key_End);
+        QCOMPARE(view.position(), story.timeline().events().size());
+        QCOMPARE(trace.currentText(), "worker 1: NEW: job 1");
     }
 
     void followsTheNewestEventUntilRewound()
@@ -95,7 +91,7 @@ private Q_SLOTS:
         story.handle(0, 0);
         view.eventsAppended();
         QCOMPARE(view.position(), story.timeline().events().size());
-        QVERIFY(view.scene().texts().contains("NEW: job 2"));
+        QCOMPARE(TraceReader(&view).currentText(), "worker 1: NEW: job 2");
         view.setPosition(20);
         story.handle(0, 0);
         view.eventsAppended();
@@ -120,27 +116,28 @@ private Q_SLOTS:
             event.changes = changes;
             timeline.append(timeline.folded(event));
             view.eventsAppended();
-            QTRY_COMPARE(shapesWith(view.scene(), QStringLiteral(" %1 jobs").arg(i + 1)).size(), 1);
+            QTRY_COMPARE(TraceReader(&view).currentText(), QString("another program changes the file → %1 jobs, 0 records").arg(i + 1));
         }
         QCOMPARE(timeline.events().size(), Timeline::kMostWatched);
-        QVERIFY(view.scene().scrollArea.isEmpty());
+        QVERIFY(TraceReader(&view).showsResult());
     }
 
-    void clickingACellOpensItsSequenceDiagram()
+    void clickingACellOpensItsTrace()
     {
-        WrittenRun story = runOfClients(3);
+        WrittenRun story = runOfClients(30);
         TimelineView view;
         show(view, &story.timeline());
+        const TraceReader trace(&view);
         QSignalSpy requests(&view, &TimelineView::requestPicked);
-        QVERIFY(!view.scene().texts().contains("COMMIT"));
+        QVERIFY(!trace.view().isVisible());
         const QImage unselected = view.grab().toImage();
-        const QList<SceneShape> shapes = view.scene().shapes;
-        const auto cell = std::ranges::find(shapes, 1, [](const SceneShape &shape) { return shape.source.row; });
-        QTest::mouseClick(&view, Qt::LeftButton, {}, view.mapFromScene(cell->rect.center()).toPoint());
+        trace.clickShape(trace.cells().value(1));
         QCOMPARE(requests.takeFirst(), QVariantList{1});
-        QVERIFY(view.scene().texts().contains("COMMIT") && view.scene().texts().contains("NEW: job 2"));
-        QTest::mouseClick(&view, Qt::LeftButton, {}, spot(view, "All requests"));
+        QVERIFY(trace.view().isVisible() && trace.captions().contains("COMMIT") && trace.captions().contains("NEW: job 2"));
+
+        trace.clickShape(shapesWith(view.overview().scene(), "All requests").value(0));
         QCOMPARE(requests.takeFirst(), QVariantList{-1});
+        QVERIFY(!trace.view().isVisible());
         const QRect inside = view.rect().adjusted(4, 4, -4, -4); // Without the focus ring.
         QCOMPARE(view.grab().toImage().copy(inside), unselected.copy(inside));
     }
@@ -150,20 +147,21 @@ private Q_SLOTS:
         WrittenRun story = runOfClients(200);
         TimelineView view;
         show(view, &story.timeline());
-        QCOMPARE(view.itemCount(), story.timeline().events().size() + 202);
-        QTest::keyClick(&view, Qt::Key_Down);
-        QTest::keyClick(&view, Qt::Key_Down);
-        const QString spoken = view.itemText(view.currentItem());
+        const TraceReader trace(&view);
+        OverviewView &overview = view.overview();
+        QCOMPARE(overview.itemCount(), 201);
+        QTest::keyClick(&overview, Qt::Key_Down);
+        QTest::keyClick(&overview, Qt::Key_Down);
+        const QString spoken = overview.itemText(overview.currentItem());
         QVERIFY2(spoken.startsWith("client 2: ") && spoken.contains("attempt 1: NEW: job 2"), qPrintable(spoken));
-        QTest::keyClick(&view, Qt::Key_Return);
-        QVERIFY(view.scene().texts().contains("NEW: job 2"));
-        QTest::keyClick(&view, Qt::Key_Down);
-        QVERIFY(view.scene().texts().contains("NEW: job 3"));
-        QTest::keyClick(&view, Qt::Key_Backspace);
-        QVERIFY(view.scene().texts().contains("requests: 200"));
-        QTest::keyClick(&view, Qt::Key_Home);
-        QCOMPARE(view.currentItem(), 0);
-        QVERIFY(view.scene().texts().contains("requests: 0")); // None has been sent yet.
+        QVERIFY(trace.captions().contains("NEW: job 2"));
+        QTest::keyClick(&overview, Qt::Key_Down);
+        QVERIFY(trace.captions().contains("NEW: job 3"));
+        trace.press(Qt::Key_Backspace);
+        QVERIFY(view.overview().scene().texts().contains("requests: 200"));
+        QCOMPARE(overview.currentItem(), 0);
+        view.setPosition(0);
+        QVERIFY(view.overview().scene().texts().contains("requests: 0")); // None has been sent yet.
     }
 
     void highlightShowsOnlyForAnAttemptThatExists()
@@ -178,75 +176,18 @@ private Q_SLOTS:
         }
     }
 
-    void animatesOnlyOnRequestAndThenRests()
-    {
-        WrittenRun story = runOfClients(1);
-        TimelineView view;
-        show(view, &story.timeline());
-        for (const bool isAnimated : {false, true}) {
-            view.setAnimated(isAnimated);
-            view.setPosition(1);
-            QVERIFY(!view.isAnimating());
-            QTest::keyClick(&view, Qt::Key_Right);
-            QCOMPARE(view.position(), 3); // At once.
-            QCOMPARE(view.isAnimating(), isAnimated);
-            QTRY_VERIFY(!view.isAnimating());
-        }
-    }
-
     void toolTipsSayWhatHappenedAndWhen()
     {
         WrittenRun story = runOfClients(1);
         TimelineView view;
         show(view, &story.timeline());
-        const auto toolTipOf = [&view](const QString &label) {
-            QHelpEvent help(QEvent::ToolTip, spot(view, label), view.mapToGlobal(spot(view, label)));
-            QApplication::sendEvent(&view, &help);
-            return QToolTip::text();
-        };
-        QVERIFY(toolTipOf("request-7").startsWith(describe(story.timeline().events()[1], story.timeline().experiment())));
-        QVERIFY(toolTipOf("request-7").contains("ms"));
-        QVERIFY(toolTipOf("worker 1").contains("Process ID"));
-    }
-
-    void aLongRunIsFoldedAndScrollsOnRequest()
-    {
-        const Recording race = longRaceStep().recording;
-        Timeline timeline;
-        timeline.start(race.experiment);
-        for (const Event &event : race.events)
-            timeline.append(event);
-        TimelineView view;
-        show(view, &timeline);
-        view.resize(1200, 250); // Room for its retries and replies, which are never folded.
-        const auto isInView = [&view](const QString &label) {
-            return !shapesWith(view.scene(), label).isEmpty() && view.rect().contains(spot(view, label));
-        };
-        const auto *bar = view.findChild<QScrollBar *>();
-        QVERIFY(isInView("duplicate") && isInView("REPLAY") && !bar->isVisible());
-        QTest::mouseClick(&view, Qt::LeftButton, {}, spot(view, "…"));
-        QVERIFY(shapesWith(view.scene(), "…").isEmpty() && bar->isVisible());
-        QCOMPARE(view.position(), race.events.size());
-        QVERIFY(view.findChild<QToolButton *>()->isVisible());
-        QTest::mouseClick(view.findChild<QToolButton *>(), Qt::LeftButton);
-        QVERIFY(isInView("…") && !view.findChild<QToolButton *>()->isVisible());
-
-        QTest::keyClick(&view, Qt::Key_Home);
-        for (qsizetype position = 1; position < race.events.size(); ++position) {
-            view.setPosition(position);
-            const SceneAnchor *anchor = view.scene().anchorAt(position);
-            QVERIFY(!anchor || view.rect().contains(view.mapFromScene(anchor->point).toPoint()));
-        }
-        QVERIFY(bar->value() > 0 && isInView("client 1"));
-        const QList<SceneAnchor> anchors = view.scene().anchors;
-        QTest::mouseClick(&view, Qt::LeftButton, {}, view.mapFromScene(anchors[anchors.size() - 2].point).toPoint());
-        QCOMPARE(view.scene().anchorAt(view.position())->event, anchors[anchors.size() - 2].event);
-        QTest::keyClick(&view, Qt::Key_End);
-        QVERIFY(isInView("duplicate") && isInView("REPLAY"));
-
-        view.resize(220, 250); // Too narrow even for the folded run, so it opens at the cause.
-        const QPointF lastLookup = shapesWith(view.scene(), "no record").constLast().bounds().center();
-        QVERIFY(view.rect().contains(view.mapFromScene(lastLookup).toPoint()) && !isInView("REPLAY") && bar->isVisible());
+        QWidget *rows = view.traceView().viewport();
+        const QPoint request = view.traceView().rowRect(0).center().toPoint();
+        QHelpEvent help(QEvent::ToolTip, request, rows->mapToGlobal(request));
+        QApplication::sendEvent(rows, &help);
+        const QString text = QTextDocumentFragment::fromHtml(QToolTip::text()).toPlainText();
+        QVERIFY2(text.startsWith(describe(story.timeline().events()[1], story.timeline().experiment())), qPrintable(text));
+        QVERIFY2(text.contains("Lab time: 0"), qPrintable(text));
     }
 
     void emptyViewAsksForARun()
@@ -254,11 +195,12 @@ private Q_SLOTS:
         TimelineView view;
         show(view, nullptr);
         QSignalSpy positions(&view, &TimelineView::positionPicked);
-        QTest::mouseClick(&view, Qt::LeftButton);
+        QVERIFY(!view.traceView().isVisible());
+        QTest::mouseClick(&view.overview(), Qt::LeftButton);
         for (const Qt::Key key : {Qt::Key_Left, Qt::Key_End, Qt::Key_Down, Qt::Key_Return})
-            QTest::keyClick(&view, key);
+            QTest::keyClick(&view.overview(), key);
         QVERIFY(positions.isEmpty());
-        QVERIFY(view.accessibleDescription().contains(u"Run"));
+        QVERIFY(view.overview().accessibleDescription().contains(u"Run"));
         const QImage picture = view.grab().toImage();
         const Timeline none;
         view.setTimeline(&none);

@@ -1,8 +1,8 @@
 #include "ui/pages/crash/consistency/pagedriver.h"
 
 #include "model/history/timeline.h"
+#include "ui/views/trace/tracereader.h"
 #include "views/durability/levelgridview.h"
-#include "views/timeline/timelineview.h"
 #include "support/waitlimit.h"
 
 #include <QCheckBox>
@@ -209,28 +209,31 @@ bool PageDriver::clickRail(const QString &name, int gap)
     return true;
 }
 
+/// Clicks a row of the trace, or something in the overview that opens or closes a request.
 bool PageDriver::clickTimeline(int choice)
 {
-    auto *view = m_window->view().findChild<TimelineView *>();
-    QList<SceneShape> shapes = view->scene().shapes;
-    shapes.removeIf([](const SceneShape &shape) {
-        return shape.source.client < 0 && shape.source.row < 0 && shape.kind != SceneShape::Kind::Link;
-    });
-    if (!view->isVisible() || shapes.isEmpty())
+    const auto *view = m_window->view().findChild<TimelineView *>();
+    const TraceReader trace(view);
+    QList<SceneShape> shapes = view->overview().scene().shapes;
+    shapes.removeIf([](const SceneShape &shape) { return shape.source.row < 0 && shape.kind != SceneShape::Kind::Link; });
+    const int rows = trace.view().itemCount();
+    if (!view->isVisible() || (shapes.isEmpty() && rows == 0))
         return false;
-    const SceneShape &shape = shapes[shapes.size() - 1 - choice % shapes.size()];
-    QTest::mouseClick(view, Qt::LeftButton, {}, view->mapFromScene(shape.bounds().center()).toPoint());
+    if (rows == 0 || (!shapes.isEmpty() && choice % 2 == 1))
+        trace.clickShape(shapes[shapes.size() - 1 - choice / 2 % shapes.size()]);
+    else
+        trace.clickRow(rows - 1 - choice / 2 % rows);
     return true;
 }
 
 bool PageDriver::clickKillButton(int choice)
 {
     auto *view = m_window->view().findChild<TimelineView *>();
-    QList<SceneShape> buttons = view->scene().shapes;
+    QList<SceneShape> buttons = view->overview().scene().shapes;
     buttons.removeIf([](const SceneShape &shape) { return shape.source.worker < 0; });
     if (!view->isVisible() || buttons.isEmpty())
         return false;
-    QTest::mouseClick(view, Qt::LeftButton, {}, view->mapFromScene(buttons[choice % buttons.size()].rect.center()).toPoint());
+    TraceReader(view).clickShape(buttons[choice % buttons.size()]);
     return true;
 }
 

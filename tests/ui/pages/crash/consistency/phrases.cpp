@@ -30,23 +30,24 @@ const QList<Phrase> &sentencePhrases()
 {
     using enum Ending;
     static const QList<Phrase> phrases{
-        {R"(^(?!So far).*1 request.*(: (each )?(done|delivered|charged) once|still in the outbox))", {Kind::Verdict, Once}},
-        {R"(^(Processed once|No effect was duplicated|No duplicate, but|Done once in this|Done once, )(?!.*kill points))",
+        {R"(1 request.*(: (each )?(done|delivered|charged) once|still in the outbox))", {Kind::Verdict, Once}},
+        {R"(^(No effect was duplicated|Done once, )(?!.*kill points))",
          {Kind::Verdict, Once}},
-        {R"((The|This|Its|'s) (request|message) took effect exactly once)", {Kind::Verdict, Once}},
         {R"(retried without causing a|redelivery caused no)", {Kind::RetryWasSafe}},
-        {R"(had to repair it|until a later intervention)", {Kind::Verdict, Repaired}},
-        {R"(^Nothing was done$|1 request, 0 jobs: not done)", {Kind::Verdict, Nothing}},
-        {R"(Half done|^Only partly processed|^Processed, but there is no record)", {Kind::Verdict, Half}},
+        {R"(^Repaired afterwards$|until a later intervention)", {Kind::Verdict, Repaired}},
+        {R"(^Not done$|1 request, 0 jobs: not done)", {Kind::Verdict, Nothing}},
+        {R"(Half done|^Only partly done$)", {Kind::Verdict, Half}},
         {R"(An effect was duplicated|1 request.*(twice|\d times|: duplicated))", {Kind::Verdict, Duplicate}},
         {R"(An effect was lost|1 request.*: lost|but the job is lost)", {Kind::Verdict, Lost}},
         {R"(^Reused ID accepted|A reused ID was accepted)", {Kind::Verdict, ReusedId}},
         {R"((database|copy|file) is corrupt)", {Kind::Verdict, Corrupt}},
         {R"(The lab file is corrupt)", {Kind::LabFileCorrupt}},
 
-        {R"(^So far: |(nothing|None) duplicated or lost|^No duplicate or loss yet|kill points have been hit)",
+        {R"(^(So far|Before the power cut): (\d+ requests, )?(?<n>\d+) jobs?, (?<total>\d+) records?)", {Kind::CountsSoFar}},
+        {R"(gave up on (?<n>\d+) of (?<total>\d+) requests)", {Kind::GaveUp}},
+        {R"(^Requests so far: |(nothing|None) duplicated or lost|^No duplicate or loss yet|kill points have been hit)",
          {}}, // See checkScore().
-        {R"(^(?!So far)\D*(?<n>\d+) requests, each done once|No request has a duplicate|Each (request|message) took effect exactly once)",
+        {R"(^\D*(?<n>\d+) requests, each done once)",
          {Kind::Each, Once}},
         {R"((?<n>\d+) of (?<total>\d+) requests: [a-z ]*more than once)", {Kind::Share, Duplicate}},
         {R"((?<n>\d+) of (?<total>\d+) requests: [a-z ]*lost)", {Kind::Share, Lost}},
@@ -60,39 +61,31 @@ const QList<Phrase> &sentencePhrases()
         {R"((?<n>\d+) of (?<total>\d+) requests: only half done)", {Kind::Share, Half}},
         {R"((?<n>\d+) of (?<total>\d+) requests: not done)", {Kind::Share, Nothing}},
 
-        {R"(1 request(,| now has) (?<n>\d+) jobs?)", rowsIn("jobs")},
+        {R"(1 request, (?<n>\d+) jobs?)", rowsIn("jobs")},
         {R"(1 request, (\d+ jobs, )?(?<n>\d+) emails?)", rowsIn("mails")},
         {R"(1 request, (\d+ \w+, )*(?<n>\d+) charges?:)", rowsIn("charges")},
         {R"(job,? but (?<n>\d+) records)", rowsIn("requests")},
-        {R"(same (request|message) was processed (?<n>\d+) times)", rowsIn("jobs")},
-        {R"((email|message) was sent (?<n>\d+) times)", rowsIn("mails")},
-        {R"(charge was made (?<n>\d+) times)", rowsIn("charges")},
-        {R"(one job and one record)", rowsIn("requests", 1)},
-        {R"(^The job exists|one job exists)", rowsIn("jobs", 1)},
-        {R"((the|its) job does not( exist)?\.)", rowsIn("jobs", 0)},
-        {R"(^One email was sent)", rowsIn("mails", 1)},
-        {R"(^One charge was made)", rowsIn("charges", 1)},
 
         {R"(^No process was killed)", {Kind::NoCrash}},
-        {R"(^(A worker|A consumer|The server|The consumer) crashed| · killed )", {Kind::Crash}},
+        {R"(^What survives a | · killed )", {Kind::Crash}},
         {R"(^Simulated power cut|[Tt]he data (was )?at the )", {Kind::Crash}},
 
-        {R"([Rr]ace condition( \((?<n>\d+)\))?)", because(Cause::Race)},
-        {R"(a lease that expired while[a-z ]*( \((?<n>\d+)\))?)", because(Cause::Race)},
-        {R"((record had been deleted|a deleted record)( \((?<n>\d+)\))?)", because(Cause::DeletedRecord)},
-        {R"(^(?!The).*(used|had) a different (request|message) ID)", because(Cause::NewRequestId)},
-        {R"(with a new (request|message) ID( \((?<n>\d+)\))?)", because(Cause::NewRequestId)},
-        {R"(took effect before the kill|a crash between (an|the|sending) )", because(Cause::Crash)},
-        {R"((a commit|a record|sent status) lost in the power cut|the power cut undid the commit)", because(Cause::PowerCut)},
+        {R"([Rr]ace condition)", because(Cause::Race)},
+        {R"(a lease that expired while|^A lease expired)", because(Cause::Race)},
+        {R"(^The record was deleted|a deleted record)", because(Cause::DeletedRecord)},
+        {R"(with a new (request|message) ID)", because(Cause::NewRequestId)},
+        {R"([Aa] crash between (an|the|sending) )", because(Cause::Crash)},
+        {R"((a commit|a record|sent status) lost in the power cut|that was not durable$)", because(Cause::PowerCut)},
         {R"(not identified|change by another program)", because(Cause::Impossible)},
         {R"(synchronous=\w+: (the journal rolled|COMMIT returned without|the writes had not|only some writes))",
          because(Cause::PowerCut)},
 
         {R"((?<n>\d+) of (?<total>\d+) kill points (is|are) unsafe)", {Kind::KillPoints}},
+        {R"(^Harm in (?<n>\d+) of (?<total>\d+) runs)", {Kind::KillPoints}},
         {R"(^Killed (?<name>.*: .*)\.$)", {Kind::UnsafeKillPoint}},
         {R"([Dd]one once at each of the (?<n>\d+) kill points)", {Kind::AllKillPoints}},
         {R"(Stopped with results for (?<n>\d+) of)", {Kind::TestedSoFar}},
-        {R"(Unsafe so far: (?<n>\d+))", {Kind::UnsafeSoFar}},
+        {R"(Runs with harm so far: (?<n>\d+))", {Kind::UnsafeSoFar}},
         {R"(The others were not tested)", {.kind = Kind::UnsafeSoFar, .number = 0}},
 
         {R"(A kill is unsafe at (?<n>\d+) of (?<total>\d+) kill points)", {Kind::GridKills}},
@@ -143,15 +136,6 @@ QList<Assertion> matchPhrases(const QList<Phrase> &phrases, const QString &text)
 }
 
 } // namespace
-
-QList<int> sharesOfCausesIn(const QString &text)
-{
-    static const QRegularExpression share(R"(\((\d+) times?\))");
-    QList<int> shares;
-    for (auto matches = share.globalMatch(text); text.startsWith("Causes") && matches.hasNext();)
-        shares << matches.next().captured(1).toInt();
-    return shares;
-}
 
 QList<Assertion> assertionsIn(const QString &text)
 {

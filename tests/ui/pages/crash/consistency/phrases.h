@@ -13,11 +13,13 @@ struct Assertion
         Share,           ///< `number` of `total` requests have `ending`.
         Copies,          ///< One request took effect `number` times.
         Rows,            ///< One request has `number` rows in the table `name`.
+        CountsSoFar,     ///< The file has `number` jobs and `total` records.
+        GaveUp,          ///< Clients gave up on `number` of `total` requests.
         RetryWasSafe,    ///< A retry happened, and did no harm.
         NoCrash,         ///< No process was killed.
         Crash,           ///< One was.
         LabFileCorrupt,  ///< The user's own file.
-        Because,         ///< `cause` did the harm, or `number` cases of it.
+        Because,         ///< `cause` did the harm.
         KillPoints,      ///< `number` of `total` kill points are unsafe.
         UnsafeKillPoint, ///< The only unsafe kill point has the verdict after the colon in `name`.
         AllKillPoints,   ///< Each of `number` kill points ends in "once".
@@ -35,8 +37,6 @@ struct Assertion
 };
 
 QList<Assertion> assertionsIn(const QString &text);
-/// The counts in a list of causes.
-QList<int> sharesOfCausesIn(const QString &text);
 /// Whether a text uses the words of a verdict. The test fails if such a text has no assertion.
 bool soundsLikeVerdict(const QString &text);
 /// The assertions of a badge, a mark or a cell, which has only signs and words such as "×2 duplicate" or "lost, once".

@@ -75,7 +75,8 @@ void PageCheck::checkMarks()
             continue;
         const QString text = (mark.isInTable ? "outcome table: " : "mark: ") + mark.text;
         const QString fresh = isSingle ? "a fresh run " : "a fresh run with all clients and requests ";
-        expect(Rule::Marks, endingsIn(mark.text) == QSet{truth.worstEnding()}, text, fresh + "is " + nameOf(truth.worstEnding()));
+        const bool isTrue = mark.text.contains("inconclusive") ? isHarm(truth.worstEnding()) : endingsIn(mark.text) == QSet{truth.worstEnding()};
+        expect(Rule::Marks, isTrue, text, fresh + "is " + nameOf(truth.worstEnding()));
         expect(Rule::Marks, hasFinalCounts(mark.text, truth), "outcome table: counts", fresh + "has other counts");
     }
 }
@@ -169,7 +170,12 @@ void PageCheck::checkScore()
            "the sum");
     static const QRegularExpression count(R"((\d+) (?:more )?(duplicated|lost|half done|at risk|kills(?= so far)))"),
         noHarm("(nothing|None) duplicated or lost|No duplicate or loss yet");
+    static const QRegularExpression atRisk(R"((\d+) requests? (?:is|are) at risk|requests at risk: (\d+))");
     for (const VisiblePage::Statement &statement : m_page.statements) {
+        if (m_page.isRewound() && !statement.followsRewinding())
+            continue;
+        if (const auto match = atRisk.match(statement.text); match.hasMatch())
+            expect(Rule::Score, match.captured(match.lastCapturedIndex()).toInt() == score["at risk"], statement.text, "the grid differs");
         for (const auto &match : count.globalMatch(statement.text))
             expect(Rule::Score, match.captured(1).toInt() == score[match.captured(2)], statement.text, "the grid differs");
         static const QRegularExpression coverage(R"((?:All|Only) (\d+) (of \d+ )?kill points have been hit)");

@@ -67,10 +67,10 @@ QList<Violation> PageCheck::run(bool isFollowUp)
     checkTables();
     checkSubject(isFollowUp);
     checkStatus();
-    checkTimelineOrder();
-    for (const VisiblePage::TimelineItem &item : m_page.timeline)
-        checkTimelineItem(item);
-    checkStatements();
+    checkTraceOrder();
+    for (const VisiblePage::TraceItem &item : m_page.trace)
+        checkTraceItem(item);
+    m_page.isRewound() ? checkRewoundStatements() : checkStatements();
     checkMarks();
     checkCutOutcomes();
     checkGrid();
@@ -142,8 +142,10 @@ void PageCheck::checkSubject(bool isFollowUp)
 {
     if (isFollowUp)
         expect(Rule::Subject, isSameRun(m_page.run, m_previous.run), "a follow-up", "it extended a run that was not shown");
-    if (!m_page.openRequest.isEmpty() && !m_page.explainedRequest.isEmpty())
-        expect(Rule::Subject, m_page.openRequest == m_page.explainedRequest, "the open request", "another one is explained");
+    if (const auto &open = m_page.openRequest, &explained = m_page.explainedRequest; !open.rid.isEmpty() && !explained.rid.isEmpty())
+        expect(Rule::Subject, open.rid == explained.rid && open.client == explained.client, "the open request", "another one is explained");
+    static const QRegularExpression particular(R"(\b(request|order|client|worker|attempt|job)[- ]\d)");
+    expect(Rule::Subject, !m_page.explanation.contains(particular), m_page.explanation, "Why? must say nothing about this run");
     const Experiment &ran = m_page.run.experiment, &chosen = m_page.settings;
     if (ran.clients == 0 || m_page.showsGrid || m_page.statements.isEmpty() ||
         std::ranges::any_of(m_page.labels, announcesPendingSettings))
@@ -177,67 +179,52 @@ void PageCheck::checkStatus()
         expect(Rule::Status, match.captured(1) == "0", match.captured(), "the run has ended");
 }
 
-/// Compares the centres of the shapes, because labels go wherever there is room.
-void PageCheck::checkTimelineOrder()
+void PageCheck::checkTraceOrder()
 {
-    struct Place
-    {
-        std::pair<int, qreal> centre;
-        QString text;
-    };
-    QMap<int, Place> places;
-    for (const VisiblePage::TimelineItem &item : m_page.timeline) {
-        if (item.band >= 0 && !item.isLabel && !places.contains(item.event))
-            places[item.event] = {{item.band, item.bounds.center().x()}, item.text};
-    }
-    const QList<Place> inOrder = places.values();
-    for (qsizetype i = 1; i < inOrder.size(); ++i)
-        expect(Rule::Order, inOrder[i - 1].centre <= inOrder[i].centre, inOrder[i - 1].text, "it is drawn after the next event");
+    const QList<VisiblePage::TraceItem> &rows = m_page.trace;
+    for (qsizetype i = 1; i < rows.size(); ++i)
+        expect(Rule::Order, rows[i - 1].lastEvent <= rows[i].event, rows[i - 1].text, "it is drawn above an earlier event");
 
     static const QRegularExpression duration("\\d (s|min|h|d|hours?|days?)\\b");
     constexpr qint64 longPauseMs = 600'000;
     const QList<Event> &events = m_page.run.events;
-    for (int i = places.isEmpty() ? 0 : places.firstKey() + 1; !places.isEmpty() && i <= places.lastKey(); ++i) {
+    for (int i = rows.value(0).event + 1; !rows.isEmpty() && i <= rows.constLast().lastEvent; ++i) {
         if (events[i].kind != EventKind::ClockMoved && events[i].labMs - events[i - 1].labMs < longPauseMs)
             continue;
-        expect(Rule::Order, std::ranges::any_of(m_page.timeline, [](const auto &item) { return item.text.contains(duration); }),
-               "the timeline", "the lab clock jumped, and no item shows it");
+        expect(Rule::Order, std::ranges::any_of(rows, [](const auto &item) { return item.text.contains(duration); }), "the trace",
+               "the lab clock jumped, and no row shows it");
     }
 }
 
-void PageCheck::checkTimelineItem(const VisiblePage::TimelineItem &item)
+void PageCheck::checkTraceItem(const VisiblePage::TraceItem &item)
 {
     static const QRegularExpression counts("(\\d+) jobs?, (\\d+) records?"), crash("\\b(killed|power cut)\\b"),
-        reply("\\b(NEW|REPLAY|BUSY|IN_PROGRESS|KEY_TAKEN|EXPIRED)\\b"), duplicate("[:\\n] ?duplicate$"), noRetry("never re");
-    if (item.event >= m_page.position)
-        return; // It is not painted.
-    const auto events = m_truth.events();
-    const auto happened = [&](EventKind kind) {
-        return std::ranges::any_of(events, [&](const Event &event) {
-            return event.kind == kind && (event.powerCut || item.tryNo == 0 || (event.relay && item.text.contains("relay")) ||
-                                          (event.client == item.client && event.tryNo == item.tryNo));
+        reply("\\b(NEW|REPLAY|BUSY|IN_PROGRESS|KEY_TAKEN|EXPIRED)\\b");
+    const auto isOwnEvent = [&](const QList<EventKind> &kinds) {
+        return std::ranges::any_of(m_page.run.events.mid(item.event, item.lastEvent - item.event + 1), [&](const Event &event) {
+            return kinds.contains(event.kind) &&
+                   (item.tryNo == 0 || item.client < 0 || event.client < 0 || (event.client == item.client && event.tryNo == item.tryNo) ||
+                    item.text.contains(QRegularExpression("(attempts|deliveries) \\d+ to")));
         });
     };
-    const Rule rule = m_page.isRewound() ? Rule::NothingLater : Rule::Verdict;
     if (item.text.contains(crash))
-        expect(rule, happened(EventKind::Killed) || m_truth.has(EventKind::ServiceEnded), item.text, "it has not crashed");
-    if (item.text.contains(reply))
-        expect(rule, happened(EventKind::Replied), item.text, "no reply has arrived");
-    if (item.text.contains(duplicate) && m_truth.isDecidable() && !m_truth.has(EventKind::Refunded) &&
-        !std::ranges::any_of(events, &Event::powerCut)) {
+        expect(Rule::Verdict, isOwnEvent({EventKind::Killed}), item.text, "its event is not a crash");
+    if (item.text.contains(reply)) {
+        expect(Rule::Verdict, isOwnEvent({EventKind::Replied, EventKind::MessageDoubled, EventKind::MessageHeld}), item.text,
+               "its event is not a reply");
+    }
+    const Rule rule = m_page.isRewound() ? Rule::NothingLater : Rule::Verdict;
+    if (item.event >= m_page.position)
+        return expect(rule, !item.isHighlighted, item.text, "it has not happened yet");
+    if (item.text.contains(", a duplicate") && m_truth.isDecidable() && !m_truth.has(EventKind::Refunded) &&
+        !std::ranges::any_of(m_truth.events(), &Event::powerCut)) {
         expect(rule,
                std::ranges::any_of(m_truth.requests(item.client), [this](const QString &r) { return m_truth.copiesOf(r) > 1; }),
                item.text, "there is no duplicate");
     }
-    if (item.text.contains(noRetry)) {
-        const auto isRetry = [&](const Event &e) {
-            return e.kind == EventKind::RequestSent && e.client == item.client && e.tryNo > 1;
-        };
-        expect(Rule::Verdict, m_page.run.experiment.requestsEach > 1 || std::ranges::none_of(events.subspan(item.event), isRetry),
-               item.text, "a retry follows");
-    }
-    if (const auto match = counts.match(item.text); match.hasMatch() && !m_page.showsOneOfManyRequests && !m_truth.isCorrupt()) {
-        const Counts stored = m_truth.countsAfter(item.event);
+    if (const auto match = counts.match(item.text);
+        match.hasMatch() && item.lastEvent < m_page.position && !m_page.countsOwnRows && !m_truth.isCorrupt()) {
+        const Counts stored = m_truth.countsAfter(item.lastEvent);
         expect(Rule::Rows, stored == Counts{match.captured(1).toInt(), match.captured(2).toInt()}, item.text, countsText(stored));
     }
 }

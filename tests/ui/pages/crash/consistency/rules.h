@@ -21,8 +21,8 @@ enum class Rule {
     Score,        ///< The scoreboard of traffic equals the oracle's count, and the headline repeats it.
     Subject,      ///< The headline, the controls and the follow-ups refer to what is shown.
     Status,       ///< The status bar is true.
-    Order,        ///< Timeline items are in the order of their events.
-    NothingLater, ///< A rewound view shows nothing from later.
+    Order,        ///< The rows of the trace are in the order of their events.
+    NothingLater, ///< A rewound view shows nothing from later, except for the rows of the trace.
 };
 constexpr int ruleCount = int(Rule::NothingLater) + 1;
 QString nameOf(Rule rule);
@@ -52,9 +52,9 @@ private:
 
     // statementrules.cpp
     void checkStatements();
+    void checkRewoundStatements();
     void checkAssertion(const VisiblePage::Statement &statement, const Assertion &assertion);
     void checkCause(const VisiblePage::Statement &statement, const Assertion &assertion);
-    void checkShares(const VisiblePage::Statement &statement, int sum);
     void checkSummary(const QString &text, const Assertion &assertion);
     // resultrules.cpp
     void checkMarks();
@@ -68,8 +68,8 @@ private:
     void checkTables();
     void checkSubject(bool isFollowUp);
     void checkStatus();
-    void checkTimelineOrder();
-    void checkTimelineItem(const VisiblePage::TimelineItem &item);
+    void checkTraceOrder();
+    void checkTraceItem(const VisiblePage::TraceItem &item);
 
     const VisiblePage &m_page, &m_previous;
     const RunTruth m_truth;

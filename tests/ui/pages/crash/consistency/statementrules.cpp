@@ -4,7 +4,6 @@
 #include <QRegularExpression>
 
 #include <algorithm>
-#include <numeric>
 
 namespace retrylab::consistency {
 
@@ -22,7 +21,7 @@ QString quoted(const VisiblePage::Statement &statement)
 
 bool isUnsafe(const QString &result)
 {
-    return std::ranges::any_of(assertionsInLabel(result), [](const Assertion &one) { return isHarm(one.ending); });
+    return result.contains("inconclusive") || std::ranges::any_of(assertionsInLabel(result), [](const Assertion &one) { return isHarm(one.ending); });
 }
 
 /// The headline's first line counts effects, and leaves it to the sign and the second line to tell of a repair.
@@ -43,7 +42,7 @@ void PageCheck::checkStatements()
 {
     using enum Assertion::Kind;
     const bool isSummary = m_page.showsGrid || std::ranges::any_of(m_page.statements, [this](const auto &statement) {
-                               return statement.panel == VisiblePage::Panel::Headline && statement.text.contains("kill point") &&
+                               return statement.panel == VisiblePage::Panel::Headline && statement.text.contains(QRegularExpression("kill point|the kill may not be the cause")) &&
                                       !m_page.run.experiment.isTraffic() && !statement.text.contains("Not tested");
                            });
     QMap<int, std::pair<Ending, QString>> said; // By client.
@@ -51,8 +50,6 @@ void PageCheck::checkStatements()
         const QList<Assertion> assertions = assertionsOf(statement);
         if (statement.isVerdict || (statement.panel != VisiblePage::Panel::Layers && soundsLikeVerdict(statement.text)))
             expect(Rule::Readable, !assertions.isEmpty(), quoted(statement), "phrases.cpp has no pattern for it");
-        if (const QList<int> shares = sharesOfCausesIn(statement.text); !shares.isEmpty())
-            checkShares(statement, std::accumulate(shares.begin(), shares.end(), 0));
         for (const Assertion &assertion : assertions) {
             if (isSummary && statement.panel == VisiblePage::Panel::Headline) {
                 if (!statement.isVerdict)
@@ -81,6 +78,18 @@ void PageCheck::checkStatements()
     const bool hasRivals = (ran.sharedRequest && ran.clients > 1) || canRelaysRace;
     if (m_truth.hasEnded() && !m_truth.hadFault() && !hasRivals && m_truth.startedEmpty() && !m_page.run.experiment.retryDesign)
         expect(Rule::Harmless, !isHarm(m_truth.worstEnding()), m_page.run.experiment.design.id, nameOf(m_truth.worstEnding()));
+}
+
+void PageCheck::checkRewoundStatements()
+{
+    for (const bool followsRewinding : {true, false}) {
+        VisiblePage part = m_page;
+        part.statements.removeIf([=](const auto &statement) { return statement.followsRewinding() != followsRewinding; });
+        part.position = followsRewinding ? m_page.position : m_page.run.events.size();
+        PageCheck check(part, m_previous, m_fresh, m_uses);
+        check.checkStatements();
+        m_violations += check.m_violations;
+    }
 }
 
 void PageCheck::checkAssertion(const VisiblePage::Statement &statement, const Assertion &assertion)
@@ -139,6 +148,15 @@ void PageCheck::checkAssertion(const VisiblePage::Statement &statement, const As
               }),
               "no request has that many rows in " + assertion.name);
         break;
+    case CountsSoFar:
+        if (const Counts stored = m_truth.countsAfter(int(m_truth.events().size()) - 1); m_truth.startedEmpty())
+            holds(stored == Counts{assertion.number, assertion.total}, QString("there are %1 and %2").arg(stored.jobs).arg(stored.records));
+        break;
+    case GaveUp:
+        holds(assertion.number <= std::ranges::count(m_truth.events(), EventKind::ClientGaveUp, &Event::kind) &&
+                  assertion.total == m_truth.requests().size(),
+              "fewer gave up, or the total differs");
+        break;
     case RetryWasSafe:
         holds(m_truth.worstEnding() == Ending::Once, worst);
         holds(forSome([this](const QString &request) { return m_truth.state(request).sends > 1; }), "nothing was retried");
@@ -187,39 +205,21 @@ void PageCheck::checkCause(const VisiblePage::Statement &statement, const Assert
         return;
     }
     int share = 0, surplus = 0;
-    for (const QString &request : m_truth.requests(statement.client)) {
+    for (const QString &request : m_truth.requests(statement.client).filter(QRegularExpression(statement.order + u'$'))) {
         share += m_truth.shareOf(assertion.cause, request);
         surplus = std::max(surplus, m_truth.copiesOf(request) - 1);
     }
-    const bool isOnlyCause = !statement.text.startsWith("Causes: ") &&
+    const bool isOnlyCause = !statement.text.startsWith("Causes") &&
                              std::ranges::all_of(m_page.statements, [&](const VisiblePage::Statement &other) {
                                  return other.panel != statement.panel ||
                                         std::ranges::all_of(assertionsOf(other), [&](const Assertion &named) {
                                             return named.kind != Assertion::Kind::Because || named.cause == assertion.cause;
                                         });
                              });
-    const int claimed = assertion.number >= 0                                            ? assertion.number
-                        : isOnlyCause && statement.panel == VisiblePage::Panel::Headline ? surplus
-                                                                                         : 1;
+    const int claimed = isOnlyCause && statement.panel == VisiblePage::Panel::Headline ? surplus : 1;
     if (surplus > 0)
         expect(Rule::Cause, share >= claimed, text,
                QString("it explains at most %1 of %2 surplus effects").arg(share).arg(surplus));
-}
-
-/// The shares of the causes add up to the surplus effects, or to the requests that lack an effect.
-void PageCheck::checkShares(const VisiblePage::Statement &statement, int sum)
-{
-    int least = 0, most = 0;
-    for (const QString &request : m_truth.requests(statement.client)) {
-        least = std::max(least, m_truth.copiesOf(request) - 1);
-        most += m_truth.hasEnding(request, Ending::Lost) + m_truth.hasEnding(request, Ending::Half) +
-                m_truth.hasEnding(request, Ending::ReusedId);
-        for (const char *table : effectTables)
-            most += std::max(0, m_truth.rowsOf(request, table) - 1);
-    }
-    if (m_truth.isDecidable())
-        expect(Rule::Cause, sum <= most && (sum >= least || m_truth.requests(statement.client).size() > 1), quoted(statement),
-               QString("the harm is %1").arg(most));
 }
 
 /// A headline about many runs must agree with their marks or cells.

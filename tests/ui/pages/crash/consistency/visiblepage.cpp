@@ -1,12 +1,12 @@
 #include "ui/pages/crash/consistency/visiblepage.h"
 
 #include "pages/crash/labview.h"
+#include "ui/views/trace/tracereader.h"
 #include "views/durability/levelgridview.h"
 #include "views/explanation/headlinebar.h"
 #include "views/explanation/whypanel.h"
 #include "views/steps/railview.h"
 #include "views/tables/rowsmodel.h"
-#include "views/timeline/timelineview.h"
 #include "widgets/elidedlabel.h"
 #include "window/mainwindow.h"
 
@@ -38,51 +38,41 @@ QString textOf(const QLabel &label)
     return elided ? elided->text() : label.text();
 }
 
-void readHeadline(const QWidget &view, VisiblePage &page)
+/// From its number in a text, which may be empty, or else the first client that sent this ID.
+int clientOf(const QString &number, const Recording &run, const QString &rid)
 {
-    for (const HeadlineBar *bar : visibleIn<HeadlineBar>(view)) {
-        if (bar->isAsking())
-            continue;
-        for (const QLabel *label : visibleIn<QLabel>(*bar))
-            page.statements.append({Panel::Headline, label->text(), -1, label->objectName().isEmpty()});
-    }
-}
-
-int clientOfOrder(const Recording &run, const QString &rid)
-{
+    if (!number.isEmpty())
+        return number.toInt() - 1;
     const auto sent = std::ranges::find_if(
         run.events, [&rid](const Event &event) { return event.kind == EventKind::RequestSent && event.request->rid == rid; });
     return sent == run.events.end() ? -1 : sent->client;
 }
 
-/// The text is about the client that it last named.
-void readExplanation(const QWidget &view, VisiblePage &page)
+/// The sentence about a cause is a statement of its own, because it may be about one request.
+void readHeadline(const QWidget &view, VisiblePage &page)
 {
-    static const QRegularExpression naming("^(?:(?:For|The last crash hit) (?:client|queue)|Client|Queue) (\\d+)'s"),
-        sentenceEnd("(?<=\\.)\\s+|\\n+");
-    static const QRegularExpression orderPrefix("^((?:order|request)-[\\d/]+): ");
-    for (const WhyPanel *panel : visibleIn<WhyPanel>(view)) {
-        const qsizetype first = page.statements.size();
-        for (const QLabel *label : visibleIn<QLabel>(*panel))
-            page.statements.append({Panel::Explanation, label->text(), -1, label->objectName() == "verdict"});
-        int client = -1;
-        for (const QString &sentence : panel->findChild<QTextEdit *>()->toPlainText().split(sentenceEnd)) {
-            if (const auto match = naming.match(sentence); match.hasMatch())
-                client = match.captured(1).toInt() - 1;
-            page.statements.append({Panel::Explanation, sentence, client});
-        }
-        page.explainedRequest = orderPrefix.match(panel->findChild<QLabel *>("whyTitle")->text()).captured(1);
-        if (!page.run.experiment.isTraffic() && page.explainedRequest.isEmpty())
+    static const QRegularExpression cause(R"(Causes?(?: for ([^\s:]+)[^:]*?(?: from (?:client|queue) (\d+))?)?: [^.]*\. ?)");
+    for (const HeadlineBar *bar : visibleIn<HeadlineBar>(view)) {
+        if (bar->isAsking())
             continue;
-        // A title that names an order covers the whole panel. A sentence that names one covers those that follow.
-        QString order = page.explainedRequest;
-        for (auto statement = page.statements.begin() + first; statement != page.statements.end(); ++statement) {
-            if (const auto match = orderPrefix.match(statement->text); match.hasMatch())
-                order = match.captured(1);
-            statement->text.remove(orderPrefix);
-            statement->order = order;
-            statement->client = clientOfOrder(page.run, order);
+        for (const QLabel *label : visibleIn<QLabel>(*bar)) {
+            page.statements.append({Panel::Headline, label->text().remove(cause), -1, label->objectName().isEmpty()});
+            const auto match = cause.match(label->text());
+            if (const QString rid = match.captured(1); !rid.isEmpty())
+                page.explainedRequest = {clientOf(match.captured(2), page.run, rid), rid};
+            if (match.hasMatch())
+                page.statements.append({Panel::Headline, match.captured(), page.explainedRequest.client, false, page.explainedRequest.rid});
         }
+    }
+}
+
+/// Its title and its badge are about the selected request, or else about the run.
+void readExplanation(const QWidget &view, const VisiblePage::RequestName &selected, VisiblePage &page)
+{
+    for (const WhyPanel *panel : visibleIn<WhyPanel>(view)) {
+        for (const QLabel *label : visibleIn<QLabel>(*panel, "whyTitle") + visibleIn<QLabel>(*panel, "verdict"))
+            page.statements.append({Panel::Explanation, label->text(), selected.client, label->objectName() == "verdict", selected.rid});
+        page.explanation = panel->findChild<QTextEdit *>()->toPlainText();
     }
 }
 
@@ -154,40 +144,31 @@ void readTables(const QWidget &view, VisiblePage &page)
     }
 }
 
-void readTimeline(const Scene &scene, VisiblePage &page)
+void readOverview(const TimelineView &timeline, VisiblePage &page)
 {
-    static const QRegularExpression title(R"(^(?:(?:client|queue)(?: \d+)?: )?((?:order|request)-[\d/]+): (.*)$)");
-    page.showsOneOfManyRequests = scene.requestBelowCells >= 0;
-    QList<QLineF> bands;
-    for (const SceneAnchor &anchor : scene.anchors) {
-        if (bands.isEmpty() || bands.constLast().y1() != anchor.cursor.y1())
-            bands << anchor.cursor;
-    }
-    for (const SceneShape &shape : scene.shapes) {
-        const ShapeSource &source = shape.source;
+    static const QRegularExpression title(R"(^(?:(?:client|queue)(?: (\d+))?: )?((?:order|request)-[\d/]+)(?:: (.*))?$)");
+    for (const SceneShape &shape : timeline.overview().scene().shapes) {
         if (shape.toolTip.contains("\nrequests: ")) {
             page.score.clear(); // The baseline comes first.
             for (const QString &cell : shape.toolTip.section(u'\n', -1).split(", "))
                 page.score[cell.section(": ", 0, 0)] = cell.section(": ", 1).toInt();
         }
-        page.showsOneOfManyRequests |= shape.kind == SceneShape::Kind::Link;
-        if (const auto match = title.match(shape.text);
-            match.hasMatch() && page.showsOneOfManyRequests && source.event < 0 && shape.kind == SceneShape::Kind::Text) {
-            page.openRequest = match.captured(1);
-            if (match.captured(2).startsWith("×") || match.captured(2) == "lost" || match.captured(2) == "done once") {
-                page.statements.append(
-                    {Panel::Timeline, match.captured(2), clientOfOrder(page.run, page.openRequest), true, page.openRequest});
-            }
-        }
-        if (source.row >= 0 && source.client < 0)
-            page.cells << shape.text;
-        if (source.event < 0 || shape.kind == SceneShape::Kind::Frame || shape.kind == SceneShape::Kind::Line)
+        const auto match = title.match(shape.text);
+        if (!match.hasMatch() || shape.kind != SceneShape::Kind::Text || !timeline.traceView().isVisible())
             continue;
-        const qreal y = shape.bounds().center().y();
-        const auto band = std::ranges::find_if(bands, [y](const QLineF &line) { return line.y1() <= y && y <= line.y2(); });
-        page.timeline.append({shape.text, shape.bounds(), source.event, source.client, source.tryNo,
-                              band == bands.end() ? -1 : int(band - bands.begin()), shape.kind == SceneShape::Kind::Text});
+        page.openRequest = {clientOf(match.captured(1), page.run, match.captured(2)), match.captured(2)};
+        if (const QString state = match.captured(3); state.startsWith("×") || state == "lost" || state == "done once")
+            page.statements.append({Panel::Timeline, state, page.openRequest.client, true, page.openRequest.rid});
     }
+    for (const SceneShape &cell : TraceReader(&timeline).cells())
+        page.cells << cell.text;
+}
+
+void readTrace(const TraceReader &trace, VisiblePage &page)
+{
+    page.countsOwnRows = trace.laneTitles().contains("this request’s rows");
+    for (const TraceRow &row : trace.rows())
+        page.trace.append({row.text(page.position), row.event, row.lastEvent, row.client, row.attempt, row.isHighlighted(page.position)});
 }
 
 } // namespace
@@ -205,12 +186,16 @@ VisiblePage readPage(QWidget &window)
     page.isIdle = main.session().state() == LabSession::State::Idle;
 
     readHeadline(view, page);
-    readExplanation(view, page);
     readKillPoints(view, page);
     readDurability(view, page);
     readTables(view, page);
-    for (const TimelineView *timeline : visibleIn<TimelineView>(view))
-        readTimeline(timeline->scene(), page);
+    for (const TimelineView *timeline : visibleIn<TimelineView>(view)) {
+        if (timeline->overview().isVisible())
+            readOverview(*timeline, page);
+        if (timeline->traceView().isVisible())
+            readTrace(TraceReader(timeline), page);
+    }
+    readExplanation(view, playback.selectedRequest() >= 0 ? page.openRequest : VisiblePage::RequestName(), page);
     for (const QLabel *label : visibleIn<QLabel>(window, "labStatus"))
         page.status = textOf(*label);
     for (const QLabel *label : visibleIn<QLabel>(window, "fileStatus"))

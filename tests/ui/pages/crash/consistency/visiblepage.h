@@ -3,7 +3,6 @@
 #include "model/events/event.h"
 
 #include <QMap>
-#include <QRectF>
 #include <QStringList>
 
 class QWidget;
@@ -21,6 +20,9 @@ struct VisiblePage
         int client = -1;        ///< Whose request it is about; -1 for the whole run.
         bool isVerdict = false; ///< It is in a place that exists to show a verdict.
         QString order = {};     ///< Among many, the ID of the request that it is about, if it names one.
+
+        /// The others are about the run's latest state.
+        bool followsRewinding() const { return panel != Panel::Headline && panel != Panel::Explanation; }
     };
     /// A result at one kill point, on the step diagram or in the outcome table.
     struct KillPointMark
@@ -41,15 +43,19 @@ struct VisiblePage
         QString tag;
         bool isMarkedBad = false;
     };
-    struct TimelineItem
+    struct TraceItem
     {
         QString text;
-        QRectF bounds;
-        int event = -1; ///< The item is hidden until this event has happened.
+        int event = 0, lastEvent = 0;
         int client = -1;
         int tryNo = 0;
-        int band = -1; ///< Which line of a sequence diagram it is on; -1 in other diagrams.
-        bool isLabel = false;
+        bool isHighlighted = false;
+    };
+    /// One of several requests.
+    struct RequestName
+    {
+        int client = -1; ///< -1 if the text does not say.
+        QString rid = {};
     };
 
     // What the page is about. The oracle starts from these.
@@ -67,10 +73,11 @@ struct VisiblePage
     bool showsGrid = false; ///< It has no cells if the settings are invalid.
     QList<GridCell> grid;
     QMap<QString, QList<Row>> tables; ///< The committed rows, by table name.
-    QList<TimelineItem> timeline;
-    bool showsOneOfManyRequests = false; ///< In the timeline.
-    QString openRequest;                 ///< The ID of that request, if its title is visible.
-    QString explainedRequest;            ///< The ID in the title of the explanation.
+    QList<TraceItem> trace;       ///< It includes the rows after the position.
+    bool countsOwnRows = false;   ///< The trace leaves out the rows of other requests.
+    RequestName openRequest;      ///< In the title above the trace.
+    RequestName explainedRequest; ///< In the headline's sentence about a cause.
+    QString explanation;          ///< The paragraphs of Why?.
     QStringList cells;                   ///< The sign of each request.
     QMap<QString, int> score;            ///< The last row of the scoreboard, by column.
     QString countsAfterCrash, countsAtEnd;
