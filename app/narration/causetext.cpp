@@ -20,7 +20,7 @@ QString labelOfKind(CauseKind kind, bool isQueue)
     case CauseKind::RecordElsewhere: return CauseText::tr("a lookup in a place where the design stores no key");
     case CauseKind::NewRequestId:
         return isQueue ? CauseText::tr("a redelivery with a new message ID") : CauseText::tr("a retry with a new request ID");
-    case CauseKind::RecordDeleted: return CauseText::tr("a deleted record");
+    case CauseKind::RecordDeleted: return CauseText::tr("a deleted or expired record");
     case CauseKind::RecordLostInPowerCut: return CauseText::tr("a record lost in the power cut");
     case CauseKind::RecordLostInCache: return CauseText::tr("a key lost from the cache");
     case CauseKind::RecordInMemory: return CauseText::tr("deduplication in memory, which processes do not share");

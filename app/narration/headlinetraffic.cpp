@@ -113,7 +113,7 @@ Headline headlineOfRunningTraffic(const Moment &now, const TrafficScore &score)
                              : HeadlineText::tr("%L1 kills so far, and nothing duplicated or lost.").arg(score.kills);
     const QString detail = joinedSentences(
         {killCoverageText(now), unsyncedText(now), gaveUpText(now),
-         sentenceWithCount(HeadlineText::tr("Requests being retried: %L1."), score.count(RequestState::AwaitingRetry))});
+         sentenceWithCount(HeadlineText::tr("Requests that need a retry: %L1."), score.count(RequestState::AwaitingRetry))});
     return {Headline::Kind::Traffic, text, detail.isEmpty() ? HeadlineText::tr("The traffic is still running.") : detail,
             Judgement(Verdict::Once, Qualifier::Pending)};
 }

@@ -265,7 +265,7 @@ QString untestedText(const Moment &now)
     if (!hasMissedKillPoint(now))
         return HeadlineText::tr("Not tested: the chosen fault did not happen.");
     return now.totals().killsAfterSkipping > 0 ? HeadlineText::tr("Not tested: the attempt that crashed had skipped the work.")
-                                               : HeadlineText::tr("Not tested: the kill point was not hit.");
+                                               : HeadlineText::tr("Not tested: nothing crashed at the kill point.");
 }
 
 } // namespace
@@ -299,7 +299,7 @@ QString gaveUpText(const Moment &now)
             .arg(abandoned)
             .arg(requests.size()));
     return unhit == 0 || now.totals().kills == 0 ? count
-                                                 : count + u' ' + HeadlineText::tr("No kill had hit %L1 of them.").arg(unhit);
+                                                 : count + u' ' + HeadlineText::tr("Of these, %L1 had no kill.").arg(unhit);
 }
 
 Headline headlineOfVerdict(const Moment &now, const QString &cause)

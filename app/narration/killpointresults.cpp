@@ -25,7 +25,7 @@ bool hasInconclusiveCase(const KillPointResults &fates)
 
 QString otherFaultText()
 {
-    return HeadlineText::tr("Another fault in the settings or the design can do this harm without a kill.");
+    return HeadlineText::tr("Another injected fault, or the design itself, can do this harm without a kill.");
 }
 
 QString countOf(const KillPointResults &fates)

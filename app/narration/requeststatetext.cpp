@@ -32,7 +32,7 @@ StateLook lookOfState(RequestState state)
     case RequestState::Deleted: return {QT_TRANSLATE_NOOP("RequestState", "deleted by another program"), u"✕", Neutral};
     case RequestState::Unanswered: return {QT_TRANSLATE_NOOP("RequestState", "done but unanswered"), u"1", Neutral};
     case RequestState::InProgress: return {QT_TRANSLATE_NOOP("RequestState", "in progress"), u"·", Neutral};
-    case RequestState::AwaitingRetry: return {QT_TRANSLATE_NOOP("RequestState", "being retried"), u"?", Neutral};
+    case RequestState::AwaitingRetry: return {QT_TRANSLATE_NOOP("RequestState", "needs a retry"), u"?", Neutral};
     case RequestState::Unsent: return {QT_TRANSLATE_NOOP("RequestState", "still in the outbox"), u"…", Neutral};
     case RequestState::NotDone: return {QT_TRANSLATE_NOOP("RequestState", "not done"), u"○", Neutral};
     case RequestState::GaveUp: return {QT_TRANSLATE_NOOP("RequestState", "gave up with no effect"), u"–", Neutral};

@@ -30,7 +30,7 @@ WhyTopic topicOfVerdict(Verdict verdict)
             u"06-killed-after-commit"_s};
     case Verdict::OnceNoRecord:
         return {TopicText::tr("Done once, with no record"),
-                TopicText::tr("Without a record, the server cannot recognise a retry. A request is then done once only as long "
+                TopicText::tr("Without a record, the server cannot detect a retry. A request is then done once only as long "
                               "as no further attempt is processed."),
                 u"07-effect-only"_s};
     case Verdict::Nothing:
@@ -76,7 +76,7 @@ WhyTopic topicOfCause(const Cause &cause)
             u"07-effect-only"_s};
     case CauseKind::NoRecordStored:
         return {TopicText::tr("Work without a record"),
-                TopicText::tr("A lookup can recognise only the requests that left a record. Work that was committed without one, "
+                TopicText::tr("A lookup can find only the requests that left a record. Work that was committed without one, "
                               "for example by an older version of the server, looks as if it had never been done. Every version "
                               "that handles requests must store the record together with the effect."),
                 u"07-effect-only"_s};
@@ -237,9 +237,11 @@ WhyTopic topicOfOutcome(const Judgement &judgement)
                 "A delayed message or an email in the outbox can still change the outcome, so there is no final verdict yet.")};
     case Qualifier::FaultMissed:
     case Qualifier::OtherFault:
-        return {TopicText::tr("The fault was not tested"),
-                TopicText::tr("A run tests a fault only if that fault hits an attempt that is doing the work. An attempt that "
-                              "finds its record, or fails earlier, may never reach the kill point.")};
+        return {
+            TopicText::tr("The fault was not tested"),
+            TopicText::tr("A run tests a fault only if that fault hits an attempt that is doing the work. An attempt passes "
+                          "the kill point unharmed if it is not targeted: retries usually are not, and with a percentage, "
+                          "chance decides. One that finds its record, or fails earlier, may skip the work or the kill point.")};
     case Qualifier::PartlyTested:
         return {TopicText::tr("Some kill points are untested"),
                 TopicText::tr(

@@ -21,7 +21,7 @@ QString finalStateWords(const RequestAssessment &request)
     if (request.verdict() == Verdict::Duplicate)
         return TimelineText::tr("a duplicate");
     if (request.verdict() == Verdict::ReusedId)
-        return TimelineText::tr("under a used ID");
+        return TimelineText::tr("with a reused ID");
     if (const QList<Counted> missing = missingEffects(request.evidence); !missing.isEmpty())
         return missingEffectWords(missing.constFirst());
     return request.evidence.records == 0 ? TimelineText::tr("without its record") : TimelineText::tr("never completed");
@@ -47,7 +47,7 @@ public:
                 add(check, TimelineText::tr("so it runs again"));
         }
         const bool isReuse = m_cause.harm == Verdict::ReusedId;
-        add(m_cause.step, isReuse ? TimelineText::tr("under a used ID") : TimelineText::tr("a duplicate"));
+        add(m_cause.step, isReuse ? TimelineText::tr("with a reused ID") : TimelineText::tr("a duplicate"));
         add(m_cause.observed, isReuse ? TimelineText::tr("a second operation") : TimelineText::tr("a duplicate"));
     }
 
@@ -56,11 +56,11 @@ public:
         addFault();
         const bool lacksEffect = !missingEffects(evidence).isEmpty();
         if (m_cause.kind == CauseKind::PayloadNotCompared)
-            add(m_cause.check, TimelineText::tr("of another payload"));
+            add(m_cause.check, TimelineText::tr("for a different payload"));
         else if (lacksEffect)
             add(m_cause.check, TimelineText::tr("so it looks done"));
         if (m_cause.observed < m_cause.fault)
-            add(m_cause.observed, TimelineText::tr("acknowledged"));
+            add(m_cause.observed, TimelineText::tr("success is reported"));
         else if (lacksEffect)
             add(m_cause.observed, missingEffectWords(m_cause.effect));
     }
@@ -79,13 +79,27 @@ private:
         case CauseKind::RecordLostInPowerCut:
         case CauseKind::RecordLostInCache:
             return add(m_cause.fault, m_cause.byRelay ? TimelineText::tr("unsent again") : TimelineText::tr("the key is gone"));
+        case CauseKind::NewRequestId: return add(sendingOfAttempt(), TimelineText::tr("a new ID"));
         case CauseKind::CommitLost: return add(m_cause.fault, TimelineText::tr("not durable"));
         case CauseKind::Overwritten: return add(m_cause.fault, TimelineText::tr("replaces the newer value"));
         case CauseKind::MessageIdReused: return add(m_cause.fault, TimelineText::tr("never delivered"));
-        case CauseKind::Refunded: return add(m_cause.fault, TimelineText::tr("no longer paid"));
+        case CauseKind::Refunded: return add(m_cause.fault, TimelineText::tr("so the charge is missing"));
         case CauseKind::OtherProgram: return add(m_cause.fault, TimelineText::tr("changes this request’s rows"));
         default: return addInterruptedAttempt();
         }
+    }
+
+    /// Of the attempt that repeated the effect, or -1.
+    int sendingOfAttempt() const
+    {
+        const auto isSending = [this](const Event &event) {
+            return event.kind == EventKind::RequestSent && event.client == m_cause.client && event.tryNo == m_cause.tryNo &&
+                   std::ranges::count(m_trace.attempts, event.request->rid, &RequestTrace::Attempt::rid) > 0;
+        };
+        int at = m_cause.step;
+        while (at >= 0 && !isSending(m_events[at]))
+            --at;
+        return at >= 0 && m_events[at].request->rid != m_trace.rid ? at : -1;
     }
 
     /// What the attempt that the fault ended had left behind.

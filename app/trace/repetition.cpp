@@ -44,19 +44,18 @@ TraceRow groupRow(RowSpan model, RowSpan repeats, bool isQueue)
     const TraceRow &first = repeats.front(), &last = repeats.back();
     const auto reply = std::ranges::find(model, TraceRow::Kind::Reply, &TraceRow::kind);
     const QString outcome = reply == model.end() || reply->arrow == TraceRow::Arrow::Lost ? model.back().caption : reply->caption;
-    TraceRow group{
-        .kind = TraceRow::Kind::Group,
-        .event = first.event,
-        .lastEvent = last.lastEvent,
-        .lane = first.lane,
-        .actor = first.actor,
-        .caption = (isQueue ? TimelineText::tr("deliveries %1 to %2: %3") : TimelineText::tr("attempts %1 to %2: %3"))
-                       .arg(QString::number(first.attempt), QString::number(last.attempt), outcome),
-        .detail = TimelineText::tr("same steps as above"),
-        .client = first.client,
-        .attempt = first.attempt,
-        .count = last.attempt - first.attempt + 1,
-        .bars = first.bars};
+    TraceRow group{.kind = TraceRow::Kind::Group,
+                   .event = first.event,
+                   .lastEvent = last.lastEvent,
+                   .lane = first.lane,
+                   .actor = first.actor,
+                   .caption = (isQueue ? TimelineText::tr("deliveries %1 to %2: %3") : TimelineText::tr("attempts %1 to %2: %3"))
+                                  .arg(QString::number(first.attempt), QString::number(last.attempt), outcome),
+                   .detail = TimelineText::tr("same steps as above"),
+                   .client = first.client,
+                   .attempt = first.attempt,
+                   .count = last.attempt - first.attempt + 1,
+                   .bars = first.bars};
     group.bars.removeIf([&first](const TraceBar &bar) { return bar.lane == first.target; });
     return group;
 }
@@ -116,8 +115,9 @@ void mergeOtherClients(RunTrace &trace)
         if (!isOthers(row))
             continue;
         const QString actor = std::exchange(row.actor, {});
-        row.caption = TimelineText::tr("%1: %2").arg(row.count > 1 ? TimelineText::tr("%1 more").arg(row.count) : actor,
-                                                     row.caption);
+        const bool isOfWorkers = row.kind == TraceRow::Kind::Step;
+        const QString several = (isOfWorkers ? TimelineText::tr("%1 more workers") : TimelineText::tr("%1 more")).arg(row.count);
+        row.caption = TimelineText::tr("%1: %2").arg(row.count > 1 ? several : actor, row.caption);
     }
     trace.rows = kept;
 }

@@ -67,8 +67,8 @@ struct TraceRow
     int client = -1;
     int attempt = 0;
     QString request = {}; ///< Of a Request row: its scope, ID and payload, which tell whether a retry is the same.
-    int line = 0;  ///< In a student's program, or 0.
-    int count = 1; ///< The attempts of a Group, or the equal rows of other clients that it stands for.
+    int line = 0;         ///< In a student's program, or 0.
+    int count = 1;        ///< The attempts of a Group, or the equal rows of other clients that it stands for.
 
     Arrow arrow = Arrow::None;
     int target = -1; ///< The lane that receives a message, a call or a commit.
@@ -76,8 +76,8 @@ struct TraceRow
     QString change = {}; ///< What the database or service in `target` has afterwards.
     Change changeKind = Change::Stored;
 
-    QString proof = {};       ///< What the row contributes to the harm.
-    qsizetype provenAt = -1;  ///< It is highlighted from this position on. -1: never.
+    QString proof = {};      ///< What the row contributes to the harm.
+    qsizetype provenAt = -1; ///< It is highlighted from this position on. -1: never.
     QList<TraceBar> bars = {};
 
     bool isMessage() const { return kind == Kind::Request || kind == Kind::Reply; }

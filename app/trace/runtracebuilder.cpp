@@ -5,8 +5,8 @@
 #include "trace/harmproof.h"
 #include "trace/repetition.h"
 #include "trace/tracecaptions.h"
+#include "trace/tracechanges.h"
 #include "trace/tracescope.h"
-#include "trace/tracewriter.h"
 
 #include <algorithm>
 #include <tuple>
@@ -40,6 +40,10 @@ public:
             const int row = proof.event < 0 ? rowOfFinalState() : m_rowOfEvent.value(proof.event, -1);
             if (row >= 0 && m_writer.rows()[row].provenAt < 0)
                 std::tie(m_writer.rows()[row].proof, m_writer.rows()[row].provenAt) = std::tie(proof.words, proof.provenAt);
+        }
+        for (TraceRow &row : m_writer.rows()) { // Without a network, only a busy server keeps a request from arriving at once.
+            if (row.kind == Kind::Request && row.detail.isEmpty() && &row != &m_writer.rows().constLast())
+                row.detail = m_experiment.messages ? TimelineText::tr("sent") : TimelineText::tr("waits for a worker");
         }
         RunTrace trace = m_writer.finish();
         trace.requests = m_requests;
@@ -79,23 +83,25 @@ private:
         }
         if (m_clients.isEmpty())
             m_clients = clientsWithLanes(m_now, m_requests);
-        for (const int client : std::as_const(m_clients)) {
+        // In a large race, the reserved lanes would name the clients that are going to do the harm.
+        const bool isLargeRace = std::ranges::count(options.reservedLanes, TraceLane::otherClients, &TraceLane::owner) > 0;
+        for (const int client : isLargeRace ? QList<int>() : m_clients) {
             clientLane(client);
             m_writer.lane(workerLane(client));
         }
         if (m_now.hasOutbox() && m_experiment.relays < 2)
             m_writer.lane(relayLane(-1));
-        const bool hasOtherRows = !m_isWholeRun || (!m_requests.isEmpty() && m_now.start() && m_now.start()->changes &&
-                                                    m_now.start()->changes->rows.counts != storedAt(firstEvent() + 1).rows);
-        m_database = m_writer.lane({.kind = TraceLane::Kind::Database,
-                                    .title = hasOtherRows                 ? TimelineText::tr("this request’s rows")
-                                             : options.fileName.isEmpty() ? TimelineText::tr("database")
-                                                                          : options.fileName});
+        const bool hasOtherRows = !m_isWholeRun || (!m_requests.isEmpty() && m_now.interfered()) ||
+                                  (!m_requests.isEmpty() && m_now.start() && m_now.start()->changes &&
+                                   m_now.start()->changes->rows.counts != m_changes.storedAt(firstEvent() + 1).rows);
+        m_database = m_changes.addDatabaseLane(hasOtherRows                 ? TimelineText::tr("this request’s rows")
+                                               : options.fileName.isEmpty() ? TimelineText::tr("database")
+                                                                            : options.fileName);
         m_service = m_database;
         for (const auto &[service, isUsed] : {std::pair(StepTarget::Cache, m_now.usesCache()),
                                               {StepTarget::Email, m_now.wantsMail()},
                                               {StepTarget::Payments, m_now.wantsCharge()}})
-            m_service = isUsed ? serviceLane(service) : m_service;
+            m_service = isUsed ? m_changes.serviceLane(service) : m_service;
     }
 
     /// The last row with a harmful change, or else the last that has stored something.
@@ -198,7 +204,7 @@ private:
         case EventKind::KillPointMissed:
         case EventKind::TrafficStopped: break;
         }
-        if (!storedAt(m_at + 1).hasSameRows(m_shown)) // A lock had kept an earlier commit from being read.
+        if (m_changes.hasUnshownRows(m_at)) // A lock had kept an earlier commit from being read.
             showRows(addState(TimelineText::tr("the file is read again")));
     }
 #pragma GCC diagnostic pop
@@ -231,16 +237,12 @@ private:
         const int number = int(std::ranges::count_if(m_now.workers().mid(0, worker + 1), &WorkerStatus::relay));
         return {.kind = TraceLane::Kind::Relay, .slot = number, .title = TimelineText::tr("relay %1").arg(number)};
     }
-    int serviceLane(StepTarget service)
-    {
-        return m_writer.lane({.kind = TraceLane::Kind::Service, .owner = int(service), .title = serviceName(service)});
-    }
     int serviceLane(const protocol::Call &call)
     {
         using enum protocol::Call::Kind;
-        return serviceLane(call.kind == Mail     ? StepTarget::Email
-                           : call.kind == Charge ? StepTarget::Payments
-                                                 : StepTarget::Cache);
+        return m_changes.serviceLane(call.kind == Mail     ? StepTarget::Email
+                                     : call.kind == Charge ? StepTarget::Payments
+                                                           : StepTarget::Cache);
     }
 
     TraceRow &append(Kind kind, int lane, const QString &actor, const QString &caption)
@@ -277,7 +279,8 @@ private:
                                                        : workerLane(process.client < 0 ? m_clients.value(0) : process.client));
         }
         TraceRow &row = append(kind, process.lane,
-                               isShared      ? clientName(m_experiment, process.client)
+                               isShared && kind == Kind::Reply ? clientName(m_experiment, process.client)
+                               : isShared    ? TimelineText::tr("worker of %1").arg(clientName(m_experiment, process.client))
                                : event.relay ? relayLane(event.worker).title
                                              : processName(m_experiment, event),
                                caption);
@@ -299,67 +302,13 @@ private:
         process.isWorking = process.owesReply = process.hasUncommittedRows = false;
     }
 
-    // What is stored
-
-    Stored storedAt(qsizetype position) const
-    {
-        Stored sum;
-        for (const int request : m_requests) {
-            const Stored one = m_index.storedAt(request, position);
-            sum = {.rows = {sum.rows.jobs + one.rows.jobs, sum.rows.records + one.rows.records},
-                   .isInProgress = sum.isInProgress || one.isInProgress,
-                   .hasExtraJob = sum.hasExtraJob || one.hasExtraJob,
-                   .unsent = sum.unsent + one.unsent,
-                   .emails = sum.emails + one.emails,
-                   .charges = sum.charges + one.charges};
-        }
-        return sum;
-    }
-    static void setChange(TraceRow &row, int lane, const QString &text, Change kind)
-    {
-        std::tie(row.target, row.change, row.changeKind) = std::tie(lane, text, kind);
-    }
-    /// Puts the rows after the current event into the database's lane.
     void showRows(TraceRow &row)
     {
-        const Event &event = m_events[m_at];
-        m_shown = storedAt(m_at + 1);
-        if (!event.intact || (event.changes && event.changes->rows.damage.any())) {
-            m_hasShownCorruption = true;
-            row.proof = TimelineText::tr("fails the integrity check");
-            row.provenAt = m_at + 1;
-            return setChange(row, m_database, TimelineText::tr("corrupt"), Change::Harmful);
-        }
-        const bool countsWholeFile = m_requests.isEmpty() && event.changes; // The file is only being watched.
-        const JobRow *value = newValue();
-        const Counts &counts = countsWholeFile ? event.changes->rows.counts : m_shown.rows;
-        setChange(row, m_database, value ? valueText(value->payload) : rowCountText(counts, m_shown.isInProgress),
-                  m_shown.hasExtraJob ? Change::Harmful : Change::Stored);
+        m_changes.showRows(row, m_at);
     }
-    /// The value that the current event has put into the scope of the traced requests, or null.
-    const JobRow *newValue() const
-    {
-        const Event &event = m_events[m_at];
-        const auto setsValue = [this](int attempt) { return m_experiment.designOfTry(attempt).steps.contains(Step::SetValue); };
-        if (!event.changes || m_requests.isEmpty() || !(setsValue(1) || setsValue(2)))
-            return nullptr;
-        const QString &scope = m_now.assessment().requests()[m_requests.constFirst()].request.scope;
-        const QList<JobRow> &jobs = event.changes->rows.jobsAdded;
-        const auto own = std::ranges::find_if(jobs, [&scope](const JobRow &job) { return job.hasKey() && job.scope == scope; });
-        return own == jobs.end() ? nullptr : &*own;
-    }
-    /// The same for a service.
     void showEffects(TraceRow &row, bool areCharges)
     {
-        const auto count = areCharges ? &Stored::charges : &Stored::emails;
-        const auto isRepeated = [&](int request) { return m_index.storedAt(request, m_at + 1).*count > 1; };
-        setChange(row, serviceLane(areCharges ? StepTarget::Payments : StepTarget::Email),
-                  (areCharges ? chargeCountText : emailCountText)(storedAt(m_at + 1).*count),
-                  std::ranges::any_of(m_requests, isRepeated) ? Change::Harmful : Change::Stored);
-    }
-    void showRollback(TraceRow &row) const
-    {
-        setChange(row, m_database, TimelineText::tr("rolled back"), Change::Unchanged);
+        m_changes.showEffects(row, m_at, areCharges);
     }
 
     // Messages
@@ -391,8 +340,8 @@ private:
 
     void addRequest(const Event &event)
     {
-        const Stored before = storedAt(m_at), stored = storedAt(m_at + 1);
-        if (!stored.hasSameRows(m_shown))
+        const Stored before = m_changes.storedAt(m_at), stored = m_changes.storedAt(m_at + 1);
+        if (m_changes.hasUnshownRows(m_at))
             showRows(addState(TimelineText::tr("rows of an earlier run")));
         if (stored.emails > before.emails)
             showEffects(addState(TimelineText::tr("effects of an earlier run")), false);
@@ -491,8 +440,9 @@ private:
             const bool isSameRow = m_rowOfEvent.value(m_at - 1, -2) == m_writer.lastRow() &&
                                    m_writer.rows().constLast().client == event.client;
             TraceRow &row = isSameRow ? extendLastRow() : addForClient(Kind::Note, event, TimelineText::tr("backs off"));
-            const QString wait = event.ms == 0 ? TimelineText::tr("no backoff")
-                                               : TimelineText::tr("waits %1").arg(durationText(event.ms));
+            const QString wait = event.ms == 0             ? TimelineText::tr("no backoff")
+                                 : row.kind == Kind::Reply ? TimelineText::tr("backoff %1").arg(durationText(event.ms))
+                                                           : TimelineText::tr("waits %1").arg(durationText(event.ms));
             row.detail = joinedDetails(row.detail, wait);
         }
     }
@@ -548,13 +498,13 @@ private:
             if (callRow == m_writer.lastRow())
                 extendLastRow();
             if (hadRows && isUndone)
-                showRollback(addForProcess(Kind::Step, event, QStringLiteral("ROLLBACK")));
+                m_changes.showRollback(addForProcess(Kind::Step, event, QStringLiteral("ROLLBACK")));
             return;
         }
         TraceRow &row = addForProcess(Kind::Step, event, stepCaption(event));
         row.detail = stepResult(step, facts);
         if (hadRows && isUndone)
-            showRollback(row);
+            m_changes.showRollback(row);
         else if (hasRows && !facts.inTransaction && !isUndone)
             showCommit(row, event, step);
     }
@@ -614,8 +564,8 @@ private:
         if (!answer.error.isEmpty())
             row.detail = failedCallResult(answer);
         else if (const QString text = callAnswerText(*event.call, answer); !text.isEmpty())
-            setChange(row, serviceLane(*event.call), text,
-                      event.call->kind == protocol::Call::Kind::Keep ? Change::Stored : Change::Unchanged);
+            TraceChanges::show(row, serviceLane(*event.call), text,
+                               event.call->kind == protocol::Call::Kind::Keep ? Change::Stored : Change::Unchanged);
         else
             showEffects(row, event.call->kind == protocol::Call::Kind::Charge);
     }
@@ -633,13 +583,13 @@ private:
     {
         const int lane = event.call ? serviceLane(*event.call) : m_service;
         TraceRow &row = append(Kind::Kill, lane, {}, TimelineText::tr("the service crashes"));
-        const Stored before = storedAt(m_at), after = storedAt(m_at + 1);
+        const Stored before = m_changes.storedAt(m_at), after = m_changes.storedAt(m_at + 1);
         if (after.emails != before.emails || after.charges != before.charges)
             showEffects(row, after.charges != before.charges);
         else if (event.outside && event.outside->rows.forgotten)
-            setChange(row, serviceLane(StepTarget::Cache), TimelineText::tr("cache cleared"), Change::Stored);
+            TraceChanges::show(row, m_changes.serviceLane(StepTarget::Cache), TimelineText::tr("cache cleared"), Change::Stored);
         else if (event.outside && !event.outside->numberOrigins.isEmpty() && m_isWholeRun)
-            setChange(row, lane, TimelineText::tr("key cached"), Change::Stored);
+            TraceChanges::show(row, lane, TimelineText::tr("key cached"), Change::Stored);
     }
 
     // Crashes and other faults
@@ -650,7 +600,9 @@ private:
         const Process process = m_processes.value(event.worker);
         const bool isAtStep = process.isWorking || (event.relay && m_processes.contains(event.worker) && process.lane < 0);
         if (!isAtStep || event.step < 0 || event.step >= stepsOf(event).size())
-            return event.powerCut ? QString() : TimelineText::tr("while idle");
+            return event.powerCut                     ? QString()
+                   : process.lane < 0 || event.byHand ? TimelineText::tr("while idle")
+                                                      : TimelineText::tr("after its last step");
         if (event.op >= 0)
             return TimelineText::tr("inside %1, before %2").arg(stepCaption(event), process.nextFileOp);
         return (process.callRow >= 0 ? TimelineText::tr("during %1") : TimelineText::tr("before %1")).arg(stepCaption(event));
@@ -679,10 +631,10 @@ private:
         const bool hasCommitted = m_lastKill.wasInsideStep && m_isWholeRun && event.changes && !event.changes->rows.isEmpty();
         if (m_lastKill.wasInsideStep)
             row.detail = joinedDetails(row.detail, recoveryResult(m_experiment, event));
-        if (hasCommitted || !event.intact || (m_lastKill.wasInsideStep && !storedAt(m_at + 1).hasSameRows(m_shown)))
+        if (hasCommitted || !event.intact || (m_lastKill.wasInsideStep && m_changes.hasUnshownRows(m_at)))
             showRows(row);
         else if (m_lastKill.hadUncommittedRows && (event.changes || !m_lastKill.wasInsideStep))
-            showRollback(row);
+            m_changes.showRollback(row);
     }
 
     void addPowerCut(const Event &event)
@@ -696,15 +648,17 @@ private:
 
     void addRestart(const Event &event)
     {
-        const Stored before = m_shown;
+        const Stored before = m_changes.shown();
         TraceRow &row = addState(TimelineText::tr("restart"));
         showRows(row);
-        if (m_hasShownCorruption)
+        if (m_changes.hasShownCorruption())
             return;
-        const bool losesValue = newValue() ? losesRows(event.cut->effect())
-                                           : m_isWholeRun && event.changes && !event.changes->rows.jobsRemoved.isEmpty() &&
-                                                 event.changes->rows.jobsAdded.isEmpty();
-        const bool losesCommit = losesValue || m_shown.rows.jobs < before.rows.jobs || m_shown.rows.records < before.rows.records;
+        const bool losesValue = m_changes.newValue(m_at)
+                                    ? losesRows(event.cut->effect())
+                                    : m_isWholeRun && event.changes && !event.changes->rows.jobsRemoved.isEmpty() &&
+                                          event.changes->rows.jobsAdded.isEmpty();
+        const bool losesCommit = losesValue || m_changes.shown().rows.jobs < before.rows.jobs ||
+                                 m_changes.shown().rows.records < before.rows.records;
         row.detail = joinedDetails(recoveryResult(m_experiment, event),
                                    losesCommit ? TimelineText::tr("a commit is lost") : QString());
     }
@@ -728,7 +682,7 @@ private:
             TraceRow &row = addState(isExpiry ? TimelineText::tr("cached keys expire")
                                               : TimelineText::tr("the keys are deleted"));
             row.detail = time;
-            setChange(row, serviceLane(StepTarget::Cache), TimelineText::tr("cache cleared"), Change::Stored);
+            TraceChanges::show(row, m_changes.serviceLane(StepTarget::Cache), TimelineText::tr("cache cleared"), Change::Stored);
         }
     }
 
@@ -744,7 +698,7 @@ private:
 
     void addIntegrityCheck(const Event &event)
     {
-        if (!m_hasShownCorruption && (!event.intact || (event.changes && event.changes->rows.damage.any())))
+        if (!m_changes.hasShownCorruption() && (!event.intact || (event.changes && event.changes->rows.damage.any())))
             showRows(addState(TimelineText::tr("the file is checked")));
     }
 
@@ -754,12 +708,12 @@ private:
         const RequestAssessment &other = m_now.assessment().requests()[m_index.requestOf(m_at)];
         const QString name = inOneLine(other.request.rid, 24);
         if (event.kind == EventKind::Killed || event.kind == EventKind::WorkerEnded) {
-            addState(TimelineText::tr("%1 is killed").arg(processName(m_experiment, event)))
+            addState(TimelineText::tr("%1 crashes").arg(processName(m_experiment, event)))
                 .detail = TimelineText::tr("while it handles %1").arg(name);
             return;
         }
-        const bool commits = event.kind == EventKind::StepDone && newValue();
-        if (commits || !storedAt(m_at + 1).hasSameRows(m_shown))
+        const bool commits = event.kind == EventKind::StepDone && m_changes.newValue(m_at);
+        if (commits || m_changes.hasUnshownRows(m_at))
             showRows(addState(commits ? TimelineText::tr("%1 commits").arg(name) : TimelineText::tr("the file is read again")));
     }
 
@@ -772,6 +726,7 @@ private:
     QList<int> m_clients; ///< Those with their own lanes.
 
     TraceWriter m_writer;
+    TraceChanges m_changes{m_events, m_index, m_now, m_requests, m_writer};
     int m_database = 0, m_service = 0; ///< Lanes. The service is the one that was called last.
     int m_at = 0;                      ///< The current event.
     QHash<int, int> m_rowOfEvent;
@@ -784,8 +739,6 @@ private:
         bool wasInsideStep = false;
         bool hadUncommittedRows = false;
     } m_lastKill;
-    Stored m_shown; ///< The latest in the database's lane.
-    bool m_hasShownCorruption = false;
 };
 
 } // namespace

@@ -84,7 +84,7 @@ QString stepResult(Step step, const protocol::StepDone &facts)
         return TimelineText::tr("job %1").arg(*facts.job);
     if (!facts.found || !isRead(step) || callsService(step))
         return {};
-    return step == Step::CheckVersion ? TimelineText::tr("not set by this request") : TimelineText::tr("no record");
+    return step == Step::CheckVersion ? TimelineText::tr("no value from this request") : TimelineText::tr("no record");
 }
 
 QString failedCallResult(const protocol::CallAnswer &answer)

@@ -178,10 +178,6 @@
         <translation>새 요청 번호로 재시도함</translation>
     </message>
     <message>
-        <source>a deleted record</source>
-        <translation>완료 기록이 삭제됨</translation>
-    </message>
-    <message>
         <source>a record lost in the power cut</source>
         <translation>전원 차단으로 완료 기록이 유실됨</translation>
     </message>
@@ -312,6 +308,10 @@
     <message>
         <source>Causes for %1: %2.</source>
         <translation>원인(%1): %2.</translation>
+    </message>
+    <message>
+        <source>a deleted or expired record</source>
+        <translation>완료 기록이 삭제되거나 만료됨</translation>
     </message>
 </context>
 <context>
@@ -4593,10 +4593,6 @@ email</source>
         <translation>요청 %2건 중 %1건: 효과가 유실됐습니다.</translation>
     </message>
     <message>
-        <source>Not tested: the kill point was not hit.</source>
-        <translation>테스트하지 못함: 종료 지점에서 장애가 없었습니다.</translation>
-    </message>
-    <message>
         <source>Tested without the manual or scripted actions of the live run.</source>
         <translation>현재 실행에서 직접 한 조작과 시나리오 동작은 빼고 테스트했습니다.</translation>
     </message>
@@ -4821,10 +4817,6 @@ email</source>
         <translation>아직 중복이나 유실은 없지만 요청 %L1건이 위험합니다.</translation>
     </message>
     <message>
-        <source>Requests being retried: %L1.</source>
-        <translation>요청 %L1건을 재시도하고 있습니다.</translation>
-    </message>
-    <message>
         <source>1 request, %1 charges, %2 of them refunded.</source>
         <translation>요청 1개에 결제 %1건, 그중 %2건은 환불되었습니다.</translation>
     </message>
@@ -4853,14 +4845,6 @@ email</source>
         <translation>메시지 %L2건 중 %L1건은 ack 없이 전달 한도(%3회)에 이르렀습니다.</translation>
     </message>
     <message>
-        <source>No kill had hit %L1 of them.</source>
-        <translation>그중 %L1건은 강제 종료를 겪지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>Another fault in the settings or the design can do this harm without a kill.</source>
-        <translation>설정에 있는 다른 장애나 설계의 결함 때문에 강제 종료 없이도 이 피해가 생길 수 있습니다.</translation>
-    </message>
-    <message>
         <source>%1: harm in %2 of %3 runs</source>
         <translation>%1: 실행 %3회 중 %2회에서 피해 발생</translation>
     </message>
@@ -4875,6 +4859,22 @@ email</source>
     <message>
         <source>Runs with harm so far: %1.</source>
         <translation>지금까지 피해가 생긴 실행은 %1회입니다.</translation>
+    </message>
+    <message>
+        <source>Requests that need a retry: %L1.</source>
+        <translation>재시도가 필요한 요청이 %L1건 있습니다.</translation>
+    </message>
+    <message>
+        <source>Not tested: nothing crashed at the kill point.</source>
+        <translation>테스트하지 못함: 종료 지점에서 장애가 없었습니다.</translation>
+    </message>
+    <message>
+        <source>Of these, %L1 had no kill.</source>
+        <translation>그중 %L1건은 강제 종료를 겪지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Another injected fault, or the design itself, can do this harm without a kill.</source>
+        <translation>설정에 있는 다른 장애나 설계의 결함 때문에 강제 종료 없이도 이 피해가 생길 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -6170,10 +6170,6 @@ email</source>
         <translation>Alt와 밑줄 친 글자를 함께 누르면 메뉴가 열립니다. Tab을 누르면 다음 항목으로 이동합니다.</translation>
     </message>
     <message>
-        <source>The arrow keys move the kill point, step through the timeline, or move between table cells. Enter opens the selected cell.</source>
-        <translation>화살표 키로 종료 지점을 옮기거나 타임라인과 표 안에서 이동합니다. Enter를 누르면 선택한 칸이 열립니다.</translation>
-    </message>
-    <message>
         <source>In “Edit steps”, the arrow keys select a step, Ctrl and an arrow key move it, and Delete removes it. Tab moves to the available steps, and Space adds one.</source>
         <translation>‘단계 편집’에서는 화살표 키로 단계를 선택하고, Ctrl+화살표 키로 옮기고, Delete로 삭제합니다. Tab을 눌러 단계 목록으로 이동한 뒤 Space로 추가합니다.</translation>
     </message>
@@ -6184,6 +6180,10 @@ email</source>
     <message>
         <source>In this window, Ctrl+F searches the manual, Enter goes to the next match, and Escape closes the window.</source>
         <translation>이 창에서는 Ctrl+F로 설명서를 검색하고, Enter로 다음 결과로 이동하고, Escape로 창을 닫습니다.</translation>
+    </message>
+    <message>
+        <source>The arrow keys move the kill point, step through the trace, or move between table cells. Enter opens the selected cell.</source>
+        <translation>화살표 키로 종료 지점을 옮기거나 트레이스와 표 안에서 이동합니다. Enter를 누르면 선택한 칸이 열립니다.</translation>
     </message>
 </context>
 <context>
@@ -9151,8 +9151,8 @@ email</source>
         <translation>다른 프로그램이 삭제</translation>
     </message>
     <message>
-        <source>being retried</source>
-        <translation>재시도 중</translation>
+        <source>needs a retry</source>
+        <translation>재시도 필요</translation>
     </message>
 </context>
 <context>
@@ -10836,10 +10836,6 @@ email</source>
         <translation>요청 %1개</translation>
     </message>
     <message>
-        <source>Select a request to see its steps</source>
-        <translation>요청을 선택하면 단계가 보입니다</translation>
-    </message>
-    <message>
         <source>first attempts: %1</source>
         <translation>첫 시도: %1</translation>
     </message>
@@ -11032,10 +11028,6 @@ email</source>
         <translation>이전 실행은 결과만 남아 있습니다. 처리 단계를 보려면 그 설정으로 다시 실행하세요.</translation>
     </message>
     <message>
-        <source>Select a request under “After” to see its steps</source>
-        <translation>‘변경 후’의 요청을 선택하면 단계가 보입니다</translation>
-    </message>
-    <message>
         <source>cache cleared</source>
         <translation>캐시 비움</translation>
     </message>
@@ -11144,10 +11136,6 @@ email</source>
         <translation>하지만 결제 누락</translation>
     </message>
     <message>
-        <source>under a used ID</source>
-        <translation>이미 쓴 번호로</translation>
-    </message>
-    <message>
         <source>without its record</source>
         <translation>완료 기록 없이</translation>
     </message>
@@ -11172,16 +11160,8 @@ email</source>
         <translation>별개의 연산</translation>
     </message>
     <message>
-        <source>of another payload</source>
-        <translation>내용이 다른 요청</translation>
-    </message>
-    <message>
         <source>so it looks done</source>
         <translation>완료로 판단</translation>
-    </message>
-    <message>
-        <source>acknowledged</source>
-        <translation>성공으로 응답</translation>
     </message>
     <message>
         <source>unsent again</source>
@@ -11202,10 +11182,6 @@ email</source>
     <message>
         <source>never delivered</source>
         <translation>끝내 미전달</translation>
-    </message>
-    <message>
-        <source>no longer paid</source>
-        <translation>결제 취소됨</translation>
     </message>
     <message>
         <source>changes this request’s rows</source>
@@ -11408,10 +11384,6 @@ email</source>
         <translation>파일 검사</translation>
     </message>
     <message>
-        <source>%1 is killed</source>
-        <translation>%1 강제 종료</translation>
-    </message>
-    <message>
         <source>while it handles %1</source>
         <translation>%1 처리 도중</translation>
     </message>
@@ -11460,10 +11432,6 @@ email</source>
         <translation>작업 #%1</translation>
     </message>
     <message>
-        <source>not set by this request</source>
-        <translation>이 요청이 쓴 값 아님</translation>
-    </message>
-    <message>
         <source>no reply, outcome unknown</source>
         <translation>응답 없음, 결과 모름</translation>
     </message>
@@ -11502,6 +11470,54 @@ email</source>
     <message>
         <source>%1 charges</source>
         <translation>결제 %1건</translation>
+    </message>
+    <message>
+        <source>Select a request to see its trace</source>
+        <translation>요청을 선택하면 트레이스가 보입니다</translation>
+    </message>
+    <message>
+        <source>Select a request under “After” to see its trace</source>
+        <translation>‘변경 후’의 요청을 선택하면 트레이스가 보입니다</translation>
+    </message>
+    <message>
+        <source>with a reused ID</source>
+        <translation>재사용된 번호</translation>
+    </message>
+    <message>
+        <source>for a different payload</source>
+        <translation>내용이 다른 요청의 결과</translation>
+    </message>
+    <message>
+        <source>success is reported</source>
+        <translation>성공으로 응답</translation>
+    </message>
+    <message>
+        <source>a new ID</source>
+        <translation>새 요청 번호</translation>
+    </message>
+    <message>
+        <source>so the charge is missing</source>
+        <translation>결제가 사라짐</translation>
+    </message>
+    <message>
+        <source>%1 more workers</source>
+        <translation>그 외 worker %1개</translation>
+    </message>
+    <message>
+        <source>worker of %1</source>
+        <translation>%1의 worker</translation>
+    </message>
+    <message>
+        <source>after its last step</source>
+        <translation>마지막 단계 후</translation>
+    </message>
+    <message>
+        <source>%1 crashes</source>
+        <translation>%1 비정상 종료</translation>
+    </message>
+    <message>
+        <source>no value from this request</source>
+        <translation>이 요청이 쓴 값 아님</translation>
     </message>
 </context>
 <context>
@@ -12367,10 +12383,6 @@ email</source>
         <translation>한 번 처리, 완료 기록 없음</translation>
     </message>
     <message>
-        <source>Without a record, the server cannot recognise a retry. A request is then done once only as long as no further attempt is processed.</source>
-        <translation>완료 기록이 없으면 서버는 재시도를 식별할 수 없습니다. 시도가 더 처리되지 않는 동안에만 요청이 한 번 처리된 상태로 남습니다.</translation>
-    </message>
-    <message>
         <source>Not done</source>
         <translation>처리 안 됨</translation>
     </message>
@@ -12417,10 +12429,6 @@ email</source>
     <message>
         <source>Work without a record</source>
         <translation>완료 기록이 없는 작업</translation>
-    </message>
-    <message>
-        <source>A lookup can recognise only the requests that left a record. Work that was committed without one, for example by an older version of the server, looks as if it had never been done. Every version that handles requests must store the record together with the effect.</source>
-        <translation>조회로는 완료 기록을 남긴 요청만 식별할 수 있습니다. 이전 버전의 서버가 처리한 경우처럼 기록 없이 커밋된 작업은 처리한 적이 없는 것처럼 보입니다. 요청을 처리하는 모든 버전이 효과와 함께 완료 기록을 저장해야 합니다.</translation>
     </message>
     <message>
         <source>The key is stored in another place</source>
@@ -12619,10 +12627,6 @@ email</source>
         <translation>테스트하지 못한 장애</translation>
     </message>
     <message>
-        <source>A run tests a fault only if that fault hits an attempt that is doing the work. An attempt that finds its record, or fails earlier, may never reach the kill point.</source>
-        <translation>장애는 실제로 일을 처리하는 시도에서 일어나야 테스트됩니다. 완료 기록을 찾았거나 그 전에 실패한 시도는 종료 지점에 도달하지 않을 수 있습니다.</translation>
-    </message>
-    <message>
         <source>Some kill points are untested</source>
         <translation>일부 종료 지점은 테스트 안 됨</translation>
     </message>
@@ -12645,6 +12649,18 @@ email</source>
     <message>
         <source>Without a crash, a retry or a race, even an unsafe design does the work once. Choose a kill point and run again.</source>
         <translation>비정상 종료도 재시도도 경쟁도 없으면 안전하지 않은 설계도 일을 한 번만 처리합니다. 종료 지점을 고르고 다시 실행하세요.</translation>
+    </message>
+    <message>
+        <source>Without a record, the server cannot detect a retry. A request is then done once only as long as no further attempt is processed.</source>
+        <translation>완료 기록이 없으면 서버는 재시도를 식별할 수 없습니다. 시도가 더 처리되지 않는 동안에만 요청이 한 번 처리된 상태로 남습니다.</translation>
+    </message>
+    <message>
+        <source>A lookup can find only the requests that left a record. Work that was committed without one, for example by an older version of the server, looks as if it had never been done. Every version that handles requests must store the record together with the effect.</source>
+        <translation>조회로는 완료 기록을 남긴 요청만 찾을 수 있습니다. 이전 버전의 서버가 처리한 경우처럼 기록 없이 커밋된 작업은 처리한 적이 없는 것처럼 보입니다. 요청을 처리하는 모든 버전이 효과와 함께 완료 기록을 저장해야 합니다.</translation>
+    </message>
+    <message>
+        <source>A run tests a fault only if that fault hits an attempt that is doing the work. An attempt passes the kill point unharmed if it is not targeted: retries usually are not, and with a percentage, chance decides. One that finds its record, or fails earlier, may skip the work or the kill point.</source>
+        <translation>장애는 실제로 일을 처리하는 시도에서 일어나야 테스트됩니다. 대상이 아닌 시도는 종료 지점을 그대로 지나갑니다. 재시도는 보통 대상이 아니고, 비율을 지정하면 대상이 무작위로 정해집니다. 완료 기록을 찾았거나 그 전에 실패한 시도는 처리나 종료 지점을 건너뛸 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -13505,24 +13521,12 @@ email</source>
         <translation>%1, 계속 전송</translation>
     </message>
     <message>
-        <source>1, one request</source>
-        <translation>1, 요청 하나</translation>
-    </message>
-    <message>
         <source>%1, same request</source>
         <translation>%1, 같은 요청</translation>
     </message>
     <message>
         <source>%1, different requests</source>
         <translation>%1, 서로 다른 요청</translation>
-    </message>
-    <message>
-        <source>One client, one request</source>
-        <translation>클라이언트 하나, 요청 하나</translation>
-    </message>
-    <message>
-        <source>Different requests, one each</source>
-        <translation>서로 다른 요청을 하나씩</translation>
     </message>
     <message>
         <source>Each client sends an order with its own ID and payload</source>
@@ -13567,6 +13571,14 @@ email</source>
     <message>
         <source>traffic (%1)</source>
         <translation>트래픽 (%1)</translation>
+    </message>
+    <message>
+        <source>One client</source>
+        <translation>클라이언트 하나</translation>
+    </message>
+    <message>
+        <source>Different requests</source>
+        <translation>서로 다른 요청</translation>
     </message>
 </context>
 <context>
@@ -13815,10 +13827,6 @@ email</source>
         <translation>PRAGMA synchronous: SQLite가 언제 fsync를 호출할지 정합니다</translation>
     </message>
     <message>
-        <source>Run this power cut in “Crash and retry”, with the timeline and the tables</source>
-        <translation>이 전원 차단을 “장애와 재시도”에서 타임라인, 테이블과 함께 실행합니다</translation>
-    </message>
-    <message>
         <source>All 16 settings</source>
         <translation>16가지 설정 모두 보기</translation>
     </message>
@@ -13837,6 +13845,10 @@ email</source>
     <message>
         <source>The model</source>
         <translation>모델 설명</translation>
+    </message>
+    <message>
+        <source>Run this power cut in “Crash and retry”, with the trace and the tables</source>
+        <translation>이 전원 차단을 “장애와 재시도”에서 트레이스, 테이블과 함께 실행합니다</translation>
     </message>
 </context>
 <context>
@@ -15647,10 +15659,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>내장 수업만 보여 줍니다</translation>
     </message>
     <message>
-        <source>Require all predictions before showing the outcome table and explanation, or running a lesson. A run still shows its rows and its timeline.</source>
-        <translation>예측을 모두 마쳐야 결과표와 설명을 보거나 수업을 실행할 수 있게 합니다. 실행의 행과 타임라인은 그대로 보입니다.</translation>
-    </message>
-    <message>
         <source>Class results…</source>
         <translation>학급 결과…</translation>
     </message>
@@ -15685,6 +15693,10 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>Read and grade the hand-ins or programs downloaded from a learning platform, without extracting them</source>
         <translation>학습 플랫폼에서 내려받은 제출 파일이나 프로그램을 압축을 풀지 않고 읽고 채점합니다</translation>
+    </message>
+    <message>
+        <source>Require all predictions before showing the outcome table and explanation, or running a lesson. A run still shows its rows and its trace.</source>
+        <translation>예측을 모두 마쳐야 결과표와 설명을 보거나 수업을 실행할 수 있게 합니다. 실행의 행과 트레이스는 그대로 보입니다.</translation>
     </message>
 </context>
 <context>
@@ -18431,10 +18443,6 @@ end</source>
         <translation>실행을 클릭하면 표시됩니다. 실행을 끌거나 Alt+위, Alt+아래를 눌러 강의 순서를 바꿉니다. 발표 화면에서는 Page Down을 누르면 다음 실행으로 넘어갑니다.</translation>
     </message>
     <message>
-        <source>Compare two runs on one timeline to find the first difference. Ctrl+click to select two. If you select only one, it is compared with the most recent run.</source>
-        <translation>두 실행을 한 타임라인에서 비교해 처음 달라지는 지점을 찾습니다. Ctrl을 누른 채 클릭해 두 개를 선택하세요. 하나만 선택하면 가장 최근 실행과 비교합니다.</translation>
-    </message>
-    <message>
         <source>Remove the selected runs from the list. No files are changed.</source>
         <translation>선택한 실행을 목록에서 제거합니다. 파일은 변경되지 않습니다.</translation>
     </message>
@@ -18493,6 +18501,10 @@ end</source>
     <message>
         <source>Export the lecture as slides, a handout, a worksheet, figures or a web page</source>
         <translation>강의를 슬라이드, 유인물, 학습지, 그림 또는 웹 페이지로 내보냅니다</translation>
+    </message>
+    <message>
+        <source>Compare two runs side by side to find the first difference. Ctrl+click to select two. If you select only one, it is compared with the most recent run.</source>
+        <translation>두 실행을 나란히 놓고 처음 달라지는 지점을 찾습니다. Ctrl을 누른 채 클릭해 두 개를 선택하세요. 하나만 선택하면 가장 최근 실행과 비교합니다.</translation>
     </message>
 </context>
 <context>
@@ -18771,10 +18783,6 @@ end</source>
 <context>
     <name>retrylab::SlideOptionsDialog</name>
     <message>
-        <source>Timeline</source>
-        <translation>타임라인</translation>
-    </message>
-    <message>
         <source>Tables</source>
         <translation>테이블</translation>
     </message>
@@ -18857,6 +18865,10 @@ end</source>
     <message>
         <source>just after the crash</source>
         <translation>강제 종료 직후</translation>
+    </message>
+    <message>
+        <source>Trace</source>
+        <translation>트레이스</translation>
     </message>
 </context>
 <context>
@@ -19361,7 +19373,7 @@ end</source>
         <translation>트레이스</translation>
     </message>
     <message>
-        <source>Everything that happened to the request, from top to bottom. Click a row, or use Up and Down, to rewind the tables to it. Enter marks the table rows that its attempt wrote.</source>
+        <source>Everything that happened to the request, from top to bottom. Click a row, or use Up and Down, to rewind the tables to it. Enter outlines what that attempt wrote to the tables.</source>
         <translation>요청에 일어난 모든 일을 위에서 아래로 보여 줍니다. 줄을 클릭하거나 위아래 화살표 키를 누르면 테이블을 그 시점으로 되감습니다. Enter 키를 누르면 그 시도가 쓴 테이블 행을 표시합니다.</translation>
     </message>
 </context>

@@ -36,9 +36,10 @@ QString timelineDescription(const SavedRun &run)
     constexpr qsizetype maxRows = 30;
     const Recording recording = masked(run.recording);
     const int request = slideOptions(run).request;
-    const RunTrace trace = recording.experiment.isTraffic() && request < 0 ? RunTrace() : buildTrace(recording, {.request = request});
-    QStringList sentences{NotesFigureText::tr("What happened in the run."), trace.rows.size() > maxRows ? QString() : trace.text(),
-                          headlineOf(endOf(recording), request).whole()};
+    const RunTrace trace = recording.experiment.isTraffic() && request < 0 ? RunTrace()
+                                                                           : buildTrace(recording, {.request = request});
+    QStringList sentences{NotesFigureText::tr("What happened in the run."),
+                          trace.rows.size() > maxRows ? QString() : trace.text(), headlineOf(endOf(recording), request).whole()};
     sentences.removeAll(QString());
     return sentences.join(u' ');
 }

@@ -114,12 +114,16 @@ private:
         if (kind == ProgramStep::Kind::PowerCut) {
             add(PlaybackKind::PowerCut, ProgramText::tr("power cut"), faultText(m_executed));
         } else if (kind == ProgramStep::Kind::Kill && target) {
-            m_events.insert({m_key, {m_trace.killEvent(!isKilledDuringLine(m_executed.result), faultText(m_executed), target->source)}});
+            m_events.insert(
+                {m_key, {m_trace.killEvent(!isKilledDuringLine(m_executed.result), faultText(m_executed), target->source)}});
         } else if (kind == ProgramStep::Kind::Kill && !m_run.exchange.hasResult()) {
             add(PlaybackKind::NoReply, ProgramText::tr("reply lost"), faultText(m_executed));
         } else if (!m_run.exchange.hasResult()) {
-            const QString detail = m_run.end.output.trimmed().isEmpty() ? endText(m_run.end) : ProgramText::tr("Reply: %1").arg(runText(m_run));
-            m_events.insert({m_key, {m_trace.missingResultEvent(m_run.end, detail, kind == ProgramStep::Kind::Send ? m_executed.source : std::nullopt)}});
+            const QString detail = m_run.end.output.trimmed().isEmpty() ? endText(m_run.end)
+                                                                        : ProgramText::tr("Reply: %1").arg(runText(m_run));
+            m_events.insert({m_key,
+                             {m_trace.missingResultEvent(m_run.end, detail,
+                                                         kind == ProgramStep::Kind::Send ? m_executed.source : std::nullopt)}});
         }
     }
 

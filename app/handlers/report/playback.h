@@ -41,8 +41,8 @@ struct Playback
         std::optional<SourceLine> source = {};
         int tables = 0;               ///< The index of the committed rows after this event.
         bool isInTransaction = false; ///< Statement or Commit: from BEGIN to COMMIT or ROLLBACK.
-        bool precedesLine = false; ///< Kill: it came before its line had begun.
-        bool isMalformed = false; ///< NoReply: the program exited normally, and its output is not a valid reply.
+        bool precedesLine = false;    ///< Kill: it came before its line had begun.
+        bool isMalformed = false;     ///< NoReply: the program exited normally, and its output is not a valid reply.
         bool isException = false;     ///< Error: the program did not catch it.
         QString found = {};           ///< Statement: the first row that it returned, or that there was none. Empty if unknown.
         bool isWrong = false;         ///< The specification is violated here.

@@ -80,7 +80,9 @@ private:
         const TableSnapshot &before = m_playback.tables[index > 0 ? m_playback.events[index - 1].tables : 0];
         if (!now.isIntact)
             return TimelineText::tr("corrupt");
-        const auto counts = [](const TableSnapshot &of) { return Counts{of.table(u"jobs"_s).rowCount, of.table(u"requests"_s).rowCount}; };
+        const auto counts = [](const TableSnapshot &of) {
+            return Counts{of.table(u"jobs"_s).rowCount, of.table(u"requests"_s).rowCount};
+        };
         QStringList changed;
         for (const TableSnapshot::Table &table : now.tables) {
             if (const TableSnapshot::Table old = before.table(table.name); old != table && !old.columns.isEmpty())
@@ -154,7 +156,9 @@ private:
             row.arrow = arrow;
             std::tie(row.lane, row.target) = kind == Kind::Request ? std::pair(m_client, lane) : std::pair(lane, m_client);
         };
-        const auto setShared = [&](Kind kind) { std::tie(row.kind, row.lane, row.actor) = std::tuple(kind, m_database, QString()); };
+        const auto setShared = [&](Kind kind) {
+            std::tie(row.kind, row.lane, row.actor) = std::tuple(kind, m_database, QString());
+        };
         Bar bar = m_writer.bar(lane);
         switch (event.kind) {
         case EventKind::Request:
@@ -178,13 +182,16 @@ private:
             describeCall(event.call.value_or(ServiceCall()), row);
             break;
         case EventKind::Caught: row.detail = TimelineText::tr("caught"); break;
-        case EventKind::Error: row.detail = event.isException ? TimelineText::tr("not caught") : TimelineText::tr("injected"); break;
+        case EventKind::Error:
+            row.detail = event.isException ? TimelineText::tr("not caught") : TimelineText::tr("injected");
+            break;
         case EventKind::Wait:
         case EventKind::Pause: break;
         case EventKind::Reply:
         case EventKind::NoReply:
             if (!isRelay) // Nobody waits for a relay's result.
-                setMessage(Kind::Reply, event.kind == EventKind::Reply || event.isMalformed ? TraceRow::Arrow::Delivered : TraceRow::Arrow::Lost);
+                setMessage(Kind::Reply, event.kind == EventKind::Reply || event.isMalformed ? TraceRow::Arrow::Delivered
+                                                                                            : TraceRow::Arrow::Lost);
             bar = continuesAfter(index) ? bar : Bar::Idle;
             break;
         case EventKind::Kill:

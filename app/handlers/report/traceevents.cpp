@@ -21,7 +21,8 @@ bool isKeptCall(const TraceEntry &entry, const QList<TraceEntry> &trace)
 
 bool hasMalformedReply(EntryPoint entry, const ProgramEnd &end)
 {
-    return entry == EntryPoint::Submit && end.reason == ProgramEnd::Reason::Exited && end.code == 0 && !end.output.trimmed().isEmpty();
+    return entry == EntryPoint::Submit && end.reason == ProgramEnd::Reason::Exited && end.code == 0 &&
+           !end.output.trimmed().isEmpty();
 }
 
 /// From `first` up to the next call that is shown.
@@ -70,9 +71,9 @@ Playback::Event TraceEvents::missingResultEvent(const ProgramEnd &end, const QSt
 
 Playback::Event TraceEvents::killEvent(bool precedesLine, const QString &detail, const std::optional<SourceLine> &source) const
 {
-    Playback::Event kill = event(Playback::Event::Kind::Kill,
-                                 precedesLine ? ProgramText::tr("killed before this line") : ProgramText::tr("killed during this line"),
-                                 detail, source);
+    Playback::Event kill = event(
+        Playback::Event::Kind::Kill,
+        precedesLine ? ProgramText::tr("killed before this line") : ProgramText::tr("killed during this line"), detail, source);
     kill.precedesLine = precedesLine;
     return kill;
 }

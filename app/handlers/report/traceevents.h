@@ -25,7 +25,8 @@ public:
     Playback::Event startEvent(const Exchange &exchange) const;
     /// For an exchange that has a result.
     Playback::Event resultEvent(const Exchange &exchange, const std::optional<SourceLine> &source) const;
-    Playback::Event missingResultEvent(const ProgramEnd &end, const QString &detail, const std::optional<SourceLine> &source = {}) const;
+    Playback::Event missingResultEvent(const ProgramEnd &end, const QString &detail,
+                                       const std::optional<SourceLine> &source = {}) const;
     Playback::Event killEvent(bool precedesLine, const QString &detail, const std::optional<SourceLine> &source) const;
 
 private:

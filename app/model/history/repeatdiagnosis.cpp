@@ -177,6 +177,11 @@ QList<Cause> causesWithNewId(const RequestTrace &trace, const QList<Predecessor>
     QList<Cause> causes;
     if (!wouldBeStopped && !earlier.isEmpty())
         causes = whyCheckMissed(trace, earlier, guardOf(attempt, write, effect), attempt.worker, cause);
+    // The check missed a record with another ID, which does not show that a power cut lost it.
+    causes.removeIf([&trace](const Cause &one) {
+        return one.kind == CauseKind::RecordLostInPowerCut &&
+               std::ranges::find(trace.recordLosses, one.fault, &RequestTrace::RecordLoss::at) == trace.recordLosses.end();
+    });
     return eachSufficient(causes << cause.withFault(CauseKind::NewRequestId));
 }
 

@@ -17,7 +17,7 @@ constexpr qint64 kLongestSeconds = 100LL * 365 * 86'400;
 
 QString durationText(qint64 ms)
 {
-    if (ms < 10'000 && ms % 1000 != 0)
+    if (ms < 60'000 && ms % 1000 != 0)
         return DurationText::tr("%1 ms").arg(ms);
     qint64 left = ms / 1000;
     QStringList words;

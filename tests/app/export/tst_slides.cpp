@@ -23,7 +23,10 @@ class TestSlides : public QObject
 
     QList<SavedRun> m_own;
 
-    static QStringList figureName(qsizetype index, NotesFigure which) { return {QString("%1-%2.png").arg(index).arg(int(which))}; }
+    static QStringList figureName(qsizetype index, NotesFigure which)
+    {
+        return {QString("%1-%2.png").arg(index).arg(int(which))};
+    }
     static QString notesOf(const QList<SavedRun> &steps)
     {
         return lectureNotes(steps, figureName).trimmed() + lectureHandout(steps, figureName);

@@ -228,6 +228,13 @@ private Q_SLOTS:
         QVERIFY(question && !question->wasReplied);
     }
 
+    void aCutThatKeepsTheRecordIsNotBlamedForANewId()
+    {
+        Experiment experiment = withPowerCut(setUp("one-commit", "before-reply"), Journal::Wal, Synchronous::Full);
+        experiment.policy.retryAs = RetryAs::NewNumber;
+        QCOMPARE(causesOf(LabTest().run(experiment)), "new-request-id 1");
+    }
+
     void aDeletionAfterACutIsTheCause_data()
     {
         QTest::addColumn<bool>("isScripted");
@@ -252,7 +259,7 @@ private Q_SLOTS:
         QCOMPARE(causesOf(run.timeline()), "record-deleted 1");
         const Cause cause = run.timeline().latest().assessment().worst().causes.constFirst();
         QCOMPARE(run.timeline().events()[cause.fault].kind, EventKind::RecordsDeleted);
-        QCOMPARE(lastHeadline(run.timeline()).detail, "Cause: a deleted record.");
+        QCOMPARE(lastHeadline(run.timeline()).detail, "Cause: a deleted or expired record.");
         const QList<CutOutcome> outcomes = cutOutcomesOf(run.timeline().latest());
         QCOMPARE(outcomes.size(), 2);
         for (const CutOutcome &outcome : outcomes)

@@ -187,7 +187,7 @@ private Q_SLOTS:
                 said << wordsOf(*question).second;
         }
         QCOMPARE(said, QStringList{"The client will retry after 3 h. Records are kept for 1 h."});
-        QVERIFY(headlineOf(run.latest()).detail.startsWith("Cause: a deleted record."));
+        QVERIFY(headlineOf(run.latest()).detail.startsWith("Cause: a deleted or expired record."));
     }
 
     void doesNotAskWhenTheDuplicatesAreAlreadyThere()

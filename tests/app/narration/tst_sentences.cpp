@@ -132,7 +132,7 @@ private Q_SLOTS:
         experiment.script.followUps = {FollowUp::DeleteRecords, FollowUp::RetryWithOtherPayload};
         const Timeline run = LabTest().run(experiment);
         QCOMPARE(finalHeadline(run).text, "1 of 2 requests: reused ID accepted.");
-        QCOMPARE(finalHeadline(run).detail, "Cause for request-7 with the payload “different”: a deleted record.");
+        QCOMPARE(finalHeadline(run).detail, "Cause for request-7 with the payload “different”: a deleted or expired record.");
     }
 
     void aLateLookupIsNotDenied()
@@ -310,7 +310,7 @@ private Q_SLOTS:
             const Timeline run = LabTest().run(experiment);
             QCOMPARE(countOf(run, EventKind::ClientGaveUp), 4);
             const QString detail = finalHeadline(run).detail;
-            QVERIFY2(detail.contains("Clients gave up on 4 of 4 requests at the attempt limit (1). No kill had hit 3 of them."),
+            QVERIFY2(detail.contains("Clients gave up on 4 of 4 requests at the attempt limit (1). Of these, 3 had no kill."),
                      qPrintable(detail));
         }
     }

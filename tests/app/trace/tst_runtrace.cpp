@@ -265,7 +265,7 @@ private Q_SLOTS:
     {
         const RunTrace trace = traceOf(race(u"lookup-outside", 10));
         QCOMPARE(std::ranges::count(trace.lanes, TraceLane::Kind::Client, &TraceLane::kind), 5);
-        QVERIFY2(trace.text().contains("6 more: SELECT requests"), qPrintable(trace.text()));
+        QVERIFY2(trace.text().contains("6 more workers: SELECT requests"), qPrintable(trace.text()));
     }
 
     void aPlaybackHasOneRowForEachEvent()

@@ -74,7 +74,8 @@ public:
 
 LabLayout::LabLayout(QWidget &page, const LabPanels &panels, PanelToggles &toggles)
     : m_panels(panels), m_toggles(toggles), m_outer(makePageLayout(page)), m_body(new QHBoxLayout), m_content(new QVBoxLayout),
-      m_sidebar(new Sidebar), m_columns(new QSplitter(Qt::Horizontal)), m_guaranteeArea(new QWidget), m_aside(new QWidget), m_outcomeArea(new QWidget)
+      m_sidebar(new Sidebar), m_columns(new QSplitter(Qt::Horizontal)), m_guaranteeArea(new QWidget), m_aside(new QWidget),
+      m_outcomeArea(new QWidget)
 {
     m_outer->addWidget(panels.headline);
     m_outer->addWidget(panels.choices);
@@ -94,9 +95,8 @@ LabLayout::LabLayout(QWidget &page, const LabPanels &panels, PanelToggles &toggl
     m_columns->installEventFilter(this);
     panels.tables->addLayers(panels.layers);
 
-    connect(m_columns, &QSplitter::splitterMoved, this, [this] {
-        m_chosenShare = double(m_panels.tables->width()) / m_columns->width();
-    });
+    connect(m_columns, &QSplitter::splitterMoved, this,
+            [this] { m_chosenShare = double(m_panels.tables->width()) / m_columns->width(); });
     connect(panels.tables, &TableColumn::needsChanged, this, [this] {
         placeTables();
         placePanels();
@@ -155,9 +155,10 @@ bool LabLayout::eventFilter(QObject *watched, QEvent *event)
 void LabLayout::fitHeader()
 {
     if (m_caption) // The sentence and the headline take the same room, so that the picture stays in its place.
-        m_caption->setSentenceHeight(m_header == Header::Full       ? std::nullopt
-                                     : m_header == Header::Sentence ? std::optional(m_panels.headline->height() + m_outer->spacing())
-                                                                    : 0);
+        m_caption->setSentenceHeight(m_header == Header::Full ? std::nullopt
+                                     : m_header == Header::Sentence
+                                         ? std::optional(m_panels.headline->height() + m_outer->spacing())
+                                         : 0);
     if (!m_caption || !m_isPresenting || m_header != Header::Full)
         return;
     const QWidget *window = m_caption->window();
@@ -179,7 +180,7 @@ bool LabLayout::layersReplaceTables() const
 void LabLayout::placeTables()
 {
     const bool isSlide = presentsLecture() && m_lectureView == View::Run && m_slideOptions.showsTimeline &&
-                       !m_toggles.isOpen(PanelToggles::Storage) ;
+                         !m_toggles.isOpen(PanelToggles::Storage);
     const Counted counted = m_slideOptions.question == SlideOptions::Question::Emails    ? Counted::Mails
                             : m_slideOptions.question == SlideOptions::Question::Charges ? Counted::Charges
                                                                                          : Counted::Jobs;
@@ -192,8 +193,8 @@ void LabLayout::fitColumns()
     const int most = std::max(total / 2, total - kMinCentreWidth * m_columns->fontMetrics().height());
     const int wanted = m_panels.tables->wantedWidth(total);
     const int tables = presentsLecture() && m_slideOptions.showsTimeline ? wanted
-                       : m_chosenShare       ? qRound(*m_chosenShare * m_columns->width())
-                                             : std::min(most, wanted);
+                       : m_chosenShare                                   ? qRound(*m_chosenShare * m_columns->width())
+                                                                         : std::min(most, wanted);
     m_columns->setSizes({total - tables, tables});
 }
 

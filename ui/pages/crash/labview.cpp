@@ -397,8 +397,14 @@ void LabView::updateRails(const Moment &moment, int activeWorker)
     const auto [shown, worker] = request >= 0 ? m_traffic.stepsOfRequest(moment, request)
                                  : isAboutAll ? std::pair(Moment(moment.experiment()), -1)
                                               : std::pair(moment, activeWorker);
-    m_panels.rails->setMoment(shown, worker,
-                              {m_cases.appliesTo(run), m_tracker.differFromShownRun(), shown.eventCount() < moment.eventCount()});
+    bool isRelayElsewhere = false;
+    for (int index = 0; request >= 0 && index < shown.workers().size(); ++index) {
+        if (shown.workers()[index].relay) // The step diagram shows the last one.
+            isRelayElsewhere = shown.assessment().indexOfWorker(index) != request;
+    }
+    m_panels.rails->setMoment(
+        shown, worker,
+        {m_cases.appliesTo(run), m_tracker.differFromShownRun(), isRelayElsewhere || shown.eventCount() < moment.eventCount()});
 }
 
 // ---- moving through a run ----

@@ -152,7 +152,8 @@ void TableColumn::fitFont()
     constexpr qreal minScale = 0.7;
     const qreal lines = (m_tables->isHidden() ? 0 : qreal(m_tableCount) * tableHeight) +
                         (m_layers->isHidden() ? 0 : layersHeight);
-    const qreal largest = m_slideQuestion ? std::min(window()->width() / 64.0, window()->height() / 36.0) / fontInfo().pixelSize() : 1;
+    const qreal largest = m_slideQuestion ? std::min(window()->width() / 64.0, window()->height() / 36.0) / fontInfo().pixelSize()
+                                          : 1;
     qreal scale = m_playback.isPresenting() ? std::min(largest, height() / std::max(1.0, lines * fontMetrics().height())) : 1;
     if (presentsLayersAlone()) {
         const QSizeF room = size().shrunkBy(m_layers->layout()->contentsMargins() + m_layers->contentsMargins());

@@ -73,7 +73,7 @@ private:
     LazyPanel<FilesPanel> *m_files;
     QAction *m_delete;
     qsizetype m_tableCount = 0;
-    int m_fontPixels = 0; ///< The font size of the contents, or 0 if it is inherited.
+    int m_fontPixels = 0;   ///< The font size of the contents, or 0 if it is inherited.
     int m_requestCount = 0; ///< Of the run that is shown.
 };
 

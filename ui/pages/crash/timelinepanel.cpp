@@ -20,11 +20,10 @@
 namespace retrylab {
 
 TimelinePanel::TimelinePanel(PlaybackModel &playback, const PanelToggles &toggles, const RunViewer &viewer)
-    : m_playback(playback), m_heading(new QLabel), 
-      m_backToLive(new QPushButton), m_backToLecture(new QPushButton), m_resume(new QPushButton), m_add(new QPushButton),
-      m_compare(new QPushButton), m_earlier(new QPushButton), m_histogram(new QPushButton), m_race(new RaceBar),
-      m_messages(new DeliveryBar), m_timeline(viewer.diagram()), m_rewind(viewer.slider()), m_footer(new QWidget),
-      m_forward(new QAction(this)), m_replay(new QAction(this))
+    : m_playback(playback), m_heading(new QLabel), m_backToLive(new QPushButton), m_backToLecture(new QPushButton),
+      m_resume(new QPushButton), m_add(new QPushButton), m_compare(new QPushButton), m_earlier(new QPushButton),
+      m_histogram(new QPushButton), m_race(new RaceBar), m_messages(new DeliveryBar), m_timeline(viewer.diagram()),
+      m_rewind(viewer.slider()), m_footer(new QWidget), m_forward(new QAction(this)), m_replay(new QAction(this))
 {
     QFont bold = m_heading->font();
     bold.setBold(true);

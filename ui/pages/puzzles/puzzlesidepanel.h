@@ -25,7 +25,7 @@ public:
 
     /// Goes back to the tables.
     void reset();
-    void setRecording(const Recording &recording );
+    void setRecording(const Recording &recording);
     /// Uses the current language and palette.
     void retranslate();
     /// The height of the tables, if there are so few that they need no column of their own.

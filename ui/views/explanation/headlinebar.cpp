@@ -206,7 +206,7 @@ void HeadlineBar::update()
         shown.detail = m_votes; // The first line has every harm, and the votes must be large.
     else if (!m_votes.isEmpty())
         shown.addNote(m_votes + (shown.verdict && !shown.detail.isEmpty() ? QStringLiteral("  · ") : QString()));
-    const auto [text, detail] = asks ? wordsOf(*m_question) : std::pair( shown.text, shown.detail);
+    const auto [text, detail] = asks ? wordsOf(*m_question) : std::pair(shown.text, shown.detail);
     m_sign->setVisible(!asks && m_headline.verdict);
     if (m_headline.verdict)
         m_sign->setText(verdictSign(*m_headline.verdict));

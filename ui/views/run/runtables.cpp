@@ -36,8 +36,7 @@ bool belongsTo(const ShownTable::Row &row, const ShownTable::Row &other)
 }
 } // namespace
 
-RunTables::RunTables(Arrangement arrangement)
-    : m_isCompact(arrangement != Arrangement::Column)
+RunTables::RunTables(Arrangement arrangement) : m_isCompact(arrangement != Arrangement::Column)
 {
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
 }
@@ -155,7 +154,7 @@ int RunTables::expectedRows(const TablePanel &panel) const
 {
     const int rows = std::max(panel.rowCount(), panel.expectedRowCount());
     return m_isCompact && !m_slideQuestion ? std::clamp(rows, 2, kMaxCompactRows)
-                       : std::clamp(std::max(rows, 2 * m_requestCount), 2, kMaxExpectedRows);
+                                           : std::clamp(std::max(rows, 2 * m_requestCount), 2, kMaxExpectedRows);
 }
 
 QList<RunTables::Line> RunTables::lines(qreal scale) const
@@ -206,9 +205,7 @@ void RunTables::arrange()
         return;
 
     const qreal scale = *std::find_if(kRowScales.begin(), kRowScales.end() - 1, [this](qreal tried) {
-        const auto fitsWidth = [&](const TablePanel *panel) {
-            return panel->widthFor(tried)  <= width();
-        };
+        const auto fitsWidth = [&](const TablePanel *panel) { return panel->widthFor(tried) <= width(); };
         return (!m_isCompact || tried <= kMaxCompactScale) && std::ranges::all_of(m_used, fitsWidth) &&
                heightOf(lines(tried), tried) <= height();
     });
@@ -216,7 +213,7 @@ void RunTables::arrange()
     m_minHeight = heightOf(lines(1), 1, true);
     const QSize before = std::exchange(m_wanted, {widest, heightOf(lines(1), 1)});
     updateGeometry();
-    if (before.width() != widest )
+    if (before.width() != widest)
         Q_EMIT wantedSizeChanged();
 }
 

@@ -6,7 +6,8 @@
 
 namespace retrylab {
 
-RunViewer::RunViewer(const char *sliderName, RunTables::Arrangement arrangement) : m_diagram(new TimelineView), m_tables(new RunTables(arrangement))
+RunViewer::RunViewer(const char *sliderName, RunTables::Arrangement arrangement)
+    : m_diagram(new TimelineView), m_tables(new RunTables(arrangement))
 {
     connect(m_tables, &RunTables::rowSelected, this, &RunViewer::takeRowSelection);
     connect(m_diagram, &TimelineView::positionPicked, this, &RunViewer::pickPosition);

@@ -52,7 +52,8 @@ void OverviewView::resetHeight()
 void OverviewView::reserveHeight(const RunPicture &picture)
 {
     if (picture.hasTrace())
-        m_headingHeight = std::max(m_headingHeight, int(std::ceil(picture.overview(m_font, sceneOptions()).size.height() + origin().y())));
+        m_headingHeight = std::max(m_headingHeight,
+                                   int(std::ceil(picture.overview(m_font, sceneOptions()).size.height() + origin().y())));
 }
 
 void OverviewView::fitHeight()

@@ -52,7 +52,7 @@ QString requestTitle(const TimelineModel &model, int request)
     const Experiment &run = model.experiment();
     const RequestLog::Row &row = model.requests().rows()[request];
     const QString rid = inOneLine(row.request.rid, kMaxRequestId);
-    return run.sharedRequest ? rid : TimelineText::tr("%1: %2").arg(clientName(model.experiment(),  row.client), rid);
+    return run.sharedRequest ? rid : TimelineText::tr("%1: %2").arg(clientName(model.experiment(), row.client), rid);
 }
 
 QString describeRequest(const TimelineModel &model, int request, qsizetype position)
@@ -64,7 +64,7 @@ QString describeRequest(const TimelineModel &model, int request, qsizetype posit
             break;
         QString name = TimelineText::tr("attempt %1").arg(ordinal(attempt.tryNo));
         if (model.experiment().sharedRequest)
-            name.prepend(clientName(model.experiment(),  attempt.client) + QStringLiteral(", "));
+            name.prepend(clientName(model.experiment(), attempt.client) + QStringLiteral(", "));
         const QString outcome = std::max(attempt.outcome, attempt.ended) < position ? attemptOutcome(model, attempt) : QString();
         lines << (outcome.isEmpty() ? name : TimelineText::tr("%1: %2").arg(name, outcome));
         if (attempt.backoff >= 0 && attempt.backoff < position)

@@ -116,7 +116,7 @@ struct SceneOptions
     bool isPresented = false;
     qreal minScale = 0; ///< 0: whatever is legible.
     TrafficOptions traffic = {};
-    qreal wantedScale = 0; ///< For an audience.
+    qreal wantedScale = 0;          ///< For an audience.
     qsizetype expectedRequests = 0; ///< Of a presented run with many, whose cells then keep their places. 0: unknown.
 
     bool hasHeight() const { return size.height() > 0; }

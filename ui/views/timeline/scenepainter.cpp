@@ -58,7 +58,7 @@ private:
         const qreal radius = m_font.em() * 0.25;
         switch (shape.kind) {
         case SceneShape::Kind::Box:
-            m_painter.setPen(QPen(ink,  shape.tone == Tone::Bad ? 1.5 : 1, style));
+            m_painter.setPen(QPen(ink, shape.tone == Tone::Bad ? 1.5 : 1, style));
             m_painter.setBrush(fill);
             m_painter.drawRoundedRect(shape.rect, radius, radius);
             break;

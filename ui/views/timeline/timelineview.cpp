@@ -194,7 +194,8 @@ void TimelineView::invalidate()
 {
     m_isStale = true;
     m_refresh.stop();
-    QMetaObject::invokeMethod(this, [this] { isVisible() ? refresh() : void(); }, Qt::QueuedConnection);
+    QMetaObject::invokeMethod(
+        this, [this] { isVisible() ? refresh() : void(); }, Qt::QueuedConnection);
 }
 
 void TimelineView::refresh() const
@@ -203,7 +204,8 @@ void TimelineView::refresh() const
         return;
     m_model.update();
     const bool hasTrace = m_given || m_picture.hasTrace(), hadFocus = m_trace->hasFocus();
-    const bool hasEnded = m_given ? m_given->hasEnded : m_model.hasEnded() && (!m_picture.hidesLaterRows || position() == m_eventCount);
+    const bool hasEnded = m_given ? m_given->hasEnded
+                                  : m_model.hasEnded() && (!m_picture.hidesLaterRows || position() == m_eventCount);
     const bool keepsFocus = hadFocus && m_eventCount == 0; // Until the first event of a new run.
     m_overview->setVisible(!m_given && !keepsFocus && m_picture.hasOverview());
     m_overview->refresh();
@@ -260,7 +262,8 @@ QString TimelineView::toolTipOf(const TraceRow &row) const
         return m_given ? m_given->descriptions.value(row.event) : QString();
     const Event &event = m_timeline->events()[row.kind == TraceRow::Kind::Reply ? row.lastEvent : row.event];
     QString text = describe(event, m_timeline->experiment()) + u'\n' + tr("Lab time: %1").arg(durationText(event.labMs));
-    if (m_offersMessageFaults && (row.arrow == TraceRow::Arrow::Delivered || row.arrow == TraceRow::Arrow::Sent) && row.isMessage())
+    if (m_offersMessageFaults && (row.arrow == TraceRow::Arrow::Delivered || row.arrow == TraceRow::Arrow::Sent) &&
+        row.isMessage())
         text += u'\n' + tr("Click to drop, duplicate or delay this message.");
     return text;
 }

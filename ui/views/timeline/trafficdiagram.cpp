@@ -90,7 +90,7 @@ private:
 
     void addLine(SceneShape::Kind kind, Tone tone, const QLineF &line, bool isDashed = false)
     {
-        m_scene.shapes << SceneShape{.kind = kind, .tone = tone,  .line = line, .isDashed = isDashed};
+        m_scene.shapes << SceneShape{.kind = kind, .tone = tone, .line = line, .isDashed = isDashed};
     }
 
     QString nameOfProcess(int worker) const

@@ -7,7 +7,8 @@
 namespace retrylab {
 
 TraceFont::TraceFont(const QFont &font)
-    : m_size(font.pixelSize() > 0 ? font.pixelSize() : QFontInfo(font).pixelSize()), m_faces(std::make_shared<std::vector<Face>>())
+    : m_size(font.pixelSize() > 0 ? font.pixelSize() : QFontInfo(font).pixelSize()),
+      m_faces(std::make_shared<std::vector<Face>>())
 {
     for (const Style style : {Style::Regular, Style::Bold, Style::Code}) {
         QFont styled = font;

@@ -17,11 +17,11 @@ using TraceStyle = TraceFont::Style;
 
 // In units of the font size.
 constexpr qreal kTraceLine = 1.25, kTraceHeader = 1.55, kTraceTextGap = 0.6, kCaptionIndent = 0.95, kThinLanePitch = 1.05;
-constexpr qreal kMinCaptionRoom = 13, kRoomyCaption = 21, kMaxLaneSpread = 2.2, kChangePadding = 0.9;
+constexpr qreal kLaneTitleGap = 0.8, kMinCaptionRoom = 12, kRoomyCaption = 21, kMaxLaneSpread = 2.2, kChangePadding = 0.9;
 
 qreal laneWidth(const TraceLane &lane, const TraceFont &font)
 {
-    const qreal title = font.width(lane.title) + font.size() * kTraceTextGap;
+    const qreal title = font.width(lane.title) + font.size() * kLaneTitleGap;
     if (!lane.storesData())
         return std::max(title, 2.2 * font.size());
     const QString usual = lane.kind == TraceLane::Kind::Database ? rowCountText({2, 2}) : chargeCountText(2);
@@ -53,6 +53,7 @@ public:
         }
         place(text);
     }
+    void advanceTo(qreal x) { m_x = std::max(m_x, x); }
     void breakLine()
     {
         ++m_lines;
@@ -231,8 +232,11 @@ TraceLayout::Row TraceLayout::layOutRow(const TraceRow &row) const
     const bool isCrowded = !texts.isEmpty() &&
                            left + m_font.width(texts.constFirst().text, texts.constFirst().style) > firstRight;
     TextFlow flow(m_font, left, isCrowded ? right : firstRight, right, m_rowHeight / 2);
-    for (const Text &text : texts)
+    for (const Text &text : texts) {
         flow.add(text);
+        if (m_namesActors && &text == &texts.constFirst() && !row.actor.isEmpty()) // The captions then start in one column.
+            flow.advanceTo(left + m_font.width(TimelineText::tr("worker %1").arg(8)) + kTraceTextGap * unit);
+    }
     if (isCrowded && !result.change.isNull()) { // The box goes below the text.
         if (flow.end().x() > result.change.left())
             flow.breakLine();

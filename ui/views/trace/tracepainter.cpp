@@ -98,7 +98,12 @@ private:
         }
         for (const TraceBar &bar : m_row.bars) {
             paintBar(bar.lane, bar.above, 0, m_y + (bar.below < bar.above ? 0.3 * m_unit : 0));
-            paintBar(bar.lane, bar.below, m_y + (bar.below > bar.above ? -0.3 : bar.below < bar.above ? 0.3 : 0) * m_unit, m_height);
+            paintBar(bar.lane, bar.below,
+                     m_y + (bar.below > bar.above   ? -0.3
+                            : bar.below < bar.above ? 0.3
+                                                    : 0) *
+                               m_unit,
+                     m_height);
         }
     }
 
@@ -107,7 +112,8 @@ private:
         const bool isThick = state == TraceBar::State::InTransaction;
         const qreal width = (isThick ? 0.62 : 0.32) * m_unit;
         if (state != TraceBar::State::Idle)
-            fill({m_layout.laneX(lane) - width / 2, top, width, bottom - top}, ink(isThick ? m_colors.transaction : m_colors.line));
+            fill({m_layout.laneX(lane) - width / 2, top, width, bottom - top},
+                 ink(isThick ? m_colors.transaction : m_colors.line));
     }
 
     /// The right edge of the first line of text.
@@ -181,7 +187,8 @@ private:
     void paintMarker()
     {
         const auto bar = std::ranges::find(m_row.bars, m_row.lane, &TraceBar::lane);
-        const bool isInTransaction = bar != m_row.bars.end() && std::max(bar->above, bar->below) == TraceBar::State::InTransaction;
+        const bool isInTransaction = bar != m_row.bars.end() &&
+                                     std::max(bar->above, bar->below) == TraceBar::State::InTransaction;
         if (m_row.kind == Kind::Kill) {
             paintDot(m_y, m_layout.isThin() ? 0.52 : 0.62, m_colors.bad);
             m_painter.setPen(roundPen(m_colors.base, 0.12 * m_unit));

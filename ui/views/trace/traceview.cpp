@@ -13,8 +13,9 @@ namespace retrylab {
 
 namespace {
 constexpr qreal kTraceMargin = 3;
-constexpr qreal kHiddenRowsLine = 1.5;                      ///< In units of the font size.
-constexpr int kLargestAudienceText = 21, kUsualAudienceText = 20, kSmallestAudienceText = 16; ///< In pixels, in a window of 1280 by 720.
+constexpr qreal kHiddenRowsLine = 1.5; ///< In units of the font size.
+constexpr int kLargestAudienceText = 21, kUsualAudienceText = 20,
+              kSmallestAudienceText = 16; ///< In pixels, in a window of 1280 by 720.
 } // namespace
 
 TraceView::TraceView(QWidget *parent) : QAbstractScrollArea(parent), m_font(font())
@@ -257,7 +258,7 @@ void TraceView::retranslate()
     setAccessibleName(tr("Trace"));
     verticalScrollBar()->setAccessibleName(accessibleName());
     setWhatsThis(tr("Everything that happened to the request, from top to bottom. Click a row, or use Up and Down, to rewind "
-                    "the tables to it. Enter marks the table rows that its attempt wrote."));
+                    "the tables to it. Enter outlines what that attempt wrote to the tables."));
 }
 
 } // namespace retrylab

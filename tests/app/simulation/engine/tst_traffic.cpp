@@ -341,7 +341,7 @@ private Q_SLOTS:
         const Moment end = endOf(run);
         QVERIFY(!end.error());
         QCOMPARE(scoreText(run), "12,11,1,0,0");
-        QCOMPARE(headlineOfTraffic(end).detail, "Cause: a deleted record.");
+        QCOMPARE(headlineOfTraffic(end).detail, "Cause: a deleted or expired record.");
         QCOMPARE(explain(end).title, "The record was deleted");
         QVERIFY(trafficCaptions({summarizeTraffic(end)}).constFirst().settings.contains("records deleted"));
     }

@@ -38,7 +38,9 @@ private Q_SLOTS:
         editor.moveCursor(QTextCursor::End); // So that it scrolls up to the mark.
         editor.setMarks({{60, LineMark::Kind::Fault, "✕ killed before line 60", false, true}});
         const QImage picture = editor.viewport()->grab().toImage();
-        const auto isRed = [&](int y) { return picture.pixelColor(picture.width() - 8, y) == colorsOf(editor.palette()).badFill; };
+        const auto isRed = [&](int y) {
+            return picture.pixelColor(picture.width() - 8, y) == colorsOf(editor.palette()).badFill;
+        };
         const QRect above = placeOf(editor, 59, 0), line = placeOf(editor, 60, 0);
         QVERIFY(above.top() >= 0 && line.bottom() < picture.height() && line.top() - above.bottom() >= line.height());
         QVERIFY(isRed((above.bottom() + line.top()) / 2));

@@ -406,7 +406,8 @@ private Q_SLOTS:
         const int fatal = lineOf("INSERT INTO requests") - 1;
         const auto isMarkedAbove = [&] {
             return std::ranges::any_of(editor()->marks(), [fatal](const LineMark &mark) {
-                return mark.line == fatal && mark.precedesLine && mark.label.endsWith(QString("killed before line %1").arg(fatal));
+                return mark.line == fatal && mark.precedesLine &&
+                       mark.label.endsWith(QString("killed before line %1").arg(fatal));
             });
         };
         clickLineNumber(fatal);

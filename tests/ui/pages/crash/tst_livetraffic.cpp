@@ -162,7 +162,7 @@ private Q_SLOTS:
     void theControlSaysWhatClientsSend()
     {
         const auto *button = find<QToolButton>("clientMode");
-        QCOMPARE(button->accessibleName(), "Clients: 1, one request");
+        QCOMPARE(button->accessibleName(), "Clients: 1 client");
         chooseClients(u"different");
         QCOMPARE(button->accessibleName(), "Clients: 3, different requests");
         chooseClients(u"continuous");

@@ -143,14 +143,17 @@ private Q_SLOTS:
                 QList<QWidget *> parts = pair().findChildren<QWidget *>(Qt::FindDirectChildrenOnly);
                 parts.removeIf([](const QWidget *part) { return !part->isVisible(); });
                 return std::ranges::any_of(parts, [&](const QWidget *part) {
-                    return std::ranges::count_if(parts, [part](const QWidget *other) { return other->geometry().intersects(part->geometry()); }) > 1;
+                    return std::ranges::count_if(parts, [part](const QWidget *other) {
+                               return other->geometry().intersects(part->geometry());
+                           }) > 1;
                 });
             };
             QTRY_VERIFY(pair().width() < width && !overlaps());
             for (const int run : {0, 1}) {
                 const QLabel *heading = pair().findChildren<QLabel *>(Qt::FindDirectChildrenOnly).at(run);
                 const QRect rows = pair().findChildren<TimelineView *>().at(run)->geometry();
-                QVERIFY2(heading->text().startsWith(run == 0 ? "A: effect first" : "B: effect and record"), qPrintable(heading->text()));
+                QVERIFY2(heading->text().startsWith(run == 0 ? "A: effect first" : "B: effect and record"),
+                         qPrintable(heading->text()));
                 QVERIFY(heading->geometry().bottom() < rows.top() && heading->x() == rows.x());
             }
         }

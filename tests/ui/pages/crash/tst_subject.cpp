@@ -120,7 +120,9 @@ private Q_SLOTS:
         retry();
         QCOMPARE(now().verdict(), Verdict::Once);
         QCOMPARE(marks(), before);
-        QVERIFY2(trace().rowWith("attempt 2") > trace().rowWith("a commit is lost") && trace().text().contains("a commit is lost"), qPrintable(trace().text()));
+        QVERIFY2(trace().rowWith("attempt 2") > trace().rowWith("a commit is lost") &&
+                     trace().text().contains("a commit is lost"),
+                 qPrintable(trace().text()));
     }
 
     void aMarkComesFromAFreshRun()

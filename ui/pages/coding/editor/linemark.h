@@ -21,7 +21,7 @@ struct LineMark
     QString label = {};         ///< May be empty.
     bool prefersMargin = false; ///< The label goes to the right of the code if it fits, so that the lines do not move.
 
-    bool precedesLine = false;  ///< The label goes above the line, which keeps its colour because it never ran.
+    bool precedesLine = false; ///< The label goes above the line, which keeps its colour because it never ran.
 
     bool operator==(const LineMark &) const = default;
 };

@@ -53,9 +53,10 @@ QList<LineMark> playbackMarks(const Playback &playback, int position, const QStr
                                                                   : PlaybackMarkText::tr("%1: %2").arg(process, text);
         // In a run that passed, a kill or an error is the test's doing.
         const LineMark::Kind kind = isFault && playback.violation ? LineMark::Kind::Fault
-                                    : event.process == 0 ? LineMark::Kind::Current
-                                                         : LineMark::Kind::OtherProcess;
-        const LineMark one{event.source ? event.source->line : 0, kind, isFault ? QStringLiteral("✕ ") + label : label, false, event.precedesLine};
+                                    : event.process == 0          ? LineMark::Kind::Current
+                                                                  : LineMark::Kind::OtherProcess;
+        const LineMark one{event.source ? event.source->line : 0, kind, isFault ? QStringLiteral("✕ ") + label : label, false,
+                           event.precedesLine};
         if (event.source && QFileInfo(event.source->file).fileName() == fileName && !marks.contains(one))
             marks << one;
     };

@@ -214,10 +214,13 @@ void CaptionBar::refresh()
     QFont weight = m_text->font();
     weight.setBold(m_isConclusion && !m_sentenceHeight); // On a slide, it must not compete with the title.
     m_text->setFont(weight);
-    m_settings->setText(m_sentenceHeight ? m_feedback : m_experiment ? settingsLine(decidingSettings(*m_experiment) + m_interventions) : QString());
+    m_settings->setText(m_sentenceHeight ? m_feedback
+                        : m_experiment   ? settingsLine(decidingSettings(*m_experiment) + m_interventions)
+                                         : QString());
     const bool hasRoom = m_sentenceHeight != 0;
     m_settings->setVisible(hasRoom && !m_settings->text().isEmpty());
-    m_text->setVisible(hasRoom && (m_experiment || !m_text->text().isEmpty())); // A run without a caption may still get a conclusion.
+    m_text->setVisible(hasRoom &&
+                       (m_experiment || !m_text->text().isEmpty())); // A run without a caption may still get a conclusion.
     m_title->setVisible(m_count > 0);
     m_buttons->setVisible(m_count > 0 && (m_areControlsWanted || m_areControlsPinned));
     m_buttons->setFont(scaledFont(font(), kCaptionButtonScale));
@@ -250,7 +253,8 @@ int CaptionBar::textHeight(const FittedLabel &label, int pixels) const
 void CaptionBar::fitText()
 {
     const int line = fontMetrics().height(), usual = fontInfo().pixelSize(), smallest = m_isPresenting ? usual * 2 / 3 : usual;
-    const int room = m_sentenceHeight.value_or(m_isPresenting && m_presentedHeight > 0 ? m_presentedHeight - (m_count > 0 ? m_title->height() : 0) : line * 2);
+    const int room = m_sentenceHeight.value_or(
+        m_isPresenting && m_presentedHeight > 0 ? m_presentedHeight - (m_count > 0 ? m_title->height() : 0) : line * 2);
     int pixels = std::max(smallest, usual * 9 / 10);
     while (pixels > smallest && textHeight(*m_text, pixels + 1) + textHeight(*m_settings, pixels) > room)
         --pixels;

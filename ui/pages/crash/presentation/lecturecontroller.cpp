@@ -371,7 +371,8 @@ void LectureController::showMoment()
 
     using Header = LectureStage::Header;
     const bool isOver = end.hasEnded() && m_playback.isAtEnd() && !m_playback.hasUnrevealed();
-    const bool needsHeadline = m_predictions.visibleQuestion() || (isOver && (slide.conclusion.isEmpty() || !hasReachedConclusion()));
+    const bool needsHeadline = m_predictions.visibleQuestion() ||
+                               (isOver && (slide.conclusion.isEmpty() || !hasReachedConclusion()));
     const bool isPlanned = view == View::Run && isPresentingStep() && m_playback.subject() != PageSubject::Grid;
     m_stage.setHeader(!isPlanned ? Header::Full : needsHeadline ? Header::Headline : Header::Sentence);
 }

@@ -419,7 +419,7 @@ void RunList::retranslate()
     m_options->setToolTip(tr("Choose what the class is asked, when, and what it sees"));
     m_compare->setText(tr("Side by side"));
     m_compare->setToolTip(
-        tr("Compare two runs on one timeline to find the first difference. Ctrl+click to select two. If you select only one, "
+        tr("Compare two runs side by side to find the first difference. Ctrl+click to select two. If you select only one, "
            "it is compared with the most recent run."));
     m_present->setText(tr("Present"));
     m_present->setToolTip(tr("Present the lecture, starting at the selected run (F11)"));

@@ -20,7 +20,7 @@ namespace retrylab {
 
 SlideOptionsDialog::SlideOptionsDialog(SavedRun step, QWidget *parent)
     : QDialog(parent), m_step(std::move(step)), m_question(new QComboBox), m_askedAt(new QComboBox),
-      m_wording(new QLineEdit(m_step.question)), m_preview(new QLabel), m_timeline(new QCheckBox(tr("Timeline"))),
+      m_wording(new QLineEdit(m_step.question)), m_preview(new QLabel), m_timeline(new QCheckBox(tr("Trace"))),
       m_tables(new QCheckBox(tr("Tables"))), m_storage(new QCheckBox(tr("Storage layers"))),
       m_live(new QCheckBox(tr("Run it again live on the lab file, instead of replaying it"))),
       m_optional(new QCheckBox(tr("Optional: it can be skipped when time is short")))

@@ -35,7 +35,7 @@ QString ClientsButton::textOf(int count, ClientMode mode, bool isBrief)
     if (mode == ClientMode::Continuous)
         return (isBrief ? tr("traffic (%1)") : tr("%1, continuously")).arg(count);
     if (count == 1)
-        return isBrief ? tr("1 client") : tr("1, one request");
+        return tr("1 client");
     if (mode == ClientMode::SameRequest)
         return (isBrief ? tr("%1 racing") : tr("%1, same request")).arg(count);
     return (isBrief ? tr("%1 different") : tr("%1, different requests")).arg(count);
@@ -54,8 +54,8 @@ void ClientsButton::fillMenu()
     const auto addMode = [&](const QString &name, const QString &text, ClientMode mode, int usualCount) {
         return add(name, text, !isSingle && mode == m_mode, m_count == 1 ? usualCount : m_count, mode);
     };
-    add(QStringLiteral("single"), tr("One client, one request"), isSingle, 1, ClientMode::DifferentRequests);
-    addMode(QStringLiteral("different"), tr("Different requests, one each"), ClientMode::DifferentRequests, 3)
+    add(QStringLiteral("single"), tr("One client"), isSingle, 1, ClientMode::DifferentRequests);
+    addMode(QStringLiteral("different"), tr("Different requests"), ClientMode::DifferentRequests, 3)
         ->setToolTip(tr("Each client sends an order with its own ID and payload"));
     addMode(QStringLiteral("same"), tr("The same request (a race)"), ClientMode::SameRequest, 2)
         ->setToolTip(tr("All clients send one request at once. Each gets its own worker, up to %1.").arg(maxRacingWorkers));

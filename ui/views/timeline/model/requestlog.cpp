@@ -34,7 +34,7 @@ void RequestLog::add(const Event &event, int index, const Moment &moment)
     case EventKind::ClientGaveUp: addClientEvent(event, index); break;
     default: break;
     }
-    }
+}
 
 RequestLog::Place RequestLog::latestOf(int client) const
 {

@@ -28,7 +28,7 @@ public:
         Request request;
         int client = 0; ///< Who sent it first.
         QList<Attempt> attempts = {};
-        };
+    };
 
     /// `moment` is the state after the event.
     void add(const Event &event, int index, const Moment &moment);

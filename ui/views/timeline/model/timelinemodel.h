@@ -31,7 +31,6 @@ public:
     /// Whether the clients stand for a message queue.
     bool isQueue() const { return experiment().design.isQueue(); }
 
-
 private:
     const Timeline *m_timeline;
     int m_eventCount = 0;

@@ -31,8 +31,7 @@ const QList<Phrase> &sentencePhrases()
     using enum Ending;
     static const QList<Phrase> phrases{
         {R"(1 request.*(: (each )?(done|delivered|charged) once|still in the outbox))", {Kind::Verdict, Once}},
-        {R"(^(No effect was duplicated|Done once, )(?!.*kill points))",
-         {Kind::Verdict, Once}},
+        {R"(^(No effect was duplicated|Done once, )(?!.*kill points))", {Kind::Verdict, Once}},
         {R"(retried without causing a|redelivery caused no)", {Kind::RetryWasSafe}},
         {R"(^Repaired afterwards$|until a later intervention)", {Kind::Verdict, Repaired}},
         {R"(^Not done$|1 request, 0 jobs: not done)", {Kind::Verdict, Nothing}},
@@ -47,8 +46,7 @@ const QList<Phrase> &sentencePhrases()
         {R"(gave up on (?<n>\d+) of (?<total>\d+) requests)", {Kind::GaveUp}},
         {R"(^Requests so far: |(nothing|None) duplicated or lost|^No duplicate or loss yet|kill points have been hit)",
          {}}, // See checkScore().
-        {R"(^\D*(?<n>\d+) requests, each done once)",
-         {Kind::Each, Once}},
+        {R"(^\D*(?<n>\d+) requests, each done once)", {Kind::Each, Once}},
         {R"((?<n>\d+) of (?<total>\d+) requests: [a-z ]*more than once)", {Kind::Share, Duplicate}},
         {R"((?<n>\d+) of (?<total>\d+) requests: [a-z ]*lost)", {Kind::Share, Lost}},
         {R"((?<n>\d+) of (?<total>\d+) requests: reused ID)", {Kind::Share, ReusedId}},
@@ -72,7 +70,7 @@ const QList<Phrase> &sentencePhrases()
 
         {R"([Rr]ace condition)", because(Cause::Race)},
         {R"(a lease that expired while|^A lease expired)", because(Cause::Race)},
-        {R"(^The record was deleted|a deleted record)", because(Cause::DeletedRecord)},
+        {R"(^The record was deleted|a deleted or expired record)", because(Cause::DeletedRecord)},
         {R"(with a new (request|message) ID)", because(Cause::NewRequestId)},
         {R"([Aa] crash between (an|the|sending) )", because(Cause::Crash)},
         {R"((a commit|a record|sent status) lost in the power cut|that was not durable$)", because(Cause::PowerCut)},

@@ -75,7 +75,8 @@ void PageCheck::checkMarks()
             continue;
         const QString text = (mark.isInTable ? "outcome table: " : "mark: ") + mark.text;
         const QString fresh = isSingle ? "a fresh run " : "a fresh run with all clients and requests ";
-        const bool isTrue = mark.text.contains("inconclusive") ? isHarm(truth.worstEnding()) : endingsIn(mark.text) == QSet{truth.worstEnding()};
+        const bool isTrue = mark.text.contains("inconclusive") ? isHarm(truth.worstEnding())
+                                                               : endingsIn(mark.text) == QSet{truth.worstEnding()};
         expect(Rule::Marks, isTrue, text, fresh + "is " + nameOf(truth.worstEnding()));
         expect(Rule::Marks, hasFinalCounts(mark.text, truth), "outcome table: counts", fresh + "has other counts");
     }
@@ -163,7 +164,7 @@ void PageCheck::checkScore()
     if (m_page.cells.size() == score["requests"]) // Otherwise they are merged.
         checkCells();
     const auto countedTwice = int(m_page.cells.count("×∅"));
-    const int pending = score["in progress"] + score["being retried"] + score["at risk"];
+    const int pending = score["in progress"] + score["needs a retry"] + score["at risk"];
     expect(Rule::Score,
            score["done once"] + score["duplicated"] + score["lost"] + score["other"] + pending - countedTwice ==
                score["requests"],
@@ -175,7 +176,8 @@ void PageCheck::checkScore()
         if (m_page.isRewound() && !statement.followsRewinding())
             continue;
         if (const auto match = atRisk.match(statement.text); match.hasMatch())
-            expect(Rule::Score, match.captured(match.lastCapturedIndex()).toInt() == score["at risk"], statement.text, "the grid differs");
+            expect(Rule::Score, match.captured(match.lastCapturedIndex()).toInt() == score["at risk"], statement.text,
+                   "the grid differs");
         for (const auto &match : count.globalMatch(statement.text))
             expect(Rule::Score, match.captured(1).toInt() == score[match.captured(2)], statement.text, "the grid differs");
         static const QRegularExpression coverage(R"((?:All|Only) (\d+) (of \d+ )?kill points have been hit)");

@@ -142,8 +142,10 @@ void PageCheck::checkSubject(bool isFollowUp)
 {
     if (isFollowUp)
         expect(Rule::Subject, isSameRun(m_page.run, m_previous.run), "a follow-up", "it extended a run that was not shown");
-    if (const auto &open = m_page.openRequest, &explained = m_page.explainedRequest; !open.rid.isEmpty() && !explained.rid.isEmpty())
-        expect(Rule::Subject, open.rid == explained.rid && open.client == explained.client, "the open request", "another one is explained");
+    if (const auto &open = m_page.openRequest, &explained = m_page.explainedRequest;
+        !open.rid.isEmpty() && !explained.rid.isEmpty())
+        expect(Rule::Subject, open.rid == explained.rid && open.client == explained.client, "the open request",
+               "another one is explained");
     static const QRegularExpression particular(R"(\b(request|order|client|worker|attempt|job)[- ]\d)");
     expect(Rule::Subject, !m_page.explanation.contains(particular), m_page.explanation, "Why? must say nothing about this run");
     const Experiment &ran = m_page.run.experiment, &chosen = m_page.settings;
@@ -202,9 +204,9 @@ void PageCheck::checkTraceItem(const VisiblePage::TraceItem &item)
         reply("\\b(NEW|REPLAY|BUSY|IN_PROGRESS|KEY_TAKEN|EXPIRED)\\b");
     const auto isOwnEvent = [&](const QList<EventKind> &kinds) {
         return std::ranges::any_of(m_page.run.events.mid(item.event, item.lastEvent - item.event + 1), [&](const Event &event) {
-            return kinds.contains(event.kind) &&
-                   (item.tryNo == 0 || item.client < 0 || event.client < 0 || (event.client == item.client && event.tryNo == item.tryNo) ||
-                    item.text.contains(QRegularExpression("(attempts|deliveries) \\d+ to")));
+            return kinds.contains(event.kind) && (item.tryNo == 0 || item.client < 0 || event.client < 0 ||
+                                                  (event.client == item.client && event.tryNo == item.tryNo) ||
+                                                  item.text.contains(QRegularExpression("(attempts|deliveries) \\d+ to")));
         });
     };
     if (item.text.contains(crash))

@@ -21,7 +21,8 @@ QString quoted(const VisiblePage::Statement &statement)
 
 bool isUnsafe(const QString &result)
 {
-    return result.contains("inconclusive") || std::ranges::any_of(assertionsInLabel(result), [](const Assertion &one) { return isHarm(one.ending); });
+    return result.contains("inconclusive") ||
+           std::ranges::any_of(assertionsInLabel(result), [](const Assertion &one) { return isHarm(one.ending); });
 }
 
 /// The headline's first line counts effects, and leaves it to the sign and the second line to tell of a repair.
@@ -42,7 +43,8 @@ void PageCheck::checkStatements()
 {
     using enum Assertion::Kind;
     const bool isSummary = m_page.showsGrid || std::ranges::any_of(m_page.statements, [this](const auto &statement) {
-                               return statement.panel == VisiblePage::Panel::Headline && statement.text.contains(QRegularExpression("kill point|the kill may not be the cause")) &&
+                               return statement.panel == VisiblePage::Panel::Headline &&
+                                      statement.text.contains(QRegularExpression("kill point|the kill may not be the cause")) &&
                                       !m_page.run.experiment.isTraffic() && !statement.text.contains("Not tested");
                            });
     QMap<int, std::pair<Ending, QString>> said; // By client.
@@ -150,7 +152,8 @@ void PageCheck::checkAssertion(const VisiblePage::Statement &statement, const As
         break;
     case CountsSoFar:
         if (const Counts stored = m_truth.countsAfter(int(m_truth.events().size()) - 1); m_truth.startedEmpty())
-            holds(stored == Counts{assertion.number, assertion.total}, QString("there are %1 and %2").arg(stored.jobs).arg(stored.records));
+            holds(stored == Counts{assertion.number, assertion.total},
+                  QString("there are %1 and %2").arg(stored.jobs).arg(stored.records));
         break;
     case GaveUp:
         holds(assertion.number <= std::ranges::count(m_truth.events(), EventKind::ClientGaveUp, &Event::kind) &&

@@ -61,7 +61,8 @@ void readHeadline(const QWidget &view, VisiblePage &page)
             if (const QString rid = match.captured(1); !rid.isEmpty())
                 page.explainedRequest = {clientOf(match.captured(2), page.run, rid), rid};
             if (match.hasMatch())
-                page.statements.append({Panel::Headline, match.captured(), page.explainedRequest.client, false, page.explainedRequest.rid});
+                page.statements.append(
+                    {Panel::Headline, match.captured(), page.explainedRequest.client, false, page.explainedRequest.rid});
         }
     }
 }
@@ -71,7 +72,8 @@ void readExplanation(const QWidget &view, const VisiblePage::RequestName &select
 {
     for (const WhyPanel *panel : visibleIn<WhyPanel>(view)) {
         for (const QLabel *label : visibleIn<QLabel>(*panel, "whyTitle") + visibleIn<QLabel>(*panel, "verdict"))
-            page.statements.append({Panel::Explanation, label->text(), selected.client, label->objectName() == "verdict", selected.rid});
+            page.statements.append(
+                {Panel::Explanation, label->text(), selected.client, label->objectName() == "verdict", selected.rid});
         page.explanation = panel->findChild<QTextEdit *>()->toPlainText();
     }
 }
@@ -168,7 +170,8 @@ void readTrace(const TraceReader &trace, VisiblePage &page)
 {
     page.countsOwnRows = trace.laneTitles().contains("this request’s rows");
     for (const TraceRow &row : trace.rows())
-        page.trace.append({row.text(page.position), row.event, row.lastEvent, row.client, row.attempt, row.isHighlighted(page.position)});
+        page.trace.append(
+            {row.text(page.position), row.event, row.lastEvent, row.client, row.attempt, row.isHighlighted(page.position)});
 }
 
 } // namespace

@@ -73,13 +73,13 @@ struct VisiblePage
     bool showsGrid = false; ///< It has no cells if the settings are invalid.
     QList<GridCell> grid;
     QMap<QString, QList<Row>> tables; ///< The committed rows, by table name.
-    QList<TraceItem> trace;       ///< It includes the rows after the position.
-    bool countsOwnRows = false;   ///< The trace leaves out the rows of other requests.
-    RequestName openRequest;      ///< In the title above the trace.
-    RequestName explainedRequest; ///< In the headline's sentence about a cause.
-    QString explanation;          ///< The paragraphs of Why?.
-    QStringList cells;                   ///< The sign of each request.
-    QMap<QString, int> score;            ///< The last row of the scoreboard, by column.
+    QList<TraceItem> trace;           ///< It includes the rows after the position.
+    bool countsOwnRows = false;       ///< The trace leaves out the rows of other requests.
+    RequestName openRequest;          ///< In the title above the trace.
+    RequestName explainedRequest;     ///< In the headline's sentence about a cause.
+    QString explanation;              ///< The paragraphs of Why?.
+    QStringList cells;                ///< The sign of each request.
+    QMap<QString, int> score;         ///< The last row of the scoreboard, by column.
     QString countsAfterCrash, countsAtEnd;
     QString status, namedFile; ///< Empty without a status bar.
     QStringList labels;        ///< Every other text.
