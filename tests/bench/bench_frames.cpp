@@ -20,7 +20,8 @@ constexpr double kTargetMs = 8;
 constexpr QSize kViewSize(900, 400);
 
 /// Each frame counts with its fastest round, which leaves out what else the machine was doing.
-bool reportFrames(const QString &what, qsizetype count, const std::function<void()> &restart, const std::function<void(int)> &change)
+bool reportFrames(const QString &what, qsizetype count, const std::function<void()> &restart,
+                  const std::function<void(int)> &change)
 {
     const auto paint = [] {
         for (int pass = 0; pass < 2; ++pass) // The first may only ask for a repaint.
@@ -70,7 +71,8 @@ bool reportRun(const QString &name, const Experiment &experiment)
     };
     bool met = reportFrames(what + "rewinding", frames, showWhole, [&](int frame) { view.setPosition(events * frame / frames); });
     met &= reportFrames(what + "growing", frames, showStart, grow);
-    return reportFrames(what + "resizing", frames, showWhole, [&](int frame) { view.resize(kViewSize + QSize(frame + 1, 0)); }) && met;
+    return reportFrames(what + "resizing", frames, showWhole, [&](int frame) { view.resize(kViewSize + QSize(frame + 1, 0)); }) &&
+           met;
 }
 
 Experiment withClients(QStringView design, const std::optional<QString> &killPoint, int clients, int requestsEach = 1)

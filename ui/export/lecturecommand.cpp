@@ -182,7 +182,8 @@ QList<Error> writeLecture(const QList<SavedRun> &runs, const QString &kind, cons
         const auto addFigure = [&](qsizetype index, NotesFigure which) {
             const QString stem = figureStem(index, runs.size(), which);
             if (!names.contains(stem))
-                names[stem] = output.addPages(path, stem, notesFigures(runs[index], index + 1, which, scheme, preset), format, scale);
+                names[stem] = output.addPages(path, stem, notesFigures(runs[index], index + 1, which, scheme, preset), format,
+                                              scale);
             return names[stem];
         };
         const QString notes = lectureNotes(runs, addFigure), handout = lectureHandout(runs, addFigure);

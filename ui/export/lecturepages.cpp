@@ -209,7 +209,8 @@ Figure withOrigin(Figure figure, const SavedRun &run, qsizetype number)
     return figure;
 }
 
-QList<Figure> handoutFigures(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, FigurePreset preset, double widthMm)
+QList<Figure> handoutFigures(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, FigurePreset preset,
+                             double widthMm)
 {
     const FigurePart part = which == NotesFigure::Steps      ? FigurePart::Rail
                             : which == NotesFigure::Timeline ? FigurePart::Timeline
@@ -289,7 +290,8 @@ Document lectureAnswerKey(const QList<SavedRun> &runs)
         }
         if (!answer.momentName.isEmpty())
             item.addText(LecturePagesText::tr("The tables %1:").arg(answer.momentName), {11, 1});
-        for (const Figure &page : paperFigure(run, isTraffic ? FigurePart::Timeline : FigurePart::Tables, answer.position).pages())
+        for (const Figure &page :
+             paperFigure(run, isTraffic ? FigurePart::Timeline : FigurePart::Tables, answer.position).pages())
             item.addFigure(page);
     });
 }

@@ -17,7 +17,7 @@ namespace retrylab {
 namespace {
 
 constexpr qreal kCopyDotsPerMm = 300 / 25.4;
-constexpr qreal kMaxCopyHeight = 12'000;  ///< In dots.
+constexpr qreal kMaxCopyHeight = 12'000; ///< In dots.
 
 FigureOptions copyOptionsFor(const QWidget &source)
 {
@@ -53,8 +53,7 @@ std::optional<Figure> figureOfParts(const QList<QWidget *> &parts, const FigureO
     for (QWidget *part : parts) {
         if (auto block = makeShownBlock(look, *part))
             (qobject_cast<TablePanel *>(part) ? tables : blocks).push_back(std::move(block));
-        if (const auto *diagram = qobject_cast<const TimelineView *>(part);
-            isRewoundTrace(diagram)) {
+        if (const auto *diagram = qobject_cast<const TimelineView *>(part); isRewoundTrace(diagram)) {
             const QString note = FigureText::tr("The run is rewound to event %L1 of %L2.")
                                      .arg(diagram->position())
                                      .arg(diagram->eventCount());

@@ -33,8 +33,8 @@ bool isCopyablePart(const QWidget *widget)
     if (isWidgetOf<TablePanel, RailRow>(widget->parentWidget()) || isWidgetOf<CourseList>(widget))
         return false;
     return isWidgetOf<TablePanel, QTableView, QTreeView, ShareList, CutOutcomeList, LevelGridView>(widget) ||
-           isWidgetOf<TimelineView,  RailRow, RailView, FileOpTrack, LayersView,  RetentionBand,
-                      ChaosPlot, CoverageList, PuzzleBoard>(widget);
+           isWidgetOf<TimelineView, RailRow, RailView, FileOpTrack, LayersView, RetentionBand, ChaosPlot, CoverageList,
+                      PuzzleBoard>(widget);
 }
 
 } // namespace

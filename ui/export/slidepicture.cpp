@@ -76,7 +76,8 @@ void SlidePicture::addEvidence(const SavedRun &run, const Slide &slide, const Mo
         std::vector<std::unique_ptr<FigureBlock>> tables;
         for (const ShownTable::Which which :
              ShownTable::askedAbout(slide.prediction ? slide.prediction->of : Counted::Jobs, moment))
-            tables.push_back(makeRunTableBlock(m_look, which, moment, {maxRows, request, momentName, !isNarrow() && !isBesideTrace}));
+            tables.push_back(
+                makeRunTableBlock(m_look, which, moment, {maxRows, request, momentName, !isNarrow() && !isBesideTrace}));
         const QRectF whole = m_free;
         if (isBesideTrace)
             m_free.setLeft(whole.right() - whole.width() * kSlideTablesShare);

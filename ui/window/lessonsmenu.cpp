@@ -106,7 +106,7 @@ void LessonsMenu::retranslate()
                                                      "lesson.json, en.md and ko.md"));
     text(m_close, tr("Close my lessons"), tr("Show only the built-in lessons"));
     text(m_hide, tr("Hide outcomes until predicted"), tr("Require all predictions before showing the outcome table and "
-                                                         "explanation, or running a lesson. A run still shows its rows and its timeline."));
+                                                         "explanation, or running a lesson. A run still shows its rows and its trace."));
     text(m_ownProgram, tr("Test my program…"), tr("Test your own program, written in any language"));
     text(m_handIn, tr("Hand in…"), tr("Save your code and your answers as PDF, HTML or Markdown"));
     text(m_class, tr("Class results…"), tr("Show each learner’s predictions and the most common mistakes from a folder of "

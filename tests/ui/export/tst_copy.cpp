@@ -277,8 +277,8 @@ private Q_SLOTS:
         copiedWords("selected");
         find<QSlider>("rewind")->setValue(int(m_window->view().playback().crashPosition()));
         const QString text = copiedWords("crash").join(u' ');
-        QVERIFY2(text.contains("killed") && !text.contains("duplicate") && !text.contains("twice") && !text.contains("worker 2") &&
-                     text.contains("rewound"),
+        QVERIFY2(text.contains("killed") && !text.contains("duplicate") && !text.contains("twice") &&
+                     !text.contains("worker 2") && text.contains("rewound"),
                  qPrintable(text));
     }
 

@@ -80,7 +80,8 @@ private:
             const QRectF rect = inWindow(view, view.rowRect(row));
             places[QStringLiteral("row %1").arg(row)] = rect;
             places[QStringLiteral("row %1, its text").arg(row)] = {
-                rect.topLeft() + view.traceLayout().row(row).texts.constFirst().rect.topLeft(), QSizeF(1, view.traceLayout().font().size())};
+                rect.topLeft() + view.traceLayout().row(row).texts.constFirst().rect.topLeft(),
+                QSizeF(1, view.traceLayout().font().size())};
         }
         return places;
     }

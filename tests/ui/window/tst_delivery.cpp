@@ -139,7 +139,7 @@ private Q_SLOTS:
         click<QPushButton>("loseMessage");
         QTRY_COMPARE(currentRow(), "client: request-7, lost");
         run();
-        QCOMPARE(headline(), "Not tested: the kill point was not hit.");
+        QCOMPARE(headline(), "Not tested: nothing crashed at the kill point.");
         QCOMPARE(label("whyTitle"), "The fault was not tested");
     }
 

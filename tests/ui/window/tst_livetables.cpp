@@ -120,7 +120,8 @@ private Q_SLOTS:
         QVERIFY(column("jobs", 4).value(1).contains("client 2"));
         QCOMPARE(label("whyTitle"), "A crash between an effect and its record");
         QCOMPARE(label("verdict"), "×2 duplicate");
-        QVERIFY2(headlineDetail().contains("from client 2") && !headlineDetail().contains("client 3"), qPrintable(headlineDetail()));
+        QVERIFY2(headlineDetail().contains("from client 2") && !headlineDetail().contains("client 3"),
+                 qPrintable(headlineDetail()));
         const QList<Event> events = m_window->session().timeline().events();
         const Event kill = *std::ranges::find_if(
             events, [](const Event &one) { return one.kind == EventKind::Killed && one.client == 1; });

@@ -203,8 +203,7 @@ private Q_SLOTS:
         find<SearchOutcomeList>("endings")->setCurrentRow(1);
         const QString text = showntrace::rows(*page()).join(u'\n');
         QVERIFY2(text.contains("queue: request-7, delivery 2, to consumer 2"), qPrintable(text));
-        QVERIFY2(text.contains("consumer 2: ack") && !text.contains("client") && !text.contains("reply"),
-                 qPrintable(text));
+        QVERIFY2(text.contains("consumer 2: ack") && !text.contains("client") && !text.contains("reply"), qPrintable(text));
     }
 
     void runStaysOnItsPage()

@@ -14,7 +14,7 @@ namespace retrylab {
 
 namespace {
 
-constexpr qreal kMinOverviewWidth = 28; ///< In lines of text.
+constexpr qreal kMinOverviewWidth = 28;   ///< In lines of text.
 constexpr qreal kCaptionColumnWidth = 26; ///< Beside thin lanes, in units of the font size.
 constexpr qreal kPrintedPitch = 1.55;
 // A pair that is wider would be printed below 7 pt, and one that is higher would not fit on a page. In pixels.
@@ -79,7 +79,8 @@ qreal TimelineBlock::overviewHeight() const
 qreal TimelineBlock::heightFor(qreal width)
 {
     if (m_overview)
-        m_scene = m_overview(m_sceneFont, {.size = {width, m_trace ? 0 : std::floor(m_wantedHeight)}, .minScale = m_minTextScale});
+        m_scene = m_overview(m_sceneFont,
+                             {.size = {width, m_trace ? 0 : std::floor(m_wantedHeight)}, .minScale = m_minTextScale});
     const qreal above = overviewHeight();
     if (!m_trace)
         return above;
@@ -160,7 +161,8 @@ qreal ComparisonBlock::heightFor(qreal width)
 {
     // A slide is wide and low, so wrapped captions side by side serve it better than two slides.
     const bool hasRoom = width >= sideBySideWidth() || (m_wantedHeight > 0 && width > 2 * m_wantedHeight);
-    if (const qreal height = hasRoom ? place(width, false) : 0; hasRoom && height <= (m_wantedHeight > 0 ? m_wantedHeight : kMaxPairHeight))
+    if (const qreal height = hasRoom ? place(width, false) : 0;
+        hasRoom && height <= (m_wantedHeight > 0 ? m_wantedHeight : kMaxPairHeight))
         return height;
     return place(width, true);
 }

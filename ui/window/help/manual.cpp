@@ -65,7 +65,7 @@ QString shortcutsPage(const QList<const QAction *> &actions)
         QStringLiteral("# ") + ManualText::tr("Keyboard shortcuts"),
         table.join(u'\n'),
         ManualText::tr("Press Alt and the underlined letter to open a menu. Tab moves to the next control."),
-        ManualText::tr("The arrow keys move the kill point, step through the timeline, or move between table cells. Enter opens "
+        ManualText::tr("The arrow keys move the kill point, step through the trace, or move between table cells. Enter opens "
                        "the selected cell."),
         ManualText::tr("In “Edit steps”, the arrow keys select a step, Ctrl and an arrow key move it, and Delete removes it. Tab "
                        "moves to the available steps, and Space adds one."),

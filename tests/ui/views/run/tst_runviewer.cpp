@@ -75,7 +75,8 @@ class TestRunViewer : public QObject, WindowTest
     {
         const TraceReader trace(onPage<TimelineView>());
         for (const int event : storyEvents()) {
-            if (std::ranges::none_of(trace.rows(), [event](const TraceRow &row) { return row.event <= event && event <= row.lastEvent; }))
+            if (std::ranges::none_of(trace.rows(),
+                                     [event](const TraceRow &row) { return row.event <= event && event <= row.lastEvent; }))
                 return QString("a row for event %1").arg(event);
         }
         if (now().verdict() == Verdict::Duplicate && trace.view().trace().firstHighlightedRow() < 0)

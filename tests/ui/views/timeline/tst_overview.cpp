@@ -144,7 +144,8 @@ private Q_SLOTS:
                 const SceneFont &font = canvas.size.height() > 0 ? screenFont : figureFont;
                 const SceneOptions options{.size = canvas.size, .isInteractive = canvas.size.height() > 0};
                 const QString name = QStringLiteral("%1-%2-%3")
-                                         .arg(QString::fromUtf8(QTest::currentDataTag()), language, QString::fromUtf8(canvas.name));
+                                         .arg(QString::fromUtf8(QTest::currentDataTag()), language,
+                                              QString::fromUtf8(canvas.name));
                 const Scene scene = all.overview(font, options);
                 savePicture(scene, font, canvas.size, name);
                 const QString fault = faultOf(scene, font, canvas.size) + missingCell(scene, all) +

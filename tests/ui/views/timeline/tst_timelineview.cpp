@@ -116,7 +116,8 @@ private Q_SLOTS:
             event.changes = changes;
             timeline.append(timeline.folded(event));
             view.eventsAppended();
-            QTRY_COMPARE(TraceReader(&view).currentText(), QString("another program changes the file → %1 jobs, 0 records").arg(i + 1));
+            QTRY_COMPARE(TraceReader(&view).currentText(),
+                         QString("another program changes the file → %1 jobs, 0 records").arg(i + 1));
         }
         QCOMPARE(timeline.events().size(), Timeline::kMostWatched);
         QVERIFY(TraceReader(&view).showsResult());

@@ -64,16 +64,11 @@ private Q_SLOTS:
         runInWindow(duplicate());
         const TraceReader trace = reader();
         const QString headline = label("headlineText");
-        const QList<std::tuple<QString, int, int>> expected{{"client: request-7", 0, 0},
-                                                            {"worker 1: SELECT", 0, 0},
-                                                            {"worker 1: INSERT jobs", 1, 0},
-                                                            {"worker 1: killed", 1, 0},
-                                                            {"client: no reply", 1, 0},
-                                                            {"client: request-7, attempt 2", 1, 0},
-                                                            {"worker 2: SELECT", 1, 0},
-                                                            {"worker 2: INSERT jobs", 2, 0},
-                                                            {"worker 2: INSERT requests", 2, 1},
-                                                            {"worker 2: NEW: job 2", 2, 1}};
+        const QList<std::tuple<QString, int, int>> expected{
+            {"client: request-7", 0, 0},   {"worker 1: SELECT", 0, 0},      {"worker 1: INSERT jobs", 1, 0},
+            {"worker 1: killed", 1, 0},    {"client: no reply", 1, 0},      {"client: request-7, attempt 2", 1, 0},
+            {"worker 2: SELECT", 1, 0},    {"worker 2: INSERT jobs", 2, 0}, {"worker 2: INSERT requests", 2, 1},
+            {"worker 2: NEW: job 2", 2, 1}};
         QAccessibleInterface *spoken = QAccessible::queryAccessibleInterface(&trace.view());
         QCOMPARE(spoken->childCount(), expected.size());
         trace.rewindToStart();
@@ -106,7 +101,8 @@ private Q_SLOTS:
             QCoreApplication::sendPostedEvents();
             QCOMPARE(trace.view().currentItem(), row);
             for (const char *button : {"loseMessage", "doubleMessage", "holdMessage"})
-                QVERIFY2(find<QPushButton>(button)->isVisible() == trace.rows()[row].isMessage(), qPrintable(trace.currentText()));
+                QVERIFY2(find<QPushButton>(button)->isVisible() == trace.rows()[row].isMessage(),
+                         qPrintable(trace.currentText()));
         }
     }
 
@@ -203,7 +199,8 @@ private Q_SLOTS:
             QCOMPARE(trace.captions().contains("killed"), isHarmed);
             QCOMPARE(stepsCaption(), QString("Client %1 · Attempt %2").arg(client).arg(isHarmed ? 2 : 1));
             QCOMPARE(label("headlineText"), "1 of 3 requests: done more than once.");
-            QCOMPARE(headlineDetail(), isHarmed ? "Cause for request-7 from client 2: a crash between an effect and its record." : "");
+            QCOMPARE(headlineDetail(),
+                     isHarmed ? "Cause for request-7 from client 2: a crash between an effect and its record." : "");
             QCOMPARE(label("whyTitle") == "A crash between an effect and its record", isHarmed);
         }
     }
