@@ -111,9 +111,9 @@ Headline headlineOfRunningTraffic(const Moment &now, const TrafficScore &score)
                          : score.kills == 1
                              ? HeadlineText::tr("1 kill so far, and nothing duplicated or lost.")
                              : HeadlineText::tr("%L1 kills so far, and nothing duplicated or lost.").arg(score.kills);
-    const QString detail = joinedSentences(
-        {killCoverageText(now), unsyncedText(now), gaveUpText(now),
-         sentenceWithCount(HeadlineText::tr("Requests that need a retry: %L1."), score.count(RequestState::AwaitingRetry))});
+    const QString detail = joinedSentences({killCoverageText(now), unsyncedText(now), gaveUpText(now),
+                                            sentenceWithCount(HeadlineText::tr("Requests with an unfinished retry: %L1."),
+                                                              score.count(RequestState::AwaitingRetry))});
     return {Headline::Kind::Traffic, text, detail.isEmpty() ? HeadlineText::tr("The traffic is still running.") : detail,
             Judgement(Verdict::Once, Qualifier::Pending)};
 }

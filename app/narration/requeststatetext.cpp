@@ -31,8 +31,8 @@ StateLook lookOfState(RequestState state)
     case RequestState::Uncertain: return {QT_TRANSLATE_NOOP("RequestState", "without a verdict"), u"~", Neutral};
     case RequestState::Deleted: return {QT_TRANSLATE_NOOP("RequestState", "deleted by another program"), u"✕", Neutral};
     case RequestState::Unanswered: return {QT_TRANSLATE_NOOP("RequestState", "done but unanswered"), u"1", Neutral};
-    case RequestState::InProgress: return {QT_TRANSLATE_NOOP("RequestState", "in progress"), u"·", Neutral};
-    case RequestState::AwaitingRetry: return {QT_TRANSLATE_NOOP("RequestState", "needs a retry"), u"?", Neutral};
+    case RequestState::InProgress: return {QT_TRANSLATE_NOOP("RequestState", "attempt under way"), u"·", Neutral};
+    case RequestState::AwaitingRetry: return {QT_TRANSLATE_NOOP("RequestState", "retry not finished"), u"?", Neutral};
     case RequestState::Unsent: return {QT_TRANSLATE_NOOP("RequestState", "still in the outbox"), u"…", Neutral};
     case RequestState::NotDone: return {QT_TRANSLATE_NOOP("RequestState", "not done"), u"○", Neutral};
     case RequestState::GaveUp: return {QT_TRANSLATE_NOOP("RequestState", "gave up with no effect"), u"–", Neutral};

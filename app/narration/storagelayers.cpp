@@ -184,7 +184,9 @@ void addRememberedKeys(StorageLayers &picture, const Moment &state, const Moment
             continue;
         const bool isLost = afterCrash && afterCrash->workers()[number].phase == WorkerStatus::Phase::Dead;
         picture.layers[StorageLayers::Memory].items.append(
-            {LayersText::tr("key %1").arg(inOneLine(worker.remembered.constLast(), 20)),
+            {worker.remembered.size() > 1 ? LayersText::tr("worker %1: %2 keys").arg(number + 1).arg(worker.remembered.size())
+                                          : LayersText::tr("worker %1: key %2")
+                                                .arg(QString::number(number + 1), inOneLine(worker.remembered.constLast(), 20)),
              isLost ? LayerItem::State::Lost : LayerItem::State::Normal, false});
     }
 }

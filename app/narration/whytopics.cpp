@@ -26,13 +26,15 @@ WhyTopic topicOfVerdict(Verdict verdict)
         return {
             TopicText::tr("No effect was duplicated or lost"),
             TopicText::tr("A request may be delivered several times and still take effect exactly once. One run tests only the "
-                          "faults and the interleaving that occurred in it, so try the other kill points and a race too."),
+                          "faults and the interleaving that occurred in it, so try other kill points and interleavings too."),
             u"06-killed-after-commit"_s};
     case Verdict::OnceNoRecord:
-        return {TopicText::tr("Done once, with no record"),
-                TopicText::tr("Without a record, the server cannot detect a retry. A request is then done once only as long "
-                              "as no further attempt is processed."),
-                u"07-effect-only"_s};
+        return {
+            TopicText::tr("Done once, with no record"),
+            TopicText::tr(
+                "Without a durable record, the server cannot reliably detect a retry. A request is then done once only as long "
+                "as no further attempt is processed."),
+            u"07-effect-only"_s};
     case Verdict::Nothing:
         return {TopicText::tr("Not done"),
                 TopicText::tr("A request that leaves no effect and gets no success reply is not done, but it is not lost either: "
@@ -70,9 +72,9 @@ WhyTopic topicOfCause(const Cause &cause)
     case CauseKind::NoDeduplication:
         return {
             TopicText::tr("No deduplication"),
-            TopicText::tr("A client that gets no reply cannot tell whether its request took effect, so it retries. A server that "
-                          "does not look up the request ID before it acts treats every attempt as new work. To make the request "
-                          "idempotent, look up its ID first, and commit the effect and its record in one transaction."),
+            TopicText::tr("A server that does not look up the request ID before it acts treats every attempt as new work, "
+                          "whatever the reason for the retry. To make the request idempotent, look up its ID first, and commit "
+                          "the effect and its record in one transaction."),
             u"07-effect-only"_s};
     case CauseKind::NoRecordStored:
         return {TopicText::tr("Work without a record"),
@@ -249,8 +251,8 @@ WhyTopic topicOfOutcome(const Judgement &judgement)
     case Qualifier::Unanswered:
     case Qualifier::GaveUp:
         return {TopicText::tr("No result for the client"),
-                TopicText::tr("A client that gives up or is rejected has received no success reply, so nothing was promised to "
-                              "it. It cannot tell whether its request took effect, and must find out in another way."),
+                TopicText::tr("A client that gives up or is rejected has no result that it can use, even if a reply arrives "
+                              "later. It cannot tell whether its request took effect, and must find out in another way."),
                 u"20b-backoff-and-jitter"_s};
     case Qualifier::NoFault:
         return {TopicText::tr("No fault was tested"),

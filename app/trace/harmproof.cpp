@@ -63,6 +63,14 @@ public:
             add(m_cause.observed, TimelineText::tr("success is reported"));
         else if (lacksEffect)
             add(m_cause.observed, missingEffectWords(m_cause.effect));
+        // The cause names the last replay. An earlier one made the same false promise.
+        for (const RequestTrace::Attempt &attempt : m_trace.attempts) {
+            if (lacksEffect && m_cause.check >= 0 && m_cause.kind != CauseKind::PayloadNotCompared && attempt.check.foundResult &&
+                attempt.check.at > m_cause.fault && attempt.check.at < m_cause.check && m_cause.fault >= 0) {
+                add(attempt.check.at, TimelineText::tr("so it looks done"));
+                add(attempt.repliedAt, missingEffectWords(m_cause.effect));
+            }
+        }
     }
 
 private:
@@ -79,7 +87,8 @@ private:
         case CauseKind::RecordLostInPowerCut:
         case CauseKind::RecordLostInCache:
             return add(m_cause.fault, m_cause.byRelay ? TimelineText::tr("unsent again") : TimelineText::tr("the key is gone"));
-        case CauseKind::NewRequestId: return add(sendingOfAttempt(), TimelineText::tr("a new ID"));
+        case CauseKind::NewRequestId: // As an alternative, the old ID would have had the same result.
+            return add(m_cause.isAlternative ? -1 : sendingOfAttempt(), TimelineText::tr("a new ID"));
         case CauseKind::CommitLost: return add(m_cause.fault, TimelineText::tr("not durable"));
         case CauseKind::Overwritten: return add(m_cause.fault, TimelineText::tr("replaces the newer value"));
         case CauseKind::MessageIdReused: return add(m_cause.fault, TimelineText::tr("never delivered"));
@@ -112,7 +121,7 @@ private:
             if (m_cause.kind == CauseKind::CrashBeforeRecord || m_cause.kind == CauseKind::FailureBeforeRecord)
                 addUnrecordedEffect(index);
             else if (m_cause.kind == CauseKind::KeyStuck)
-                add(attempt.reservedAt, TimelineText::tr("never completed"));
+                add(attempt.reservedAt, TimelineText::tr("and it stays reserved"));
             else if (m_cause.harm == Verdict::Lost || m_cause.harm == Verdict::Half)
                 add(attempt.recordedAt,
                     attempt.message ? TimelineText::tr("before the email") : TimelineText::tr("before the work is done"));

@@ -3,10 +3,11 @@
 #include "support/i18n/contexts.h"
 
 #include <algorithm>
-#include <iterator>
 #include <span>
 #include <tuple>
 #include <utility>
+
+#include <QStringBuilder>
 
 namespace retrylab {
 
@@ -72,25 +73,26 @@ bool isFinishedAttempt(RowSpan attempt)
 
 void groupRepeatedAttempts(RunTrace &trace, bool isQueue)
 {
-    QList<TraceRow> kept;
-    for (RowSpan rest(trace.rows.constData(), std::size_t(trace.rows.size())); !rest.empty();) {
-        const RowSpan model = leadingAttempt(rest);
+    QList<TraceRow> &rows = trace.rows;
+    for (qsizetype next = 0; next < rows.size();) {
+        const RowSpan model = leadingAttempt({rows.constData() + next, std::size_t(rows.size() - next)});
         const std::size_t length = std::max<std::size_t>(model.size(), 1);
-        std::ranges::copy(rest.first(length), std::back_inserter(kept));
-        rest = rest.subspan(length);
+        next += qsizetype(length);
+        const RowSpan rest(rows.constData() + next, std::size_t(rows.size() - next));
         std::size_t repeats = 0;
         for (; isFinishedAttempt(model); ++repeats) {
-            const RowSpan next = leadingAttempt(rest.subspan(repeats * length));
-            if (!std::ranges::equal(model, next, isSameCourse) || next.front().client != model.front().client ||
-                next.front().attempt != model.front().attempt + int(repeats) + 1 || next.front().request != model.front().request)
+            const RowSpan attempt = leadingAttempt(rest.subspan(repeats * length));
+            if (!std::ranges::equal(model, attempt, isSameCourse) || attempt.front().client != model.front().client ||
+                attempt.front().attempt != model.front().attempt + int(repeats) + 1 ||
+                attempt.front().request != model.front().request)
                 break;
         }
         if (repeats < 2)
             continue;
-        kept << groupRow(model, rest.first(repeats * length), isQueue);
-        rest = rest.subspan(repeats * length);
+        const TraceRow group = groupRow(model, rest.first(repeats * length), isQueue);
+        rows.remove(next, qsizetype(repeats * length) - 1);
+        rows[next++] = group;
     }
-    trace.rows = kept;
 }
 
 void mergeOtherClients(RunTrace &trace)
@@ -99,11 +101,13 @@ void mergeOtherClients(RunTrace &trace)
     const auto content = [](const TraceRow &row) { return std::tie(row.kind, row.lane, row.caption, row.detail, row.change); };
     QList<TraceRow> kept;
     QList<int> clients; // Of the last row.
-    for (const TraceRow &row : std::as_const(trace.rows)) {
+    kept.reserve(trace.rows.size());
+    for (TraceRow &row : trace.rows) {
         if (kept.isEmpty() || !isOthers(row) || content(kept.constLast()) != content(row) || !mayBeShortened(row) ||
             !mayBeShortened(kept.constLast()) || clients.contains(row.client)) {
-            kept << row;
-            clients = {row.client};
+            clients.resize(1);
+            clients.first() = row.client;
+            kept << std::move(row);
             continue;
         }
         clients << row.client;
@@ -111,15 +115,15 @@ void mergeOtherClients(RunTrace &trace)
         kept.last().lastEvent = row.lastEvent;
         kept.last().client = -1;
     }
+    const QString more = TimelineText::tr("%1 more"), moreWorkers = TimelineText::tr("%1 more workers");
     for (TraceRow &row : kept) {
         if (!isOthers(row))
             continue;
         const QString actor = std::exchange(row.actor, {});
         const bool isOfWorkers = row.kind == TraceRow::Kind::Step;
-        const QString several = (isOfWorkers ? TimelineText::tr("%1 more workers") : TimelineText::tr("%1 more")).arg(row.count);
-        row.caption = TimelineText::tr("%1: %2").arg(row.count > 1 ? several : actor, row.caption);
+        row.caption = (row.count > 1 ? (isOfWorkers ? moreWorkers : more).arg(row.count) : actor) % u": " % row.caption;
     }
-    trace.rows = kept;
+    trace.rows = std::move(kept);
 }
 
 } // namespace retrylab

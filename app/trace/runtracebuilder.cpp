@@ -11,9 +11,9 @@
 #include <algorithm>
 #include <tuple>
 
-namespace retrylab {
+#include <QSet>
 
-namespace {
+namespace retrylab {
 
 /// Turns the events of the traced requests into rows.
 class RunTraceBuilder
@@ -25,30 +25,46 @@ public:
           m_isWholeRun(!hasSeveralOperations(now) && (options.request < 0 || !m_requests.isEmpty()))
     {
         addPlannedLanes(options);
+        m_plan = QStringList{QString::number(m_isWholeRun), QString::number(now.hasLostPower())};
+        for (const TraceLane &lane : m_writer.finish().lanes)
+            m_plan << QString::number(lane.owner) << (lane.isShown ? lane.title : QString());
     }
 
-    RunTrace build()
+    /// Whether a new builder for a later moment has the same requests and lanes.
+    bool hasSamePlan(const RunTraceBuilder &other) const
     {
-        QList<HarmProof> proofs;
-        for (const int request : std::as_const(m_requests))
-            proofs += harmProofs(m_events, m_now, request);
-        for (const int event : relevantEvents(proofs)) {
-            m_at = event;
-            add(m_events[event]);
-        }
-        for (const HarmProof &proof : std::as_const(proofs)) {
-            const int row = proof.event < 0 ? rowOfFinalState() : m_rowOfEvent.value(proof.event, -1);
-            if (row >= 0 && m_writer.rows()[row].provenAt < 0)
-                std::tie(m_writer.rows()[row].proof, m_writer.rows()[row].provenAt) = std::tie(proof.words, proof.provenAt);
-        }
-        for (TraceRow &row : m_writer.rows()) { // Without a network, only a busy server keeps a request from arriving at once.
-            if (row.kind == Kind::Request && row.detail.isEmpty() && &row != &m_writer.rows().constLast())
-                row.detail = m_experiment.messages ? TimelineText::tr("sent") : TimelineText::tr("waits for a worker");
+        return &m_events == &other.m_events && m_plan == other.m_plan && m_requests == other.m_requests;
+    }
+
+    /// `now` is the moment that it was made for, or another with the same plan. Returns nothing if the rows that it has
+    /// already written are not the first ones of that moment.
+    std::optional<RunTrace> build(const Moment &now)
+    {
+        m_now = now;
+        const QList<HarmProof> harm = proofs();
+        const QList<int> events = relevantEvents(harm);
+        if (std::ranges::mismatch(m_done, events).in1 != m_done.end())
+            return std::nullopt;
+        for (qsizetype next = std::exchange(m_done, events).size(); next < events.size(); ++next) {
+            m_at = events[next];
+            add(m_events[m_at]);
         }
         RunTrace trace = m_writer.finish();
         trace.requests = m_requests;
+        for (const HarmProof &proof : harm) {
+            const int row = proof.event < 0 ? rowOfFinalState() : m_rowOfEvent.value(proof.event, -1);
+            if (row >= 0 && trace.rows[row].provenAt < 0)
+                std::tie(trace.rows[row].proof, trace.rows[row].provenAt) = std::tie(proof.words, proof.provenAt);
+        }
+        // Without a network, only a busy server keeps a request from arriving at once.
+        const QString unarrived = m_experiment.messages ? TimelineText::tr("sent") : queuedText();
+        for (TraceRow &row : trace.rows) {
+            if (row.kind == Kind::Request && row.detail.isEmpty() && &row != &trace.rows.constLast())
+                row.detail = unarrived;
+        }
         groupRepeatedAttempts(trace, m_experiment.design.isQueue());
         mergeOtherClients(trace);
+        m_now = Moment();
         return trace;
     }
 
@@ -73,6 +89,14 @@ private:
         int callRow = -1; ///< Until its step is done.
         QString nextFileOp = {};
     };
+
+    QList<HarmProof> proofs() const
+    {
+        QList<HarmProof> all;
+        for (const int request : m_requests)
+            all += harmProofs(m_events, m_now, request);
+        return all;
+    }
 
     void addPlannedLanes(const TraceOptions &options)
     {
@@ -188,12 +212,19 @@ private:
         case EventKind::RecordsPurged: addDeletion(event); break;
         case EventKind::ClockMoved:
             addState((event.ms < 0 ? TimelineText::tr("the clock is set back by %1") : TimelineText::tr("the clock jumps by %1"))
-                         .arg(durationText(qAbs(event.ms))));
+                         .arg(durationText(qAbs(event.ms))))
+                .detail = m_experiment.keepSeconds && event.ms > 0
+                              ? TimelineText::tr("expired records stay until the next request")
+                              : QString();
             break;
         case EventKind::FileChanged: showRows(addState(TimelineText::tr("another program changes the file"))); break;
         case EventKind::Failed: addError(event); break;
-        case EventKind::RunStarted:
-        case EventKind::RunEnded: addIntegrityCheck(event); break;
+        case EventKind::RunStarted: addIntegrityCheck(event); break;
+        case EventKind::RunEnded:
+            addIntegrityCheck(event);
+            for (int client = 0; m_experiment.script.followUps.isEmpty() && client < m_experiment.clients; ++client)
+                m_idleClients << client;
+            break;
         // These have no row of their own.
         case EventKind::FileOpReached: m_processes[event.worker].nextFileOp = fileOpLabel(event.ops.value(0)); break;
         case EventKind::WorkFinished: endAttempt(m_processes[event.worker]); break;
@@ -347,7 +378,9 @@ private:
             showEffects(addState(TimelineText::tr("effects of an earlier run")), false);
         if (stored.charges > before.charges)
             showEffects(addState(TimelineText::tr("effects of an earlier run")), true);
-        TraceRow &row = addForClient(Kind::Request, event, captionOf(event));
+        const bool isManual = m_idleClients.remove(event.client);
+        TraceRow &row = addForClient(
+            Kind::Request, event, isManual ? TimelineText::tr("%1 (sent by the user)").arg(captionOf(event)) : captionOf(event));
         row.request = event.request->reference() + u'\n' + event.request->payload;
         setArrow(row, Arrow::Sent);
         if (event.ms > 0)
@@ -357,11 +390,16 @@ private:
         m_queued += event.ms == 0 && !m_experiment.messages ? 1 : 0;
     }
 
+    QString queuedText() const
+    {
+        return m_experiment.design.isQueue() ? TimelineText::tr("waits for a consumer") : TimelineText::tr("waits for a worker");
+    }
+
     void addQueued(const Event &event)
     {
         const bool isSameRow = continuesMessage(keyOf(event, false));
         TraceRow &row = isSameRow ? extendLastRow() : addForClient(Kind::Note, event, captionOf(event));
-        row.detail = TimelineText::tr("waits for a worker");
+        row.detail = queuedText();
         ++m_queued;
     }
 
@@ -588,8 +626,8 @@ private:
             showEffects(row, after.charges != before.charges);
         else if (event.outside && event.outside->rows.forgotten)
             TraceChanges::show(row, m_changes.serviceLane(StepTarget::Cache), TimelineText::tr("cache cleared"), Change::Stored);
-        else if (event.outside && !event.outside->numberOrigins.isEmpty() && m_isWholeRun)
-            TraceChanges::show(row, lane, TimelineText::tr("key cached"), Change::Stored);
+        else if (m_now.usesCache())
+            row.detail = TimelineText::tr("no cached key survives");
     }
 
     // Crashes and other faults
@@ -604,7 +642,7 @@ private:
                    : process.lane < 0 || event.byHand ? TimelineText::tr("while idle")
                                                       : TimelineText::tr("after its last step");
         if (event.op >= 0)
-            return TimelineText::tr("inside %1, before %2").arg(stepCaption(event), process.nextFileOp);
+            return TimelineText::tr("inside %1, before “%2”").arg(stepCaption(event), process.nextFileOp);
         return (process.callRow >= 0 ? TimelineText::tr("during %1") : TimelineText::tr("before %1")).arg(stepCaption(event));
     }
 
@@ -668,14 +706,17 @@ private:
         const bool isExpiry = event.kind == EventKind::RecordsPurged;
         const bool clearsCache = event.outside && event.outside->rows.forgotten;
         const QString time = !isExpiry ? QString()
-                                       : TimelineText::tr("at %1; kept for %2")
+                                       : TimelineText::tr("at %1; retention %2")
                                              .arg(durationText(event.labMs / 1000 * 1000),
                                                   durationText(m_experiment.keepSeconds.value_or(0) * 1000));
         if (event.worker >= 0) {
             addState(TimelineText::tr("the keys in the memory of %1 expire").arg(processName(m_experiment, event))).detail = time;
         } else if (!clearsCache || (event.changes && !event.changes->rows.isEmpty())) {
-            TraceRow &row = addState(isExpiry ? TimelineText::tr("records expire") : TimelineText::tr("the records are deleted"));
-            row.detail = time;
+            TraceRow &row = addState(isExpiry ? TimelineText::tr("records are purged")
+                                              : TimelineText::tr("the records are deleted"));
+            row.detail = isExpiry || m_changes.shown().rows.records > 0 || m_requests.isEmpty()
+                             ? time
+                             : TimelineText::tr("this request had none");
             showRows(row);
         }
         if (clearsCache) {
@@ -719,18 +760,21 @@ private:
 
     const QList<Event> &m_events;
     const TraceIndex &m_index;
-    const Moment &m_now;
-    const Experiment &m_experiment;
+    Moment m_now; ///< Only until build() returns, because a copy makes the next event expensive for the original.
+    Experiment m_experiment;
     QList<int> m_requests;
     bool m_isWholeRun;
     QList<int> m_clients; ///< Those with their own lanes.
 
+    QStringList m_plan; ///< What, besides the events, decides the rows.
+    QList<int> m_done;  ///< The events that have been added.
     TraceWriter m_writer;
     TraceChanges m_changes{m_events, m_index, m_now, m_requests, m_writer};
     int m_database = 0, m_service = 0; ///< Lanes. The service is the one that was called last.
     int m_at = 0;                      ///< The current event.
     QHash<int, int> m_rowOfEvent;
     QHash<int, Process> m_processes;
+    QSet<int> m_idleClients; ///< The run has ended since their last request, so only the user can send another.
     std::optional<std::pair<MessageKey, int>> m_lastSent; ///< With its row.
     int m_queued = 0;                                     ///< Requests that wait for a worker.
     struct LastKill
@@ -741,11 +785,20 @@ private:
     } m_lastKill;
 };
 
-} // namespace
-
 RunTrace buildTrace(const QList<Event> &events, const TraceIndex &index, const Moment &now, const TraceOptions &options)
 {
-    return RunTraceBuilder(events, index, now, options).build();
+    return GrowingTrace().at(events, index, now, options);
+}
+
+RunTrace GrowingTrace::at(const QList<Event> &events, const TraceIndex &index, const Moment &now, const TraceOptions &options)
+{
+    auto fresh = std::make_shared<RunTraceBuilder>(events, index, now, options);
+    std::optional<RunTrace> trace = m_builder && m_builder->hasSamePlan(*fresh) ? m_builder->build(now) : std::nullopt;
+    if (!trace) {
+        m_builder = std::move(fresh);
+        trace = m_builder->build(now);
+    }
+    return trace.value_or(RunTrace());
 }
 
 RunTrace buildTrace(const Recording &run, const TraceOptions &options)

@@ -3,7 +3,11 @@
 #include "trace/runtrace.h"
 #include "trace/traceindex.h"
 
+#include <memory>
+
 namespace retrylab {
+
+class RunTraceBuilder;
 
 struct TraceOptions
 {
@@ -15,6 +19,16 @@ struct TraceOptions
 
 /// The trace up to the moment `now`. `index` has seen at least the same events.
 RunTrace buildTrace(const QList<Event> &events, const TraceIndex &index, const Moment &now, const TraceOptions &options = {});
+/// buildTrace() for a run that grows. It adds only the new rows, unless the lanes or the traced requests have changed.
+class GrowingTrace
+{
+public:
+    RunTrace at(const QList<Event> &events, const TraceIndex &index, const Moment &now, const TraceOptions &options);
+
+private:
+    std::shared_ptr<RunTraceBuilder> m_builder;
+};
+
 /// The trace of all events.
 RunTrace buildTrace(const Recording &run, const TraceOptions &options = {});
 

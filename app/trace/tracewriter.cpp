@@ -68,20 +68,20 @@ void TraceWriter::endAllBars()
         setBar(lane, TraceBar::State::Idle);
 }
 
-RunTrace TraceWriter::finish()
+RunTrace TraceWriter::finish() const
 {
-    const QList<TraceLane> unsorted = m_trace.lanes;
-    std::ranges::sort(m_trace.lanes, {}, laneOrder);
+    RunTrace trace = m_trace;
+    std::ranges::sort(trace.lanes, {}, laneOrder);
     QList<int> moved;
-    for (const TraceLane &lane : unsorted)
-        moved << int(std::ranges::find(m_trace.lanes, laneOrder(lane), laneOrder) - m_trace.lanes.begin());
-    for (TraceRow &row : m_trace.rows) {
+    for (const TraceLane &lane : m_trace.lanes)
+        moved << int(std::ranges::find(trace.lanes, laneOrder(lane), laneOrder) - trace.lanes.begin());
+    for (TraceRow &row : trace.rows) {
         row.lane = moved[row.lane];
         row.target = moved.value(row.target, -1);
         for (TraceBar &bar : row.bars)
             bar.lane = moved[bar.lane];
     }
-    return m_trace;
+    return trace;
 }
 
 } // namespace retrylab

@@ -10,7 +10,7 @@ class TraceWriter
 public:
     /// Keeps room for these lanes. Each stays hidden until lane() asks for it.
     void reserveLanes(const QList<TraceLane> &lanes);
-    /// Adds the lane if it is new. The index is valid until finish().
+    /// Adds the lane if it is new. finish() gives it another index.
     int lane(const TraceLane &wanted);
     /// The first lane of this kind and owner that has no bar.
     int freeLane(TraceLane wanted);
@@ -24,8 +24,8 @@ public:
     void setBar(int lane, TraceBar::State state);
     void endAllBars();
 
-    /// Sorts the lanes: each client with its workers, the relays, the database and the services.
-    RunTrace finish();
+    /// The trace so far, with its lanes sorted: each client with its workers, the relays, the database and the services.
+    RunTrace finish() const;
 
 private:
     RunTrace m_trace;

@@ -4861,10 +4861,6 @@ email</source>
         <translation>지금까지 피해가 생긴 실행은 %1회입니다.</translation>
     </message>
     <message>
-        <source>Requests that need a retry: %L1.</source>
-        <translation>재시도가 필요한 요청이 %L1건 있습니다.</translation>
-    </message>
-    <message>
         <source>Not tested: nothing crashed at the kill point.</source>
         <translation>테스트하지 못함: 종료 지점에서 장애가 없었습니다.</translation>
     </message>
@@ -4875,6 +4871,10 @@ email</source>
     <message>
         <source>Another injected fault, or the design itself, can do this harm without a kill.</source>
         <translation>설정에 있는 다른 장애나 설계의 결함 때문에 강제 종료 없이도 이 피해가 생길 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Requests with an unfinished retry: %L1.</source>
+        <translation>재시도가 끝나지 않은 요청이 %L1건 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -9070,10 +9070,6 @@ email</source>
         <translation>강제 종료에도 한 번 처리</translation>
     </message>
     <message>
-        <source>in progress</source>
-        <translation>처리 중</translation>
-    </message>
-    <message>
         <source>still in the outbox</source>
         <translation>아웃박스에 남음</translation>
     </message>
@@ -9151,8 +9147,12 @@ email</source>
         <translation>다른 프로그램이 삭제</translation>
     </message>
     <message>
-        <source>needs a retry</source>
-        <translation>재시도 필요</translation>
+        <source>attempt under way</source>
+        <translation>시도 진행 중</translation>
+    </message>
+    <message>
+        <source>retry not finished</source>
+        <translation>재시도 미완료</translation>
     </message>
 </context>
 <context>
@@ -10419,10 +10419,6 @@ email</source>
         <translation>저널 (이전 페이지)</translation>
     </message>
     <message>
-        <source>key %1</source>
-        <translation>키 %1</translation>
-    </message>
-    <message>
         <source>directory</source>
         <translation>디렉터리</translation>
     </message>
@@ -10561,6 +10557,14 @@ email</source>
     <message>
         <source>The page cache survived, but the commit was incomplete, so SQLite discarded its rows.</source>
         <translation>페이지 캐시는 남았지만 커밋이 끝나지 않았으므로 SQLite가 그 행을 버렸습니다.</translation>
+    </message>
+    <message>
+        <source>worker %1: %2 keys</source>
+        <translation>worker %1: 키 %2개</translation>
+    </message>
+    <message>
+        <source>worker %1: key %2</source>
+        <translation>worker %1: 키 %2</translation>
     </message>
 </context>
 <context>
@@ -11328,10 +11332,6 @@ email</source>
         <translation>서비스 비정상 종료</translation>
     </message>
     <message>
-        <source>inside %1, before %2</source>
-        <translation>%1 도중, %2 직전</translation>
-    </message>
-    <message>
         <source>during %1</source>
         <translation>%1 도중</translation>
     </message>
@@ -11356,16 +11356,8 @@ email</source>
         <translation>커밋 유실</translation>
     </message>
     <message>
-        <source>at %1; kept for %2</source>
-        <translation>%1 시점, %2 보관</translation>
-    </message>
-    <message>
         <source>the keys in the memory of %1 expire</source>
         <translation>%1 메모리의 키 만료</translation>
-    </message>
-    <message>
-        <source>records expire</source>
-        <translation>완료 기록 만료</translation>
     </message>
     <message>
         <source>the records are deleted</source>
@@ -11518,6 +11510,42 @@ email</source>
     <message>
         <source>no value from this request</source>
         <translation>이 요청이 쓴 값 아님</translation>
+    </message>
+    <message>
+        <source>and it stays reserved</source>
+        <translation>예약된 채로 남음</translation>
+    </message>
+    <message>
+        <source>expired records stay until the next request</source>
+        <translation>만료된 기록은 다음 요청까지 남음</translation>
+    </message>
+    <message>
+        <source>%1 (sent by the user)</source>
+        <translation>%1 (사용자가 보냄)</translation>
+    </message>
+    <message>
+        <source>waits for a consumer</source>
+        <translation>소비자 대기</translation>
+    </message>
+    <message>
+        <source>no cached key survives</source>
+        <translation>캐시의 키는 모두 사라짐</translation>
+    </message>
+    <message>
+        <source>inside %1, before “%2”</source>
+        <translation>%1 도중, ‘%2’ 직전</translation>
+    </message>
+    <message>
+        <source>at %1; retention %2</source>
+        <translation>%1 시점, 보관 기간 %2</translation>
+    </message>
+    <message>
+        <source>records are purged</source>
+        <translation>만료된 기록 삭제</translation>
+    </message>
+    <message>
+        <source>this request had none</source>
+        <translation>이 요청의 기록은 없었음</translation>
     </message>
 </context>
 <context>
@@ -12375,10 +12403,6 @@ email</source>
         <translation>큐를 쓰는 설계에서는 큐가 클라이언트, 소비자가 worker, ack가 응답, 재전달이 재시도에 해당합니다.</translation>
     </message>
     <message>
-        <source>A request may be delivered several times and still take effect exactly once. One run tests only the faults and the interleaving that occurred in it, so try the other kill points and a race too.</source>
-        <translation>요청이 여러 번 전달되더라도 효과는 정확히 한 번만 일어날 수 있습니다. 실행 한 번으로는 그 실행에서 일어난 장애와 실행 순서만 테스트하므로, 다른 종료 지점과 경쟁도 테스트해 보세요.</translation>
-    </message>
-    <message>
         <source>Done once, with no record</source>
         <translation>한 번 처리, 완료 기록 없음</translation>
     </message>
@@ -12421,10 +12445,6 @@ email</source>
     <message>
         <source>No deduplication</source>
         <translation>중복 제거 없음</translation>
-    </message>
-    <message>
-        <source>A client that gets no reply cannot tell whether its request took effect, so it retries. A server that does not look up the request ID before it acts treats every attempt as new work. To make the request idempotent, look up its ID first, and commit the effect and its record in one transaction.</source>
-        <translation>응답을 받지 못한 클라이언트는 요청이 반영되었는지 알 수 없으므로 재시도합니다. 처리하기 전에 요청 번호를 조회하지 않는 서버는 모든 시도를 새 요청으로 취급합니다. 요청을 멱등하게 만들려면 요청 번호를 먼저 조회하고, 효과와 완료 기록을 한 트랜잭션으로 커밋하세요.</translation>
     </message>
     <message>
         <source>Work without a record</source>
@@ -12639,10 +12659,6 @@ email</source>
         <translation>결과를 받지 못한 클라이언트</translation>
     </message>
     <message>
-        <source>A client that gives up or is rejected has received no success reply, so nothing was promised to it. It cannot tell whether its request took effect, and must find out in another way.</source>
-        <translation>포기했거나 거절당한 클라이언트는 성공 응답을 받지 않았으므로 약속받은 것도 없습니다. 요청이 반영되었는지 알 수 없어 다른 방법으로 확인해야 합니다.</translation>
-    </message>
-    <message>
         <source>No fault was tested</source>
         <translation>테스트한 장애 없음</translation>
     </message>
@@ -12651,16 +12667,28 @@ email</source>
         <translation>비정상 종료도 재시도도 경쟁도 없으면 안전하지 않은 설계도 일을 한 번만 처리합니다. 종료 지점을 고르고 다시 실행하세요.</translation>
     </message>
     <message>
-        <source>Without a record, the server cannot detect a retry. A request is then done once only as long as no further attempt is processed.</source>
-        <translation>완료 기록이 없으면 서버는 재시도를 식별할 수 없습니다. 시도가 더 처리되지 않는 동안에만 요청이 한 번 처리된 상태로 남습니다.</translation>
-    </message>
-    <message>
         <source>A lookup can find only the requests that left a record. Work that was committed without one, for example by an older version of the server, looks as if it had never been done. Every version that handles requests must store the record together with the effect.</source>
         <translation>조회로는 완료 기록을 남긴 요청만 찾을 수 있습니다. 이전 버전의 서버가 처리한 경우처럼 기록 없이 커밋된 작업은 처리한 적이 없는 것처럼 보입니다. 요청을 처리하는 모든 버전이 효과와 함께 완료 기록을 저장해야 합니다.</translation>
     </message>
     <message>
         <source>A run tests a fault only if that fault hits an attempt that is doing the work. An attempt passes the kill point unharmed if it is not targeted: retries usually are not, and with a percentage, chance decides. One that finds its record, or fails earlier, may skip the work or the kill point.</source>
         <translation>장애는 실제로 일을 처리하는 시도에서 일어나야 테스트됩니다. 대상이 아닌 시도는 종료 지점을 그대로 지나갑니다. 재시도는 보통 대상이 아니고, 비율을 지정하면 대상이 무작위로 정해집니다. 완료 기록을 찾았거나 그 전에 실패한 시도는 처리나 종료 지점을 건너뛸 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>A request may be delivered several times and still take effect exactly once. One run tests only the faults and the interleaving that occurred in it, so try other kill points and interleavings too.</source>
+        <translation>요청이 여러 번 전달되더라도 효과는 정확히 한 번만 일어날 수 있습니다. 실행 한 번으로는 그 실행에서 일어난 장애와 실행 순서만 테스트하므로, 다른 종료 지점과 실행 순서도 테스트해 보세요.</translation>
+    </message>
+    <message>
+        <source>Without a durable record, the server cannot reliably detect a retry. A request is then done once only as long as no further attempt is processed.</source>
+        <translation>지속되는 완료 기록이 없으면 서버는 재시도를 확실히 식별할 수 없습니다. 시도가 더 처리되지 않는 동안에만 요청이 한 번 처리된 상태로 남습니다.</translation>
+    </message>
+    <message>
+        <source>A client that gives up or is rejected has no result that it can use, even if a reply arrives later. It cannot tell whether its request took effect, and must find out in another way.</source>
+        <translation>포기했거나 거절당한 클라이언트에는 나중에 응답이 도착하더라도 쓸 수 있는 결과가 없습니다. 요청이 반영되었는지 알 수 없어 다른 방법으로 확인해야 합니다.</translation>
+    </message>
+    <message>
+        <source>A server that does not look up the request ID before it acts treats every attempt as new work, whatever the reason for the retry. To make the request idempotent, look up its ID first, and commit the effect and its record in one transaction.</source>
+        <translation>처리하기 전에 요청 번호를 조회하지 않는 서버는 재시도의 이유와 상관없이 모든 시도를 새 작업으로 처리합니다. 요청을 멱등하게 만들려면 요청 번호를 먼저 조회하고, 효과와 완료 기록을 한 트랜잭션으로 커밋하세요.</translation>
     </message>
 </context>
 <context>

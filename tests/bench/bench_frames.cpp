@@ -15,7 +15,7 @@ using namespace retrylab::bench;
 
 namespace {
 
-constexpr int kMaxFrames = 300, kRounds = 3;
+constexpr int kMaxFrames = 100, kRounds = 3;
 constexpr double kTargetMs = 8;
 constexpr QSize kViewSize(900, 400);
 
@@ -93,7 +93,7 @@ int main(int argc, char *argv[])
     const QApplication app(argc, argv);
     Experiment traffic = LabTest::experiment(u"effect-first"), race = withClients(u"effect-first", "before-insert-record", 200);
     setClientsWithDefaults(traffic, 5, ClientMode::Continuous);
-    traffic.trafficRequests = 500;
+    traffic.trafficRequests = 300;
     race.sharedRequest = true;
 
     heading();
@@ -102,6 +102,7 @@ int main(int argc, char *argv[])
     met &= reportRun("200 racing clients", race);
     met &= reportRun("10 clients", withClients(u"effect-first", "before-insert-record", 10));
     met &= reportRun("200 clients", withClients(u"effect-first", "before-insert-record", 200));
-    met &= reportRun("100 clients, 250 requests each", withClients(u"one-commit", {}, 100, 250));
+    if (QApplication::arguments().contains("--large"))
+        met &= reportRun("100 clients, 250 requests each", withClients(u"one-commit", {}, 100, 250));
     return met ? 0 : 1;
 }

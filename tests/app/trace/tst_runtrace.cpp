@@ -96,6 +96,12 @@ class TestRunTrace : public QObject
         for (int request = 0; request < history.end().assessment().requestCount(); ++request) {
             const RunTrace trace = buildTrace(run, {.request = request});
             TraceOracle::Faults faults = TraceOracle::faultsOf(history, trace, request);
+            GrowingTrace growing;
+            for (int position = 1; request == 0 && position <= run.events.size(); position += 1 + position / 20) {
+                const Moment now = history.at(position);
+                if (growing.at(run.events, index, now, {}).text() != buildTrace(run.events, index, now).text())
+                    faults.insert("a growing trace equals a new one", QString::number(position));
+            }
             for (int prefixes = request < 3 ? 6 : 1; prefixes > 0; --prefixes) {
                 const int position = random.bounded(1, int(run.events.size()));
                 if (request < history.at(position).assessment().requestCount())
@@ -259,6 +265,30 @@ private Q_SLOTS:
         const QList<TraceRow> groups = rowsOf(trace, Kind::Group);
         QVERIFY2(groups.size() == 1 && trace.rows.size() <= 18, qPrintable(trace.text()));
         QCOMPARE(groups[0].caption, "attempts 3 to 12: IN_PROGRESS");
+    }
+
+    void aNewIdIsHighlightedOnlyIfTheOldOneWouldHaveHelped()
+    {
+        for (const auto &[design, isCause] : {std::pair(u"one-commit", true), {u"effect-only", false}}) {
+            Experiment experiment = LabTest::experiment(design, "before-reply");
+            experiment.policy.retryAs = RetryAs::NewNumber;
+            QCOMPARE(traceOf(experiment).text().contains("a new ID"), isCause);
+        }
+    }
+
+    void everyFalseReplayIsHighlighted()
+    {
+        LabTest lab;
+        const Experiment experiment = LabTest::experiment(u"mail-after-commit", "before-send-mail");
+        Run run(experiment, lab.file(), lab.pool());
+        run.start();
+        LabTest::settle(run);
+        run.askAgain(experiment.request);
+        LabTest::settle(run);
+        const QString text = buildTrace({experiment, {}, run.timeline().events()}).text();
+        QCOMPARE(text.count("REPLAY: job 1, but the email is missing"), 2);
+        QCOMPARE(text.count("(sent by the user)"), 1);
+        QVERIFY(text.contains("attempt 3 (sent by the user)"));
     }
 
     void theOtherClientsOfARaceShareALane()

@@ -8,6 +8,10 @@
 
 namespace retrylab {
 
+namespace {
+constexpr int kMaxFollowedClients = 20;
+}
+
 /// Opening a file is a run without clients. It has rows only if something happens to that file.
 bool RunPicture::isBeforeFirstRun() const
 {
@@ -26,7 +30,9 @@ bool RunPicture::hasTrace() const
     const Experiment &experiment = model->experiment();
     const bool isSelected = selectedRequest >= 0 && selectedRequest < model->requests().rows().size();
     const bool showsHistogram = traffic.showsHistogram == true && hasTrafficPicture(experiment);
-    return isSelected || (hasFewRequests(experiment) && !showsHistogram);
+    const bool isRushing = followsRun && !hidesLaterRows && experiment.clients > kMaxFollowedClients && !model->hasEnded() &&
+                           position >= model->eventCount();
+    return isSelected || (hasFewRequests(experiment) && !showsHistogram && !isRushing);
 }
 
 bool RunPicture::hasOverview() const

@@ -13,12 +13,14 @@ struct RunPicture
     const TimelineModel *model = nullptr;
     qsizetype position = RunTrace::end;
     bool hidesLaterRows = false; ///< Otherwise the rows after `position` are there to be selected.
+    bool followsRun = false;     ///< The window shows each event as it comes.
     int selectedRequest = -1;    ///< By its number in the assessment.
     int expectedRequest = -1;    ///< The default of a presented run, whose trace must not change between clicks.
     TrafficOptions traffic = {};
     TraceOptions traceOptions = {};
 
-    /// False before the first run, and for traffic until a request is selected.
+    /// False before the first run, and for traffic until a request is selected. A large race is like traffic while it is
+    /// followed, because its rows would pass too quickly to read.
     bool hasTrace() const;
     bool hasOverview() const;
     /// The selected request, or the default one. -1 before the first is sent.

@@ -78,10 +78,6 @@ public:
     qreal width(const QString &text, Tone tone = Tone::Plain) const;
     /// The width of a box around the text.
     qreal boxWidth(const QString &text, Tone tone = Tone::Plain) const { return width(text, tone) + m_em * 0.7; }
-    QString elided(const QString &text, qreal width, Qt::TextElideMode mode = Qt::ElideMiddle) const
-    {
-        return m_regularMetrics.elidedText(text, mode, width);
-    }
     /// Breaks the text at spaces.
     QStringList wrapped(const QString &text, qreal maxWidth) const;
     /// A Text shape that starts at `left` and is centred vertically on `y`.

@@ -17,7 +17,8 @@ constexpr int kFastRefreshMs = 100, kFastBatch = 40; ///< For runs that deliver 
 } // namespace
 
 TimelineView::TimelineView(QWidget *parent)
-    : QFrame(parent), m_picture{.model = &m_model, .position = 0}, m_overview(new OverviewView(m_picture)), m_trace(new TraceView)
+    : QFrame(parent), m_picture{.model = &m_model, .position = 0, .followsRun = true}, m_overview(new OverviewView(m_picture)),
+      m_trace(new TraceView)
 {
     setFrameShape(QFrame::StyledPanel);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
@@ -84,7 +85,7 @@ void TimelineView::setPosition(qsizetype count)
     count = std::clamp<qsizetype>(count, 0, m_eventCount);
     if (std::exchange(m_picture.position, count) == count)
         return;
-    if (m_isStale || m_picture.hidesLaterRows)
+    if (m_isStale || m_picture.hidesLaterRows || (!m_given && m_picture.hasTrace() == m_trace->isHidden()))
         return invalidate();
     m_trace->setPosition(count);
     m_overview->refresh();

@@ -23,7 +23,9 @@ TraceFont::TraceFont(const QFont &font)
 
 qreal TraceFont::width(const QString &text, Style style) const
 {
-    constexpr qsizetype maxCached = 4000;
+    constexpr qsizetype maxCached = 20'000;
+    if (text.isEmpty())
+        return 0;
     Face &own = face(style);
     if (const auto cached = own.widths.constFind(text); cached != own.widths.constEnd())
         return *cached;

@@ -28,6 +28,13 @@ qreal laneWidth(const TraceLane &lane, const TraceFont &font)
     return std::max(title, font.width(usual, TraceStyle::Bold) + font.size() * (kChangePadding + 0.4));
 }
 
+TraceStyle captionStyle(const TraceRow &row)
+{
+    using Kind = TraceRow::Kind;
+    const bool isBold = row.isMessage() || row.kind == Kind::Kill || row.kind == Kind::PowerCut || row.kind == Kind::Group;
+    return isBold ? TraceStyle::Bold : row.kind == Kind::Step ? TraceStyle::Code : TraceStyle::Regular;
+}
+
 /// Fills lines with texts, from left to right.
 class TextFlow
 {
@@ -102,13 +109,15 @@ TraceLayout::TraceLayout(RunTrace trace, TraceFont font, qreal width, qreal pitc
       m_isThin(width < wideWidth(m_trace.lanes, m_font)), m_rowTops{0}
 {
     m_namesActors = m_isThin && std::ranges::count_if(m_trace.lanes, std::not_fn(&TraceLane::storesData)) > 2;
+    m_actorWidth = m_font.width(TimelineText::tr("worker %1").arg(8));
     placeLanes();
     placeHeader();
     const bool hasSameLanes = expected.lanes.size() == m_trace.lanes.size();
     for (int index = 0; index < m_trace.rows.size(); ++index) {
         const int later = hasSameLanes && index < expected.rows.size() ? layOutRow(expected.rows[index]).lines : 1;
         m_rowTops << m_rowTops.constLast() + m_rowHeight +
-                         std::ceil((std::max(row(index).lines, later) - 1) * m_font.size() * kTraceLine);
+                         std::ceil((std::max(isShort(m_trace.rows.at(index)) ? 1 : row(index).lines, later) - 1) * m_font.size() *
+                                   kTraceLine);
     }
 }
 
@@ -131,6 +140,8 @@ void TraceLayout::placeLanes()
     const QList<TraceLane> &lanes = m_trace.lanes;
     const qreal unit = m_font.size();
     m_laneX.resize(lanes.size());
+    for (const TraceLane &lane : lanes)
+        m_laneWidths << laneWidth(lane, m_font);
     if (m_isThin) {
         const qreal pitch = std::min(kThinLanePitch * unit, m_width * 0.4 / qreal(std::max<qsizetype>(1, lanes.size())));
         for (int lane = 0; lane < lanes.size(); ++lane)
@@ -143,12 +154,12 @@ void TraceLayout::placeLanes()
     const qreal spread = std::clamp(spare / qreal(std::max<qsizetype>(1, actors)), 0.0, kMaxLaneSpread * unit);
     qreal left = 0.2 * unit, right = m_width;
     for (int lane = 0; lane < actors; ++lane) {
-        m_laneX[lane] = left + laneWidth(lanes[lane], m_font) / 2;
-        left += laneWidth(lanes[lane], m_font) + spread;
+        m_laneX[lane] = left + m_laneWidths[lane] / 2;
+        left += m_laneWidths[lane] + spread;
     }
     for (qsizetype lane = lanes.size() - 1; lane >= actors; --lane) {
-        m_laneX[lane] = right - laneWidth(lanes[lane], m_font) / 2;
-        right -= laneWidth(lanes[lane], m_font);
+        m_laneX[lane] = right - m_laneWidths[lane] / 2;
+        right -= m_laneWidths[lane];
     }
 }
 
@@ -191,25 +202,32 @@ QRectF TraceLayout::changeBox(const TraceRow &row) const
     const qreal needed = m_font.width(row.change,
                                       row.changeKind == TraceRow::Change::Harmful ? TraceStyle::Bold : TraceStyle::Regular) +
                          kChangePadding * unit;
-    const qreal usual = m_isThin ? 0 : laneWidth(m_trace.lanes[row.target], m_font) - 0.4 * unit;
+    const qreal usual = m_isThin ? 0 : m_laneWidths[row.target] - 0.4 * unit;
     const qreal right = m_isThin ? m_width - 0.2 * unit : m_laneX[row.target] + usual / 2, width = std::max(needed, usual);
     return {right - width, (m_rowHeight - height) / 2, width, height};
 }
 
 QList<TraceLayout::Text> TraceLayout::textsOf(const TraceRow &row) const
 {
-    using Kind = TraceRow::Kind;
-    const bool isBold = row.isMessage() || row.kind == Kind::Kill || row.kind == Kind::PowerCut || row.kind == Kind::Group;
     QList<Text> texts{{m_namesActors ? row.actor : QString()},
                       {row.line > 0 ? TimelineText::tr("line %1").arg(row.line) : QString()},
-                      {row.caption, Text::Role::Caption,
-                       isBold                   ? TraceStyle::Bold
-                       : row.kind == Kind::Step ? TraceStyle::Code
-                                                : TraceStyle::Regular},
+                      {row.caption, Text::Role::Caption, captionStyle(row)},
                       {row.detail, Text::Role::Detail},
                       {row.proof, Text::Role::Proof}};
     texts.removeIf([](const Text &text) { return text.text.isEmpty(); });
     return texts;
+}
+
+/// A quick test for the many rows that plainly need one line.
+bool TraceLayout::isShort(const TraceRow &row) const
+{
+    if (row.line > 0 || (row.change.isEmpty() && m_trace.lanes[std::max(row.lane, row.target)].storesData()))
+        return false;
+    const qreal unit = m_font.size();
+    const qreal actor = m_namesActors && !row.actor.isEmpty() ? std::max(m_font.width(row.actor), m_actorWidth) : 0;
+    const qreal texts = m_font.width(row.caption, captionStyle(row)) + m_font.width(row.detail) + m_font.width(row.proof);
+    return captionX(row) + actor + texts + (3 * kTraceTextGap + 0.4) * unit <=
+           (row.change.isEmpty() ? m_width : changeBox(row).left());
 }
 
 TraceLayout::Row TraceLayout::layOutRow(const TraceRow &row) const
@@ -235,7 +253,7 @@ TraceLayout::Row TraceLayout::layOutRow(const TraceRow &row) const
     for (const Text &text : texts) {
         flow.add(text);
         if (m_namesActors && &text == &texts.constFirst() && !row.actor.isEmpty()) // The captions then start in one column.
-            flow.advanceTo(left + m_font.width(TimelineText::tr("worker %1").arg(8)) + kTraceTextGap * unit);
+            flow.advanceTo(left + m_actorWidth + kTraceTextGap * unit);
     }
     if (isCrowded && !result.change.isNull()) { // The box goes below the text.
         if (flow.end().x() > result.change.left())

@@ -65,6 +65,7 @@ private:
     qreal captionX(const TraceRow &row) const;
     QRectF changeBox(const TraceRow &row) const;
     QList<Text> textsOf(const TraceRow &row) const;
+    bool isShort(const TraceRow &row) const;
     Row layOutRow(const TraceRow &row) const;
 
     RunTrace m_trace;
@@ -72,7 +73,8 @@ private:
     qreal m_width, m_rowHeight;
     bool m_isThin;
     bool m_namesActors = false; ///< Thin lanes cannot tell several clients or processes apart.
-    QList<qreal> m_laneX;
+    qreal m_actorWidth = 0;
+    QList<qreal> m_laneX, m_laneWidths;
     QList<Text> m_header;
     qreal m_headerHeight = 0;
     QList<qreal> m_rowTops;

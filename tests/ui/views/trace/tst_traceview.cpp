@@ -132,6 +132,25 @@ private Q_SLOTS:
         }
     }
 
+    void aLargeRaceShowsItsTraceOnRequestAndAtTheEnd()
+    {
+        Experiment experiment = LabTest::experiment(u"one-commit");
+        experiment.clients = 21;
+        experiment.sharedRequest = true;
+        const Timeline whole = LabTest().run(experiment), half = whole.until(whole.events().size() / 2);
+        TimelineView view;
+        showSmall(view, half);
+        QVERIFY(view.overview().isVisible() && !view.traceView().isVisible());
+        view.setPosition(half.events().size() - 1);
+        QVERIFY(view.traceView().isVisible());
+        view.setPosition(half.events().size());
+        QVERIFY(!view.traceView().isVisible());
+        QTest::keyClick(&view.overview(), Qt::Key_Return);
+        QVERIFY(view.traceView().isVisible());
+        view.setTimeline(&whole);
+        QVERIFY(view.traceView().isVisible() && !view.overview().isVisible());
+    }
+
     void aFinishedRunOpensAtItsFirstHighlightedRow()
     {
         const Timeline run = LabTest().run(duplicate());

@@ -154,7 +154,8 @@ int PlaybackModel::activeWorker(const Moment &now) const
         if (isSelected && (serving < 0 || workers[i].tryNo > workers[serving].tryNo))
             serving = i;
     }
-    return serving >= 0 ? serving : last ? last->worker : -1;
+    const bool followsKill = last && now.kill() && (last->kind == EventKind::FilesSeen || last->kind == EventKind::FileRead);
+    return serving >= 0 ? serving : followsKill ? now.kill()->worker : last ? last->worker : -1;
 }
 
 void PlaybackModel::selectClient(int client)

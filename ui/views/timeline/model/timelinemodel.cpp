@@ -25,7 +25,7 @@ void TimelineModel::update()
 
 RunTrace TimelineModel::trace(const Moment &now, const TraceOptions &options) const
 {
-    return buildTrace(m_timeline->events(), m_index, now, options);
+    return m_trace.at(m_timeline->events(), m_index, now, options);
 }
 
 } // namespace retrylab

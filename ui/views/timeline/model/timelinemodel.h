@@ -38,6 +38,7 @@ private:
     Moment m_moment;
     RequestLog m_requests;
     TraceIndex m_index;
+    mutable GrowingTrace m_trace;
     WorkerSlots m_slots;
 };
 

@@ -164,7 +164,7 @@ void PageCheck::checkScore()
     if (m_page.cells.size() == score["requests"]) // Otherwise they are merged.
         checkCells();
     const auto countedTwice = int(m_page.cells.count("×∅"));
-    const int pending = score["in progress"] + score["needs a retry"] + score["at risk"];
+    const int pending = score["attempt under way"] + score["retry not finished"] + score["at risk"];
     expect(Rule::Score,
            score["done once"] + score["duplicated"] + score["lost"] + score["other"] + pending - countedTwice ==
                score["requests"],
