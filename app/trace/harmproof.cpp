@@ -54,10 +54,12 @@ public:
     void addLoss(const Evidence &evidence)
     {
         addFault();
+        if (m_cause.kind == CauseKind::Overwritten) // Its own attempts were right at the time.
+            return;
         const bool lacksEffect = !missingEffects(evidence).isEmpty();
         if (m_cause.kind == CauseKind::PayloadNotCompared)
             add(m_cause.check, TimelineText::tr("for a different payload"));
-        else if (lacksEffect)
+        else if (lacksEffect && m_cause.check > m_cause.fault)
             add(m_cause.check, TimelineText::tr("so it looks done"));
         if (m_cause.observed < m_cause.fault)
             add(m_cause.observed, TimelineText::tr("success is reported"));

@@ -15,6 +15,10 @@
 
 namespace retrylab {
 
+namespace {
+constexpr qint64 kRoundedBelowSeconds = 60; ///< With a shorter retention period, a second more or less is noticeable.
+}
+
 /// Turns the events of the traced requests into rows.
 class RunTraceBuilder
 {
@@ -118,7 +122,8 @@ private:
         const bool hasOtherRows = !m_isWholeRun || (!m_requests.isEmpty() && m_now.interfered()) ||
                                   (!m_requests.isEmpty() && m_now.start() && m_now.start()->changes &&
                                    m_now.start()->changes->rows.counts != m_changes.storedAt(firstEvent() + 1).rows);
-        m_database = m_changes.addDatabaseLane(hasOtherRows                 ? TimelineText::tr("this request’s rows")
+        m_database = m_changes.addDatabaseLane(hasOtherRows ? (m_requests.size() > 1 ? TimelineText::tr("these requests’ rows")
+                                                                                     : TimelineText::tr("this request’s rows"))
                                                : options.fileName.isEmpty() ? TimelineText::tr("database")
                                                                             : options.fileName);
         m_service = m_database;
@@ -213,7 +218,7 @@ private:
         case EventKind::ClockMoved:
             addState((event.ms < 0 ? TimelineText::tr("the clock is set back by %1") : TimelineText::tr("the clock jumps by %1"))
                          .arg(durationText(qAbs(event.ms))))
-                .detail = m_experiment.keepSeconds && event.ms > 0
+                .detail = m_experiment.keepSeconds && event.ms > 0 && m_changes.shown().rows.records > 0
                               ? TimelineText::tr("expired records stay until the next request")
                               : QString();
             break;
@@ -675,10 +680,24 @@ private:
             m_changes.showRollback(row);
     }
 
+    /// For a request that is not traced.
+    QString nameOfOther(int request) const
+    {
+        constexpr qsizetype maxLength = 24;
+        const RequestAssessment &other = m_now.assessment().requests()[request];
+        const QString rid = inOneLine(other.request.rid, maxLength);
+        return m_experiment.namesClients() && !m_experiment.sharedRequest
+                   ? TimelineText::tr("%1 from %2").arg(rid, clientName(m_experiment, other.client))
+                   : rid;
+    }
+
     void addPowerCut(const Event &event)
     {
         TraceRow &row = append(Kind::PowerCut, m_database, {}, TimelineText::tr("power cut (simulated)"));
-        row.detail = joinedDetails(placeOfCrash(event), m_queued > 0 ? TimelineText::tr("waiting requests are lost") : QString());
+        const int hit = event.client < 0 ? -1 : m_now.assessment().indexOfWorker(event.worker);
+        const QString place = hit < 0 || m_requests.contains(hit) ? placeOfCrash(event)
+                                                                  : TimelineText::tr("during %1").arg(nameOfOther(hit));
+        row.detail = joinedDetails(place, m_queued > 0 ? TimelineText::tr("waiting requests are lost") : QString());
         m_writer.endAllBars();
         m_processes.clear();
         m_queued = 0;
@@ -705,10 +724,12 @@ private:
     {
         const bool isExpiry = event.kind == EventKind::RecordsPurged;
         const bool clearsCache = event.outside && event.outside->rows.forgotten;
-        const QString time = !isExpiry ? QString()
-                                       : TimelineText::tr("at %1; retention %2")
-                                             .arg(durationText(event.labMs / 1000 * 1000),
-                                                  durationText(m_experiment.keepSeconds.value_or(0) * 1000));
+        QString time = !isExpiry ? QString()
+                                 : TimelineText::tr("at %1; retention %2")
+                                       .arg(durationText(event.labMs / 1000 * 1000),
+                                            durationText(m_experiment.keepSeconds.value_or(0) * 1000));
+        if (isExpiry && m_experiment.keepSeconds < kRoundedBelowSeconds)
+            time = TimelineText::tr("%1, counted in whole seconds").arg(time);
         if (event.worker >= 0) {
             addState(TimelineText::tr("the keys in the memory of %1 expire").arg(processName(m_experiment, event))).detail = time;
         } else if (!clearsCache || (event.changes && !event.changes->rows.isEmpty())) {
@@ -746,8 +767,7 @@ private:
     /// Another request's event, which changed the traced rows or is the cause of their harm.
     void addForeign(const Event &event)
     {
-        const RequestAssessment &other = m_now.assessment().requests()[m_index.requestOf(m_at)];
-        const QString name = inOneLine(other.request.rid, 24);
+        const QString name = nameOfOther(m_index.requestOf(m_at));
         if (event.kind == EventKind::Killed || event.kind == EventKind::WorkerEnded) {
             addState(TimelineText::tr("%1 crashes").arg(processName(m_experiment, event)))
                 .detail = TimelineText::tr("while it handles %1").arg(name);

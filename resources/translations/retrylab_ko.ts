@@ -11547,6 +11547,18 @@ email</source>
         <source>this request had none</source>
         <translation>이 요청의 기록은 없었음</translation>
     </message>
+    <message>
+        <source>these requests’ rows</source>
+        <translation>이 요청들의 행</translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <translation>%2의 %1</translation>
+    </message>
+    <message>
+        <source>%1, counted in whole seconds</source>
+        <translation>%1, 초 단위로 계산</translation>
+    </message>
 </context>
 <context>
     <name>TraceAlignment</name>

@@ -51,6 +51,13 @@ int OperationIndex::enterAttempt(const Event &sent, bool setsValue)
 /// The operation that an attempt repeats under a wrongly changed ID, or -1.
 int OperationIndex::retriedOperation(const Event &sent, bool setsValue) const
 {
+    // A client that has since sent other requests with the same payload may still be retrying its first.
+    if (const Boxed<Request> &original = sent.wish; original && sent.tryNo > 1 && !setsValue &&
+                                                    original->scope == sent.request->scope &&
+                                                    isEquivalentPayload(original->payload, sent.request->payload)) {
+        if (const int operation = find({original->scope, original->rid}, original->payload); operation >= 0)
+            return operation;
+    }
     const QList<Sent> earlier = sent.tryNo > 1 ? m_sentByClient.value(sent.client) : QList<Sent>();
     const auto latest = std::find_if(earlier.crbegin(), earlier.crend(), [&request = *sent.request](const Sent &one) {
         return one.scope == request.scope && isEquivalentPayload(one.payload, request.payload);

@@ -5,6 +5,21 @@
 
 namespace retrylab {
 
+namespace {
+
+ClientState::FirstSent firstSending(const Timeline &run, int client)
+{
+    qint64 seconds = run.experiment().labSeconds;
+    for (const Event &event : run.events()) {
+        if (event.kind == EventKind::RequestSent && event.client == client)
+            return {event.labMs, seconds + event.labMs / 1000};
+        seconds += event.kind == EventKind::ClockMoved ? event.ms / 1000 : 0;
+    }
+    return {0, seconds};
+}
+
+} // namespace
+
 void Clients::start()
 {
     const Experiment &experiment = m_log.experiment();
@@ -150,8 +165,11 @@ void Clients::retryAll(const Request &request)
     for (int i = 0; i < count(); ++i) {
         ClientState &client = m_clients[std::size_t(i)];
         if (const std::optional<int> attempts = std::exchange(client.attemptsOfFirst, std::nullopt)) {
+            // It returns to its first request, which keeps its age and is based on no earlier value.
             client.attemptNumber = *attempts;
-            client.original = m_log.experiment().requestOf(i);
+            client.toSend = client.original = m_log.experiment().requestOf(i);
+            client.previousRid.clear();
+            client.firstSent = firstSending(m_log.timeline(), i);
         }
         const Request next = scoped.requestOf(i);
         if (!next.hasSameKey(client.toSend)) {

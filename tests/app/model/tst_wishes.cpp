@@ -95,6 +95,34 @@ private Q_SLOTS:
         QCOMPARE(countOf(run.timeline().latest(), Verdict::Duplicate), 2);
     }
 
+    /// The first request keeps its identity, its base version and its age, although the client has sent others since.
+    void aManualRetryRepeatsTheFirstRequest()
+    {
+        const auto retried = [](QStringView design, RetryAs retryAs, int seconds) {
+            LabTest lab;
+            Experiment experiment = LabTest::experiment(design);
+            experiment.requestsEach = 3;
+            experiment.policy.retryAs = retryAs;
+            experiment.keepSeconds = 86'400;
+            Run run(experiment, lab.file(), lab.pool());
+            run.start();
+            LabTest::settle(run);
+            run.moveClock(seconds);
+            LabTest::settle(run);
+            run.askAgain(experiment.request);
+            LabTest::settle(run);
+            return run.timeline().latest();
+        };
+        const Moment withNewId = retried(u"one-commit", RetryAs::NewNumber, 1);
+        QCOMPARE(withNewId.assessment().at(0).verdict(), Verdict::Duplicate);
+        QCOMPARE(withNewId.assessment().at(2).verdict(), Verdict::Once);
+        for (const Moment &end :
+             {retried(u"set-value-version", RetryAs::Same, 1), retried(u"refuse-old", RetryAs::Same, 100'000)}) {
+            QCOMPARE(end.clients().constFirst().reply.value_or(Reply()).kind, ReplyKind::Expired);
+            QVERIFY(!isBad(end.verdict()));
+        }
+    }
+
     void lostReply_data()
     {
         QTest::addColumn<int>("tries");

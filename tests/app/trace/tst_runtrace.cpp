@@ -291,6 +291,17 @@ private Q_SLOTS:
         QVERIFY(text.contains("attempt 3 (sent by the user)"));
     }
 
+    void aCutNamesTheOtherRequestThatItHit()
+    {
+        Experiment experiment = LabTest::experiment(u"one-commit", "before-commit");
+        experiment.requestsEach = 2;
+        experiment.fault.setCutsPower(true);
+        experiment.fault.target = FaultTarget::onlyRequest(2);
+        const Recording run{experiment, {}, LabTest().run(experiment).events()};
+        QCOMPARE(rowsOf(buildTrace(run, {.request = 0}), Kind::PowerCut).value(0).detail, "during request-7/2");
+        QCOMPARE(rowsOf(buildTrace(run, {.request = 1}), Kind::PowerCut).value(0).detail, "before COMMIT");
+    }
+
     void theOtherClientsOfARaceShareALane()
     {
         const RunTrace trace = traceOf(race(u"lookup-outside", 10));

@@ -135,10 +135,15 @@ private:
     int operationOf(const RecordRow &record) const { return operationOf(Request{record.scope, record.rid, record.payload}); }
 
     /// The operation that a retry with a changed ID belongs to, or -1.
-    int retriedOperation(const Request &request, int client) const
+    int retriedOperation(const Event &event) const
     {
+        const Request &request = *event.request;
+        const int client = event.client;
         const bool isValue = m_experiment.design.steps.contains(Step::SetValue) ||
                              m_experiment.designOfTry(2).steps.contains(Step::SetValue);
+        if (event.wish && !isValue && event.wish->scope == request.scope &&
+            isEqualPayload(event.wish->payload, request.payload) && operationOf(*event.wish) >= 0)
+            return operationOf(*event.wish);
         for (auto sent = m_sent.crbegin(); sent != m_sent.crend(); ++sent) {
             if (sent->client != client)
                 continue;
@@ -155,7 +160,7 @@ private:
         const Request &request = *event.request;
         int operation = operationOf(request);
         if (operation < 0 && event.tryNo > 1)
-            operation = retriedOperation(request, event.client);
+            operation = retriedOperation(event);
         if (operation < 0) {
             operation = int(m_facts.operations.size());
             m_facts.operations.emplace_back().counts.request = request;

@@ -65,8 +65,10 @@ void RunTruth::applySend(const Event &event, int index)
     const Request &request = *event.request;
     QList<Request> &sent = m_sentByClient[event.client];
     const bool setsValue = eitherDesign([](const Design &design) { return design.steps.contains(Step::SetValue); });
-    const auto retried = std::find_if(sent.crbegin(), sent.crend(), [&request](const Request &one) {
-        return one.scope == request.scope && canonicalPayload(one.payload) == canonicalPayload(request.payload);
+    const bool namesOriginal = event.wish && !setsValue && sent.contains(*event.wish);
+    const auto retried = std::find_if(sent.crbegin(), sent.crend(), [&](const Request &one) {
+        return one.scope == request.scope && canonicalPayload(one.payload) == canonicalPayload(request.payload) &&
+               (!namesOriginal || one == *event.wish);
     });
     if (event.tryNo > 1 && !m_requests.contains(requestOf(request)) && retried != sent.crend() &&
         (!setsValue || retried == sent.crbegin())) {
