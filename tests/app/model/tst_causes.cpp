@@ -16,17 +16,17 @@ class TestCauses : public QObject
     std::unique_ptr<WorkerPool> m_pool;
     int m_files = 0;
 
-    Timeline play(FaultPlan &plan)
+    Timeline play(RunPlan &plan)
     {
         const QString file = m_folder.filePath(QString("lab-%1.sqlite").arg(++m_files));
         if (!LabFile::create(file, plan.experiment.design.recordKey, LabFile::Care::Scratch))
             qFatal("Cannot create a lab file");
-        return playFaultPlan(plan, file, *m_pool);
+        return playRunPlan(plan, file, *m_pool);
     }
 
     Moment endOfRun(const Experiment &experiment)
     {
-        FaultPlan plan{experiment};
+        RunPlan plan{experiment};
         return play(plan).latest();
     }
 
@@ -122,7 +122,7 @@ class TestCauses : public QObject
     }
 
     /// Plays the plan without the causes. A power cut has its worst outcome, but loses rows only if the original one did.
-    Moment endWithout(FaultPlan plan, const QList<Cause> &causes, const Timeline &original)
+    Moment endWithout(RunPlan plan, const QList<Cause> &causes, const Timeline &original)
     {
         for (const Cause &cause : causes) {
             if (!removeCause(plan, cause, original.events()))
@@ -133,7 +133,7 @@ class TestCauses : public QObject
             return effect != CutEffect::Corrupt && (!losesRows(effect) || (cut && losesRows(cut->effect())));
         };
         plan.experiment.cutOutcome = 0;
-        FaultPlan worstPlan = plan;
+        RunPlan worstPlan = plan;
         Moment worst = play(worstPlan).latest();
         if (!worst.cut() || isComparable(worst.cut()->effect()))
             return worst;
@@ -160,7 +160,7 @@ class TestCauses : public QObject
         return {};
     }
 
-    void check(FaultPlan plan, const QString &name, Results &results)
+    void check(RunPlan plan, const QString &name, Results &results)
     {
         const Timeline run = play(plan);
         const Moment &end = run.latest();
@@ -207,7 +207,7 @@ class TestCauses : public QObject
     }
 
     /// A kill point's marker shows a harm only if the same settings do not do that harm without the kill.
-    void checkMarker(const FaultPlan &plan, const Timeline &run, const QString &name, Results &results)
+    void checkMarker(const RunPlan &plan, const Timeline &run, const QString &name, Results &results)
     {
         const Experiment &experiment = plan.experiment;
         if (!plan.actions.isEmpty() || !plan.turns.isEmpty() || experiment.isTraffic() || experiment.script != Script())
@@ -216,22 +216,22 @@ class TestCauses : public QObject
         const Verdict harm = markers.ofSteps().value(0).verdict;
         if (!isBad(harm))
             return;
-        FaultPlan unkilled = plan;
+        RunPlan unkilled = plan;
         unkilled.experiment.fault.place = {};
         if (const Moment end = play(unkilled).latest(); end.assessment().harmCount(harm) > 0)
             results.problems << QString("%1: marked %2, which needs no kill. %3").arg(name, verdictId(harm), plan.description());
     }
 
-    static QList<FaultPlan> examplesOfEachKind()
+    static QList<RunPlan> examplesOfEachKind()
     {
         using enum Step;
-        using Action = FaultPlan::Action;
-        QList<FaultPlan> plans;
+        using Action = RunPlan::Action;
+        QList<RunPlan> plans;
         const auto add = [&plans](QStringView design, const char *killPoint = nullptr,
                                   const QList<Action> &actions = {}) -> Experiment & {
             Experiment experiment;
             experiment.design = *findDesign(design);
-            plans << FaultPlan{killPoint ? *killedAt(experiment, QString(killPoint)) : experiment, actions};
+            plans << RunPlan{killPoint ? *killedAt(experiment, QString(killPoint)) : experiment, actions};
             return plans.last().experiment;
         };
         const auto cutPower = [](Experiment &experiment, const FileSettings &file) {
@@ -272,8 +272,8 @@ class TestCauses : public QObject
         last = &add(u"in-progress-lease");
         last->design.steps.insert(2, Charge);
         last->policy.timeoutMs = 20'000;
-        plans.last().turns = QList<FaultPlan::Turn>(2, {3, {Choice::Kind::Client, 0}});
-        plans.last().turns += QList<FaultPlan::Turn>(3, {3, {Choice::Kind::Step, 1}});
+        plans.last().turns = QList<RunPlan::Turn>(2, {3, {Choice::Kind::Client, 0}});
+        plans.last().turns += QList<RunPlan::Turn>(3, {3, {Choice::Kind::Step, 1}});
         return plans;
     }
 
@@ -326,11 +326,11 @@ private Q_SLOTS:
         Sample sample = Sample::everyNth(10);
         for (int seed = 1; seed <= seedCount(1000); ++seed) {
             if (sample.selects())
-                check(drawFaultPlan(seed), QString("Seed %1").arg(seed), results);
+                check(drawRunPlan(seed), QString("Seed %1").arg(seed), results);
         }
         for (const int seed : {1383, 1857, 2889}) { // These have found mistakes.
             if (sample.selects())
-                check(drawFaultPlan(seed), QString("Seed %1").arg(seed), results);
+                check(drawRunPlan(seed), QString("Seed %1").arg(seed), results);
         }
         qInfo("%d runs, %d with harm, %d of them with a stated cause; %d removals", results.runs, results.harmed,
               results.explained, results.removals);
@@ -343,7 +343,7 @@ private Q_SLOTS:
     void everyKindThatIsStatedIsRemovedByATest()
     {
         Results results;
-        for (const FaultPlan &plan : examplesOfEachKind())
+        for (const RunPlan &plan : examplesOfEachKind())
             check(plan, "Example", results);
         QVERIFY2(results.problems.isEmpty(), qPrintable(results.problems.join(u'\n')));
         QStringList wrong;

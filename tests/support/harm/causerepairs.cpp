@@ -116,14 +116,14 @@ void moveReplyToEnd(Experiment &experiment)
 }
 
 /// A power cut, or kills anywhere, hit both the workers and the relay.
-void removeCrashes(FaultPlan &plan, bool ofRelay)
+void removeCrashes(RunPlan &plan, bool ofRelay)
 {
     Fault &fault = plan.experiment.fault;
     fault.place = fault.cutsPower() || fault.place.isAnywhere() ? FaultPlace()
                   : ofRelay                                     ? fault.place.withRelayStep({})
                                                                 : FaultPlace::beforeRelayStep(fault.place.relayStep());
     plan.experiment.cutAfterRequests = 0;
-    plan.turns.removeIf([](const FaultPlan::Turn &turn) { return turn.choice.kind == Choice::Kind::Kill; });
+    plan.turns.removeIf([](const RunPlan::Turn &turn) { return turn.choice.kind == Choice::Kind::Kill; });
 }
 
 void serialise(Experiment &experiment)
@@ -142,9 +142,9 @@ void removeErrors(Experiment &experiment, const Event &failure)
 
 } // namespace
 
-bool removeCause(FaultPlan &plan, const Cause &cause, const QList<Event> &events)
+bool removeCause(RunPlan &plan, const Cause &cause, const QList<Event> &events)
 {
-    using Action = FaultPlan::Action;
+    using Action = RunPlan::Action;
     Experiment &experiment = plan.experiment;
     const Event fault = events.value(cause.fault);
     switch (cause.kind) {

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "model/events/cause.h"
-#include "support/harm/faultplan.h"
+#include "support/harm/runplan.h"
 
 namespace retrylab {
 
@@ -10,6 +10,6 @@ namespace retrylab {
 bool repairCause(Experiment &experiment, const Cause &cause);
 /// Takes what a cause names out of any plan, and leaves its other faults: the crash, the error, the deletion, the overlap of
 /// attempts, or the flaw in the design. `events` are those of the run that had the cause. Returns false if it cannot be removed.
-bool removeCause(FaultPlan &plan, const Cause &cause, const QList<Event> &events);
+bool removeCause(RunPlan &plan, const Cause &cause, const QList<Event> &events);
 
 } // namespace retrylab

@@ -1,4 +1,4 @@
-#include "support/harm/faultplan.h"
+#include "support/harm/runplan.h"
 
 #include "support/randomruns.h"
 
@@ -11,7 +11,7 @@ class PlanDrawer
 public:
     explicit PlanDrawer(int seed) : m_random(quint32(seed)) {}
 
-    FaultPlan draw()
+    RunPlan draw()
     {
         Experiment &experiment = m_plan.experiment;
         experiment.design = oneIn(4) ? generateDesign(m_random) : pickOne(m_random, builtInDesigns());
@@ -96,39 +96,39 @@ private:
             experiment.script.followUps << pickOne<FollowUp>(
                 m_random, {FollowUp::Retry, FollowUp::RetryWithOtherPayload, FollowUp::DeleteRecords});
         for (int count = oneIn(3) ? m_random.bounded(1, 4) : 0; count > 0; --count)
-            m_plan.actions << FaultPlan::Action(m_random.bounded(int(FaultPlan::Action::Reconcile) + 1));
+            m_plan.actions << RunPlan::Action(m_random.bounded(int(RunPlan::Action::Reconcile) + 1));
         experiment.messages = oneIn(6);
         for (int count = experiment.messages ? m_random.bounded(1, 3) : 0; count > 0; --count)
             m_plan.turns.append({0, {oneIn(2) ? Loss : Copy, m_random.bounded(experiment.clients), -1, oneIn(2)}});
         if (oneIn(10))
             m_plan.turns.append({m_random.bounded(10), {Kill, m_random.bounded(2)}});
         if (oneIn(10)) // A timeout, and then the retry.
-            m_plan.turns += QList<FaultPlan::Turn>(2, {m_random.bounded(6), {Client, 0}});
+            m_plan.turns += QList<RunPlan::Turn>(2, {m_random.bounded(6), {Client, 0}});
         if (oneIn(4))
             m_plan.interleaving = m_random.generate();
     }
 
     QRandomGenerator m_random;
-    FaultPlan m_plan;
+    RunPlan m_plan;
 };
 
-void performAction(FaultPlan::Action action, Run &run)
+void performAction(RunPlan::Action action, Run &run)
 {
     Request request = run.timeline().experiment().request;
     switch (action) {
-    case FaultPlan::Action::Retry: break;
-    case FaultPlan::Action::RetryWithNewId: request.rid = "new-id"; break;
-    case FaultPlan::Action::RetryWithOtherPayload: request.payload = "invoice"; break;
-    case FaultPlan::Action::DeleteRecords: return run.deleteRecords();
-    case FaultPlan::Action::MoveClock: return run.moveClock(3600);
-    case FaultPlan::Action::Reconcile: return run.reconcile();
+    case RunPlan::Action::Retry: break;
+    case RunPlan::Action::RetryWithNewId: request.rid = "new-id"; break;
+    case RunPlan::Action::RetryWithOtherPayload: request.payload = "invoice"; break;
+    case RunPlan::Action::DeleteRecords: return run.deleteRecords();
+    case RunPlan::Action::MoveClock: return run.moveClock(3600);
+    case RunPlan::Action::Reconcile: return run.reconcile();
     }
     run.askAgain(request);
 }
 
 } // namespace
 
-QString FaultPlan::description() const
+QString RunPlan::description() const
 {
     const QStringList followUpNames{"retry", "other payload", "delete"};
     const QStringList actionNames{"retry", "new ID", "other payload", "delete", "move clock", "reconcile"};
@@ -156,18 +156,18 @@ QString FaultPlan::description() const
     return parts.join(", ");
 }
 
-FaultPlan drawFaultPlan(int seed)
+RunPlan drawRunPlan(int seed)
 {
     return PlanDrawer(seed).draw();
 }
 
-Timeline playFaultPlan(FaultPlan &plan, const QString &file, WorkerPool &pool)
+Timeline playRunPlan(RunPlan &plan, const QString &file, WorkerPool &pool)
 {
-    QList<FaultPlan::Turn> waiting = std::exchange(plan.turns, {});
+    QList<RunPlan::Turn> waiting = std::exchange(plan.turns, {});
     QRandomGenerator order(plan.interleaving.value_or(0));
     int decisions = 0;
     const auto direct = [&](QList<Choice> among) -> std::optional<Choice> {
-        const auto isDue = [&](const FaultPlan::Turn &turn) { return turn.after <= decisions && among.contains(turn.choice); };
+        const auto isDue = [&](const RunPlan::Turn &turn) { return turn.after <= decisions && among.contains(turn.choice); };
         const auto due = std::ranges::find_if(waiting, isDue);
         ++decisions;
         if (due != waiting.end())
@@ -180,7 +180,7 @@ Timeline playFaultPlan(FaultPlan &plan, const QString &file, WorkerPool &pool)
         run.setDirector(direct);
     run.start();
     LabTest::settle(run);
-    for (const FaultPlan::Action action : std::exchange(plan.actions, {})) {
+    for (const RunPlan::Action action : std::exchange(plan.actions, {})) {
         const qsizetype before = run.timeline().events().size();
         if (run.timeline().latest().verdict() != Verdict::Corrupt)
             performAction(action, run);
@@ -189,7 +189,7 @@ Timeline playFaultPlan(FaultPlan &plan, const QString &file, WorkerPool &pool)
             plan.actions << action;
     }
     if (run.timeline().latest().totals().delays == 0) // The timers were due anyway.
-        plan.turns.removeIf([](const FaultPlan::Turn &turn) { return turn.choice.kind == Choice::Kind::Client; });
+        plan.turns.removeIf([](const RunPlan::Turn &turn) { return turn.choice.kind == Choice::Kind::Client; });
     return run.timeline();
 }
 

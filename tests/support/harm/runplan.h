@@ -6,7 +6,7 @@
 namespace retrylab {
 
 /// An experiment with everything that a user does to its run, as data, so that it can be played again with one fault removed.
-struct FaultPlan
+struct RunPlan
 {
     /// A kill, an early timeout, a message fault or a step. It is applied as soon as it is possible after so many decisions.
     struct Turn
@@ -26,8 +26,8 @@ struct FaultPlan
 };
 
 /// Several faults at once, for 1 to 10 clients.
-FaultPlan drawFaultPlan(int seed);
+RunPlan drawRunPlan(int seed);
 /// Plays it on an existing, empty lab file, and removes from it the turns and actions that changed nothing.
-Timeline playFaultPlan(FaultPlan &plan, const QString &file, WorkerPool &pool);
+Timeline playRunPlan(RunPlan &plan, const QString &file, WorkerPool &pool);
 
 } // namespace retrylab
