@@ -11141,7 +11141,7 @@ email</source>
     </message>
     <message>
         <source>without its record</source>
-        <translation>완료 기록 없이</translation>
+        <translation>완료 기록은 없음</translation>
     </message>
     <message>
         <source>never completed</source>
@@ -17475,8 +17475,8 @@ end</source>
         <translation>불일치: %1</translation>
     </message>
     <message>
-        <source>cannot compare yet: a request is in progress</source>
-        <translation>요청이 처리 중이라 아직 비교할 수 없음</translation>
+        <source>not compared: request in progress</source>
+        <translation>요청 처리 중이라 비교 불가</translation>
     </message>
     <message>
         <source>charges and records match</source>
@@ -19339,8 +19339,8 @@ end</source>
         <translation>한 단계 앞으로</translation>
     </message>
     <message>
-        <source>After rewinding, show the next event</source>
-        <translation>되감은 상태에서 다음 이벤트를 표시합니다</translation>
+        <source>After rewinding, go to the next row</source>
+        <translation>되감은 상태에서 다음 행으로 이동합니다</translation>
     </message>
     <message>
         <source>Replay the crash</source>

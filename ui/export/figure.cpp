@@ -43,7 +43,7 @@ namespace {
 constexpr double kPixelsPerMm = 96 / 25.4;
 constexpr qreal kSmallestPrintScale = 7.05 / 9; ///< The usual size is 9 pt, and print needs at least 7 pt.
 constexpr qreal kSlideLines = 50; ///< The least width of a slide, in lines of text.
-constexpr qreal kMaxSlideShrink = 1.5; ///< A longer trace makes the figure higher than a slide.
+constexpr qreal kMaxSlideShrink = 1.7; ///< A longer trace makes the figure higher than a slide.
 constexpr int kSlideTableRows = 6, kTrafficTableRows = 6;
 constexpr std::array kParts{FigurePart::KillPointResults, FigurePart::Chaos, FigurePart::Periods, FigurePart::Rail, FigurePart::Inside, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix,
                             FigurePart::Why, FigurePart::Order, FigurePart::Endings, FigurePart::Layers,

@@ -28,7 +28,7 @@ public:
     QList<QAction *> actions() const { return {m_run, m_step, m_kill, m_retry, m_stop, m_cut, m_reset}; }
     /// Move the clock by which records grow old.
     const QList<QAction *> &clockActions() const { return m_clock; }
-    /// Every panel one event back: rewinding by key.
+    /// Every panel one row back: rewinding by key.
     QAction *backAction() const { return m_back; }
     SpeedMenu *speedMenu() const { return m_speed; }
     void addTo(RunBar &bar);

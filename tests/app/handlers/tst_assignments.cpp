@@ -243,7 +243,7 @@ private Q_SLOTS:
         QCOMPARE(waits.value(0).label, "sleeps 5 s");
         QVERIFY(waits.value(0).isWrong && !eventsOf(failure, Reply).value(0).isWrong);
         // 50 attempts, 6 s apart, are too many to list. The gap is marked, and the last one is there.
-        QCOMPARE(std::ranges::count(waits, "more steps", &Playback::Event::label), 2);
+        QCOMPARE(std::ranges::count_if(waits, [](const auto &wait) { return wait.label.startsWith("more steps: "); }), 2);
         QVERIFY(eventsOf(failure, Call).constLast().detail.startsWith("4:54"));
     }
 

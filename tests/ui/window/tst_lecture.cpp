@@ -307,7 +307,7 @@ private Q_SLOTS:
                 drop(path);
                 QTRY_COMPARE(headline(), twice);
             }
-            for (int i = 0; i < 18; ++i)
+            while (!m_window->view().playback().moment().jobs().isEmpty())
                 QVERIFY(m_window->view().presenter().stepBack());
             QTest::keyClick(m_window->view().findChild<RailView *>(), Qt::Key_Right); // A click would open the marker's run.
             QCOMPARE(m_window->view().experiment().fault.place.step(), 3);

@@ -42,6 +42,7 @@ RunViewer &connectViewer(RunViewer &viewer, PlaybackModel &playback)
     QObject::connect(&playback, &PlaybackModel::requestSelected, &viewer, &RunViewer::selectRequest);
     QObject::connect(&viewer, &RunViewer::requestSelected, &playback, &PlaybackModel::selectRequest);
     QObject::connect(&viewer, &RunViewer::positionPicked, &playback, &PlaybackModel::seek);
+    playback.setStops([&viewer] { return viewer.diagram()->rowPositions(); });
     return viewer;
 }
 

@@ -39,7 +39,7 @@ void ReconcileBar::showMoment(const Moment &moment, bool canReconcile)
                         std::ranges::any_of(moment.records(), [](const Moment::Record &one) { return !one.row.result; });
     m_differences->setToolTip(lines.join(u'\n'));
     m_differences->setText(!lines.isEmpty() ? tr("mismatches: %1").arg(lines.size())
-                           : isOpen         ? tr("cannot compare yet: a request is in progress")
+                           : isOpen         ? tr("not compared: request in progress")
                                             : tr("charges and records match"));
     updateColor();
     m_reconcile->setText(tr("Reconcile"));
@@ -53,6 +53,8 @@ void ReconcileBar::setNarrow(bool narrow)
 {
     static_cast<QBoxLayout *>(layout())->setDirection(narrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     setSizePolicy(narrow ? QSizePolicy::Ignored : QSizePolicy::Preferred, QSizePolicy::Preferred);
+    // One line in a presentation, so that the tables above stay in place when the text changes.
+    m_differences->setWordWrap(!narrow);
 }
 
 void ReconcileBar::updateColor()

@@ -78,7 +78,7 @@ TimelinePanel::TimelinePanel(PlaybackModel &playback, const PanelToggles &toggle
     layout->addWidget(m_footer);
 
     connect(&toggles, &PanelToggles::changed, this, &TimelinePanel::updateButtons);
-    connect(m_forward, &QAction::triggered, this, [this] { m_playback.seek(m_playback.position() + 1); });
+    connect(m_forward, &QAction::triggered, this, [this] { m_playback.step(1); });
     connect(m_replay, &QAction::triggered, &playback, &PlaybackModel::replayCrash);
     connect(m_backToLive, &QPushButton::clicked, &playback, &PlaybackModel::showLive);
     connect(m_backToLecture, &QPushButton::clicked, this, &TimelinePanel::lectureWanted);
@@ -177,7 +177,7 @@ void TimelinePanel::retranslate()
         "Re-execute the run up to this point with real workers. You can then step, kill a worker or send a different request."));
     m_heading->setToolTip(tr("The messages and steps of the run, in order from top to bottom"));
     m_forward->setText(tr("Step forward"));
-    m_forward->setToolTip(tr("After rewinding, show the next event"));
+    m_forward->setToolTip(tr("After rewinding, go to the next row"));
     m_replay->setText(tr("Replay the crash"));
     m_replay->setToolTip(tr("Rewind every panel to the moment of the crash"));
     updateButtons();

@@ -135,9 +135,13 @@ void ColumnFitter::apply()
     int limit = room;
     while (limit > 0 && totalWith(limit) > room)
         --limit;
+    // In a presentation's large text, the usual padding would run the columns together.
+    const int gap = m_expectedTexts.isEmpty()
+                        ? 0
+                        : std::clamp((room - totalWith(limit)) / (last + 1), 0, m_view.fontMetrics().height() / 2);
     for (int column = 0; column <= last; ++column) {
         if (wanted[column] > 0)
-            m_view.setColumnWidth(column, widthWith(column, limit));
+            m_view.setColumnWidth(column, widthWith(column, limit) + gap);
     }
 }
 

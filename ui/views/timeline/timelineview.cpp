@@ -91,6 +91,20 @@ void TimelineView::setPosition(qsizetype count)
     m_overview->refresh();
 }
 
+QList<qsizetype> TimelineView::rowPositions() const
+{
+    m_model.update();
+    RunPicture whole = m_picture;
+    whole.hidesLaterRows = false;
+    QList<qsizetype> positions;
+    for (const TraceRow &row : m_given ? m_given->trace.rows : whole.hasTrace() ? whole.trace().rows : QList<TraceRow>())
+        positions << row.position();
+    std::ranges::sort(positions);
+    if (!positions.isEmpty())
+        positions.prepend(1); // The run has started, and nothing has been sent.
+    return positions;
+}
+
 QString TimelineView::describePosition(qsizetype count) const
 {
     if (count <= 0 || count > m_eventCount)

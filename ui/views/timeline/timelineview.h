@@ -30,6 +30,8 @@ public:
     void setPosition(qsizetype count);
     qsizetype position() const { return m_picture.position; }
     qsizetype eventCount() const { return m_eventCount; }
+    /// Where the rows of the trace rewind to, in ascending order, including rows that are hidden. Empty without a trace.
+    QList<qsizetype> rowPositions() const;
     /// The row of the trace at a position, as text. Without a trace, the event.
     QString describePosition(qsizetype count) const;
 

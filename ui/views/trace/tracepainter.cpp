@@ -62,7 +62,7 @@ private:
     /// Opaque, because translucent drawing is much slower.
     QColor ink(const QColor &color) const
     {
-        constexpr int share = 40; // Percent.
+        constexpr int share = 50; // Percent.
         const auto mix = [](int own, int paper) { return (own * share + paper * (100 - share)) / 100; };
         const QColor &base = m_colors.base;
         return m_row.event < m_state.position

@@ -92,6 +92,21 @@ private Q_SLOTS:
         }
     }
 
+    void eachStepBackOrForwardReachesAnotherRow()
+    {
+        runInWindow(LabTest::experiment(u"effect-first", "before-insert-record"));
+        const TraceView &view = m_window->view().findChild<TimelineView *>()->traceView();
+        const int rows = view.itemCount();
+        for (int row = rows - 1; row >= 0; --row) {
+            QVERIFY(m_window->view().presenter().stepBack());
+            QCOMPARE(view.currentItem(), row);
+        }
+        for (int row = 1; row < rows; ++row) {
+            trigger("stepForward");
+            QCOMPARE(view.currentItem(), row);
+        }
+    }
+
     void onlyTheRowOfAMessageOffersItsFaults()
     {
         runInWindow(duplicate());

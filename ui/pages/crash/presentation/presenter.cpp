@@ -107,7 +107,7 @@ bool Presenter::stepForward()
     } else if (m_lecture.showsText()) {
         return m_lecture.go(1);
     } else if (!m_playback.isAtEnd()) {
-        m_playback.seek(m_playback.position() + 1);
+        m_playback.step(1);
     } else if (m_playback.hasUnrevealed()) {
         m_playback.reveal([] { return true; });
     } else {
@@ -125,7 +125,7 @@ bool Presenter::stepBack()
     else if (m_lecture.showsText())
         return m_lecture.go(-1);
     else if (m_playback.position() > 0)
-        m_playback.seek(m_playback.position() - 1);
+        m_playback.step(-1);
     else
         return false;
     return true;

@@ -25,7 +25,7 @@ public:
     /// If the user has changed a setting, next() starts a run with it instead.
     bool next();
     bool previous();
-    /// By one event that has already been recorded.
+    /// By one row of the trace, without running anything.
     bool stepForward();
     bool stepBack();
 

@@ -6,6 +6,7 @@
 #include "views/trace/traceview.h"
 #include "widgets/fittedlabel.h"
 #include "widgets/taborder.h"
+#include "widgets/theme.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -46,6 +47,9 @@ SideBySide::SideBySide(QWidget *parent)
     layout->addWidget(m_difference);
     layout->addLayout(rewind);
 
+    QFont bold;
+    bold.setBold(true);
+    m_difference->setFont(bold);
     m_difference->setObjectName(QStringLiteral("firstDifference"));
     m_add->setObjectName(QStringLiteral("addComparison"));
     m_back->setObjectName(QStringLiteral("endSideBySide"));
@@ -136,6 +140,10 @@ void SideBySide::showMoment(int columns)
         for (QTableView *table : side.viewer.tables()->findChildren<QTableView *>())
             table->setAccessibleDescription(title);
     }
+    QPalette marked; // Like the line in the traces.
+    if (m_alignment.firstDifferingEvent(0, known) >= 0)
+        marked.setColor(QPalette::WindowText, colorsOf(palette()).warn);
+    m_difference->setPalette(marked);
     m_difference->setText(m_alignment.sentenceIn(known));
     m_rewind->showPosition(m_columns - 1, m_alignment.columnCount() - 1);
 }
@@ -218,7 +226,7 @@ void SideBySide::retranslate()
 
 void SideBySide::changeEvent(QEvent *event)
 {
-    if (event->type() == QEvent::LanguageChange)
+    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange)
         retranslate();
     if (event->type() == QEvent::FontChange)
         fit();

@@ -141,6 +141,17 @@ void PlaybackModel::moveTo(qsizetype position)
     Q_EMIT momentChanged(now, activeWorker(now));
 }
 
+void PlaybackModel::step(int by)
+{
+    const QList<qsizetype> stops = m_stops ? m_stops() : QList<qsizetype>();
+    if (stops.isEmpty())
+        return seek(m_position + by);
+    if (by > 0)
+        seek(stops.value(std::ranges::upper_bound(stops, m_position) - stops.begin(), timeline().events().size()));
+    else
+        seek(stops.value(std::ranges::lower_bound(stops, m_position) - stops.begin() - 1, 0));
+}
+
 int PlaybackModel::activeWorker(const Moment &now) const
 {
     const QList<WorkerStatus> &workers = now.workers();

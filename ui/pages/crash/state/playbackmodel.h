@@ -71,6 +71,10 @@ public:
 
     /// Clamps the position to the timeline. A new position makes the run the subject. Always emits momentChanged().
     void seek(qsizetype position);
+    /// Moves to the next (1) or the previous (-1) of the positions that `stops` returns in ascending order, or else to the end or
+    /// the start. Without any stops, it moves by one event.
+    void step(int by);
+    void setStops(std::function<QList<qsizetype>()> stops) { m_stops = std::move(stops); }
     /// Makes the panels redraw the current moment.
     void refresh() { moveTo(m_position); }
     /// Call when the live timeline has started a new run.
@@ -126,6 +130,7 @@ private:
     std::function<bool()> m_isPair; ///< Null if the user has chosen m_liveBaseline.
     std::optional<Baseline> m_stepBaseline;
     QList<Event> m_unrevealed;
+    std::function<QList<qsizetype>()> m_stops;
     Case m_case;
     qsizetype m_position = 0;
     bool m_isAtEnd = true;

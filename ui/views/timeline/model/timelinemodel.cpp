@@ -6,12 +6,12 @@ TimelineModel::TimelineModel(const Timeline *timeline) : m_timeline(timeline) {}
 
 void TimelineModel::update()
 {
-    if (!m_timeline || m_timeline->events().size() == m_eventCount)
+    if (!m_timeline)
         return;
     const QList<Event> &events = m_timeline->events();
     if (events.size() < m_eventCount || (m_eventCount > 0 && events[m_eventCount - 1].times != m_timesOfLastEvent))
         *this = TimelineModel(m_timeline);
-    if (m_eventCount == 0)
+    if (m_eventCount == 0 && !events.isEmpty())
         m_moment = Moment(experiment());
     for (; m_eventCount < events.size(); ++m_eventCount) {
         const Event &next = events[m_eventCount];
