@@ -134,7 +134,7 @@ QJsonObject expectedPaintings(const SavedRun &step)
 Experiment seededPageExperiment(quint32 seed)
 {
     QRandomGenerator random(seed);
-    const QList<Design> designs = builtInDesigns();
+    const QList<Design> &designs = builtInDesigns();
     Experiment experiment = LabTest::experiment(designs[random.bounded(designs.size())].id);
     experiment.fault.place = FaultPlace::beforeStep(random.bounded(experiment.design.killPointCount()));
     experiment.clients = experiment.workers = random.bounded(1, 7);

@@ -98,7 +98,7 @@ class TestRunTrace : public QObject
             TraceOracle::Faults faults = TraceOracle::faultsOf(history, trace, request);
             GrowingTrace growing;
             for (int position = 1; request == 0 && position <= run.events.size(); position += 1 + position / 20) {
-                const Moment now = history.at(position);
+                const Moment &now = history.at(position);
                 if (growing.at(run.events, index, now, {}).text() != buildTrace(run.events, index, now).text())
                     faults.insert("a growing trace equals a new one", QString::number(position));
             }

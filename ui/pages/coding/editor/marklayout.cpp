@@ -78,14 +78,15 @@ QList<std::pair<LineMark, QRectF>> MarkLayout::placedMarks(const QTextBlock &blo
     const QRectF row = QPlainTextDocumentLayout::blockBoundingRect(block);
     qreal right = m_viewWidth - document()->documentMargin(), bottom = row.height();
     QList<LineMark> own;
-    for (const LineMark &mark : m_marks) { // The first line has no block above it.
+    for (const LineMark &mark : m_marks) { // The first line has no block above it, so its label goes beside it.
         if (block.blockNumber() + 1 == (mark.precedesLine ? std::max(1, mark.line - 1) : mark.line))
             own << mark;
     }
     std::ranges::stable_sort(own, {}, &LineMark::precedesLine);
     for (const LineMark &mark : std::as_const(own)) {
         const qreal width = QFontMetricsF(labelFont(mark)).horizontalAdvance(mark.label) + 2;
-        if (mark.prefersMargin && !mark.precedesLine && block.layout()->lineCount() > 0 &&
+        const bool prefersMargin = mark.precedesLine ? mark.line == 1 : mark.prefersMargin;
+        if (prefersMargin && block.layout()->lineCount() > 0 &&
             right - width >= block.layout()->lineAt(0).naturalTextRect().right() + kMarkLabelGap) {
             placed.append({mark, {right - width, 0, width, row.height()}});
             right -= width + kMarkLabelGap;
