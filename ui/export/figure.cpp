@@ -43,7 +43,7 @@ namespace {
 constexpr double kPixelsPerMm = 96 / 25.4;
 constexpr qreal kSmallestPrintScale = 7.05 / 9; ///< The usual size is 9 pt, and print needs at least 7 pt.
 constexpr qreal kSlideLines = 50; ///< The least width of a slide, in lines of text.
-constexpr qreal kMaxSlideShrink = 1.7; ///< A longer trace makes the figure higher than a slide.
+constexpr int kSlideTraceRows = 30; ///< Up to so many, a slide has the tables beside the trace.
 constexpr int kSlideTableRows = 6, kTrafficTableRows = 6;
 constexpr std::array kParts{FigurePart::KillPointResults, FigurePart::Chaos, FigurePart::Periods, FigurePart::Rail, FigurePart::Inside, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix,
                             FigurePart::Why, FigurePart::Order, FigurePart::Endings, FigurePart::Layers,
@@ -245,8 +245,10 @@ void Figure::layOut(const FigureOptions &options)
     place();
     if (isSlide) {
         const qreal height = std::round(width * options.slideAspect);
-        while (m_size.height() > height && inner < m_look.em() * kSlideLines * (hasPageBreaks(m_blocks) ? kMaxSlideShrink : 20)) {
-            inner *= 1.05;
+        // A trace keeps 7 pt, even if that makes the figure higher than a slide.
+        const qreal limit = hasPageBreaks(m_blocks) ? widest : m_look.em() * kSlideLines * 20;
+        while (m_size.height() > height && inner < limit) {
+            inner = std::min(inner * 1.05, limit);
             place();
         }
         m_top = std::max(0.0, (height - m_size.height()) / 2);
@@ -318,12 +320,22 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
             track->setKill(FileOpTrack::Place{*place.step(), *place.fileOp()});
         add(std::make_unique<PanelBlock>(m_look, std::move(track)));
     }
+    bool needsTables = parts.contains(FigurePart::Tables) && !content.showsComparison();
     if (parts.contains(FigurePart::Timeline) && !content.showsComparison()) {
-        add(TimelineBlock::of(m_look, run, content));
+        auto timeline = TimelineBlock::of(m_look, run, content);
+        const qsizetype rows = timeline->rowCount();
+        if (options.isSlide && rows > 0 && rows <= kSlideTraceRows && std::exchange(needsTables, false)) {
+            std::vector<std::unique_ptr<FigureBlock>> columns;
+            columns.push_back(std::move(timeline));
+            columns.push_back(tablesBlock(QList{RowsModel::Table::Jobs, RowsModel::Table::Requests} + ShownTable::outsideOf(moment), moment, request));
+            add(std::make_unique<RowBlock>(m_look, std::move(columns)));
+        } else {
+            add(std::move(timeline));
+        }
         if (!options.masked)
             add(std::make_unique<TextBlock>(m_look, processIdsText(run.experiment, run.events.mid(0, count)), TextBlock::Rank::Caption));
     }
-    if (parts.contains(FigurePart::Tables) && !content.showsComparison())
+    if (needsTables)
         addTables(moment, request);
     if (parts.contains(FigurePart::Matrix))
         addMatrix(content);
@@ -403,17 +415,20 @@ void Figure::addRails(const FigureContent &content, const Moment &moment)
     addRail(std::move(relay));
 }
 
-/// Those of the lab file, and below them what the design has outside of jobs and requests.
-void Figure::addTables(const Moment &moment, int request)
+std::unique_ptr<FigureBlock> Figure::tablesBlock(const QList<ShownTable::Which> &which, const Moment &moment, int request) const
 {
     const int maxRows = moment.experiment().isTraffic() ? kTrafficTableRows : m_maxRunRows;
-    using Table = RowsModel::Table;
-    for (const auto &row : {QList{Table::Jobs, Table::Requests}, ShownTable::outsideOf(moment)}) {
-        std::vector<std::unique_ptr<FigureBlock>> tables;
-        for (Table which : row)
-            tables.push_back(makeRunTableBlock(m_look, which, moment, {maxRows, request}));
-        if (!tables.empty())
-            add(std::make_unique<RowBlock>(m_look, std::move(tables)));
+    std::vector<std::unique_ptr<FigureBlock>> tables;
+    for (const ShownTable::Which table : which)
+        tables.push_back(makeRunTableBlock(m_look, table, moment, {maxRows, request}));
+    return std::make_unique<RowBlock>(m_look, std::move(tables));
+}
+
+void Figure::addTables(const Moment &moment, int request)
+{
+    for (const auto &row : {QList{RowsModel::Table::Jobs, RowsModel::Table::Requests}, ShownTable::outsideOf(moment)}) {
+        if (!row.isEmpty())
+            add(tablesBlock(row, moment, request));
     }
 }
 

@@ -2,6 +2,7 @@
 
 #include "export/blocks/figureblock.h"
 #include "session/exportable.h"
+#include "views/tables/showntable.h"
 #include "widgets/glyphs.h"
 
 class QListWidget;
@@ -77,6 +78,7 @@ private:
     void addRails(const FigureContent &content, const Moment &moment);
     void addVerdict(const Moment &moment, int request);
     void addWhy(const Recording &run, const Moment &moment, int request);
+    std::unique_ptr<FigureBlock> tablesBlock(const QList<ShownTable::Which> &which, const Moment &moment, int request) const;
     void addTables(const Moment &moment, int request = -1);
     void addList(std::unique_ptr<QListWidget> list, const QString &title);
     void addMatrix(const FigureContent &content);

@@ -29,6 +29,7 @@ public:
     void setFirstDifference(int event);
     /// The least width at which few captions wrap.
     qreal legibleWidth() const;
+    qsizetype rowCount() const { return m_trace ? m_trace->rows.size() : 0; }
 
     qreal heightFor(qreal width) override;
     qreal wantedWidth() const override;
