@@ -325,7 +325,8 @@ private Q_SLOTS:
             QMap<Wish, qint64> charges;
             for (qsizetype i = 0; i < run.timeline().events().size(); ++i) {
                 const Event &e = run.timeline().events()[i];
-                if (e.kind == EventKind::RequestSent && i < byItself)
+                // A manual retry repeats the client's first request.
+                if (e.kind == EventKind::RequestSent && !sent.contains(e.client))
                     sent[e.client] = {experiment.sharedRequest ? 0 : e.client, e.request->rid};
                 else if (e.kind == EventKind::RequestReceived && e.client >= 0 && e.request->payload == "invoice")
                     inHand[e.worker] = {-1, "invoice"};
