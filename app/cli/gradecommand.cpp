@@ -224,7 +224,7 @@ private:
             complain(line);
         if (!filled.toReview.isEmpty())
             complain(
-                CommandLineText::tr("To review them, open this class in the window (Lessons › Class results, or Class results "
+                CommandLineText::tr("To review them, open this class in the window (Course › Class results, or Class results "
                                     "from a zip file). Then fill in the gradebook there, and use that copy instead."));
         if (filled.filled > 0)
             complain(CommandLineText::tr("To upload the copy to %1:").arg(platformTitle(m_gradebook->book.platform)) +

@@ -200,10 +200,10 @@ static QString sentenceOf(const Event &e, const Experiment &experiment)
         return EventText::tr("Recovery has not run yet. The committed rows shown are from before the crash.");
     case EventKind::FileRead: {
         if (!e.changes)
-            return EventText::tr("The lab file could not be read.");
+            return EventText::tr("The database could not be read.");
         if (!e.intact)
             return EventText::tr("After the restart, the simulated copy of the database is corrupt.");
-        const QString read = (e.cut ? EventText::tr("After the restart, the database contains: %1.") : EventText::tr("The lab file contains: %1."))
+        const QString read = (e.cut ? EventText::tr("After the restart, the database contains: %1.") : EventText::tr("The database contains: %1."))
                                  .arg(rowsLeftText(e.changes->rows.counts, e.changes->rows.damage));
         return e.ops.isEmpty() ? read : read + u' ' + describeRepairs(e.ops);
     }
@@ -254,7 +254,7 @@ static QString sentenceOf(const Event &e, const Experiment &experiment)
     case EventKind::RunEnded:
         return e.intact ? EventText::tr("The run has finished.")
                : experiment.fault.cutsPower() || experiment.isTraffic() ? EventText::tr("The run has finished. The simulated copy is corrupt.")
-                                              : EventText::tr("The run has finished. The lab file is corrupt.");
+                                              : EventText::tr("The run has finished. The database is corrupt.");
     case EventKind::Failed:
         return e.error->text();
     }

@@ -137,7 +137,7 @@ Text ofOne(const Moment &now, const RequestAssessment &request)
                 {}};
     case Verdict::Corrupt: break;
     }
-    return {HeadlineText::tr("The lab file is corrupt."), {}};
+    return {HeadlineText::tr("The database is corrupt."), {}};
 }
 
 QString ofMany(const Assessment &run)
@@ -177,7 +177,7 @@ QString ofMany(const Assessment &run)
                                                   : HeadlineText::tr("%1 of %2 requests: not done.");
         case Verdict::Corrupt: break;
         }
-        return HeadlineText::tr("The lab file is corrupt.");
+        return HeadlineText::tr("The database is corrupt.");
     };
     return text().replace(QStringLiteral("%1"), QString::number(count)).replace(QStringLiteral("%2"), QString::number(all));
 }

@@ -185,24 +185,4 @@ Headline headlineOf(const QList<KillPointResults> &designs)
     return headline;
 }
 
-Headline stoppedHeadline(const QList<KillPointResults> &designs)
-{
-    qsizetype all = 0, tested = 0, unsafe = 0;
-    std::optional<Judgement> failure;
-    for (const KillPointResults &one : designs) {
-        const QList<int> failed = one.fatal();
-        all += one.cases.size();
-        tested += one.outcomes.size();
-        unsafe += failed.size();
-        if (!failure && !failed.isEmpty())
-            failure = one.outcomes[failed.constFirst()].judgement();
-    }
-    if (tested == all)
-        return headlineOf(designs);
-    return {Kind::KillPointResults, HeadlineText::tr("Stopped with results for %1 of %2 kill points.").arg(tested).arg(all),
-            failure ? HeadlineText::tr("Runs with harm so far: %1.").arg(unsafe)
-                    : HeadlineText::tr("The others were not tested."),
-            failure};
-}
-
 } // namespace retrylab

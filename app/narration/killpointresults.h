@@ -29,7 +29,5 @@ QString reductionCaveat(const Experiment &settings);
 QString raceCaveat(const Experiment &experiment);
 /// Summarizes the unsafe kill points of one design, or of two that are compared.
 Headline headlineOf(const QList<KillPointResults> &designs);
-/// The same after the user has stopped the runs, so that some kill points may have no result.
-Headline stoppedHeadline(const QList<KillPointResults> &designs);
 
 } // namespace retrylab

@@ -103,9 +103,9 @@ WhyTopic topicOfCause(const Cause &cause)
     case CauseKind::RecordLostInPowerCut:
         return {
             TopicText::tr("A record that was not durable"),
-            TopicText::tr("A commit that has not been synced exists only in the page cache, and a power cut can undo it. An "
-                          "email or a charge is not undone with it, so the effect remains while its record is gone, and the work "
-                          "is repeated. With synchronous=EXTRA, or FULL in WAL mode, a commit is durable when COMMIT returns."),
+            TopicText::tr("Until its last fsync, a power cut can undo a commit. An earlier commit or an external effect is not "
+                          "undone with it, so the work can remain while its record is gone, and a retry would repeat it. With "
+                          "synchronous=EXTRA, or FULL in WAL mode, a commit is durable when COMMIT returns."),
             u"10-power-cut"_s};
     case CauseKind::RecordLostInCache:
         return {TopicText::tr("The cache lost its keys"),
@@ -171,7 +171,7 @@ WhyTopic topicOfCause(const Cause &cause)
                 u"28-reserved-for-ever"_s};
     case CauseKind::CommitLost:
         return {TopicText::tr("A commit that was not durable"),
-                TopicText::tr("A commit that has not been synced exists only in the page cache. It survives a killed process, "
+                TopicText::tr("Until its last fsync, part of a commit is only in the page cache. It survives a killed process,  "
                               "but a power cut can undo it, and a client that has its success reply does not retry. With "
                               "synchronous=EXTRA, or FULL in WAL mode, a commit is durable when COMMIT returns."),
                 u"10-power-cut"_s};

@@ -2059,10 +2059,6 @@
         <translation>--column에는 --gradebook이 필요합니다</translation>
     </message>
     <message>
-        <source>To review them, open this class in the window (Lessons › Class results, or Class results from a zip file). Then fill in the gradebook there, and use that copy instead.</source>
-        <translation>검토하려면 창에서 이 학급을 여세요(‘수업 › 학급 결과’ 또는 ‘zip 파일에서 학급 결과 보기’). 그런 다음 창에서 성적부를 다시 채우고 그 사본을 쓰세요.</translation>
-    </message>
-    <message>
         <source>export a lecture as slides, a handout, a worksheet, figures or a web page</source>
         <translation>강의를 슬라이드, 유인물, 학습지, 그림 또는 웹 페이지로 내보냅니다</translation>
     </message>
@@ -2085,6 +2081,10 @@
     <message>
         <source>The email had no message ID, so the receiver could not deduplicate it.</source>
         <translation>메일에 메시지 번호가 없어 받는 쪽이 중복을 제거할 수 없었습니다.</translation>
+    </message>
+    <message>
+        <source>To review them, open this class in the window (Course › Class results, or Class results from a zip file). Then fill in the gradebook there, and use that copy instead.</source>
+        <translation>검토하려면 창에서 이 학급을 여세요(‘학습 과정 › 학급 결과’ 또는 ‘zip 파일에서 학급 결과 보기’). 그런 다음 창에서 성적부를 다시 채우고 그 사본을 쓰세요.</translation>
     </message>
 </context>
 <context>
@@ -3172,10 +3172,6 @@ email</source>
         <translation>%1: 메시지 %2, 커밋됨</translation>
     </message>
     <message>
-        <source>The lab file could not be read.</source>
-        <translation>실험 파일을 읽지 못했습니다.</translation>
-    </message>
-    <message>
         <source>Worker %1 was killed at the kill point (%2).</source>
         <translation>worker %1: 종료 지점에서 강제 종료됨(%2).</translation>
     </message>
@@ -3332,10 +3328,6 @@ email</source>
         <translation>worker %1: 스스로 종료함.</translation>
     </message>
     <message>
-        <source>The lab file contains: %1.</source>
-        <translation>실험 파일에서 읽은 내용: %1.</translation>
-    </message>
-    <message>
         <source>Client %1 timed out.</source>
         <translation>클라이언트 %1: 타임아웃.</translation>
     </message>
@@ -3404,10 +3396,6 @@ email</source>
         <translation>실행이 끝났습니다.</translation>
     </message>
     <message>
-        <source>The run has finished. The lab file is corrupt.</source>
-        <translation>실행이 끝났습니다. 실험 파일이 손상되었습니다.</translation>
-    </message>
-    <message>
         <source>Recovery steps: %1.</source>
         <translation>SQLite의 복구 과정: %1.</translation>
     </message>
@@ -3466,6 +3454,18 @@ email</source>
     <message>
         <source>Recovery has not run yet. The committed rows shown are from before the crash.</source>
         <translation>아직 복구하기 전입니다. 커밋된 행은 장애 이전의 모습으로 표시됩니다.</translation>
+    </message>
+    <message>
+        <source>The database could not be read.</source>
+        <translation>데이터베이스를 읽을 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>The database contains: %1.</source>
+        <translation>데이터베이스에서 읽은 내용: %1.</translation>
+    </message>
+    <message>
+        <source>The run has finished. The database is corrupt.</source>
+        <translation>실행이 끝났습니다. 데이터베이스가 손상됐습니다.</translation>
     </message>
 </context>
 <context>
@@ -3565,10 +3565,6 @@ email</source>
     <message>
         <source>Completion records are kept for %1, and clients may retry for %2.</source>
         <translation>완료 기록의 보관 기간은 %1, 클라이언트의 재시도 허용 기간은 %2입니다.</translation>
-    </message>
-    <message>
-        <source>case</source>
-        <translation>경우</translation>
     </message>
     <message>
         <source>Possible outcomes (jobs · records) and interleavings for each</source>
@@ -4381,10 +4377,6 @@ email</source>
         <translation>작업은 있는데 메일이 발송되지 않았습니다.</translation>
     </message>
     <message>
-        <source>The lab file is corrupt.</source>
-        <translation>실험 파일이 손상됐습니다.</translation>
-    </message>
-    <message>
         <source>%1 of %2 requests: email sent more than once.</source>
         <translation>요청 %2개 중 %1개에서 메일이 중복됐습니다.</translation>
     </message>
@@ -4641,10 +4633,6 @@ email</source>
         <translation>요청 1개에 메일 1통, 한 번만 전달됐습니다.</translation>
     </message>
     <message>
-        <source>Stopped with results for %1 of %2 kill points.</source>
-        <translation>중지했습니다. 종료 지점 %2개 중 %1개만 결과가 있습니다.</translation>
-    </message>
-    <message>
         <source>Only your own kills were tested.</source>
         <translation>직접 종료한 경우만 테스트했습니다.</translation>
     </message>
@@ -4711,10 +4699,6 @@ email</source>
     <message>
         <source>Not tested at %1 of %2 kill points.</source>
         <translation>종료 지점 %2개 중 %1개는 테스트하지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>The others were not tested.</source>
-        <translation>나머지는 테스트하지 않았습니다.</translation>
     </message>
     <message>
         <source>1 request, %1: duplicated.</source>
@@ -4857,10 +4841,6 @@ email</source>
         <translation>일부 실행에서 피해가 생겼지만, 강제 종료가 원인이 아닐 수도 있습니다.</translation>
     </message>
     <message>
-        <source>Runs with harm so far: %1.</source>
-        <translation>지금까지 피해가 생긴 실행은 %1회입니다.</translation>
-    </message>
-    <message>
         <source>Not tested: nothing crashed at the kill point.</source>
         <translation>테스트하지 못함: 종료 지점에서 장애가 없었습니다.</translation>
     </message>
@@ -4875,6 +4855,10 @@ email</source>
     <message>
         <source>Requests with an unfinished retry: %L1.</source>
         <translation>재시도가 끝나지 않은 요청이 %L1건 있습니다.</translation>
+    </message>
+    <message>
+        <source>The database is corrupt.</source>
+        <translation>데이터베이스가 손상됐습니다.</translation>
     </message>
 </context>
 <context>
@@ -4957,10 +4941,6 @@ email</source>
     <message>
         <source>recording, not the lab file</source>
         <translation>기록된 실행(실험 파일 아님)</translation>
-    </message>
-    <message>
-        <source>temporary files, not the lab file</source>
-        <translation>임시 파일(실험 파일 아님)</translation>
     </message>
     <message>
         <source>no lab file is open</source>
@@ -6146,6 +6126,22 @@ email</source>
         <source>In %1 mode, a power cut is unsafe at %2.</source>
         <translation>%1 모드의 %2에서는 전원 차단에 안전하지 않습니다.</translation>
     </message>
+    <message>
+        <source>At %1 in %2 mode, it loses none, and does no more harm than a kill.</source>
+        <translation>%2 모드의 %1에서는 커밋을 잃지 않으며, 피해가 강제 종료보다 크지 않습니다.</translation>
+    </message>
+    <message>
+        <source>At %1 in %2 mode, it does no more harm than a kill.</source>
+        <translation>%2 모드의 %1에서는 피해가 강제 종료보다 크지 않습니다.</translation>
+    </message>
+    <message>
+        <source>A kill is unsafe at %1 of %2 kill points, at every level.</source>
+        <translation>강제 종료는 수준과 관계없이 종료 지점 %2곳 중 %1곳에서 위험합니다.</translation>
+    </message>
+    <message>
+        <source>Below %1, a power cut can lose commits.</source>
+        <translation>%1 미만에서는 전원 차단으로 커밋을 잃을 수 있습니다.</translation>
+    </message>
 </context>
 <context>
     <name>Manual</name>
@@ -6234,6 +6230,49 @@ email</source>
     <message>
         <source>10</source>
         <translation>열</translation>
+    </message>
+</context>
+<context>
+    <name>OutcomeTable</name>
+    <message>
+        <source>emails: %1</source>
+        <translation>메일 %1통</translation>
+    </message>
+    <message>
+        <source>charges: %1</source>
+        <translation>결제 %1건</translation>
+    </message>
+    <message>
+        <source>case</source>
+        <translation>경우</translation>
+    </message>
+    <message>
+        <source>power cut</source>
+        <translation>전원 차단</translation>
+    </message>
+    <message>
+        <source>killed</source>
+        <translation>강제 종료</translation>
+    </message>
+    <message>
+        <source>after the restart</source>
+        <translation>재시작 직후</translation>
+    </message>
+    <message>
+        <source>just after the kill</source>
+        <translation>종료 직후</translation>
+    </message>
+    <message>
+        <source>at the end</source>
+        <translation>실행 종료 시</translation>
+    </message>
+    <message>
+        <source>after the retry</source>
+        <translation>재시도 뒤</translation>
+    </message>
+    <message>
+        <source>no crash</source>
+        <translation>장애 없음</translation>
     </message>
 </context>
 <context>
@@ -9448,8 +9487,8 @@ email</source>
         <translation>강제 종료 한 번으로는 깨지지 않습니다.</translation>
     </message>
     <message>
-        <source>Press Run for the detailed search, which adds races.</source>
-        <translation>‘실행’을 누르면 경쟁까지 포함한 상세 탐색을 시작합니다.</translation>
+        <source>Press Run to add the races.</source>
+        <translation>경쟁도 테스트하려면 ‘실행’을 누르세요.</translation>
     </message>
 </context>
 <context>
@@ -9734,10 +9773,6 @@ email</source>
         <translation>%1 뒤 완료 기록 만료</translation>
     </message>
     <message>
-        <source>a recorded schedule</source>
-        <translation>기록된 실행 순서</translation>
-    </message>
-    <message>
         <source>afterwards, %1</source>
         <translation>실행 후 %1</translation>
     </message>
@@ -9752,6 +9787,10 @@ email</source>
     <message>
         <source>Most attempts per request</source>
         <translation>요청당 최대 시도 횟수</translation>
+    </message>
+    <message>
+        <source>workers take turns in a recorded order</source>
+        <translation>worker가 기록된 순서대로 실행</translation>
     </message>
 </context>
 <context>
@@ -12033,10 +12072,6 @@ email</source>
         <translation>한 번</translation>
     </message>
     <message>
-        <source>half</source>
-        <translation>한쪽만 남음</translation>
-    </message>
-    <message>
         <source>duplicate</source>
         <translation>중복</translation>
     </message>
@@ -12095,6 +12130,10 @@ email</source>
     <message>
         <source>inconclusive</source>
         <translation>원인 불확실</translation>
+    </message>
+    <message>
+        <source>half done</source>
+        <translation>일부만 처리</translation>
     </message>
 </context>
 <context>
@@ -12491,10 +12530,6 @@ email</source>
         <translation>지속성이 없었던 완료 기록</translation>
     </message>
     <message>
-        <source>A commit that has not been synced exists only in the page cache, and a power cut can undo it. An email or a charge is not undone with it, so the effect remains while its record is gone, and the work is repeated. With synchronous=EXTRA, or FULL in WAL mode, a commit is durable when COMMIT returns.</source>
-        <translation>동기화하지 않은 커밋은 페이지 캐시에만 있으므로 전원이 끊기면 사라질 수 있습니다. 메일이나 결제는 함께 취소되지 않으므로, 효과는 남고 완료 기록만 사라져 같은 일이 반복됩니다. synchronous=EXTRA 또는 WAL 모드의 FULL에서는 COMMIT이 반환될 때 지속성이 보장됩니다.</translation>
-    </message>
-    <message>
         <source>The cache lost its keys</source>
         <translation>캐시에서 사라진 키</translation>
     </message>
@@ -12577,10 +12612,6 @@ email</source>
     <message>
         <source>A commit that was not durable</source>
         <translation>지속성이 없었던 커밋</translation>
-    </message>
-    <message>
-        <source>A commit that has not been synced exists only in the page cache. It survives a killed process, but a power cut can undo it, and a client that has its success reply does not retry. With synchronous=EXTRA, or FULL in WAL mode, a commit is durable when COMMIT returns.</source>
-        <translation>동기화하지 않은 커밋은 페이지 캐시에만 있습니다. 프로세스가 강제 종료되어도 남지만 전원이 끊기면 사라질 수 있고, 이미 성공 응답을 받은 클라이언트는 재시도하지 않습니다. synchronous=EXTRA 또는 WAL 모드의 FULL에서는 COMMIT이 반환될 때 지속성이 보장됩니다.</translation>
     </message>
     <message>
         <source>An older write arrived late</source>
@@ -12702,6 +12733,14 @@ email</source>
         <source>A server that does not look up the request ID before it acts treats every attempt as new work, whatever the reason for the retry. To make the request idempotent, look up its ID first, and commit the effect and its record in one transaction.</source>
         <translation>처리하기 전에 요청 번호를 조회하지 않는 서버는 재시도의 이유와 상관없이 모든 시도를 새 작업으로 처리합니다. 요청을 멱등하게 만들려면 요청 번호를 먼저 조회하고, 효과와 완료 기록을 한 트랜잭션으로 커밋하세요.</translation>
     </message>
+    <message>
+        <source>Until its last fsync, a power cut can undo a commit. An earlier commit or an external effect is not undone with it, so the work can remain while its record is gone, and a retry would repeat it. With synchronous=EXTRA, or FULL in WAL mode, a commit is durable when COMMIT returns.</source>
+        <translation>마지막 fsync 전에는 전원이 끊기면 커밋이 취소될 수 있습니다. 앞선 커밋이나 외부 효과는 함께 취소되지 않으므로, 처리한 일은 남고 완료 기록만 사라질 수 있습니다. 이때 재시도하면 같은 일이 반복됩니다. synchronous=EXTRA 또는 WAL 모드의 FULL에서는 COMMIT이 반환될 때 지속성이 보장됩니다.</translation>
+    </message>
+    <message>
+        <source>Until its last fsync, part of a commit is only in the page cache. It survives a killed process,  but a power cut can undo it, and a client that has its success reply does not retry. With synchronous=EXTRA, or FULL in WAL mode, a commit is durable when COMMIT returns.</source>
+        <translation>마지막 fsync 전에는 커밋의 일부가 페이지 캐시에만 있습니다. 프로세스가 강제 종료되어도 남지만 전원이 끊기면 사라질 수 있고, 이미 성공 응답을 받은 클라이언트는 재시도하지 않습니다. synchronous=EXTRA 또는 WAL 모드의 FULL에서는 COMMIT이 반환될 때 지속성이 보장됩니다.</translation>
+    </message>
 </context>
 <context>
     <name>Window</name>
@@ -12735,97 +12774,6 @@ email</source>
     <message>
         <source>the folder %1 does not exist</source>
         <translation>%1 폴더가 없습니다</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::AllDesignsDialog</name>
-    <message>
-        <source>Guarantees</source>
-        <translation>보장</translation>
-    </message>
-    <message>
-        <source>Recommended: %1</source>
-        <translation>추천 설계: %1</translation>
-    </message>
-    <message>
-        <source>Searching with real workers…</source>
-        <translation>실제 worker로 탐색하는 중…</translation>
-    </message>
-    <message>
-        <source>Select a cell to see what was tested.</source>
-        <translation>칸을 선택하면 무엇을 테스트했는지 볼 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>What each design survives</source>
-        <translation>설계별로 견디는 장애</translation>
-    </message>
-    <message>
-        <source>All designs</source>
-        <translation>모든 설계</translation>
-    </message>
-    <message>
-        <source>Show</source>
-        <translation>표시</translation>
-    </message>
-    <message>
-        <source>Choose the rows, or get a recommendation for your case</source>
-        <translation>표시할 설계를 고르거나 상황에 맞는 설계를 추천받습니다</translation>
-    </message>
-    <message>
-        <source>the chapter’s designs</source>
-        <translation>본문의 설계</translation>
-    </message>
-    <message>
-        <source>all designs</source>
-        <translation>모든 설계</translation>
-    </message>
-    <message>
-        <source>which to use for %1</source>
-        <translation>설계 추천: %1</translation>
-    </message>
-    <message>
-        <source>PRAGMA synchronous: how thoroughly SQLite waits for a commit to reach the disk</source>
-        <translation>PRAGMA synchronous: 커밋이 디스크에 기록될 때까지 SQLite가 얼마나 철저히 기다릴지 정합니다</translation>
-    </message>
-    <message>
-        <source>PRAGMA journal_mode: how SQLite makes a commit atomic</source>
-        <translation>PRAGMA journal_mode: SQLite가 커밋의 원자성을 보장하는 방식입니다</translation>
-    </message>
-    <message>
-        <source>Receiver deduplicates</source>
-        <translation>받는 쪽이 중복 제거</translation>
-    </message>
-    <message>
-        <source>The service ignores a message whose ID it has already seen</source>
-        <translation>이미 받은 번호의 메시지는 서비스가 무시합니다</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>복사</translation>
-    </message>
-    <message>
-        <source>Export as a figure…</source>
-        <translation>그림으로 내보내기…</translation>
-    </message>
-    <message>
-        <source>Export as text…</source>
-        <translation>텍스트로 내보내기…</translation>
-    </message>
-    <message>
-        <source>Use this design</source>
-        <translation>이 설계 사용</translation>
-    </message>
-    <message>
-        <source>Set up the selected design with the settings of this table</source>
-        <translation>선택한 설계를 이 표의 설정과 함께 적용합니다</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>닫기</translation>
-    </message>
-    <message>
-        <source>Every design also needs a synchronous level that survives a power cut.</source>
-        <translation>어느 설계든 전원 차단을 견디는 synchronous 수준도 필요합니다.</translation>
     </message>
 </context>
 <context>
@@ -13158,10 +13106,6 @@ email</source>
         <translation>다음 주요 시점까지 진행합니다(Page Down)</translation>
     </message>
     <message>
-        <source>Compare levels</source>
-        <translation>수준 비교</translation>
-    </message>
-    <message>
         <source>Show the verdict at every kill point, for a kill and for a power cut at each synchronous level</source>
         <translation>강제 종료와 synchronous 수준별 전원 차단의 판정을 모든 종료 지점에 대해 보여 줍니다</translation>
     </message>
@@ -13192,6 +13136,10 @@ email</source>
     <message>
         <source>Exit presentation</source>
         <translation>발표 끝내기</translation>
+    </message>
+    <message>
+        <source>Compare the levels</source>
+        <translation>수준 비교</translation>
     </message>
 </context>
 <context>
@@ -13230,125 +13178,6 @@ email</source>
     <message>
         <source>Select a check to see its details.</source>
         <translation>검사를 선택하면 상세 내용이 표시됩니다.</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::ChoiceBar</name>
-    <message>
-        <source>Design</source>
-        <translation>설계</translation>
-    </message>
-    <message>
-        <source>Clients</source>
-        <translation>클라이언트</translation>
-    </message>
-    <message>
-        <source>More</source>
-        <translation>더 보기</translation>
-    </message>
-    <message>
-        <source>Which design should I use?</source>
-        <translation>어떤 설계를 써야 할까요?</translation>
-    </message>
-    <message>
-        <source>Using temporary settings from “%1”.</source>
-        <translation>‘%1’의 설정을 임시로 사용 중입니다.</translation>
-    </message>
-    <message>
-        <source>Restore my settings</source>
-        <translation>원래 설정 복원</translation>
-    </message>
-    <message>
-        <source>Restore all your previous settings</source>
-        <translation>모든 설정을 이전 값으로 복원합니다</translation>
-    </message>
-    <message>
-        <source>At the kill point, kill the worker. The machine keeps running.</source>
-        <translation>종료 지점에서 worker를 강제 종료합니다. 컴퓨터는 계속 실행됩니다.</translation>
-    </message>
-    <message>
-        <source>At the kill point, simulate a power cut: every worker dies, and unsynced writes may be lost. The run uses a temporary copy of the lab file.</source>
-        <translation>종료 지점에서 전원 차단을 시뮬레이션합니다. 모든 worker가 종료되고 동기화되지 않은 쓰기는 유실될 수 있습니다. 실험 파일의 임시 사본으로 실행합니다.</translation>
-    </message>
-    <message>
-        <source>PRAGMA journal_mode: how SQLite makes a commit atomic</source>
-        <translation>PRAGMA journal_mode: SQLite가 커밋의 원자성을 보장하는 방식입니다</translation>
-    </message>
-    <message>
-        <source>Scenarios</source>
-        <translation>시나리오</translation>
-    </message>
-    <message>
-        <source>The steps that the server follows to handle a request</source>
-        <translation>서버가 요청을 처리하는 단계입니다</translation>
-    </message>
-    <message>
-        <source>Failure</source>
-        <translation>장애</translation>
-    </message>
-    <message>
-        <source>kill the process</source>
-        <translation>프로세스 종료</translation>
-    </message>
-    <message>
-        <source>cut the power</source>
-        <translation>전원 차단</translation>
-    </message>
-    <message>
-        <source>What happens at the kill point: only the server’s process dies, or the whole machine loses power</source>
-        <translation>종료 지점에서 서버 프로세스만 종료할지, 컴퓨터 전체의 전원을 끊을지 정합니다</translation>
-    </message>
-    <message>
-        <source>PRAGMA synchronous: how thoroughly SQLite waits for a commit to reach the disk</source>
-        <translation>PRAGMA synchronous: 커밋이 디스크에 기록될 때까지 SQLite가 얼마나 철저히 기다릴지 정합니다</translation>
-    </message>
-    <message>
-        <source>Choose a question to set up a whole experiment and run it</source>
-        <translation>질문을 고르면 실험 전체를 설정하고 실행합니다</translation>
-    </message>
-    <message>
-        <source>Other settings: request, attempts, backoff and services</source>
-        <translation>그 밖의 설정: 요청, 시도 횟수, 백오프, 외부 서비스</translation>
-    </message>
-    <message>
-        <source>How many programs send requests, and what they send. They retry if no reply arrives.</source>
-        <translation>요청을 보내는 프로그램의 수와 보내는 내용입니다. 응답이 없으면 재시도합니다.</translation>
-    </message>
-    <message>
-        <source>no crash</source>
-        <translation>장애 없음</translation>
-    </message>
-    <message>
-        <source>The email service deduplicates</source>
-        <translation>메일 서비스의 중복 제거</translation>
-    </message>
-    <message>
-        <source>The service ignores a message whose ID it has already seen</source>
-        <translation>이미 받은 번호의 메시지는 서비스가 무시합니다</translation>
-    </message>
-    <message>
-        <source>Restore the previous settings</source>
-        <translation>이전 설정 복원</translation>
-    </message>
-    <message>
-        <source>Also armed: %1</source>
-        <translation>함께 설정된 장애: %1</translation>
-    </message>
-    <message>
-        <source>Armed: %1</source>
-        <translation>설정된 장애: %1</translation>
-    </message>
-    <message>
-        <source>More (%1)</source>
-        <translation>더 보기 (%1)</translation>
-    </message>
-    <message>
-        <source>Changed settings:</source>
-        <translation>변경된 설정:</translation>
-    </message>
-    <message>
-        <source>Reset the settings under More to their defaults</source>
-        <translation>‘더 보기’의 설정을 기본값으로 되돌립니다</translation>
     </message>
 </context>
 <context>
@@ -13552,73 +13381,6 @@ email</source>
     <message>
         <source>Written answers</source>
         <translation>서술형 답</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::ClientsButton</name>
-    <message>
-        <source>%1, continuously</source>
-        <translation>%1, 계속 전송</translation>
-    </message>
-    <message>
-        <source>%1, same request</source>
-        <translation>%1, 같은 요청</translation>
-    </message>
-    <message>
-        <source>%1, different requests</source>
-        <translation>%1, 서로 다른 요청</translation>
-    </message>
-    <message>
-        <source>Each client sends an order with its own ID and payload</source>
-        <translation>클라이언트마다 ID와 payload가 다른 주문을 보냅니다</translation>
-    </message>
-    <message>
-        <source>The same request (a race)</source>
-        <translation>같은 요청(경쟁)</translation>
-    </message>
-    <message>
-        <source>All clients send one request at once. Each gets its own worker, up to %1.</source>
-        <translation>모든 클라이언트가 같은 요청을 동시에 보냅니다. 최대 %1개까지 각자 다른 worker가 처리합니다.</translation>
-    </message>
-    <message>
-        <source>Continuously (live traffic)</source>
-        <translation>계속 전송(실시간 트래픽)</translation>
-    </message>
-    <message>
-        <source>Each client sends its next order when it has finished the last one, until you click Stop</source>
-        <translation>중지를 누를 때까지, 각 클라이언트가 주문 하나를 마치면 다음 주문을 보냅니다</translation>
-    </message>
-    <message>
-        <source>%1 clients</source>
-        <translation>클라이언트 %1개</translation>
-    </message>
-    <message>
-        <source>Clients: %1</source>
-        <translation>클라이언트: %1</translation>
-    </message>
-    <message>
-        <source>1 client</source>
-        <translation>클라이언트 1개</translation>
-    </message>
-    <message>
-        <source>%1 racing</source>
-        <translation>%1개 경쟁</translation>
-    </message>
-    <message>
-        <source>%1 different</source>
-        <translation>%1개 각자 요청</translation>
-    </message>
-    <message>
-        <source>traffic (%1)</source>
-        <translation>트래픽 (%1)</translation>
-    </message>
-    <message>
-        <source>One client</source>
-        <translation>클라이언트 하나</translation>
-    </message>
-    <message>
-        <source>Different requests</source>
-        <translation>서로 다른 요청</translation>
     </message>
 </context>
 <context>
@@ -13879,16 +13641,16 @@ email</source>
         <translation>시뮬레이션이 디스크에 대해 가정하는 내용을 읽습니다</translation>
     </message>
     <message>
-        <source>Open in “Crash and retry”</source>
-        <translation>“장애와 재시도”에서 열기</translation>
-    </message>
-    <message>
         <source>The model</source>
         <translation>모델 설명</translation>
     </message>
     <message>
-        <source>Run this power cut in “Crash and retry”, with the trace and the tables</source>
-        <translation>이 전원 차단을 “장애와 재시도”에서 트레이스, 테이블과 함께 실행합니다</translation>
+        <source>Open in the Lab</source>
+        <translation>실험실에서 열기</translation>
+    </message>
+    <message>
+        <source>Run this power cut in the Lab, with the trace and the tables</source>
+        <translation>이 전원 차단을 실험실에서 트레이스, 테이블과 함께 실행합니다</translation>
     </message>
 </context>
 <context>
@@ -13935,6 +13697,14 @@ email</source>
     <message>
         <source>Copy the whole page</source>
         <translation>화면 전체 복사</translation>
+    </message>
+    <message>
+        <source>Copy figure</source>
+        <translation>그림 복사</translation>
+    </message>
+    <message>
+        <source>Copy a picture of this page’s diagrams and tables</source>
+        <translation>이 페이지의 다이어그램과 테이블을 그림으로 복사합니다</translation>
     </message>
 </context>
 <context>
@@ -14055,12 +13825,12 @@ email</source>
         <translation>지금까지 실행: %1번, 대기: %2번.</translation>
     </message>
     <message>
-        <source>Detailed search (starts with Run)</source>
-        <translation>상세 탐색(‘실행’으로 시작)</translation>
+        <source>What this search has tested</source>
+        <translation>이 탐색에서 테스트한 범위</translation>
     </message>
     <message>
-        <source>Only kill points were tested in the detailed search. Press Run to add the races.</source>
-        <translation>상세 탐색은 아직 종료 지점만 테스트했습니다. 경쟁도 테스트하려면 ‘실행’을 누르세요.</translation>
+        <source>Only kill points were tested so far. Press Run to add the races.</source>
+        <translation>지금까지는 종료 지점만 테스트했습니다. 경쟁도 테스트하려면 ‘실행’을 누르세요.</translation>
     </message>
 </context>
 <context>
@@ -14168,16 +13938,23 @@ email</source>
         <translation>설계를 서버 코드로 보여 줍니다. 단계를 편집하면 코드도 갱신됩니다</translation>
     </message>
     <message>
-        <source>Edit steps</source>
-        <translation>단계 편집</translation>
-    </message>
-    <message>
-        <source>Create your own design: edit the steps and title, and save it to a file</source>
-        <translation>설계를 직접 만듭니다. 단계와 제목을 편집하고 파일로 저장할 수 있습니다</translation>
-    </message>
-    <message>
         <source>Relay (drains the outbox):</source>
         <translation>아웃박스를 비우는 전달 프로세스:</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::DesignButton</name>
+    <message>
+        <source>Which design should I use?</source>
+        <translation>어떤 설계를 써야 할까요?</translation>
+    </message>
+    <message>
+        <source>The steps that the server follows to handle a request</source>
+        <translation>서버가 요청을 처리하는 단계입니다</translation>
+    </message>
+    <message>
+        <source>Server design: %1</source>
+        <translation>서버 설계: %1</translation>
     </message>
 </context>
 <context>
@@ -14287,15 +14064,124 @@ email</source>
     </message>
 </context>
 <context>
+    <name>retrylab::DesignTable</name>
+    <message>
+        <source>Which design survives which fault?</source>
+        <translation>어떤 설계가 어떤 장애를 견딜까요?</translation>
+    </message>
+    <message>
+        <source>Select a design to use it, edit its steps or search it deeper. Click a failure to play it in the Lab.</source>
+        <translation>설계를 선택한 뒤 사용하거나, 단계를 편집하거나, 더 깊이 탐색하세요. 실패한 칸을 클릭하면 실험실에서 재현합니다.</translation>
+    </message>
+    <message>
+        <source>Recommended: %1</source>
+        <translation>추천 설계: %1</translation>
+    </message>
+    <message>
+        <source>Every design also needs a synchronous level that survives a power cut.</source>
+        <translation>어느 설계든 전원 차단을 견디는 synchronous 수준도 필요합니다.</translation>
+    </message>
+    <message>
+        <source>Searching with real workers…</source>
+        <translation>실제 worker로 탐색하는 중…</translation>
+    </message>
+    <message>
+        <source>Select a cell to see what was tested.</source>
+        <translation>칸을 선택하면 무엇을 테스트했는지 볼 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>What each design survives</source>
+        <translation>설계별로 견디는 장애</translation>
+    </message>
+    <message>
+        <source>Guarantees</source>
+        <translation>보장</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>표시</translation>
+    </message>
+    <message>
+        <source>Choose the rows, or get a recommendation for your case</source>
+        <translation>표시할 설계를 고르거나 상황에 맞는 설계를 추천받습니다</translation>
+    </message>
+    <message>
+        <source>the chapter’s designs</source>
+        <translation>본문의 설계</translation>
+    </message>
+    <message>
+        <source>all designs</source>
+        <translation>모든 설계</translation>
+    </message>
+    <message>
+        <source>which to use for %1</source>
+        <translation>설계 추천: %1</translation>
+    </message>
+    <message>
+        <source>PRAGMA synchronous: how thoroughly SQLite waits for a commit to reach the disk</source>
+        <translation>PRAGMA synchronous: 커밋이 디스크에 기록될 때까지 SQLite가 얼마나 철저히 기다릴지 정합니다</translation>
+    </message>
+    <message>
+        <source>PRAGMA journal_mode: how SQLite makes a commit atomic</source>
+        <translation>PRAGMA journal_mode: SQLite가 커밋의 원자성을 보장하는 방식입니다</translation>
+    </message>
+    <message>
+        <source>Receiver deduplicates</source>
+        <translation>받는 쪽이 중복 제거</translation>
+    </message>
+    <message>
+        <source>The service ignores a message whose ID it has already seen</source>
+        <translation>이미 받은 번호의 메시지는 서비스가 무시합니다</translation>
+    </message>
+    <message>
+        <source>Use in the Lab</source>
+        <translation>실험실에서 사용</translation>
+    </message>
+    <message>
+        <source>Set up the selected design with the settings of this table</source>
+        <translation>선택한 설계를 이 표의 설정과 함께 적용합니다</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::DesignsView</name>
+    <message>
+        <source>Views of the designs</source>
+        <translation>설계 보기 방식</translation>
+    </message>
+    <message>
+        <source>Guarantees</source>
+        <translation>보장</translation>
+    </message>
+    <message>
+        <source>Compare what the designs survive, and get a recommendation</source>
+        <translation>설계별로 견디는 장애를 비교하고 추천을 받습니다</translation>
+    </message>
+    <message>
+        <source>Edit steps</source>
+        <translation>단계 편집</translation>
+    </message>
+    <message>
+        <source>Create your own design: edit the steps and title, and save it to a file</source>
+        <translation>설계를 직접 만듭니다. 단계와 제목을 편집하고 파일로 저장할 수 있습니다</translation>
+    </message>
+    <message>
+        <source>Search deeper</source>
+        <translation>심층 탐색</translation>
+    </message>
+    <message>
+        <source>Test the selected design with all kills and races, every interleaving or random kills</source>
+        <translation>선택한 설계를 모든 강제 종료와 경쟁, 모든 실행 순서 또는 무작위 강제 종료로 테스트합니다</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::DurabilityController</name>
+    <message>
+        <source>Compare the levels</source>
+        <translation>수준 비교</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::ExperimentPanel</name>
-    <message>
-        <source>none</source>
-        <translation>없음</translation>
-    </message>
-    <message>
-        <source>Kill point</source>
-        <translation>종료 지점</translation>
-    </message>
     <message>
         <source>scope</source>
         <translation>호출자(scope)</translation>
@@ -14375,10 +14261,6 @@ email</source>
     <message>
         <source>The design that handles the retry; it can differ from that of the first attempt</source>
         <translation>재시도를 처리하는 설계. 첫 시도의 설계와 달라도 됩니다</translation>
-    </message>
-    <message>
-        <source>Where to kill the worker that handles the first attempt</source>
-        <translation>첫 시도를 처리하는 worker를 강제 종료할 지점</translation>
     </message>
     <message>
         <source>Identifies the caller. The scope and request ID together form the key.</source>
@@ -14501,14 +14383,6 @@ email</source>
         <translation>지터와 강제 종료할 시도를 정하는 난수 시드입니다. 시드가 같으면 실행도 같습니다</translation>
     </message>
     <message>
-        <source>Clients</source>
-        <translation>클라이언트</translation>
-    </message>
-    <message>
-        <source>Number of clients</source>
-        <translation>클라이언트 수</translation>
-    </message>
-    <message>
         <source>Stop after</source>
         <translation>총 요청 수</translation>
     </message>
@@ -14531,6 +14405,22 @@ email</source>
     <message>
         <source>off</source>
         <translation>안 함</translation>
+    </message>
+    <message>
+        <source>no, between two steps</source>
+        <translation>사용 안 함(단계 사이)</translation>
+    </message>
+    <message>
+        <source>Crash inside a step</source>
+        <translation>단계 도중의 장애</translation>
+    </message>
+    <message>
+        <source>Move the kill point into a step, before one of SQLite’s file operations</source>
+        <translation>종료 지점을 단계 안쪽, SQLite의 파일 연산 직전으로 옮깁니다</translation>
+    </message>
+    <message>
+        <source>PRAGMA journal_mode: how SQLite makes a commit atomic</source>
+        <translation>PRAGMA journal_mode: SQLite가 커밋의 원자성을 보장하는 방식입니다</translation>
     </message>
 </context>
 <context>
@@ -14659,33 +14549,6 @@ email</source>
     </message>
 </context>
 <context>
-    <name>retrylab::FileOpStrip</name>
-    <message>
-        <source>Inside the steps</source>
-        <translation>단계 내부</translation>
-    </message>
-    <message>
-        <source>File operations</source>
-        <translation>파일 연산</translation>
-    </message>
-    <message>
-        <source>before %1</source>
-        <translation>%1 직전</translation>
-    </message>
-    <message>
-        <source>✕ kill before %1</source>
-        <translation>× %1 직전에 종료</translation>
-    </message>
-    <message>
-        <source>The file operations recorded for each step. Each operation is a kill point, and Step pauses at each one.</source>
-        <translation>단계별로 기록한 파일 연산입니다. 각 연산이 종료 지점이며, ‘한 단계’는 연산마다 일시 정지합니다.</translation>
-    </message>
-    <message>
-        <source>■ write   ◆ fsync   ◇ directory fsync   ⊕ create   ⊖ delete/truncate</source>
-        <translation>■ 쓰기   ◆ fsync   ◇ 디렉터리 fsync   ⊕ 생성   ⊖ 삭제/자르기</translation>
-    </message>
-</context>
-<context>
     <name>retrylab::FileOpTrack</name>
     <message>
         <source>database</source>
@@ -14696,20 +14559,8 @@ email</source>
         <translation>저널</translation>
     </message>
     <message>
-        <source>Run this design once with these settings to record SQLite’s file operations here.</source>
-        <translation>이 설계와 설정으로 한 번 실행하면 SQLite의 파일 연산이 여기에 기록됩니다.</translation>
-    </message>
-    <message>
-        <source>%1 (further writes: %2)</source>
-        <translation>%1(추가 쓰기 %2번)</translation>
-    </message>
-    <message>
-        <source>The worker is killed before this operation. Click to clear the kill point.</source>
-        <translation>worker가 이 연산 직전에 강제 종료됩니다. 클릭하면 종료 지점을 해제합니다.</translation>
-    </message>
-    <message>
-        <source>Click to kill the worker before this operation</source>
-        <translation>클릭하면 이 연산 직전에 worker를 강제 종료합니다</translation>
+        <source>No file operation has been recorded.</source>
+        <translation>기록된 파일 연산이 없습니다.</translation>
     </message>
 </context>
 <context>
@@ -14717,65 +14568,6 @@ email</source>
     <message>
         <source>The lab file is too large for a simulated power cut. Turn on “Empty the tables first”.</source>
         <translation>실험 파일이 너무 커서 전원 차단을 시뮬레이션할 수 없습니다. “먼저 테이블 비움”을 켜세요.</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::FilesPanel</name>
-    <message>
-        <source>on disk</source>
-        <translation>디스크의 파일</translation>
-    </message>
-    <message>
-        <source>at this moment</source>
-        <translation>이 시점</translation>
-    </message>
-    <message>
-        <source>%1 does not exist</source>
-        <translation>%1: 없음</translation>
-    </message>
-    <message>
-        <source>%1: %2 bytes</source>
-        <translation>%1: %2바이트</translation>
-    </message>
-    <message>
-        <source>jobs · records</source>
-        <translation>작업 · 완료 기록</translation>
-    </message>
-    <message>
-        <source>after the kill, before reopening</source>
-        <translation>강제 종료 직후, 다시 열기 전</translation>
-    </message>
-    <message>
-        <source>The files on disk and their sizes at this point in the run. SQLite uses a journal left by a killed worker to roll back its changes.</source>
-        <translation>이 시점에 디스크에 있는 파일과 그 크기입니다. SQLite는 강제 종료된 worker가 남긴 저널로 그 변경을 롤백합니다.</translation>
-    </message>
-    <message>
-        <source>Sizes reported by the file system, without opening the lab file</source>
-        <translation>실험 파일을 열지 않고 파일 시스템에서 조회한 크기입니다</translation>
-    </message>
-    <message>
-        <source>just before the power cut</source>
-        <translation>전원 차단 직전</translation>
-    </message>
-    <message>
-        <source>database</source>
-        <translation>데이터베이스</translation>
-    </message>
-    <message>
-        <source>Worker %1: ended</source>
-        <translation>worker %1: 종료됨</translation>
-    </message>
-    <message>
-        <source>Worker %1: running</source>
-        <translation>worker %1: 실행 중</translation>
-    </message>
-    <message>
-        <source>just after the crash</source>
-        <translation>장애 직후</translation>
-    </message>
-    <message>
-        <source>at the end</source>
-        <translation>실행 종료 시</translation>
     </message>
 </context>
 <context>
@@ -14919,20 +14711,8 @@ email</source>
         <translation>‘%1’ 설계의 보장</translation>
     </message>
     <message>
-        <source>This design under</source>
-        <translation>이 설계의 장애별 결과</translation>
-    </message>
-    <message>
-        <source>All designs…</source>
-        <translation>모든 설계…</translation>
-    </message>
-    <message>
-        <source>Compare the guarantees of all designs, and choose one</source>
-        <translation>모든 설계의 보장을 비교하고 하나를 고릅니다</translation>
-    </message>
-    <message>
-        <source>All…</source>
-        <translation>전체…</translation>
+        <source>What this design survives</source>
+        <translation>이 설계가 견디는 장애</translation>
     </message>
 </context>
 <context>
@@ -14940,6 +14720,10 @@ email</source>
     <message>
         <source>Guarantees of each design</source>
         <translation>설계별 보장</translation>
+    </message>
+    <message>
+        <source>Each cell is the result of a search with real workers. Click a failure, or press Enter, to play it.</source>
+        <translation>각 칸은 실제 worker로 탐색한 결과입니다. 실패한 칸을 클릭하거나 Enter를 누르면 재현합니다.</translation>
     </message>
 </context>
 <context>
@@ -14992,10 +14776,6 @@ email</source>
         <translation>이것은 무엇인가요?</translation>
     </message>
     <message>
-        <source>Which design should I use?</source>
-        <translation>어떤 설계를 써야 할까요?</translation>
-    </message>
-    <message>
         <source>Click a control to see what it does</source>
         <translation>궁금한 항목을 클릭하면 설명이 나옵니다</translation>
     </message>
@@ -15018,14 +14798,6 @@ email</source>
     <message>
         <source>Keyboard shortcuts</source>
         <translation>단축키</translation>
-    </message>
-    <message>
-        <source>The failure model</source>
-        <translation>장애 모델</translation>
-    </message>
-    <message>
-        <source>What is real and what is simulated</source>
-        <translation>실제로 실행하는 것과 시뮬레이션하는 것</translation>
     </message>
     <message>
         <source>Retry Lab %1
@@ -15053,10 +14825,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <source>Diagnostics copied. Paste them into your bug report. They contain none of your answers or code.</source>
         <translation>진단 정보를 복사했습니다. 버그 보고에 붙여 넣으세요. 답안이나 코드는 들어 있지 않습니다.</translation>
     </message>
-    <message>
-        <source>Compare what the designs survive, and get a recommendation</source>
-        <translation>설계별로 견디는 장애를 비교하고 추천을 받습니다</translation>
-    </message>
 </context>
 <context>
     <name>retrylab::HelpWindow</name>
@@ -15078,14 +14846,140 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     </message>
 </context>
 <context>
+    <name>retrylab::KillPointField</name>
+    <message>
+        <source>outcomes appear after a run</source>
+        <translation>실행하면 지점별 결과가 나옵니다</translation>
+    </message>
+    <message>
+        <source>outcomes are hidden for now</source>
+        <translation>결과를 잠시 가렸습니다</translation>
+    </message>
+    <message>
+        <source>no outcomes are shown in a race</source>
+        <translation>경쟁에서는 결과를 표시하지 않습니다</translation>
+    </message>
+    <message>
+        <source>one request; you were right at %1 of %2</source>
+        <translation>요청 하나 기준, 예측 %2개 중 %1개 적중</translation>
+    </message>
+    <message>
+        <source>outcome for one request</source>
+        <translation>요청 하나일 때의 결과</translation>
+    </message>
+    <message>
+        <source>Outcome after the retry:</source>
+        <translation>재시도한 뒤의 결과 예측:</translation>
+    </message>
+    <message>
+        <source>Kill point</source>
+        <translation>종료 지점</translation>
+    </message>
+    <message>
+        <source>a box is one commit</source>
+        <translation>파란 상자 = 커밋 1회</translation>
+    </message>
+    <message>
+        <source>Failure</source>
+        <translation>장애</translation>
+    </message>
+    <message>
+        <source>Kill</source>
+        <translation>강제 종료</translation>
+    </message>
+    <message>
+        <source>At the kill point, kill the worker. The machine keeps running.</source>
+        <translation>종료 지점에서 worker를 강제 종료합니다. 컴퓨터는 계속 실행됩니다.</translation>
+    </message>
+    <message>
+        <source>Power cut</source>
+        <translation>전원 차단</translation>
+    </message>
+    <message>
+        <source>At the kill point, simulate a power cut: every worker dies, and unsynced writes may be lost. The run uses a temporary copy of the lab file.</source>
+        <translation>종료 지점에서 전원 차단을 시뮬레이션합니다. 모든 worker가 종료되고 동기화되지 않은 쓰기는 유실될 수 있습니다. 실험 파일의 임시 사본으로 실행합니다.</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>없음</translation>
+    </message>
+    <message>
+        <source>Run without a kill point</source>
+        <translation>종료 지점 없이 실행합니다</translation>
+    </message>
+    <message>
+        <source>worst outcome with only one request</source>
+        <translation>요청이 하나뿐일 때 최악의 결과</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::KillPointList</name>
+    <message>
+        <source>predict…</source>
+        <translation>예측하기…</translation>
+    </message>
+    <message>
+        <source>Power cut %1</source>
+        <translation>전원 차단, %1</translation>
+    </message>
+    <message>
+        <source>Kill %1</source>
+        <translation>강제 종료, %1</translation>
+    </message>
+    <message>
+        <source>%1. Press Enter to predict its outcome.</source>
+        <translation>%1. 결과를 예측하려면 Enter를 누르세요.</translation>
+    </message>
+    <message>
+        <source>%1. Worst outcome for one request: %2.</source>
+        <translation>%1. 요청 하나일 때 최악의 결과: %2.</translation>
+    </message>
+    <message>
+        <source>%1. Outcome for one request: %2.</source>
+        <translation>%1. 요청 하나일 때의 결과: %2.</translation>
+    </message>
+    <message>
+        <source>The run did harm, but the other settings can do that without a crash.</source>
+        <translation>피해가 생겼지만, 다른 설정만으로도 같은 피해가 생길 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>You predicted: %1.</source>
+        <translation>내 예측: %1.</translation>
+    </message>
+    <message>
+        <source>Steps and kill point</source>
+        <translation>단계와 종료 지점</translation>
+    </message>
+    <message>
+        <source>Every kill point is selected.</source>
+        <translation>모든 종료 지점을 골랐습니다.</translation>
+    </message>
+    <message>
+        <source>No kill point is selected.</source>
+        <translation>종료 지점을 고르지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The kill point is inside %1.</source>
+        <translation>종료 지점은 %1 도중입니다.</translation>
+    </message>
+    <message>
+        <source>Click between two steps, or use the arrow keys, to choose where the crash happens.</source>
+        <translation>두 단계 사이를 클릭하거나 화살표 키로 장애가 날 지점을 고르세요.</translation>
+    </message>
+    <message>
+        <source>The steps in one box commit atomically: all of their changes are stored, or none.</source>
+        <translation>한 상자 안의 단계는 원자적으로 커밋되므로, 변경 내용이 모두 저장되거나 하나도 저장되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Relay</source>
+        <translation>전달 프로세스</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::LabFiles</name>
     <message>
         <source>New lab file…</source>
         <translation>새 실험 파일…</translation>
-    </message>
-    <message>
-        <source>Open lab file…</source>
-        <translation>실험 파일 열기…</translation>
     </message>
     <message>
         <source>Lab files (*.sqlite)</source>
@@ -15100,24 +14994,12 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>새 실험 파일</translation>
     </message>
     <message>
-        <source>Open lab file</source>
-        <translation>실험 파일 열기</translation>
-    </message>
-    <message>
         <source>Clear this list</source>
         <translation>이 목록 비우기</translation>
     </message>
     <message>
-        <source>Recent lab files</source>
-        <translation>최근 실험 파일</translation>
-    </message>
-    <message>
         <source>Create an empty lab file in a folder of your choice</source>
         <translation>원하는 곳에 빈 실험 파일을 만듭니다</translation>
-    </message>
-    <message>
-        <source>Open a different lab file</source>
-        <translation>다른 실험 파일을 엽니다</translation>
     </message>
     <message>
         <source>Clear the list of recent files without deleting them</source>
@@ -15151,13 +15033,29 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <source>This window uses a temporary lab file, which is deleted when you quit.</source>
         <translation>이 창은 임시 실험 파일을 사용하며, 종료하면 파일이 삭제됩니다.</translation>
     </message>
+    <message>
+        <source>Open…</source>
+        <translation>열기…</translation>
+    </message>
+    <message>
+        <source>Open a lab file, a lecture or saved runs</source>
+        <translation>실험 파일, 강의 또는 저장한 실행을 엽니다</translation>
+    </message>
+    <message>
+        <source>Open recent</source>
+        <translation>최근 파일 열기</translation>
+    </message>
+    <message>
+        <source>Lab files, lectures and runs (*.sqlite *.retrylab *.html)</source>
+        <translation>실험 파일, 강의, 실행 (*.sqlite *.retrylab *.html)</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>열기</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::LabNarrator</name>
-    <message>
-        <source>What is your verdict?</source>
-        <translation>어떻게 판정하겠습니까?</translation>
-    </message>
     <message>
         <source>Repeating the run up to the chosen point…</source>
         <translation>선택한 시점까지 다시 실행하는 중…</translation>
@@ -15165,10 +15063,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>What will happen?</source>
         <translation>어떻게 끝날까요?</translation>
-    </message>
-    <message>
-        <source>To answer, open “Table” and click a “?” in the marked row.</source>
-        <translation>‘표’를 열고 표시된 행의 ‘?’를 눌러 답하세요.</translation>
     </message>
     <message>
         <source>The settings have changed. Run again.</source>
@@ -15191,18 +15085,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>계속하려면 Page Down을 누르세요.</translation>
     </message>
     <message>
-        <source>To see the explanation, open “Table”, click a “?” in the marked row and make a prediction.</source>
-        <translation>설명을 보려면 ‘표’를 열고 표시된 행의 ‘?’를 눌러 예측하세요.</translation>
-    </message>
-    <message>
-        <source>All cases have been run</source>
-        <translation>모든 경우를 실행했습니다</translation>
-    </message>
-    <message>
-        <source>Click a marker between two steps to see that run and its explanation.</source>
-        <translation>두 단계 사이의 표시를 클릭하면 해당 실행과 설명을 볼 수 있습니다.</translation>
-    </message>
-    <message>
         <source>These settings cannot be run.</source>
         <translation>이 설정으로는 실행할 수 없습니다.</translation>
     </message>
@@ -15215,10 +15097,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>바뀐 설정은 이번 실행이 아니라 다음 실행에 적용됩니다.</translation>
     </message>
     <message>
-        <source>Kill point %1:</source>
-        <translation>종료 지점 %1:</translation>
-    </message>
-    <message>
         <source>Paused.</source>
         <translation>일시 정지 중입니다.</translation>
     </message>
@@ -15228,42 +15106,41 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     </message>
 </context>
 <context>
+    <name>retrylab::LabTools</name>
+    <message>
+        <source>Examples</source>
+        <translation>예제</translation>
+    </message>
+    <message>
+        <source>Choose a question to set up a whole experiment and run it</source>
+        <translation>질문을 고르면 실험 전체를 설정하고 실행합니다</translation>
+    </message>
+    <message>
+        <source>Add to lecture</source>
+        <translation>강의에 추가</translation>
+    </message>
+    <message>
+        <source>Add the finished run to the open lecture, or start a new lecture with it</source>
+        <translation>끝난 실행을 열려 있는 강의에 추가하거나, 이 실행으로 새 강의를 시작합니다</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::LabView</name>
-    <message>
-        <source>What happened</source>
-        <translation>실행 과정</translation>
-    </message>
-    <message>
-        <source>Recording: killed %1</source>
-        <translation>기록된 실행: %1에 종료</translation>
-    </message>
-    <message>
-        <source>Outcomes at each kill point</source>
-        <translation>종료 지점별 결과</translation>
-    </message>
-    <message>
-        <source>What happened: %1</source>
-        <translation>실행 과정: %1</translation>
-    </message>
-    <message>
-        <source>Recording: simulated power cut %1</source>
-        <translation>실행 기록: %1 전원 차단(시뮬레이션)</translation>
-    </message>
-    <message>
-        <source>What happened with the previous settings</source>
-        <translation>이전 설정의 실행 과정</translation>
-    </message>
     <message>
         <source>Scoreboard</source>
         <translation>집계표</translation>
     </message>
     <message>
-        <source>Compare levels</source>
+        <source>Counterexample</source>
+        <translation>반례</translation>
+    </message>
+    <message>
+        <source>Compare the levels</source>
         <translation>수준 비교</translation>
     </message>
     <message>
-        <source>Counterexample</source>
-        <translation>반례</translation>
+        <source>Outcomes at each kill point, for one request</source>
+        <translation>종료 지점별 결과(요청 하나)</translation>
     </message>
 </context>
 <context>
@@ -15378,16 +15255,8 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>강의(&amp;E)</translation>
     </message>
     <message>
-        <source>Recent lectures</source>
-        <translation>최근 강의</translation>
-    </message>
-    <message>
         <source>Export the lecture</source>
         <translation>강의 내보내기</translation>
-    </message>
-    <message>
-        <source>Export the chapter</source>
-        <translation>본문 강의 내보내기</translation>
     </message>
     <message>
         <source>Preparing the lecture…</source>
@@ -15460,6 +15329,14 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>Word files (*.docx)</source>
         <translation>Word 파일 (*.docx)</translation>
+    </message>
+    <message>
+        <source>The lecture</source>
+        <translation>현재 강의</translation>
+    </message>
+    <message>
+        <source>The chapter’s lecture</source>
+        <translation>본문 강의</translation>
     </message>
 </context>
 <context>
@@ -15600,10 +15477,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>수업 목록을 숨겨 실행을 넓게 보여 줍니다. 다시 클릭하면 목록이 나타납니다.</translation>
     </message>
     <message>
-        <source>Open this experiment in “Crash and retry” to run it step by step</source>
-        <translation>이 실험을 “장애와 재시도”에서 열어 한 단계씩 실행합니다</translation>
-    </message>
-    <message>
         <source>Show the schema and the SQL of each step instead of the results</source>
         <translation>결과 대신 스키마와 각 단계의 SQL을 표시합니다</translation>
     </message>
@@ -15631,13 +15504,13 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <source>The relay, a separate process:</source>
         <translation>별도로 실행되는 전달 프로세스:</translation>
     </message>
+    <message>
+        <source>Open this experiment in the Lab to run it step by step</source>
+        <translation>이 실험을 실험실에서 열어 한 단계씩 실행합니다</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::LessonsMenu</name>
-    <message>
-        <source>&amp;Lessons</source>
-        <translation>수업(&amp;L)</translation>
-    </message>
     <message>
         <source>Hide outcomes until predicted</source>
         <translation>예측하기 전에는 결과 숨기기</translation>
@@ -15735,8 +15608,12 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>학습 플랫폼에서 내려받은 제출 파일이나 프로그램을 압축을 풀지 않고 읽고 채점합니다</translation>
     </message>
     <message>
-        <source>Require all predictions before showing the outcome table and explanation, or running a lesson. A run still shows its rows and its trace.</source>
-        <translation>예측을 모두 마쳐야 결과표와 설명을 보거나 수업을 실행할 수 있게 합니다. 실행의 행과 트레이스는 그대로 보입니다.</translation>
+        <source>&amp;Course</source>
+        <translation>학습 과정(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Ask for a prediction before each run and lesson, and hide the outcome at each kill point until it has one</source>
+        <translation>실행과 수업을 시작하기 전에 예측을 묻고, 예측하기 전까지 종료 지점별 결과를 숨깁니다</translation>
     </message>
 </context>
 <context>
@@ -15853,8 +15730,24 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>COMMIT이나 체크포인트 도중의 전원 차단은 포함하지 않으며, OFF에서는 그때 데이터베이스가 손상될 수 있습니다.</translation>
     </message>
     <message>
-        <source>Cuts inside COMMIT are not included, and can do more damage at OFF and NORMAL.</source>
-        <translation>COMMIT 도중의 전원 차단은 포함하지 않으며, OFF와 NORMAL에서는 그때 피해가 더 클 수 있습니다.</translation>
+        <source>power cut
+%1</source>
+        <translation>전원 차단
+%1</translation>
+    </message>
+    <message>
+        <source>kill
+any level</source>
+        <translation>강제 종료
+모든 수준</translation>
+    </message>
+    <message>
+        <source>Cuts inside COMMIT are not included. At OFF and NORMAL they can also corrupt the database.</source>
+        <translation>COMMIT 도중의 전원 차단은 포함하지 않습니다. OFF와 NORMAL에서는 그때 데이터베이스가 손상될 수도 있습니다.</translation>
+    </message>
+    <message>
+        <source>Click a cell to run it</source>
+        <translation>칸을 클릭해 실행</translation>
     </message>
 </context>
 <context>
@@ -16026,18 +15919,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>Retry Lab</translation>
     </message>
     <message>
-        <source>Figure for lecture notes…</source>
-        <translation>강의 자료용 그림…</translation>
-    </message>
-    <message>
-        <source>Tables as text…</source>
-        <translation>표를 텍스트로…</translation>
-    </message>
-    <message>
-        <source>Presentation</source>
-        <translation>발표 화면</translation>
-    </message>
-    <message>
         <source>There is no table on this page yet.</source>
         <translation>이 화면에는 아직 표가 없습니다.</translation>
     </message>
@@ -16094,155 +15975,36 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>내보내기가 끝나면 Retry Lab이 종료됩니다.</translation>
     </message>
     <message>
-        <source>This grid cannot be a lecture step. Add a power-cut run instead: “Compare levels” opens the grid while you present it.</source>
-        <translation>이 표는 강의 항목으로 추가할 수 없습니다. 전원 차단 실행을 추가하면 발표 중에 ‘수준 비교’로 이 표를 열 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Finish a run on the “Crash and retry” page, and add it from there.</source>
-        <translation>“장애와 재시도” 화면에서 실행을 끝낸 뒤 그 화면에서 추가하세요.</translation>
-    </message>
-    <message>
         <source>Present with large text, high contrast and fewer controls</source>
         <translation>큰 글자, 높은 대비, 간소한 컨트롤로 발표합니다</translation>
     </message>
     <message>
-        <source>The run was added to the lecture, which is on the “Crash and retry” page.</source>
-        <translation>실행을 강의에 추가했습니다. 강의는 “장애와 재시도” 화면에 있습니다.</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::MatrixPanel</name>
-    <message>
-        <source>Not run yet</source>
-        <translation>아직 실행하지 않음</translation>
+        <source>This grid cannot be a lecture step. Add a power-cut run instead: “Compare the levels” opens the grid while you present it.</source>
+        <translation>이 표는 강의 항목으로 추가할 수 없습니다. 전원 차단 실행을 추가하면 발표 중에 ‘수준 비교’로 이 표를 열 수 있습니다.</translation>
     </message>
     <message>
-        <source>jobs %1, records %2: %3</source>
-        <translation>작업 %1, 완료 기록 %2: %3</translation>
+        <source>Finish a run in the Lab, and add it from there.</source>
+        <translation>실험실에서 실행을 끝낸 뒤 그곳에서 추가하세요.</translation>
     </message>
     <message>
-        <source>This design</source>
-        <translation>이 설계</translation>
+        <source>The run was added to the lecture, which is in the Lab.</source>
+        <translation>실행을 강의에 추가했습니다. 강의는 실험실에 있습니다.</translation>
     </message>
     <message>
-        <source>Every kill point of the design</source>
-        <translation>이 설계의 모든 종료 지점</translation>
+        <source>This page as a figure…</source>
+        <translation>이 페이지를 그림으로…</translation>
     </message>
     <message>
-        <source>killed</source>
-        <translation>종료 지점</translation>
+        <source>This page’s tables as text…</source>
+        <translation>이 페이지의 표를 텍스트로…</translation>
     </message>
     <message>
-        <source>just after
-the kill</source>
-        <translation>종료
-직후</translation>
+        <source>Present</source>
+        <translation>발표</translation>
     </message>
     <message>
-        <source>after
-the retry</source>
-        <translation>재시도
-뒤</translation>
-    </message>
-    <message>
-        <source>Outcomes: jobs and records at each kill point</source>
-        <translation>결과: 종료 지점별 작업과 완료 기록</translation>
-    </message>
-    <message>
-        <source>predicted: %1</source>
-        <translation>예측: %1</translation>
-    </message>
-    <message>
-        <source>charges: %1</source>
-        <translation>결제 %1건</translation>
-    </message>
-    <message>
-        <source>The three basic cases</source>
-        <translation>기본 사례 3개</translation>
-    </message>
-    <message>
-        <source>emails: %1</source>
-        <translation>메일 %1통</translation>
-    </message>
-    <message>
-        <source>Outcome after the retry:</source>
-        <translation>재시도한 뒤의 결과 예측:</translation>
-    </message>
-    <message>
-        <source>Click a “?” to predict.</source>
-        <translation>‘?’를 눌러 예측해 보세요.</translation>
-    </message>
-    <message>
-        <source>Correct predictions: %1 of %2</source>
-        <translation>맞힌 예측: %2개 중 %1개</translation>
-    </message>
-    <message>
-        <source>Click to select this kill point. Double-click to view its run.</source>
-        <translation>클릭하면 이 종료 지점을 선택하고, 두 번 클릭하면 해당 실행을 보여 줍니다.</translation>
-    </message>
-    <message>
-        <source>Click and make a prediction to reveal the outcome</source>
-        <translation>클릭해 예측하면 결과가 표시됩니다</translation>
-    </message>
-    <message>
-        <source>Cases to show</source>
-        <translation>표시 범위</translation>
-    </message>
-    <message>
-        <source>Where the worker is killed</source>
-        <translation>worker 종료 지점</translation>
-    </message>
-    <message>
-        <source>jobs · records before the retry</source>
-        <translation>재시도 전의 작업 · 완료 기록</translation>
-    </message>
-    <message>
-        <source>no crash</source>
-        <translation>장애 없음</translation>
-    </message>
-    <message>
-        <source>running…</source>
-        <translation>실행 중…</translation>
-    </message>
-    <message>
-        <source>Counts: jobs · records</source>
-        <translation>개수: 작업 · 완료 기록</translation>
-    </message>
-    <message>
-        <source>A crash before COMMIT, after COMMIT, and after committing only the effect</source>
-        <translation>COMMIT 전, COMMIT 뒤, 효과만 커밋한 뒤에 종료</translation>
-    </message>
-    <message>
-        <source>power cut</source>
-        <translation>전원 차단</translation>
-    </message>
-    <message>
-        <source>after the
-restart</source>
-        <translation>재시작
-직후</translation>
-    </message>
-    <message>
-        <source>Where the power is cut</source>
-        <translation>전원 차단 지점</translation>
-    </message>
-    <message>
-        <source>The state after a crash at each point, and after the retry. Press Enter to view the run for the selected row.</source>
-        <translation>각 지점에서 비정상 종료한 직후와 재시도한 뒤의 상태입니다. Enter를 누르면 선택한 행의 실행을 볼 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>at the
-end</source>
-        <translation>최종
-상태</translation>
-    </message>
-    <message>
-        <source>jobs · records after the retry, if there is one</source>
-        <translation>마지막의 작업 · 완료 기록(재시도가 있었다면 그 뒤)</translation>
-    </message>
-    <message>
-        <source>Worst simulated case: jobs · records</source>
-        <translation>시뮬레이션의 최악 결과: 작업 · 완료 기록</translation>
+        <source>Export</source>
+        <translation>내보내기</translation>
     </message>
 </context>
 <context>
@@ -16362,14 +16124,6 @@ end</source>
         <translation>테스트 실행에서 이 결과가 나오지 않은 가장 낮은 synchronous 수준입니다</translation>
     </message>
     <message>
-        <source>Start the lessons</source>
-        <translation>수업 시작하기</translation>
-    </message>
-    <message>
-        <source>Learn the ideas behind these results, step by step</source>
-        <translation>이 결과에 담긴 원리를 차근차근 배웁니다</translation>
-    </message>
-    <message>
         <source>Power cut under load</source>
         <translation>부하 중 전원 차단</translation>
     </message>
@@ -16417,6 +16171,14 @@ end</source>
         <source>Repeat the traffic at a higher synchronous level, and cut the power at the same point</source>
         <translation>더 높은 synchronous 수준에서 트래픽을 반복하고 같은 시점에 전원을 끊습니다</translation>
     </message>
+    <message>
+        <source>Start the course</source>
+        <translation>학습 과정 시작</translation>
+    </message>
+    <message>
+        <source>Learn when it is safe to retry, step by step</source>
+        <translation>언제 재시도해도 안전한지 차근차근 배웁니다</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::NoticeBar</name>
@@ -16443,20 +16205,8 @@ end</source>
 <context>
     <name>retrylab::PageRouter</name>
     <message>
-        <source>Lessons</source>
-        <translation>수업</translation>
-    </message>
-    <message>
         <source>Lessons and exercises: read, predict, run and compare</source>
         <translation>수업과 연습 문제: 읽고, 예측하고, 실행해 비교합니다</translation>
-    </message>
-    <message>
-        <source>Break a design</source>
-        <translation>설계 허점 찾기</translation>
-    </message>
-    <message>
-        <source>Test a design with kills, interleavings and random faults, or build your own</source>
-        <translation>강제 종료, 실행 순서, 무작위 장애로 설계를 테스트하거나 설계를 직접 만듭니다</translation>
     </message>
     <message>
         <source>Retention</source>
@@ -16479,10 +16229,6 @@ end</source>
         <translation>아직 실행하지 않았거나 해결하지 못해 제출에서 빠진 답이 있습니다: %1.</translation>
     </message>
     <message>
-        <source>Crash and retry</source>
-        <translation>장애와 재시도</translation>
-    </message>
-    <message>
         <source>Kill a worker or cut the power at any step, and let the clients retry</source>
         <translation>원하는 단계에서 worker를 강제 종료하거나 전원을 차단하고, 클라이언트가 재시도하게 합니다</translation>
     </message>
@@ -16493,6 +16239,22 @@ end</source>
     <message>
         <source>See the file operations of a commit, and cut the power between them</source>
         <translation>커밋의 파일 연산을 살펴보고 그 사이에서 전원을 차단합니다</translation>
+    </message>
+    <message>
+        <source>Course</source>
+        <translation>학습 과정</translation>
+    </message>
+    <message>
+        <source>Lab</source>
+        <translation>실험실</translation>
+    </message>
+    <message>
+        <source>Designs</source>
+        <translation>설계</translation>
+    </message>
+    <message>
+        <source>Compare what the designs survive, search one for failures, or build your own</source>
+        <translation>설계별로 견디는 장애를 비교하거나, 실패를 탐색하거나, 설계를 직접 만듭니다</translation>
     </message>
 </context>
 <context>
@@ -16508,10 +16270,6 @@ end</source>
 </context>
 <context>
     <name>retrylab::PanelToggles</name>
-    <message>
-        <source>Explanation</source>
-        <translation>설명</translation>
-    </message>
     <message>
         <source>Why?</source>
         <translation>이유</translation>
@@ -16529,36 +16287,12 @@ end</source>
         <translation>설계를 서버 코드로 보여 주고, 실행 중인 줄과 서버가 강제 종료된 줄을 표시합니다</translation>
     </message>
     <message>
-        <source>Outcome table</source>
-        <translation>결과표</translation>
-    </message>
-    <message>
-        <source>Table</source>
-        <translation>표</translation>
-    </message>
-    <message>
-        <source>Show a table of outcomes for every kill point and for the three basic cases</source>
-        <translation>모든 종료 지점과 기본 사례 3개의 결과를 표로 보여 줍니다</translation>
-    </message>
-    <message>
-        <source>Storage layers</source>
-        <translation>저장 계층</translation>
-    </message>
-    <message>
         <source>Storage</source>
         <translation>저장 계층</translation>
     </message>
     <message>
         <source>Show where each row is: in memory, in the operating system’s cache or on disk</source>
         <translation>각 행이 메모리, 운영체제 캐시, 디스크 중 어디에 있는지 표시합니다</translation>
-    </message>
-    <message>
-        <source>Details</source>
-        <translation>자세히</translation>
-    </message>
-    <message>
-        <source>Show process IDs, the files on disk and SQLite’s file operations within each step</source>
-        <translation>프로세스 ID, 디스크의 파일, 각 단계 안에서 일어나는 SQLite의 파일 연산을 표시합니다</translation>
     </message>
     <message>
         <source>What if?</source>
@@ -16573,8 +16307,12 @@ end</source>
         <translation>보장</translation>
     </message>
     <message>
-        <source>After a run, show which faults its design survives</source>
-        <translation>실행이 끝나면 그 설계가 어떤 장애를 견디는지 보여 줍니다</translation>
+        <source>Outcomes and guarantees</source>
+        <translation>지점별 결과와 보장</translation>
+    </message>
+    <message>
+        <source>Test the design in the background, and show its outcome at each kill point and the faults that it survives</source>
+        <translation>설계를 백그라운드에서 테스트해 종료 지점별 결과와 견디는 장애를 보여 줍니다</translation>
     </message>
 </context>
 <context>
@@ -16610,6 +16348,49 @@ end</source>
     <message>
         <source>If cut here</source>
         <translation>여기서 차단되면</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::PlaybackBar</name>
+    <message>
+        <source>Back to the lecture</source>
+        <translation>강의로 돌아가기</translation>
+    </message>
+    <message>
+        <source>Return to the moment at which you left the lecture</source>
+        <translation>강의를 떠났던 시점으로 돌아갑니다</translation>
+    </message>
+    <message>
+        <source>Back to the live run</source>
+        <translation>현재 실행으로 돌아가기</translation>
+    </message>
+    <message>
+        <source>Return to the latest point of the most recent run</source>
+        <translation>가장 최근 실행의 마지막 시점으로 돌아갑니다</translation>
+    </message>
+    <message>
+        <source>Resume from here</source>
+        <translation>여기서부터 이어서 실행</translation>
+    </message>
+    <message>
+        <source>Re-execute the run up to this point with real workers. You can then step, kill a worker or send a different request.</source>
+        <translation>실제 worker로 이 시점까지 실행을 재현합니다. 그 뒤에는 한 단계씩 진행하거나, worker를 강제 종료하거나, 다른 요청을 보낼 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Step forward</source>
+        <translation>한 단계 앞으로</translation>
+    </message>
+    <message>
+        <source>After rewinding, go to the next row</source>
+        <translation>되감은 상태에서 다음 행으로 이동합니다</translation>
+    </message>
+    <message>
+        <source>Replay the crash</source>
+        <translation>장애 순간 다시 보기</translation>
+    </message>
+    <message>
+        <source>Rewind every panel to the moment of the crash</source>
+        <translation>모든 패널을 장애가 난 순간으로 되감습니다</translation>
     </message>
 </context>
 <context>
@@ -17071,6 +16852,17 @@ end</source>
     </message>
 </context>
 <context>
+    <name>retrylab::QuestionDiagram</name>
+    <message>
+        <source>The email service deduplicates by message ID.</source>
+        <translation>메일 서비스가 메시지 번호로 중복을 제거합니다.</translation>
+    </message>
+    <message>
+        <source>The email service does not deduplicate.</source>
+        <translation>메일 서비스가 중복을 제거하지 않습니다.</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::QuitPrompt</name>
     <message>
         <source>Your latest answers have not been saved.</source>
@@ -17079,10 +16871,6 @@ end</source>
     <message>
         <source>The copy was not saved.</source>
         <translation>사본을 저장하지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>You can save a copy to another folder, and load it later with File › Restore a saved copy.</source>
-        <translation>다른 폴더에 사본을 저장해 두면 나중에 ‘파일 › 저장한 사본 불러오기’로 불러올 수 있습니다.</translation>
     </message>
     <message>
         <source>Work not saved</source>
@@ -17103,6 +16891,10 @@ end</source>
     <message>
         <source>Your code in %1 has not been saved.</source>
         <translation>%1의 코드가 저장되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>You can save a copy to another folder, and load it later with File › Recover unsaved work.</source>
+        <translation>다른 폴더에 사본을 저장해 두면 나중에 ‘파일 › 저장하지 않은 내용 복구’로 불러올 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -17184,71 +16976,12 @@ end</source>
         <translation>해제</translation>
     </message>
     <message>
-        <source>Stop using this schedule</source>
-        <translation>이 실행 순서를 더 이상 사용하지 않습니다</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::RailDeck</name>
-    <message>
-        <source>Stop</source>
-        <translation>중지</translation>
+        <source>The workers take turns in a recorded order.</source>
+        <translation>worker가 기록된 순서대로 실행됩니다.</translation>
     </message>
     <message>
-        <source>No comparison</source>
-        <translation>비교하지 않기</translation>
-    </message>
-    <message>
-        <source>Try every kill point</source>
-        <translation>모든 지점에서 종료</translation>
-    </message>
-    <message>
-        <source>Run the design once for each kill point and mark the outcomes on the diagram</source>
-        <translation>종료 지점마다 설계를 한 번씩 실행하고 결과를 그림에 표시합니다</translation>
-    </message>
-    <message>
-        <source>Show a second design below this one and kill it in the same way</source>
-        <translation>다른 설계를 아래에 표시하고 같은 방식으로 강제 종료합니다</translation>
-    </message>
-    <message>
-        <source>Compare levels</source>
-        <translation>수준 비교</translation>
-    </message>
-    <message>
-        <source>Show the verdict at every kill point, for a kill and for a power cut at each synchronous level</source>
-        <translation>강제 종료와 synchronous 수준별 전원 차단의 판정을 모든 종료 지점에 대해 보여 줍니다</translation>
-    </message>
-    <message>
-        <source>Try all</source>
-        <translation>모두 테스트</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>닫기</translation>
-    </message>
-    <message>
-        <source>Close the comparison of levels</source>
-        <translation>수준 비교를 닫습니다</translation>
-    </message>
-    <message>
-        <source>Compare with</source>
-        <translation>다른 설계와 비교</translation>
-    </message>
-    <message>
-        <source>Stop the test</source>
-        <translation>테스트를 중단합니다</translation>
-    </message>
-    <message>
-        <source>The email service deduplicates by message ID.</source>
-        <translation>메일 서비스가 메시지 번호로 중복을 제거합니다.</translation>
-    </message>
-    <message>
-        <source>The email service does not deduplicate.</source>
-        <translation>메일 서비스가 중복을 제거하지 않습니다.</translation>
-    </message>
-    <message>
-        <source>Test every kill point, every synchronous level or a second design</source>
-        <translation>모든 종료 지점, 모든 synchronous 수준 또는 두 번째 설계를 테스트합니다</translation>
+        <source>Let the workers run in their usual order</source>
+        <translation>worker를 기본 순서대로 실행합니다</translation>
     </message>
 </context>
 <context>
@@ -17276,10 +17009,6 @@ end</source>
 </context>
 <context>
     <name>retrylab::RailRow</name>
-    <message>
-        <source>Next run: %1</source>
-        <translation>다음 실행: %1</translation>
-    </message>
     <message>
         <source>Relay</source>
         <translation>전달 프로세스</translation>
@@ -17316,14 +17045,6 @@ end</source>
         <translation>× 여기서 종료</translation>
     </message>
     <message>
-        <source>Killed %1: %2.</source>
-        <translation>%1에 종료: %2.</translation>
-    </message>
-    <message>
-        <source>Killed %1: not run yet.</source>
-        <translation>%1에 종료: 아직 실행하지 않았습니다.</translation>
-    </message>
-    <message>
         <source>No kill point is selected.</source>
         <translation>종료 지점을 고르지 않았습니다.</translation>
     </message>
@@ -17340,14 +17061,6 @@ end</source>
         <translation>재시도는 다른 설계가 처리합니다. 클릭하면 선택한 설계로 돌아가 종료 지점을 정할 수 있습니다.</translation>
     </message>
     <message>
-        <source>Click to view this run.</source>
-        <translation>클릭하면 이 실행을 보여 줍니다.</translation>
-    </message>
-    <message>
-        <source>The worker is killed here. Drag the flag to move the kill point, or click ✕ to clear it.</source>
-        <translation>worker가 여기서 강제 종료됩니다. 깃발을 끌어 종료 지점을 옮기거나 ×를 클릭해 해제합니다.</translation>
-    </message>
-    <message>
         <source>The worker is killed here. Click to clear the kill point.</source>
         <translation>worker가 여기서 강제 종료됩니다. 클릭하면 종료 지점을 해제합니다.</translation>
     </message>
@@ -17362,22 +17075,6 @@ end</source>
     <message>
         <source>✕ power cut</source>
         <translation>✕ 전원 차단</translation>
-    </message>
-    <message>
-        <source>Simulated power cut %1: %2 at worst.</source>
-        <translation>%1 전원 차단(시뮬레이션): 최악의 경우 %2.</translation>
-    </message>
-    <message>
-        <source>Simulated power cut %1: not run yet.</source>
-        <translation>%1 전원 차단(시뮬레이션): 아직 실행하지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>✕ next run</source>
-        <translation>× 다음 실행</translation>
-    </message>
-    <message>
-        <source>this run</source>
-        <translation>이번 실행</translation>
     </message>
     <message>
         <source>This attempt uses: %1</source>
@@ -17404,24 +17101,12 @@ end</source>
         <translation>%1 번째 시도</translation>
     </message>
     <message>
-        <source>Next run: %1</source>
-        <translation>다음 실행: %1</translation>
-    </message>
-    <message>
-        <source>This kill point applies to the next run. Drag the flag to move it, or click ✕ to clear it.</source>
-        <translation>이 종료 지점은 다음 실행에 적용됩니다. 깃발을 끌어 옮기거나 ×를 클릭해 해제하세요.</translation>
-    </message>
-    <message>
         <source>The kill point is where the server’s process is killed: click between two steps, or use the arrow keys.</source>
         <translation>종료 지점은 서버 프로세스를 강제 종료하는 위치입니다. 두 단계 사이를 클릭하거나 방향키로 정하세요.</translation>
     </message>
     <message>
         <source>The steps in one box commit atomically: all of their changes are stored, or none.</source>
         <translation>한 상자 안의 단계는 원자적으로 커밋되므로, 변경 내용이 모두 저장되거나 하나도 저장되지 않습니다.</translation>
-    </message>
-    <message>
-        <source>Each marker shows the outcome of a kill at that point, or ? if it has not been tried.</source>
-        <translation>각 표시는 그 지점에서 강제 종료했을 때의 결과이며, 아직 테스트하지 않았으면 ?로 나타납니다.</translation>
     </message>
     <message>
         <source>Autocommit: this statement is committed on its own, as soon as it ends.</source>
@@ -17454,14 +17139,6 @@ end</source>
     <message>
         <source>The process can be killed at any kill point.</source>
         <translation>프로세스는 어느 종료 지점에서든 강제 종료될 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>anywhere</source>
-        <translation>임의 지점</translation>
-    </message>
-    <message>
-        <source>✕ next run: %1</source>
-        <translation>✕ 다음 실행: %1</translation>
     </message>
     <message>
         <source>✕ one power cut (%1)</source>
@@ -17503,10 +17180,6 @@ end</source>
     <message>
         <source>Recover unsaved work…</source>
         <translation>저장하지 않은 내용 복구…</translation>
-    </message>
-    <message>
-        <source>Restore work that was not saved before a crash or logout</source>
-        <translation>비정상 종료나 로그아웃 전에 저장하지 못한 내용을 복구합니다</translation>
     </message>
     <message>
         <source>Restore a saved copy…</source>
@@ -17577,12 +17250,20 @@ end</source>
         <translation>코딩 단계(%1개 통과)</translation>
     </message>
     <message>
-        <source>Restore answers, code, designs and settings that you saved to another folder when quitting</source>
-        <translation>끝낼 때 다른 폴더에 저장한 답, 코드, 설계, 설정을 불러옵니다</translation>
-    </message>
-    <message>
         <source>Code: %1</source>
         <translation>코드: %1</translation>
+    </message>
+    <message>
+        <source>Restore work from before a crash or logout, or from a copy that you saved when quitting</source>
+        <translation>비정상 종료나 로그아웃 전의 내용, 또는 종료할 때 저장한 사본을 복구합니다</translation>
+    </message>
+    <message>
+        <source>There is no other unsaved work to recover.</source>
+        <translation>더 복구할 내용이 없습니다.</translation>
+    </message>
+    <message>
+        <source>If you saved a copy to another folder when quitting, you can restore it.</source>
+        <translation>종료할 때 다른 폴더에 사본을 저장했다면 그 사본을 불러올 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -17826,10 +17507,6 @@ end</source>
         <translation>%1 뒤에 재시도: %2. 작업 %3, 완료 기록 %4.</translation>
     </message>
     <message>
-        <source>Open the experiment in “Crash and retry”, paused before the first step</source>
-        <translation>실험을 “장애와 재시도”에서 첫 단계 전에 일시 정지한 상태로 엽니다</translation>
-    </message>
-    <message>
         <source>Is a late retry still safe?</source>
         <translation>늦은 재시도도 안전할까요?</translation>
     </message>
@@ -17860,6 +17537,10 @@ end</source>
     <message>
         <source>This retry did no harm, but a later one did.</source>
         <translation>이 재시도에는 피해가 없었지만, 더 늦은 재시도에는 있었습니다.</translation>
+    </message>
+    <message>
+        <source>Open the experiment in the Lab, paused before the first step</source>
+        <translation>첫 단계 앞에서 일시 정지한 상태로 실험을 실험실에서 엽니다</translation>
     </message>
 </context>
 <context>
@@ -18183,16 +17864,36 @@ end</source>
         <translation>= 키</translation>
     </message>
     <message>
-        <source>killed, no record</source>
-        <translation>강제 종료, 기록 없음</translation>
-    </message>
-    <message>
         <source>Its worker died before storing the record, so a retry can repeat this job</source>
         <translation>완료 기록을 저장하기 전에 worker가 종료되어, 재시도가 이 작업을 반복할 수 있습니다</translation>
     </message>
     <message>
-        <source>◌ not committed, ✕ rolled back or lost, + new, ×2 duplicate, ! incomplete, ∅ no such job, … in progress, …! abandoned</source>
-        <translation>◌ 커밋 전, ✕ 롤백 또는 유실, + 새 행, ×2 중복, ! 미완료, ∅ 없는 작업, … 처리 중, …! 처리 중단</translation>
+        <source>uncommitted</source>
+        <translation>커밋 전</translation>
+    </message>
+    <message>
+        <source>copy of %1</source>
+        <translation>id %1의 중복</translation>
+    </message>
+    <message>
+        <source>duplicate</source>
+        <translation>중복</translation>
+    </message>
+    <message>
+        <source>Not a column in the file: what is unusual about the row</source>
+        <translation>파일에 있는 열이 아닙니다. 행의 특이 사항을 보여 줍니다</translation>
+    </message>
+    <message>
+        <source>no such job</source>
+        <translation>없는 작업</translation>
+    </message>
+    <message>
+        <source>no record</source>
+        <translation>기록 없음</translation>
+    </message>
+    <message>
+        <source>abandoned</source>
+        <translation>방치됨</translation>
     </message>
 </context>
 <context>
@@ -18352,24 +18053,16 @@ end</source>
         <source>Resend each client’s first request with the current payload</source>
         <translation>각 클라이언트의 첫 요청을 현재 요청 내용으로 다시 보냅니다</translation>
     </message>
+    <message>
+        <source>Lab clock</source>
+        <translation>실험 시계</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::RunFiles</name>
     <message>
-        <source>Open lecture or runs…</source>
-        <translation>강의 또는 실행 열기…</translation>
-    </message>
-    <message>
-        <source>Open lecture or runs</source>
-        <translation>강의 또는 실행 열기</translation>
-    </message>
-    <message>
         <source>Runs (*.retrylab)</source>
         <translation>실행 (*.retrylab)</translation>
-    </message>
-    <message>
-        <source>All files (*)</source>
-        <translation>모든 파일 (*)</translation>
     </message>
     <message>
         <source>Save run…</source>
@@ -18378,10 +18071,6 @@ end</source>
     <message>
         <source>Save run</source>
         <translation>실행 저장</translation>
-    </message>
-    <message>
-        <source>Save as web page…</source>
-        <translation>웹 페이지로 저장…</translation>
     </message>
     <message>
         <source>Save as web page</source>
@@ -18402,14 +18091,6 @@ end</source>
     <message>
         <source>Not saved: this run would replace the open lecture %1. Choose another name, or use “Save lecture”.</source>
         <translation>저장하지 않았습니다. 열려 있는 강의 %1 파일을 이 실행으로 덮어쓰게 됩니다. 다른 이름을 고르거나 “강의 저장”을 사용하세요.</translation>
-    </message>
-    <message>
-        <source>Open saved runs to replay them</source>
-        <translation>저장한 실행을 열어 재생합니다</translation>
-    </message>
-    <message>
-        <source>Saved runs and web pages (*.retrylab *.html)</source>
-        <translation>저장한 실행과 웹 페이지(*.retrylab *.html)</translation>
     </message>
     <message>
         <source>%1 contains no runs.</source>
@@ -18434,6 +18115,10 @@ end</source>
     <message>
         <source>Save this run, or the lecture it belongs to, as an interactive web page</source>
         <translation>이 실행을 단계별로 볼 수 있는 웹 페이지로 저장합니다. 강의에 속한 실행이면 강의 전체를 저장합니다</translation>
+    </message>
+    <message>
+        <source>This run as a web page…</source>
+        <translation>이 실행을 웹 페이지로…</translation>
     </message>
 </context>
 <context>
@@ -18598,14 +18283,6 @@ end</source>
         <source>Restore my settings</source>
         <translation>원래 설정 복원</translation>
     </message>
-    <message>
-        <source>Other designs</source>
-        <translation>그 밖의 설계</translation>
-    </message>
-    <message>
-        <source>Live traffic</source>
-        <translation>실시간 트래픽</translation>
-    </message>
 </context>
 <context>
     <name>retrylab::SearchOutcomeList</name>
@@ -18701,6 +18378,136 @@ end</source>
     <message>
         <source>down</source>
         <translation>중단됨</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::SettingsNotice</name>
+    <message>
+        <source>crash %1</source>
+        <translation>장애: %1</translation>
+    </message>
+    <message>
+        <source>Also in this run: %1</source>
+        <translation>함께 적용: %1</translation>
+    </message>
+    <message>
+        <source>Using temporary settings from “%1”.</source>
+        <translation>‘%1’의 설정을 임시로 사용 중입니다.</translation>
+    </message>
+    <message>
+        <source>Restore the previous settings</source>
+        <translation>이전 설정 복원</translation>
+    </message>
+    <message>
+        <source>Restore my settings</source>
+        <translation>원래 설정 복원</translation>
+    </message>
+    <message>
+        <source>Restore all your previous settings</source>
+        <translation>모든 설정을 이전 값으로 복원합니다</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::SetupColumn</name>
+    <message>
+        <source>The level decides what a power cut can lose. The journal mode is %1.</source>
+        <translation>전원 차단으로 잃는 범위는 이 수준이 정합니다. 저널 모드는 %1입니다.</translation>
+    </message>
+    <message>
+        <source>The level matters in a power cut. A kill has the same result at every level.</source>
+        <translation>전원 차단에서만 차이가 납니다. 강제 종료의 결과는 모든 수준에서 같습니다.</translation>
+    </message>
+    <message>
+        <source>Fewer settings</source>
+        <translation>추가 설정 닫기</translation>
+    </message>
+    <message>
+        <source>More settings</source>
+        <translation>추가 설정</translation>
+    </message>
+    <message>
+        <source>More settings (%1 changed)</source>
+        <translation>추가 설정(%1개 변경됨)</translation>
+    </message>
+    <message>
+        <source>The journal mode, a kill inside a step, the request, retries and services</source>
+        <translation>저널 모드, 단계 도중의 종료, 요청, 재시도, 서비스</translation>
+    </message>
+    <message>
+        <source>Changed settings:</source>
+        <translation>변경된 설정:</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>클라이언트</translation>
+    </message>
+    <message>
+        <source>Number of clients</source>
+        <translation>클라이언트 수</translation>
+    </message>
+    <message>
+        <source>How many programs send requests. They retry if no reply arrives.</source>
+        <translation>요청을 보내는 프로그램의 수입니다. 응답이 없으면 재시도합니다.</translation>
+    </message>
+    <message>
+        <source>What the clients send</source>
+        <translation>클라이언트가 보내는 요청</translation>
+    </message>
+    <message>
+        <source>One each</source>
+        <translation>하나씩</translation>
+    </message>
+    <message>
+        <source>Each client sends an order with its own ID and payload</source>
+        <translation>클라이언트마다 ID와 payload가 다른 주문을 보냅니다</translation>
+    </message>
+    <message>
+        <source>Race</source>
+        <translation>경쟁</translation>
+    </message>
+    <message>
+        <source>All clients send one request at once. Each gets its own worker, up to %1.</source>
+        <translation>모든 클라이언트가 같은 요청을 동시에 보냅니다. 최대 %1개까지 각자 다른 worker가 처리합니다.</translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation>트래픽</translation>
+    </message>
+    <message>
+        <source>Each client sends its next order when it has finished the last one, until you click Stop</source>
+        <translation>중지를 누를 때까지, 각 클라이언트가 주문 하나를 마치면 다음 주문을 보냅니다</translation>
+    </message>
+    <message>
+        <source>Server design</source>
+        <translation>서버 설계</translation>
+    </message>
+    <message>
+        <source>PRAGMA synchronous: how thoroughly SQLite waits for a commit to reach the disk</source>
+        <translation>PRAGMA synchronous: 커밋이 디스크에 기록될 때까지 SQLite가 얼마나 철저히 기다릴지 정합니다</translation>
+    </message>
+    <message>
+        <source>Compare the levels</source>
+        <translation>수준 비교</translation>
+    </message>
+    <message>
+        <source>Show the verdict at every kill point, for a kill and for a power cut at each synchronous level</source>
+        <translation>강제 종료와 synchronous 수준별 전원 차단의 판정을 모든 종료 지점에 대해 보여 줍니다</translation>
+    </message>
+    <message>
+        <source>Reset</source>
+        <translation>초기화</translation>
+    </message>
+    <message>
+        <source>Reset the settings under More settings to their defaults</source>
+        <translation>추가 설정을 기본값으로 되돌립니다</translation>
+    </message>
+    <message>
+        <source>A power cut can also undo earlier requests. The journal mode is %1.</source>
+        <translation>전원 차단은 앞선 요청도 되돌릴 수 있습니다. 저널 모드는 %1입니다.</translation>
+    </message>
+    <message>
+        <source>This level syncs every commit completely. The journal mode is %1.</source>
+        <translation>이 수준은 모든 커밋을 끝까지 동기화합니다. 저널 모드는 %1입니다.</translation>
     </message>
 </context>
 <context>
@@ -19008,6 +18815,10 @@ end</source>
         <source>Run speed, from step by step to unlimited. Traffic and runs with many clients have faster choices.</source>
         <translation>실행 속도입니다. 한 단계씩부터 무제한까지 고를 수 있습니다. 트래픽이나 클라이언트가 많은 실행에서는 선택지가 더 빨라집니다.</translation>
     </message>
+    <message>
+        <source>Count file operations as steps</source>
+        <translation>파일 연산도 한 단계로 진행</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::StageBar</name>
@@ -19077,28 +18888,24 @@ end</source>
 <context>
     <name>retrylab::StoryPanel</name>
     <message>
-        <source>Copy</source>
-        <translation>복사</translation>
-    </message>
-    <message>
         <source>Step by step</source>
         <translation>단계별 과정</translation>
-    </message>
-    <message>
-        <source>Replay step by step</source>
-        <translation>한 단계씩 다시 보기</translation>
     </message>
     <message>
         <source>Copy the schedule for retrylab run race DESIGN --schedule. Use the same design and settings.</source>
         <translation>retrylab run race DESIGN --schedule에 사용할 실행 순서를 복사합니다. 설계와 설정을 똑같이 지정하세요.</translation>
     </message>
     <message>
-        <source>Open this run in “Crash and retry”, paused. Step advances one scheduling choice; Resume plays the rest.</source>
-        <translation>이 실행을 “장애와 재시도”에서 일시 정지한 상태로 엽니다. “한 단계”는 실행 순서를 하나씩 진행하고, “계속”은 나머지를 재생합니다.</translation>
+        <source>Play in the Lab</source>
+        <translation>실험실에서 재현</translation>
     </message>
     <message>
-        <source>Schedule: %1</source>
-        <translation>실행 순서: %1</translation>
+        <source>Run this counterexample with real workers, and watch the tables</source>
+        <translation>이 반례를 실제 worker로 실행하고 테이블을 지켜봅니다</translation>
+    </message>
+    <message>
+        <source>Copy the schedule</source>
+        <translation>실행 순서 복사</translation>
     </message>
 </context>
 <context>
@@ -19117,6 +18924,30 @@ end</source>
     <message>
         <source>Delete all completion records, as if their retention period had ended</source>
         <translation>보관 기간이 끝난 것처럼 완료 기록을 모두 삭제합니다</translation>
+    </message>
+    <message>
+        <source>Saved run</source>
+        <translation>저장한 실행</translation>
+    </message>
+    <message>
+        <source>Copy of %1</source>
+        <translation>%1의 사본</translation>
+    </message>
+    <message>
+        <source>recorded rows</source>
+        <translation>기록된 행</translation>
+    </message>
+    <message>
+        <source>at an earlier point</source>
+        <translation>이전 시점</translation>
+    </message>
+    <message>
+        <source>temporary</source>
+        <translation>임시 파일</translation>
+    </message>
+    <message>
+        <source>live, on disk</source>
+        <translation>디스크, 실시간</translation>
     </message>
 </context>
 <context>
@@ -19237,6 +19068,10 @@ end</source>
         <source>(external, deduplicates)</source>
         <translation>(외부, 중복 제거)</translation>
     </message>
+    <message>
+        <source>%1, uncommitted: %2</source>
+        <translation>%1, 커밋 전: %2</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::TargetButton</name>
@@ -19253,10 +19088,6 @@ end</source>
         <translation>요청 하나만…</translation>
     </message>
     <message>
-        <source>Target</source>
-        <translation>대상</translation>
-    </message>
-    <message>
         <source>Hit the first attempt of this request:</source>
         <translation>몇 번째 요청의 첫 시도에 적용할까요?</translation>
     </message>
@@ -19265,8 +19096,20 @@ end</source>
         <translation>강제 종료 대상: %1</translation>
     </message>
     <message>
-        <source>Kill anywhere</source>
-        <translation>임의 지점에서 종료</translation>
+        <source>At any kill point</source>
+        <translation>모든 종료 지점에서</translation>
+    </message>
+    <message>
+        <source>Choose a request</source>
+        <translation>요청 선택</translation>
+    </message>
+    <message>
+        <source>Hits %1, anywhere</source>
+        <translation>대상: %1, 모든 지점</translation>
+    </message>
+    <message>
+        <source>The crash hits %1</source>
+        <translation>장애 대상: %1</translation>
     </message>
 </context>
 <context>
@@ -19293,66 +19136,45 @@ end</source>
     </message>
 </context>
 <context>
-    <name>retrylab::TimelinePanel</name>
+    <name>retrylab::TimelineView</name>
     <message>
-        <source>Back to the live run</source>
-        <translation>현재 실행으로 돌아가기</translation>
+        <source>Before the run.</source>
+        <translation>실행하기 전입니다.</translation>
     </message>
     <message>
-        <source>Back to the lecture</source>
-        <translation>강의로 돌아가기</translation>
+        <source>Lab time: %1</source>
+        <translation>실험 시계: %1</translation>
     </message>
     <message>
-        <source>Return to the latest point of the most recent run</source>
-        <translation>가장 최근 실행의 마지막 시점으로 돌아갑니다</translation>
+        <source>Click to drop, duplicate or delay this message.</source>
+        <translation>클릭하면 이 메시지를 유실, 복제 또는 지연시킬 수 있습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::TraceColumn</name>
+    <message>
+        <source>Views of the run</source>
+        <translation>실행 보기 방식</translation>
     </message>
     <message>
-        <source>Resume from here</source>
-        <translation>여기서부터 이어서 실행</translation>
+        <source>Trace</source>
+        <translation>트레이스</translation>
     </message>
     <message>
-        <source>Re-execute the run up to this point with real workers. You can then step, kill a worker or send a different request.</source>
-        <translation>실제 worker로 이 시점까지 실행을 재현합니다. 그 뒤에는 한 단계씩 진행하거나, worker를 강제 종료하거나, 다른 요청을 보낼 수 있습니다.</translation>
+        <source>The messages and steps of the run, in order from top to bottom</source>
+        <translation>실행의 메시지와 단계를 위에서 아래로 순서대로 보여 줍니다</translation>
     </message>
     <message>
-        <source>Add to lecture</source>
-        <translation>강의에 추가</translation>
+        <source>Levels</source>
+        <translation>수준</translation>
     </message>
     <message>
-        <source>Add the finished run to the open lecture, or start a new lecture with it</source>
-        <translation>끝난 실행을 열려 있는 강의에 추가하거나, 이 실행으로 새 강의를 시작합니다</translation>
+        <source>Show the verdict at every kill point, for a kill and for a power cut at each synchronous level</source>
+        <translation>강제 종료와 synchronous 수준별 전원 차단의 판정을 모든 종료 지점에 대해 보여 줍니다</translation>
     </message>
     <message>
-        <source>Compare with previous run</source>
-        <translation>이전 실행과 비교</translation>
-    </message>
-    <message>
-        <source>Show this run and the one before it side by side, with their first difference</source>
-        <translation>이 실행과 바로 앞의 실행을 나란히 놓고 처음 달라지는 곳을 보여 줍니다</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>비교</translation>
-    </message>
-    <message>
-        <source>Step forward</source>
-        <translation>한 단계 앞으로</translation>
-    </message>
-    <message>
-        <source>After rewinding, go to the next row</source>
-        <translation>되감은 상태에서 다음 행으로 이동합니다</translation>
-    </message>
-    <message>
-        <source>Replay the crash</source>
-        <translation>장애 순간 다시 보기</translation>
-    </message>
-    <message>
-        <source>Rewind every panel to the moment of the crash</source>
-        <translation>모든 패널을 장애가 난 순간으로 되감습니다</translation>
-    </message>
-    <message>
-        <source>Return to the moment at which you left the lecture</source>
-        <translation>강의를 떠났던 시점으로 돌아갑니다</translation>
+        <source>The levels can be compared once the outcomes have been predicted</source>
+        <translation>결과를 예측한 뒤에 수준을 비교할 수 있습니다</translation>
     </message>
     <message>
         <source>Earlier runs</source>
@@ -19371,23 +19193,12 @@ end</source>
         <translation>첫 시도와 재시도를 보낸 시각을 보여 줍니다</translation>
     </message>
     <message>
-        <source>The messages and steps of the run, in order from top to bottom</source>
-        <translation>실행의 메시지와 단계를 위에서 아래로 순서대로 보여 줍니다</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::TimelineView</name>
-    <message>
-        <source>Before the run.</source>
-        <translation>실행하기 전입니다.</translation>
+        <source>Show this run and the one before it side by side, with their first difference</source>
+        <translation>이 실행과 바로 앞의 실행을 나란히 놓고 처음 달라지는 곳을 보여 줍니다</translation>
     </message>
     <message>
-        <source>Lab time: %1</source>
-        <translation>실험 시계: %1</translation>
-    </message>
-    <message>
-        <source>Click to drop, duplicate or delay this message.</source>
-        <translation>클릭하면 이 메시지를 유실, 복제 또는 지연시킬 수 있습니다.</translation>
+        <source>Side by side</source>
+        <translation>나란히 보기</translation>
     </message>
 </context>
 <context>

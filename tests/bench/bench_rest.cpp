@@ -95,7 +95,7 @@ int main(int argc, char *argv[])
         runEventLoop(100);
     isMet &= measureRest(QStringLiteral("after a run"), seconds);
     using Page = MainWindow::Page;
-    for (const auto &[page, name] : {std::pair(Page::Lessons, "Lessons"), std::pair(Page::Break, "Break a design"),
+    for (const auto &[page, name] : {std::pair(Page::Lessons, "Course"), std::pair(Page::Designs, "Designs"),
                                      std::pair(Page::PowerCut, "Inside COMMIT"), std::pair(Page::Retention, "Retention")}) {
         window.showPage(page);
         isMet &= measureRest(QString::fromLatin1(name), seconds);

@@ -6,10 +6,8 @@
 #include "support/stagesolution.h"
 #include "ui/window/windowtest.h"
 #include "views/guarantees/guaranteepanel.h"
-#include "views/guarantees/guaranteerow.h"
 #include "widgets/elidedlabel.h"
 #include "views/explanation/headlinebar.h"
-#include "window/alldesignsdialog.h"
 #include "window/appearance.h"
 
 #include <QLineEdit>
@@ -48,7 +46,7 @@ class GuidePictures : public QObject, WindowTest
         start();
         QTRY_VERIFY(now().fold() != previous);
         settle();
-        QTRY_VERIFY(!m_window->view().findChild<GuaranteeRow *>()->isSearching() && !nextStep().isEmpty());
+        QTRY_VERIFY(!m_window->view().awaitsResults() && !nextStep().isEmpty());
         m_window->statusBar()->hide(); // It can name a temporary folder.
         save(*m_window, name);
     }
@@ -84,14 +82,11 @@ private Q_SLOTS:
     void guarantees()
     {
         openLab();
-        AllDesignsDialog dialog(WorkerPool::defaultProgram(), m_window.get());
-        dialog.setSettings({});
-        dialog.showChapter();
-        dialog.show();
-        const GuaranteeSource &source = dialog.findChild<GuaranteePanel *>()->source();
-        QCoreApplication::processEvents();
+        m_window->resize(kSize.width(), 600);
+        showDesigns(DesignsView::Guarantees);
+        const GuaranteeSource &source = find<GuaranteePanel>()->source();
         QTRY_VERIFY(!source.isSearching());
-        save(dialog, "guarantees");
+        save(*find<DesignsView>(), "guarantees");
     }
 
     void safeHandler()

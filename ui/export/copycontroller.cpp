@@ -59,9 +59,12 @@ CopyController::CopyController(QWidget *window)
     : QObject(window), m_window(window), m_actions(window, &CopyController::tr),
       m_copy(m_actions.add(QKeySequence::Copy, QT_TR_NOOP("Copy"),
                            QT_TR_NOOP("Copy the selected text or table, or else a picture of this page’s diagrams and tables"),
-                           [this] { copy(); }))
+                           [this] { copy(); })),
+      m_copyPage(m_actions.add({}, QT_TR_NOOP("Copy figure"), QT_TR_NOOP("Copy a picture of this page’s diagrams and tables"),
+                               [this] { putOnClipboard(clipboardImage(figureOfPage(*m_window)), {}); }))
 {
     m_copy->setObjectName(u"copyShown"_s);
+    m_copyPage->setObjectName(u"copyFigure"_s);
     m_copy->setAutoRepeat(false);
     window->addAction(m_copy);
     window->installEventFilter(this);
@@ -113,7 +116,7 @@ bool CopyController::showMenu(const QContextMenuEvent &event)
     if (!PartText::of(*part).rows.isEmpty()) { // Offered both, an office program pastes the picture.
         menu->addAction(tr("Copy as text"), part, [this, part] { putOnClipboard({}, PartText::of(*part)); });
         // While a table has the focus, the shortcut copies only that.
-        menu->addAction(tr("Copy the whole page"), part, [this] { putOnClipboard(clipboardImage(figureOfPage(*m_window)), {}); });
+        menu->addAction(tr("Copy the whole page"), m_copyPage, &QAction::trigger);
     }
     if (const QAbstractItemView *view = itemViewOf(*part); view && !view->actions().isEmpty()) {
         menu->addSeparator();

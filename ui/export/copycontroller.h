@@ -21,6 +21,9 @@ public:
     /// Copies the selected text, or else the table that has the focus, or else everything that the page shows.
     QAction *action() const { return m_copy; }
 
+    /// Copies everything that the page shows.
+    QAction *pageAction() const { return m_copyPage; }
+
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
@@ -32,7 +35,7 @@ private:
 
     QWidget *m_window;
     Actions m_actions;
-    QAction *m_copy;
+    QAction *m_copy, *m_copyPage;
 };
 
 } // namespace retrylab

@@ -1,6 +1,7 @@
 #include "export/figure.h"
 
 #include "export/blocks/durabilityblocks.h"
+#include "export/blocks/outcometable.h"
 #include "export/blocks/runtableblock.h"
 #include "export/lecture/settingstext.h"
 #include "export/runfile/runfile.h"
@@ -15,7 +16,7 @@
 #include "pages/break/searchoutcomelist.h"
 #include "pages/commit/levelsdelegate.h"
 #include "pages/commit/levelsmodel.h"
-#include "pages/crash/railrow.h"
+#include "views/steps/railrow.h"
 #include "pages/retention/retentionband.h"
 #include "support/i18n/contexts.h"
 #include "trace/runtracebuilder.h"
@@ -23,7 +24,6 @@
 #include "views/guarantees/guaranteeview.h"
 #include "views/steps/fileoptrack.h"
 #include "views/steps/railview.h"
-#include "views/tables/matrixpanel.h"
 #include "views/tables/tablepanel.h"
 
 #include <QHeaderView>
@@ -124,8 +124,10 @@ bool isUsualPart(FigurePart part, const FigureContent &content)
 {
     if (content.showsComparison())
         return part == FigurePart::Timeline || part == FigurePart::Tables;
+    if (part == FigurePart::KillPointResults) // Beside a run, it is about other runs.
+        return !content.run;
     if (part == FigurePart::Matrix && content.run) // It would give away the end of a rewound run.
-        return content.position == kNoPosition && content.outcomes.size() >= content.cases.size();
+        return content.fates.isEmpty() && content.position == kNoPosition && content.outcomes.size() >= content.cases.size();
     if (part == FigurePart::Tables && content.run && content.run->experiment.isTraffic()) // The grid sums up their rows.
         return content.request >= 0;
     if (part == FigurePart::Layers)
@@ -268,7 +270,6 @@ void Figure::addKillPointResults(const QList<KillPointResults> &fates)
             add(std::make_unique<TextBlock>(m_look, figureTitle(one.design()), TextBlock::Rank::Heading));
         auto row = std::make_unique<RailRow>();
         row->setDesign(one.design());
-        row->setTitleShown(false);
         row->setKillPointResults(one);
         row->layout()->setSizeConstraint(QLayout::SetNoConstraint); // It is no window.
         add(std::make_unique<PanelBlock>(m_look, std::move(row)));
@@ -314,11 +315,8 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
     if (parts.contains(FigurePart::Rail))
         addRails(content, moment);
     if (parts.contains(FigurePart::Inside)) {
-        auto track = std::make_unique<FileOpTrack>();
-        track->show(run.experiment.design, moment.stepOps());
-        if (const FaultPlace &place = run.experiment.fault.place; place.fileOp())
-            track->setKill(FileOpTrack::Place{*place.step(), *place.fileOp()});
-        add(std::make_unique<PanelBlock>(m_look, std::move(track)));
+        add(std::make_unique<PanelBlock>(
+            m_look, std::make_unique<FileOpTrack>(run.experiment.design, moment.stepOps(), run.experiment.fault.place)));
     }
     bool needsTables = parts.contains(FigurePart::Tables) && !content.showsComparison();
     if (parts.contains(FigurePart::Timeline) && !content.showsComparison()) {
@@ -434,17 +432,10 @@ void Figure::addTables(const Moment &moment, int request)
 
 void Figure::addMatrix(const FigureContent &content)
 {
-    auto panel = std::make_unique<MatrixPanel>();
-    m_look.dress(*panel);
-    panel->make();
-    panel->setWide(true);
-    panel->setCases(content.cases);
-    for (auto it = content.outcomes.cbegin(); it != content.outcomes.cend(); ++it)
-        panel->setOutcome(it.key(), it.value());
-    auto *view = panel->findChild<QTableWidget *>();
-    if (content.cases.constFirst().experiment.retryAfterSeconds)
-        view->horizontalHeaderItem(0)->setText(FigureText::tr("case")); // They are told apart by the retry, not by the kill.
-    add(std::make_unique<TableBlock>(m_look, std::move(panel), view, FigureText::tr("Outcome (jobs · records)")));
+    auto table = makeOutcomeTable(content.cases, content.outcomes, m_look.colors());
+    m_look.dress(*table);
+    const QTableWidget *view = table.get();
+    add(std::make_unique<TableBlock>(m_look, std::move(table), view, FigureText::tr("Outcome (jobs · records)")));
 }
 
 void Figure::addList(std::unique_ptr<QListWidget> list, const QString &title)

@@ -49,7 +49,8 @@ PartText textOfItemView(const QAbstractItemView &view)
         QStringList &cells = text.rows.emplaceBack();
         if (table && !table->verticalHeader()->isHidden())
             cells << title.toString();
-        for (int column = 0; column < model.columnCount(); ++column) {
+        for (int place = 0; place < model.columnCount(); ++place) {
+            const int column = header ? header->logicalIndex(place) : place;
             if (!header || !header->isSectionHidden(column))
                 cells << cellAt(column).toString();
         }

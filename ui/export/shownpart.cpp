@@ -2,7 +2,7 @@
 
 #include "pages/break/chaosplot.h"
 #include "pages/break/coveragelist.h"
-#include "pages/crash/railrow.h"
+#include "views/steps/railrow.h"
 #include "pages/lessons/courselist.h"
 #include "pages/puzzles/puzzleboard.h"
 #include "pages/retention/retentionband.h"
@@ -10,7 +10,6 @@
 #include "views/durability/layersview.h"
 #include "views/durability/levelgridview.h"
 #include "views/search/sharelist.h"
-#include "views/steps/fileoptrack.h"
 #include "views/steps/railview.h"
 #include "views/tables/tablepanel.h"
 #include "views/timeline/timelineview.h"
@@ -33,8 +32,7 @@ bool isCopyablePart(const QWidget *widget)
     if (isWidgetOf<TablePanel, RailRow>(widget->parentWidget()) || isWidgetOf<CourseList>(widget))
         return false;
     return isWidgetOf<TablePanel, QTableView, QTreeView, ShareList, CutOutcomeList, LevelGridView>(widget) ||
-           isWidgetOf<TimelineView, RailRow, RailView, FileOpTrack, LayersView, RetentionBand, ChaosPlot, CoverageList,
-                      PuzzleBoard>(widget);
+           isWidgetOf<TimelineView, RailRow, RailView, LayersView, RetentionBand, ChaosPlot, CoverageList, PuzzleBoard>(widget);
 }
 
 } // namespace

@@ -6,6 +6,8 @@
 #include <QKeyEvent>
 #include <QWidget>
 
+class QBoxLayout;
+
 namespace retrylab {
 
 /// The base class of the window's pages. A page overrides only the features that it has.
@@ -35,6 +37,10 @@ public:
     /// The page's settings, which a presentation hides on a narrow screen.
     virtual QWidget *choices() const { return nullptr; }
     virtual ToolbarPlace toolbarPlace() const { return ToolbarPlace::Top; }
+    /// Where the page wants the run controls. With null, they are beside the tabs.
+    virtual QBoxLayout *runControlsPlace() const { return nullptr; }
+    /// The page's own buttons beside the tabs, if any.
+    virtual QWidget *tools() const { return nullptr; }
     /// Moves a presentation forward (1) or back (-1).
     virtual void step(int by) { Q_UNUSED(by) }
     /// Runs an example when the page is created, so that it does not start empty.
@@ -60,7 +66,6 @@ Q_SIGNALS:
     /// Asks to play a failure from a table or row of guarantees on the lab page.
     void counterexampleRequested(const retrylab::Experiment &experiment);
     void lessonRequested(const QString &id);
-    void allDesignsRequested(const retrylab::GuaranteeSettings &settings);
 
 protected:
     /// Sends a key press to the widget.

@@ -8,14 +8,26 @@
 
 namespace retrylab {
 
-/// The distance between the panels of a page, and around them.
+/// The distance between the panels of a page.
 constexpr int kPageSpacing = 6;
+
+/// The distance between the edge of a page or column and its contents.
+constexpr int kPageMargin = 2 * kPageSpacing;
 
 /// The outermost layout of a page.
 inline QVBoxLayout *makePageLayout(QWidget &page)
 {
     auto *layout = new QVBoxLayout(&page);
-    layout->setContentsMargins(kPageSpacing, kPageSpacing, kPageSpacing, 2);
+    layout->setContentsMargins(kPageMargin, kPageSpacing, kPageMargin, 2);
+    layout->setSpacing(kPageSpacing);
+    return layout;
+}
+
+/// Stacks the parts of a panel, without margins.
+inline QVBoxLayout *makeColumnLayout(QWidget &column)
+{
+    auto *layout = new QVBoxLayout(&column);
+    layout->setContentsMargins({});
     layout->setSpacing(kPageSpacing);
     return layout;
 }

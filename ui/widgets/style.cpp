@@ -51,9 +51,9 @@ std::optional<std::pair<QColor, QColor>> accentOf(const QStyleOption &option, co
     if (!button || !option.state.testFlag(QStyle::State_Enabled))
         return std::nullopt;
     if (button->property(kPrimaryProperty).toBool())
-        return std::pair(colorsOf(option.palette).good, colorsOf(option.palette).base);
+        return std::pair(colorsOf(option.palette).transaction, colorsOf(option.palette).base);
     if (button->isChecked())
-        return std::pair(option.palette.color(QPalette::Highlight), option.palette.color(QPalette::HighlightedText));
+        return std::pair(colorsOf(option.palette).transactionFill, colorsOf(option.palette).text);
     return std::nullopt;
 }
 
@@ -73,7 +73,7 @@ void paintButtonPanel(QPainter &painter, const QStyleOption &option, const QWidg
     const QColor highlight = accent ? colors.text : option.palette.color(QPalette::Highlight);
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(QPen(hasKeyboardFocus(option) || isDefault ? highlight : accent ? fill : colors.line, width));
+    painter.setPen(QPen(hasKeyboardFocus(option) || isDefault ? highlight : accent ? colors.transaction : colors.line, width));
     painter.setBrush(fill);
     painter.drawRoundedRect(QRectF(option.rect).adjusted(width / 2, width / 2, -width / 2, -width / 2), 4, 4);
     painter.restore();
@@ -97,9 +97,7 @@ bool paintFlat(QStyle::ControlElement element, const QStyleOption &option, QPain
         painter.fillRect(rect, colors.window);
         painter.fillRect(bottomLine, colors.line);
     } else if (element == QStyle::CE_HeaderSection && header) {
-        painter.fillRect(rect, option.state.testFlag(QStyle::State_Sunken) ? colors.line : colors.window);
-        if (header->orientation == Qt::Horizontal)
-            painter.fillRect(QRect(rect.right(), rect.top(), 1, rect.height()), colors.line);
+        painter.fillRect(rect, option.state.testFlag(QStyle::State_Sunken) ? colors.line : colors.base);
         painter.fillRect(bottomLine, colors.line);
     } else {
         return false;
@@ -120,6 +118,8 @@ QIcon Style::standardIcon(StandardPixmap which, const QStyleOption *option, cons
 
 int Style::pixelMetric(PixelMetric metric, const QStyleOption *option, const QWidget *widget) const
 {
+    if (metric == PM_TabBarTabHSpace && widget && widget->property("narrowTabs").toBool())
+        return 14;
     if (metric == PM_SplitterWidth)
         return 6;
     return QProxyStyle::pixelMetric(metric, option, widget) + (metric == PM_DefaultFrameWidth && isBetweenPixels(widget));
@@ -170,11 +170,12 @@ void Style::drawControl(ControlElement element, const QStyleOption *option, QPai
     if (paintFlat(element, *option, *painter))
         return;
     const auto *frame = qstyleoption_cast<const QStyleOptionFrame *>(option);
-    if (element == CE_ShapedFrame && frame && isBetweenPixels(widget)) {
+    const bool isFrameless = element == CE_ShapedFrame && widget && widget->property(kFramelessProperty).toBool();
+    if (element == CE_ShapedFrame && frame && !isFrameless && isBetweenPixels(widget)) {
         QStyleOptionFrame within = *frame;
         within.rect.adjust(1, 1, 0, 0);
         QProxyStyle::drawControl(element, &within, painter, widget);
-    } else {
+    } else if (!isFrameless) {
         QProxyStyle::drawControl(element, option, painter, widget);
     }
     if (element == CE_ShapedFrame && hasKeyboardFocus(*option))

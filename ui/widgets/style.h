@@ -7,6 +7,8 @@ namespace retrylab {
 
 /// Set this property to true on the button that starts a page's work.
 inline constexpr char kPrimaryProperty[] = "primary";
+/// Set this property to true on a view whose frame should appear only as its focus ring.
+inline constexpr char kFramelessProperty[] = "frameless";
 
 /// The look of all standard widgets: Fusion, but flat, with visible focus rings and check boxes. Colours come from the theme.
 ///

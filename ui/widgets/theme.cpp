@@ -105,8 +105,6 @@ public:
                 ink = c.base;
             else if (m_glyph == Glyph::Kill)
                 ink = c.bad;
-            else if (m_glyph == Glyph::Run || m_glyph == Glyph::RunAll)
-                ink = c.good;
         }
         painter->save();
         painter->setRenderHint(QPainter::Antialiasing);
@@ -238,19 +236,6 @@ void applyScheme(Scheme scheme, bool highContrast)
         QApplication::setStyle(new Style);
     if (palette != QApplication::palette())
         QApplication::setPalette(palette);
-}
-
-void paintPointer(QPainter &painter, const Colors &colors, const QPointF &at, qreal em)
-{
-    QRadialGradient light(at, em * 1.15);
-    QColor ink = colors.transaction;
-    for (const auto &[place, alpha] : {std::pair(0.35, 0.65), std::pair(0.7, 0.45), std::pair(1.0, 0.0)}) {
-        ink.setAlphaF(float(alpha));
-        light.setColorAt(place, ink);
-    }
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(light);
-    painter.drawEllipse(at, em * 1.15, em * 1.15);
 }
 
 void paintPadlock(QPainter &painter, const QPointF &centre, qreal r, const QColor &ink)

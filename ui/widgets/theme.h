@@ -43,9 +43,6 @@ QPalette systemPalette(const QPalette &desktop, bool highContrast = false);
 /// Sets style and palette of the application.
 void applyScheme(Scheme scheme, bool highContrast = false);
 
-/// A spot of light, as of a laser pointer, round what the audience is to look at. em: height of a line of text.
-void paintPointer(QPainter &painter, const Colors &colors, const QPointF &at, qreal em);
-
 /// The sign of a lock: 2 r wide and high.
 void paintPadlock(QPainter &painter, const QPointF &centre, qreal r, const QColor &ink);
 

@@ -63,12 +63,8 @@ QString fileStatus(const LabSession &session, const LabView *lab)
 {
     if (!lab) // The other pages work in temporary files.
         return session.file().isEmpty() ? LabStatusText::tr("no lab file is open") : QString();
-    switch (lab->subject()) {
-    case PageSubject::Recording:
-    case PageSubject::Sweep: return LabStatusText::tr("recording, not the lab file");
-    case PageSubject::Grid: return LabStatusText::tr("temporary files, not the lab file");
-    case PageSubject::LiveRun: break;
-    }
+    if (lab->showsTwoRuns() || !lab->playback().isLive())
+        return LabStatusText::tr("recording, not the lab file");
     const bool usesCopy = !session.copy().isEmpty();
     QString path = usesCopy ? session.copy() : session.file();
     if (path.isEmpty())

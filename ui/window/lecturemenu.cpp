@@ -8,20 +8,14 @@
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
-#include <QSettings>
 
 using namespace Qt::StringLiterals;
 
 namespace retrylab {
 
-namespace {
-constexpr QStringView kRecentLectures = u"recentLectures";
-constexpr qsizetype kMaxRecentLectures = 9;
-} // namespace
-
 LectureMenu::LectureMenu(QWidget *window, RunFiles &files, QString workerProgram)
     : QMenu(window), m_files(files), m_workerProgram(std::move(workerProgram)), m_actions(window, &LectureMenu::tr),
-      m_recent(new QMenu(this)), m_export(new QMenu(this))
+      m_export(new QMenu(this))
 {
     const auto add = [this](QMenu &menu, const QString &id, const QKeySequence &key, const char *name, const char *tip,
                             const std::function<void()> &act) {
@@ -37,10 +31,6 @@ LectureMenu::LectureMenu(QWidget *window, RunFiles &files, QString workerProgram
     addSeparator();
     add(*this, u"addToLecture"_s, Qt::CTRL | Qt::Key_L, QT_TR_NOOP("Add to lecture"),
         QT_TR_NOOP("Add the finished run to the open lecture, or start a new lecture with it"), [this] { Q_EMIT addWanted(); });
-    files.addLectureActionsTo(*this);
-    addMenu(m_recent);
-    addSeparator();
-    addMenu(m_export);
     add(*m_export, u"exportSlides"_s, {}, QT_TR_NOOP("Slides (PDF)…"),
         QT_TR_NOOP("16:9 slides, with a question and an answer for each run"), [this] { exportAs(u"slides"_s); });
     add(*m_export, u"exportPowerPoint"_s, {}, QT_TR_NOOP("Slides (PowerPoint)…"),
@@ -58,11 +48,8 @@ LectureMenu::LectureMenu(QWidget *window, RunFiles &files, QString workerProgram
         QT_TR_NOOP("One PNG image for each run, 85 mm wide"), [this] { exportAs(u"figures"_s, u"column"_s); });
     add(*m_export, u"exportPage"_s, {}, QT_TR_NOOP("Web page…"), QT_TR_NOOP("One interactive page with all the runs"),
         [this] { exportAs(u"page"_s); });
-    m_recent->setObjectName(u"recentLectures"_s);
     m_export->setToolTipsVisible(true);
 
-    connect(this, &QMenu::aboutToShow, this, &LectureMenu::fillRecent);
-    connect(&files.lecture(), &LectureFile::fileUsed, this, &LectureMenu::remember);
     connect(&files.lecture(), &LectureFile::openChanged, this, &LectureMenu::retranslate);
 }
 
@@ -70,8 +57,7 @@ void LectureMenu::retranslate()
 {
     m_actions.retranslate();
     setTitle(tr("L&ecture"));
-    m_recent->setTitle(tr("Recent lectures"));
-    m_export->setTitle(m_files.lecture().isOpen() ? tr("Export the lecture") : tr("Export the chapter"));
+    m_export->setTitle(m_files.lecture().isOpen() ? tr("The lecture") : tr("The chapter’s lecture"));
 }
 
 void LectureMenu::openChapter(bool presents)
@@ -128,25 +114,6 @@ void LectureMenu::exportAs(const QString &kind, const QString &preset)
     m_files.trackExport(*exporter);
     connect(exporter, &LectureExporter::cancelled, this,
             [this] { Q_EMIT m_files.hintWanted(tr("The export was cancelled. No file was changed.")); });
-}
-
-void LectureMenu::remember(const QString &path)
-{
-    QSettings settings;
-    QStringList recent = settings.value(kRecentLectures).toStringList();
-    recent.removeAll(path);
-    recent.prepend(path);
-    settings.setValue(kRecentLectures, recent.mid(0, kMaxRecentLectures));
-}
-
-void LectureMenu::fillRecent()
-{
-    m_recent->clear();
-    for (const QString &path : QSettings().value(kRecentLectures).toStringList().mid(0, kMaxRecentLectures)) {
-        const auto open = [this, path] { m_files.lecture().closeThen([this, path] { m_files.openRuns(path); }); };
-        m_recent->addAction(QDir::toNativeSeparators(path).replace(u'&', u"&&"_s), this, open);
-    }
-    m_recent->setEnabled(!m_recent->isEmpty());
 }
 
 } // namespace retrylab

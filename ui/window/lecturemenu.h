@@ -10,7 +10,7 @@ namespace retrylab {
 
 class RunFiles;
 
-/// The Lecture menu: the supplied lecture, recent lectures, and the exports.
+/// The Lecture menu: the supplied lecture. It also owns the submenu of a lecture's exports.
 class LectureMenu : public QMenu
 {
     Q_OBJECT
@@ -29,13 +29,11 @@ Q_SIGNALS:
 private:
     void exportAs(const QString &kind, const QString &preset = {});
     QString askForPath(const QString &kind);
-    void remember(const QString &path);
-    void fillRecent();
 
     RunFiles &m_files;
     QString m_workerProgram;
     Actions m_actions;
-    QMenu *m_recent, *m_export;
+    QMenu *m_export;
     std::unique_ptr<ScratchRunner> m_runner; ///< Created on first use, because it has a thread.
 };
 

@@ -61,7 +61,7 @@ LessonsMenu::LessonsMenu(QWidget *parent) : QMenu(parent)
 void LessonsMenu::useLessons(const QString &directory)
 {
     m_directory = directory;
-    m_close->setEnabled(!directory.isEmpty());
+    m_close->setVisible(!directory.isEmpty());
     Q_EMIT ownLessonsChanged(directory);
 }
 
@@ -100,20 +100,19 @@ void LessonsMenu::retranslate()
         action->setText(name);
         action->setToolTip(tip);
     };
-    setTitle(tr("&Lessons"));
+    setTitle(tr("&Course"));
     text(m_new, tr("New lesson from template…"), tr("Create a folder with a short sample lesson to edit and a guide"));
     text(m_open, tr("Open my lessons…"), tr("Open a folder with one subfolder per lesson, each containing "
                                                      "lesson.json, en.md and ko.md"));
     text(m_close, tr("Close my lessons"), tr("Show only the built-in lessons"));
-    text(m_hide, tr("Hide outcomes until predicted"), tr("Require all predictions before showing the outcome table and "
-                                                         "explanation, or running a lesson. A run still shows its rows and its trace."));
+    text(m_hide, tr("Hide outcomes until predicted"), tr("Ask for a prediction before each run and lesson, and hide the outcome at each kill point until it has one"));
     text(m_ownProgram, tr("Test my program…"), tr("Test your own program, written in any language"));
     text(m_handIn, tr("Hand in…"), tr("Save your code and your answers as PDF, HTML or Markdown"));
     text(m_class, tr("Class results…"), tr("Show each learner’s predictions and the most common mistakes from a folder of "
                                                "hand-ins. You can also drop the folder onto the window."));
     text(m_classZip, tr("Class results from a zip file…"), tr("Read and grade the hand-ins or programs downloaded from a learning platform, without extracting them"));
     text(m_forget, tr("Clear all answers…"), tr("Reset your progress in all lessons"));
-    m_close->setEnabled(!m_directory.isEmpty());
+    m_close->setVisible(!m_directory.isEmpty());
 }
 
 } // namespace retrylab

@@ -11,7 +11,6 @@
 #include "session/backgroundtask.h"
 #include "support/files/settingsfile.h"
 #include "support/i18n/language.h"
-#include "widgets/reservedplace.h"
 #include "window/appearance.h"
 #include "window/blankscreen.h"
 #include "window/files/labfiles.h"
@@ -34,6 +33,7 @@
 #include "window/workkeeper.h"
 
 #include <QAction>
+#include <QBoxLayout>
 #include <QCloseEvent>
 #include <QDragEnterEvent>
 #include <QFileInfo>
@@ -55,6 +55,20 @@ namespace retrylab {
 
 namespace {
 constexpr QStringView kAsks = u"asksAtDeath";
+
+QWidget *makeToolButtons(const QList<QAction *> &actions)
+{
+    auto *buttons = new QWidget;
+    auto *row = new QHBoxLayout(buttons);
+    row->setContentsMargins({});
+    for (QAction *action : actions) {
+        auto *button = new QToolButton;
+        button->setDefaultAction(action);
+        button->setFocusPolicy(Qt::TabFocus); // After a click, Space must not repeat it.
+        row->addWidget(button);
+    }
+    return buttons;
+}
 }
 
 MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
@@ -73,6 +87,8 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
     connect(m_blank, &QShortcut::activated, this, [this] { new BlankScreen(*this); });
     m_files = new LabFiles(this);
     connect(m_files, &LabFiles::chosen, this, &MainWindow::openGiven);
+    connect(m_files, &LabFiles::lectureChosen, this,
+            [this](const QString &path) { m_runFiles->lecture().closeThen([this, path] { m_runFiles->openRuns(path); }); });
     m_runFiles = new RunFiles(this, [this] {
         const PageView *page = m_router.pages().current();
         return page ? page->runs() : QList<Recording>();
@@ -125,6 +141,7 @@ MainWindow::~MainWindow() = default;
 
 void MainWindow::connectLecture()
 {
+    connect(&m_runFiles->lecture(), &LectureFile::fileUsed, m_files, &LabFiles::rememberLecture);
     connect(m_runFiles, &RunFiles::failed, m_messages, &MessageBar::show);
     connect(m_runFiles, &RunFiles::hintWanted, m_messages, &MessageBar::hint);
     connect(m_runFiles, &RunFiles::exportingChanged, m_messages, &MessageBar::setExporting);
@@ -148,11 +165,11 @@ void MainWindow::connectLecture()
     });
     connect(m_lectureMenu, &LectureMenu::addWanted, this, [this] {
         if (m_router.isLabShown() && view().subject() == PageSubject::Grid)
-            m_messages->hint(tr("This grid cannot be a lecture step. Add a power-cut run instead: “Compare levels” opens the "
+            m_messages->hint(tr("This grid cannot be a lecture step. Add a power-cut run instead: “Compare the levels” opens the "
                                 "grid while you present it."));
         else if (!(m_router.isLabShown() ? view().lecture().addShownRun() : addPageRunToLecture()))
             m_messages->hint(m_router.isLabShown() ? tr("Only a finished run can be added to the lecture.")
-                                                   : tr("Finish a run on the “Crash and retry” page, and add it from there."));
+                                                   : tr("Finish a run in the Lab, and add it from there."));
     });
 }
 
@@ -164,7 +181,7 @@ bool MainWindow::addPageRunToLecture()
     if (runs.size() != 1 || !endOf(runs.constFirst()).hasEnded())
         return false;
     view().lecture().add({runs.constFirst()});
-    m_messages->hint(tr("The run was added to the lecture, which is on the “Crash and retry” page."));
+    m_messages->hint(tr("The run was added to the lecture, which is in the Lab."));
     return true;
 }
 
@@ -206,6 +223,7 @@ void MainWindow::connectPages()
         m_controls->setPage(m_router.isLabShown() ? nullptr : page);
         for (QAction *action : std::as_const(m_labActions))
             action->setVisible(m_router.isLabShown());
+        showWhatIfButton();
         if (m_presenting)
             setFocus(); // Keeps the presenter's keys away from the fields until one is clicked.
         updateStatus();
@@ -218,7 +236,9 @@ void MainWindow::connectPages()
             updateStatus();
         });
         connect(&lab->playback(), &PlaybackModel::momentChanged, this, &MainWindow::updateStatus);
-        connect(&lab->cases(), &CaseRunner::watchingChanged, m_controls, &RunControls::setSweeping);
+        const auto block = [this, lab] { m_controls->setBlocked(lab->predictions().blocksRun()); };
+        connect(&lab->predictions(), &PredictionController::liveQuestionChanged, this, block);
+        connect(&lab->predictions(), &PredictionController::modeChanged, this, block);
         connect(lab, &LabView::continueWanted, m_controls, &RunControls::goOn);
         connect(lab, &LabView::exitWanted, this, [this] { setPresenting(false); });
         connect(lab, &LabView::chapterWanted, this, [this] { m_lectureMenu->openChapter(true); });
@@ -226,10 +246,14 @@ void MainWindow::connectPages()
         lab->setAsks(m_asks->isChecked());
         lab->setAnimated(m_appearance->isAnimated());
         connect(m_appearance, &Appearance::animatedChanged, lab, &LabView::setAnimated);
-        lab->setHidesOutcomes(m_lessonsMenu->hidesOutcomes());
+        lab->predictions().setRequired(m_lessonsMenu->hidesOutcomes());
+        lab->setRunAction(m_controls->runAction());
+        m_whatIf = m_tools->addButton(lab->panelAction(PanelToggles::WhatIf));
+        m_whatIf->hide();
+        m_tools->setReserved(m_whatIf, false);
         m_runMenu->insertActions(m_labRunPlace, lab->runActions());
-        m_viewMenu->insertActions(m_labViewPlace, lab->panelActions());
-        m_labActions = lab->runActions() + lab->panelActions();
+        m_viewMenu->insertAction(m_labViewPlace, lab->panelAction(PanelToggles::Guarantees));
+        m_labActions = lab->runActions() << lab->panelAction(PanelToggles::Guarantees);
         m_tools->update(); // The lab page is not painted if the app resumes on another one.
         // Deferred, because the other language's name loads another font.
         FirstPaint::then(*m_tools, [this] {
@@ -244,6 +268,15 @@ void MainWindow::connectPages()
     connect(&m_router, &PageRouter::manualWanted, m_helpMenu, &HelpMenu::showPage);
 }
 
+/// A presentation hides the lab's set-up behind this button.
+void MainWindow::showWhatIfButton()
+{
+    if (!m_whatIf)
+        return;
+    m_whatIf->setVisible(m_presenting && m_router.isLabShown());
+    m_tools->setTexts(m_whatIf, {m_whatIf->text()});
+}
+
 void MainWindow::useLessons(const QString &directory)
 {
     m_lessonsMenu->useLessons(directory);
@@ -253,12 +286,12 @@ void MainWindow::makeMenus()
 {
     QAction *quit = m_actions.add(QKeySequence::Quit, QT_TR_NOOP("Quit"), QT_TR_NOOP("Quit Retry Lab and stop all workers"),
                                   [this] { close(); });
-    QAction *figure = m_actions.add(Qt::CTRL | Qt::Key_E, QT_TR_NOOP("Figure for lecture notes…"),
+    QAction *figure = m_actions.add(Qt::CTRL | Qt::Key_E, QT_TR_NOOP("This page as a figure…"),
                                     QT_TR_NOOP("Export this page as PNG, PDF or SVG"), [this] { showFigure(); });
-    QAction *tables = m_actions.add(Qt::CTRL | Qt::SHIFT | Qt::Key_E, QT_TR_NOOP("Tables as text…"),
+    QAction *tables = m_actions.add(Qt::CTRL | Qt::SHIFT | Qt::Key_E, QT_TR_NOOP("This page’s tables as text…"),
                                     QT_TR_NOOP("Export this page’s tables as CSV, Markdown, LaTeX or JSON"),
                                     [this] { showSheets(); });
-    m_present = m_actions.add(Qt::Key_F11, QT_TR_NOOP("Presentation"),
+    m_present = m_actions.add(Qt::Key_F11, QT_TR_NOOP("Present"),
                               QT_TR_NOOP("Present with large text, high contrast and fewer controls"),
                               [this] { setPresenting(!m_presenting); });
 
@@ -280,7 +313,12 @@ void MainWindow::makeMenus()
     m_files->addTo(*m_fileMenu);
     m_fileMenu->addSeparator();
     m_runFiles->addTo(*m_fileMenu);
-    m_fileMenu->addActions({(new CopyController(this))->action(), figure, tables});
+    auto *copy = new CopyController(this);
+    m_fileMenu->addAction(copy->action());
+    m_exportMenu = m_fileMenu->addMenu(QString());
+    m_exportMenu->addActions({figure, tables, m_runFiles->pageAction()});
+    m_exportMenu->addSeparator();
+    m_exportMenu->addMenu(m_lectureMenu->exportMenu());
     m_fileMenu->addSeparator();
     m_keeper->offer().addTo(*m_fileMenu);
     m_fileMenu->addSeparator();
@@ -291,12 +329,10 @@ void MainWindow::makeMenus()
     m_runMenu->addSeparator();
     m_runMenu->addAction(m_controls->backAction());
     m_labRunPlace = m_runMenu->addSeparator();
-    m_runMenu->addActions(m_controls->clockActions());
+    m_runMenu->addMenu(m_controls->clockMenu());
     m_runMenu->addSeparator();
     m_runMenu->addActions({m_asks, m_defaults});
     m_viewMenu = menuBar()->addMenu(QString());
-    m_viewMenu->addActions(m_router.actions());
-    m_viewMenu->addSeparator();
     m_labViewPlace = m_viewMenu->addSeparator();
     m_appearance->addTo(*m_viewMenu);
     m_viewMenu->addAction(m_present);
@@ -304,7 +340,7 @@ void MainWindow::makeMenus()
     m_lessonsMenu = new LessonsMenu(this);
     menuBar()->addMenu(m_lessonsMenu);
     connect(m_lessonsMenu, &LessonsMenu::hideChanged, this, [this](bool hides) {
-        view().setHidesOutcomes(hides);
+        view().predictions().setRequired(hides);
         m_router.lessons().setHidesOutcomes(hides);
     });
     connect(m_lessonsMenu, &LessonsMenu::ownLessonsChanged, this, [this](const QString &directory) {
@@ -320,16 +356,15 @@ void MainWindow::makeMenus()
     connect(m_lessonsMenu, &LessonsMenu::classRequested, this, &MainWindow::showClass);
     connect(m_lessonsMenu, &LessonsMenu::forgetRequested, this, [this] { m_router.lessons().forgetProgress(); });
     m_helpMenu = new HelpMenu(this);
-    connect(m_helpMenu, &HelpMenu::adviceWanted, &m_router, &PageRouter::showDesignAdvice);
     connect(m_helpMenu, &HelpMenu::hintWanted, m_messages, &MessageBar::hint);
     menuBar()->addMenu(m_helpMenu);
 
     m_tools = new RunBar;
-    m_router.pages().addTools(m_tools);
+    m_router.pages().addTools(m_tools, makeToolButtons({copy->pageAction(), m_present}));
     m_controls->addTo(*m_tools);
     QToolButton *exit = m_tools->addButton(m_present);
-    reservePlace(*exit, false);
     exit->hide();
+    m_tools->setReserved(exit, false);
     addActions(findChildren<QAction *>(Qt::FindDirectChildrenOnly)); // Their shortcuts also work while the menus are hidden.
 }
 
@@ -346,6 +381,7 @@ void MainWindow::retranslate()
     m_appearance->retranslate();
     m_router.retranslate();
     m_fileMenu->setTitle(tr("&File"));
+    m_exportMenu->setTitle(tr("Export"));
     m_runMenu->setTitle(tr("&Run"));
     m_viewMenu->setTitle(tr("&View"));
     m_tools->setAccessibleName(tr("Tools"));
@@ -364,7 +400,8 @@ void MainWindow::updateStatus()
     const LabView *lab = m_router.isLabShown() && m_router.pages().current() ? &view() : nullptr;
     const QStringList status = lab ? subjectStatus(*lab) : QStringList();
     m_status->setTexts(status.join(QStringLiteral("  ·  ")), fileStatus(m_session, lab));
-    setWindowTitle(m_session.file().isEmpty()
+    const bool showsLabFile = lab && lab->playback().isLive() && !lab->showsTwoRuns() && m_session.copy().isEmpty();
+    setWindowTitle(!showsLabFile || m_session.file().isEmpty()
                        ? tr("Retry Lab")
                        : QStringLiteral("%1 – %2").arg(QFileInfo(m_session.file()).fileName(), tr("Retry Lab")));
 }
@@ -466,11 +503,13 @@ void MainWindow::setPresenting(bool presenting)
         m_present->setIconText(QKeySequence(Qt::Key_Escape).toString(QKeySequence::NativeText)); // Short, on the toolbar.
     } else {
         m_present->setShortcuts({Qt::Key_F11});
-        m_actions.reword(m_present, QT_TR_NOOP("Presentation"),
+        m_present->setIconText({});
+        m_actions.reword(m_present, QT_TR_NOOP("Present"),
                          QT_TR_NOOP("Present with large text, high contrast and fewer controls"));
     }
     m_tools->setTexts(m_tools->buttonFor(m_present), {m_present->iconText()});
     view().setPresenting(presenting);
+    showWhatIfButton();
     m_controls->setPresenting(presenting);
     if (presenting)
         setFocus(); // The arrow keys must not change a field.

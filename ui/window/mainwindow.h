@@ -15,6 +15,8 @@ class QMenu;
 
 class QShortcut;
 
+class QToolButton;
+
 namespace retrylab {
 
 class Appearance;
@@ -83,6 +85,7 @@ private:
     bool addPageRunToLecture();
     void saveSettings();
     void makeMenus();
+    void showWhatIfButton();
     void retranslate();
     void refresh();
     void updateStatus();
@@ -105,10 +108,11 @@ private:
     QAction *m_present, *m_asks, *m_defaults;
     QShortcut *m_blank;
     bool m_presenting = false;
-    QMenu *m_fileMenu, *m_runMenu, *m_viewMenu;
+    QMenu *m_fileMenu, *m_exportMenu, *m_runMenu, *m_viewMenu;
     QAction *m_labRunPlace, *m_labViewPlace; ///< The lab page's actions go before these separators.
     QList<QAction *> m_labActions;
     RunBar *m_tools;
+    QToolButton *m_whatIf = nullptr;
     WindowZoom *m_zoom;
     StatusLine *m_status;
     std::pair<quint64, int> m_toldInRun; ///< The last error: of which run, and after how many events.

@@ -1,14 +1,13 @@
 #include "window/pagerouter.h"
 
 #include "model/experiment/savedexperiment.h"
-#include "pages/break/breakview.h"
+#include "pages/break/designsview.h"
 #include "pages/commit/powercuttab.h"
 #include "pages/crash/labview.h"
 #include "pages/lessons/lessonsview.h"
 #include "pages/retention/retentionview.h"
 #include "storage/durability/workload.h"
 #include "support/platform/datafolder.h"
-#include "window/alldesignsdialog.h"
 #include "window/help/manual.h"
 #include "window/messagebar.h"
 #include "window/pages.h"
@@ -41,8 +40,6 @@ PageRouter::PageRouter(QMainWindow &window, LabSession &session, MessageBar &mes
     connect(&m_designs, &DesignShelf::changed, this, [this] {
         if (m_lab)
             m_lab->settings().setOwnDesigns(m_designs.runnable());
-        if (m_allDesigns)
-            m_allDesigns->setOwnDesigns(m_designs.runnable());
     });
 }
 
@@ -50,15 +47,14 @@ PageRouter::Tab PageRouter::tabOf(Page page)
 {
     switch (page) {
     case Page::Lessons:
-        return {QT_TR_NOOP("Lessons"), QT_TR_NOOP("Lessons and exercises: read, predict, run and compare"),
+        return {QT_TR_NOOP("Course"), QT_TR_NOOP("Lessons and exercises: read, predict, run and compare"),
                 &PageRouter::makeLessons};
     case Page::Lab:
-        return {QT_TR_NOOP("Crash and retry"),
-                QT_TR_NOOP("Kill a worker or cut the power at any step, and let the clients retry"), &PageRouter::makeLab};
-    case Page::Break:
-        return {QT_TR_NOOP("Break a design"),
-                QT_TR_NOOP("Test a design with kills, interleavings and random faults, or build your own"),
-                &PageRouter::makeBreak};
+        return {QT_TR_NOOP("Lab"), QT_TR_NOOP("Kill a worker or cut the power at any step, and let the clients retry"),
+                &PageRouter::makeLab};
+    case Page::Designs:
+        return {QT_TR_NOOP("Designs"), QT_TR_NOOP("Compare what the designs survive, search one for failures, or build your own"),
+                &PageRouter::makeDesigns};
     case Page::PowerCut:
         return {QT_TR_NOOP("Inside COMMIT"), QT_TR_NOOP("See the file operations of a commit, and cut the power between them"),
                 &PageRouter::makePowerCut};
@@ -87,7 +83,6 @@ void PageRouter::addTabs()
                 showPage(Page::Lessons);
                 lessons().selectLesson(id);
             });
-            connect(view, &PageView::allDesignsRequested, this, &PageRouter::showAllDesigns);
             return view;
         });
     }
@@ -125,26 +120,25 @@ PageView *PageRouter::makeLab()
     m_lab = new LabView(m_session);
     restoreLab();
     m_lab->settings().setOwnDesigns(m_designs.runnable());
-    connect(m_lab, &LabView::caseWanted, this, [this](const Experiment &experiment, const std::function<QString()> &from) {
-        lab().borrow(experiment, from);
-        m_session.start(experiment, m_pace());
-    });
-    connect(m_lab, &LabView::runWanted, this, [this] {
-        lab().showLive();
-        m_session.start(lab().experiment(), m_pace());
-    });
+    connect(m_lab, &LabView::runWanted, this, [this] { lab().startRun(m_pace()); });
     connect(m_lab, &LabView::lessonsWanted, this, [this] { showPage(Page::Lessons); });
     connect(m_lab, &LabView::adviceWanted, this, &PageRouter::showDesignAdvice);
     Q_EMIT labCreated(m_lab);
     return m_lab;
 }
 
-PageView *PageRouter::makeBreak()
+PageView *PageRouter::makeDesigns()
 {
-    auto *page = new BreakView(m_designs, m_workerProgram);
-    page->follow(lab().experiment(), lab().settings().own());
-    connect(page, &BreakView::ownProgramRequested, this, &PageRouter::showOwnProgram);
-    return page;
+    m_designsPage = new DesignsView(m_designs, m_workerProgram);
+    m_designsPage->follow(lab().experiment(), lab().settings().own());
+    connect(m_designsPage, &DesignsView::ownProgramRequested, this, &PageRouter::showOwnProgram);
+    connect(m_designsPage, &DesignsView::designChosen, this, [this](const Design &design, const GuaranteeSettings &settings) {
+        showPage(Page::Lab);
+        lab().settings().giveBack();
+        lab().settings().chooseDesign(design);
+        lab().settings().edit([&settings](Experiment &experiment) { settings.applyTo(experiment); });
+    });
+    return m_designsPage;
 }
 
 PageView *PageRouter::makePowerCut()
@@ -155,7 +149,7 @@ PageView *PageRouter::makePowerCut()
     connect(powerCut, &PowerCutTab::runRequested, this, [this](const Experiment &experiment) {
         showPage(Page::Lab);
         lend(experiment, Page::PowerCut);
-        m_session.start(experiment, m_pace());
+        lab().startRun(m_pace());
     });
     return powerCut;
 }
@@ -192,38 +186,10 @@ LessonsView &PageRouter::lessons()
     return *m_lessons;
 }
 
-void PageRouter::makeAllDesigns()
-{
-    m_allDesigns = new AllDesignsDialog(m_workerProgram, m_pages->window());
-    m_allDesigns->setOwnDesigns(m_designs.runnable());
-    connect(m_allDesigns, &AllDesignsDialog::counterexampleChosen, this, [this](const Experiment &experiment) {
-        m_allDesigns->hide(); // It would cover the run.
-        playCounterexample(experiment);
-    });
-    connect(m_allDesigns, &AllDesignsDialog::designChosen, this, [this](const Design &design, const GuaranteeSettings &settings) {
-        showPage(Page::Lab);
-        lab().settings().giveBack();
-        lab().chooseDesign(design);
-        lab().settings().edit([&settings](Experiment &experiment) { settings.applyTo(experiment); });
-    });
-}
-
-void PageRouter::showAllDesigns(const GuaranteeSettings &settings)
-{
-    if (!m_allDesigns)
-        makeAllDesigns();
-    if (!lab().settings().isTryingOut()) // After one of its counterexamples, the table is as the user left it.
-        m_allDesigns->showChapter();
-    m_allDesigns->setSettings(settings);
-    m_allDesigns->show();
-    m_allDesigns->raise();
-    m_allDesigns->activateWindow();
-}
-
 void PageRouter::showDesignAdvice()
 {
-    showAllDesigns(GuaranteeSettings::of(lab().experiment()));
-    m_allDesigns->showAdvice();
+    showPage(Page::Designs);
+    m_designsPage->showAdvice();
 }
 
 void PageRouter::playCounterexample(const Experiment &experiment)
@@ -232,7 +198,7 @@ void PageRouter::playCounterexample(const Experiment &experiment)
     lab().playCounterexample(experiment);
 }
 
-/// Shows another page's experiment on the lab page. This ends any comparison with a second design.
+/// Shows another page's experiment on the lab page.
 void PageRouter::lend(const Experiment &experiment, Page from)
 {
     lab().borrow(experiment, [this, from] { return m_pageActions[int(from)]->text(); });
@@ -243,7 +209,7 @@ void PageRouter::replay(const Experiment &experiment, Page from)
 {
     showPage(Page::Lab);
     lend(experiment, from);
-    m_session.start(experiment, Run::Paused);
+    lab().startRun(Run::Paused);
 }
 
 void PageRouter::restore(const QSettings &settings)

@@ -13,9 +13,8 @@ class QSettings;
 
 namespace retrylab {
 
-class AllDesignsDialog;
+class DesignsView;
 class LabView;
-struct GuaranteeSettings;
 class LessonsView;
 class MessageBar;
 class Pages;
@@ -29,14 +28,13 @@ class PageRouter : public QObject
 {
     Q_OBJECT
 public:
-    enum class Page { Lessons, Lab, Break, PowerCut, Retention }; ///< In the order of the tabs.
+    enum class Page { Lessons, Lab, Designs, PowerCut, Retention }; ///< In the order of the tabs.
 
     /// Sets the central widget of `window`. `pace` returns the speed for the runs that the router starts.
     PageRouter(QMainWindow &window, LabSession &session, MessageBar &messages, QString workerProgram, std::function<int()> pace);
 
     /// Adds the tabs, and one action for each to the window.
     void addTabs();
-    const QList<QAction *> &actions() const { return m_pageActions; }
     Pages &pages() const { return *m_pages; }
     DesignShelf &designs() { return m_designs; }
 
@@ -48,9 +46,7 @@ public:
     LessonsView &lessons();
     /// Opens the coding page for a program in any language.
     void showOwnProgram();
-    /// Opens the table of all designs with the chapter's designs.
-    void showAllDesigns(const GuaranteeSettings &settings);
-    /// The same with a recommendation, at the lab's settings.
+    /// Opens the table of guarantees with a recommendation.
     void showDesignAdvice();
     bool isLabShown() const;
     /// Whether the lessons page is shown and waits for a prediction.
@@ -75,12 +71,11 @@ private:
     };
     static Tab tabOf(Page page);
     PageView *makeLab();
-    PageView *makeBreak();
+    PageView *makeDesigns();
     PageView *makePowerCut();
     PageView *makeRetention();
     PageView *makeLessons();
     void restoreLab();
-    void makeAllDesigns();
     void playCounterexample(const Experiment &experiment);
     void lend(const Experiment &experiment, Page from);
     void replay(const Experiment &experiment, Page from);
@@ -95,7 +90,7 @@ private:
     QList<QAction *> m_pageActions; ///< Indexed by Page.
     LabView *m_lab = nullptr;
     LessonsView *m_lessons = nullptr;
-    AllDesignsDialog *m_allDesigns = nullptr;
+    DesignsView *m_designsPage = nullptr;
     QByteArray m_labLayout; ///< From the settings, until the lab page is created.
 };
 

@@ -18,6 +18,17 @@
 
 namespace retrylab {
 
+namespace {
+
+/// Has a line between it and the page.
+class Toolbar : public QWidget
+{
+protected:
+    void paintEvent(QPaintEvent *) override { QPainter(this).fillRect(0, height() - 1, width(), 1, colorsOf(palette()).line); }
+};
+
+} // namespace
+
 Pages::Pages(QWidget *messages, QWidget *parent)
     : QWidget(parent), m_tabs(new QTabBar), m_name(new QToolButton), m_header(new QHBoxLayout), m_body(new QGridLayout),
       m_stack(new QStackedWidget), m_messages(messages)
@@ -33,10 +44,10 @@ Pages::Pages(QWidget *messages, QWidget *parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     m_name->hide();
-    m_header->setContentsMargins(0, 3, kPageSpacing, 0);
+    m_header->setContentsMargins(2, 3, kPageMargin, 2);
     m_header->addWidget(m_tabs);
     m_header->addWidget(m_name);
-    auto *toolbar = new QWidget;
+    auto *toolbar = new Toolbar;
     toolbar->setLayout(m_header);
     layout->addWidget(toolbar);
     layout->addLayout(m_body, 1);
@@ -67,9 +78,13 @@ void Pages::add(QAction *turn, std::function<PageView *()> make)
     write();
 }
 
-void Pages::addTools(QWidget *tools)
+void Pages::addTools(QWidget *runControls, QWidget *others)
 {
-    m_header->addWidget(tools, 1);
+    m_runControls = runControls;
+    m_otherTools = others;
+    m_header->addStretch();
+    m_header->addWidget(runControls);
+    m_header->addWidget(others);
 }
 
 void Pages::beginWith(int page)
@@ -105,8 +120,9 @@ void Pages::setPresenting(bool presenting)
     m_presenting = presenting;
     m_tabs->setVisible(!presenting);
     m_name->setVisible(presenting);
-    m_header->setContentsMargins(presenting ? kPageSpacing : 0, 3, kPageSpacing, 0);
+    m_header->setContentsMargins(presenting ? kPageMargin : 2, 3, kPageMargin, 2);
     placeMessages();
+    placeToolbar();
     makeRoom();
 }
 
@@ -128,6 +144,24 @@ void Pages::placeToolbar()
         rows->insertWidget(row, toolbar);
     }
     toolbar->setVisible(place != Hidden);
+
+    QBoxLayout *host = current() ? current()->runControlsPlace() : nullptr;
+    if (host && host->indexOf(m_runControls) < 0)
+        host->addWidget(m_runControls);
+    else if (!host && m_header->indexOf(m_runControls) < 0)
+        m_header->insertWidget(m_header->indexOf(m_otherTools), m_runControls);
+    m_runControls->show(); // Another parent has hidden it.
+    m_otherTools->setVisible(!m_presenting);
+    QWidget *tools = current() && !m_presenting ? current()->tools() : nullptr;
+    if (tools == m_pageTools)
+        return;
+    if (m_pageTools)
+        m_pageTools->hide();
+    m_pageTools = tools;
+    if (tools && m_header->indexOf(tools) < 0)
+        m_header->insertWidget(m_header->indexOf(m_otherTools), tools);
+    if (tools)
+        tools->show();
 }
 
 void Pages::makeRoom()
@@ -167,6 +201,7 @@ void Pages::need(int page)
     area->setFocusPolicy(Qt::NoFocus);
     m_pages[page].area = area;
     m_stack->addWidget(area);
+    placeToolbar();
     makeRoom();
 }
 

@@ -33,8 +33,8 @@ public:
     PageView *current() const;
     /// An audience sees no tabs, and on a narrow screen no fields either: what is shown has their place.
     void setPresenting(bool presenting);
-    /// Places the bar beside the tabs.
-    void addTools(QWidget *tools);
+    /// Places the run controls beside the tabs, unless a page has a place for them. The other tools follow, except in a presentation.
+    void addTools(QWidget *runControls, QWidget *others);
     /// Makes the page if that has not been done.
     void need(int page);
     void retranslate();
@@ -65,6 +65,7 @@ private:
     QGridLayout *m_body;
     QStackedWidget *m_stack;
     QWidget *m_messages;
+    QWidget *m_runControls = nullptr, *m_otherTools = nullptr, *m_pageTools = nullptr;
     QList<Page> m_pages;
     bool m_presenting = false;
 };

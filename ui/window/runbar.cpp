@@ -14,11 +14,12 @@ namespace retrylab {
 RunBar::RunBar()
 {
     setObjectName(QStringLiteral("tools"));
-    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // It takes the width that the tabs leave.
+    setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(4);
-    row->addStretch();
+    row->setSizeConstraint(QLayout::SetNoConstraint);
+    row->setAlignment(Qt::AlignRight);
 }
 
 QToolButton *RunBar::addButton(QAction *action)
@@ -58,29 +59,56 @@ void RunBar::setTexts(QToolButton *button, const QStringList &texts)
     fit();
 }
 
+void RunBar::setReserved(QToolButton *button, bool isReserved)
+{
+    if (button->sizePolicy().retainSizeWhenHidden() == isReserved)
+        return;
+    reservePlace(*button, isReserved);
+    fit();
+}
+
+int RunBar::widthOf(const Button &button, Qt::ToolButtonStyle style) const
+{
+    const int em = fontMetrics().height();
+    int widest = 0;
+    for (const QString &text : button.texts)
+        widest = std::max(widest, fontMetrics().horizontalAdvance(text));
+    const int arrow = button.widget->menu() ? em * 4 / 5 : 0;
+    return arrow + (style == Qt::ToolButtonIconOnly ? 2 * em : widest + (style == Qt::ToolButtonTextOnly ? em : em * 5 / 2));
+}
+
+int RunBar::widthFor(Qt::ToolButtonStyle style) const
+{
+    int total = -layout()->spacing();
+    for (const Button &button : m_buttons) {
+        if (!button.widget->isHidden() || button.widget->sizePolicy().retainSizeWhenHidden())
+            total += widthOf(button, style) + layout()->spacing();
+    }
+    return std::max(0, total);
+}
+
+QSize RunBar::sizeHint() const
+{
+    return {widthFor(Qt::ToolButtonTextBesideIcon), fontMetrics().height() * 7 / 4};
+}
+
+QSize RunBar::minimumSizeHint() const
+{
+    return {widthFor(Qt::ToolButtonIconOnly), sizeHint().height()};
+}
+
 void RunBar::fit()
 {
-    const QFontMetrics metrics = fontMetrics();
-    const int em = metrics.height(), iconOnly = 2 * em, spacing = layout()->spacing();
-    const auto widthOf = [&](const Button &button) {
-        int widest = 0;
-        for (const QString &text : button.texts)
-            widest = std::max(widest, metrics.horizontalAdvance(text));
-        return widest + iconOnly + em / 2;
-    };
-    int total = 0, least = 0;
-    for (const Button &button : std::as_const(m_buttons)) {
-        const bool hasPlace = !button.widget->isHidden() || button.widget->sizePolicy().retainSizeWhenHidden();
-        total += hasPlace ? widthOf(button) + spacing : 0;
-        least += hasPlace ? iconOnly + spacing : 0;
-    }
-    setMinimumWidth(least);
-    const bool showsTexts = total <= width();
+    const int em = fontMetrics().height();
+    const Qt::ToolButtonStyle style = widthFor(Qt::ToolButtonTextBesideIcon) <= width() ? Qt::ToolButtonTextBesideIcon
+                                      : widthFor(Qt::ToolButtonTextOnly) <= width()     ? Qt::ToolButtonTextOnly
+                                                                                        : Qt::ToolButtonIconOnly;
     for (const Button &button : std::as_const(m_buttons)) {
         button.widget->setIconSize({em, em});
-        button.widget->setToolButtonStyle(showsTexts ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
-        button.widget->setFixedSize(showsTexts ? widthOf(button) : iconOnly, em * 7 / 4);
+        button.widget->setToolButtonStyle(button.widget->icon().isNull() ? Qt::ToolButtonTextOnly : style);
+        button.widget->setFixedSize(widthOf(button, style), em * 7 / 4);
     }
+    updateGeometry();
 }
 
 void RunBar::resizeEvent(QResizeEvent *event)

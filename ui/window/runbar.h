@@ -6,8 +6,8 @@ class QToolButton;
 
 namespace retrylab {
 
-/// The buttons beside the tabs. Each keeps its place while it is hidden and when its text changes. If there is no room for the
-/// texts, the buttons show only their icons.
+/// The run controls. Each button can keep its place while it is hidden, and does so when its text changes. If there is not
+/// enough room, the buttons drop their icons, or else their texts.
 class RunBar : public QWidget
 {
     Q_OBJECT
@@ -24,6 +24,12 @@ public:
     /// Makes the button wide enough for each of these texts.
     void setTexts(QToolButton *button, const QStringList &texts);
 
+    /// Whether the button keeps its place while it is hidden.
+    void setReserved(QToolButton *button, bool isReserved);
+
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override;
+
 protected:
     void resizeEvent(QResizeEvent *event) override;
     void changeEvent(QEvent *event) override;
@@ -35,6 +41,8 @@ private:
         QList<const QAction *> actions;
         QStringList texts = {};
     };
+    int widthOf(const Button &button, Qt::ToolButtonStyle style) const;
+    int widthFor(Qt::ToolButtonStyle style) const;
     void fit();
 
     QList<Button> m_buttons;

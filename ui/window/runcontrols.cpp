@@ -24,7 +24,7 @@ namespace retrylab {
 
 RunControls::RunControls(LabSession &session, MessageBar &messages, std::function<LabView &()> lab, QWidget *window)
     : QObject(window), m_session(session), m_messages(messages), m_lab(std::move(lab)), m_window(window),
-      m_actions(window, &RunControls::tr), m_speed(new SpeedMenu(window)), m_speedButton(new QAction(this))
+      m_actions(window, &RunControls::tr), m_clock(new QMenu(window)), m_speed(new SpeedMenu(window)), m_speedButton(new QAction(this))
 {
     m_run = m_actions.add(Qt::Key_F5, QT_TR_NOOP("Run"), QT_TR_NOOP("Start the experiment"), [this] { runOrPause(); });
     m_step = m_actions.add(Qt::Key_F10, QT_TR_NOOP("Step"),
@@ -37,7 +37,7 @@ RunControls::RunControls(LabSession &session, MessageBar &messages, std::functio
                             [this] { retry(); });
     m_stop = m_actions.add(Qt::SHIFT | Qt::Key_F5, QT_TR_NOOP("Stop"),
                            QT_TR_NOOP("Stop the test or the traffic. In traffic, clients finish the requests that they have sent."),
-                           [this] { m_page ? m_page->start() : m_isSweeping ? m_lab().cases().cancelSweep() : m_session.stopTraffic(); });
+                           [this] { m_page ? m_page->start() :  m_session.stopTraffic(); });
     m_cut = m_actions.add(Qt::SHIFT | Qt::Key_F8, QT_TR_NOOP("Cut power"),
                           QT_TR_NOOP("Simulate a power cut now. The run continues on a copy of the lab file."), [this] {
                               m_lab().showLive();
@@ -48,10 +48,11 @@ RunControls::RunControls(LabSession &session, MessageBar &messages, std::functio
     m_back = m_actions.add(Qt::SHIFT | Qt::Key_F10, QT_TR_NOOP("Step back"), QT_TR_NOOP("Rewind every panel by one step without undoing anything"),
                            [this] { stepBack(); });
     const auto clock = [this](const char *name, const char *object, qint64 seconds) {
-        m_clock << m_actions.add({}, name, QT_TR_NOOP("Instantly move the lab clock, which determines when records expire (see "
+        QAction *action = m_actions.add({}, name, QT_TR_NOOP("Instantly move the lab clock, which determines when records expire (see "
                                                       "“Keep records”)"),
                                  [this, seconds] { m_session.onRun([seconds](Run &run) { run.moveClock(seconds); }); });
-        m_clock.constLast()->setObjectName(QString::fromLatin1(object));
+        action->setObjectName(QString::fromLatin1(object));
+        m_clock->addAction(action);
     };
     clock(QT_TR_NOOP("Clock forward one hour"), "clockHour", 3600);
     clock(QT_TR_NOOP("Clock forward one day"), "clockDay", 86'400);
@@ -68,6 +69,7 @@ RunControls::RunControls(LabSession &session, MessageBar &messages, std::functio
     m_reset->setObjectName(QStringLiteral("reset"));
 
     connect(&m_session, &LabSession::othersRows, this, &RunControls::askBeforeDeleting);
+    connect(m_speed, &SpeedMenu::fileOperationsToggled, &m_session, &LabSession::setStepsInto);
     connect(m_speed, &SpeedMenu::speedChanged, this, [this] {
         updateSpeed();
         if (m_session.state() == LabSession::State::Running) // A pause stays a pause.
@@ -78,7 +80,7 @@ RunControls::RunControls(LabSession &session, MessageBar &messages, std::functio
 void RunControls::addTo(RunBar &bar)
 {
     m_bar = &bar;
-    for (QAction *action : {m_speedButton, m_kill, m_retry, m_step, m_run})
+    for (QAction *action : {m_kill, m_retry, m_speedButton, m_step, m_run})
         bar.addButton(action);
     bar.sharePlace(m_kill, m_cut);
     bar.sharePlace(m_retry, m_stop);
@@ -95,6 +97,7 @@ void RunControls::retranslate()
 {
     m_actions.retranslate();
     m_speed->retranslate();
+    m_clock->setTitle(tr("Lab clock"));
     m_speedButton->setToolTip(m_speed->toolTip());
     for (const auto &[action, glyph] : {std::pair{m_step, Glyph::Step}, std::pair{m_kill, Glyph::Kill},
                                         std::pair{m_retry, Glyph::Retry}, std::pair{m_reset, Glyph::Reset},
@@ -160,8 +163,8 @@ void RunControls::update()
 void RunControls::updateEnabled()
 {
     const Moment &now = m_session.timeline().latest();
-    const bool isCatchingUp = m_showsLiveRun && m_session.isCatchingUp();
-    const bool isLive = !m_page && m_showsLiveRun && !isCatchingUp;
+    const bool mustWait = m_showsLiveRun && (m_session.isCatchingUp() || m_isBlocked);
+    const bool isLive = !m_page && m_showsLiveRun && !mustWait;
     if (m_speed->setDivisor(Run::paceDivisor(now.experiment())))
         updateSpeed();
     m_kill->setEnabled(isLive && !now.experiment().isTraffic() && std::any_of(now.workers().begin(), now.workers().end(), [](const WorkerStatus &worker) {
@@ -177,30 +180,31 @@ void RunControls::updateEnabled()
     const bool canExtend = isLive && !now.clients().isEmpty() && !isDown, isTraffic = now.experiment().isTraffic();
     const bool isUnderWay = shownState() != LabSession::State::Idle;
     m_retry->setEnabled(canExtend && !isTraffic);
-    m_stop->setEnabled(m_page ? m_page->startAction() == PageView::StartAction::Stop : m_isSweeping || (isTraffic && isUnderWay));
+    m_stop->setEnabled(m_page ? m_page->startAction() == PageView::StartAction::Stop : isTraffic && isUnderWay);
     m_cut->setEnabled(isLive && isTraffic && !now.workers().isEmpty() && !now.hasLostPower() && !now.error());
-    for (QAction *clock : m_clock)
+    for (QAction *clock : m_clock->actions())
         clock->setEnabled(canExtend);
     const bool open = !m_session.file().isEmpty(); // Not if the file to begin with was refused.
     m_reset->setEnabled(!m_page && open);
     const auto start = m_page ? m_page->startAction() : PageView::StartAction::Run;
-    m_run->setEnabled(m_page ? start != PageView::StartAction::Disabled : open && !isCatchingUp);
-    m_step->setEnabled(m_page ? m_isPresenting : open && !isCatchingUp);
+    m_run->setEnabled(m_page ? start != PageView::StartAction::Disabled : open && !mustWait);
+    m_step->setEnabled(m_page ? m_isPresenting : open && !mustWait);
 
     const auto killOrCut = isTraffic ? std::pair(m_cut, m_cut->isEnabled()) : std::pair(m_kill, isUnderWay);
     QAction *retryOrStop = isTraffic ? m_stop : m_retry;
-    for (const auto &[action, isShown] : {std::pair(m_speedButton, isUnderWay), killOrCut, std::pair(m_run, start != PageView::StartAction::OnPage),
+    for (const auto &[action, isShown] : {std::pair(m_speedButton, isUnderWay || (!m_page && !m_isPresenting)), killOrCut, std::pair(m_run, m_page ? start != PageView::StartAction::OnPage : m_isPresenting),
                                           std::pair(retryOrStop, !m_page && retryOrStop->isEnabled()), std::pair(m_step, !m_page || m_step->isEnabled())}) {
         QToolButton *button = m_bar->showAction(action);
         if (!isShown && button->hasFocus()) // Not the next button, which Space would then press.
             m_window->setFocus();
         button->setVisible(isShown);
+        m_bar->setReserved(button, isShown || (!m_page && action != m_run));
     }
 }
 
-void RunControls::setSweeping(bool isSweeping)
+void RunControls::setBlocked(bool isBlocked)
 {
-    m_isSweeping = isSweeping;
+    m_isBlocked = isBlocked;
     updateEnabled();
 }
 
@@ -296,9 +300,7 @@ void RunControls::runOrPause()
         m_session.setPace(pace() == Run::Paused ? SpeedMenu::paceOf(SpeedMenu::usual) : pace());
     } else if (canRun()) {
         m_messages.clear();
-        lab.showLive();
-        m_session.start(lab.experiment(), pace());
-        if (pace() == Run::Paused)
+        if (lab.startRun(pace()) && pace() == Run::Paused)
             m_session.onRun([](Run &run) { run.step(); });
     }
 }
@@ -351,7 +353,8 @@ void RunControls::step()
         if (!canRun())
             return;
         m_messages.clear();
-        m_session.start(lab.experiment(), Run::Paused);
+        if (!lab.startRun(Run::Paused))
+            return;
     } else if (m_session.state() == LabSession::State::Running) {
         m_session.setPace(Run::Paused);
     }
@@ -372,7 +375,7 @@ void RunControls::turnPage(int by)
         return;
     if (lab.lecture().isInLecture())
         m_messages.hint(tr("End of the lecture. Press Esc to leave the presentation."));
-    else if (lab.runs().isEmpty())
+    else if (!lab.playback().hasRun() && !lab.showsTwoRuns())
         step();
     else
         m_messages.hint(tr("End of the run. Click Run or Step to start a new one."));

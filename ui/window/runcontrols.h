@@ -8,6 +8,7 @@
 #include <functional>
 #include <optional>
 
+class QMenu;
 class QSettings;
 
 namespace retrylab {
@@ -26,8 +27,9 @@ public:
     RunControls(LabSession &session, MessageBar &messages, std::function<LabView &()> lab, QWidget *window);
 
     QList<QAction *> actions() const { return {m_run, m_step, m_kill, m_retry, m_stop, m_cut, m_reset}; }
-    /// Move the clock by which records grow old.
-    const QList<QAction *> &clockActions() const { return m_clock; }
+    QAction *runAction() const { return m_run; }
+    /// Moves the clock by which records grow old.
+    QMenu *clockMenu() const { return m_clock; }
     /// Every panel one row back: rewinding by key.
     QAction *backAction() const { return m_back; }
     SpeedMenu *speedMenu() const { return m_speed; }
@@ -41,8 +43,8 @@ public:
     void setPage(PageView *page);
     /// While the lab page has another subject, the actions that extend the live run are disabled, and Run starts a new one.
     void setShowsLiveRun(bool shows);
-    /// While every kill point is being tried, Stop cancels that.
-    void setSweeping(bool isSweeping);
+    /// While a required prediction is open, the run cannot be continued.
+    void setBlocked(bool isBlocked);
     /// Accepts the keys of a presenter's remote control.
     void setPresenting(bool presenting);
     /// Next (1) or Back (-1) on a remote control. Unlike Step, it never replaces a result with a new run.
@@ -79,14 +81,14 @@ private:
     QWidget *m_window;
     Actions m_actions;
     QAction *m_run, *m_step, *m_kill, *m_retry, *m_stop, *m_cut, *m_reset, *m_back;
-    QList<QAction *> m_clock;
+    QMenu *m_clock;
     PageView *m_page = nullptr;         ///< The page in view, if that is not the lab's.
     RunBar *m_bar = nullptr;
     SpeedMenu *m_speed;
     QAction *m_speedButton; ///< Named after the current speed.
     quint64 m_warnedRun = 0; ///< The Moment::fold() of the run whose end F5 has pointed out.
     bool m_showsLiveRun = true;
-    bool m_isSweeping = false;
+    bool m_isBlocked = false;
     bool m_cutsPower = false; ///< m_kill is worded for a power cut.
     bool m_isPresenting = false;
 };

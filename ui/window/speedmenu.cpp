@@ -8,7 +8,7 @@
 
 namespace retrylab {
 
-SpeedMenu::SpeedMenu(QWidget *parent) : QMenu(parent), m_speeds(new QActionGroup(this))
+SpeedMenu::SpeedMenu(QWidget *parent) : QMenu(parent), m_speeds(new QActionGroup(this)), m_fileOperations(new QAction(this))
 {
     setObjectName(QStringLiteral("speed"));
     for (int number = 0; number <= unlimited; ++number) {
@@ -16,6 +16,11 @@ SpeedMenu::SpeedMenu(QWidget *parent) : QMenu(parent), m_speeds(new QActionGroup
         action->setCheckable(true);
         action->setChecked(number == usual);
     }
+    addSeparator();
+    addAction(m_fileOperations);
+    m_fileOperations->setObjectName(QStringLiteral("stepIntoFileOperations"));
+    m_fileOperations->setCheckable(true);
+    connect(m_fileOperations, &QAction::toggled, this, &SpeedMenu::fileOperationsToggled);
     connect(m_speeds, &QActionGroup::triggered, this, &SpeedMenu::speedChanged);
 }
 
@@ -58,6 +63,7 @@ bool SpeedMenu::setDivisor(int divisor)
 void SpeedMenu::retranslate()
 {
     setTitle(tr("Speed"));
+    m_fileOperations->setText(tr("Count file operations as steps"));
     setToolTip(tr("Run speed, from step by step to unlimited. Traffic and runs with many clients have faster choices."));
     for (int number = 0; number <= unlimited; ++number)
         m_speeds->actions().at(number)->setText(nameOf(number));

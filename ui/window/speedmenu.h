@@ -27,9 +27,12 @@ public:
 
 Q_SIGNALS:
     void speedChanged();
+    /// Whether each of SQLite’s file operations counts as a step.
+    void fileOperationsToggled(bool areSteps);
 
 private:
     QActionGroup *m_speeds;
+    QAction *m_fileOperations;
     int m_divisor = 1;
 };
 

@@ -39,11 +39,11 @@ void StatusLine::arrange()
 {
     const QFontMetrics metrics = fontMetrics();
     const int gap = metrics.height(), margin = 4;
-    const int room = std::max(width() / 5, width() - metrics.horizontalAdvance(m_status->text()) - 2 * gap);
+    const int room = std::max(width() / 5, width() - metrics.horizontalAdvance(m_status->text()) - 2 * gap - 2 * margin);
     m_file->setText(metrics.elidedText(m_fileText, Qt::ElideMiddle, room));
     const int fileWidth = std::max(1, m_file->sizeHint().width()), left = width() - fileWidth - margin;
     m_file->setGeometry(left, 0, fileWidth, height());
-    m_status->setGeometry(0, 0, std::max(0, left - gap / 2), height());
+    m_status->setGeometry(2 * margin, 0, std::max(0, left - gap / 2 - 2 * margin), height());
 }
 
 void StatusLine::resizeEvent(QResizeEvent *)

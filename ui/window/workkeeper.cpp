@@ -34,7 +34,6 @@ WorkKeeper::WorkKeeper(QWidget *window, PageRouter &router, LectureFile &lecture
     connect(&m_copy, &RecoveryCopy::failed, &messages, &MessageBar::showUntilClosed);
     connect(&m_sources, &OpenSources::failedCodeChanged, &m_copy, &RecoveryCopy::noteChange);
     connect(&m_offer, &RecoveryOffer::failed, &messages, &MessageBar::show);
-    connect(&m_offer, &RecoveryOffer::hintWanted, &messages, &MessageBar::hint);
     connect(&m_prompt, &QuitPrompt::confirmed, this, [this] {
         m_isQuitConfirmed = m_hasAskedAboutLecture;
         m_window->close();
@@ -154,7 +153,7 @@ void WorkKeeper::restoreIntoWindow(const RecoveryFolder &folder)
     else if (!work.answers.isEmpty() || !work.code.isEmpty())
         m_router.showPage(PageRouter::Page::Lessons);
     else if (!work.designs.isEmpty())
-        m_router.showPage(PageRouter::Page::Break);
+        m_router.showPage(PageRouter::Page::Designs);
 
     if (!work.answers.isEmpty())
         m_router.lessons().restoreAnswers(work.answers);

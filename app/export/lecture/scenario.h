@@ -18,6 +18,8 @@ public:
 
     QString id() const;
     bool isInChapter() const;
+    /// The part of the course that it illustrates, from 1. A text slide has 0.
+    int coursePart() const { return m_json[u"part"].toInt(); }
     bool isText() const { return !m_json.contains(u"settings"); }
     const Experiment &experiment() const { return m_experiment; }
     /// A short question, for menus and headings.

@@ -225,7 +225,7 @@ QStringList otherFaults(const Experiment &experiment)
     if (experiment.keepSeconds)
         faults << SettingsText::tr("records expire after %1").arg(durationText(*experiment.keepSeconds * 1000));
     if (!experiment.schedule.isEmpty())
-        faults << SettingsText::tr("a recorded schedule");
+        faults << SettingsText::tr("workers take turns in a recorded order");
     if (!experiment.script.followUps.isEmpty())
         faults << SettingsText::tr("afterwards, %1").arg(followUpsSetting(experiment.script));
     return faults;

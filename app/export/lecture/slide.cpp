@@ -30,16 +30,6 @@ bool hasOneRequest(const Experiment &experiment)
     return !experiment.isTraffic() && experiment.requestsEach == 1 && (experiment.clients == 1 || experiment.sharedRequest);
 }
 
-Question usualQuestion(const Experiment &experiment)
-{
-    const Design &design = experiment.design;
-    return !hasOneRequest(experiment) ? Question::Outcome
-           : design.sendsMail()       ? Question::Emails
-           : design.charges()         ? Question::Charges
-           : design.itemCount() > 1   ? Question::Outcome
-                                      : Question::Jobs;
-}
-
 qsizetype positionOfQuestion(const Recording &run, const SlideOptions &options)
 {
     const auto crash = std::ranges::find(run.events, EventKind::Killed, &Event::kind);
@@ -56,6 +46,16 @@ qsizetype positionOfQuestion(const Recording &run, const SlideOptions &options)
 }
 
 } // namespace
+
+Question usualQuestion(const Experiment &experiment)
+{
+    const Design &design = experiment.design;
+    return !hasOneRequest(experiment) ? Question::Outcome
+           : design.sendsMail()       ? Question::Emails
+           : design.charges()         ? Question::Charges
+           : design.itemCount() > 1   ? Question::Outcome
+                                      : Question::Jobs;
+}
 
 const Scenario *scenarioOf(const SavedRun &run)
 {

@@ -45,6 +45,7 @@ const Scenario *scenarioOf(const SavedRun &run);
 
 /// Whether such a question makes sense for the experiment.
 bool canAsk(SlideOptions::Question question, const Experiment &experiment);
+SlideOptions::Question usualQuestion(const Experiment &experiment);
 /// If the question does not make sense, the usual one for the experiment is returned. Nothing for Question::None.
 std::optional<CrashQuestion> questionAbout(const Experiment &experiment, SlideOptions::Question question);
 /// Whether the settings alone reproduce the run, because it started with empty tables and nobody intervened.

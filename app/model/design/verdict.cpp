@@ -28,7 +28,7 @@ VerdictRow verdictRow(Verdict verdict)
     case Verdict::Once: return {u"once", u"✓", QT_TRANSLATE_NOOP("Verdict", "once"), Good, 0};
     case Verdict::OnceNoRecord: return {u"half", u"✓", QT_TRANSLATE_NOOP("Verdict", "once, no record"), Good, 1};
     case Verdict::Nothing: return {u"nothing", u"○", QT_TRANSLATE_NOOP("Verdict", "not done"), Neutral, 2};
-    case Verdict::Half: return {u"half", u"◐", QT_TRANSLATE_NOOP("Verdict", "half"), Warning, 3};
+    case Verdict::Half: return {u"half", u"◐", QT_TRANSLATE_NOOP("Verdict", "half done"), Warning, 3};
     case Verdict::ReusedId: return {u"reused-id", u"≠", QT_TRANSLATE_NOOP("Verdict", "reused ID accepted"), Bad, 4};
     case Verdict::Duplicate: return {u"duplicate", u"×", QT_TRANSLATE_NOOP("Verdict", "duplicate"), Bad, 5};
     case Verdict::Lost: return {u"lost", u"∅", QT_TRANSLATE_NOOP("Verdict", "lost"), Bad, 6};

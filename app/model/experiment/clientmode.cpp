@@ -66,7 +66,7 @@ void resetMoreSettings(Experiment &experiment)
 {
     Experiment reset;
     const auto inRow = [](Experiment &e) {
-        return std::tie(e.design, e.fault, e.clients, e.workers, e.sharedRequest, e.workload, e.file.journal, e.file.synchronous);
+        return std::tie(e.design, e.fault, e.clients, e.workers, e.sharedRequest, e.workload, e.file.synchronous);
     };
     const auto withoutControls = [](Experiment &e) {
         return std::tie(e.script, e.schedule, e.messages, e.askAgain, e.labSeconds, e.file.checkpointsEachCommit);

@@ -312,7 +312,7 @@ private Q_SLOTS:
         withRecords.experiment = setUp("effect-first");
         const FactName verdict{"run", "end", "verdict"};
         QCOMPARE(valueText(verdict, "half", &withoutRecords), "once, no record");
-        QCOMPARE(valueText(verdict, "half", &withRecords), "half");
+        QCOMPARE(valueText(verdict, "half", &withRecords), "half done");
 
         withoutRecords.experiment.fault.place = FaultPlace::beforeStep(0);
         const Timeline run = LabTest().run(withoutRecords.experiment);

@@ -111,7 +111,7 @@ private Q_SLOTS:
 
         Experiment unpaid = setUp("payment-with-key", "before-commit");
         unpaid.policy.tries = 1;
-        row("the payment service refuses", unpaid, {invoice}, "half; refused",
+        row("the payment service refuses", unpaid, {invoice}, "half done; refused",
             "Half done: a charge, but no job. Cause for request-7 with the payload “report”: a crash between an effect and its "
             "record. PAYLOAD_CONFLICT: same ID, different payload. Rejected. Clients gave up on 1 of 2 requests at the attempt "
             "limit (1).");

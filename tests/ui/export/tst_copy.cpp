@@ -154,12 +154,13 @@ private Q_SLOTS:
         bar->showHeadline(headline);
         QVERIFY(imageOfPage(*m_window).height() > without);
         bar->showHeadline(headline, "Votes for 0: 3");
-        QVERIFY(bar->lines().second.startsWith("Votes") && bar->lines().second.endsWith(headline.detail));
+        QCOMPARE(feedback(), "Votes for 0: 3");
+        QCOMPARE(bar->lines().second, headline.detail);
     }
 
     void copiesAListThatIsStillEmpty()
     {
-        m_window->showPage(MainWindow::Page::Break);
+        showDesigns(DesignsView::Search);
         auto *designs = find<QComboBox>("builtDesign");
         const auto &all = builtInDesigns();
         Q_EMIT designs->activated(int(std::ranges::find(all, "one-commit", &Design::id) - all.begin()));
@@ -204,6 +205,7 @@ private Q_SLOTS:
         find<QTextEdit>("why")->selectAll();
         QVERIFY(pressCopy(find<QTextEdit>("why")).isNull());
         QCOMPARE(copied().text(), label("why"));
+        showLabTab(TraceColumn::Trace);
         {
             QPlainTextEdit editor("code", &m_window->view());
             editor.show();
@@ -223,21 +225,29 @@ private Q_SLOTS:
 
     void copiesOnlyWhatIsShown()
     {
+        openPanel("showGuarantees");
         runWith(u"effect-first");
         const QImage end = imageOfPart(diagram());
-        const QRect addButton = find<QPushButton>("addRun")->geometry();
+        const QRect addButton = find<QToolButton>("addRun")->geometry();
         find<QSlider>("rewind")->setValue(4);
         QVERIFY(imageOfPart(diagram()) != end);
         pressCopy(find<QTableView>("jobs"));
         QCOMPARE(copied().text().count(u'\n'), 1);
         QCOMPARE(m_window->view().figureContent().position, 4);
         QVERIFY(!isUsualPart(FigurePart::Matrix, m_window->view().figureContent()));
-        QVERIFY(find<QPushButton>("addRun")->isVisible() && find<QPushButton>("resume")->isVisible());
-        QCOMPARE(find<QPushButton>("addRun")->geometry(), addButton);
+        QVERIFY(find<QToolButton>("addRun")->isVisible() && find<QPushButton>("resume")->isVisible());
+        QCOMPARE(find<QToolButton>("addRun")->geometry(), addButton);
 
-        m_window->view().setHidesOutcomes(true);
-        pressCopy(find<QTableView>("matrix"));
-        QCOMPARE(copied().text().count("\t?\t?\n"), 5);
+        QCOMPARE(m_window->view().figureContent().outcomes.size(), 5);
+        const auto exportedVerdicts = [this] {
+            return std::ranges::count_if(m_window->view().sheets().constLast().second.rows, [](const QVariantList &row) {
+                return row.contains("once") || row.contains("duplicate");
+            });
+        };
+        QCOMPARE(exportedVerdicts(), 5);
+        m_window->view().predictions().setRequired(true);
+        QVERIFY(m_window->view().figureContent().outcomes.isEmpty());
+        QCOMPARE(exportedVerdicts(), 1); // The run on the page has shown that one.
     }
 
     void aCopyHasEveryStepAndNoControls()
@@ -253,8 +263,7 @@ private Q_SLOTS:
         QVERIFY(!diagram().traceView().hiddenRowsText().isEmpty());
         const auto isLookup = [](const Event &event) { return event.kind == EventKind::StepDone && event.step == 0; };
         const QStringList words = copiedWords("race");
-        // The step diagram has one more.
-        QCOMPARE(words.filter("SELECT").size(), 1 + std::ranges::count_if(m_window->session().timeline().events(), isLookup));
+        QCOMPARE(words.filter("SELECT").size(), std::ranges::count_if(m_window->session().timeline().events(), isLookup));
 
         runWith(u"effect-first", ClientMode::Continuous, 5);
         auto *jobs = find<QTableView>("jobs");
@@ -289,20 +298,20 @@ private Q_SLOTS:
         fullSpeed();
         press("run");
         settle();
-        QVERIFY(copiedWords("power-cut").join(u' ').contains("page cache"));
-        openPanel("details");
-        m_window->view().setHidesOutcomes(true);
-        copiedWords("panels");
-        trigger("compareLevels");
+        copiedWords("power-cut");
+        showLabTab(TraceColumn::Storage);
+        QVERIFY(copiedWords("storage").join(u' ').contains("page cache"));
+        click<QToolButton>("compareLevels");
         QTRY_VERIFY(m_window->view().figureContent().grid);
         copiedWords("grid");
         m_window->view().setExperiment(LabTest::experiment(u"effect-first"));
-        for (const auto page : {MainWindow::Page::Break, MainWindow::Page::PowerCut, MainWindow::Page::Retention}) {
+        for (const auto page : {MainWindow::Page::Designs, MainWindow::Page::PowerCut, MainWindow::Page::Retention}) {
             m_window->showPage(page);
-            if (page == MainWindow::Page::Break)
+            if (page == MainWindow::Page::Designs) {
+                showDesigns(DesignsView::Search);
                 press("run");
-            const QList<PageView *> pages = m_window->findChildren<PageView *>();
-            const PageView *shown = *std::ranges::find_if(pages, &QWidget::isVisible);
+            }
+            const PageView *shown = find<Pages>()->current();
             QTRY_VERIFY(!shown->runs().isEmpty() && shown->startAction() != PageView::StartAction::Stop);
             if (page == MainWindow::Page::PowerCut)
                 QTRY_VERIFY(!PartText::of(*find<QTreeWidget>("phases")).tabSeparated().contains(u'…'));
@@ -318,12 +327,16 @@ private Q_SLOTS:
     void aFigureLeavesOutOutcomesThatWereNotRun()
     {
         runWith(u"effect-first");
-        QTRY_VERIFY(!m_window->view().awaitsResults());
+        QVERIFY(!m_window->view().figureContent().parts().contains(FigurePart::Matrix));
+        openPanel("showGuarantees");
+        QTRY_VERIFY(m_window->view().figureContent().parts().contains(FigurePart::Matrix));
         FigureContent content = m_window->view().figureContent();
-        QVERIFY(content.parts().contains(FigurePart::Matrix) && !isUsualPart(FigurePart::Matrix, content));
-        for (int row = 0; row < content.cases.size(); ++row)
-            content.outcomes[row] = outcomeOf(now());
+        QCOMPARE(content.outcomes.size(), content.cases.size());
+        QVERIFY(!isUsualPart(FigurePart::Matrix, content) && !isUsualPart(FigurePart::KillPointResults, content));
+        content.fates.clear();
         QVERIFY(isUsualPart(FigurePart::Matrix, content));
+        content.outcomes.remove(0);
+        QVERIFY(!isUsualPart(FigurePart::Matrix, content));
     }
 
     void aCutInsideCommitBecomesALectureStep()
@@ -375,7 +388,7 @@ private Q_SLOTS:
         QCOMPARE(m_window->view().figureContent().request, 1);
         QVERIFY(figureImage(Figure(m_window->view().figureContent(), {}), 1) != figureImage(Figure(overview, {}), 1));
 
-        click<QPushButton>("addRun");
+        click<QToolButton>("addRun");
         reopenLecture();
         QCOMPARE(figureContentOf(*find<RunList>()->current()).request, 1);
         present([this] { return diagram().openedRequest() == 1; });
@@ -388,7 +401,7 @@ private Q_SLOTS:
         click<QPushButton>("nextStep");
         QTRY_COMPARE(now().experiment().design.id, "one-commit");
         settle();
-        click<QPushButton>("comparePrevious");
+        click<QToolButton>("comparePrevious");
 
         QWidget &second = *lecture().comparison()->findChildren<TimelineView *>().constLast();
         for (const std::optional<Figure> &figure : {figureOfPage(*m_window), figureOfPart(second)}) {
@@ -404,11 +417,11 @@ private Q_SLOTS:
     void keepsTheComparison()
     {
         runWith(u"effect-first");
-        click<QPushButton>("addRun");
+        click<QToolButton>("addRun");
         click<QPushButton>("sideBySideWanted");
         QVERIFY(!lecture().comparison()); // Not with itself.
         runWith(u"one-commit");
-        click<QPushButton>("addRun");
+        click<QToolButton>("addRun");
         click<QPushButton>("sideBySideWanted");
         trigger("addToLecture");
         QCOMPARE(find<RunList>()->count(), 3);

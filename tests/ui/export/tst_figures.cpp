@@ -365,11 +365,13 @@ private Q_SLOTS:
         slide.isSlide = true;
         slide.parts = {FigurePart::Tables};
         QStringList words = wordsOf(Figure(contentOf(experiment), slide));
-        QVERIFY2(words.filter("×2").size() == 2, qPrintable(words.join('|')));
         QVERIFY(words.contains("+ 14 more rows") && words.contains("+ 13 more rows"));
 
         const Moment end = endOf(*contentOf(experiment).run);
-        RowsModel records(RowsModel::Table::Requests);
+        RowsModel jobs(RowsModel::Table::Jobs), records(RowsModel::Table::Requests);
+        jobs.show(end);
+        QCOMPARE(chooseRows(jobs, end, 6), (QList{0, 1, 16, 17, 18, 19}));
+        QCOMPARE(jobs.index(1, RowsModel::MarkColumn).data().toString(), "copy of 1");
         records.show(end);
         QCOMPARE(chooseRows(records, end, 3), (QList{0, 17, 18})); // The record of those jobs, and the newest.
 

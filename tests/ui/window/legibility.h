@@ -1,11 +1,13 @@
 #pragma once
 
 #include "export/textprobe.h"
+#include "pages/crash/settings/killpointlist.h"
 #include "views/durability/layersview.h"
 #include "widgets/fittedlabel.h"
 
 #include <QAbstractButton>
 #include <QHeaderView>
+#include <QScrollArea>
 #include <QScrollBar>
 #include <QTableView>
 
@@ -38,14 +40,24 @@ public:
 private:
     static constexpr int kMostLinesPerScreen = 66;
 
+    /// The list of kill points is the presenter's control, and only its chosen point must be in view.
+    static bool allowsScrolling(QWidget *view)
+    {
+        const auto *area = qobject_cast<QScrollArea *>(view);
+        return qobject_cast<QTableView *>(view) || (area && qobject_cast<KillPointList *>(area->widget()));
+    }
+
     static QStringList sizeProblems(const QWidget &widget)
     {
+        if (const auto *list = qobject_cast<const KillPointList *>(&widget);
+            list && list->currentItem() >= 0 && !list->visibleRegion().contains(list->pointCentre(list->currentItem())))
+            return {"the kill point is out of sight"};
         if (const auto *label = qobject_cast<const FittedLabel *>(&widget); label && !label->isWhole())
             return {"clipped: " + label->text()};
         if (const auto *button = qobject_cast<const QAbstractButton *>(&widget);
             button && !button->text().isEmpty() && button->visibleRegion().boundingRect() != button->rect())
             return {"covered: " + button->text()};
-        if (qobject_cast<const QScrollBar *>(&widget) && !qobject_cast<QTableView *>(widget.parentWidget()->parentWidget()))
+        if (qobject_cast<const QScrollBar *>(&widget) && !allowsScrolling(widget.parentWidget()->parentWidget()))
             return {"scrolls"};
         return {};
     }
@@ -75,7 +87,7 @@ private:
     {
         TextProbe probe(widget.size());
         widget.render(&probe, {}, {}, {});
-        const QRectF visible = widget.visibleRegion().boundingRect();
+        const QRectF visible = qobject_cast<KillPointList *>(&widget) ? widget.rect() : widget.visibleRegion().boundingRect();
         const bool isForPresenter = widget.inherits("QToolButton");
         const QString wholeText = widget.property("text").toString();
         QStringList problems;

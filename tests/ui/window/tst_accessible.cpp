@@ -1,4 +1,5 @@
 #include "ui/window/windowtest.h"
+#include "views/durability/levelgridview.h"
 #include "widgets/theme.h"
 #include "window/appearance.h"
 
@@ -74,7 +75,6 @@ private Q_SLOTS:
         QSettings().setValue("scheme", int(scheme));
         Appearance::applySaved();
         open();
-        openPanel("outcomeTable");
         QCOMPARE(colorsOf(m_window->palette()).dark, scheme == Scheme::Dark);
         fullSpeed();
         press("run");
@@ -84,8 +84,10 @@ private Q_SLOTS:
         for (int page = 0; page < find<QTabBar>("pages")->count(); ++page) {
             QTest::keyClick(m_window.get(), Qt::Key(Qt::Key_1 + page), Qt::ControlModifier);
             QCOMPARE(find<QTabBar>("pages")->currentIndex(), page);
-            if (page == int(MainWindow::Page::Break))
-                walkEachWay(faults);
+            if (page == int(MainWindow::Page::Designs))
+                walkDesigns(faults);
+            else if (page == int(MainWindow::Page::Lab))
+                walkLab(faults);
             else
                 walk(faults);
             if (QTest::currentTestFailed())
@@ -103,7 +105,6 @@ private Q_SLOTS:
     void sideBySideByKeys()
     {
         open();
-        openPanel("outcomeTable");
         fullSpeed();
         press("run");
         settle();
@@ -122,9 +123,25 @@ private Q_SLOTS:
     }
 
 private:
-    /// With the steps folded, and with all that changes them.
-    void walkEachWay(QStringList &faults)
+    void walkLab(QStringList &faults)
     {
+        openPanel("showGuarantees");
+        QTRY_VERIFY(!m_window->view().awaitsResults());
+        walk(faults);
+        click<QToolButton>("moreSettings");
+        for (const auto tab : {TraceColumn::Why, TraceColumn::Code, TraceColumn::Storage, TraceColumn::Levels}) {
+            showLabTab(tab);
+            if (tab == TraceColumn::Levels)
+                QTRY_VERIFY(find<LevelGridView>()->itemCount() > 0 && find<LevelGridView>()->grid().isComplete());
+            walk(faults);
+        }
+    }
+    /// The table, each way of searching, and the editor.
+    void walkDesigns(QStringList &faults)
+    {
+        QCoreApplication::processEvents();
+        walk(faults);
+        showDesigns(DesignsView::Search);
         QTRY_VERIFY(label("tried").contains("Only kill points were tested")); // The first look is over: nothing changes any more.
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
@@ -134,7 +151,7 @@ private:
             QCoreApplication::processEvents();
             walk(faults);
         }
-        find<QAbstractButton>("changeSteps")->click();
+        showDesigns(DesignsView::Editor);
         QCoreApplication::processEvents(); // Lays out what has come.
         walk(faults);
     }

@@ -1,16 +1,18 @@
 #include "course/lessons/course.h"
 #include "export/figuredialog.h"
 #include "export/sheetdialog.h"
+#include "pages/break/designtable.h"
 #include "pages/lessons/courselist.h"
 #include "pages/lessons/lessonsview.h"
 #include "ui/window/windowtest.h"
+#include "views/explanation/headlinebar.h"
 #include "views/guarantees/guaranteepanel.h"
 #include "views/guarantees/guaranteeview.h"
-#include "window/alldesignsdialog.h"
 
 #include <QCheckBox>
 #include <QClipboard>
 #include <QHeaderView>
+#include <QLineEdit>
 #include <QMimeData>
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -19,7 +21,7 @@
 
 using namespace retrylab;
 
-/// The table of guarantees: in its dialog, in the supplied lecture and in the course's summary.
+/// The table of guarantees: on the page "Designs", in the supplied lecture and in the course's summary.
 class TestAllDesigns : public QObject, WindowTest
 {
     Q_OBJECT
@@ -50,20 +52,12 @@ class TestAllDesigns : public QObject, WindowTest
         QCOMPARE(now().verdict(), Verdict::Lost);
         QVERIFY(m_window->view().findChild<QTableView *>("jobs")->isVisible());
     }
-    void openFromRow()
-    {
-        press("run");
-        QTRY_VERIFY(find<QToolButton>("allDesigns")->isVisible());
-        click<QToolButton>("allDesigns");
-        QVERIFY(QTest::qWaitForWindowExposed(find<AllDesignsDialog>()));
-    }
+    void openTable() const { showDesigns(DesignsView::Guarantees); }
+    GuaranteeSource &source() const { return find<DesignTable>()->findChild<GuaranteePanel *>()->source(); }
+    QString advice() const { return find<DesignTable>()->findChild<HeadlineBar *>()->headline().whole(); }
 
 private Q_SLOTS:
-    void initTestCase()
-    {
-        nameTheTest();
-        m_showsGuarantees = true;
-    }
+    void initTestCase() { nameTheTest(); }
     void init()
     {
         prepare();
@@ -76,18 +70,18 @@ private Q_SLOTS:
     void itOpensWithTheChapterAndPlaysAFailure()
     {
         const Experiment own = m_window->view().experiment();
-        openFromRow();
+        openTable();
         QCOMPARE(table().model()->rowCount(), chapterDesigns().size());
-        QVERIFY(find<AllDesignsDialog>()->width() <= 1024 && find<AllDesignsDialog>()->height() <= 768);
+        QCOMPARE(m_window->size(), QSize(1024, 768));
         playLostJob();
-        QVERIFY(!find<AllDesignsDialog>()->isVisible() && !find<GuaranteePanel>()->source().isSearching());
+        QVERIFY(!find<DesignTable>()->isVisible() && !source().isSearching());
         click<QToolButton>("ownSettings");
         QCOMPARE(m_window->view().experiment(), own);
     }
 
     SLOW void theSwitchesChangeTheSearch()
     {
-        openFromRow();
+        openTable();
         chooseIn("shownDesigns", "which to use for retries after the record has expired");
         QTRY_COMPARE(cell(u"job-with-key", FaultClass::PowerCut).data().toString(), "∅ lost\nholds with EXTRA");
         chooseIn("tableLevel", "EXTRA");
@@ -95,7 +89,7 @@ private Q_SLOTS:
         chooseIn("tableJournal", "WAL");
         QTest::keyClick(find<QCheckBox>("tableReceiver"), Qt::Key_Space);
         chooseIn("shownDesigns", "which to use for an email or another message");
-        QVERIFY(label("advice").contains("outbox and relay") && label("advice").contains("at-least-once"));
+        QVERIFY(advice().contains("outbox and relay") && advice().contains("at-least-once"));
         QTRY_COMPARE(cell(u"outbox", FaultClass::Race).data().toString(), "✓ holds");
         QTest::keyClick(&table(), Qt::Key_Right);
         QTest::keyClick(&table(), Qt::Key_Right);
@@ -108,19 +102,23 @@ private Q_SLOTS:
 
     void allDesignsIncludeTheUsersOwn()
     {
-        openFromRow();
-        Design own = *findDesign(u"effect-only");
-        own.id = own.ownTitle = "<b>mine</b>";
-        find<AllDesignsDialog>()->setOwnDesigns({own});
+        showDesigns(DesignsView::Editor);
+        const QString title = "<b>mine</b>";
+        auto *field = find<QLineEdit>("designTitle");
+        field->selectAll();
+        QTest::keyClicks(field, title);
+        QTest::keyClick(field, Qt::Key_Return);
+        chooseIn("builtDesign", findDesign(u"effect-only")->title());
+        openTable();
         chooseIn("shownDesigns", "all designs");
         QCOMPARE(table().model()->rowCount(), builtInDesigns().size() + 1);
-        QCOMPARE(table().model()->index(int(builtInDesigns().size()), 0).data().toString(), own.ownTitle);
+        QCOMPARE(table().model()->index(int(builtInDesigns().size()), 0).data().toString(), title);
     }
 
     void quittingWhileItIsOpenCallsNoDestroyedWidget()
     {
-        openFromRow();
-        const QSignalSpy changes(&find<AllDesignsDialog>()->findChild<GuaranteePanel *>()->source(), &GuaranteeSource::changed);
+        openTable();
+        const QSignalSpy changes(&source(), &GuaranteeSource::changed);
         m_window.reset();
         QCOMPARE(changes.size(), 0);
     }
@@ -129,15 +127,17 @@ private Q_SLOTS:
     {
         Q_EMIT m_window->view().adviceWanted();
         chooseIn("shownDesigns", "which to use for retries after the record has expired");
-        QVERIFY(label("advice").startsWith("Recommended: one COMMIT, old requests refused"));
-        click<QPushButton>("copyTable");
+        QVERIFY(advice().startsWith("Recommended: one COMMIT, old requests refused"));
+        QTRY_VERIFY(!source().isSearching());
+        table().setFocus();
+        trigger("copyShown");
         const QMimeData *copied = QGuiApplication::clipboard()->mimeData();
         QVERIFY(copied->hasImage() && copied->text().contains("synchronous FULL"));
         QVERIFY(copied->text().contains("key stored on the job\t✓ holds\t✓ holds\t✓ holds\t∅ lost holds with EXTRA\t✓ holds\n"));
-        click<QPushButton>("exportTableText");
+        QTest::keyClick(m_window.get(), Qt::Key_E, Qt::ControlModifier | Qt::ShiftModifier);
         QVERIFY(find<SheetDialog>()->findChild<QPlainTextEdit *>()->toPlainText().contains("holds"));
         find<SheetDialog>()->close();
-        click<QPushButton>("exportTableFigure");
+        QTest::keyClick(m_window.get(), Qt::Key_E, Qt::ControlModifier);
         const QString path = m_folder->filePath("table.png");
         find<FigureDialog>()->saveAs(path);
         QTRY_VERIFY(!QImage(path).isNull());

@@ -25,10 +25,11 @@ class TestClassroom : public QObject, private WindowTest
     void runOnce()
     {
         open();
+        openPanel("showGuarantees");
         fullSpeed();
         press("run");
         settle();
-        QTRY_VERIFY(!m_window->view().figureContent().outcomes.isEmpty()); // The marker comes from a separate run.
+        QVERIFY(!m_window->view().figureContent().outcomes.isEmpty());
     }
     void key(Qt::Key which, Qt::KeyboardModifiers modifiers = {}) { QTest::keyClick(m_window.get(), which, modifiers); }
     QSize previewSize(FigureDialog &dialog) const
@@ -140,7 +141,6 @@ private Q_SLOTS:
     void figureOfRetention()
     {
         open();
-        openPanel("outcomeTable");
         m_window->showPage(MainWindow::Page::Retention);
         key(Qt::Key_E, Qt::ControlModifier);
         QVERIFY(find<FigureDialog>()->findChild<QCheckBox *>("periods"));
@@ -161,17 +161,16 @@ private Q_SLOTS:
     void presentation()
     {
         open();
-        openPanel("outcomeTable");
         const int speedBefore = speed().speed();
         const qreal sizeBefore = m_window->font().pointSizeF();
-        auto *matrix = find<QWidget>("matrix");
+        const QWidget *setup = &killPoints();
         const auto isEveryday = [&] {
-            return m_window->menuBar()->isVisible() && m_window->statusBar()->isVisible() && matrix->isVisible()
+            return m_window->menuBar()->isVisible() && m_window->statusBar()->isVisible() && setup->isVisible()
                 && !m_window->isFullScreen() && qFuzzyCompare(m_window->font().pointSizeF(), sizeBefore) && speed().speed() == speedBefore;
         };
         QVERIFY(isEveryday());
         key(Qt::Key_F11);
-        QVERIFY(m_window->isFullScreen() && !m_window->menuBar()->isVisible() && !matrix->isVisible());
+        QVERIFY(m_window->isFullScreen() && !m_window->menuBar()->isVisible() && !setup->isVisible());
         QTRY_VERIFY(m_window->font().pointSizeF() > sizeBefore * 1.3);
         QCOMPARE(speed().speed(), speedBefore);
         // The keys of the hidden menus work; the text goes from 80 % to 250 %.

@@ -18,13 +18,24 @@ class TestCutThePower : public QObject, PagesTest
     QListWidget *outcomes() const { return m_window->view().findChild<QListWidget *>("cutOutcomes"); }
     const StorageLayers &layers() const { return m_window->view().findChild<LayersView *>()->layers(); }
 
+    void chooseJournal(const QString &journal)
+    {
+        click<QToolButton>("moreSettings");
+        chooseIn("journal", journal);
+        click<QToolButton>("moreSettings");
+    }
+    QString chosenIn(const char *name) const
+    {
+        const auto *control = find<SegmentedControl>(name);
+        return control->segment(control->current())->text();
+    }
     void chooseCut(const QString &journal, const QString &level)
     {
         openWindow({1366, 768});
         fullSpeed();
         pickDesign("one-commit");
         chooseFailure(Fault::Kind::PowerCut);
-        chooseIn("journal", journal);
+        chooseJournal(journal);
         chooseIn("synchronous", level);
         clickGap(6); // After the reply.
     }
@@ -51,8 +62,9 @@ private Q_SLOTS:
         run();
         QCOMPARE(now().verdict(), Verdict::Lost);
         QVERIFY(headlineDetail().contains("Simulated power cut"));
-        QCOMPARE(column("jobs", 4), QStringList{"lost"});
+        QCOMPARE(column("jobs", 0), QStringList{"lost"});
         QVERIFY(find<QTableView>("requests")->model()->index(0, 0).data(RowsModel::GoneRole).toBool());
+        showLabTab(TraceColumn::Storage);
         QVERIFY(layers().layers[StorageLayers::PageCache].isWiped);
         QCOMPARE(countsByShell(file()), "0,0"); // The user's file is untouched.
         QCOMPARE(LabFile::journalOf(file()), Journal::Delete);
@@ -64,7 +76,7 @@ private Q_SLOTS:
         QTest::mouseClick(safer, Qt::LeftButton);
         waitForNext(before);
         QCOMPARE(now().verdict(), Verdict::Once);
-        QCOMPARE(find<QComboBox>("synchronous")->currentText(), "FULL");
+        QCOMPARE(chosenIn("synchronous"), "FULL");
         QCOMPARE(outcomes()->count(), 1);
         QCOMPARE(nextStep(), "Try traffic without the fix");
     }
@@ -74,8 +86,7 @@ private Q_SLOTS:
         openWindow({1366, 768});
         fullSpeed();
         pickDesign("one-commit");
-        turnTo(MainWindow::Page::Break);
-        click<QToolButton>("changeSteps");
+        showDesigns(DesignsView::Editor);
         auto *editor = find<RailEditor>("railEditor");
         for (const Qt::Key key : {Qt::Key_Home, Qt::Key_Right, Qt::Key_Delete}) // Removes the lookup.
             QTest::keyClick(editor, key);
@@ -83,18 +94,21 @@ private Q_SLOTS:
         QCOMPARE(mine.steps.size(), 5);
 
         turnTo(MainWindow::Page::Lab);
-        const QList<QAction *> entries = find<QToolButton>("designs")->menu()->findChildren<QAction *>();
+        QMenu *designs = find<QToolButton>("designs")->menu();
+        Q_EMIT designs->aboutToShow();
+        const QList<QAction *> entries = designs->findChildren<QAction *>();
         const auto entry = std::ranges::find_if(entries, [](const QAction *one) { return one->text() == "My design"; });
         QVERIFY(entry != entries.end());
         (*entry)->trigger();
         chooseFailure(Fault::Kind::PowerCut);
-        chooseIn("journal", "WAL");
+        chooseJournal("WAL");
         chooseIn("synchronous", "NORMAL");
         clickGap(5); // After the reply.
         run();
         QCOMPARE(now().experiment().design.steps, mine.steps);
         QCOMPARE(now().verdict(), Verdict::Lost);
-        QCOMPARE(column("jobs", 4), QStringList{"lost"});
+        QCOMPARE(column("jobs", 0), QStringList{"lost"});
+        showLabTab(TraceColumn::Storage);
         QVERIFY(layers().layers[StorageLayers::PageCache].isWiped);
         QCOMPARE(outcomes()->count(), 2);
 
@@ -138,7 +152,7 @@ private Q_SLOTS:
         QVERIFY(!now().cut() && !outcomes()->isVisible());
         click<QPushButton>("predict1");
         settle();
-        QVERIFY2(headlineDetail().startsWith("You predicted 1; the result is 0."), qPrintable(headlineDetail()));
+        QVERIFY2(feedback().startsWith("You predicted 1; the result is 0."), qPrintable(feedback()));
     }
 
     void existingRowsAreCopiedAndLeftAlone()
@@ -161,18 +175,18 @@ private Q_SLOTS:
     void everyKillPointShowsTheWorstOutcome()
     {
         chooseCut("WAL", "OFF");
-        trigger("outcomeTable");
-        QCoreApplication::sendPostedEvents(); // Lays out the panel.
+        trigger("showGuarantees");
         QTRY_COMPARE(m_window->view().figureContent().outcomes.size(), 7);
         const auto results = m_window->view().figureContent().outcomes;
         for (int point = 0; point < 7; ++point)
             QCOMPARE(results[point].verdict, point == 6 ? Verdict::Lost : Verdict::Once);
+        QCOMPARE(killPointOutcomes(), QStringList(6, "once") << "lost");
     }
 
     void aCellOfTheGridOpensItsRun()
     {
         chooseCut("DELETE", "FULL");
-        trigger("compareLevels");
+        click<QToolButton>("compareLevels");
         auto *grid = find<LevelGridView>();
         QTRY_VERIFY(grid->itemCount() == 35 && grid->grid().isComplete());
         QCOMPARE(grid->itemText(6), "kill, any level; after reply: once");
@@ -185,10 +199,10 @@ private Q_SLOTS:
         QCOMPARE(now().experiment().file.synchronous, Synchronous::Normal);
         QCOMPARE(now().verdict(), Verdict::Lost);
 
-        trigger("compareLevels");
+        click<QToolButton>("compareLevels");
         QVERIFY(grid->grid().isComplete());
         before = now().fold();
-        for (const Qt::Key key : {Qt::Key_Down, Qt::Key_Down, Qt::Key_Return})
+        for (const Qt::Key key : {Qt::Key_Right, Qt::Key_Right, Qt::Key_Return})
             QTest::keyClick(grid, key);
         waitForNext(before);
         QCOMPARE(now().experiment().file.synchronous, Synchronous::Extra);
@@ -204,11 +218,11 @@ private Q_SLOTS:
         QVERIFY(saveRuns({{m_window->view().runs().constFirst()}}, path));
         QVERIFY(m_window->close());
         openWindow({1366, 768});
-        QCOMPARE(find<QComboBox>("failure")->currentText(), "cut the power");
+        QCOMPARE(chosenIn("failure"), "Power cut");
         m_window->openGiven(path, false);
         QTRY_VERIFY(outcomes()->isVisible());
         QCOMPARE(outcomes()->count(), 4); // The cut follows three commits, of which none, one, two or all survive.
-        QVERIFY(column("jobs", 4).contains("lost"));
+        QVERIFY(column("jobs", 0).contains("lost"));
     }
 
     void theCloseUpLeadsToTheSameRun()

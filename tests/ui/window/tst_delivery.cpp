@@ -28,7 +28,7 @@ class TestDelivery : public QObject, private WindowTest
     {
         open();
         chooseDesign(design);
-        m_window->view().settings().setKillPoint({});
+        chooseNoFailure();
         run();
     }
     void rewindToFirstRequest()

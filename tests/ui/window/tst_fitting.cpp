@@ -2,6 +2,7 @@
 #include "pages/break/searchoutcomelist.h"
 #include "pages/crash/presentation/runlist.h"
 #include "ui/window/pagestest.h"
+#include "views/steps/railview.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/fittedlabel.h"
 #include "widgets/plaincombo.h"
@@ -190,8 +191,14 @@ class TestFitting : public QObject, private PagesTest
         settle();
         look("lab, after a run");
         seeColumns();
+        for (const auto tab :
+             {TraceColumn::Why, TraceColumn::Code, TraceColumn::Storage, TraceColumn::Levels, TraceColumn::Trace}) {
+            showLabTab(tab);
+            look(*m_window, QStringLiteral("lab, ") + find<QTabBar>("labTabs")->tabText(tab));
+        }
         unfold();
-        openPanel("outcomeTable");
+        openPanel("showGuarantees");
+        QTRY_VERIFY(!m_window->view().awaitsResults());
         if (m_window->width() > 1024) // There the tables scroll.
             seeColumns();
         look("lab, all unfolded");
@@ -281,16 +288,19 @@ private Q_SLOTS:
             titles << label("lessonTitle");
         }
         QVERIFY(titles.size() > 25);
-        turnTo(MainWindow::Page::Break);
-        click<QAbstractButton>("changeSteps");
+        turnTo(MainWindow::Page::Designs);
+        look("designs, guarantees");
+        showDesigns(DesignsView::Editor);
         for (const Design &design : builtInDesigns()) {
             chooseIn("builtDesign", design.title());
-            look(*m_window, QStringLiteral("break, ") + design.title());
+            look(*m_window, QStringLiteral("designs, ") + design.title());
         }
         chooseIn("builtDesign", findDesign(u"effect-only")->title());
         press("run");
         QTRY_VERIFY(find<SearchOutcomeList>("endings")->count() > 0);
-        look("break, something broke it");
+        look("designs, a failure below the editor");
+        showDesigns(DesignsView::Search);
+        look("designs, a failure");
         turnTo(MainWindow::Page::PowerCut);
         look("power cut, at first");
         waitForContent(MainWindow::Page::PowerCut);
@@ -350,6 +360,17 @@ private Q_SLOTS:
             waitForContent(MainWindow::Page(page));
             QTRY_VERIFY2(!area->horizontalScrollBar()->isVisible(), qPrintable(tabs()->tabText(page)));
             look(*m_window, tabs()->tabText(page));
+            if (MainWindow::Page(page) == MainWindow::Page::Lab) {
+                QTest::keyClick(m_window.get(), Qt::Key_W);
+                QVERIFY(killPoints().isVisible());
+                look("lab, what if");
+                QTRY_VERIFY(!area->horizontalScrollBar()->isVisible());
+            }
+            if (MainWindow::Page(page) == MainWindow::Page::Designs) {
+                showDesigns(DesignsView::Search);
+                look("designs, search");
+                QTRY_VERIFY(!area->horizontalScrollBar()->isVisible());
+            }
             if (MainWindow::Page(page) == MainWindow::Page::PowerCut) // The verdicts are in the last column.
                 QTRY_COMPARE(find<QTreeWidget>("phases")->horizontalScrollBar()->maximum(), 0);
         }

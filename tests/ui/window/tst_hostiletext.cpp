@@ -32,7 +32,7 @@ private Q_SLOTS:
     void everywhere()
     {
         open();
-        openPanel("outcomeTable");
+        openPanel("showGuarantees");
         fullSpeed();
         for (const char *field : {"scope", "rid", "payload"})
             find<QLineEdit>(field)->setText(m_hostile);
@@ -65,7 +65,7 @@ private Q_SLOTS:
     SLOW void veryLongText()
     {
         open();
-        openPanel("outcomeTable");
+        openPanel("showGuarantees");
         fullSpeed();
         auto *payload = find<QLineEdit>("payload");
         const QString most = QString("한글 <b> ").repeated(Request::longestText).left(Request::longestText);

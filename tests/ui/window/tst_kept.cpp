@@ -141,7 +141,7 @@ private Q_SLOTS:
         QTRY_VERIFY(now().hasEnded());
         QCOMPARE(m_window->session().file(), file());
         QVERIFY(m_window->view().experiment() == experiment);
-        QCOMPARE(find<RailView>()->killGap(), 1);
+        QCOMPARE(killPoints().currentItem(), 1);
         QTRY_COMPARE(m_window->view().findChild<QSplitter *>()->sizes(), sizes);
     }
 

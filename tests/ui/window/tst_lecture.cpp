@@ -116,7 +116,7 @@ private Q_SLOTS:
         QTRY_VERIFY(find<QListWidget>("runs"));
         run(0);
         const QString once = headline();
-        click<QPushButton>("addRun");
+        click<QToolButton>("addRun");
         auto *list = find<QListWidget>("runs");
         QCOMPARE(list->count(), 2);
         // The second comes first, with a word.
@@ -208,7 +208,7 @@ private Q_SLOTS:
         click<QPushButton>("predict1");
         for (int i = 0; i < 30 && headline() != twice; ++i)
             key(Qt::Key_PageDown);
-        QVERIFY2(label("headlineDetail").startsWith("You predicted 1; the result is 2."), qPrintable(label("headlineDetail")));
+        QVERIFY2(feedback().startsWith("You predicted 1; the result is 2."), qPrintable(feedback()));
         // Page Down goes on without an answer.
         key(Qt::Key_Escape);
         key(Qt::Key_F11);
@@ -224,12 +224,12 @@ private Q_SLOTS:
         key(Qt::Key_Escape);
     }
 
-    /// The weakness that the page "Break a design" tells is a run, too.
+    /// A failure that a search has found is a run, too.
     void savedFromAnotherPage()
     {
         open();
         chooseDesign(u"effect-first"); // Which has one.
-        m_window->showPage(MainWindow::Page::Break);
+        showDesigns(DesignsView::Search);
         auto *page = find<BreakView>();
         QTRY_VERIFY(page->figureContent().schedule); // It begins with an example.
         throughDialog(m_folder->filePath("weakness.retrylab"), [this] { key(Qt::Key_S, Qt::ControlModifier); });
@@ -309,7 +309,7 @@ private Q_SLOTS:
             }
             while (!m_window->view().playback().moment().jobs().isEmpty())
                 QVERIFY(m_window->view().presenter().stepBack());
-            QTest::keyClick(m_window->view().findChild<RailView *>(), Qt::Key_Right); // A click would open the marker's run.
+            clickGap(3);
             QCOMPARE(m_window->view().experiment().fault.place.step(), 3);
             click<QPushButton>("resume");
             QTRY_VERIFY(m_window->session().state() == LabSession::State::Paused && !m_window->session().choices().isEmpty() &&

@@ -86,10 +86,11 @@ private Q_SLOTS:
             QCoreApplication::processEvents();
             for (const char *name : {"jobs", "requests"}) {
                 const auto *view = find<QTableView>(name);
-                QVERIFY(view->fontMetrics().height() > m_window->fontMetrics().height());
+                QCOMPARE(view->fontMetrics().height(), m_window->fontMetrics().height());
                 for (int column = 0; column < view->model()->columnCount(); ++column) {
                     for (const QString &text : view->isColumnHidden(column) ? QStringList() : this->column(name, column))
-                        QVERIFY2(view->fontMetrics().horizontalAdvance(text) + 6 <= view->columnWidth(column), qPrintable(text));
+                        QVERIFY2(view->fontMetrics().horizontalAdvance(text) + 6 <= view->columnWidth(column),
+                                 qPrintable(QString("%1, clients: %2").arg(text).arg(clients)));
                 }
             }
         }
@@ -120,6 +121,7 @@ private Q_SLOTS:
         QVERIFY(column("jobs", 4).value(1).contains("client 2"));
         QCOMPARE(label("whyTitle"), "A crash between an effect and its record");
         QCOMPARE(label("verdict"), "×2 duplicate");
+        showLabTab(TraceColumn::Trace);
         QVERIFY2(headlineDetail().contains("from client 2") && !headlineDetail().contains("client 3"),
                  qPrintable(headlineDetail()));
         const QList<Event> events = m_window->session().timeline().events();
@@ -131,6 +133,7 @@ private Q_SLOTS:
         QVERIFY(traceRows().constFirst().startsWith("client 2: "));
         openPanel("showStorage");
         QVERIFY(m_window->view().findChild<QWidget *>("layers")->accessibleName().contains("the last kill (client 3)"));
+        showLabTab(TraceColumn::Trace);
         trigger("watchDeath");
         QTRY_COMPARE(showntrace::currentRow(m_window->view()), killRowOf(kill.worker));
         QSignalSpy moments(m_window->view().findChild<PlaybackModel *>(), &PlaybackModel::momentChanged);
@@ -231,12 +234,12 @@ private Q_SLOTS:
         const auto *jobs = page.findChild<QTableView *>("jobs")->model();
         for (int position = 0; position <= slider->maximum(); ++position) {
             slider->setValue(position);
-            const bool hasDuplicate = jobs->index(1, 0).data().toString() == u"×2";
+            const bool hasDuplicate = jobs->index(1, 0).data().toString() == u"copy of 1";
             QCOMPARE(showntrace::rows(page).filter("the key is gone").size(), hasDuplicate ? 1 : 0);
             QCOMPARE(page.findChild<QLabel *>("whyTitle")->text(), "The record was deleted");
             QVERIFY(band->itemText(band->currentItem()).contains("duplicate"));
         }
-        QCOMPARE(jobs->index(1, 0).data().toString(), "×2");
+        QCOMPARE(jobs->index(1, 0).data().toString(), "copy of 1");
     }
 
     void animationsCanBeSwitchedOffForGood()

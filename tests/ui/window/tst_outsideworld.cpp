@@ -10,7 +10,6 @@
 #include <QCheckBox>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QTableWidget>
 
 using namespace retrylab;
 
@@ -19,8 +18,6 @@ class TestOutsideWorld : public QObject, private WindowTest
 {
     Q_OBJECT
 
-    /// The relay's own rail, beside that of the design.
-    RailView *relayRail() const { return m_window->view().findChild<RailView *>("labRelayRail"); }
     RetentionView *retention() const { return m_window->findChild<RetentionView *>(); }
 
 private Q_SLOTS:
@@ -40,17 +37,18 @@ private Q_SLOTS:
         settle();
         QCOMPARE(now().verdict(), Verdict::Duplicate);
         QVERIFY(find<ReconcileBar>()->isVisible());
-        QCOMPARE(column("charges", 0), (QStringList{"×2", "×2"}));
+        QCOMPARE(column("charges", 0), (QStringList{"", "copy of 1"}));
         QTRY_VERIFY(find<QPushButton>("reconcile")->isEnabled());
         click<QPushButton>("reconcile");
         QTRY_COMPARE(now().chargeCount(), 1);
         settle();
-        QCOMPARE(column("charges", 0).last(), QStringLiteral("↩"));
+        QCOMPARE(column("charges", 0), (QStringList{"", ""}));
+        QCOMPARE(column("charges", 4), (QStringList{"paid", "refunded"}));
         QCOMPARE(now().verdict(), Verdict::Once);
         QTRY_VERIFY(!find<QPushButton>("reconcile")->isEnabled());
         QCOMPARE(label("whyTitle"), "Repaired afterwards");
         QCOMPARE(headlineDetail(), "Reconciliation had to correct the charges.");
-        QVERIFY(find<QLabel>("countsAfterRetry")->text().startsWith("↩"));
+        QCOMPARE(label("headlineSign"), "!");
         QVERIFY(!explain(now()).paragraphs.join(u' ').contains("exactly once"));
         QVERIFY(labelOf(now()).endsWith("↩ repaired"));
         const auto claimsMatch = [this] {
@@ -59,39 +57,36 @@ private Q_SLOTS:
         };
         QVERIFY(claimsMatch());
         for (auto *rewind = find<QSlider>("rewind"); rewind->value() > 1; rewind->setValue(rewind->value() - 1))
-            QVERIFY(!column("charges", 0).contains("×2") || !claimsMatch());
+            QVERIFY(!column("charges", 0).contains("copy of 1") || !claimsMatch());
         // Back in time, the second charge stands.
         find<QSlider>("rewind")->setValue(find<QSlider>("rewind")->maximum() - 3);
-        QCOMPARE(column("charges", 0).last(), QStringLiteral("×2"));
+        QCOMPARE(column("charges", 0).last(), QStringLiteral("copy of 1"));
     }
 
-    /// The relay's steps are kill points like any other, chosen on its own rail.
+    /// The relay's steps are kill points like any other, listed after the worker's.
     void relayDies()
     {
         open();
-        openPanel("outcomeTable");
-        QVERIFY(relayRail()->isHidden());
+        openPanel("showGuarantees");
+        QCOMPARE(killPoints().itemCount(), findDesign(u"one-commit")->killPointCount());
         chooseDesign(u"outbox");
-        QVERIFY(relayRail()->isVisible());
-        const int mark = int(findDesign(u"outbox")->relay.indexOf(Step::MarkSent));
-        QTest::mouseClick(relayRail(), Qt::LeftButton, {}, relayRail()->gapCentre(mark));
+        const Design &outbox = *findDesign(u"outbox");
+        const int first = outbox.killPointCount(), mark = int(outbox.relay.indexOf(Step::MarkSent));
+        QCOMPARE(killPoints().itemCount(), first + outbox.relayKillPointCount());
+        clickGap(first + mark);
         QCOMPARE(m_window->view().experiment().fault.place.relayStep(), std::optional(mark));
         QCOMPARE(m_window->view().experiment().fault.place.step(), std::nullopt);
-        QCOMPARE(find<QComboBox>("killPoint")->currentText(), relayKillPointLabel(*findDesign(u"outbox"), mark));
+        QVERIFY(killPoints().itemText(first + mark).contains(relayKillPointLabel(outbox, mark)));
         fullSpeed();
         press("run");
         settle();
-        QCOMPARE(column("mails", 0), (QStringList{"×2", "×2"}));
+        QCOMPARE(column("mails", 0), (QStringList{"", "copy of 1"}));
         QCOMPARE(column("outbox", 3), QStringList{"sent"});
         QCOMPARE(now().verdict(), Verdict::Duplicate);
-        // In the matrix the relay's kill points come behind the others, and are chosen there as well.
-        auto *matrix = find<QTableWidget>("matrix");
-        const int first = findDesign(u"outbox")->killPointCount();
-        QTRY_COMPARE(matrix->item(first + mark, 2)->text(), "1 · 1  ×2\nemails: 2");
-        QCOMPARE(matrix->item(mark, 2)->text(), "1 · 1  ✓\nonce");
+        QCOMPARE(killPointOutcomes().value(first + mark), "duplicate");
+        QCOMPARE(killPointOutcomes().value(mark), "once");
         for (int gap : {0, mark}) {
-            matrix->scrollToItem(matrix->item(first + gap, 0));
-            QTest::mouseClick(matrix->viewport(), Qt::LeftButton, {}, matrix->visualItemRect(matrix->item(first + gap, 0)).center());
+            clickGap(first + gap);
             QCOMPARE(m_window->view().experiment().fault.place.relayStep(), std::optional(gap));
         }
         // A receiver that knows the number again gets it once.
@@ -159,7 +154,7 @@ private Q_SLOTS:
     {
         open();
         QVERIFY(!find<QAction>("clockHour")->isEnabled());
-        QTest::keyClick(find<QComboBox>("killPoint"), Qt::Key_Home);
+        chooseNoFailure();
         Experiment experiment = m_window->view().experiment();
         experiment.keepSeconds = 7200;
         m_window->view().setExperiment(experiment);

@@ -1,4 +1,5 @@
 #include "narration/eventtext.h"
+#include "pages/break/breakview.h"
 #include "pages/break/searchoutcomelist.h"
 #include "pages/break/storypanel.h"
 #include "pages/crash/tablecolumn.h"
@@ -126,12 +127,15 @@ private Q_SLOTS:
     SAMPLED void eachPageHasOnePrimaryAction()
     {
         openScreen();
-        QTRY_COMPARE(primaryActions(), QStringList{"run"});
+        QTRY_COMPARE(primaryActions(), QStringList{"runButton"});
         turnTo(MainWindow::Page::Lessons);
         QTRY_VERIFY(find<QTreeWidget>("lessons")->topLevelItemCount() > 0);
         QTRY_COMPARE(primaryActions(), QStringList{"lessonPrimary"});
         savePicture("lessons");
-        turnTo(MainWindow::Page::Break);
+        turnTo(MainWindow::Page::Designs);
+        QTRY_COMPARE(primaryActions(), QStringList{"useDesign"});
+        savePicture("designs");
+        showDesigns(DesignsView::Search);
         QTRY_VERIFY(find<SearchOutcomeList>("endings")->count() > 0);
         QTRY_COMPARE(primaryActions(), QStringList{"run"});
         savePicture("break");
@@ -146,7 +150,7 @@ private Q_SLOTS:
         for (const auto *table : page()->findChildren<QTableView *>())
             QTRY_VERIFY(table->horizontalScrollBar()->maximum() == 0 && table->verticalScrollBar()->maximum() == 0);
         turnTo(MainWindow::Page::Lab);
-        QTRY_COMPARE(primaryActions(), QStringList{"run"});
+        QTRY_COMPARE(primaryActions(), QStringList{"runButton"});
     }
 
     void aLargeWindowEnlargesEveryPage()
@@ -154,7 +158,7 @@ private Q_SLOTS:
         openWindow({1920, 1080});
         const auto zoom = [this] { return qRound(100 * page()->font().pointSizeF() / m_window->font().pointSizeF()); };
         using Which = MainWindow::Page;
-        for (const Which which : {Which::Lessons, Which::Break, Which::PowerCut, Which::Retention, Which::Lab}) {
+        for (const Which which : {Which::Lessons, Which::Designs, Which::PowerCut, Which::Retention, Which::Lab}) {
             turnTo(which);
             QTRY_COMPARE(zoom(), 140);
             for (const char *name : {"pages", "tools", "fileStatus"})
@@ -181,25 +185,27 @@ private Q_SLOTS:
         finishLayout();
         const auto *side = page()->findChild<TableColumn *>();
         const auto *columns = page()->findChild<QSplitter *>(QString(), Qt::FindDirectChildrenOnly);
+        const int usualWidth = side->width();
         QSplitterHandle *handle = columns->handle(1);
         QTest::mousePress(handle, Qt::LeftButton, {}, {1, 50});
         QTest::mouseMove(handle, {-180, 50});
         QTest::mouseRelease(handle, Qt::LeftButton, {}, {1, 50});
-        QTRY_VERIFY(side->width() > 800);
+        QTRY_VERIFY(side->width() > usualWidth + 170);
+        const int proportionalWidth = side->width() * 1024 / 1920;
         m_window->resize(1024, 768);
-        QTRY_VERIFY(side->width() > 420 && side->width() < 500);
+        QTRY_VERIFY2(std::abs(side->width() - proportionalWidth) <= 2, qPrintable(QString::number(side->width())));
     }
 
     void aQueuesFailureIsTracedInQueueTerms()
     {
         openWindow({1366, 768});
-        turnTo(MainWindow::Page::Break);
+        showDesigns(DesignsView::Search);
         QTRY_VERIFY(find<SearchOutcomeList>("endings")->count() > 0 && canRunPage());
         chooseIn("builtDesign", findDesign(u"queue-done-last")->title());
         press("run");
         QTRY_COMPARE(find<SearchOutcomeList>("endings")->count(), 3);
         QCOMPARE(find<SearchOutcomeList>("endings")->chosen()->verdict, Verdict::Duplicate);
-        QCOMPARE(page()->findChild<QLabel *>("headlineText")->text(), "This design can duplicate an effect.");
+        QCOMPARE(find<BreakView>()->findChild<QLabel *>("headlineText")->text(), "This design can duplicate an effect.");
         find<SearchOutcomeList>("endings")->setCurrentRow(1);
         const QString text = showntrace::rows(*page()).join(u'\n');
         QVERIFY2(text.contains("queue: request-7, delivery 2, to consumer 2"), qPrintable(text));
@@ -209,8 +215,9 @@ private Q_SLOTS:
     void runStaysOnItsPage()
     {
         openWindow({1366, 768});
+        showDesigns(DesignsView::Search);
         using Page = MainWindow::Page;
-        for (const auto shown : {Page::Break, Page::Retention, Page::PowerCut}) {
+        for (const auto shown : {Page::Designs, Page::Retention, Page::PowerCut}) {
             turnTo(shown);
             if (shown == Page::PowerCut)
                 waitForCut();
@@ -254,7 +261,11 @@ private Q_SLOTS:
         QVERIFY(find<QToolButton>("ownSettings")->isVisible());
         savePicture("outcomes");
         QTRY_VERIFY(!pageScrolls());
+        showLabTab(TraceColumn::Storage);
+        savePicture("outcomes-storage");
+        QTRY_VERIFY(!pageScrolls());
         const auto *layers = page()->findChild<LayersView *>();
+        QVERIFY(layers->isVisible() && page()->findChild<QListWidget *>("cutOutcomes")->isVisible());
         QTRY_VERIFY(layers->height() >= layers->minimumSizeHint().height());
     }
 
@@ -275,7 +286,7 @@ private Q_SLOTS:
     void theListOfFailuresIsFollowedByAnExplanation()
     {
         openWindow({1366, 768});
-        turnTo(MainWindow::Page::Break);
+        showDesigns(DesignsView::Search);
         const auto *text = page()->findChild<WhyPanel *>()->findChild<QTextEdit *>();
         QTRY_VERIFY(text->toPlainText().startsWith("If an effect becomes permanent before its record"));
         QVERIFY(text->isVisible() && page()->findChild<StoryPanel *>()->isVisible());
@@ -299,8 +310,6 @@ private Q_SLOTS:
         QVERIFY(sentences.contains("Worker 2, next step: reply."));
         const QString killed = QStringLiteral("Worker 1 (PID %1) was killed").arg(now().kill()->pid);
         QCOMPARE(sentences.filter(killed).size(), 1);
-        openPanel("details");
-        QVERIFY(label("processes").contains(QStringLiteral("Worker 1 (PID %1)").arg(now().kill()->pid)));
     }
 
     void transitionsNeverDelayARun()

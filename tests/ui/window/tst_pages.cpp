@@ -3,8 +3,6 @@
 #include "pages/lessons/lessonpage.h"
 #include "ui/window/pagestest.h"
 #include "ui/window/showntrace.h"
-#include "views/steps/fileopstrip.h"
-#include "views/steps/fileoptrack.h"
 #include "window/help/helpwindow.h"
 
 #include <QAbstractButton>
@@ -17,7 +15,7 @@
 
 using namespace retrylab;
 
-/// Inside the steps, and the page of the power cut: in the real window, from one to the other.
+/// A kill inside a step, and moving between the pages of the real window.
 class TestPages : public QObject, private PagesTest
 {
     Q_OBJECT
@@ -26,26 +24,24 @@ private Q_SLOTS:
     void init() { prepare(); }
     void cleanup() { tidyUp(); }
 
-    /// Recorded by one run, chosen by a click, and the worker dies in the middle of its COMMIT.
+    /// Chosen under More settings, and the worker dies in the middle of its COMMIT.
     void killInsideCommit()
     {
         open();
-        openPanel("outcomeTable");
+        openPanel("showGuarantees");
         fullSpeed();
-        click<QAbstractButton>("insideCommit");
-        clickGap(3);
         clickGap(5); // So that the first run reaches its COMMIT.
         press("run");
         settle();
-        auto *strip = find<FileOpStrip>();
         const int commit = 4;
         const auto ops = now().stepOps().value(commit);
         QVERIFY(ops.size() > 5);
         const int last = int(ops.size()) - 1; // The journal's deletion is the commit.
         QCOMPARE(ops[last].kind, FileOpKind::Delete);
-        QTRY_VERIFY(column("matrix", 1).join(u'|').contains("once"));
-        const QString matrix = column("matrix", 1).join(u'|');
-        QTest::mouseClick(&strip->track(), Qt::LeftButton, {}, strip->track().centreOf({commit, last}));
+        const QStringList outcomes = killPointOutcomes();
+        QVERIFY(outcomes.contains("once"));
+        QTest::keyClick(find<QComboBox>("killInside"), Qt::Key_End);
+        QCOMPARE(m_window->view().experiment().fault.place.step(), commit);
         QCOMPARE(m_window->view().experiment().fault.place.fileOp(), last);
         press("run");
         settle();
@@ -60,16 +56,16 @@ private Q_SLOTS:
         QCOMPARE(countsByShell(file()), "1,1");
         const QString row = showntrace::rows(m_window->view()).filter("killed").join(u'\n');
         QVERIFY2(row.contains("inside COMMIT") && row.contains("the journal restores") && row.endsWith("rolled back"), qPrintable(row));
-        QCOMPARE(column("matrix", 1).join(u'|'), matrix); // Its rows are the places between the steps.
+        QCOMPARE(killPointOutcomes(), outcomes); // They belong to the places between the steps.
     }
 
-    /// With the strip unfolded a step goes from one file operation to the next.
+    /// On request, a step goes from one file operation to the next.
     void stepsFromOperationToOperation()
     {
         open();
         stepByStep();
-        QTest::keyClick(find<QComboBox>("killPoint"), Qt::Key_Home);
-        click<QAbstractButton>("insideCommit");
+        chooseNoFailure();
+        trigger("stepIntoFileOperations");
         QSet<int> seen;
         for (int i = 0; i < 60 && seen.size() < 4; ++i) {
             const auto before = m_window->session().timeline().events().size();
@@ -78,7 +74,6 @@ private Q_SLOTS:
             const auto &workers = now().workers();
             if (!workers.isEmpty() && workers.constFirst().op >= 0) {
                 seen << workers.constFirst().op;
-                QTRY_VERIFY(find<FileOpStrip>()->track().worker());
                 QVERIFY(workers.constFirst().nextOp);
             }
         }
@@ -101,7 +96,6 @@ private Q_SLOTS:
             QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
             for (int i = 0; i < 5; ++i)
                 QTest::keyClick(m_window.get(), Qt::Key_Plus, Qt::ControlModifier);
-            click<QAbstractButton>("insideCommit");
             for (const auto page : {MainWindow::Page::PowerCut, MainWindow::Page::Lab}) {
                 turnTo(page);
                 QCoreApplication::processEvents(); // The layout's own requests are posted events.
@@ -188,9 +182,9 @@ private Q_SLOTS:
     {
         open();
         QTest::keyClick(find<QComboBox>("journal"), Qt::Key_End);
-        QTest::keyClick(find<QComboBox>("synchronous"), Qt::Key_Home);
+        chooseIn("synchronous", "OFF");
         const FileSettings wanted = m_window->view().experiment().file;
-        QCOMPARE(wanted.journal, Journal::Wal);
+        QVERIFY(wanted.journal == Journal::Wal && wanted.synchronous == Synchronous::Off);
         turnTo(MainWindow::Page::PowerCut);
         QCOMPARE(powerCut()->findChild<QComboBox *>("journal")->currentText(), "WAL");
         QCOMPARE(powerCut()->findChild<QComboBox *>("synchronous")->currentText().section(u' ', 0, 0),

@@ -3,8 +3,6 @@
 #include "narration/keymoments.h"
 #include "pages/crash/presentation/runlist.h"
 #include "pages/crash/presentation/sidebyside.h"
-#include "pages/crash/raildeck.h"
-#include "pages/crash/settings/choicebar.h"
 #include "pages/crash/tablecolumn.h"
 #include "ui/window/windowtest.h"
 #include "views/durability/layersview.h"
@@ -70,13 +68,19 @@ class TestPresenting : public QObject, private WindowTest
         finishLayout();
     }
 
-    /// Two clicks: the button, then the entry of its menu.
+    /// Clicks the button, then the submenu that has the entry if there is one, then the entry.
     void clickEntry(const char *button, const std::function<QAction *(QMenu &)> &entry)
     {
         moveMouse();
         QMenu *menu = find<QToolButton>(button)->menu();
         QTimer::singleShot(0, menu, [menu, entry] {
-            clickInMenu(*menu, entry(*menu));
+            QAction *action = entry(*menu);
+            auto *owner = qobject_cast<QMenu *>(action->parent());
+            if (owner != menu) {
+                clickInMenu(*menu, owner->menuAction());
+                QTRY_VERIFY(owner->isVisible());
+            }
+            clickInMenu(*owner, action);
             menu->close();
         });
         click<QToolButton>(button);
@@ -159,7 +163,7 @@ private Q_SLOTS:
         settle();
         QCOMPARE(countsByShell(file()), "2,1");
         QCOMPARE(caption(), scenario.conclusion());
-        QVERIFY2(headlineDetail().startsWith("You predicted (0, 0); the result is (1, 0)."), qPrintable(headlineDetail()));
+        QVERIFY2(feedback().startsWith("You predicted (0, 0); the result is (1, 0)."), qPrintable(feedback()));
         QVERIFY(m_window->view().presenter().stepBack());
         QCOMPARE(caption(), scenario.caption());
     }
@@ -234,7 +238,7 @@ private Q_SLOTS:
 
         key(Qt::Key_W);
         chooseIn("synchronous", "OFF");
-        QComboBox *level = find<QComboBox>("synchronous");
+        QAbstractButton *level = find<SegmentedControl>("synchronous")->segment(0);
         level->setFocus();
         QTest::keyClick(level, Qt::Key_Period);
         const QPointer<QWidget> screen = find<QWidget>("blankScreen");
@@ -250,12 +254,13 @@ private Q_SLOTS:
         key(Qt::Key_F5);
         QTRY_VERIFY(m_window->isFullScreen());
         QCOMPARE(label("slideTitle"), "What if?");
+        openPanel("showStorage");
 
         key(Qt::Key_Escape);
         QTRY_VERIFY(!m_window->isFullScreen());
         click<QPushButton>("presentLecture");
         QTRY_COMPARE(place(), placeOf(6));
-        QVERIFY(!find<QAction>("showStorage")->isChecked()); // Choosing a level had opened the storage layers.
+        QVERIFY(!find<QAction>("showStorage")->isChecked());
 
         QTRY_VERIFY(isAsking());
         key(Qt::Key_W);
@@ -324,7 +329,7 @@ private Q_SLOTS:
         QTRY_VERIFY(now().hasEnded());
         settle();
         m_window->view().setAsks(true);
-        click<QPushButton>("addRun");
+        click<QToolButton>("addRun");
         QTest::keyClicks(find<QLineEdit>("slideName"), "Two commits");
         auto *conclusion = find<QPlainTextEdit>("conclusion");
         QTest::keyClicks(conclusion, "Two");
@@ -378,7 +383,7 @@ private Q_SLOTS:
             settle();
         }
         const int events = now().eventCount();
-        click<QPushButton>("addRun");
+        click<QToolButton>("addRun");
         auto *conclusion = find<QPlainTextEdit>("conclusion");
         QTest::keyClicks(conclusion, "Replayed");
         click<QPushButton>("presentLecture");
@@ -555,7 +560,10 @@ private Q_SLOTS:
         openForClass();
         m_window->view().setAsks(false);
         key(Qt::Key_F11);
+        key(Qt::Key_W);
         chooseClients(u"10");
+        key(Qt::Key_W);
+        QVERIFY(!killPoints().isVisible());
         fullSpeed();
         press("run");
         QTRY_COMPARE(now().clients().size(), 10);
@@ -565,7 +573,7 @@ private Q_SLOTS:
         const QTableView *jobs = m_window->view().findChild<TableColumn *>()->findChild<QTableView *>();
         QVERIFY2(jobs->viewport()->height() >= 5 * jobs->rowHeight(0), qPrintable(QString::number(jobs->viewport()->height())));
         key(Qt::Key_Escape);
-        QTRY_VERIFY(m_window->view().findChild<RailDeck *>()->isVisible());
+        QTRY_VERIFY(killPoints().isVisible());
     }
 
     void anyChangeOutdatesAnEarlierTopic()
@@ -640,14 +648,15 @@ private Q_SLOTS:
     SLOW void presentingKeepsAFinishedSearch()
     {
         openForClass();
-        m_window->showPage(MainWindow::Page::Break);
+        showDesigns(DesignsView::Search);
+        QTRY_VERIFY(canRunPage());
         press("run");
         QTRY_VERIFY(canRunPage());
         const QString design = find<QComboBox>("builtDesign")->currentText(), summary = label("tried");
         const int failures = find<QListWidget>("endings")->count();
         QVERIFY(failures > 0);
         const auto isKept = [&] {
-            m_window->showPage(MainWindow::Page::Break);
+            m_window->showPage(MainWindow::Page::Designs);
             const bool isSame = find<QListWidget>("endings")->count() == failures && label("tried") == summary &&
                                 find<QComboBox>("builtDesign")->currentText() == design;
             m_window->showPage(MainWindow::Page::Lab);
@@ -668,7 +677,7 @@ private Q_SLOTS:
     {
         openForClass();
         runScenario("retry");
-        click<QPushButton>("addRun");
+        click<QToolButton>("addRun");
         find<QAction>("presentChapter")->trigger();
         answer("Cancel");
         QCOMPARE(find<RunList>()->count(), 1);
@@ -726,20 +735,20 @@ private Q_SLOTS:
     {
         openForClass();
         runScenario("retry");
-        QVERIFY(!find<QPushButton>("comparePrevious")->isVisible());
-        click<QPushButton>("addRun");
-        QVERIFY(!find<QPushButton>("addRun")->isVisible());
+        QVERIFY(!find<QToolButton>("comparePrevious")->isVisible());
+        click<QToolButton>("addRun");
+        QVERIFY(!find<QToolButton>("addRun")->isEnabled());
         runScenario("effect-only");
-        click<QPushButton>("comparePrevious");
+        click<QToolButton>("comparePrevious");
         QVERIFY(find<SideBySide>()->isVisible());
         click<QPushButton>("endSideBySide");
-        click<QPushButton>("addRun");
+        click<QToolButton>("addRun");
         pickScenario("leaveScenario");
         m_window->view().setAsks(false);
         press("run");
         QTRY_COMPARE(now().experiment().design.id, "effect-first");
         settle();
-        click<QPushButton>("addRun");
+        click<QToolButton>("addRun");
         QVERIFY(!m_window->view().settings().isBorrowed());
         QTest::keyClicks(find<QPlainTextEdit>("conclusion"), "<b>Mine</b>");
         QCOMPARE(caption(), "<b>Mine</b>");
@@ -760,10 +769,10 @@ private Q_SLOTS:
         QVERIFY(m_window->close());
 
         openWindow({1366, 768});
-        auto *recent = find<QMenu>("recentLectures");
-        Q_EMIT qobject_cast<QMenu *>(recent->parent())->aboutToShow();
-        QCOMPARE(recent->actions().size(), 1);
-        recent->actions().constFirst()->trigger();
+        QList<QAction *> recent = find<QMenu>("recentFiles")->actions();
+        recent.removeIf([](const QAction *entry) { return !entry->text().endsWith(".retrylab"); });
+        QCOMPARE(recent.size(), 1);
+        recent.constFirst()->trigger();
         QTRY_VERIFY(find<RunList>());
         const QList<SavedRun> runs = find<RunList>()->runs();
         QCOMPARE(runs.size(), 3);
@@ -825,7 +834,7 @@ private Q_SLOTS:
             key(Qt::Key_PageDown);
         }
         QVERIFY(hasShownInterim);
-        QVERIFY2(headlineDetail().contains(retries ? "Correct!" : "the result is 1"), qPrintable(headlineDetail()));
+        QVERIFY2(feedback().contains(retries ? "Correct!" : "the result is 1"), qPrintable(feedback()));
         savePicture("judged");
     }
 };

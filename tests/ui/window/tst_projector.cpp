@@ -8,6 +8,7 @@
 #include "ui/window/windowtest.h"
 #include "views/explanation/headlinebar.h"
 #include "views/steps/raillayout.h"
+#include "views/steps/railview.h"
 #include "window/appearance.h"
 
 #include <QCheckBox>
@@ -80,7 +81,7 @@ class TestProjector : public QObject, private WindowTest
     {
         QStringList problems;
         const auto *picture = m_window->view().findChild<QSplitter *>();
-        // The what-if controls take their room from the picture.
+        // The run controls of a what-if take their room from the picture.
         const int below = m_window->height() - picture->mapTo(m_window.get(), QPoint()).y();
         const int room = isShown("designs") ? below : std::min(below, picture->height());
         if (picture->isVisible() && room * 100 < m_window->height() * 70)
@@ -316,7 +317,12 @@ private Q_SLOTS:
         click<QToolButton>("whatIfButton");
         QVERIFY(isShown("designs") && isShown("tools"));
         savePicture("controls");
-        click<QCheckBox>("deduplicates");
+        click<QToolButton>("moreSettings");
+        savePicture("more-settings");
+        auto *deduplicates = find<QCheckBox>("recognises");
+        QVERIFY(deduplicates->isVisible());
+        QTest::mouseClick(deduplicates, Qt::LeftButton, {}, {8, deduplicates->height() / 2}); // It is wider than its text.
+        click<QToolButton>("moreSettings");
         key(Qt::Key_PageDown);
         QTRY_VERIFY(!now().experiment().receiverRecognises && isAsking());
         QVERIFY(!isShown("why"));
@@ -338,10 +344,12 @@ private Q_SLOTS:
         key(Qt::Key_W);
         QVERIFY(isShown("synchronous"));
         inspect("what-if-storage");
-        auto *level = find<QComboBox>("synchronous");
-        level->showPopup();
-        QTest::keyClick(level->view(), Qt::Key_Escape);
-        QTRY_VERIFY(!level->view()->isVisible());
+        click<QToolButton>("moreSettings");
+        auto *journal = m_window->view().findChild<QComboBox *>("journal");
+        QVERIFY(journal->isVisible());
+        journal->showPopup();
+        QTest::keyClick(journal->view(), Qt::Key_Escape);
+        QTRY_VERIFY(!journal->view()->isVisible());
         QVERIFY(isShown("exitLecture"));
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
@@ -349,7 +357,8 @@ private Q_SLOTS:
         for (const Qt::Key panel : {Qt::Key_C, Qt::Key_Y}) {
             key(panel);
             savePicture(QKeySequence(panel).toString());
-            QVERIFY(m_window->view().width() <= m_window->width() && !find<QAction>("showStorage")->isEnabled());
+            QVERIFY(m_window->view().width() <= m_window->width());
+            QVERIFY(isShown(panel == Qt::Key_C ? "code" : "why") && !diagram().isVisible() && isShown("layers"));
         }
         key(Qt::Key_Y);
         m_window->showPage(MainWindow::Page::Retention);

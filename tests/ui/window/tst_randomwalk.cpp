@@ -19,12 +19,18 @@ struct Start
     bool awaitsResults = false;
 };
 
+/// The table fills itself, at once if this process has searched its designs before.
+void showGuaranteeTable(App &app)
+{
+    app.showPage(int(MainWindow::Page::Designs));
+}
+
 QList<Start> pageStarts(const QTabBar &tabs)
 {
-    QList<Start> starts;
+    QList<Start> starts{{"table of guarantees", showGuaranteeTable, true}};
     for (int page = 0; page < tabs.count(); ++page) {
         const auto empty = [page](App &app) {
-            app.showPage(page);
+            app.showRunnablePage(page);
             QVERIFY(!app.hasResult());
         };
         const auto running = [empty](App &app) {
@@ -130,7 +136,7 @@ private Q_SLOTS:
         QVERIFY(app.window().findChild<QAction *>("showGuarantees")->isChecked());
         QVERIFY(app.pageTabs().count() > 1);
         for (int page = 0; page < app.pageTabs().count(); ++page) {
-            app.showPage(page);
+            app.showRunnablePage(page);
             QVERIFY(!app.hasResult());
             walker.copy();
             app.run();
@@ -140,6 +146,9 @@ private Q_SLOTS:
             QVERIFY(app.isFinished());
             QVERIFY(walker.copy());
         }
+        walker.restart();
+        walk::showGuaranteeTable(walker.app());
+        QVERIFY(walker.copy());
     }
 
     void everyControlBeforeResultsArrive_data()

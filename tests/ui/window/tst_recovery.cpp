@@ -75,8 +75,7 @@ class TestRecovery : public QObject, private WindowTest
     }
     void nameDesign()
     {
-        m_window->showPage(MainWindow::Page::Break);
-        click<QToolButton>("changeSteps");
+        showDesigns(DesignsView::Editor);
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         find<QLineEdit>("designTitle")->setFocus();
@@ -158,6 +157,12 @@ class TestRecovery : public QObject, private WindowTest
             QMetaObject::invokeMethod(&dialog, "accept");
             then();
         });
+    }
+    void restoreCopy(const QString &folder)
+    {
+        chooseLater(folder);
+        trigger("recoverWork");
+        answer("Restore a saved copy…");
     }
 
     /// In the child process: makes unsaved work of every kind, then waits to be killed.
@@ -249,7 +254,8 @@ private Q_SLOTS:
         QTRY_VERIFY(!onlyCopy().designs.isEmpty());
         start();
         find<QAction>("recoverWork")->trigger();
-        QTRY_VERIFY(messages().contains("no unsaved work")); // Its window is still running.
+        QTRY_VERIFY(offer().contains("no unsaved work")); // Its window is still running.
+        answer("Close");
         QVERIFY(m_window->close());
         child.kill();
         QVERIFY(child.waitForFinished(waitLimitMs()));
@@ -457,8 +463,7 @@ private Q_SLOTS:
         QVERIFY(copies().isEmpty());
 
         start();
-        chooseLater(copy);
-        find<QAction>("restoreCopy")->trigger();
+        restoreCopy(copy);
         QTRY_COMPARE(Progress::load(progressPath())->lastText(m_essay, "why"), "my essay");
         QCOMPARE(DesignShelf().own().value(0).ownTitle, "Mine");
         m_window->close();
@@ -498,15 +503,13 @@ private Q_SLOTS:
         QTRY_VERIFY(!m_window->isVisible());
         start();
         QVERIFY(QFile::remove(dataFolder() + "/versions") && !isCodeStored());
-        chooseLater(copy);
-        find<QAction>("restoreCopy")->trigger();
+        restoreCopy(copy);
         QTRY_VERIFY(messages().contains("was restored"));
         QVERIFY(isCodeStored());
         QCOMPARE(SourceFile::ofCourse().versions.list().value(0).bytes, "outside");
 
         QVERIFY(QFile::remove(ownPath()));
-        chooseLater(copy);
-        find<QAction>("restoreCopy")->trigger();
+        restoreCopy(copy);
         QTRY_VERIFY(messages().contains("changed or removed") && messages().contains(copy));
         QVERIFY(!QFile::exists(ownPath()));
     }

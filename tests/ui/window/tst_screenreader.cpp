@@ -5,8 +5,6 @@
 #include "ui/window/windowtest.h"
 #include "views/durability/levelgridview.h"
 #include "views/questions/questionbox.h"
-#include "views/steps/fileopstrip.h"
-#include "views/steps/fileoptrack.h"
 #include "views/steps/raileditor.h"
 #include "widgets/plaincombo.h"
 #include "window/help/manualview.h"
@@ -177,17 +175,24 @@ private Q_SLOTS:
                  qPrintable(s_spoken.join(u'\n')));
     }
 
-    void aSweepAndTheGridAreHeard()
+    void theOutcomesAndTheGridAreHeard()
     {
         openWindow({1366, 768});
         chooseDesign(u"effect-only");
-        find<QTimer>("sweepPause")->setInterval(0);
+        openPanel("showGuarantees");
+        const KillPointOutcomes &outcomes = m_window->view().outcomes();
+        QTRY_VERIFY(outcomes.shown().isWhole());
+        const KillPointResults results = outcomes.shown();
+        reach(&killPoints());
+        for (int point = 0; point < results.cases.size(); ++point) {
+            s_places.clear();
+            QTest::keyClick(&killPoints(), point == 0 ? Qt::Key_Home : Qt::Key_Down);
+            QTRY_VERIFY(!s_places.isEmpty());
+            QCOMPARE(s_places.constLast(), QStringLiteral("Kill %1. Outcome for one request: %2.")
+                                               .arg(results.cases[point].label(), verdictWord(*results.outcomes[point].verdict)));
+        }
         s_spoken.clear();
-        trigger("everyGap");
-        QTRY_VERIFY(m_window->view().subject() == PageSubject::Sweep);
-        for (const Case &one : killPointCases(m_window->view().experiment()))
-            QVERIFY2(timesSpoken(qUtf8Printable("Kill point " + one.label() + ':')) > 0, qPrintable(s_spoken.join(u'\n')));
-        trigger("compareLevels");
+        click<QToolButton>("compareLevels");
         QTRY_VERIFY(find<LevelGridView>()->itemCount() > 0 && find<LevelGridView>()->grid().isComplete());
         QTRY_VERIFY2(timesSpoken(qUtf8Printable(label("headlineText"))) > 0, qPrintable(s_spoken.join(u'\n')));
     }
@@ -301,22 +306,30 @@ private Q_SLOTS:
         fullSpeed();
         press("run");
         settle();
-        hearPlaces(find<RailView>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right, Qt::Key_Delete});
+        hearPlaces(&killPoints(), {Qt::Key_Home, Qt::Key_Down, Qt::Key_Down, Qt::Key_End});
         hearPlaces(&showntrace::view(m_window->view()), {Qt::Key_Home, Qt::Key_Down, Qt::Key_Down, Qt::Key_End});
         hearPlaces(find<QSlider>("rewind"), {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right});
-        if (!find<FileOpTrack>()->isVisible())
-            QTest::mouseClick(find<FileOpStrip>()->findChild<QToolButton *>(), Qt::LeftButton);
-        hearPlaces(find<FileOpTrack>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right, Qt::Key_Delete});
         turnTo(MainWindow::Page::Retention);
         hearPlaces(find<RetentionBand>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_PageUp});
         turnTo(MainWindow::Page::Lab);
-        trigger("compareLevels");
+        click<QToolButton>("compareLevels");
         QTRY_VERIFY(find<LevelGridView>()->itemCount() > 0 && find<LevelGridView>()->grid().isComplete());
         hearPlaces(find<LevelGridView>(), {Qt::Key_Right, Qt::Key_Down, Qt::Key_Left});
-        turnTo(MainWindow::Page::Break);
-        find<QAbstractButton>("changeSteps")->click();
+        showDesigns(DesignsView::Editor);
         QCoreApplication::processEvents();
         hearPlaces(find<RailEditor>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right});
+    }
+
+    void clearingTheKillPointIsHeard()
+    {
+        openWindow({1366, 768});
+        reach(&killPoints());
+        QTRY_VERIFY(!s_places.isEmpty());
+        s_places.clear();
+        s_spoken.clear();
+        QTest::keyClick(&killPoints(), Qt::Key_Delete);
+        QVERIFY(!m_window->view().experiment().fault.place);
+        QTRY_VERIFY((s_places + s_spoken).join(u' ').contains("No kill point"));
     }
 
     void aTraceIsReadRowByRow()
@@ -356,7 +369,7 @@ private Q_SLOTS:
         QCOMPARE(list->child(2)->text(QAccessible::Name), "worker 1: INSERT jobs, job 1, without its record → 1 job, 0 records");
     }
 
-    /// A run moves the slider, the trace and the rail: their words would drown what the run says.
+    /// A run moves the slider and the trace: their words would drown what the run says.
     void runLeavesPlacesQuiet()
     {
         open();
@@ -379,15 +392,14 @@ private Q_SLOTS:
     void searchIsHeard()
     {
         open();
-        turnTo(MainWindow::Page::Break);
+        showDesigns(DesignsView::Search);
         QTRY_VERIFY(timesSpoken("Kills: passed at all") > 0); // The first look, with nothing to press.
     }
 
     void designThatCannotRunIsHeard()
     {
         open();
-        turnTo(MainWindow::Page::Break);
-        find<QAbstractButton>("changeSteps")->click();
+        showDesigns(DesignsView::Editor);
         QCoreApplication::processEvents();
         auto *rail = find<RailEditor>();
         reach(rail);
@@ -458,7 +470,8 @@ private Q_SLOTS:
     void comboSaysItsChoice()
     {
         open();
-        auto *kill = static_cast<PlainCombo *>(find<QComboBox>("killPoint"));
+        auto *kill = static_cast<PlainCombo *>(find<QComboBox>("killInside"));
+        QTRY_VERIFY(kill->count() > 1);
         reach(kill);
         QTest::keyClick(kill, Qt::Key_Home);
         QTest::keyClick(kill, Qt::Key_Down);

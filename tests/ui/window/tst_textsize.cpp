@@ -137,7 +137,9 @@ private Q_SLOTS:
         Language::use(language);
         openWindow(size);
         m_window->view().setExperiment(LabTest::experiment(u"lookup-outside-no-key"));
-        turnTo(MainWindow::Page::Break);
+        turnTo(MainWindow::Page::Designs);
+        check(*find<DesignsView>(), "guarantees");
+        showDesigns(DesignsView::Search);
         const auto *search = find<BreakView>()->findChild<SearchSession *>();
         QTRY_VERIFY(search->report());
         click<QToolButton>("moreSearchSettings");

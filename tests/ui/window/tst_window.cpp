@@ -1,7 +1,8 @@
-#include "pages/crash/filespanel.h"
 #include "pages/crash/labview.h"
 #include "ui/window/showntrace.h"
 #include "ui/window/windowtest.h"
+#include "views/explanation/headlinebar.h"
+#include "views/tables/rowsmodel.h"
 #include "views/timeline/timelineview.h"
 #include "window/files/labfiles.h"
 #include "window/messagebar.h"
@@ -13,7 +14,6 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QSqlQuery>
-#include <QTableWidget>
 #include <QToolButton>
 
 #include <algorithm>
@@ -24,6 +24,9 @@ using namespace retrylab;
 class TestWindow : public QObject, private WindowTest
 {
     Q_OBJECT
+
+    Counts shownRows() const { return {column("jobs", 1).size(), column("requests", 1).size()}; }
+
 private Q_SLOTS:
     void initTestCase() { nameTheTest(); }
     void init() { prepare(); }
@@ -48,8 +51,8 @@ private Q_SLOTS:
         settle();
         QCOMPARE(now().kill()->counts, Counts());
         QCOMPARE(now().counts(), (Counts{1, 1}));
-        QCOMPARE(label("countsAfterKill"), "○ 0 · 0");
-        QCOMPARE(label("countsAfterRetry"), "✓ 1 · 1");
+        QCOMPARE(shownRows(), (Counts{1, 1}));
+        QCOMPARE(label("headlineSign"), "✓");
         QCOMPARE(label("whyTitle"), QCoreApplication::translate("Why", "No effect was duplicated or lost"));
         QCOMPARE(column("jobs", 1), QStringList{"1"});
         QCOMPARE(column("requests", 2), QStringList{"request-7"});
@@ -58,8 +61,9 @@ private Q_SLOTS:
         clickGap(5);
         press("run");
         settle();
-        QCOMPARE(label("countsAfterKill"), "✓ 1 · 1");
-        QCOMPARE(label("countsAfterRetry"), "✓ 1 · 1");
+        QCOMPARE(now().kill()->counts, (Counts{1, 1}));
+        QCOMPARE(shownRows(), (Counts{1, 1}));
+        QCOMPARE(label("headlineSign"), "✓");
         QCOMPARE(now().clients().constFirst().reply->kind, ReplyKind::Replay);
         // The effect alone, and a retry by the right design.
         chooseDesign(u"effect-only");
@@ -68,9 +72,10 @@ private Q_SLOTS:
         QCOMPARE(retryBy->currentText(), findDesign(u"one-commit")->title());
         press("run");
         settle();
-        QCOMPARE(label("countsAfterKill"), "✓ 1 · 0");
-        QCOMPARE(label("countsAfterRetry"), "×2 2 · 1");
-        QCOMPARE(column("jobs", 0), (QStringList{"×2", "×2"}));
+        QCOMPARE(now().kill()->counts, (Counts{1, 0}));
+        QCOMPARE(shownRows(), (Counts{2, 1}));
+        QCOMPARE(label("headlineSign"), "✕");
+        QCOMPARE(column("jobs", 0), (QStringList{"", RowsModel::tr("copy of %1").arg(1)}));
         QCOMPARE(label("whyTitle"), QCoreApplication::translate("Why", "Work without a record"));
         QVERIFY(find<QLabel>("verdict")->isHidden()); // The headline has it.
         QCOMPARE(countsByShell(file()), "2,1");
@@ -81,7 +86,7 @@ private Q_SLOTS:
     {
         open();
         fullSpeed();
-        QTest::keyClick(find<QComboBox>("killPoint"), Qt::Key_Home);
+        chooseNoFailure();
         press("run");
         settle();
         const auto replied = [this] { return now().clients().constFirst().reply.value(); };
@@ -111,24 +116,24 @@ private Q_SLOTS:
     {
         open();
         stepByStep();
-        QTest::keyClick(find<QComboBox>("killPoint"), Qt::Key_Home);
+        chooseNoFailure();
         press("step");
         // Otherwise the loop would take this step's events for those of the next, and press once too often.
         QTRY_VERIFY(!now().workers().isEmpty() && now().workers().constFirst().phase == WorkerStatus::Phase::AtStep);
-        for (int i = 0; i < 20 && column("requests", 0) != QStringList{"◌"}; ++i) {
+        for (int i = 0; i < 20 && column("requests", 0) != QStringList{"uncommitted"}; ++i) {
             const auto &events = m_window->session().timeline().events();
             const auto before = events.size();
             press("step");
             QTRY_VERIFY(events.size() > before && events.constLast().kind == EventKind::StepReached); // It rests there.
         }
-        QCOMPARE(column("jobs", 0), QStringList{"◌"});
-        QCOMPARE(column("requests", 0), QStringList{"◌"});
+        QCOMPARE(column("jobs", 0), QStringList{"uncommitted"});
+        QCOMPARE(column("requests", 0), QStringList{"uncommitted"});
         QVERIFY(now().jobs().isEmpty());
         QCOMPARE(countsByShell(file()), "0,0");
         press("kill");
         QTRY_VERIFY(now().kill() && now().kill()->counts);
-        QTRY_COMPARE(column("jobs", 0), QStringList{"✕"});
-        QCOMPARE(column("requests", 0), QStringList{"✕"});
+        QTRY_COMPARE(column("jobs", 0), QStringList{"rolled back"});
+        QCOMPARE(column("requests", 0), QStringList{"rolled back"});
         QVERIFY(!processExists(now().kill()->pid));
         fullSpeed();
         press("run"); // Resume.
@@ -223,84 +228,58 @@ private Q_SLOTS:
         QCOMPARE(m_window->session().file(), file());
     }
 
-    /// Who is to predict the outcome does not read it in the explanation either.
+    /// Neither the explanation nor the kill point gives the outcome away.
     void explanationWaitsForThePrediction()
     {
         open();
-        openPanel("outcomeTable");
-        m_window->view().setHidesOutcomes(true);
+        openPanel("showGuarantees");
+        m_window->view().predictions().setRequired(true);
         clickGap(4);
         fullSpeed();
+        showLabTab(TraceColumn::Why);
         press("run");
+        QTRY_VERIFY(m_window->view().findChild<HeadlineBar *>()->isAsking());
+        QVERIFY(!find<QTextEdit>("why")->isVisible() && !find<QAction>("showExplanation")->isEnabled());
+        QVERIFY(!find<QTabBar>("labTabs")->isTabEnabled(TraceColumn::Why));
+        QVERIFY(!killPointOutcomes().contains("once"));
+        click<QAbstractButton>("predict1");
         settle();
-        QVERIFY(label("why").contains("predict"));
-        QCOMPARE(label("whyTitle"), "What will happen?");
-        QVERIFY(headlineDetail().contains("open “Table”"));
-        const auto isTold = [this] { // Beside the files on disk.
-            const auto labels = find<FilesPanel>()->findChildren<QLabel *>();
-            return std::any_of(labels.begin(), labels.end(), [](const QLabel *one) { return one->text().contains(verdictSign(Verdict::Once)); });
-        };
-        QVERIFY(!isTold());
-        openPanel("outcomeTable");
-        auto *matrix = find<QTableWidget>("matrix");
-        QTest::mouseClick(matrix->viewport(), Qt::LeftButton, {}, matrix->visualItemRect(matrix->item(4, 2)).center());
-        QTRY_VERIFY(find<QMenu>("predict"));
-        find<QMenu>("predict")->actions().last()->trigger();
         QVERIFY2(label("why").contains("take effect exactly once"), qPrintable(label("why")));
         QCOMPARE(label("whyTitle"), "No effect was duplicated or lost");
-        QVERIFY(isTold());
+        QCOMPARE(killPointOutcomes().value(4), "once");
     }
 
     /// Another design, chosen after a run, does not put its outcomes below that run.
     void runStaysThatOfItsDesign()
     {
         open();
-        openPanel("outcomeTable");
+        openPanel("showGuarantees");
         fullSpeed();
         press("run");
         settle();
+        QVERIFY(!m_window->view().figureContent().cases.isEmpty());
         chooseDesign(QStringLiteral("effect-first"));
-        QTRY_VERIFY(!column("matrix", 2).contains(QStringLiteral("running…")));
+        QTRY_VERIFY(m_window->view().outcomes().shown().isWhole());
         const FigureContent content = m_window->view().figureContent();
         QCOMPARE(content.run->experiment.design.id, "one-commit");
-        QVERIFY(content.cases.isEmpty());
-        const auto labels = m_window->view().findChildren<QLabel *>();
-        QVERIFY(std::any_of(labels.begin(), labels.end(), [](const QLabel *one) { return one->text().endsWith(findDesign(u"one-commit")->title()); }));
+        QVERIFY(content.cases.isEmpty() && content.fates.isEmpty());
+        QCOMPARE(content.title, figureTitle(*findDesign(u"one-commit")));
+        QCOMPARE(label("headlineText"), "The settings have changed. Run again.");
     }
 
     SAMPLED void runAllCases()
     {
         open();
-        openPanel("outcomeTable");
-        auto *matrix = find<QTableWidget>("matrix");
+        openPanel("showGuarantees");
         for (const Design &design : Sample::everyNth(7, 6).filter(builtInDesigns())) {
             chooseDesign(design.id);
-            QCOMPARE(matrix->rowCount(), design.killPointCount() + design.relayKillPointCount());
-            const auto filled = [&] {
-                for (int row = 0; row < matrix->rowCount(); ++row) {
-                    if (matrix->item(row, 2)->text() == "running…")
-                        return false;
-                }
-                return true;
-            };
-            QTRY_VERIFY(filled());
+            QTRY_VERIFY(!m_window->view().outcomes().isRunning());
+            const QStringList outcomes = killPointOutcomes();
+            QCOMPARE(outcomes.size(), design.killPointCount() + design.relayKillPointCount());
+            QVERIFY2(!outcomes.contains("") && !outcomes.contains("…"), qPrintable(design.id + ": " + outcomes.join(u'|')));
         }
-        QTRY_VERIFY(label("why").contains("Click a marker between two steps")); // Not that nothing has been run yet.
-        // The recording behind a row can be looked at, and left again.
-        openPanel("outcomeTable");
-        matrix->scrollToItem(matrix->item(1, 1));
-        const QRect cell = matrix->visualItemRect(matrix->item(1, 1));
-        QTest::mouseClick(matrix->viewport(), Qt::LeftButton, {}, cell.center()); // QTest's DClick is the second one only.
-        QTest::mouseDClick(matrix->viewport(), Qt::LeftButton, {}, cell.center());
-        auto *rewind = find<TimelineView>()->parentWidget()->findChild<QSlider *>();
-        QTRY_VERIFY(rewind->maximum() > 10);
-        QVERIFY(column("jobs", 1).size() > 0);
-        QCOMPARE(countsByShell(file()), "0,0"); // It ran on files of its own.
-        for (auto *button : m_window->findChildren<QPushButton *>()) {
-            if (button->text() == LabView::tr("Back to the live run"))
-                QTest::mouseClick(button, Qt::LeftButton);
-        }
-        QCOMPARE(column("jobs", 1).size(), 0);
+        QCOMPARE(countsByShell(file()), "0,0"); // They ran on files of their own.
+        QCOMPARE(shownRows(), Counts());
     }
 
     /// Rows are there again after a restart, and what another program writes appears.
@@ -387,14 +366,19 @@ private Q_SLOTS:
             Language::use(language);
             open();
             auto *bar = find<RunBar>();
-            const auto placeOf = [&](const char *name) { return bar->buttonFor(find<QAction>(name))->geometry(); };
+            const auto places = [&] {
+                QList<QRect> found;
+                for (const QWidget *button : QList<QWidget *>{bar->buttonFor(find<QAction>("step")), bar->buttonFor(find<QAction>("retry")),
+                                                              find<QWidget>("runButton")})
+                    found << QRect(button->mapTo(m_window.get(), QPoint()), button->size());
+                return found;
+            };
             const QString word = find<QAction>("run")->text();
-            const QRect step = placeOf("step"), retry = placeOf("retry");
+            const QList<QRect> before = places();
             press("step");
             QTRY_VERIFY(find<QAction>("run")->text() != word);
             QApplication::processEvents();
-            QCOMPARE(placeOf("step"), step);
-            QCOMPARE(placeOf("retry"), retry);
+            QCOMPARE(places(), before);
             m_window.reset();
         }
     }
@@ -418,6 +402,7 @@ private Q_SLOTS:
         press("run");
         settle();
         const auto texts = [this] {
+            Q_EMIT find<QToolButton>("designs")->menu()->aboutToShow(); // It is filled when it opens.
             QHash<const QObject *, QStringList> found;
             for (const auto *widget : m_window->findChildren<QWidget *>()) {
                 QStringList &own = found[widget];
@@ -463,7 +448,6 @@ private Q_SLOTS:
     void keysReachEverything()
     {
         open();
-        openPanel("outcomeTable");
         QSet<QWidget *> reached;
         m_window->activateWindow();
         for (int i = 0; i < 60; ++i) {
@@ -471,8 +455,9 @@ private Q_SLOTS:
             if (QApplication::focusWidget())
                 reached.insert(QApplication::focusWidget());
         }
-        QVERIFY(reached.contains(find<RailView>()));
-        QVERIFY(reached.contains(find<QTableWidget>("matrix")));
+        QVERIFY(reached.contains(&killPoints()));
+        QVERIFY(reached.contains(find<QTabBar>("labTabs")));
+        QVERIFY(reached.contains(find<QAbstractButton>("runButton")));
         QVERIFY(reached.contains(find<QTableView>("jobs")));
         QVERIFY(reached.contains(find<QToolButton>("designs")));
         for (const QWidget *widget : reached)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "pages/break/designsview.h"
 #include "pages/crash/labview.h"
 #include "support/labtest.h"
 #include "support/platform/datafolder.h"
@@ -93,6 +94,16 @@ public:
         logStep("   open the page " + pageTabs().tabText(index));
         pageTabs().setCurrentIndex(index);
         draw();
+    }
+    /// On the Designs page, only the search has something to run.
+    void showRunnablePage(int index)
+    {
+        showPage(index);
+        if (auto *designs = qobject_cast<DesignsView *>(&page())) {
+            logStep("   open the search");
+            designs->showTab(DesignsView::Search);
+            draw();
+        }
     }
     /// Lays out and paints the windows without delivering any result.
     static void draw()

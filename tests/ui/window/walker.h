@@ -89,7 +89,7 @@ public:
         const Filter isUnused = [this](const Control &control) {
             return control.kind == Control::Kind::ListEntry ? !m_uses.contains(control.name) : !m_used.contains(control.name);
         };
-        while (const auto next = pick(ControlFinder::controlsOf(m_app->page()), isUnused)) {
+        while (const auto next = pick(pageControls(), isUnused)) {
             use(*next);
             if (next->kind != Control::Kind::ListEntry) // Painting is most of a step's cost.
                 App::draw();
@@ -158,6 +158,13 @@ private:
                 m_seenInMenuBar << control.name;
         }
         return found;
+    }
+
+    /// Including the page's buttons beside the window's tabs.
+    QList<Control> pageControls() const
+    {
+        QWidget *tools = m_app->page().tools();
+        return ControlFinder::controlsOf(m_app->page()) + (tools ? ControlFinder::controlsOf(*tools) : QList<Control>());
     }
 
     /// Whether the control opened a panel or dialog that closed again before all its controls were used.

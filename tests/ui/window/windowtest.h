@@ -1,11 +1,14 @@
 #pragma once
 
+#include "pages/break/designsview.h"
 #include "pages/crash/labview.h"
+#include "pages/crash/settings/killpointlist.h"
+#include "pages/crash/tracecolumn.h"
 #include "support/files/settingsfile.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "views/guarantees/guaranteechip.h"
-#include "views/steps/railview.h"
+#include "widgets/segmentedcontrol.h"
 #include "window/mainwindow.h"
 #include "window/pages.h"
 #include "window/runbar.h"
@@ -19,6 +22,8 @@
 #include <QMessageBox>
 #include <QSettings>
 #include <QSlider>
+#include <QSpinBox>
+#include <QTabBar>
 #include <QTableView>
 #include <QTextEdit>
 #include <QTimer>
@@ -35,7 +40,7 @@ class WindowTest
 protected:
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<MainWindow> m_window;
-    bool m_showsGuarantees = false; ///< Their search takes seconds after each run, so a suite must ask for them.
+    bool m_showsGuarantees = false; ///< With the outcomes at the kill points. They take seconds, so a suite must ask for them.
 
     static void nameTheTest()
     {
@@ -84,7 +89,6 @@ protected:
     {
         if (auto *more = find<QToolButton>("moreSettings"); !more->isChecked())
             QTest::mouseClick(more, Qt::LeftButton);
-        openPanel("details");
         if (m_window->view().experiment() == ExperimentModel::defaults())
             chooseDesign(u"one-commit");
         QCoreApplication::processEvents(); // The layout's own requests are posted events.
@@ -112,12 +116,14 @@ protected:
         QTRY_VERIFY2(std::ranges::any_of(action->associatedObjects(), isMenu), name);
         action->trigger();
     }
-    /// Clicks the action's button beside the tabs, or chooses it from its menu if it has no button.
+    /// Clicks the action's button, or chooses it from its menu if it has no button.
     void press(const char *name)
     {
         auto *action = find<QAction>(name);
         QVERIFY2(action && action->isEnabled(), name);
-        auto *button = find<RunBar>()->buttonFor(action);
+        QAbstractButton *button = find<RunBar>()->buttonFor(action);
+        if (auto *primary = find<QAbstractButton>("runButton"); qstrcmp(name, "run") == 0 && primary->isVisible())
+            button = primary;
         if (!button)
             return trigger(name);
         QVERIFY2(button->isVisible(), name);
@@ -140,12 +146,38 @@ protected:
     /// The highest speed at which a run still pauses for a prediction.
     void almostFullSpeed() { speed().setSpeed(SpeedMenu::unlimited - 1); }
     void stepByStep() { speed().setSpeed(0); }
-    void chooseFailure(Fault::Kind kind)
+    void clickSegment(const char *name, int index) const
     {
-        auto *failure = find<QComboBox>("failure");
-        QVERIFY(failure->isVisible());
-        QTest::keyClick(failure, kind == Fault::Kind::PowerCut ? Qt::Key_End : Qt::Key_Home);
+        QAbstractButton *segment = find<SegmentedControl>(name)->segment(index);
+        QVERIFY2(segment && segment->isVisible(), name);
+        QTest::mouseClick(segment, Qt::LeftButton);
     }
+    void chooseFailure(Fault::Kind kind) { clickSegment("failure", kind == Fault::Kind::PowerCut ? 1 : 0); }
+    void chooseNoFailure() { clickSegment("failure", 2); }
+    void clickTab(const char *bar, int index) const
+    {
+        auto *tabs = find<QTabBar>(bar);
+        QVERIFY2(tabs && tabs->isVisible() && tabs->isTabEnabled(index), bar);
+        QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(index).center());
+        QCoreApplication::sendPostedEvents();
+    }
+    void showLabTab(TraceColumn::Tab tab) const { clickTab("labTabs", tab); }
+    void showDesigns(DesignsView::Tab tab) const
+    {
+        m_window->showPage(MainWindow::Page::Designs);
+        clickTab("designTabs", tab);
+    }
+    KillPointList &killPoints() const { return *find<KillPointList>(); }
+    /// The word beside each kill point.
+    QStringList killPointOutcomes() const
+    {
+        QStringList words;
+        for (int point = 0; point < killPoints().itemCount(); ++point)
+            words << killPoints().resultText(point);
+        return words;
+    }
+    /// The line of the lab's headline that compares a prediction with the result.
+    QString feedback() const { return m_window->view().findChild<QLabel *>("headlineFeedback")->text(); }
     /// The text of the headline's button, or nothing.
     QString nextStep() const
     {
@@ -155,8 +187,7 @@ protected:
     void settle()
     {
         QTRY_VERIFY(m_window->session().state() == LabSession::State::Idle && now().hasEnded());
-        // The kill point's marker comes from a separate run.
-        QTRY_VERIFY(!m_window->view().findChild<CaseRunner *>()->isRunningInBackground());
+        QTRY_VERIFY(!m_window->view().outcomes().isRunning());
     }
     /// Waits for this guarantee of the run on the lab page, and plays its counterexample. Returns false if there is none.
     bool playFailureUnder(FaultClass fault)
@@ -214,15 +245,19 @@ protected:
         QTest::mouseClick(&menu, Qt::LeftButton, {}, target);
     }
 
+    /// The relay's kill points follow the worker's.
     void clickGap(int gap)
     {
-        auto *rail = m_window->view().findChild<RailView *>(); // Another page has some, too.
-        if (rail->killGap() != gap)                            // A click on the chosen one clears it.
-            QTest::mouseClick(rail, Qt::LeftButton, {}, rail->gapCentre(gap));
-        QCOMPARE(rail->killGap(), gap);
+        QCoreApplication::sendPostedEvents(); // The list may be about to change its height.
+        QTest::mouseClick(&killPoints(), Qt::LeftButton, {}, killPoints().pointCentre(gap));
+        QCOMPARE(killPoints().currentItem(), gap);
     }
     void chooseIn(const char *name, const QString &text)
     {
+        if (qstrcmp(name, "synchronous") == 0 && m_window->view().isVisible()) {
+            const auto level = std::ranges::find(allSynchronous(), text, synchronousWord);
+            return clickSegment(name, int(level - allSynchronous().begin()));
+        }
         auto *combo = find<QComboBox>(name);
         QVERIFY2(combo->findText(text) >= 0, qPrintable(text));
         combo->setFocus();
@@ -230,18 +265,23 @@ protected:
         while (combo->currentText() != text)
             QTest::keyClick(combo, Qt::Key_Down);
     }
-    /// `choice` is a number, "single", "different", "same" or "continuous".
+    /// `choice` is a number, "single", "different" (at least 3), "same" or "continuous".
     void chooseClients(QStringView choice) const
     {
-        QMenu *menu = find<QToolButton>("clientMode")->menu();
-        Q_EMIT menu->aboutToShow();
-        menu->findChild<QAction *>("clients-" + choice.toString())->trigger();
+        auto *count = find<QSpinBox>("clients");
+        if (choice.toInt() > 0)
+            return count->setValue(choice.toInt());
+        clickSegment("clientMode", choice == u"same" ? 1 : choice == u"continuous" ? 2 : 0);
+        if (choice == u"single" || (choice == u"different" && count->value() == 1))
+            count->setValue(choice == u"single" ? 1 : 3);
     }
     void chooseDesign(QStringView id) const { pickDesign(id.toUtf8().constData()); }
-    /// From the menu in the choice bar.
+    /// From the menu in the left column.
     void pickDesign(const char *id) const
     {
-        find<QToolButton>("designs")->menu()->findChildren<QAction *>(QStringLiteral("design-") + id).constLast()->trigger();
+        QMenu *menu = find<QToolButton>("designs")->menu();
+        Q_EMIT menu->aboutToShow();
+        menu->findChildren<QAction *>(QStringLiteral("design-") + id).constLast()->trigger();
     }
     QStringList column(const char *table, int column) const
     {

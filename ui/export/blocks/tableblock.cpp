@@ -36,7 +36,8 @@ TableBlock::TableBlock(const FigureLook &look, std::unique_ptr<QWidget> panel, c
 {
     m_bold.setBold(true);
     const QHeaderView *header = headerOf(*m_view);
-    for (int column = 0; column < m_view->model()->columnCount(); ++column) {
+    for (int place = 0; place < m_view->model()->columnCount(); ++place) {
+        const int column = header ? header->logicalIndex(place) : place;
         if (!header || !header->isSectionHidden(column))
             m_columns << column;
     }
@@ -233,9 +234,7 @@ void TableBlock::paint(QPainter &painter, const QRectF &area)
         int x = m_rowTitles;
         for (int column = 0; column < columnCount(); ++column) {
             const QRect rect(x, y, m_widths[column], m_heights[row]);
-            // An outcome that is still to be predicted stays blank.
-            if (cell(row, column).data() != QStringLiteral("?") || qobject_cast<const RowsModel *>(m_view->model()))
-                m_view->itemDelegate()->paint(&painter, option(cell(row, column), rect), cell(row, column));
+            m_view->itemDelegate()->paint(&painter, option(cell(row, column), rect), cell(row, column));
             x += m_widths[column];
         }
         if (isSelected(row)) {

@@ -90,13 +90,6 @@ SearchQuestion BreakForm::question(Way way) const
     return question;
 }
 
-GuaranteeSettings BreakForm::guaranteeSettings() const
-{
-    GuaranteeSettings settings = GuaranteeSettings::of(question(Way::Attack).experiment);
-    settings.synchronous = m_lab.file.synchronous;
-    return settings;
-}
-
 void BreakForm::follow(const Experiment &lab)
 {
     const Experiment before = std::exchange(m_lab, lab);
@@ -106,8 +99,6 @@ void BreakForm::follow(const Experiment &lab)
         m_recognises->setChecked(lab.receiverRecognises);
     if (lab.design != before.design)
         m_shelf.choose(lab.design);
-    if (lab.file.synchronous != before.file.synchronous)
-        Q_EMIT changed();
 }
 
 /// A setting under More stays in view while it changes the result.

@@ -14,7 +14,7 @@ namespace retrylab {
 
 class PlainCombo;
 
-/// The settings of "Break a design": the design, the search mode and its parameters.
+/// The settings of a deeper search: the design, the search mode and its parameters.
 class BreakForm final : public SettingsRow
 {
     Q_OBJECT
@@ -23,8 +23,6 @@ public:
 
     Way way() const;
     SearchQuestion question(Way way) const;
-    /// The level is not among the fields, so it is that of the lab.
-    GuaranteeSettings guaranteeSettings() const;
     /// Copies the lab settings that have changed since the last call.
     void follow(const Experiment &lab);
 

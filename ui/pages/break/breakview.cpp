@@ -13,11 +13,9 @@
 #include "views/explanation/headlinebar.h"
 #include "pages/break/storypanel.h"
 #include "views/explanation/whypanel.h"
-#include "views/guarantees/guaranteerow.h"
 #include "widgets/card.h"
 #include "widgets/fieldcolumn.h"
 #include "widgets/pagesplitter.h"
-#include "widgets/reservedplace.h"
 #include "widgets/theme.h"
 
 #include <QEvent>
@@ -63,7 +61,7 @@ QString titleOf(Way way)
 } // namespace
 
 BreakView::BreakView(DesignShelf &shelf, const QString &workerProgram, QWidget *parent)
-    : PageView(parent), m_form(new BreakForm(shelf)), m_guarantees(new GuaranteeRow(workerProgram)), m_story(new StoryPanel),
+    : PageView(parent), m_form(new BreakForm(shelf)), m_bench(new DesignBench(shelf)), m_story(new StoryPanel),
       m_answer(new QSplitter(Qt::Horizontal)), m_beside(new QSplitter(Qt::Horizontal))
 {
     for (int way = 0; way <= int(Way::Chance); ++way) {
@@ -73,8 +71,7 @@ BreakView::BreakView(DesignShelf &shelf, const QString &workerProgram, QWidget *
         connect(search, &SearchSession::failed, this, &BreakView::failed);
     }
     connect(m_searches.constLast(), &SearchSession::changed, this, &BreakView::count);
-    auto *bench = new DesignBench(shelf);
-    addActions(bench->actions()); // Their shortcuts work on the whole page.
+    addActions(m_bench->actions()); // Their shortcuts work on the whole page.
     m_answer->addWidget(makeFindings());
     m_answer->addWidget(m_story);
     m_answer->addWidget(m_why);
@@ -86,7 +83,7 @@ BreakView::BreakView(DesignShelf &shelf, const QString &workerProgram, QWidget *
     auto *right = new QWidget;
     auto *rightLayout = new QVBoxLayout(right);
     rightLayout->setContentsMargins(0, 0, 0, 0);
-    rightLayout->addWidget(bench);
+    rightLayout->addWidget(m_bench);
     rightLayout->addWidget(m_beside, 1);
     auto *columns = new PageSplitter(Qt::Horizontal);
     auto *options = new DesignForm(shelf);
@@ -99,11 +96,10 @@ BreakView::BreakView(DesignShelf &shelf, const QString &workerProgram, QWidget *
     auto *layout = makePageLayout(*this);
     layout->addWidget(m_headline);
     layout->addWidget(m_form);
-    layout->addWidget(m_guarantees);
     layout->addWidget(columns, 1);
 
     m_beside->installEventFilter(this);
-    connect(bench, &DesignBench::codeWanted, this, &BreakView::showCode);
+    connect(m_bench, &DesignBench::codeWanted, this, &BreakView::showCode);
     auto *coverage = new FieldColumn(m_coverage);
     coverage->setMinimumHeight(2 * fontMetrics().height());
     const auto showOptions = [this, options, coverage](bool isEditing) { // The editor leaves little room below the findings.
@@ -111,24 +107,23 @@ BreakView::BreakView(DesignShelf &shelf, const QString &workerProgram, QWidget *
         options->setVisible(isEditing);
     };
     showOptions(false);
-    connect(bench, &DesignBench::unfolded, this, showOptions);
-    connect(bench, &DesignBench::unfolded, m_headline, &QWidget::setHidden); // The editor needs the room.
-    connect(bench, &DesignBench::unfolded, this, [this](bool unfolded) {
+    connect(m_bench, &DesignBench::unfolded, this, showOptions);
+    connect(m_bench, &DesignBench::unfolded, m_headline, &QWidget::setHidden); // The editor needs the room.
+    connect(m_bench, &DesignBench::unfolded, this, [this](bool unfolded) {
         m_isEditing = unfolded;
         updatePanels();
     });
     connect(m_form, &BreakForm::changed, this, &BreakView::dropStaleResults);
-    m_guarantees->setNamesLevel(true);
-    reservePlace(*m_guarantees);
-    showGuarantees();
-    connect(m_form, &BreakForm::changed, this, &BreakView::showGuarantees);
-    connect(m_guarantees, &GuaranteeRow::counterexampleChosen, this, &PageView::counterexampleRequested);
-    connect(m_guarantees, &GuaranteeRow::tableWanted, this, &PageView::allDesignsRequested);
     connect(m_form, &BreakForm::ownProgramRequested, this, &BreakView::ownProgramRequested);
     connect(options, &DesignForm::failed, this, &BreakView::failed);
-    connect(m_story, &StoryPanel::replayRequested, this, [this] { Q_EMIT replayRequested(m_list->chosen()->experiment()); });
+    const auto play = [this] {
+        if (const SearchOutcome *one = m_list->chosen(); one && one->isTold())
+            Q_EMIT counterexampleRequested(Experiment(one->experiment()));
+    };
+    connect(m_story, &StoryPanel::replayRequested, this, play);
+    connect(m_list, &QListWidget::itemActivated, this, play);
     retranslate();
-    bench->wantCode(QSettings().value(kCodeSetting).toBool());
+    m_bench->wantCode(QSettings().value(kCodeSetting).toBool());
 }
 
 BreakView::~BreakView() = default;
@@ -351,13 +346,9 @@ void BreakView::writeCode()
         m_code->setExperiment(m_form->question(Way::Attack).experiment);
 }
 
-void BreakView::showGuarantees()
+void BreakView::setEditing(bool editing)
 {
-    const Design design = m_form->question(Way::Attack).experiment.design;
-    const bool canRun = !problemOf(design);
-    if (canRun)
-        m_guarantees->setDesign(design, m_form->guaranteeSettings());
-    m_guarantees->setVisible(canRun);
+    m_bench->unfold(editing);
 }
 
 FigureContent BreakView::figureContent() const

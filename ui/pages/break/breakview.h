@@ -14,15 +14,16 @@ class BreakForm;
 class ChaosPlot;
 class CodePanel;
 class CoveragePanel;
-class GuaranteeRow;
+class DesignBench;
 class HeadlineBar;
 class DesignShelf;
 class SearchOutcomeList;
 class StoryPanel;
 class WhyPanel;
 
-/// The page "Break a design": tests a built-in or custom design with real processes, in one of three search modes. Each mode
-/// keeps its result until its parameters change. Cheap to create, because workers start only with a search.
+/// The editor and the deeper searches of the page "Designs". It tests a built-in or custom design with real processes, in one of
+/// three search modes. Each mode keeps its result until its parameters change. Cheap to create, because workers start only with a
+/// search.
 class BreakView : public PageView
 {
     Q_OBJECT
@@ -32,6 +33,7 @@ public:
     /// Stops every search and waits for its workers to exit.
     ~BreakView() override;
 
+    void setEditing(bool editing);
     /// Only a change of the user's own settings can discard a search that the user started.
     void follow(const Experiment &shown, const Experiment &own) override;
     void start() override;
@@ -64,12 +66,11 @@ private:
     void showCode(bool wanted);
     void arrange();
     void writeCode();
-    void showGuarantees();
     void retranslate();
 
     HeadlineBar *m_headline = nullptr;
     BreakForm *m_form;
-    GuaranteeRow *m_guarantees;
+    DesignBench *m_bench;
     QList<SearchSession *> m_searches; ///< Indexed by search mode.
     QLabel *m_counters, *m_listTitle, *m_listColumns;
     SearchOutcomeList *m_list;

@@ -76,7 +76,7 @@ void CoveragePanel::showState(const SearchSession &search, Way way, const std::o
     m_progress->setValue(random ? int(std::min<qint64>(random->totals.kills, m_progress->maximum())) : 0);
     m_checklist->setVisible(way == Way::Attack && !problem);
     m_title->setVisible(!m_checklist->isHidden());
-    m_title->setText(tr("Detailed search (starts with Run)")); // The row of guarantees has a search of its own.
+    m_title->setText(tr("What this search has tested"));
     if (way == Way::Attack) {
         const auto *report = search.report() ? std::get_if<AttackReport>(&*search.report()) : nullptr;
         const auto running = search.isRunning() && !report ? std::optional(search.phase()) : std::nullopt;
@@ -90,7 +90,7 @@ void CoveragePanel::showState(const SearchSession &search, Way way, const std::o
 QString CoveragePanel::coverage(const SearchSession &search, Way way)
 {
     if (search.report() && search.last() == AttackKind::Kill)
-        return tr("Only kill points were tested in the detailed search. Press Run to add the races.");
+        return tr("Only kill points were tested so far. Press Run to add the races.");
     if (search.report())
         return std::visit([&](const auto &report) { return coverageOf(report, *search.question()); }, *search.report());
     if (!search.isRunning() || way == Way::Chance)

@@ -15,13 +15,9 @@ namespace retrylab {
 
 DesignBench::DesignBench(DesignShelf &shelf, QWidget *parent)
     : QWidget(parent), m_shelf(shelf), m_title(new ElidedLabel), m_undo(addButton("undo", QKeySequence::Undo)),
-      m_redo(addButton("redo", QKeySequence::Redo)), m_code(new QToolButton), m_change(new QToolButton),
-      m_palette(new StepPalette), m_rail(new RailEditor), m_relayTitle(new QLabel), m_relay(new RailView)
+      m_redo(addButton("redo", QKeySequence::Redo)), m_code(new QToolButton), m_palette(new StepPalette), m_rail(new RailEditor),
+      m_relayTitle(new QLabel), m_relay(new RailView)
 {
-    m_change->setObjectName(QStringLiteral("changeSteps"));
-    m_change->setCheckable(true);
-    m_change->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_change->setFocusPolicy(Qt::StrongFocus);
     m_code->setObjectName(QStringLiteral("designCode"));
     m_code->setCheckable(true);
     m_code->setFocusPolicy(Qt::StrongFocus);
@@ -30,7 +26,7 @@ DesignBench::DesignBench(DesignShelf &shelf, QWidget *parent)
     m_relay->setAttribute(Qt::WA_TransparentForMouseEvents);
     auto *head = new QHBoxLayout;
     head->addWidget(m_title, 1);
-    for (QToolButton *button : {m_undo, m_redo, m_code, m_change})
+    for (QToolButton *button : {m_undo, m_redo, m_code})
         head->addWidget(button);
     auto *relay = new QHBoxLayout; // Its few steps do not need the full width.
     relay->addWidget(m_relayTitle);
@@ -52,7 +48,6 @@ DesignBench::DesignBench(DesignShelf &shelf, QWidget *parent)
     connect(&stack, &QUndoStack::canUndoChanged, m_undo->defaultAction(), &QAction::setEnabled);
     connect(&stack, &QUndoStack::canRedoChanged, m_redo->defaultAction(), &QAction::setEnabled);
     connect(m_code, &QToolButton::toggled, this, &DesignBench::codeWanted);
-    connect(m_change, &QToolButton::toggled, this, &DesignBench::unfold);
     connect(m_palette, &StepPalette::added, m_rail, &RailEditor::add);
     connect(m_palette, &StepPalette::dragged, m_rail,
             [this](Step step, const QPoint &at) { m_rail->dragOver(step, m_rail->mapFromGlobal(at)); });
@@ -105,7 +100,6 @@ void DesignBench::unfold(bool open)
     m_rail->select(-1);
     m_rail->setFocusPolicy(open ? Qt::StrongFocus : Qt::NoFocus);
     m_rail->setAttribute(Qt::WA_TransparentForMouseEvents, !open);
-    m_change->setArrowType(open ? Qt::UpArrow : Qt::DownArrow);
     retranslate();
     Q_EMIT unfolded(open);
 }
@@ -119,14 +113,12 @@ void DesignBench::changeEvent(QEvent *event)
 
 void DesignBench::retranslate()
 {
-    m_title->setText(m_change->isChecked() ? tr("Available steps: drag them onto the diagram") : m_shelf.current().summary());
+    m_title->setText(!m_palette->isHidden() ? tr("Available steps: drag them onto the diagram") : m_shelf.current().summary());
     m_title->setToolTip(m_title->text());
     m_undo->defaultAction()->setText(tr("Undo"));
     m_redo->defaultAction()->setText(tr("Redo"));
     m_code->setText(tr("Code"));
     m_code->setToolTip(tr("Show the design as server code, updated as you edit the steps"));
-    m_change->setText(tr("Edit steps"));
-    m_change->setToolTip(tr("Create your own design: edit the steps and title, and save it to a file"));
     m_relayTitle->setText(tr("Relay (drains the outbox):"));
 }
 

@@ -23,6 +23,8 @@ public:
 
     /// Has the same effect as clicking "Code".
     void wantCode(bool wanted);
+    /// Expands or collapses the editor.
+    void unfold(bool open);
 
 Q_SIGNALS:
     void unfolded(bool open);
@@ -34,12 +36,11 @@ protected:
 private:
     QToolButton *addButton(const char *name, const QKeySequence &key);
     void showCurrent();
-    void unfold(bool open);
     void retranslate();
 
     DesignShelf &m_shelf;
     ElidedLabel *m_title;
-    QToolButton *m_undo, *m_redo, *m_code, *m_change;
+    QToolButton *m_undo, *m_redo, *m_code;
     StepPalette *m_palette;
     RailEditor *m_rail;
     QLabel *m_relayTitle;

@@ -61,7 +61,7 @@ Headline searchHeadline(const SearchSession &search)
         return {Kind::Ask, SearchHeadlineText::tr("The client may never get its result."), unansweredText(*attack)};
     if (attack && search.last() == AttackKind::Kill)
         return {Kind::Ask, SearchHeadlineText::tr("No single kill breaks it."),
-                SearchHeadlineText::tr("Press Run for the detailed search, which adds races.")};
+                SearchHeadlineText::tr("Press Run to add the races.")};
     if (attack && attack->isServiceDown)
         return {Kind::Ask, SearchHeadlineText::tr("No failure, but the service was down in every run."), {}};
     if (isIncomplete(search))

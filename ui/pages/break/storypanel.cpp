@@ -15,23 +15,18 @@
 namespace retrylab {
 
 StoryPanel::StoryPanel(QWidget *parent)
-    : QWidget(parent), m_title(new QLabel), m_placeholder(new QLabel), m_schedule(new QLabel), m_story(new TimelineView),
-      m_replay(new QPushButton), m_copy(new QPushButton)
+    : QWidget(parent), m_title(new QLabel), m_placeholder(new QLabel), m_story(new TimelineView), m_replay(new QPushButton),
+      m_copy(new QPushButton)
 {
     QFont bold = font();
     bold.setBold(true);
     m_title->setFont(bold);
     m_story->setObjectName(QStringLiteral("story"));
-    m_schedule->setObjectName(QStringLiteral("scheduleText"));
     m_replay->setObjectName(QStringLiteral("replay"));
     m_copy->setObjectName(QStringLiteral("copySchedule"));
     m_placeholder->setAlignment(Qt::AlignCenter);
-    for (QLabel *text : {m_placeholder, m_schedule}) {
-        text->setTextFormat(Qt::PlainText);
-        text->setWordWrap(true);
-    }
-    m_schedule->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    m_schedule->setFocusPolicy(Qt::NoFocus);
+    m_placeholder->setTextFormat(Qt::PlainText);
+    m_placeholder->setWordWrap(true);
     auto *buttons = new QHBoxLayout;
     buttons->addWidget(m_replay);
     buttons->addStretch();
@@ -42,7 +37,6 @@ StoryPanel::StoryPanel(QWidget *parent)
     layout->addWidget(m_title);
     layout->addWidget(m_story, 1);
     layout->addWidget(m_placeholder, 1);
-    layout->addWidget(m_schedule);
     layout->addLayout(buttons);
     connect(m_replay, &QPushButton::clicked, this, &StoryPanel::replayRequested);
     connect(m_copy, &QPushButton::clicked, this, [this] {
@@ -64,8 +58,7 @@ void StoryPanel::show(const Enactment *story)
         m_run.append(event);
     m_story->setTimeline(&m_run);
     retranslate();
-    for (QWidget *part : std::initializer_list<QWidget *>{m_schedule, m_copy})
-        part->setVisible(run && !run->schedule.isEmpty());
+    m_copy->setVisible(run && !run->schedule.isEmpty());
     m_story->setVisible(run.has_value());
     m_placeholder->setVisible(!run);
     m_replay->setEnabled(run.has_value());
@@ -86,18 +79,14 @@ void StoryPanel::changeEvent(QEvent *event)
 void StoryPanel::retranslate()
 {
     m_title->setText(tr("Step by step"));
-    m_replay->setText(tr("Replay step by step"));
-    m_replay->setToolTip(
-        tr("Open this run in “Crash and retry”, paused. Step advances one scheduling choice; Resume plays the rest."));
-    m_replay->setIcon(glyphIcon(Glyph::Step, palette()));
-    m_schedule->setText(m_shown ? tr("Schedule: %1").arg(scheduleText(m_shown->schedule)) : QString());
-    m_schedule->setToolTip(scheduleSigns());
-    m_copy->setText(tr("Copy"));
+    m_replay->setText(tr("Play in the Lab"));
+    m_replay->setToolTip(tr("Run this counterexample with real workers, and watch the tables"));
+    m_replay->setIcon(glyphIcon(Glyph::Play, palette()));
+    m_copy->setText(tr("Copy the schedule"));
     m_copy->setToolTip(tr("Copy the schedule for retrylab run race DESIGN --schedule. Use the same design and settings."));
     QPalette dim = palette();
     dim.setColor(QPalette::WindowText, colorsOf(palette()).dim);
     m_placeholder->setPalette(dim);
-    m_schedule->setPalette(dim);
 }
 
 } // namespace retrylab

@@ -12,7 +12,7 @@ namespace retrylab {
 class TimelineView;
 struct Enactment;
 
-/// The trace of a run that a search has found, with its schedule and the button that plays it on the main page.
+/// The trace of a run that a search has found, with the button that plays it in the Lab.
 class StoryPanel : public QWidget
 {
     Q_OBJECT
@@ -33,7 +33,7 @@ protected:
 private:
     void retranslate();
 
-    QLabel *m_title, *m_placeholder, *m_schedule;
+    QLabel *m_title, *m_placeholder;
     Timeline m_run;
     TimelineView *m_story;
     QPushButton *m_replay, *m_copy;

@@ -25,7 +25,7 @@ CodingBanner::CodingBanner() : m_title(new FittedLabel), m_detail(new FittedLabe
     words->addWidget(m_title, 1);
     words->addWidget(m_detail, 1);
     auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(16, 4, 12, 5);
+    row->setContentsMargins(0, 4, 0, 5);
     row->addLayout(words, 1);
 }
 
@@ -69,36 +69,23 @@ void CodingBanner::fitToWindow()
     m_detail->setPixelRange(least, height() / 5);
 }
 
-std::pair<QColor, QColor> CodingBanner::inkAndFill() const
-{
-    const Colors &colors = colorsOf(palette());
-    switch (m_tone) {
-    case CodingHeadline::Tone::Good: return {colors.good, colors.goodFill};
-    case CodingHeadline::Tone::Warning: return {colors.warn, colors.warnFill};
-    case CodingHeadline::Tone::Bad: return {colors.bad, colors.badFill};
-    case CodingHeadline::Tone::Neutral: break;
-    }
-    return {colors.text, colors.base};
-}
-
 void CodingBanner::applyColors()
 {
-    QPalette text;
-    text.setColor(QPalette::WindowText, inkAndFill().first);
-    m_title->setPalette(text);
-    m_detail->setPalette(text);
-    update();
+    using enum CodingHeadline::Tone;
+    const Colors &colors = colorsOf(palette());
+    QPalette ink;
+    ink.setColor(QPalette::WindowText, m_tone == Bad       ? colors.bad
+                                       : m_tone == Warning ? colors.warn
+                                       : m_tone == Good    ? colors.good
+                                                           : colors.text);
+    m_title->setPalette(ink);
 }
 
 void CodingBanner::paintEvent(QPaintEvent *)
 {
-    const auto [ink, fill] = inkAndFill();
     QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(QPen(ink, 1.6));
-    painter.setBrush(fill);
-    painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 6, 6);
-    painter.fillRect(QRectF(6, height() - 6, (width() - 12) * m_progress, 3), colorsOf(palette()).transaction);
+    painter.fillRect(QRectF(0, height() - 1, width(), 1), colorsOf(palette()).line);
+    painter.fillRect(QRectF(0, height() - 3, width() * m_progress, 3), colorsOf(palette()).transaction);
 }
 
 void CodingBanner::changeEvent(QEvent *event)

@@ -33,7 +33,6 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    std::pair<QColor, QColor> inkAndFill() const;
     void applyColors();
 
     FittedLabel *m_title, *m_detail;

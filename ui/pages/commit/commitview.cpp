@@ -159,8 +159,8 @@ void CommitView::retranslate()
 {
     m_journal->setToolTip(tr("PRAGMA journal_mode: how SQLite makes a commit atomic"));
     m_synchronous->setToolTip(tr("PRAGMA synchronous: controls when SQLite calls fsync"));
-    m_open->setText(tr("Open in “Crash and retry”"));
-    m_open->setToolTip(tr("Run this power cut in “Crash and retry”, with the trace and the tables"));
+    m_open->setText(tr("Open in the Lab"));
+    m_open->setToolTip(tr("Run this power cut in the Lab, with the trace and the tables"));
     m_all->setText(tr("All 16 settings"));
     m_all->setToolTip(tr("Compare the cost and the risk of every journal mode and synchronous level"));
     m_about->setText(tr("The model"));

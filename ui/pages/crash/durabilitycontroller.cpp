@@ -3,7 +3,7 @@
 #include "model/history/runfacts.h"
 #include "pages/crash/state/experimentmodel.h"
 #include "pages/crash/state/playbackmodel.h"
-#include "pages/crash/state/predictioncontroller.h"
+#include "pages/crash/tracecolumn.h"
 #include "session/labsession.h"
 #include "simulation/engine/replayer.h"
 #include "views/durability/cutoutcomelist.h"
@@ -15,26 +15,28 @@
 namespace retrylab {
 
 DurabilityController::DurabilityController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback,
-                                           const PredictionController &predictions, const LabPanels &panels)
-    : m_session(session), m_settings(settings), m_playback(playback), m_predictions(predictions), m_panels(panels),
-      m_levels(session.workerProgram())
+                                           TraceColumn &column)
+    : m_session(session), m_settings(settings), m_playback(playback), m_column(column), m_levels(session.workerProgram())
 {
     m_layersTimer.setInterval(250); // As for the timeline: labels that change more often cannot be read.
     m_layersTimer.callOnTimeout(this, [this] { showLayers(m_playback.moment()); });
     connect(&playback, &PlaybackModel::momentChanged, this, &DurabilityController::showMoment);
-    connect(panels.outcomes, &CutOutcomeList::picked, this, &DurabilityController::runOutcome);
+    connect(&column.cutOutcomes(), &CutOutcomeList::picked, this, &DurabilityController::runOutcome);
     connect(&m_levels, &LevelController::failed, this, &DurabilityController::failed);
 
     connect(&m_levels, &LevelController::fixChanged, this, &DurabilityController::fixChanged);
 
     connect(&playback, &PlaybackModel::subjectChanged, this, &DurabilityController::updateGrid);
     connect(&settings, &ExperimentModel::changed, this, &DurabilityController::updateGrid);
-    connect(&m_levels, &LevelController::gridChanged, panels.grid, &LevelGridView::setGrid);
+    connect(&m_levels, &LevelController::gridChanged, &column.grid(), &LevelGridView::setGrid);
     connect(&m_levels, &LevelController::gridChanged, this, &DurabilityController::gridChanged);
-    connect(panels.grid, &LevelGridView::picked, this, [this](Experiment experiment) {
+    connect(&column.grid(), &LevelGridView::picked, this, [this](Experiment experiment) {
         if (!experiment.fault.cutsPower())
             experiment.file.synchronous = m_settings.current().file.synchronous;
-        Q_EMIT gridCaseWanted(experiment);
+        m_playback.showLive();
+        m_settings.borrow(experiment, [] { return tr("Compare the levels"); });
+        Q_EMIT runWanted();
+        m_session.onRun([](Run &run) { run.pauseAfterCrash({}); }); // The grid has already shown the answer.
     });
 }
 
@@ -52,20 +54,16 @@ void DurabilityController::showMoment(const Moment &moment)
         showLayers(moment);
     else if (!m_layersTimer.isActive())
         m_layersTimer.start();
-    const PageSubject subject = m_playback.subject();
-    const bool hidesResult = subject == PageSubject::Sweep || subject == PageSubject::Grid ||
-                             m_predictions.awaitsTablePrediction(moment);
-    const Moment nothing;
-    m_panels.outcomes->setMoment(hidesResult ? nothing : moment);
-    m_levels.setMoment(hidesResult ? nothing : moment);
+    m_column.cutOutcomes().setMoment(moment);
+    m_levels.setMoment(moment);
 }
 
 void DurabilityController::showLayers(const Moment &moment)
 {
     m_layersTimer.stop();
     const FinalLayers finalLayers = m_playback.isPresenting() ? FinalLayers::AtEnd : FinalLayers::AtCrash;
-    if (!m_panels.layers->parentWidget()->isHidden())
-        m_panels.layers->setLayers(storageLayersAt(m_playback.timeline(), m_playback.position(), moment, finalLayers));
+    if (!m_column.layers().parentWidget()->isHidden())
+        m_column.layers().setLayers(storageLayersAt(m_playback.timeline(), m_playback.position(), moment, finalLayers));
 }
 
 void DurabilityController::updateGrid()
@@ -80,7 +78,8 @@ void DurabilityController::runOutcome(int outcome)
     run.experiment.cutOutcome = outcome;
     const auto restart = std::ranges::find_if(run.events, [](const Event &event) { return event.cut.has_value(); });
     const qsizetype before = restart - run.events.begin();
-    Q_EMIT aboutToRepeat();
+    if (!m_playback.isLive())
+        m_playback.showLive();
     if (Replayer::problemOf(run, before).isEmpty())
         m_session.resume(run, before, [](Run &resumed) { resumed.setPace(Run::Unlimited); });
     else

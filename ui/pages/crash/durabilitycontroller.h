@@ -1,6 +1,5 @@
 #pragma once
 
-#include "pages/crash/lablayout.h"
 #include "pages/crash/levelcontroller.h"
 
 #include <QTimer>
@@ -10,7 +9,7 @@ namespace retrylab {
 class ExperimentModel;
 class LabSession;
 class PlaybackModel;
-class PredictionController;
+class TraceColumn;
 
 /// Connects the lab page's panels about durability: the storage layers, the outcomes of a power cut and the level
 /// grid.
@@ -19,8 +18,7 @@ class DurabilityController : public QObject
     Q_OBJECT
 public:
     /// All arguments must outlive it.
-    DurabilityController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback,
-                         const PredictionController &predictions, const LabPanels &panels);
+    DurabilityController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback, TraceColumn &column);
 
     /// Empty or incomplete while its runs are in progress.
     const LevelGrid &grid() const { return m_levels.grid(); }
@@ -33,12 +31,8 @@ public:
 Q_SIGNALS:
     void gridChanged();
     void fixChanged();
-    /// The run that is shown is about to be repeated as the live run.
-    void aboutToRepeat();
     /// Asks to run the current settings.
     void runWanted();
-    /// Asks to borrow and run this experiment.
-    void gridCaseWanted(const retrylab::Experiment &experiment);
     void failed(const retrylab::Error &error);
 
 private:
@@ -50,8 +44,7 @@ private:
     LabSession &m_session;
     ExperimentModel &m_settings;
     PlaybackModel &m_playback;
-    const PredictionController &m_predictions;
-    LabPanels m_panels;
+    TraceColumn &m_column;
     LevelController m_levels;
     QTimer m_layersTimer; ///< Limits updates during traffic, and while another program keeps writing.
 };

@@ -7,6 +7,7 @@ namespace retrylab {
 class ExperimentModel;
 class GuaranteeRow;
 class Moment;
+class KillPointOutcomes;
 class PanelToggles;
 class PlaybackModel;
 class PredictionController;
@@ -18,7 +19,7 @@ class GuaranteeController : public QObject
 public:
     /// All arguments must outlive it.
     GuaranteeController(const ExperimentModel &settings, const PlaybackModel &playback, const PredictionController &predictions,
-                        PanelToggles &toggles, GuaranteeRow &row);
+                        KillPointOutcomes &outcomes, PanelToggles &toggles, GuaranteeRow &row);
 
 private:
     bool hasResult(const Moment &end) const;
@@ -27,6 +28,7 @@ private:
     const ExperimentModel &m_settings;
     const PlaybackModel &m_playback;
     const PredictionController &m_predictions;
+    KillPointOutcomes &m_outcomes;
     PanelToggles &m_toggles;
     GuaranteeRow &m_row;
 };

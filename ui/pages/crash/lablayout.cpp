@@ -1,140 +1,108 @@
 #include "pages/crash/lablayout.h"
 
 #include "pages/crash/paneltoggles.h"
+#include "pages/crash/playbackbar.h"
 #include "pages/crash/presentation/captionbar.h"
-#include "pages/crash/raildeck.h"
-#include "pages/crash/settings/choicebar.h"
+#include "pages/crash/presentation/questiondiagram.h"
 #include "pages/crash/settings/settingsdrawer.h"
+#include "pages/crash/setupcolumn.h"
+#include "pages/crash/state/experimentmodel.h"
 #include "pages/crash/tablecolumn.h"
-#include "pages/crash/timelinepanel.h"
+#include "pages/crash/tracecolumn.h"
 #include "views/code/codepanel.h"
 #include "views/durability/cutoutcomelist.h"
-#include "views/durability/layersview.h"
-#include "views/durability/levelgridview.h"
 #include "views/explanation/headlinebar.h"
-#include "views/explanation/whypanel.h"
 #include "views/guarantees/guaranteerow.h"
-#include "views/steps/fileopstrip.h"
-#include "views/tables/matrixpanel.h"
+#include "views/timeline/timelineview.h"
 #include "widgets/card.h"
+#include "widgets/reservedplace.h"
 
-#include <QAction>
-#include <QBoxLayout>
-#include <QDataStream>
 #include <QEvent>
-#include <QIODevice>
-#include <QScrollArea>
 #include <QSplitter>
 
 #include <algorithm>
-#include <utility>
 
 namespace retrylab {
 
 namespace {
 
-// In line heights.
-constexpr int kSidebarWidth = 15, kMinCentreWidth = 28;
-constexpr int kWhatIfHeight = 6;
-constexpr int kMinHeightForOutcomes = 60; ///< In a lower window, their table does not fit below the diagram.
+// In font sizes, which do not depend on the language as line heights do.
+constexpr int kSidebarWidth = 20, kLeastTablesWidth = 25;
+constexpr int kWidthForSidebar = 104; ///< On a narrower page, the sidebar goes below the trace.
+constexpr int kWidthForLargeTrace = 104;
 
-constexpr qreal kMinStepDiagramScale = 0.7, kMaxStepDiagramScale = 1.5, kRequestedPanelScale = 0.85;
+constexpr int kTablesPercent = 28;
 constexpr int kHeaderPercent = 30; ///< Of a presentation's height.
+constexpr qreal kPresentedSetupScale = 2.0 / 3, kPresentedPanelScale = 0.85, kLargeTraceScale = 7.0 / 6;
 
-QVBoxLayout *makeColumnLayout(QWidget &column)
+/// Draws the line between the middle column and the tables.
+class ColumnSplitter : public QSplitter
 {
-    auto *layout = new QVBoxLayout(&column);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(kPageSpacing);
-    return layout;
-}
-
-/// What the widget takes in the layout when it is shown.
-int rowHeight(const QWidget &widget, const QVBoxLayout &layout)
-{
-    const int wanted = widget.hasHeightForWidth() ? widget.heightForWidth(layout.contentsRect().width())
-                                                  : widget.sizeHint().height();
-    return std::clamp(wanted, widget.minimumHeight(), widget.maximumHeight()) + layout.spacing();
-}
-
-/// The lecture and the other settings share it, so that opening both takes no more width than opening one.
-class Sidebar : public QWidget
-{
-public:
-    Sidebar()
+protected:
+    void paintEvent(QPaintEvent *) override
     {
-        setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
-        makeColumnLayout(*this);
+        QPainter painter(this);
+        painter.fillRect(rect(), colorsOf(palette()).base);
+        if (handle(1)->isVisible())
+            painter.fillRect(handle(1)->geometry().center().x(), 0, 1, height(), colorsOf(palette()).line);
     }
-    QSize sizeHint() const override { return {kSidebarWidth * fontMetrics().height(), 0}; }
-    bool hasHeightForWidth() const override { return false; }
 };
+
+QBoxLayout &boxOf(const QWidget *widget)
+{
+    return *static_cast<QBoxLayout *>(widget->layout());
+}
+
+/// Keeps the widget's visibility, which Qt resets when it gets another parent.
+void moveInto(QBoxLayout &layout, int index, QWidget *widget)
+{
+    if (layout.indexOf(widget) == index)
+        return;
+    const bool isHidden = widget->isHidden();
+    layout.removeWidget(widget);
+    layout.insertWidget(std::min(index, layout.count()), widget);
+    widget->setHidden(isHidden);
+}
 
 } // namespace
 
-LabLayout::LabLayout(QWidget &page, const LabPanels &panels, PanelToggles &toggles)
-    : m_panels(panels), m_toggles(toggles), m_outer(makePageLayout(page)), m_body(new QHBoxLayout), m_content(new QVBoxLayout),
-      m_sidebar(new Sidebar), m_columns(new QSplitter(Qt::Horizontal)), m_guaranteeArea(new QWidget), m_aside(new QWidget),
-      m_outcomeArea(new QWidget)
+LabLayout::LabLayout(QWidget &page, const Columns &columns, const ExperimentModel &settings, PanelToggles &toggles)
+    : m_page(page), m_columns(columns), m_settings(settings), m_toggles(toggles), m_presentedHeader(new QWidget),
+      m_middle(new QWidget), m_sidebar(new QWidget), m_content(new QWidget), m_splitter(new ColumnSplitter)
 {
-    m_outer->addWidget(panels.headline);
-    m_outer->addWidget(panels.choices);
-    m_outer->addLayout(m_body, 1);
-    m_body->addWidget(m_sidebar);
-    m_body->addLayout(m_content, 1);
-    makeColumnLayout(*m_guaranteeArea)->addWidget(panels.guarantees);
-    m_content->addWidget(m_guaranteeArea);
-    m_content->addWidget(m_columns, 1);
-    m_body->addWidget(m_aside, 1);
-    makeColumnLayout(*m_aside);
-    panels.headline->installEventFilter(this);
-    m_sidebar->layout()->addWidget(panels.drawer);
-    m_columns->addWidget(makeCentre());
-    m_columns->addWidget(panels.tables);
-    m_columns->setChildrenCollapsible(false);
-    m_columns->installEventFilter(this);
-    panels.tables->addLayers(panels.layers);
+    makePageLayout(*m_presentedHeader);
+    makeColumnLayout(*m_sidebar)->addWidget(columns.drawer);
+    makeColumnLayout(*m_content)->addWidget(columns.trace, 1);
+    auto *middle = new QBoxLayout(QBoxLayout::LeftToRight, m_middle);
+    middle->setContentsMargins({});
+    middle->setSpacing(0);
+    m_sidebar->setAutoFillBackground(true);
+    m_sidebar->layout()->setContentsMargins(kPageSpacing, kPageSpacing, kPageSpacing, kPageSpacing);
+    m_content->layout()->setContentsMargins(kPageMargin, kPageSpacing, kPageMargin - 3, kPageSpacing);
+    middle->addWidget(m_sidebar, 2);
+    middle->addWidget(m_content, 3);
+    m_splitter->addWidget(m_middle);
+    m_splitter->addWidget(columns.tables);
+    m_splitter->setChildrenCollapsible(false);
 
-    connect(m_columns, &QSplitter::splitterMoved, this,
-            [this] { m_chosenShare = double(m_panels.tables->width()) / m_columns->width(); });
-    connect(panels.tables, &TableColumn::needsChanged, this, [this] {
-        placeTables();
-        placePanels();
-        fitColumns();
+    QVBoxLayout *rows = makeColumnLayout(page);
+    rows->setSpacing(0);
+    rows->addWidget(m_presentedHeader);
+    auto *body = new QHBoxLayout;
+    rows->addLayout(body, 1);
+    body->addWidget(columns.setup);
+    body->addWidget(m_splitter, 1);
+
+    page.installEventFilter(this);
+    m_splitter->installEventFilter(this);
+    connect(m_splitter, &QSplitter::splitterMoved, this, [this] {
+        if (!m_isPresenting)
+            m_chosenShare = double(m_columns.tables->width()) / m_page.width();
     });
-    connect(panels.rails, &RailDeck::designChanged, this, &LabLayout::fitStepDiagram);
-    connect(panels.choices, &ChoiceBar::moreToggled, this, &LabLayout::updateVisibility);
-    connect(&toggles, &PanelToggles::changed, this, &LabLayout::updateVisibility);
-
+    connect(columns.tables, &TableColumn::needsChanged, this, &LabLayout::fitColumns);
+    connect(columns.setup, &SetupColumn::moreToggled, this, &LabLayout::updateVisibility);
+    connect(columns.trace, &TraceColumn::tabChanged, this, &LabLayout::updateVisibility);
     LabLayout::updateVisibility();
-}
-
-QWidget *LabLayout::makeCentre()
-{
-    m_railCard = new Card({m_panels.rails, m_panels.fileOps});
-    auto *grid = new QScrollArea;
-    grid->setWidget(m_panels.grid);
-    grid->setWidgetResizable(true);
-    grid->setFrameShape(QFrame::NoFrame);
-    grid->setFocusPolicy(Qt::NoFocus);
-    m_gridArea = grid;
-
-    m_happened = new QWidget;
-    QVBoxLayout *happened = makeColumnLayout(*m_happened);
-    happened->addWidget(m_panels.timeline, 5);
-    makeColumnLayout(*m_outcomeArea)->addWidget(m_panels.outcomes);
-    happened->addWidget(m_outcomeArea);
-    happened->addWidget(m_panels.why, 3);
-    happened->addWidget(m_panels.code, 5);
-    happened->addWidget(m_panels.matrix, 8);
-
-    auto *centre = new QWidget;
-    QVBoxLayout *layout = makeColumnLayout(*centre);
-    layout->addWidget(m_railCard);
-    layout->addWidget(m_happened, 1);
-    layout->addWidget(grid, 1);
-    layout->addStretch(); // Takes the room only if both are hidden.
-    return centre;
 }
 
 bool LabLayout::eventFilter(QObject *watched, QEvent *event)
@@ -143,131 +111,61 @@ bool LabLayout::eventFilter(QObject *watched, QEvent *event)
         if (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent)
             updateVisibility();
     } else if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange) {
-        placePanels();
-        fitHeader();
-        fitColumns();
-        fitStepDiagram();
-        fitRequestedPanels();
+        watched == &m_page ? updateVisibility() : fitColumns();
     }
     return QObject::eventFilter(watched, event);
 }
 
+/// Gives the caption the height that the other parts above the picture leave.
 void LabLayout::fitHeader()
 {
+    HeadlineBar &headline = m_columns.trace->headline();
+    headline.fitToWindow();
     if (m_caption) // The sentence and the headline take the same room, so that the picture stays in its place.
-        m_caption->setSentenceHeight(m_header == Header::Full ? std::nullopt
-                                     : m_header == Header::Sentence
-                                         ? std::optional(m_panels.headline->height() + m_outer->spacing())
-                                         : 0);
+        m_caption->setSentenceHeight(m_header == Header::Full       ? std::nullopt
+                                     : m_header == Header::Sentence ? std::optional(headline.height() + kPageSpacing)
+                                                                    : 0);
     if (!m_caption || !m_isPresenting || m_header != Header::Full)
         return;
-    const QWidget *window = m_caption->window();
-    const QMargins margins = m_outer->contentsMargins();
-    int room = window->height() * kHeaderPercent / 100 - margins.top() - margins.bottom() - m_panels.headline->height() -
-               2 * kPageSpacing;
-    if (!presentsLecture()) // The toolbar and the set-up are above the picture too.
-        room -= m_outer->parentWidget()->parentWidget()->mapTo(window, QPoint()).y() + m_panels.choices->sizeHint().height() +
-                kPageSpacing;
-    m_caption->setPresentedHeight(m_panels.headline->isHidden() ? 0 : std::max(1, room));
+    const QWidget *window = m_page.window();
+    int room = window->height() * kHeaderPercent / 100 - headline.height() - 3 * kPageSpacing - 2;
+    if (!presentsLecture()) // The toolbar is above the picture too.
+        room -= m_page.parentWidget()->mapTo(window, QPoint()).y();
+    m_caption->setPresentedHeight(headline.isHidden() ? 0 : std::max(1, room));
 }
 
-bool LabLayout::layersReplaceTables() const
-{
-    return presentsLecture() && m_slideOptions.showsTimeline && m_slideOptions.showsStorage &&
-           m_toggles.isOpen(PanelToggles::Storage);
-}
-
-void LabLayout::placeTables()
-{
-    const bool isSlide = presentsLecture() && m_lectureView == View::Run && m_slideOptions.showsTimeline &&
-                         !m_toggles.isOpen(PanelToggles::Storage);
-    const Counted counted = m_slideOptions.question == SlideOptions::Question::Emails    ? Counted::Mails
-                            : m_slideOptions.question == SlideOptions::Question::Charges ? Counted::Charges
-                                                                                         : Counted::Jobs;
-    m_panels.tables->setSlideQuestion(isSlide ? std::optional(counted) : std::nullopt);
-}
-
+/// Outside a presentation, the widths depend only on the window.
 void LabLayout::fitColumns()
 {
-    const int total = m_columns->width() - m_columns->handleWidth();
-    const int most = std::max(total / 2, total - kMinCentreWidth * m_columns->fontMetrics().height());
-    const int wanted = m_panels.tables->wantedWidth(total);
-    const int tables = presentsLecture() && m_slideOptions.showsTimeline ? wanted
-                       : m_chosenShare                                   ? qRound(*m_chosenShare * m_columns->width())
-                                                                         : std::min(most, wanted);
-    m_columns->setSizes({total - tables, tables});
-}
-
-/// The explanation takes the room that the tables leave empty, and that of the diagram only if there is none.
-void LabLayout::placePanels()
-{
-    TableColumn &tables = *m_panels.tables;
-    const auto place = [&](QWidget *panel, QWidget *column, int stretch, int lines) {
-        panel->setMinimumHeight(column == &tables ? lines * panel->fontMetrics().height() : 0);
-        if (column->isAncestorOf(panel))
-            return;
-        const bool isHidden = panel->isHidden();
-        if (column == &tables)
-            tables.addPanel(panel);
-        else
-            static_cast<QVBoxLayout *>(column->layout())->addWidget(panel, stretch);
-        panel->setHidden(isHidden);
+    const int pixels = m_page.fontInfo().pixelSize();
+    const auto scaled = [pixels](bool applies, qreal scale) {
+        QFont font;
+        if (applies)
+            font.setPixelSize(qRound(pixels * scale));
+        return font;
     };
-    const bool isLow = tables.window()->height() < kMinHeightForOutcomes * tables.fontMetrics().height();
-    const bool isBesideDiagram = tables.hasSpareRoom() || (isLow && tables.hasManyRows());
-    place(m_panels.why, m_isPresenting ? m_aside : isBesideDiagram ? &tables : m_happened, 3, 10);
-    place(m_panels.code, m_isPresenting ? m_aside : m_happened, 5, 0);
-    place(m_panels.matrix, isLow ? &tables : m_happened, 8, 19);
-}
+    for (QWidget *part : std::initializer_list<QWidget *>{m_columns.setup, m_sidebar})
+        part->setFont(scaled(m_isPresenting, kPresentedSetupScale));
+    m_columns.setup->guarantees().setFont(scaled(m_isPresenting, kPresentedPanelScale));
+    m_columns.trace->code().setFont(scaled(m_isPresenting, kPresentedPanelScale));
+    m_columns.trace->cutOutcomes().setFont(scaled(m_isPresenting && !m_columns.setup->isHidden(), kPresentedSetupScale));
+    const bool hasLargeTrace = !m_isPresenting && m_sidebar->isHidden() && m_page.width() >= kWidthForLargeTrace * pixels;
+    m_columns.trace->timeline().setFont(scaled(hasLargeTrace, kLargeTraceScale));
 
-/// A lecture opens the set-up below the picture, where it moves neither the title nor its buttons.
-void LabLayout::placeControls(bool showsRun)
-{
-    const bool isLecture = presentsLecture();
-    m_panels.choices->setVisible(showsRun && (!isLecture || m_toggles.isWhatIfOpen()));
-    m_panels.timeline->setInLecture(isLecture);
-    if (!m_caption)
-        return;
-    if (isLecture != (m_outer->indexOf(m_caption) == 0)) {
-        (isLecture ? m_content : m_outer)->removeWidget(m_caption);
-        m_outer->removeWidget(m_panels.choices);
-        m_outer->insertWidget(isLecture ? -1 : 1, m_panels.choices);
-        (isLecture ? m_outer : m_content)->insertWidget(0, m_caption);
-    }
-    m_caption->setTogglesShown(showsRun);
-    m_caption->setControlsPinned(m_toggles.isWhatIfOpen() || m_showsGrid);
-    m_panels.headline->setCompact(m_isPresenting && !m_caption->isHidden());
-    fitHeader();
-    Q_EMIT controlsMoved();
-}
+    const int sidebarPixels = m_sidebar->fontInfo().pixelSize();
+    const bool isBeside = m_page.width() >= kWidthForSidebar * sidebarPixels;
+    boxOf(m_middle).setDirection(isBeside ? QBoxLayout::LeftToRight : QBoxLayout::BottomToTop);
+    if (m_runList) // Below the trace, there is room for only one of them.
+        m_runList->setVisible(m_isRunListOpen && !m_isPresenting && (isBeside || m_columns.drawer->isHidden()));
+    boxOf(m_middle).setStretchFactor(m_sidebar, m_runList && !m_runList->isHidden() ? 3 : 2);
+    m_sidebar->setMinimumWidth(isBeside ? kSidebarWidth * sidebarPixels : 0);
+    m_sidebar->setMaximumWidth(isBeside ? kSidebarWidth * sidebarPixels : QWIDGETSIZE_MAX);
 
-/// With a lecture's question, the diagram is all that the page shows, so it grows to fill it.
-void LabLayout::fitStepDiagram()
-{
-    QFont font;
-    const bool isAlone = m_lectureView == View::Question && !m_showsGrid;
-    if (isAlone) {
-        const qreal line = m_columns->fontMetrics().height();
-        const QSizeF needed = m_panels.rails->linesNeededAlone() * line;
-        // Not the height of the columns, which a diagram that is too large would stretch.
-        const qreal height = m_columns->window()->height() * (100.0 - kHeaderPercent) / 100 -
-                             (m_toggles.isWhatIfOpen() ? kWhatIfHeight * line : 0);
-        const qreal scale = std::min(m_columns->width() / needed.width(), height / needed.height());
-        font.setPixelSize(
-            qRound(m_columns->fontInfo().pixelSize() * std::clamp(scale, kMinStepDiagramScale, kMaxStepDiagramScale)));
-    }
-    m_panels.rails->setAlone(isAlone);
-    m_panels.rails->setFont(font);
-}
-
-/// In a presentation's font, a small screen has no room for a line of code or the row of settings.
-void LabLayout::fitRequestedPanels()
-{
-    QFont smaller;
-    smaller.setPixelSize(qRound(m_columns->fontInfo().pixelSize() * kRequestedPanelScale));
-    m_panels.choices->setFont(presentsLecture() ? smaller : QFont());
-    m_panels.guarantees->setFont(m_isPresenting ? smaller : QFont());
-    m_panels.code->setFont(m_isPresenting ? smaller : QFont());
+    const int total = m_splitter->width() - m_splitter->handleWidth();
+    const int tables = m_isPresenting  ? m_columns.tables->presentedWidth(total)
+                       : m_chosenShare ? qRound(*m_chosenShare * m_page.width())
+                                       : std::max(m_page.width() * kTablesPercent / 100, kLeastTablesWidth * pixels);
+    m_splitter->setSizes({std::max(1, total - tables), tables});
 }
 
 bool LabLayout::presentsLecture() const
@@ -278,6 +176,18 @@ bool LabLayout::presentsLecture() const
 void LabLayout::setPresenting(bool presenting)
 {
     m_isPresenting = presenting;
+    m_columns.setup->setPresenting(presenting);
+    m_columns.setup->setMoreShown(m_columns.setup->isMoreShown() && !presenting);
+    m_columns.trace->timeline().setPresented(presenting);
+    m_columns.trace->cutOutcomes().setSteady(presenting);
+    m_columns.trace->headline().setInColumn(!presenting);
+
+    GuaranteeRow &guarantees = m_columns.setup->guarantees();
+    guarantees.setStacked(!presenting);
+    if (presenting)
+        boxOf(m_presentedHeader).addWidget(&guarantees);
+    else
+        m_columns.setup->restoreGuarantees();
     updateVisibility();
 }
 
@@ -285,10 +195,11 @@ void LabLayout::setLectureView(View view, const SlideOptions &options)
 {
     if (view == m_lectureView && options == m_slideOptions)
         return;
+    const bool togglesStorage = options.showsStorage != m_slideOptions.showsStorage;
     m_lectureView = view;
     m_slideOptions = options;
-    m_panels.rails->setButtonShown(view == View::None);
-    m_panels.timeline->setControlsShown(view == View::None);
+    if (m_isOnSlide && togglesStorage)
+        m_toggles.setOpen(PanelToggles::Storage, options.showsStorage);
     updateVisibility();
 }
 
@@ -298,16 +209,10 @@ void LabLayout::setHeader(Header header)
         updateVisibility();
 }
 
-void LabLayout::setGridShown(bool shown)
-{
-    if (std::exchange(m_showsGrid, shown) != shown)
-        updateVisibility();
-}
-
 void LabLayout::addRunList(QWidget *list)
 {
     m_runList = list;
-    static_cast<QVBoxLayout *>(m_sidebar->layout())->insertWidget(0, list);
+    boxOf(m_sidebar).insertWidget(0, list);
 }
 
 void LabLayout::addCaption(CaptionBar *caption)
@@ -315,126 +220,167 @@ void LabLayout::addCaption(CaptionBar *caption)
     m_caption = caption;
     connect(caption, &CaptionBar::gridToggled, this, &LabLayout::gridToggled);
     connect(caption, &CaptionBar::exitWanted, this, &LabLayout::exitWanted);
-    connect(caption, &CaptionBar::stepEntered, &m_toggles, &PanelToggles::closeLecturePanels);
+    connect(caption, &CaptionBar::stepEntered, this, [this] {
+        m_toggles.closeLecturePanels();
+        if (m_isOnSlide)
+            m_toggles.setOpen(PanelToggles::Storage, m_slideOptions.showsStorage);
+    });
     for (QAction *toggle : m_toggles.lectureActions())
         caption->addToggle(toggle);
     caption->installEventFilter(this);
-    m_content->insertWidget(0, caption);
+    m_columns.trace->header().addWidget(caption);
     updateVisibility();
 }
 
 void LabLayout::setRunListOpen(bool open)
 {
     m_isRunListOpen = open;
+    if (open && boxOf(m_middle).direction() != QBoxLayout::LeftToRight) // The other settings would cover it.
+        m_columns.setup->setMoreShown(false);
     updateVisibility();
 }
 
 void LabLayout::addTextSlide(QWidget *slide)
 {
     m_textSlide = slide;
-    m_content->addWidget(slide, 1);
+    boxOf(m_content).addWidget(slide, 1);
     updateVisibility();
 }
 
 void LabLayout::addFullPageView(QWidget *view)
 {
     m_fullPageView = view;
-    m_content->addWidget(view, 1);
+    boxOf(m_content).addWidget(view, 1);
+}
+
+/// A lecture's caption has its title, so it comes before the headline.
+void LabLayout::placeHeader()
+{
+    QBoxLayout &header = m_isPresenting ? boxOf(m_presentedHeader) : m_columns.trace->header();
+    HeadlineBar &headline = m_columns.trace->headline();
+    if (presentsLecture())
+        moveInto(header, 0, m_caption);
+    moveInto(header, presentsLecture() ? 1 : 0, &headline);
+    if (m_caption && !m_isPresenting && m_lectureView == View::Comparison) // The pair replaces the trace's column.
+        moveInto(boxOf(m_content), 0, m_caption);
+    else if (m_caption && !presentsLecture())
+        moveInto(header, 1, m_caption);
+    headline.setCompact(m_isPresenting && m_caption && !m_caption->isHidden());
+    m_presentedHeader->setVisible(m_isPresenting);
+}
+
+/// A slide shows the storage layers beside the trace, if its options ask for them.
+void LabLayout::placeStorage(bool isOnSlide)
+{
+    if (std::exchange(m_isOnSlide, isOnSlide) == isOnSlide)
+        return;
+    m_toggles.setOnSlide(isOnSlide);
+    m_columns.tables->setLayers(isOnSlide ? &m_columns.trace->layers() : nullptr);
+    if (!isOnSlide)
+        m_columns.trace->restoreLayers();
+    if (m_isPresenting)
+        m_toggles.setOpen(PanelToggles::Storage, isOnSlide && m_slideOptions.showsStorage);
+}
+
+void LabLayout::showDiagram(bool shown)
+{
+    if (shown && !m_diagram) {
+        m_diagram = new QuestionDiagram;
+        m_diagram->setExperiment(m_settings.current());
+        connect(&m_settings, &ExperimentModel::changed, m_diagram, &QuestionDiagram::setExperiment);
+        boxOf(m_content).insertWidget(0, m_diagram, 1);
+    }
+    if (m_diagram)
+        m_diagram->setVisible(shown);
 }
 
 void LabLayout::updateVisibility()
 {
-    const bool showsPanels = !m_fullPageView || m_fullPageView->isHidden();
-    const bool showsRun = showsPanels && m_lectureView != View::Text;
-    m_panels.headline->setVisible(showsRun && m_header != Header::Sentence);
-    m_columns->setVisible(showsRun);
-    m_guaranteeArea->setVisible(showsRun && m_toggles.isOpen(PanelToggles::Guarantees));
-    placeControls(showsRun);
-    fitStepDiagram();
-    fitRequestedPanels();
+    const auto &[setup, trace, tables, drawer] = m_columns;
+    const bool isOnSlide = presentsLecture(), isWhatIf = m_toggles.isOpen(PanelToggles::WhatIf);
+    placeStorage(isOnSlide);
+    // A lecture's list below the trace needs the room, so the outcomes of a power cut are then only under Storage.
+    const bool isLow = m_isRunListOpen && !m_isPresenting && m_page.width() < kWidthForSidebar * m_page.fontInfo().pixelSize();
+    trace->setOnSlide(isOnSlide, isLow ? m_toggles.isOpen(PanelToggles::Storage) : m_header == Header::Full || isWhatIf);
+    placeHeader();
+
+    const bool showsPair = m_fullPageView && !m_fullPageView->isHidden();
+    const bool showsRun = !showsPair && m_lectureView != View::Text;
+    const bool showsTrace = trace->currentTab() == TraceColumn::Trace, showsGrid = trace->currentTab() == TraceColumn::Levels;
+    const bool showsQuestion = showsRun && m_lectureView == View::Question && showsTrace;
+    trace->headline().setVisible(showsRun && m_header != Header::Sentence);
+    trace->playbackBar().setControlsShown(m_lectureView == View::None || !m_isPresenting);
+    trace->setVisible(showsRun && !showsQuestion);
+    showDiagram(showsQuestion);
     if (m_textSlide)
-        m_textSlide->setVisible(showsPanels && m_lectureView == View::Text);
+        m_textSlide->setVisible(!showsPair && m_lectureView == View::Text);
 
-    const bool showsMore = m_panels.choices->isMoreShown() && !m_isPresenting;
-    m_panels.drawer->setOpen(showsMore);
-    if (m_runList)
-        m_runList->setVisible(m_isRunListOpen);
-    m_sidebar->setVisible((showsPanels || m_lectureView == View::Comparison) && !m_isPresenting &&
-                          (showsMore || m_isRunListOpen));
+    setup->setVisible(!m_isPresenting || (showsRun && isWhatIf));
+    const bool showsMore = setup->isMoreShown() && !setup->isHidden(), showsList = m_isRunListOpen && !m_isPresenting;
+    drawer->setOpen(showsMore);
+    m_sidebar->setVisible((!showsPair || m_lectureView == View::Comparison) && (showsMore || showsList));
 
-    // The list of steps must not move when another step is selected.
-    m_panels.choices->reserveNoticeRow(m_isRunListOpen && !m_isPresenting);
-    const int header = rowHeight(*m_panels.headline, *m_outer) + rowHeight(*m_panels.choices, *m_outer);
-    m_sidebar->layout()->setContentsMargins(0, showsRun ? 0 : header, 0, 0);
+    const SlideOptions slide = isOnSlide && m_lectureView == View::Run ? m_slideOptions : SlideOptions();
+    const bool showsLayers = isOnSlide && m_toggles.isOpen(PanelToggles::Storage);
+    const bool layersReplaceTables = showsLayers && slide.showsTimeline && m_slideOptions.showsStorage;
+    const Counted counted = slide.question == SlideOptions::Question::Emails    ? Counted::Mails
+                            : slide.question == SlideOptions::Question::Charges ? Counted::Charges
+                                                                                : Counted::Jobs;
+    const bool isBesideTrace = isOnSlide && m_lectureView == View::Run && slide.showsTimeline && !showsLayers;
+    tables->setSlideQuestion(isBesideTrace ? std::optional(counted) : std::nullopt);
+    tables->setParts(slide.showsTables && !layersReplaceTables, showsLayers);
+    const bool presentsTables = showsRun && m_lectureView != View::Question && !showsGrid && (slide.showsTables || showsLayers);
+    tables->setVisible(m_isPresenting ? presentsTables : !showsPair);
+    m_middle->setVisible(slide.showsTimeline || !showsTrace || showsMore || tables->isHidden());
 
-    const auto isOpen = [this](PanelToggles::Panel panel) { return !m_isPresenting && m_toggles.isOpen(panel); };
-    m_panels.why->setOpen(m_toggles.isOpen(PanelToggles::Explanation));
-    m_panels.code->setVisible(m_toggles.isOpen(PanelToggles::Code));
-    const bool showsAside = m_isPresenting && !(m_panels.why->isHidden() && m_panels.code->isHidden());
-    m_toggles.action(PanelToggles::Storage)->setEnabled(!showsAside); // They share one place.
-    m_aside->setVisible(showsAside && showsRun && !m_showsGrid);
-    m_panels.matrix->setVisible(isOpen(PanelToggles::Outcomes));
-    m_panels.fileOps->setVisible(isOpen(PanelToggles::Details) && !m_showsGrid);
-    const bool showsStorage = m_toggles.isOpen(PanelToggles::Storage);
-    const SlideOptions shown = m_lectureView == View::Run ? m_slideOptions : SlideOptions();
-    placeTables();
-    m_panels.tables->setTablesShown(shown.showsTables && !layersReplaceTables());
-    m_panels.outcomes->setSteady(m_isPresenting);
-    m_outcomeArea->setVisible(m_header == Header::Full || m_toggles.isWhatIfOpen());
-    m_panels.tables->setExtras(showsStorage, isOpen(PanelToggles::Details));
-    m_panels.choices->setJournalShown(showsStorage || m_showsGrid || m_lectureView != View::None);
-
-    m_railCard->setVisible(m_lectureView != View::Run);
-    m_happened->setVisible(!m_showsGrid && m_lectureView != View::Question);
-    m_gridArea->setVisible(m_showsGrid);
-    const bool showsColumn = !showsAside && m_lectureView != View::Question && (shown.showsTables || showsStorage);
-    m_panels.tables->setVisible(!m_showsGrid && showsColumn);
-    m_columns->widget(0)->setVisible(shown.showsTimeline || m_showsGrid || !showsColumn);
-    if (m_caption) // A lecture hides the button beside the step diagram.
-        m_caption->setGridButton({.isVisible = m_lectureView != View::None && (m_showsGrid || showsStorage),
-                                  .isEnabled = m_showsGrid || m_lectureView == View::Run,
-                                  .isChecked = m_showsGrid});
+    if (m_caption) {
+        m_caption->setTogglesShown(showsRun);
+        m_caption->setControlsPinned(isWhatIf || showsGrid);
+        m_caption->setGridButton({.isVisible = m_lectureView != View::None && (showsGrid || showsLayers),
+                                  .isEnabled = showsGrid || m_lectureView == View::Run,
+                                  .isChecked = showsGrid});
+    }
+    fitHeader();
+    fitColumns();
+    Q_EMIT controlsMoved();
 }
 
-/// The three empty arrays and the 0 stand for values that earlier versions used.
+/// The empty arrays, zeros and `false` stand for values that earlier versions used.
 QByteArray LabLayout::save() const
 {
     QByteArray bytes;
     QDataStream out(&bytes, QIODevice::WriteOnly);
-    out << QByteArray() << QByteArray() << QByteArray();
-    out << m_panels.choices->isMoreShown() << m_toggles.isOpen(PanelToggles::Outcomes) << m_toggles.isOpen(PanelToggles::Details);
-    out << 0 << m_toggles.isOpen(PanelToggles::Code) << codeLanguageId(m_panels.code->language());
-    out << m_toggles.isOpen(PanelToggles::Explanation) << m_toggles.isStorageOpenByChoice() << m_chosenShare.value_or(0);
-    out << !m_toggles.isOpen(PanelToggles::Guarantees);
+    out << QByteArray() << QByteArray() << QByteArray() << m_columns.setup->isMoreShown() << false << false;
+    out << 0 << m_toggles.isOpen(PanelToggles::Code) << codeLanguageId(m_columns.trace->code().language());
+    out << m_toggles.isOpen(PanelToggles::Explanation) << false << 0.0 << !m_toggles.isOpen(PanelToggles::Guarantees);
+    out << m_chosenShare.value_or(0) << m_toggles.isOpen(PanelToggles::Storage);
     return bytes;
 }
 
 /// Earlier versions saved fewer values, and reading past the end gives false or 0. So add new ones at the end.
+///
+/// Up to version 1.1, the storage layers opened by themselves and the page had two columns, so those two values are not used.
 void LabLayout::restore(const QByteArray &state)
 {
     QDataStream in(state);
     QByteArray unusedSizes;
-    bool more = false, outcomes = false, details = false, code = false, explanation = false, storage = false;
-    bool hidesGuarantees = false;
+    bool more = false, code = false, explanation = false, storage = false, hidesGuarantees = false, unusedPanel = false;
     int unusedTextHeight = 0;
     QString language;
-    double share = 0;
-    in >> unusedSizes >> unusedSizes >> unusedSizes >> more >> outcomes >> details;
+    double unusedShare = 0, share = 0;
+    in >> unusedSizes >> unusedSizes >> unusedSizes >> more >> unusedPanel >> unusedPanel;
     if (in.status() != QDataStream::Ok)
         return;
-    in >> unusedTextHeight >> code >> language >> explanation >> storage >> share >> hidesGuarantees;
-    m_panels.choices->setMoreShown(more);
-    m_panels.code->setLanguage(codeLanguageFromId(language).value_or(CodeLanguage::Python));
-    m_toggles.setOpen(PanelToggles::Outcomes, outcomes);
+    in >> unusedTextHeight >> code >> language >> explanation >> unusedPanel >> unusedShare >> hidesGuarantees >> share >>
+        storage;
+    m_columns.setup->setMoreShown(more);
+    m_columns.trace->code().setLanguage(codeLanguageFromId(language).value_or(CodeLanguage::Python));
     m_toggles.setOpen(PanelToggles::Code, code);
     m_toggles.setOpen(PanelToggles::Explanation, explanation);
-    m_toggles.setOpen(PanelToggles::Details, details);
+    m_toggles.setOpen(PanelToggles::Storage, storage);
     m_toggles.setOpen(PanelToggles::Guarantees, !hidesGuarantees);
-    if (storage)
-        m_toggles.openStorage();
     m_chosenShare = share > 0 && share < 1 ? std::optional(share) : std::nullopt;
     updateVisibility();
-    fitColumns();
 }
 
 } // namespace retrylab

@@ -1,7 +1,7 @@
 #include "pages/crash/labnarrator.h"
 
 #include "export/lecture/interventions.h"
-#include "pages/crash/caserunner.h"
+#include "narration/killpointresults.h"
 #include "pages/crash/durabilitycontroller.h"
 #include "pages/crash/state/experimentmodel.h"
 #include "pages/crash/state/playbackmodel.h"
@@ -30,11 +30,10 @@ bool followsMessageFault(const PlaybackModel &playback)
 } // namespace
 
 LabNarrator::LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
-                         PlaybackModel &playback, const PredictionController &predictions, CaseRunner &cases,
-                         const DurabilityController &durability, OpeningQuestion openingQuestion, HeadlineBar &headline,
-                         LazyPanel<WhyPanel> &why)
+                         PlaybackModel &playback, const PredictionController &predictions, const DurabilityController &durability,
+                         OpeningQuestion openingQuestion, HeadlineBar &headline, LazyPanel<WhyPanel> &why)
     : m_session(session), m_experiment(experiment), m_tracker(tracker), m_playback(playback), m_predictions(predictions),
-      m_cases(cases), m_durability(durability), m_openingQuestion(std::move(openingQuestion)), m_headline(headline), m_why(why)
+      m_durability(durability), m_openingQuestion(std::move(openingQuestion)), m_headline(headline), m_why(why)
 {
 }
 
@@ -44,19 +43,9 @@ void LabNarrator::subscribe()
         showExplanation();
         showHeadline(moment);
     });
-    connect(&m_playback, &PlaybackModel::timelineReplaced, this, [this] { m_showsStoppedSweep = false; });
-    connect(&m_cases, &CaseRunner::sweepCancelled, this, [this] {
-        m_showsStoppedSweep = true;
-        showHeadline(m_playback.moment());
-    });
-    connect(&m_cases, &CaseRunner::fatesChanged, this, [this] {
-        if (m_showsStoppedSweep) // An open outcome table runs the rest.
-            showHeadline(m_playback.moment());
-    });
     connect(&m_session, &LabSession::timelineReset, this,
             [this] { m_hasOnlyStepped = m_session.state() == LabSession::State::Paused; });
     connect(&m_session, &LabSession::stateChanged, this, [this] { m_hasOnlyStepped = false; });
-    connect(&m_session, &LabSession::casesEnded, this, [this] { showExplanation(); });
     connect(&m_playback, &PlaybackModel::requestSelected, this, [this] {
         showExplanation();
         showHeadline(m_playback.moment());
@@ -67,6 +56,7 @@ void LabNarrator::subscribe()
     });
     connect(&m_experiment, &ExperimentModel::changed, this, [this] { showHeadline(m_playback.moment()); });
     connect(&m_experiment, &ExperimentModel::edited, this, [this] {
+        showHeadline(m_playback.moment());
         if (m_playback.timeline().latest().clients().isEmpty()) // A run keeps its explanation.
             showExplanation();
     });
@@ -74,26 +64,16 @@ void LabNarrator::subscribe()
 
 Headline LabNarrator::headlineFor(const Moment &moment) const
 {
-    const auto withCaveat = [this](Headline headline) {
-        Experiment settings = m_experiment.current();
-        const Experiment &live = m_playback.live().experiment();
-        settings.messages = settings.messages || (live.messages && live.design == settings.design); // By hand.
-        headline.detail = QString(reductionCaveat(settings) + u' ' + headline.detail).trimmed();
-        return headline;
-    };
-    switch (m_playback.subject()) {
-    case PageSubject::Sweep: return withCaveat(headlineOf(m_cases.fates()));
-    case PageSubject::Grid:
-        if (const QString problem = m_experiment.current().problem(); !problem.isEmpty())
-            return {Headline::Kind::Ask, tr("These settings cannot be run."), problem};
-        return withCaveat(headlineOf(m_durability.grid(), m_experiment.current().fault.cutsPower()));
-    case PageSubject::LiveRun:
-    case PageSubject::Recording: break;
-    }
-    const bool isCase = m_playback.source() == PlaybackModel::Source::Case && !m_tracker.differFromShownRun();
-    if (isCase && m_showsStoppedSweep && m_playback.isAtEnd() && !m_cases.isSweeping())
-        return withCaveat(stoppedHeadline(m_cases.fates()));
-    return isCase ? withCaveat(runHeadline(moment)) : runHeadline(moment);
+    if (m_playback.subject() != PageSubject::Grid)
+        return runHeadline(moment);
+    Experiment settings = m_experiment.current();
+    if (const QString problem = settings.problem(); !problem.isEmpty())
+        return {Headline::Kind::Ask, tr("These settings cannot be run."), problem};
+    const Experiment &live = m_playback.live().experiment();
+    settings.messages = settings.messages || (live.messages && live.design == settings.design); // Switched on during the run.
+    Headline headline = headlineOf(m_durability.grid(), settings.fault.cutsPower());
+    headline.detail = QString(reductionCaveat(settings) + u' ' + headline.detail).trimmed();
+    return headline;
 }
 
 Headline LabNarrator::runHeadline(const Moment &moment) const
@@ -104,8 +84,6 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
     const Kind kind = headline.kind;
     if (kind == Kind::Verdict && m_playback.source() == PlaybackModel::Source::Saved && m_playback.hasUnrevealed())
         return interimHeadline(headline);
-    if (kind == Kind::Verdict && m_predictions.awaitsTablePrediction(latest))
-        return {Kind::Ask, tr("What is your verdict?"), tr("To answer, open “Table” and click a “?” in the marked row.")};
     const bool hasPendingSettings = m_tracker.differFromShownRun();
     if (hasPendingSettings && m_playback.isAtEnd() && moment.hasEnded())
         return {Kind::Ask, tr("The settings have changed. Run again."), tr("Last run: %1").arg(headline.whole())};
@@ -121,7 +99,7 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
 
     const bool isPaused = m_playback.isLive() && m_session.state() == LabSession::State::Paused;
     const bool awaitsUser = kind == Kind::Ask || (kind == Kind::Progress && followsMessageFault(m_playback));
-    if (m_playback.isAtEnd() && latest.hasLostPower() && !latest.cut())
+    if (m_playback.isAtEnd() && latest.hasLostPower() && !latest.cut() && !hasPendingSettings)
         return headline; // Its second line explains why the tables still have their rows.
     if (!m_playback.isAtEnd() && moment.hasLostPower() && !moment.cut() && !hasPendingSettings)
         headline.addNote(tr("Viewing an earlier point. The rows shown are from before the cut."));
@@ -139,24 +117,21 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
         headline.detail = QString(tr("Paused.") + u' ' + headline.detail).trimmed();
     else if (kind == Kind::Ask && m_playback.source() == PlaybackModel::Source::Saved)
         headline.detail = m_playback.isPresenting() ? tr("Press Page Down to continue.") : QString();
-    else if (const Prediction *prediction = showsFinalResult(m_playback, headline) ? m_predictions.predictionFor(moment)
-                                                                                   : nullptr)
-        headline.detail.prepend(prediction->beside(moment));
     return headline;
 }
 
 void LabNarrator::showHeadline(const Moment &moment)
 {
-    if (const auto question = m_predictions.visibleQuestion())
-        return m_headline.ask(*question);
+    if (const auto question = m_predictions.visibleQuestion()) {
+        const QString note = m_tracker.hasUntriedEdit() ? tr("The changed settings apply to the next run, not to this one.")
+                                                        : QString();
+        return m_headline.ask(*question, !m_predictions.blocksRun(), note);
+    }
     const Headline headline = headlineFor(moment);
     const bool isFinal = showsFinalResult(m_playback, headline);
     const Prediction *prediction = isFinal ? m_predictions.predictionFor(moment) : nullptr;
-    const bool isCase = m_playback.source() == PlaybackModel::Source::Case && m_playback.subject() == PageSubject::Recording;
-    m_headline.setSpokenContext(isCase && headline.kind != Headline::Kind::KillPointResults
-                                    ? tr("Kill point %1:").arg(m_playback.shownCase().label())
-                                    : QString());
-    m_headline.showHeadline(headline, prediction ? prediction->votes(moment) : QString());
+    m_headline.showHeadline(headline,
+                            prediction ? QString(prediction->beside(moment) + prediction->votes(moment)).trimmed() : QString());
 }
 
 void LabNarrator::showExplanation()
@@ -165,18 +140,10 @@ void LabNarrator::showExplanation()
     if (!panel)
         return;
     const Moment &moment = m_playback.timeline().latest();
-    const auto showHint = [panel](const QString &title, const QString &text) { panel->show({title, {text}, {}}); };
-    if (m_predictions.awaitsTablePrediction(moment))
-        showHint(tr("What will happen?"),
-                 tr("To see the explanation, open “Table”, click a “?” in the marked row and make a prediction."));
-    else if (moment.clients().isEmpty() && m_cases.outcomes().size() == m_cases.cases().size())
-        showHint(tr("All cases have been run"), tr("Click a marker between two steps to see that run and its explanation."));
-    else {
-        Why why = explain(moment, m_playback.selectedRequest());
-        if (m_playback.selectedRequest() < 0 || moment.assessment().requestCount() < 2)
-            why.verdict.reset(); // The headline has the verdict of the whole run.
-        panel->show(why);
-    }
+    Why why = explain(moment, m_playback.selectedRequest());
+    if (m_playback.selectedRequest() < 0 || moment.assessment().requestCount() < 2)
+        why.verdict.reset(); // The headline has the verdict of the whole run.
+    panel->show(why);
 }
 
 } // namespace retrylab

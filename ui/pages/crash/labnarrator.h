@@ -9,7 +9,6 @@
 
 namespace retrylab {
 
-class CaseRunner;
 class DurabilityController;
 class ExperimentModel;
 class HeadlineBar;
@@ -20,7 +19,7 @@ class SettingsTracker;
 class WhyPanel;
 
 /// Chooses the headline and the explanation of the lab page. The sentences about a run come from app/narration; this class
-/// adapts them to the state of the page, such as an open question, a hidden outcome or changed settings.
+/// adapts them to the state of the page, such as an open question or changed settings.
 class LabNarrator : public QObject
 {
     Q_OBJECT
@@ -29,15 +28,13 @@ public:
     using OpeningQuestion = std::function<std::optional<CrashQuestion>()>;
 
     LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
-                PlaybackModel &playback, const PredictionController &predictions, CaseRunner &cases,
-                const DurabilityController &durability, OpeningQuestion openingQuestion, HeadlineBar &headline,
-                LazyPanel<WhyPanel> &why);
+                PlaybackModel &playback, const PredictionController &predictions, const DurabilityController &durability,
+                OpeningQuestion openingQuestion, HeadlineBar &headline, LazyPanel<WhyPanel> &why);
 
     /// Starts following the models. Call it last: the texts depend on the other subscribers being up to date.
     void subscribe();
     /// `moment` is the state at the playback position. The headline is about the run's latest state, even while rewinding.
     Headline headlineFor(const Moment &moment) const;
-    bool showsStoppedSweep() const { return m_showsStoppedSweep; }
 
 private:
     Headline runHeadline(const Moment &moment) const;
@@ -49,13 +46,11 @@ private:
     const SettingsTracker &m_tracker;
     PlaybackModel &m_playback;
     const PredictionController &m_predictions;
-    CaseRunner &m_cases;
     const DurabilityController &m_durability;
     OpeningQuestion m_openingQuestion;
     HeadlineBar &m_headline;
     LazyPanel<WhyPanel> &m_why;
-    bool m_showsStoppedSweep = false; ///< Until another run is shown.
-    bool m_hasOnlyStepped = false;    ///< The live run began paused, as a resumed one does, and has not run by itself since.
+    bool m_hasOnlyStepped = false; ///< The live run began paused, as a resumed one does, and has not run by itself since.
 };
 
 } // namespace retrylab

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "pages/crash/caserunner.h"
 #include "pages/crash/durabilitycontroller.h"
 #include "pages/crash/guaranteecontroller.h"
 #include "pages/crash/lablayout.h"
 #include "pages/crash/labnarrator.h"
+#include "pages/crash/manualcontroller.h"
 #include "pages/crash/nextstep.h"
 #include "pages/crash/paneltoggles.h"
 #include "pages/crash/presentation/lecturecontroller.h"
@@ -12,6 +12,7 @@
 #include "pages/crash/presentation/rehearsal.h"
 #include "pages/crash/presentation/scenariocontroller.h"
 #include "pages/crash/state/experimentmodel.h"
+#include "pages/crash/state/killpointoutcomes.h"
 #include "pages/crash/state/playbackmodel.h"
 #include "pages/crash/state/predictioncontroller.h"
 #include "pages/crash/state/settingstracker.h"
@@ -20,33 +21,39 @@
 #include "session/pageview.h"
 #include "views/run/runviewer.h"
 
-#include <functional>
-
 namespace retrylab {
 
-/// The page "Crash and retry". It connects the panels to the objects that hold the page's state, and has none of its own:
+class LabTools;
+
+/// The page "Lab". It connects three columns to the objects that hold the page's state, and has none of its own:
+///
+///   SetupColumn           clients, design, kill point, level and Run
+///   TraceColumn           the headline, the trace and its tabs
+///   TableColumn           the tables
 ///
 ///   ExperimentModel       the settings for the next run
 ///   PlaybackModel         the subject of the page, the run that is shown, and the position in it
-///   RunViewer             its diagram, slider and tables
+///   RunViewer             its trace, slider and tables
 ///   SettingsTracker       whether the settings still match that run
-///   PredictionController  the question after a crash, and the answer
-///   CaseRunner            the outcome at each kill point
+///   PredictionController  the question about a run, and the answer
+///   KillPointOutcomes     the outcome at each kill point
 ///   DurabilityController  the storage layers, power-cut outcomes and synchronous levels
 ///   TrafficController     the earlier traffic runs, and restarting traffic with new settings
 ///   GuaranteeController   which faults the run's design survives
-///   ScenarioController    the chosen scenario
+///   ManualController      choosing workers, message faults and resuming
+///   ScenarioController    the chosen example
 ///   LectureController     saved runs, their captions and their comparison
 ///   Presenter             moving through a run or a lecture
 ///   NextStepController    what the headline suggests after a result
 ///   PanelToggles          which optional panels are open
-///   LabLayout             where the panels are
+///   LabLayout             where the columns are
 ///
-/// To add a panel, put it in LabPanels, place it in LabLayout, and connect it to ExperimentModel::changed() or
-/// PlaybackModel::momentChanged(). A control changes the settings with ExperimentModel::edit().
+/// A panel subscribes to ExperimentModel::changed() or PlaybackModel::momentChanged(). A control changes the settings with
+/// ExperimentModel::edit().
 class LabView : public PageView
 {
     Q_OBJECT
+
 public:
     explicit LabView(LabSession &session, QWidget *parent = nullptr);
 
@@ -57,37 +64,39 @@ public:
     void borrow(const Experiment &experiment, const ExperimentModel::Origin &origin);
     /// Why the experiment cannot be run. Empty if it can.
     QString problem() const;
+    /// Starts the current settings as the live run. Returns false if it waits for a prediction first.
+    bool startRun(int pace);
     /// Runs a failure that a search has found. One click returns to the current settings.
     void playCounterexample(const Experiment &experiment);
-    /// Changes the design. A counterexample has hidden settings that apply only to its own design, so they are undone first.
-    void chooseDesign(Design design);
 
     /// Shows the live run and follows its newest event.
     void showLive() { m_playback.showLive(); }
     PageSubject subject() const { return showsTwoRuns() ? PageSubject::Recording : m_playback.subject(); }
     bool showsTwoRuns() const { return m_lecture.comparison() != nullptr; }
-    /// A background run has yet to deliver a marker, a guarantee or the next step.
+    /// A background run has yet to deliver an outcome, a guarantee or the next step.
     bool awaitsResults() const;
-    CaseRunner &cases() { return m_cases; }
+    const KillPointOutcomes &outcomes() const { return m_outcomes; }
     const PlaybackModel &playback() const { return m_playback; }
+    PredictionController &predictions() { return m_predictions; }
     LectureController &lecture() { return m_lecture; }
     Presenter &presenter() { return m_presenter; }
 
     /// Whether a run pauses after a crash and asks for a prediction.
     void setAsks(bool asks);
-    /// Whether the outcome table hides each result until it has been predicted.
-    void setHidesOutcomes(bool hides);
     void setPresenting(bool presenting);
     /// Whether messages and rows move with short transitions.
     void setAnimated(bool animated);
-    /// For the View menu.
-    QList<QAction *> panelActions() const { return m_toggles.actions(); }
+    void setRunAction(QAction *run);
+    QAction *panelAction(PanelToggles::Panel panel) const { return m_toggles.action(panel); }
     /// For the Run menu.
     QList<QAction *> runActions() const;
+
     QByteArray saveLayout() const { return m_layout.save(); }
     void restoreLayout(const QByteArray &state) { m_layout.restore(state); }
 
     ToolbarPlace toolbarPlace() const override;
+    QBoxLayout *runControlsPlace() const override;
+    QWidget *tools() const override;
     QList<Recording> runs() const override;
     FigureContent figureContent() const override;
     QList<std::pair<QString, Sheet>> sheets() const override;
@@ -100,37 +109,21 @@ Q_SIGNALS:
     void chapterWanted();
     /// Asks the window to end the presentation.
     void exitWanted();
-    /// Asks the window to borrow and run this experiment.
-    void caseWanted(const retrylab::Experiment &experiment, const retrylab::ExperimentModel::Origin &origin);
-    /// Asks the window to run the current settings.
+    /// Asks the window to run the current settings at its speed.
     void runWanted();
     /// The question after a crash is closed, so the live run may continue.
     void continueWanted();
 
 protected:
-    void resizeEvent(QResizeEvent *event) override;
     void changeEvent(QEvent *event) override;
 
 private:
-    void connectSettings();
-    void connectPlayback();
+    void connectSetup();
+    void connectTrace();
     void connectSession();
-    void connectRunControls();
-    void connectCases();
-    void connectPanels();
-    void updateStorageToggle();
-    void compareWith(const std::optional<Design> &other);
+    void connectLecture();
     void updateSubject();
-    void showSweep();
-    void goLiveWithShownSettings();
-    void updateRails(const Moment &moment, int activeWorker);
-    void coverResults();
-    void updateHeading();
-    void updateRaceBar();
-    void updateDeliveryBar(const Moment &moment);
-    void resumeHere(const std::function<void(Run &)> &messageAction = {});
-    void actOnMessage(const std::function<void(Run &)> &action);
-    void retranslate();
+    void offerResults();
 
     LabSession &m_session;
     ExperimentModel m_settings;
@@ -138,10 +131,11 @@ private:
     RunViewer m_viewer{"rewind", RunTables::Arrangement::Column};
     SettingsTracker m_tracker;
     PredictionController m_predictions;
+    KillPointOutcomes m_outcomes;
     PanelToggles m_toggles;
-    LabPanels m_panels;
+    LabLayout::Columns m_columns;
+    LabTools *m_tools;
     LabLayout m_layout;
-    CaseRunner m_cases;
     DurabilityController m_durability;
     TrafficController m_traffic;
     GuaranteeController m_guarantees;
@@ -149,6 +143,7 @@ private:
     NextStepController m_nextStep;
     ScenarioController m_scenarios;
     LectureController m_lecture;
+    ManualController m_manual;
     Presenter m_presenter;
     Rehearsal m_rehearsal;
 };

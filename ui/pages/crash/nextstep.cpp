@@ -4,13 +4,12 @@
 #include "model/history/timeline.h"
 #include "model/history/trafficscore.h"
 #include "narration/powercuttext.h"
-#include "pages/crash/caserunner.h"
 #include "pages/crash/durabilitycontroller.h"
 #include "pages/crash/knownfix.h"
 #include "pages/crash/state/experimentmodel.h"
 #include "pages/crash/state/playbackmodel.h"
-#include "pages/crash/state/predictioncontroller.h"
 #include "pages/crash/state/settingstracker.h"
+#include "views/durability/levelgridheadline.h"
 #include "views/explanation/headlinebar.h"
 
 #include <algorithm>
@@ -20,12 +19,6 @@
 namespace retrylab {
 
 namespace {
-
-/// The lowest level at which no power cut loses a commit. In DELETE mode, only EXTRA syncs the deletion of the journal.
-Synchronous durableLevel(const FileSettings &file)
-{
-    return file.journal == Journal::Delete ? Synchronous::Extra : Synchronous::Full;
-}
 
 int acknowledgedBeforeCut(const Timeline &timeline)
 {
@@ -43,10 +36,8 @@ std::optional<Design> faultyDesignBefore(const Design &design)
 } // namespace
 
 NextStepController::NextStepController(ExperimentModel &settings, PlaybackModel &playback, const SettingsTracker &tracker,
-                                       const PredictionController &predictions, CaseRunner &cases,
                                        DurabilityController &durability, HeadlineBar &headline)
-    : m_settings(settings), m_playback(playback), m_tracker(tracker), m_predictions(predictions), m_cases(cases),
-      m_durability(durability), m_headline(headline)
+    : m_settings(settings), m_playback(playback), m_tracker(tracker), m_durability(durability), m_headline(headline)
 {
 }
 
@@ -54,7 +45,6 @@ void NextStepController::subscribe()
 {
     connect(&m_playback, &PlaybackModel::momentChanged, this, &NextStepController::update);
     connect(&m_settings, &ExperimentModel::changed, this, &NextStepController::update);
-    connect(&m_cases, &CaseRunner::watchingChanged, this, &NextStepController::update);
     connect(&m_durability, &DurabilityController::fixChanged, this, &NextStepController::update);
     connect(&m_headline, &HeadlineBar::nextStepWanted, this, &NextStepController::take);
 }
@@ -65,11 +55,12 @@ NextStepController::Step NextStepController::choose() const
     if (!m_playback.isAtEnd() && end.hasEnded() && m_playback.isOfRun() && !m_playback.isPresenting() &&
         m_playback.subject() != PageSubject::Grid)
         return Step::BackToResult;
+    if (!m_playback.isOfRun() && m_playback.subject() == PageSubject::LiveRun && !m_playback.isPresenting())
+        return Step::StartLessons;
     if (end.experiment().isTraffic())
         return chooseForTraffic();
     const bool showsResult = m_playback.hasRun() && m_playback.isAtEnd() && end.hasEnded() && !end.error() &&
-                             m_playback.subject() != PageSubject::Grid && !m_cases.isSweeping() &&
-                             !m_tracker.differFromShownRun() && !m_predictions.awaitsTablePrediction(end);
+                             m_playback.subject() != PageSubject::Grid && !m_tracker.differFromShownRun();
     if (!showsResult)
         return Step::None;
     if (m_durability.levels().fix())
@@ -140,7 +131,7 @@ void NextStepController::update()
     case Step::KillAnywhere:
         return m_headline.setNextStep(tr("Kill anywhere"), tr("Repeat the traffic with kills at every kill point"));
     case Step::StartLessons:
-        return m_headline.setNextStep(tr("Start the lessons"), tr("Learn the ideas behind these results, step by step"));
+        return m_headline.setNextStep(tr("Start the course"), tr("Learn when it is safe to retry, step by step"));
     }
 }
 

@@ -6,24 +6,21 @@
 
 namespace retrylab {
 
-class CaseRunner;
 class DurabilityController;
 class ExperimentModel;
 class HeadlineBar;
 class PlaybackModel;
-class PredictionController;
 class SettingsTracker;
 
 /// Offers one next step in the headline after each result: try the fix, raise the synchronous level, try live
-/// traffic, start the lessons.
+/// traffic, start the course. Before the first run, it offers the course.
 class NextStepController : public QObject
 {
     Q_OBJECT
 public:
     /// All arguments must outlive it.
     NextStepController(ExperimentModel &settings, PlaybackModel &playback, const SettingsTracker &tracker,
-                       const PredictionController &predictions, CaseRunner &cases, DurabilityController &durability,
-                       HeadlineBar &headline);
+                       DurabilityController &durability, HeadlineBar &headline);
 
     /// Starts following the models. Call it after the other subscribers have been connected.
     void subscribe();
@@ -46,8 +43,6 @@ private:
     ExperimentModel &m_settings;
     PlaybackModel &m_playback;
     const SettingsTracker &m_tracker;
-    const PredictionController &m_predictions;
-    CaseRunner &m_cases;
     DurabilityController &m_durability;
     HeadlineBar &m_headline;
     bool m_hasShownTraffic = false;

@@ -1,7 +1,6 @@
 #pragma once
 
-#include "model/experiment/experiment.h"
-
+#include <QList>
 #include <QObject>
 
 #include <array>
@@ -10,64 +9,50 @@ class QAction;
 
 namespace retrylab {
 
-/// Which of the lab page's optional panels are open. The explanation, the code and the outcome table share one place, so opening
-/// one closes the others. The storage layers also open by themselves, when they matter.
+/// Which of the lab page's optional panels are open. The explanation, the code and the storage layers replace the trace, so
+/// opening one closes the others. Only a slide has room for the storage layers beside them.
 class PanelToggles : public QObject
 {
     Q_OBJECT
+
 public:
-    enum Panel { Explanation, Code, Outcomes, Storage, Details, Guarantees };
+    enum Panel {
+        Explanation,
+        Code,
+        Storage,
+        Guarantees, ///< Together with the outcomes at each kill point.
+        WhatIf,     ///< The set-up during a presentation.
+    };
 
     explicit PanelToggles(QObject *parent);
 
     QAction *action(Panel panel) const { return m_actions[panel]; }
-    QList<QAction *> actions() const { return {m_actions.begin(), m_actions.end()}; }
+    /// What a lecturer can open on request.
+    QList<QAction *> lectureActions() const;
     bool isOpen(Panel panel) const;
     void setOpen(Panel panel, bool open);
-    /// Whether it would stay open if the storage did not matter.
-    bool isStorageOpenByChoice() const { return isOpen(Storage) && !m_isStorageAutomatic; }
+    void setOnSlide(bool isOnSlide) { m_isOnSlide = isOnSlide; }
 
-    /// Opens the storage layers when the settings or the run on the page get a power cut or an unusual level. Closes them again
-    /// when neither has one, unless the user has opened them. `shownRun` may be null.
-    void follow(const Experiment &settings, const Experiment *shownRun);
-    /// A lecture's step decides instead of its settings, until this is called with nothing.
-    void setStorageWanted(std::optional<bool> wanted);
-    /// Opens them until the user closes them.
-    void openStorage();
-    /// Makes the next follow() decide again, even if the user has closed the storage layers.
-    void forgetSettings() { m_followed.reset(); }
-
-    /// A presentation starts with the explanation, the code and the guarantees closed, and gives them single keys.
+    /// A presentation starts with every panel closed, and gives them single keys. The user's panels return after it.
     void setPresenting(bool presenting);
     /// While it is not offered, the explanation is closed and cannot be opened.
     void setExplanationOffered(bool offered);
-    /// Whether a presented lecture shows the settings and the toolbar.
-    bool isWhatIfOpen() const;
-    /// What a lecturer can open on request.
-    QList<QAction *> lectureActions() const;
-    /// Closes the what-if controls, the code and the explanation, and in a presentation the guarantees.
+    /// Closes what a lecturer has opened. The storage layers belong to the slide.
     void closeLecturePanels();
     void retranslate();
 
 Q_SIGNALS:
     void changed();
+    /// A panel that replaces the trace was opened.
+    void opened();
 
 private:
-    struct StorageSettings
-    {
-        Synchronous level = Synchronous::Full;
-        bool cutsPower = false;
-        bool matters = false;
-        bool operator==(const StorageSettings &) const = default;
-    };
+    bool replacesTrace(Panel panel) const { return panel < Storage || (panel == Storage && !m_isOnSlide); }
+    void noteToggled(Panel panel, bool isOpen);
 
-    std::array<QAction *, 6> m_actions{};
-    QAction *m_whatIf;
-    QAction *m_openBeforePresenting = nullptr;
-    std::optional<bool> m_hadGuarantees; ///< Set during a presentation.
-    std::optional<StorageSettings> m_followed;
-    std::optional<bool> m_isStorageWanted;
-    bool m_isStorageAutomatic = false;
+    std::array<QAction *, WhatIf + 1> m_actions{};
+    QList<QAction *> m_openBeforePresenting;
+    bool m_isPresenting = false, m_isOnSlide = false;
 };
 
 } // namespace retrylab

@@ -193,12 +193,12 @@ void RaceBar::keepFocus()
 
 void RaceBar::updateSchedule()
 {
-    const QString text = tr("Schedule: %1").arg(scheduleText(m_schedule));
+    const QString text = tr("The workers take turns in a recorded order.");
     m_scheduleText->setText(m_scheduleText->fontMetrics().elidedText(text, Qt::ElideRight, m_scheduleText->width()));
-    m_scheduleText->setToolTip(text + u'\n' + scheduleSigns());
+    m_scheduleText->setToolTip(tr("Schedule: %1").arg(scheduleText(m_schedule)) + u'\n' + scheduleSigns());
     m_scheduleText->setAccessibleName(text);
     m_drop->setText(tr("Clear"));
-    m_drop->setToolTip(tr("Stop using this schedule"));
+    m_drop->setToolTip(tr("Let the workers run in their usual order"));
     m_scheduleRow->setVisible(!m_schedule.isEmpty());
 }
 

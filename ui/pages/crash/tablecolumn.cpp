@@ -1,18 +1,21 @@
 #include "pages/crash/tablecolumn.h"
 
-#include "pages/crash/filespanel.h"
 #include "pages/crash/reconcilebar.h"
 #include "pages/crash/state/playbackmodel.h"
-#include "pages/crash/state/predictioncontroller.h"
 #include "pages/crash/subjectpanel.h"
 #include "session/labsession.h"
 #include "views/durability/layersview.h"
 #include "views/run/runtables.h"
 #include "views/tables/tablepanel.h"
 #include "widgets/card.h"
+#include "widgets/elidedlabel.h"
+#include "widgets/scaledfont.h"
+#include "widgets/style.h"
+#include "widgets/textwidgets.h"
 
 #include <QAction>
 #include <QEvent>
+#include <QFileInfo>
 #include <QTableView>
 
 #include <algorithm>
@@ -22,24 +25,35 @@ namespace retrylab {
 
 namespace {
 
-constexpr int kFewRequests = 5;
 constexpr int kUsualPercent = 36, kLayersPercent = 56, kSlidePercent = 34; ///< Of the page's width.
 
 } // namespace
 
-TableColumn::TableColumn(LabSession &session, PlaybackModel &playback, const PredictionController &predictions, RunTables *tables)
-    : m_session(session), m_playback(playback), m_predictions(predictions), m_layout(new QVBoxLayout), m_tables(tables),
-      m_reconcile(new ReconcileBar), m_subject(new SubjectPanel), m_files(new LazyPanel<FilesPanel>), m_delete(new QAction(this))
+TableColumn::TableColumn(LabSession &session, PlaybackModel &playback, RunTables *tables)
+    : m_session(session), m_playback(playback), m_heading(new QWidget), m_file(new ElidedLabel), m_source(new NoteLabel),
+      m_tables(tables), m_reconcile(new ReconcileBar), m_subject(new SubjectPanel), m_layersArea(new QWidget),
+      m_delete(new QAction(this))
 {
+    m_file->setObjectName(QStringLiteral("tablesFile"));
+    m_source->setObjectName(QStringLiteral("tablesSource"));
+    tables->setProperty(kFramelessProperty, true);
+    auto *heading = new QHBoxLayout(m_heading);
+    heading->setContentsMargins({});
+    heading->addWidget(m_file, 1);
+    heading->addWidget(m_source);
+    makeColumnLayout(*m_layersArea);
+    m_layersArea->hide();
+
     auto *content = new QWidget;
-    content->setLayout(m_layout);
-    m_layout->setContentsMargins(0, 0, 0, 0);
-    m_layout->setSpacing(kPageSpacing);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_tables, m_reconcile, m_subject, m_files})
-        m_layout->addWidget(part);
-    m_layout->setStretchFactor(m_tables, 8);
-    m_layout->setStretchFactor(m_subject, 4);
+    QVBoxLayout *column = makeColumnLayout(*content);
+    column->setContentsMargins(kPageMargin - 3, kPageSpacing + 2, kPageMargin, kPageSpacing);
+    column->addWidget(m_heading);
+    column->addWidget(m_tables, 8);
+    column->addWidget(m_reconcile);
+    column->addWidget(m_subject, 4);
+    column->addWidget(m_layersArea, 1);
     setWidget(content);
+    content->setBackgroundRole(QPalette::Base);
     setWidgetResizable(true);
     setFrameShape(QFrame::NoFrame);
     setFocusPolicy(Qt::NoFocus);
@@ -80,43 +94,22 @@ void TableColumn::setSlideQuestion(std::optional<Counted> counted)
     fitFont();
 }
 
-void TableColumn::addLayers(LayersView *layers)
+void TableColumn::setLayers(LayersView *layers)
 {
-    m_layersView = layers;
-    m_layers = new Card({layers});
-    m_layout->insertWidget(m_layout->indexOf(m_files), m_layers);
+    if (m_layers)
+        m_layers->setSteady(false);
+    m_layers = layers;
+    if (layers)
+        m_layersArea->layout()->addWidget(layers);
 }
 
-void TableColumn::setTablesShown(bool shown)
+void TableColumn::setParts(bool showsTables, bool showsLayers)
 {
-    if (m_tables->isHidden() != shown)
+    if (m_tables->isHidden() != showsTables && m_layersArea->isHidden() != showsLayers)
         return;
-    m_tables->setVisible(shown);
-    m_layout->setStretchFactor(m_layers, shown ? 0 : 1);
+    m_tables->setVisible(showsTables);
+    m_layersArea->setVisible(showsLayers);
     showMoment(m_playback.moment());
-}
-
-void TableColumn::setExtras(bool showsLayers, bool showsFiles)
-{
-    m_layers->setVisible(showsLayers);
-    m_files->setOpen(showsFiles);
-    fitFont();
-    Q_EMIT needsChanged();
-}
-
-bool TableColumn::hasSpareRoom() const
-{
-    return m_layers->isHidden() && m_files->isHidden() && !hasManyRows();
-}
-
-bool TableColumn::hasManyRows() const
-{
-    return m_requestCount > kFewRequests;
-}
-
-void TableColumn::addPanel(QWidget *panel)
-{
-    m_layout->insertWidget(m_layout->indexOf(m_layers), panel, 6);
 }
 
 void TableColumn::showMoment(const Moment &moment)
@@ -128,21 +121,21 @@ void TableColumn::showMoment(const Moment &moment)
     m_subject->setSubject(subjectAt(m_playback.timeline(), m_playback.position(), moment));
     m_tableCount = 2 + ShownTable::outsideOf(moment).size();
     fitFont();
-    if (const int planned = moment.experiment().plannedRequests(); std::exchange(m_requestCount, planned) != planned)
-        Q_EMIT needsChanged();
-
-    if (FilesPanel *files = m_files->openPanel()) {
-        const Event *last = m_playback.lastEvent();
-        const QString fileName = m_playback.fileName(m_session.file());
-        files->show(moment, fileName.isEmpty() ? FilesPanel::tr("database") : fileName,
-                    last && last->kind == EventKind::FilesSeen,
-                    m_predictions.awaitsTablePrediction(moment) || m_predictions.isAsking());
-    }
+    showSource();
 }
 
-bool TableColumn::presentsLayersAlone() const
+/// A power cut works on a copy of the lab file.
+void TableColumn::showSource()
 {
-    return m_playback.isPresenting() && m_tables->isHidden() && !m_layers->isHidden();
+    const QString name = QFileInfo(m_session.file()).fileName();
+    const bool isCopy = !m_session.copy().isEmpty();
+    m_heading->setVisible(!m_playback.isPresenting());
+    m_file->setText(!m_playback.isLive() ? tr("Saved run") : isCopy ? tr("Copy of %1").arg(name) : name);
+    m_source->setText(!m_playback.isLive()    ? tr("recorded rows")
+                      : name.isEmpty()        ? QString()
+                      : !m_playback.isAtEnd() ? tr("at an earlier point")
+                      : isCopy                ? tr("temporary")
+                                              : tr("live, on disk"));
 }
 
 /// An audience cannot scroll, so a presentation shrinks a full column instead. Layers that are alone in it fill it.
@@ -151,16 +144,18 @@ void TableColumn::fitFont()
     constexpr qreal tableHeight = 5.6, layersHeight = 16.5; // In line heights.
     constexpr qreal minScale = 0.7;
     const qreal lines = (m_tables->isHidden() ? 0 : qreal(m_tableCount) * tableHeight) +
-                        (m_layers->isHidden() ? 0 : layersHeight);
+                        (m_layersArea->isHidden() ? 0 : layersHeight);
     const qreal largest = m_slideQuestion ? std::min(window()->width() / 64.0, window()->height() / 36.0) / fontInfo().pixelSize()
                                           : 1;
     qreal scale = m_playback.isPresenting() ? std::min(largest, height() / std::max(1.0, lines * fontMetrics().height())) : 1;
-    if (presentsLayersAlone()) {
-        const QSizeF room = size().shrunkBy(m_layers->layout()->contentsMargins() + m_layers->contentsMargins());
+    const bool hasLayersAlone = m_layers && m_tables->isHidden() && !m_layersArea->isHidden();
+    if (hasLayersAlone) {
+        const QSizeF room = size().shrunkBy(widget()->layout()->contentsMargins());
         scale = std::min(room.width() / LayersView::steadySize.width(), room.height() / LayersView::steadySize.height()) /
                 QFontMetricsF(font()).height();
     }
-    m_layersView->setSteady(presentsLayersAlone());
+    if (m_layers)
+        m_layers->setSteady(hasLayersAlone);
     const int pixels = qFuzzyCompare(scale, 1) ? 0 : int(fontInfo().pixelSize() * std::max(scale, minScale));
     if (std::exchange(m_fontPixels, pixels) == pixels)
         return;
@@ -177,27 +172,29 @@ void TableColumn::resizeEvent(QResizeEvent *event)
     QScrollArea::resizeEvent(event);
 }
 
-int TableColumn::wantedWidth(int total) const
+int TableColumn::presentedWidth(int total) const
 {
-    if (presentsLayersAlone())
+    if (m_tables->isHidden())
         return total * kLayersPercent / 100;
+    const int tables = m_tables->sizeHint().width() + 2 * kPageMargin;
     if (m_slideQuestion)
-        return std::clamp(m_tables->sizeHint().width() + 2 * kPageSpacing, total * kSlidePercent / 100, total / 2);
-    const int spare = m_playback.isPresenting() ? 2 * fontMetrics().height() : 0; // For the longest labels and rows.
-    const int needed = std::max(m_layers->isHidden() ? 0 : m_layers->sizeHint().width() + spare,
-                                m_tables->isHidden() ? 0 : m_tables->sizeHint().width() + 2 * kPageSpacing);
-    return std::max({needed, widget()->minimumSizeHint().width(), total * kUsualPercent / 100});
+        return std::clamp(tables, total * kSlidePercent / 100, total / 2);
+    const int layers = m_layersArea->isHidden() ? 0 : m_layersArea->sizeHint().width() + 2 * fontMetrics().height();
+    return std::max(layers, std::clamp(tables, total * kUsualPercent / 100, total / 2));
 }
 
 void TableColumn::changeEvent(QEvent *event)
 {
-    if (event->type() == QEvent::LanguageChange)
+    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::FontChange)
         retranslate();
     QScrollArea::changeEvent(event);
 }
 
 void TableColumn::retranslate()
 {
+    QFont title = scaledFont(font(), 4.0 / 3);
+    title.setBold(true);
+    m_file->setFont(title);
     m_delete->setText(tr("Delete records"));
     m_delete->setToolTip(tr("Delete all completion records, as if their retention period had ended"));
 }

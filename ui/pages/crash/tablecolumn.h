@@ -1,53 +1,46 @@
 #pragma once
 
-#include "model/design/verdict.h"
-#include "widgets/lazypanel.h"
+#include "model/history/moment.h"
 
 #include <QScrollArea>
 
 #include <optional>
 
+class QLabel;
+class QVBoxLayout;
+
 namespace retrylab {
 
-class FilesPanel;
+class ElidedLabel;
 class LabSession;
 class LayersView;
-class Moment;
 class PlaybackModel;
-class PredictionController;
 class ReconcileBar;
 class RunTables;
 class SubjectPanel;
 
-/// The right column of the lab page: the tables and, when they matter, the subject of the design, the storage layers and the
-/// files on disk.
+/// The right column of the lab page: the tables under the name of the file that they show, and the queue, value or lease of a
+/// design that has one.
 class TableColumn : public QScrollArea
 {
     Q_OBJECT
-public:
-    TableColumn(LabSession &session, PlaybackModel &playback, const PredictionController &predictions, RunTables *tables);
 
-    /// Takes ownership of the picture of the storage layers, which goes below the tables.
-    void addLayers(LayersView *layers);
+public:
+    TableColumn(LabSession &session, PlaybackModel &playback, RunTables *tables);
+
+    /// On a slide, the storage layers go below the tables. With null, the caller takes them back.
+    void setLayers(LayersView *layers);
+    void setParts(bool showsTables, bool showsLayers);
     /// For a slide: only the tables that the question is about, in a column of fixed width.
     void setSlideQuestion(std::optional<Counted> counted);
-    /// Without them, only the extras remain.
-    void setTablesShown(bool shown);
-    void setExtras(bool showsLayers, bool showsFiles);
-    /// Whether the tables leave room for the explanation.
-    bool hasSpareRoom() const;
-    /// The tables scroll anyway.
-    bool hasManyRows() const;
-    /// Takes ownership of the panel, which goes below the tables.
-    void addPanel(QWidget *panel);
     QAction *deleteAction() const { return m_delete; }
+    /// How much of `total` it should get in a presentation.
+    int presentedWidth(int total) const;
 
-    /// How much of `total` it should get.
-    int wantedWidth(int total) const;
     QSize minimumSizeHint() const override { return QSize(12, 8) * fontMetrics().height(); }
 
 Q_SIGNALS:
-    /// The wanted size or hasSpareRoom() may have changed.
+    /// presentedWidth() may have changed.
     void needsChanged();
 
 protected:
@@ -56,25 +49,24 @@ protected:
 
 private:
     void showMoment(const Moment &moment);
-    bool presentsLayersAlone() const;
+    void showSource();
     void fitFont();
     void retranslate();
 
     LabSession &m_session;
     PlaybackModel &m_playback;
-    const PredictionController &m_predictions;
-    QVBoxLayout *m_layout;
+    QWidget *m_heading;
+    ElidedLabel *m_file;
+    QLabel *m_source;
     RunTables *m_tables;
     ReconcileBar *m_reconcile;
     SubjectPanel *m_subject;
-    LayersView *m_layersView = nullptr;
-    QWidget *m_layers = nullptr; ///< The card around it.
+    QWidget *m_layersArea;
+    LayersView *m_layers = nullptr;
     std::optional<Counted> m_slideQuestion;
-    LazyPanel<FilesPanel> *m_files;
     QAction *m_delete;
     qsizetype m_tableCount = 0;
-    int m_fontPixels = 0;   ///< The font size of the contents, or 0 if it is inherited.
-    int m_requestCount = 0; ///< Of the run that is shown.
+    int m_fontPixels = 0; ///< The font size of the contents, or 0 if it is inherited.
 };
 
 } // namespace retrylab

@@ -7,7 +7,7 @@
 #include "pages/crash/state/experimentmodel.h"
 #include "pages/crash/state/playbackmodel.h"
 #include "pages/crash/state/settingstracker.h"
-#include "pages/crash/timelinepanel.h"
+#include "pages/crash/tracecolumn.h"
 #include "session/labsession.h"
 #include "views/timeline/requestscene.h"
 #include "views/timeline/timelineview.h"
@@ -16,7 +16,7 @@
 #include <utility>
 
 #include <QMenu>
-#include <QPushButton>
+#include <QToolButton>
 
 namespace retrylab {
 
@@ -44,7 +44,7 @@ bool differsInOneThing(const TrafficSummary &before, const Moment &now)
 } // namespace
 
 TrafficController::TrafficController(LabSession &session, const ExperimentModel &settings, const SettingsTracker &tracker,
-                                     PlaybackModel &playback, TimelinePanel &panel)
+                                     PlaybackModel &playback, TraceColumn &panel)
     : m_session(session), m_settings(settings), m_tracker(tracker), m_playback(playback), m_panel(panel)
 {
     connect(&settings, &ExperimentModel::edited, this, &TrafficController::onEdited);
@@ -55,12 +55,13 @@ TrafficController::TrafficController(LabSession &session, const ExperimentModel 
             m_replaced = std::make_shared<const TrafficSummary>(summarizeTraffic(run.latest(), run.events()));
     });
     connect(&playback, &PlaybackModel::timelineReplaced, this, [this] { m_showsHistogram.reset(); });
-    connect(&panel.histogramButton(), &QPushButton::clicked, this, [this](bool isChecked) {
+    connect(&panel.histogramButton(), &QAbstractButton::clicked, this, [this](bool isChecked) {
         m_showsHistogram = isChecked;
         m_playback.selectRequest(-1);
         m_playback.refresh();
     });
     panel.earlierRunsButton().setMenu(new QMenu(&panel));
+    panel.earlierRunsButton().setPopupMode(QToolButton::InstantPopup);
     connect(panel.earlierRunsButton().menu(), &QMenu::aboutToShow, this, &TrafficController::fillMenu);
     connect(&session, &LabSession::stateChanged, this, [this](LabSession::State state) {
         if (state == LabSession::State::Idle && std::exchange(m_restartsWhenIdle, false) && m_settings.current().isTraffic())
@@ -80,33 +81,6 @@ QList<TrafficSummary> TrafficController::scoreboard() const
     for (const Baseline &run : m_earlier)
         rows << *run;
     return rows << shown;
-}
-
-std::pair<Moment, int> TrafficController::stepsOfRequest(const Moment &now, int request) const
-{
-    QList<RequestTrace::Attempt> attempts;
-    if (request < now.assessment().requestCount())
-        attempts = now.assessment().trace(request).attempts;
-    attempts.removeIf([](const RequestTrace::Attempt &one) { return one.message.has_value(); });
-    if (attempts.isEmpty())
-        return {Moment(now.experiment()), -1};
-    const auto isInterrupted = [](const RequestTrace::Attempt &one) { return one.crashed && !one.isFinished; };
-    const auto interrupted = std::ranges::find_if(attempts, isInterrupted);
-    const auto &last = now.experiment().sharedRequest && now.hasEnded() && interrupted != attempts.end() ? *interrupted
-                                                                                                         : attempts.constLast();
-    const QList<Event> &events = m_playback.timeline().events();
-    const bool wasIdleAtCut = last.isFinished && last.repliedAt >= 0 && now.hasLostPower() &&
-                              now.kill().value_or(Moment::Kill()).worker != last.worker;
-    if (now.assessment().indexOfWorker(last.worker) == request && !wasIdleAtCut)
-        return {now, last.worker};
-    const auto isNextRequest = [&](const Event &event) {
-        return (event.kind == EventKind::RequestReceived && event.worker == last.worker) || (event.powerCut && wasIdleAtCut);
-    };
-    const int from = std::max({0, last.repliedAt, wasIdleAtCut ? 0 : last.interruptedAt});
-    const qsizetype position = std::find_if(events.begin() + from,
-                                            events.begin() + std::max<qsizetype>(from, m_playback.position()), isNextRequest) -
-                               events.begin();
-    return {m_playback.timeline().at(position), last.worker};
 }
 
 bool TrafficController::isLiveTraffic() const

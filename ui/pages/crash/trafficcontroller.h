@@ -10,7 +10,7 @@ class ExperimentModel;
 class LabSession;
 class PlaybackModel;
 class SettingsTracker;
-class TimelinePanel;
+class TraceColumn;
 
 /// Keeps the earlier traffic runs and chooses the baseline among them, kills the workers that the user clicks, and starts a new
 /// run when the settings change under running traffic.
@@ -20,14 +20,12 @@ class TrafficController : public QObject
 public:
     /// All arguments must outlive it.
     TrafficController(LabSession &session, const ExperimentModel &settings, const SettingsTracker &tracker,
-                      PlaybackModel &playback, TimelinePanel &panel);
+                      PlaybackModel &playback, TraceColumn &panel);
 
     /// The earlier runs and then the shown one. A recording has only its baseline.
     QList<TrafficSummary> scoreboard() const;
     /// Set if the user has decided it for the shown run.
     std::optional<bool> showsHistogram() const { return m_showsHistogram; }
-    /// The latest moment, up to `now`, at which a worker had the request, and that worker; -1 if none has had it.
-    std::pair<Moment, int> stepsOfRequest(const Moment &now, int request) const;
 
 Q_SIGNALS:
     /// Asks to run the current settings.
@@ -44,7 +42,7 @@ private:
     const ExperimentModel &m_settings;
     const SettingsTracker &m_tracker;
     PlaybackModel &m_playback;
-    TimelinePanel &m_panel;
+    TraceColumn &m_panel;
     QList<Baseline> m_earlier; ///< Oldest first.
     Baseline m_replaced;       ///< The live run that is being replaced, if it was traffic.
     qsizetype m_presented = 0; ///< How many of the newest earlier runs this presentation has shown.

@@ -229,7 +229,7 @@ void LessonStage::retranslate()
     m_choice->setToolTip(m_choice->currentText());
     m_relayTitle->setText(tr("The relay, a separate process:"));
     m_lab->setText(tr("Step through it"));
-    m_lab->setToolTip(tr("Open this experiment in “Crash and retry” to run it step by step"));
+    m_lab->setToolTip(tr("Open this experiment in the Lab to run it step by step"));
     m_showWhy->setText(tr("Why?"));
     m_showWhy->setToolTip(tr("Explain the result and its cause"));
     m_wider->setText(m_wider->isChecked() ? tr("Show the list") : tr("Wider"));

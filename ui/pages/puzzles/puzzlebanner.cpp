@@ -32,7 +32,7 @@ PuzzleBanner::PuzzleBanner() : m_goal(proseLabel()), m_status(proseLabel()), m_c
     for (QLabel *label : {m_goal, m_status, m_concept})
         label->setFocusPolicy(Qt::TabFocus); // For screen readers.
     auto *layout = new QGridLayout(this);
-    layout->setContentsMargins(8, 6, 6, 6);
+    layout->setContentsMargins(0, 6, 0, 6);
     layout->setVerticalSpacing(2);
     layout->addWidget(m_goal, 0, 0);
     layout->addWidget(m_status, 1, 0);
@@ -107,18 +107,16 @@ void PuzzleBanner::setState(const Lesson &lesson, const Question &question, cons
     speak(*m_status, isSolved         ? m_goal->text() + u' ' + plainProse(m_concept->text())
                      : state.isOver() ? m_status->text()
                                       : QString());
-    m_border = isSolved ? c.good : isLost ? c.warn : c.transaction;
-    m_fill = isSolved ? c.goodFill : isLost ? c.warnFill : c.transactionFill;
-    update();
+    QPalette ink;
+    ink.setColor(QPalette::WindowText, isSolved ? c.good : c.text);
+    m_goal->setPalette(ink);
+    ink.setColor(QPalette::WindowText, isLost ? c.warn : c.text);
+    m_status->setPalette(ink);
 }
 
 void PuzzleBanner::paintEvent(QPaintEvent *)
 {
-    QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(m_border);
-    painter.setBrush(m_fill);
-    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
+    QPainter(this).fillRect(0, height() - 1, width(), 1, colorsOf(palette()).line);
 }
 
 } // namespace retrylab

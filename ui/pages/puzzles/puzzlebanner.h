@@ -30,7 +30,6 @@ private:
 
     QLabel *m_goal, *m_status, *m_concept;
     QPushButton *m_next;
-    QColor m_border, m_fill;
 };
 
 } // namespace retrylab

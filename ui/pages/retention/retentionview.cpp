@@ -218,7 +218,7 @@ void RetentionView::retranslate()
     m_policy->setItemText(1, tr("reject as too old"));
     m_filling = was;
     m_replay->setText(tr("Step through it"));
-    m_replay->setToolTip(tr("Open the experiment in “Crash and retry”, paused before the first step"));
+    m_replay->setToolTip(tr("Open the experiment in the Lab, paused before the first step"));
     if (!m_recording) {
         m_viewer.showRecording({experiment(), {}, {}});
         explainExperiment();

@@ -47,7 +47,28 @@ Judgement worstOf(const QList<LevelGrid::Row> &rows)
     return worst;
 }
 
+/// The lowest level from which on every harm of a power cut is one that a kill does at the same kill point.
+std::optional<Synchronous> lowestLevelLikeKill(const LevelGrid &grid)
+{
+    const LevelGrid::Row &kills = *std::ranges::find_if(grid.rows, [](const LevelGrid::Row &row) { return !row.level; });
+    std::optional<Synchronous> lowest;
+    for (const LevelGrid::Row &row : grid.rows) {
+        bool addsHarm = false;
+        for (qsizetype point = 0; point < row.cells.size(); ++point) {
+            for (const Verdict verdict : row.cells[point].verdicts)
+                addsHarm = addsHarm || (isBad(verdict) && !kills.cells[point].verdicts.contains(verdict));
+        }
+        lowest = addsHarm ? std::nullopt : lowest ? lowest : row.level;
+    }
+    return lowest;
+}
+
 } // namespace
+
+Synchronous durableLevel(const FileSettings &file)
+{
+    return file.journal == Journal::Delete ? Synchronous::Extra : Synchronous::Full;
+}
 
 Headline headlineOf(const LevelGrid &grid, bool cutsPower)
 {
@@ -80,6 +101,19 @@ Headline headlineOf(const LevelGrid &grid, bool cutsPower)
                 GridHeadlineText::tr("Only kills and power cuts between steps were tested."), Verdict::Once};
     }
     const QString caveat = raceCaveat(grid.columns.constFirst().experiment);
+    const FileSettings &file = grid.columns.constFirst().experiment.file;
+    if (const auto level = lowestLevelLikeKill(grid); unsafeKills > 0 && level && *level != Synchronous::Off) {
+        const QString atLevel = *level >= durableLevel(file)
+                                    ? GridHeadlineText::tr("At %1 in %2 mode, it loses none, and does no more harm than a kill.")
+                                    : GridHeadlineText::tr("At %1 in %2 mode, it does no more harm than a kill.");
+        const QString ofKills = GridHeadlineText::tr("A kill is unsafe at %1 of %2 kill points, at every level.")
+                                    .arg(unsafeKills)
+                                    .arg(grid.columns.size());
+        return {
+            kind, GridHeadlineText::tr("Below %1, a power cut can lose commits.").arg(synchronousWord(*level)),
+            QStringList{atLevel.arg(synchronousWord(*level), journalWord(file.journal)), ofKills, caveat}.join(u' ').trimmed(),
+            worstOf(grid.rows)};
+    }
     if (unsafeKills > 0 && (!cutsPower || unsafeLevels.isEmpty())) {
         const Judgement worst = worstOf({*std::ranges::find_if(grid.rows, [](const LevelGrid::Row &row) { return !row.level; })});
         return {kind, GridHeadlineText::tr("A kill is unsafe at %1 of %2 kill points.").arg(unsafeKills).arg(grid.columns.size()),
@@ -89,9 +123,7 @@ Headline headlineOf(const LevelGrid &grid, bool cutsPower)
     QString levels = unsafeLevels.takeLast();
     if (!unsafeLevels.isEmpty())
         levels = GridHeadlineText::tr("%1 and %2").arg(unsafeLevels.join(QStringLiteral(", ")), levels);
-    return {kind,
-            GridHeadlineText::tr("In %1 mode, a power cut is unsafe at %2.")
-                .arg(journalWord(grid.columns.constFirst().experiment.file.journal), levels),
+    return {kind, GridHeadlineText::tr("In %1 mode, a power cut is unsafe at %2.").arg(journalWord(file.journal), levels),
             unsafeKills > 0 && !caveat.isEmpty() ? caveat
             : unsafeKills > 0 ? GridHeadlineText::tr("A kill is unsafe too, and no synchronous level changes that.")
             : lowestSafe

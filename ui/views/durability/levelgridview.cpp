@@ -14,17 +14,6 @@ namespace retrylab {
 
 namespace {
 
-constexpr int kCentredWrap = int(Qt::AlignCenter) | int(Qt::TextWordWrap);
-
-/// Elides each word that is wider than the room, because wrapping cannot break it.
-QString withFittingWords(const QFontMetricsF &metrics, const QString &text, qreal room)
-{
-    QStringList words = text.split(u' ');
-    for (QString &word : words)
-        word = metrics.elidedText(word, Qt::ElideRight, room);
-    return words.join(u' ');
-}
-
 QString verdictList(const QList<Verdict> &verdicts)
 {
     QStringList words;
@@ -68,7 +57,7 @@ QString LevelGridView::footnote() const
     text += u' ' + tr("Power cuts are simulated; a cell shows the worst possible outcome, not the most likely one.") + u' ';
     text += base.file.journal == Journal::Wal
                 ? tr("Cuts inside COMMIT or a checkpoint are not included, and can corrupt the database at OFF.")
-                : tr("Cuts inside COMMIT are not included, and can do more damage at OFF and NORMAL.");
+                : tr("Cuts inside COMMIT are not included. At OFF and NORMAL they can also corrupt the database.");
     const auto isSampled = [](const LevelGrid::Row &row) { return std::ranges::any_of(row.cells, &LevelGrid::Cell::isSampled); };
     if (std::ranges::any_of(m_grid.rows, isSampled))
         text += u' ' + tr("* Disk states were sampled.");
@@ -79,39 +68,21 @@ LevelGridView::Margins LevelGridView::marginsAt(qreal width) const
 {
     const QFontMetricsF metrics(font(), this);
     const qreal em = metrics.height();
-    Margins margins;
-    for (const LevelGrid::Row &row : m_grid.rows)
-        margins.failures = std::max(margins.failures, metrics.horizontalAdvance(rowTitle(row)) + em * 0.4);
-    margins.left = margins.failures + em * 3.2;
     const auto heightOf = [&metrics](const QString &text, qreal room) {
-        return metrics.boundingRect(QRectF(0, 0, room, 1e4), kCentredWrap, withFittingWords(metrics, text, room)).height();
+        return metrics.boundingRect(QRectF(0, 0, room, 1e4), Qt::TextWordWrap, text).height();
     };
-    const auto isCrowded = [&](const Case &column) {
-        return withFittingWords(metrics, column.label(), labelRect(margins, width, 0).width()) != column.label();
-    };
-    const bool hasTiers = std::ranges::any_of(m_grid.columns, isCrowded);
-    if (hasTiers)
-        margins.upperTier = em;
-    qreal lowerTier = heightOf(tr("fsyncs per commit"), em * 3.2);
-    for (int column = 0; column < m_grid.columns.size(); ++column) {
-        qreal &tier = hasTiers && column % 2 == 0 ? margins.upperTier : lowerTier;
-        tier = std::max(tier, heightOf(m_grid.columns[column].label(), labelRect(margins, width, column).width()));
-    }
-    margins.top = margins.upperTier + lowerTier + em * 0.2;
-    margins.bottom = heightOf(footnote(), width) + em * 0.3;
+    Margins margins;
+    margins.left = metrics.horizontalAdvance(tr("fsyncs per commit"));
+    for (const Case &point : m_grid.columns)
+        margins.left = std::max(margins.left, metrics.horizontalAdvance(point.label()));
+    margins.left = std::min(margins.left + em * 0.5, width * 0.3);
+    margins.titles = em * 2.4;
+    margins.top = margins.titles + heightOf(tr("fsyncs per commit"), margins.left) + em * 0.2;
+    margins.bottom = heightOf(footnote(), width) + em * 0.5;
+    margins.leastPitch = em * 1.5;
+    for (const Case &point : m_grid.columns)
+        margins.leastPitch = std::max(margins.leastPitch, heightOf(point.label(), margins.left) + 2);
     return margins;
-}
-
-/// In two tiers, a label also uses half of each neighbouring column.
-QRectF LevelGridView::labelRect(const Margins &margins, qreal width, int column) const
-{
-    const qreal pitch = (width - margins.left) / qreal(m_grid.columns.size());
-    QRectF rect(margins.left + column * pitch + 2, margins.upperTier, pitch - 4, margins.top - margins.upperTier);
-    if (margins.upperTier <= 0)
-        return rect;
-    rect.adjust(-pitch / 2, 0, pitch / 2, 0);
-    rect.setRight(std::min(rect.right(), width));
-    return column % 2 == 0 ? QRectF(rect.left(), 0, rect.width(), margins.upperTier) : rect;
 }
 
 QRectF LevelGridView::cellRect(int row, int column) const
@@ -121,23 +92,24 @@ QRectF LevelGridView::cellRect(int row, int column) const
 
 QRectF LevelGridView::cellRect(const Margins &margins, int row, int column) const
 {
-    const QSizeF size((width() - margins.left) / qreal(m_grid.columns.size()),
-                      (height() - margins.top - margins.bottom) / qreal(m_grid.rows.size()));
-    return {QPointF(margins.left + column * size.width(), margins.top + row * size.height()), size};
+    const qreal pitch = (height() - margins.top - margins.bottom) / qreal(m_grid.columns.size());
+    const QSizeF size((width() - margins.left) / qreal(m_grid.rows.size()),
+                      std::min(pitch, std::max(margins.leastPitch, fontMetrics().height() * 3.0)));
+    return {QPointF(margins.left + row * size.width(), margins.top + column * size.height()), size};
 }
 
 int LevelGridView::fullHeight(int width) const
 {
     const Margins margins = marginsAt(width);
-    return qCeil(margins.top + margins.bottom + qreal(m_grid.rows.size()) * fontMetrics().height() * 2.5);
+    const qreal pitch = std::max(margins.leastPitch, fontMetrics().height() * 2.3);
+    return qCeil(margins.top + margins.bottom + qreal(m_grid.columns.size()) * pitch);
 }
 
 QSize LevelGridView::minimumSizeHint() const
 {
-    const int em = fontMetrics().height();
-    const Margins margins = marginsAt(em * 42); // About the least width that a page gives it.
-    const int rows = qCeil(margins.top + margins.bottom + qreal(m_grid.rows.size()) * em * 1.4);
-    return {em * (11 + int(m_grid.columns.size()) * 5 / 2), std::max(em * 12, rows)};
+    const int least = fontMetrics().height() * 22;
+    const Margins margins = marginsAt(std::max(width(), least));
+    return {least, qCeil(margins.top + margins.bottom + qreal(m_grid.columns.size()) * margins.leastPitch)};
 }
 
 const LevelGrid::Cell &LevelGridView::cell(int place) const
@@ -189,17 +161,13 @@ int LevelGridView::placeAt(const QPointF &point) const
 
 bool LevelGridView::event(QEvent *event)
 {
+    if (event->type() == QEvent::Resize) // The labels wrap.
+        updateGeometry();
     if (event->type() != QEvent::ToolTip)
         return QWidget::event(event);
     const auto *help = static_cast<QHelpEvent *>(event);
     const int place = placeAt(help->pos());
-    QString text = place < 0 ? QString() : itemText(place);
-    const Margins margins = marginsAt(width());
-    for (int column = 0; column < m_grid.columns.size(); ++column) {
-        if (labelRect(margins, width(), column).contains(help->pos())) // It may be elided.
-            text = m_grid.columns[column].label();
-    }
-    QToolTip::showText(help->globalPos(), text, this);
+    QToolTip::showText(help->globalPos(), place < 0 ? QString() : itemText(place), this);
     return true;
 }
 
@@ -221,10 +189,10 @@ void LevelGridView::mouseReleaseEvent(QMouseEvent *event)
 void LevelGridView::keyPressEvent(QKeyEvent *event)
 {
     const int columns = int(m_grid.columns.size()), key = event->key();
-    const int step = key == Qt::Key_Left    ? -1
-                     : key == Qt::Key_Right ? 1
-                     : key == Qt::Key_Up    ? -columns
-                     : key == Qt::Key_Down  ? columns
+    const int step = key == Qt::Key_Up      ? -1
+                     : key == Qt::Key_Down  ? 1
+                     : key == Qt::Key_Left  ? -columns
+                     : key == Qt::Key_Right ? columns
                                             : 0;
     if (currentItem() >= 0 && (key == Qt::Key_Return || key == Qt::Key_Enter || key == Qt::Key_Space))
         return Q_EMIT picked(Experiment(cell(m_current).experiment));
@@ -250,26 +218,22 @@ void LevelGridView::paintEvent(QPaintEvent *)
         painter.setPen(ink);
         painter.drawText(rect, flags | Qt::TextWordWrap | Qt::TextDontClip, text);
     };
-    const qreal syncsWidth = margins.left - margins.failures;
-    write(colors.dim, {margins.failures, margins.upperTier, syncsWidth, margins.top - margins.upperTier}, Qt::AlignCenter,
-          tr("fsyncs per commit"));
-    write(colors.dim, {0, height() - margins.bottom, qreal(width()), margins.bottom}, Qt::AlignBottom, footnote());
+    const QRectF syncs(0, margins.titles, margins.left, margins.top - margins.titles);
+    write(colors.dim, syncs, Qt::AlignVCenter, tr("fsyncs per commit"));
+    if (isVisible()) // A figure cannot be clicked.
+        write(colors.dim, {0, 0, margins.left, margins.titles}, Qt::AlignVCenter, tr("Click a cell to run it"));
+    const qreal end = cellRect(margins, 0, columns - 1).bottom();
+    write(colors.dim, {0, end, qreal(width()), margins.bottom}, Qt::AlignBottom, footnote());
     for (int column = 0; column < columns; ++column) {
-        const QRectF rect = labelRect(margins, width(), column);
-        const QString label = withFittingWords(QFontMetricsF(font(), this), m_grid.columns[column].label(), rect.width());
-        const bool isUpper = margins.upperTier > 0 && column % 2 == 0;
-        write(colors.text, rect, isUpper ? Qt::AlignHCenter | Qt::AlignBottom : Qt::Alignment(Qt::AlignCenter), label);
-        if (isUpper) {
-            const qreal centre = cellRect(margins, 0, column).center().x();
-            painter.setPen(colors.line);
-            painter.drawLine(QPointF(centre, margins.upperTier + 2), QPointF(centre, margins.top));
-        }
+        const QRectF first = cellRect(margins, 0, column);
+        write(colors.text, {0, first.top(), margins.left, first.height()}, Qt::AlignVCenter, m_grid.columns[column].label());
     }
     for (int row = 0; row < m_grid.rows.size(); ++row) {
         const LevelGrid::Row &line = m_grid.rows[row];
         const QRectF first = cellRect(margins, row, 0);
-        write(colors.text, {0, first.top(), margins.failures, first.height()}, Qt::AlignVCenter, rowTitle(line));
-        write(colors.text, {margins.failures, first.top(), syncsWidth, first.height()}, Qt::AlignCenter,
+        write(colors.text, {first.left(), 0, first.width(), margins.titles}, Qt::AlignCenter,
+              line.level ? tr("power cut\n%1").arg(synchronousWord(*line.level)) : tr("kill\nany level"));
+        write(colors.dim, {first.left(), syncs.top(), first.width(), syncs.height()}, Qt::AlignCenter,
               line.level ? QString::number(line.syncsPerCommit) : QStringLiteral("–"));
         for (int column = 0; column < columns; ++column)
             paintCell(painter, line.cells[column], cellRect(margins, row, column).adjusted(2, 2, -2, -2));
@@ -286,7 +250,7 @@ void LevelGridView::paintCell(QPainter &painter, const LevelGrid::Cell &cell, co
     const bool hasVerdict = !cell.verdicts.isEmpty() && cell.isReached;
     const Judgement worst(hasVerdict ? cell.verdicts.constFirst() : Verdict::Nothing, cell.qualifier, cell.copies);
     const auto [ink, paper] = verdictColors(worst, colorsOf(palette()));
-    painter.setPen(QPen(isBad(worst.verdict) ? ink : colorsOf(palette()).line, 1));
+    painter.setPen(isBad(worst.verdict) ? QPen(ink, 1) : QPen(Qt::NoPen));
     painter.setBrush(paper);
     painter.drawRoundedRect(rect, 4, 4);
     QFont main = font();
@@ -297,12 +261,19 @@ void LevelGridView::paintCell(QPainter &painter, const LevelGrid::Cell &cell, co
     };
     QString text = cell.verdicts.isEmpty() ? QStringLiteral("…") : QStringLiteral("–");
     if (hasVerdict) {
-        text = verdictLabel(worst) + star;
+        text = verdictWord(worst) + star;
+        if (!fits(main, text) && verdictTone(worst) == VerdictTone::Good)
+            text = verdictWord(Verdict::Once) + star;
         if (!fits(main, text))
-            text = verdictWord(worst) + star;
-        if (!fits(main, text))
-            text = verdictSign(worst) + star;
+            main.setBold(false);
     }
+    if (!fits(main, text) && rect.height() >= fontMetrics().height() * 2) { // The tooltip has the other verdicts.
+        painter.setPen(ink);
+        painter.setFont(main);
+        return painter.drawText(rect, Qt::AlignCenter | Qt::TextWordWrap, text);
+    }
+    if (!fits(main, text))
+        text = verdictSign(worst) + star;
     QString others = tr("or %1").arg(verdictList(cell.verdicts.mid(1)));
     if (!fits(font(), others))
         others = tr("+%1 more").arg(cell.verdicts.size() - 1);

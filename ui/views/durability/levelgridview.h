@@ -8,7 +8,7 @@
 
 namespace retrylab {
 
-/// Draws a LevelGrid: kill points across, failures down, and the worst verdict in each cell.
+/// Draws a LevelGrid: kill points down, as in the list of steps, failures across, and the worst verdict in each cell.
 class LevelGridView : public QWidget, public AccessibleItemList
 {
     Q_OBJECT
@@ -17,6 +17,7 @@ public:
 
     void setGrid(const LevelGrid &grid);
     const LevelGrid &grid() const { return m_grid; }
+    /// `row` and `column` are those of the LevelGrid, which is drawn transposed.
     QRectF cellRect(int row, int column) const;
     /// The titles of the columns, then each row with its title.
     QList<QStringList> cellTexts() const;
@@ -45,14 +46,13 @@ protected:
 private:
     struct Margins
     {
-        qreal failures = 0; ///< The width of the first column.
         qreal left = 0, top = 0, bottom = 0;
-        qreal upperTier = 0; ///< If the column labels alternate between two tiers, the height of the upper one.
+        qreal titles = 0;     ///< The height of the failures' titles, which is part of `top`.
+        qreal leastPitch = 0; ///< The height that the longest label of a kill point needs.
     };
 
     Margins marginsAt(qreal width) const;
     QRectF cellRect(const Margins &margins, int row, int column) const;
-    QRectF labelRect(const Margins &margins, qreal width, int column) const;
     const LevelGrid::Cell &cell(int place) const;
     QString cellText(int place) const;
     int placeAt(const QPointF &point) const;

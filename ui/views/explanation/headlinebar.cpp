@@ -18,32 +18,37 @@
 namespace retrylab {
 
 HeadlineBar::HeadlineBar(QWidget *parent)
-    : QWidget(parent), m_sign(new QLabel), m_text(new FittedLabel), m_detail(new FittedLabel), m_class(new QCheckBox),
-      m_continue(new QPushButton), m_next(new QPushButton), m_words(new QVBoxLayout), m_pollControls(new QVBoxLayout),
-      m_choicesBeside(new QHBoxLayout), m_choicesBelow(new QHBoxLayout)
+    : QWidget(parent), m_sign(new QLabel), m_text(new FittedLabel), m_detail(new FittedLabel), m_feedback(new FittedLabel),
+      m_class(new QCheckBox), m_continue(new QPushButton), m_next(new QPushButton), m_words(new QVBoxLayout),
+      m_pollControls(new QVBoxLayout), m_choicesBeside(new QHBoxLayout), m_choicesBelow(new QHBoxLayout)
 {
     setObjectName(QStringLiteral("headline"));
     QFont bold = font();
     bold.setBold(true);
     m_sign->setFont(bold);
-    m_sign->setContentsMargins(0, 0, 12, 0);
+    m_sign->setObjectName(QStringLiteral("headlineSign"));
+    m_feedback->setObjectName(QStringLiteral("headlineFeedback"));
+    m_detail->setForegroundRole(QPalette::PlaceholderText);
     m_text->setFont(bold);
     m_text->setObjectName(QStringLiteral("headlineText"));
     m_detail->setObjectName(QStringLiteral("headlineDetail"));
     m_words->setSpacing(0);
-    m_words->addWidget(m_text);
+    auto *title = new QHBoxLayout;
+    title->setSpacing(10);
+    title->addWidget(m_sign);
+    title->addWidget(m_text, 1);
+    m_words->addLayout(title);
     m_words->addWidget(m_detail);
 
     auto *rows = new QVBoxLayout(this);
-    rows->setContentsMargins(14, 3, 10, 3);
+    rows->setContentsMargins(0, 3, 0, 3);
     rows->setSpacing(0);
     auto *layout = new QHBoxLayout;
     rows->addLayout(layout, 2);
     rows->addLayout(m_choicesBelow);
     for (QHBoxLayout *row : {layout, m_choicesBeside, m_choicesBelow})
         row->setSpacing(10);
-    layout->addWidget(m_sign);
-    layout->addLayout(m_words, 1);
+    layout->addLayout(m_words, 5);
     layout->addLayout(m_choicesBeside);
     for (int place = 0; place < int(m_choices.size()); ++place) {
         auto *button = new QPushButton;
@@ -58,26 +63,26 @@ HeadlineBar::HeadlineBar(QWidget *parent)
     m_class->setObjectName(QStringLiteral("countHands"));
     m_continue->setObjectName(QStringLiteral("goOnUnasked"));
     m_next->setObjectName(QStringLiteral("nextStep"));
-    m_next->setFont(bold);
     m_next->setAutoDefault(true);
     m_pollControls->setSpacing(2);
     m_pollControls->addWidget(m_continue);
     m_pollControls->addWidget(m_class);
     layout->addLayout(m_pollControls);
-    layout->addWidget(m_next);
+    m_choicesBeside->addWidget(m_feedback, 1);
+    m_choicesBeside->addWidget(m_next);
     connect(m_next, &QPushButton::clicked, this, &HeadlineBar::nextStepWanted);
     connect(m_class, &QCheckBox::toggled, this, &HeadlineBar::showVotes);
     connect(m_continue, &QPushButton::clicked, this, &HeadlineBar::submit);
     update();
 }
 
-void HeadlineBar::showHeadline(const Headline &headline, const QString &votes)
+void HeadlineBar::showHeadline(const Headline &headline, const QString &feedback)
 {
-    if (!m_question && headline == m_headline && votes == m_votes)
+    if (!m_question && headline == m_headline && feedback == m_feedbackText)
         return speakText(); // A repeated run has the same result, and it must be heard again.
     m_question.reset();
     m_headline = headline;
-    m_votes = votes;
+    m_feedbackText = feedback;
     update();
 }
 
@@ -86,10 +91,13 @@ std::pair<QString, QString> HeadlineBar::lines() const
     return {m_text->text(), m_detail->text()};
 }
 
-void HeadlineBar::ask(const CrashQuestion &question)
+void HeadlineBar::ask(const CrashQuestion &question, bool maySkip, const QString &note)
 {
-    if (m_question == question)
-        return;
+    const bool hasOtherOptions = maySkip != m_maySkip || note != m_questionNote;
+    m_maySkip = maySkip;
+    m_questionNote = note;
+    if (m_question == question) // The votes stay.
+        return hasOtherOptions ? update() : void();
     m_question = question;
     m_hands = {};
     // The bar takes the focus, not an answer, which Space would then choose.
@@ -112,8 +120,45 @@ void HeadlineBar::setNextStep(const QString &text, const QString &toolTip)
 
 void HeadlineBar::fitToWindow()
 {
+    if (m_isInColumn)
+        return fitColumn();
     const int row = std::clamp(window()->height() * 2 / 19, 56, 220);
     setFixedHeight(m_isCompact ? row * 6 / 5 : m_hasChoicesBelow ? (row * 3 + 1) / 2 : row); // On a slide, nothing may move.
+}
+
+void HeadlineBar::setInColumn(bool inColumn)
+{
+    if (std::exchange(m_isInColumn, inColumn) == inColumn)
+        return;
+    m_detail->setAlignment(Qt::AlignLeft | (inColumn ? Qt::AlignTop : Qt::AlignVCenter));
+    update();
+    fitToWindow();
+}
+
+/// The height depends on the text only if that would not fit in the window's font, so the trace below rarely moves.
+void HeadlineBar::fitColumn()
+{
+    constexpr int wideColumn = 40; // In line heights.
+    const int em = fontMetrics().height(), pixels = fontInfo().pixelSize();
+    const int room = std::max(width() - (m_question ? m_class->sizeHint().width() + 10 : 0), 16 * em);
+    const int leastTitle = pixels * 7 / 6; // The second line is never larger.
+    const auto heightOf = [&](const QLabel &label, int width) {
+        QFont least = label.font();
+        least.setPixelSize(&label == m_text ? leastTitle : pixels);
+        return QFontMetrics(least).boundingRect(0, 0, width, 0, Qt::TextWordWrap, label.text()).height();
+    };
+    const int title = std::max(em * 14 / 5, heightOf(*m_text, room - 3 * em));
+    const int detail = std::max(em * (width() < wideColumn * em ? 13 : 10) / 4, heightOf(*m_detail, room));
+    const int buttons = std::max(em * 11 / 5, heightOf(*m_feedback, room - m_next->sizeHint().width() - 10));
+    m_words->setStretch(0, title);
+    m_words->setStretch(1, detail);
+    auto *rows = static_cast<QVBoxLayout *>(layout());
+    rows->setStretch(0, title + detail);
+    rows->setStretch(1, buttons);
+    setFixedHeight(title + detail + buttons + 6);
+    m_text->setPixelRange(leastTitle, pixels * 7 / 3);
+    for (FittedLabel *label : {m_detail, m_feedback})
+        label->setPixelRange(pixels, leastTitle);
 }
 
 void HeadlineBar::setCompact(bool compact)
@@ -132,13 +177,12 @@ void HeadlineBar::placeChoices()
     const qsizetype count = choices.size();
     const bool fitsFour = m_isCompact && window()->width() >= widthForFour * fontMetrics().height() &&
                           choices.join(QString()).size() <= charactersBeside;
-    if (const bool below = count > (fitsFour ? 4 : 3); std::exchange(m_hasChoicesBelow, below) != below) {
-        for (QPushButton *button : m_choices) {
-            (below ? m_choicesBeside : m_choicesBelow)->removeWidget(button);
-            (below ? m_choicesBelow : m_choicesBeside)->addWidget(button);
+    if (const bool below = m_isInColumn || count > (fitsFour ? 4 : 3); std::exchange(m_hasChoicesBelow, below) != below) {
+        QList<QWidget *> parts(m_choices.begin(), m_choices.end());
+        for (QWidget *part : parts << m_feedback << m_next) {
+            (below ? m_choicesBeside : m_choicesBelow)->removeWidget(part);
+            (below ? m_choicesBelow : m_choicesBeside)->addWidget(part, part == m_feedback ? 1 : 0);
         }
-        m_choicesBelow->setContentsMargins(0, 0, 0, below ? 3 : 0);
-        static_cast<QVBoxLayout *>(layout())->setStretchFactor(m_choicesBelow, below ? 1 : 0);
         fitToWindow();
     }
     m_pollControls->setDirection(m_isCompact && m_hasChoicesBelow ? QBoxLayout::RightToLeft : QBoxLayout::TopToBottom);
@@ -148,7 +192,7 @@ void HeadlineBar::placeChoices()
 
 bool HeadlineBar::isWhole() const
 {
-    return m_text->isWhole() && m_detail->isWhole();
+    return m_text->isWhole() && m_detail->isWhole() && (m_feedback->isHidden() || m_feedback->isWhole());
 }
 
 void HeadlineBar::choose(int place)
@@ -166,7 +210,8 @@ void HeadlineBar::submit()
 {
     Prediction prediction{*m_question};
     prediction.hands = m_hands;
-    Q_EMIT answered(prediction);
+    if (m_maySkip || prediction.isMade())
+        Q_EMIT answered(prediction);
 }
 
 void HeadlineBar::showVotes()
@@ -181,6 +226,7 @@ void HeadlineBar::showVotes()
         m_choices[std::size_t(place)]->setToolTip(isClass ? tr("Add one vote for this answer")
                                                           : tr("Make this prediction and see the result"));
     }
+    m_continue->setVisible(m_question && (isClass || m_maySkip));
     m_continue->setText(isClass ? tr("See what happens") : tr("Skip"));
 }
 
@@ -195,34 +241,20 @@ void HeadlineBar::update()
     }
     placeChoices();
     m_class->setVisible(asks);
-    m_continue->setVisible(asks);
     m_next->setVisible(offersNext);
     m_class->setText(tr("Count hands"));
     m_class->setToolTip(tr("Poll the class: click an answer once for each raised hand"));
     showVotes();
 
-    Headline shown = m_headline;
-    if (!m_votes.isEmpty() && shown.verdict && isBad(shown.verdict->verdict))
-        shown.detail = m_votes; // The first line has every harm, and the votes must be large.
-    else if (!m_votes.isEmpty())
-        shown.addNote(m_votes + (shown.verdict && !shown.detail.isEmpty() ? QStringLiteral("  · ") : QString()));
-    const auto [text, detail] = asks ? wordsOf(*m_question) : std::pair(shown.text, shown.detail);
-    m_sign->setVisible(!asks && m_headline.verdict);
-    if (m_headline.verdict)
-        m_sign->setText(verdictSign(*m_headline.verdict));
-    const auto [ink, paper] = colours();
-    for (QLabel *label : std::initializer_list<QLabel *>{m_sign, m_text, m_detail}) {
-        QPalette colours = palette();
-        colours.setColor(QPalette::WindowText, ink);
-        if (label->palette().color(QPalette::WindowText) != ink)
-            label->setPalette(colours);
-    }
-    fitFont();
+    const auto [text, detail] = asks ? wordsOf(*m_question) : std::pair(m_headline.text, m_headline.detail);
     m_text->setText(text);
-    m_detail->setText(detail);
-    m_detail->setVisible(!detail.isEmpty());
+    m_detail->setText(asks ? QString(detail + u' ' + m_questionNote).trimmed() : detail);
+    m_feedback->setText(asks ? QString() : m_feedbackText);
+    m_detail->setVisible(m_isInColumn || !detail.isEmpty());
+    m_feedback->setVisible(!asks && (m_isInColumn || !m_feedbackText.isEmpty()));
+    showVerdict();
+    fitFont();
     speakText();
-    QWidget::update();
 }
 
 void HeadlineBar::speakText()
@@ -230,7 +262,7 @@ void HeadlineBar::speakText()
     const QString text = m_text->text(), detail = m_detail->text();
     const bool isTurningPoint = m_question || m_headline.kind == Headline::Kind::Verdict ||
                                 m_headline.kind == Headline::Kind::KillPointResults;
-    QStringList parts{m_question ? QString() : m_spokenContext, text, detail};
+    QStringList parts{text, detail, m_feedback->text()};
     const QStringList choices = m_question ? choicesOf(*m_question) : QStringList();
     const bool listsChoices = choices.size() > 3;
     if (m_question && !listsChoices)
@@ -241,60 +273,58 @@ void HeadlineBar::speakText()
     speak(*this, parts.join(u' '), isTurningPoint ? Speak::AtOnce : Speak::Debounced);
 }
 
-/// The foreground and background colours for the kind of headline.
-std::pair<QColor, QColor> HeadlineBar::colours() const
+/// The sign tells the result without colour.
+void HeadlineBar::showVerdict()
 {
-    const Colors &c = colorsOf(palette());
-    if (m_question || m_headline.kind == Headline::Kind::Ask)
-        return {c.warn, c.warnFill};
-    if (m_headline.verdict)
-        return verdictColors(*m_headline.verdict, c);
-    return {c.text, c.base};
+    const Colors &colors = colorsOf(palette());
+    const auto verdict = m_question ? std::nullopt : m_headline.verdict;
+    const VerdictTone tone = verdict ? verdictTone(*verdict) : VerdictTone::Neutral;
+    const QColor ink = verdict && tone != VerdictTone::Neutral ? verdictColors(*verdict, colors).first : colors.text;
+    m_sign->setVisible(tone != VerdictTone::Neutral);
+    m_sign->setText(tone == VerdictTone::Good  ? QStringLiteral("✓")
+                    : tone == VerdictTone::Bad ? QStringLiteral("✕")
+                                               : QStringLiteral("!"));
+    for (const auto &[label, color] : {std::pair<QLabel *, QColor>(m_sign, ink),
+                                       std::pair<QLabel *, QColor>(m_text, tone == VerdictTone::Good ? colors.text : ink)}) {
+        QPalette own;
+        own.setColor(QPalette::WindowText, color);
+        if (label->palette().color(QPalette::WindowText) != color)
+            label->setPalette(own);
+    }
 }
 
-void HeadlineBar::paintEvent(QPaintEvent *)
-{
-    const auto [ink, paper] = colours();
-    QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(QPen(ink, 1.6));
-    painter.setBrush(paper);
-    painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 6, 6);
-    if (!m_sign->isHidden()) // Otherwise "×2" and "1 request" would read as one number.
-        painter.drawLine(m_sign->geometry().right(), 2, m_sign->geometry().right(), height() - 2);
-}
-
-/// Class votes use a larger font, to be readable from the back of a room.
 void HeadlineBar::fitFont()
 {
-    const bool isVote = !m_question && !m_votes.isEmpty();
-    const int least = std::min(fontInfo().pixelSize(), std::max(8, rowHeight() * 4 / 25)); // Smaller only with very large text.
+    const auto setPixels = [](QWidget *widget, int pixels) {
+        QFont sized = widget->font();
+        sized.setPixelSize(pixels);
+        widget->setFont(sized);
+    };
+    const int pixels = fontInfo().pixelSize();
+    setPixels(m_sign, m_isInColumn ? pixels * 2 : std::max(10, rowHeight() * 2 / 5));
+    for (QPushButton *choice : m_choices) {
+        setPixels(choice,
+                  m_isInColumn ? pixels : std::max(10, m_isCompact && m_hasChoicesBelow ? height() / 5 : rowHeight() / 4));
+    }
+    auto *rows = static_cast<QVBoxLayout *>(layout());
+    static_cast<QBoxLayout *>(rows->itemAt(0)->layout())->setStretch(1, m_isInColumn || m_feedback->isHidden() ? 0 : 2);
+    if (m_isInColumn)
+        return fitColumn();
+    const int least = std::min(pixels, std::max(8, rowHeight() * 4 / 25)); // Smaller only with very large text.
     const bool mayWrap = m_question && !(m_isCompact && m_hasChoicesBelow);
-    m_words->setStretch(0, isVote ? 6 : mayWrap ? 10 : 7);
+    rows->setStretch(0, 2);
+    rows->setStretch(1, m_hasChoicesBelow ? 1 : 0);
+    m_words->setStretch(0, mayWrap ? 10 : 7);
     m_words->setStretch(1, 5);
     m_text->setPixelRange(least, rowHeight() * 2 / 5);
-    m_detail->setPixelRange(least, isVote || (m_question && !mayWrap) ? rowHeight() / 3 : rowHeight() * 2 / 9);
+    m_detail->setPixelRange(least, m_question && !mayWrap ? rowHeight() / 3 : rowHeight() * 2 / 9);
+    m_feedback->setPixelRange(least, rowHeight() / 3); // A class reads its votes from the back of the room.
 }
 
 void HeadlineBar::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
     fitFont();
-    QFont sign = m_sign->font();
-    sign.setPixelSize(std::max(10, rowHeight() * 9 / 20));
-    m_sign->setFont(sign);
-    for (QPushButton *choice : m_choices) {
-        QFont letters = choice->font();
-        letters.setPixelSize(std::max(10, m_isCompact && m_hasChoicesBelow ? height() / 5 : rowHeight() / 4));
-        choice->setFont(letters);
-    }
-}
-
-bool HeadlineBar::event(QEvent *event)
-{
-    if (event->type() == QEvent::LayoutRequest) // The line beside the sign moves with it.
-        QWidget::update();
-    return QWidget::event(event);
 }
 
 void HeadlineBar::changeEvent(QEvent *event)

@@ -23,21 +23,22 @@ class HeadlineBar : public QWidget
 public:
     explicit HeadlineBar(QWidget *parent = nullptr);
 
-    /// `votes` is shown in the second line, in a font almost as large as the first.
-    void showHeadline(const Headline &headline, const QString &votes = {});
+    /// `feedback` compares a prediction with the result. It has its own place, and no verdict's colour.
+    void showHeadline(const Headline &headline, const QString &feedback = {});
     const Headline &headline() const { return m_headline; }
     /// Both lines as they are shown.
     std::pair<QString, QString> lines() const;
-    void ask(const CrashQuestion &question);
+    /// `note` follows the question's second line.
+    void ask(const CrashQuestion &question, bool maySkip = true, const QString &note = {});
     bool isAsking() const { return m_question.has_value(); }
     /// Closes the question with the votes counted so far. Requires isAsking().
     void submit();
     /// Shows the button that suggests what to do next. An empty text hides it.
     void setNextStep(const QString &text, const QString &toolTip);
-    /// Text that screen readers get before the headline, for what only other panels show.
-    void setSpokenContext(const QString &context) { m_spokenContext = context; }
     /// Takes a share of the window's height that can be read from the back of a room.
     void fitToWindow();
+    /// In a narrow column, the choices, the feedback and the next step share a row below the text.
+    void setInColumn(bool inColumn);
     /// A compact bar grows only a little for a row of choices.
     void setCompact(bool compact);
     /// Whether the text fits without being cut off.
@@ -49,9 +50,7 @@ Q_SIGNALS:
     void nextStepWanted();
 
 protected:
-    bool event(QEvent *event) override;
     void changeEvent(QEvent *event) override;
-    void paintEvent(QPaintEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
@@ -62,19 +61,21 @@ private:
     void showVotes();
     void placeChoices();
     int rowHeight() const { return m_hasChoicesBelow ? height() * 2 / 3 : m_isCompact ? height() * 5 / 6 : height(); }
-    std::pair<QColor, QColor> colours() const;
+    void fitColumn();
+    void showVerdict();
 
     QLabel *m_sign;
-    FittedLabel *m_text, *m_detail;
+    FittedLabel *m_text, *m_detail, *m_feedback;
     std::array<QPushButton *, maxChoices> m_choices;
     QCheckBox *m_class;
     QPushButton *m_continue, *m_next;
     QVBoxLayout *m_words, *m_pollControls;
     QHBoxLayout *m_choicesBeside, *m_choicesBelow;
     bool m_hasChoicesBelow = false;
-    bool m_isCompact = false;
+    bool m_isCompact = false, m_isInColumn = false;
+    bool m_maySkip = true;
     Headline m_headline;
-    QString m_votes, m_spokenContext;
+    QString m_feedbackText, m_questionNote;
     std::optional<CrashQuestion> m_question;
     std::array<int, maxChoices> m_hands{};
     QPointer<QWidget> m_focusBeforeQuestion;

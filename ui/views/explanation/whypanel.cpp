@@ -84,6 +84,7 @@ void WhyPanel::update()
     const QString link = tr("Open the lesson on this topic");
     m_lessonLink->setText(QStringLiteral("<a href=\"lesson\">%1</a>").arg(link.toHtmlEscaped()));
     m_lessonLink->setAccessibleName(link);
+    m_lessonLink->setWhatsThis(link);
     m_lessonLink->setVisible(m_offersLesson && !m_why.lesson.isEmpty());
     m_badge->setVisible(m_why.verdict.has_value());
     const QString verdict = m_why.verdict ? verdictWord(*m_why.verdict) + u'.' : QString();

@@ -15,7 +15,8 @@ GuaranteeChip::GuaranteeChip(FaultClass fault) : m_fault(fault)
 {
     setObjectName(u"guarantee-"_s + faultClassId(fault));
     setFocusPolicy(Qt::TabFocus); // After a click, Space must still reach the presentation.
-    setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
+    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    setAttribute(Qt::WA_Hover);
 }
 
 void GuaranteeChip::setGuarantee(const Guarantee &cell, const GuaranteeSettings &settings, const QString &caveat)
@@ -27,7 +28,8 @@ void GuaranteeChip::setGuarantee(const Guarantee &cell, const GuaranteeSettings 
         details << tr("Click to play the counterexample.");
     else if (!caveat.isEmpty())
         details.prepend(caveat);
-    setText(guaranteeSign(cell) + u' ' + faultClassTitle(m_fault) + (cell.failure ? u" ▸"_s : QString()));
+    setText((cell.failure ? u"✕"_s : guaranteeSign(cell)) + u' ' + faultClassTitle(m_fault));
+    updateGeometry();
     setAccessibleName(summary);
     setAccessibleDescription(details.join(u'\n'));
     setToolTip(summary + u'\n' + details.join(u'\n').replace(u". "_s, u".\n"_s));
@@ -37,33 +39,19 @@ void GuaranteeChip::setGuarantee(const Guarantee &cell, const GuaranteeSettings 
 
 QSize GuaranteeChip::sizeHint() const
 {
-    QFont bold = font();
-    bold.setBold(true);
-    const int line = fontMetrics().height();
-    return {QFontMetrics(bold).horizontalAdvance(u"×2 %1 ▸"_s.arg(faultClassTitle(m_fault))) + line * 2 / 3, line + 2};
-}
-
-QSize GuaranteeChip::minimumSizeHint() const
-{
-    return {2 * fontMetrics().height(), sizeHint().height()};
+    return fontMetrics().size(0, u"… "_s + faultClassTitle(m_fault)) + QSize(4, 4);
 }
 
 void GuaranteeChip::paintEvent(QPaintEvent *)
 {
-    const Colors &colors = colorsOf(palette());
-    const auto [ink, fill] = verdictColors(guaranteeTone(m_cell), colors);
     QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    const qreal stroke = hasFocus() ? 2.5 : 1, radius = height() / 2.0;
-    const bool isPending = m_cell.state == Guarantee::State::Pending;
-    painter.setPen(QPen(hasFocus() ? colors.transaction : ink, stroke, isPending ? Qt::DashLine : Qt::SolidLine));
-    painter.setBrush(fill);
-    painter.drawRoundedRect(QRectF(rect()).adjusted(stroke / 2, stroke / 2, -stroke / 2, -stroke / 2), radius, radius);
     QFont own = font();
-    own.setBold(m_cell.failure.has_value());
+    own.setUnderline(m_cell.failure && underMouse());
     painter.setFont(own);
-    painter.setPen(ink);
-    painter.drawText(rect(), Qt::AlignCenter, painter.fontMetrics().elidedText(text(), Qt::ElideRight, width() - 4));
+    painter.setPen(verdictColors(guaranteeTone(m_cell), colorsOf(palette())).first);
+    painter.drawText(rect().adjusted(1, 0, 0, 0), Qt::AlignVCenter, text());
+    if (hasFocus())
+        painter.drawRect(rect().adjusted(0, 0, -1, -1));
 }
 
 void GuaranteeChip::keyPressEvent(QKeyEvent *event)

@@ -6,7 +6,7 @@
 
 namespace retrylab {
 
-/// One guarantee as a small rounded button. Its width does not depend on the result.
+/// One guarantee as a sign and a word. Its width does not depend on the result.
 class GuaranteeChip : public QAbstractButton
 {
     Q_OBJECT
@@ -17,7 +17,6 @@ public:
     void setGuarantee(const Guarantee &cell, const GuaranteeSettings &settings, const QString &caveat);
     const Guarantee &guarantee() const { return m_cell; }
     QSize sizeHint() const override;
-    QSize minimumSizeHint() const override;
 
 protected:
     void paintEvent(QPaintEvent *event) override;

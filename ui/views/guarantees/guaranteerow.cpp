@@ -2,12 +2,12 @@
 
 #include "guarantees/guaranteetext.h"
 #include "views/guarantees/guaranteechip.h"
-#include "widgets/elidedlabel.h"
+#include "widgets/card.h"
+#include "widgets/textwidgets.h"
 #include "widgets/theme.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
-#include <QToolButton>
 #include <QToolTip>
 
 #include <utility>
@@ -17,30 +17,39 @@ using namespace Qt::StringLiterals;
 namespace retrylab {
 
 GuaranteeRow::GuaranteeRow(const QString &workerProgram, QWidget *parent)
-    : QWidget(parent), m_source(workerProgram), m_title(new QLabel), m_note(new ElidedLabel), m_all(new QToolButton)
+    : QWidget(parent), m_source(workerProgram), m_title(new SectionTitle), m_note(new NoteLabel)
 {
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    QFont bold;
-    bold.setBold(true);
-    m_title->setFont(bold);
     m_note->setObjectName(u"guaranteeNote"_s);
-    m_all->setObjectName(u"allDesigns"_s);
-    m_all->setAutoRaise(true);
-    m_all->setFocusPolicy(Qt::TabFocus);
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(4);
-    row->addWidget(m_title);
+    m_note->setWordWrap(true);
+    m_note->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    auto *lines = new QBoxLayout(QBoxLayout::TopToBottom, this);
+    lines->setContentsMargins({});
+    lines->addWidget(m_title);
+    QHBoxLayout *line = nullptr;
     for (const FaultClass fault : kFaultClasses) {
+        if (m_chips.size() % 3 == 0) {
+            line = new QHBoxLayout;
+            line->setSpacing(kPageSpacing);
+            line->setAlignment(Qt::AlignLeft);
+            lines->addLayout(line);
+        }
         auto *chip = m_chips.emplaceBack(new GuaranteeChip(fault));
-        row->addWidget(chip);
+        line->addWidget(chip);
         connect(chip, &QAbstractButton::clicked, this, [this, chip] { activate(*chip); });
     }
-    row->addSpacing(2);
-    row->addWidget(m_note, 1);
-    row->addWidget(m_all);
-    connect(m_all, &QToolButton::clicked, this, [this] { Q_EMIT tableWanted(m_source.table().settings); });
+    lines->addWidget(m_note, 1);
     connect(&m_source, &GuaranteeSource::changed, this, &GuaranteeRow::refresh);
+    setStacked(true);
+}
+
+void GuaranteeRow::setStacked(bool stacked)
+{
+    static_cast<QBoxLayout *>(layout())->setDirection(stacked ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    layout()->setSpacing(stacked ? 0 : kPageSpacing);
+    m_note->setAlignment(stacked ? Qt::AlignTop : Qt::AlignVCenter);
+    m_title->setVisible(stacked);
+    refresh();
 }
 
 void GuaranteeRow::setDesign(const Design &design, const GuaranteeSettings &settings)
@@ -64,25 +73,20 @@ void GuaranteeRow::activate(const GuaranteeChip &chip)
 
 void GuaranteeRow::refresh()
 {
+    m_title->setText(tr("What this design survives"));
+    m_note->setFixedHeight(fontMetrics().size(0, m_title->text() + u'\n' + m_title->text()).height());
     const GuaranteeTable &table = m_source.table();
     if (table.rows.isEmpty())
         return;
     for (const FaultClass fault : kFaultClasses)
         m_chips[int(fault)]->setGuarantee(table.rows.constFirst().under(fault), table.settings, m_caveat);
     setAccessibleName(tr("Guarantees of the design “%1”").arg(table.rows.constFirst().design.title()));
-    m_title->setText(tr("This design under"));
     m_title->setToolTip(guaranteeLegend(table));
-    m_all->setAccessibleName(tr("All designs…"));
-    m_all->setToolTip(tr("Compare the guarantees of all designs, and choose one"));
     m_note->setText(noteText());
     m_note->setToolTip(m_note->text());
-    QPalette ink = palette();
-    ink.setColor(QPalette::WindowText, m_caveat.isEmpty() ? colorsOf(ink).dim : colorsOf(ink).warn);
+    QPalette ink;
+    ink.setColor(QPalette::PlaceholderText, m_caveat.isEmpty() ? colorsOf(palette()).dim : colorsOf(palette()).warn);
     m_note->setPalette(ink);
-    QFont weight;
-    weight.setBold(!m_caveat.isEmpty());
-    m_note->setFont(weight);
-    fit();
 }
 
 /// Names each cure once, with the faults that it cures.
@@ -100,28 +104,10 @@ QString GuaranteeRow::noteText() const
             cures.append({cure, {}});
         cures.last().second << faultClassTitle(fault);
     }
-    QStringList parts(m_namesLevel, u"synchronous "_s + synchronousWord(table.settings.synchronous));
+    QStringList parts;
     for (const auto &[cure, faults] : std::as_const(cures))
         parts << faults.join(u", ") + u": "_s + cure;
     return parts.join(u" · ");
-}
-
-/// A caveat matters most, then the title, the cures and the button's full name. The cures count with a typical width, so that
-/// the chips do not move when one is found.
-void GuaranteeRow::fit()
-{
-    const int line = fontMetrics().height(), spacing = layout()->spacing();
-    int room = width() - m_note->fontMetrics().horizontalAdvance(m_caveat) - 4 * spacing;
-    for (const GuaranteeChip *chip : std::as_const(m_chips))
-        room -= chip->sizeHint().width() + spacing;
-    const auto buttonWidth = [&](const QString &text) { return fontMetrics().horizontalAdvance(text) + line; };
-    const QSize title = m_title->sizeHint();
-    const bool hasTitle = room >= title.width() + buttonWidth(tr("All…"));
-    room -= (hasTitle ? title.width() : 0) + (m_caveat.isEmpty() ? 11 * line : 0);
-    m_title->setVisible(hasTitle);
-    m_all->setText(room >= buttonWidth(tr("All designs…")) ? tr("All designs…") : tr("All…"));
-    setFixedHeight(std::max(line + 2, title.height()));
-    m_all->setFixedSize(m_all->sizeHint().width(), height());
 }
 
 void GuaranteeRow::showEvent(QShowEvent *)
@@ -132,11 +118,6 @@ void GuaranteeRow::showEvent(QShowEvent *)
 void GuaranteeRow::hideEvent(QHideEvent *)
 {
     m_source.setActive(false);
-}
-
-void GuaranteeRow::resizeEvent(QResizeEvent *)
-{
-    fit();
 }
 
 void GuaranteeRow::changeEvent(QEvent *event)

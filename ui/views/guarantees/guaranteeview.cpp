@@ -140,6 +140,7 @@ void GuaranteeView::setTable(const GuaranteeTable &table)
 {
     m_model.setTable(table);
     setAccessibleName(tr("Guarantees of each design"));
+    setWhatsThis(tr("Each cell is the result of a search with real workers. Click a failure, or press Enter, to play it."));
     setProperty("copyNote", guaranteeLegend(table));
     fitCells();
 }

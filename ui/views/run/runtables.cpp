@@ -2,6 +2,7 @@
 
 #include "views/tables/tablepanel.h"
 #include "widgets/card.h"
+#include "widgets/style.h"
 
 #include <QEvent>
 #include <QTableView>
@@ -13,8 +14,7 @@ namespace retrylab {
 
 namespace {
 
-constexpr std::array kRowScales{1.5, 1.35, 1.2, 1.1, 1.0};
-constexpr qreal kMaxCompactScale = 1.2;
+constexpr std::array kRowScales{1.2, 1.1, 1.0};           ///< A column always uses the last.
 constexpr int kMaxExpectedRows = 10, kMaxCompactRows = 4; ///< A longer table scrolls, and keeps its text size.
 constexpr int kWidthForAllColumns = 15;                   ///< In lines of text, for each table.
 
@@ -47,6 +47,7 @@ TablePanel &RunTables::panelAt(int place)
         return *known;
     auto *panel = new TablePanel(std::min(ShownTable::Which(place), ShownTable::Which::Custom), this);
     panel->layout()->setSizeConstraint(QLayout::SetNoConstraint);
+    panel->view()->setProperty(kFramelessProperty, property(kFramelessProperty));
     if (const auto at = m_panels.insert(place, panel); at != m_panels.begin())
         setTabOrder((*std::prev(at))->view(), panel->view());
     connect(panel, &TablePanel::rowSelected, this,
@@ -206,8 +207,7 @@ void RunTables::arrange()
 
     const qreal scale = *std::find_if(kRowScales.begin(), kRowScales.end() - 1, [this](qreal tried) {
         const auto fitsWidth = [&](const TablePanel *panel) { return panel->widthFor(tried) <= width(); };
-        return (!m_isCompact || tried <= kMaxCompactScale) && std::ranges::all_of(m_used, fitsWidth) &&
-               heightOf(lines(tried), tried) <= height();
+        return m_isCompact && std::ranges::all_of(m_used, fitsWidth) && heightOf(lines(tried), tried) <= height();
     });
     place(lines(scale), scale);
     m_minHeight = heightOf(lines(1), 1, true);

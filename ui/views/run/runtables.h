@@ -12,15 +12,15 @@ namespace retrylab {
 
 class TablePanel;
 
-/// The tables of a run, including those of external services. It shows the ones that the run uses, with rows as large as the room
-/// allows, and outlines the rows that belong to the selected one.
+/// The tables of a run, including those of external services. It shows the ones that the run uses, and outlines the rows that
+/// belong to the selected one.
 class RunTables : public QWidget
 {
     Q_OBJECT
 public:
     enum class Arrangement {
-        Column,  ///< One above the other, with every column.
-        Compact, ///< Side by side where they fit, without unused tables.
+        Column,  ///< One above the other, with every column, in one type size.
+        Compact, ///< Side by side where they fit, without unused tables, and with larger rows if there is room.
     };
     explicit RunTables(Arrangement arrangement);
 

@@ -1,15 +1,11 @@
 #include "views/steps/fileoptrack.h"
 
-#include "views/steps/fileopstrip.h"
-#include "views/steps/railview.h"
-
-#include <QHelpEvent>
-#include <QKeyEvent>
-#include <QMouseEvent>
-#include <QToolTip>
-
 #include <algorithm>
 #include <cmath>
+
+#include "widgets/theme.h"
+
+#include <QPainter>
 
 namespace retrylab {
 
@@ -17,90 +13,19 @@ namespace {
 constexpr qreal kSmallestPitch = 7; ///< In pixels. Marks that would be closer are merged.
 }
 
-FileOpTrack::FileOpTrack(QWidget *parent) : QWidget(parent)
+FileOpTrack::FileOpTrack(Design design, const QList<QList<FileOp>> &ops, const FaultPlace &kill)
+    : m_design(std::move(design)), m_ops(ops)
 {
-    setObjectName(QStringLiteral("fileOps"));
-    setFocusPolicy(Qt::StrongFocus);
-    setMouseTracking(true);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-}
-
-void FileOpTrack::show(const Design &design, const QList<QList<FileOp>> &ops)
-{
-    m_design = design;
-    m_ops = ops;
-    m_hovered.reset();
-    updateGeometry();
-    update();
-}
-
-void FileOpTrack::setKill(std::optional<Place> kill)
-{
-    m_kill = kill;
-    announceCurrentItem();
-    update();
-}
-
-QString FileOpTrack::sentenceOf(const Place &place) const
-{
-    const FileOp *op = opAt(place);
-    return op ? QStringLiteral("%1 %2: %3")
-                    .arg(stepLine(m_design.steps.value(place.step)))
-                    .arg(place.op + 1)
-                    .arg(fileOpLabel(*op))
-              : QString();
-}
-
-/// The operations at which a worker can be killed, in drawing order.
-QList<FileOpTrack::Place> FileOpTrack::killPlaces() const
-{
-    const_cast<FileOpTrack *>(this)->gather();
-    QList<Place> places;
-    for (const Mark &mark : m_marks) {
-        if (mark.op.isOwnCall())
-            places << mark.place;
-    }
-    return places;
-}
-
-int FileOpTrack::currentItem() const
-{
-    if (!m_kill)
-        return 0;
-    const QList<Place> places = killPlaces(); // Merged writes offer only their first operation.
-    return int(std::count_if(places.begin(), places.end(), [this](const Place &one) {
-        return one.step < m_kill->step || (one.step == m_kill->step && one.op <= m_kill->op);
-    }));
-}
-
-QString FileOpTrack::itemText(int place) const
-{
-    return place == 0 ? RailView::tr("No kill point is selected.")
-                      : FileOpStrip::tr("✕ kill before %1").arg(sentenceOf(killPlaces()[place - 1]));
-}
-
-void FileOpTrack::setWorker(std::optional<Place> at, std::optional<FileOp> next, bool dead)
-{
-    m_worker = at;
-    m_next = std::move(next);
-    m_dead = dead;
-    update();
-}
-
-const FileOp *FileOpTrack::opAt(const Place &place) const
-{
-    if (place.step >= 0 && place.step < m_ops.size() && place.op >= 0 && place.op < m_ops[place.step].size())
-        return &m_ops[place.step][place.op];
-    return m_next && place == m_worker ? &*m_next : nullptr;
+    if (const auto step = kill.step(), op = kill.fileOp(); step && op)
+        m_kill = Place{*step, *op};
 }
 
 void FileOpTrack::gather()
 {
     const auto collect = [this](bool together) {
         m_marks.clear();
-        const bool ahead = m_worker && m_next && m_worker->op >= m_ops.value(m_worker->step).size();
-        const int steps = std::max(int(m_ops.size()), ahead ? m_worker->step + 1 : 0);
-        for (int step = 0; step < steps; ++step) {
+        for (int step = 0; step < m_ops.size(); ++step) {
             for (int op = 0; op < m_ops.value(step).size(); ++op) {
                 const FileOp &what = m_ops[step][op];
                 Mark *last = m_marks.isEmpty() ? nullptr : &m_marks.last();
@@ -110,8 +35,6 @@ void FileOpTrack::gather()
                 else
                     m_marks.append({{step, op}, what});
             }
-            if (ahead && step == m_worker->step)
-                m_marks.append({*m_worker, *m_next, 1, false});
         }
     };
     collect(false);
@@ -149,7 +72,6 @@ QString FileOpTrack::laneName(FileRole role) const
 
 QSize FileOpTrack::sizeHint() const
 {
-    // Always leave room for two files, so the layout does not shift after the first run.
     return {480, int(std::ceil(QFontMetricsF(font()).height() * 3.9))};
 }
 
@@ -169,109 +91,99 @@ qsizetype FileOpTrack::markOf(const Place &place) const
     return found;
 }
 
-std::optional<qsizetype> FileOpTrack::markAt(const QPointF &at) const
+void FileOpTrack::paintEvent(QPaintEvent *)
 {
+    gather();
+    QPainter p(this);
+    p.setRenderHint(QPainter::Antialiasing);
+    const Colors &c = colorsOf(palette());
     const Geometry g = geometry();
-    if (m_marks.isEmpty() || at.x() < g.left)
-        return std::nullopt;
-    qsizetype mark = qsizetype((at.x() - g.left) / g.pitch);
-    if (mark >= m_marks.size())
-        return std::nullopt;
-    if (mark > 0 && !m_marks[mark].op.isOwnCall())
-        --mark; // The directory fsync belongs to the preceding call.
-    return mark;
-}
-
-QPoint FileOpTrack::centreOf(const Place &place) const
-{
-    const_cast<FileOpTrack *>(this)->gather();
-    const Geometry g = geometry();
-    const qsizetype mark = markOf(place);
-    return mark < 0 ? QPoint() : QPointF(g.x(mark), g.y(m_marks[mark].op.role)).toPoint();
-}
-
-void FileOpTrack::pickMark(std::optional<qsizetype> mark)
-{
-    const std::optional<Place> place = mark ? std::optional(m_marks[*mark].place) : std::nullopt;
-    Q_EMIT picked(place == m_kill ? std::nullopt : place);
-}
-
-void FileOpTrack::mousePressEvent(QMouseEvent *event)
-{
-    if (event->button() != Qt::LeftButton)
-        return QWidget::mousePressEvent(event);
-    gather();
-    if (const auto mark = markAt(event->position()))
-        pickMark(mark);
-}
-
-void FileOpTrack::mouseMoveEvent(QMouseEvent *event)
-{
-    gather();
-    const auto mark = markAt(event->position());
-    const std::optional<Place> place = mark ? std::optional(m_marks[*mark].place) : std::nullopt;
-    setCursor(place ? Qt::PointingHandCursor : Qt::ArrowCursor);
-    if (place == m_hovered)
+    if (m_marks.isEmpty()) {
+        p.setPen(c.dim);
+        p.drawText(rect().adjusted(int(g.em), 0, -int(g.em), 0), int(Qt::AlignCenter | Qt::TextWordWrap),
+                   tr("No file operation has been recorded."));
         return;
-    m_hovered = place;
-    update();
-    Q_EMIT hoveredChanged();
-}
-
-void FileOpTrack::leaveEvent(QEvent *)
-{
-    m_hovered.reset();
-    update();
-    Q_EMIT hoveredChanged();
-}
-
-void FileOpTrack::keyPressEvent(QKeyEvent *event)
-{
-    gather();
-    QList<qsizetype> own;
-    for (qsizetype i = 0; i < m_marks.size(); ++i) {
-        if (m_marks[i].op.isOwnCall())
-            own << i;
     }
-    const qsizetype present = m_kill ? own.indexOf(markOf(*m_kill)) : -1;
-    const auto pick = [&](qsizetype wanted) {
-        if (own.isEmpty())
-            return;
-        const qsizetype mark = own[qBound<qsizetype>(0, wanted, own.size() - 1)];
-        if (m_marks[mark].place != m_kill)
-            pickMark(mark);
-    };
-    switch (event->key()) {
-    case Qt::Key_Left: return pick(present < 0 ? own.size() - 1 : present - 1);
-    case Qt::Key_Right: return pick(present + 1);
-    case Qt::Key_Home: return pick(0);
-    case Qt::Key_End: return pick(own.size() - 1);
-    case Qt::Key_Delete:
-    case Qt::Key_Backspace:
-        if (m_kill)
-            Q_EMIT picked(std::nullopt);
-        return;
-    default: return QWidget::keyPressEvent(event);
+    const qreal right = g.x(m_marks.size() - 1) + g.pitch / 2;
+    const qreal bottom = g.laneTop + qreal(g.lanes.size()) * g.laneHeight;
+    for (FileRole role : g.lanes) {
+        p.setPen(c.dim);
+        p.drawText(QRectF(0, g.y(role) - g.laneHeight / 2, g.left - g.em * 0.5, g.laneHeight), Qt::AlignRight | Qt::AlignVCenter,
+                   laneName(role));
+        p.setPen(QPen(c.line, 1));
+        p.drawLine(QPointF(g.left, g.y(role)), QPointF(right, g.y(role)));
     }
-}
-
-bool FileOpTrack::event(QEvent *event)
-{
-    if (event->type() == QEvent::ToolTip) {
-        const auto *help = static_cast<QHelpEvent *>(event);
-        gather();
-        const auto mark = markAt(help->pos());
-        QString text;
-        if (mark) {
-            const Mark &m = m_marks[*mark];
-            text = m.count > 1 ? tr("%1 (further writes: %2)").arg(fileOpLabel(m.op)).arg(m.count - 1) : fileOpLabel(m.op);
-            text += u'\n' + (m.place == m_kill ? tr("The worker is killed before this operation. Click to clear the kill point.")
-                                               : tr("Click to kill the worker before this operation"));
+    // Label each group of operations with its step.
+    for (qsizetype first = 0; first < m_marks.size();) {
+        qsizetype end = first + 1;
+        while (end < m_marks.size() && m_marks[end].place.step == m_marks[first].place.step)
+            ++end;
+        const qreal from = g.left + qreal(first) * g.pitch;
+        const qreal to = g.left + qreal(end) * g.pitch;
+        if (first > 0) {
+            p.setPen(QPen(c.line, 1, Qt::DotLine));
+            p.drawLine(QPointF(from, 2), QPointF(from, bottom));
         }
-        QToolTip::showText(help->globalPos(), text, this);
-        return true;
+        p.setPen(c.text);
+        const QRectF area(from + 3, 0, to - from - 6, g.em * 1.2);
+        p.drawText(area, Qt::AlignLeft | Qt::AlignVCenter,
+                   QFontMetricsF(font()).elidedText(stepLine(m_design.steps.value(m_marks[first].place.step)), Qt::ElideRight,
+                                                    area.width()));
+        first = end;
     }
-    return QWidget::event(event);
+    const qreal r = std::min(g.pitch * 0.38, g.em * 0.34);
+    for (qsizetype i = 0; i < m_marks.size(); ++i) {
+        const Mark &m = m_marks[i];
+        const QPointF at(g.x(i), g.y(m.op.role));
+        const QColor ink = m.op.role == FileRole::Database ? c.good : c.transaction;
+        const QColor paper = palette().color(QPalette::Window);
+        p.setPen(QPen(ink, 1.6));
+        p.setBrush(ink);
+        switch (m.op.kind) {
+        case FileOpKind::Write: p.drawRect(QRectF(at - QPointF(r * 0.75, r * 0.75), QSizeF(r * 1.5, r * 1.5))); break;
+        case FileOpKind::Sync:
+        case FileOpKind::SyncDirectory:
+            if (m.op.kind == FileOpKind::SyncDirectory)
+                p.setBrush(paper);
+            p.drawPolygon(QPolygonF{at + QPointF(0, -r * 1.3), at + QPointF(r * 1.05, 0), at + QPointF(0, r * 1.3),
+                                    at + QPointF(-r * 1.05, 0)});
+            break;
+        case FileOpKind::Create:
+            p.setBrush(paper);
+            p.drawEllipse(at, r * 1.1, r * 1.1);
+            p.drawLine(at - QPointF(r * 0.6, 0), at + QPointF(r * 0.6, 0));
+            p.drawLine(at - QPointF(0, r * 0.6), at + QPointF(0, r * 0.6));
+            break;
+        case FileOpKind::Delete:
+        case FileOpKind::Truncate:
+            p.setBrush(paper);
+            p.drawEllipse(at, r * 1.1, r * 1.1);
+            p.drawLine(at - QPointF(r * 0.6, 0), at + QPointF(r * 0.6, 0));
+            break;
+        }
+    }
+    const auto line = [&](const Place &place, const QColor &ink, qreal width, Qt::PenStyle style) {
+        const qsizetype mark = markOf(place);
+        if (mark < 0)
+            return;
+        const qreal x = g.left + qreal(mark) * g.pitch;
+        p.setPen(QPen(ink, width, style));
+        p.drawLine(QPointF(x, g.em * 0.9), QPointF(x, bottom + g.em * 0.1));
+    };
+    const auto cross = [&](const Place &place, const QColor &ink) {
+        const qsizetype mark = markOf(place);
+        if (mark < 0)
+            return;
+        const QPointF at(g.left + qreal(mark) * g.pitch, bottom + g.em * 0.12);
+        const qreal s = g.em * 0.2;
+        p.setPen(QPen(ink, 2.4, Qt::SolidLine, Qt::RoundCap));
+        p.drawLine(at - QPointF(s, s), at + QPointF(s, s));
+        p.drawLine(at - QPointF(s, -s), at + QPointF(s, -s));
+    };
+    if (m_kill) {
+        line(*m_kill, c.bad, 2, Qt::DashLine);
+        cross(*m_kill, c.bad);
+    }
 }
 
 } // namespace retrylab

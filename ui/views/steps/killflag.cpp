@@ -29,14 +29,6 @@ QRectF flagRect(const RailLayout &layout, qreal x, const QString &text, bool isB
 QString KillFlag::text(bool isSelected) const
 {
     const bool isShare = target.kind == FaultTarget::Kind::Share, isOne = target.kind == FaultTarget::Kind::OneRequest;
-    if (isSelected && isPending()) {
-        QStringList details{isShare ? shareText(target.perMillion)
-                            : isOne ? targetText(target)
-                                    : QString(),
-                            isAnywhere ? RailView::tr("anywhere") : QString()};
-        details.removeAll(QString());
-        return details.isEmpty() ? RailView::tr("✕ next run") : RailView::tr("✕ next run: %1").arg(details.join(u", "));
-    }
     if (cutsPower && isShare)
         return RailView::tr("✕ one power cut (%1)").arg(shareText(target.perMillion));
     if (isSelected && isAnywhere && !isOne) {
@@ -57,8 +49,7 @@ QRectF KillFlag::rect(const RailLayout &layout) const
 {
     if (gap || !isAnywhere || isOfRelay)
         return gap ? rectAt(layout, *gap, true) : QRectF();
-    const bool isRunFlagAtRight = runRect(layout).center().x() > layout.width / 2.0;
-    return flagRect(layout, isRunFlagAtRight ? 0 : layout.width, text(true), true);
+    return flagRect(layout, layout.width, text(true), true);
 }
 
 QRectF KillFlag::rectAt(const RailLayout &layout, int at, bool isSelected) const
@@ -66,25 +57,12 @@ QRectF KillFlag::rectAt(const RailLayout &layout, int at, bool isSelected) const
     return flagRect(layout, layout.killX(at, isSelected && isInside), text(isSelected), isSelected);
 }
 
-QRectF KillFlag::runRect(const RailLayout &layout) const
-{
-    if (!run || !run->gap || (run->gap == gap && run->isInside == isInside))
-        return {};
-    return flagRect(layout, layout.killX(*run->gap, run->isInside), RailView::tr("this run"), true);
-}
-
-bool KillFlag::isOnCross(const RailLayout &layout, const QPointF &at) const
-{
-    const QRectF flag = rect(layout);
-    return flag.contains(at) && at.x() < flag.left() + layout.em * 1.6;
-}
-
 void KillFlag::paint(QPainter &painter, const RailLayout &layout, const QPalette &palette) const
 {
     const Colors &colors = colorsOf(palette);
-    enum class Look { Preview, Pending, Solid };
+    enum class Look { Preview, Solid };
     const auto paintFlag = [&](std::optional<qreal> x, const QRectF &pill, const QString &label, Look look) {
-        const QColor ink = look == Look::Solid ? colors.bad : look == Look::Pending ? colors.warn : colors.ghost;
+        const QColor ink = look == Look::Solid ? colors.bad : colors.ghost;
         QPen pen(ink, look == Look::Solid ? 2.2 : 1.4, Qt::CustomDashLine);
         pen.setDashPattern({3, 2});
         painter.setPen(pen);
@@ -92,18 +70,15 @@ void KillFlag::paint(QPainter &painter, const RailLayout &layout, const QPalette
             painter.drawLine(QPointF(*x, layout.pill - 2), QPointF(*x, layout.boxBottom + layout.em * 0.15));
         painter.setFont(flagFont(layout, look != Look::Preview));
         painter.setPen(look == Look::Solid ? QPen(Qt::NoPen) : QPen(ink, 1.2));
-        painter.setBrush(look == Look::Solid ? ink : look == Look::Pending ? colors.warnFill : palette.color(QPalette::Window));
+        painter.setBrush(look == Look::Solid ? ink : palette.color(QPalette::Window));
         painter.drawRoundedRect(pill, pill.height() / 2, pill.height() / 2);
         painter.setPen(look == Look::Solid ? colors.base : ink);
         painter.drawText(pill, Qt::AlignCenter, label);
     };
-    if (const QRectF pill = runRect(layout); !pill.isNull() && run && run->gap)
-        paintFlag(layout.killX(*run->gap, run->isInside), pill, RailView::tr("this run"), Look::Solid);
     if (hovered && (hovered != gap || isInside))
         paintFlag(layout.killX(*hovered, false), rectAt(layout, *hovered, false), text(false), Look::Preview);
     if (!rect(layout).isNull())
-        paintFlag(gap ? std::optional(layout.killX(*gap, isInside)) : std::nullopt, rect(layout), text(true),
-                  isPending() ? Look::Pending : Look::Solid);
+        paintFlag(gap ? std::optional(layout.killX(*gap, isInside)) : std::nullopt, rect(layout), text(true), Look::Solid);
 }
 
 } // namespace retrylab

@@ -3,6 +3,7 @@
 #include "widgets/printing.h"
 #include "widgets/signpainting.h"
 #include "widgets/theme.h"
+#include "widgets/verdictpainting.h"
 
 #include <QCoreApplication>
 #include <QFontMetricsF>
@@ -70,7 +71,7 @@ void RailView::paintEvent(QPaintEvent *)
         flag.paint(p, m_layout, palette());
     paintSteps(p, c);
     if ((m_killPointResults || m_flag.isAnywhere) && !m_other)
-        paintFates(p, c);
+        paintMarkers(p, c);
     if (m_focusRing && !isBeingPrinted(*this)) {
         p.setPen(QPen(palette().color(QPalette::Highlight), 2));
         p.setBrush(Qt::NoBrush);
@@ -82,9 +83,8 @@ void RailView::paintEvent(QPaintEvent *)
 void RailView::paintTitle(QPainter &p, const Colors &c) const
 {
     const QString text = caption();
-    QList<QRectF> flags = m_other ? QList<QRectF>() : QList{m_flag.rect(m_layout), m_flag.runRect(m_layout)};
+    QList<QRectF> flags = m_other ? QList<QRectF>() : QList{m_flag.rect(m_layout)};
     flags.removeIf([](const QRectF &flag) { return flag.isNull(); });
-    std::ranges::sort(flags, {}, &QRectF::left);
     flags << QRectF(width(), 0, 0, 0);
     const qreal wanted = QFontMetricsF(font()).horizontalAdvance(text), margin = m_layout.em * 0.3;
     QRectF row;
@@ -99,6 +99,18 @@ void RailView::paintTitle(QPainter &p, const Colors &c) const
     p.setFont(font());
     p.drawText(row, Qt::AlignVCenter | Qt::AlignLeft,
                QFontMetricsF(p.font()).elidedText(text, Qt::ElideRight, row.width()));
+}
+
+void RailView::paintMarkers(QPainter &p, const Colors &c) const
+{
+    const qreal r = m_layout.em * 0.56;
+    for (int gap = 0; gap <= m_design.steps.size(); ++gap) {
+        const QPointF at = m_layout.markerCentre(gap);
+        if (m_killPointResults && m_killPointResults->contains(gap))
+            paintVerdict(p, m_killPointResults->value(gap), c, at, r, font());
+        else if (m_flag.isAnywhere)
+            paintCross(p, at, r * 0.45, roundPen(c.bad, r * 0.22), roundPen(c.base, r * 0.6));
+    }
 }
 
 void RailView::paintGroups(QPainter &p, const Colors &c) const
@@ -126,7 +138,7 @@ void RailView::paintSteps(QPainter &p, const Colors &c) const
     // Captions over the kill point's line, on a ground of their own.
     for (int i = 0; i < groups.size() && i < l.captions.size(); ++i) {
         const RailLayout::Caption &caption = l.captions[i];
-        if (caption.text.isEmpty() || (groups[i].first == groups[i].last && !m_showsAutocommit))
+        if (caption.text.isEmpty())
             continue;
         const QFontMetricsF metrics(font());
         const QSizeF size = metrics.size(0, caption.text);
@@ -165,8 +177,6 @@ void RailView::paintSteps(QPainter &p, const Colors &c) const
         case State::Ahead: disc(c.dim, m_worker ? ground : c.dim, Qt::SolidLine, m_worker ? 0.82 : 0.74); break;
         case State::Skipped: disc(c.ghost, ground, Qt::DotLine, 0.82); break;
         case State::Current:
-            if (m_pointing)
-                paintPointer(p, c, at, l.em);
             disc(c.transaction, ground, Qt::SolidLine, 1.12);
             p.setPen(Qt::NoPen);
             p.setBrush(c.transaction);
@@ -222,10 +232,7 @@ void RailView::paintSteps(QPainter &p, const Colors &c) const
         p.drawText(area, int(Qt::AlignHCenter | Qt::AlignTop | Qt::TextDontClip), text);
     }
     if (m_worker && m_worker->phase == WorkerStatus::Phase::Dead && m_worker->step >= 0) {
-        const bool isOverSign = m_killPointResults && m_worker->op < 0;
-        if (isOverSign && (m_flag.run ? m_flag.run->gap : m_flag.gap) == m_worker->step && !m_other)
-            return; // The flag stands there.
-        paintCross(p, QPointF(std::clamp(m_layout.killX(std::min(m_worker->step, count), m_worker->op >= 0), l.em * 0.5, width() - l.em * 0.5), l.line - (isOverSign ? l.em * 1.05 : 0)),
+        paintCross(p, QPointF(std::clamp(m_layout.killX(std::min(m_worker->step, count), m_worker->op >= 0), l.em * 0.5, width() - l.em * 0.5), l.line),
                    l.em * 0.34, roundPen(c.bad, 3), roundPen(ground, 6));
     }
 }

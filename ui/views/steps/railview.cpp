@@ -80,7 +80,6 @@ void RailView::setDesign(const Design &design)
     m_worker.reset(); // Progress was that of the other steps.
     m_active = -1;
     m_flag.hovered.reset();
-    m_flag.run.reset();
     m_lastGap.reset();
     if (m_flag.gap && *m_flag.gap > m_design.steps.size())
         m_flag.gap.reset();
@@ -107,14 +106,6 @@ void RailView::setKillGap(std::optional<int> gap, bool inside)
         return;
     m_flag.gap = gap;
     m_flag.isInside = inside;
-    describe();
-    update();
-}
-
-void RailView::setRunFault(const std::optional<KillFlag::RunFault> &fault)
-{
-    if (std::exchange(m_flag.run, fault) == fault)
-        return;
     describe();
     update();
 }
@@ -159,16 +150,10 @@ void RailView::setMoment(const Moment &moment, int activeWorker)
         update();
 }
 
-void RailView::setPointing(bool pointing)
+void RailView::setKillPointResults(const QHash<int, Judgement> &fates)
 {
-    m_pointing = pointing;
-    update();
-}
-
-void RailView::setAutocommitShown(bool shown)
-{
-    if (std::exchange(m_showsAutocommit, shown) != shown)
-        update();
+    m_killPointResults = fates;
+    relayout();
 }
 
 void RailView::setTitle(const QString &title)
@@ -282,8 +267,6 @@ void RailView::mousePressEvent(QMouseEvent *event)
         return QWidget::mousePressEvent(event);
     if (m_other)
         return showOwnDesign();
-    if (m_killPointResults)
-        return pressWithFates(event->position());
     const int gap = m_layout.gapAt(event->position().x());
     pick(gap == m_flag.gap && !m_flag.isInside ? std::nullopt : std::optional(gap));
 }
@@ -291,21 +274,11 @@ void RailView::mousePressEvent(QMouseEvent *event)
 void RailView::mouseMoveEvent(QMouseEvent *event)
 {
     const auto gap = m_other ? std::nullopt : std::optional(m_layout.gapAt(event->position().x()));
-    if (m_flag.grip != KillFlag::Grip::Free && gap && gap != m_flag.gap) {
-        m_flag.grip = KillFlag::Grip::Dragged;
-        pick(gap);
-    }
-    setCursor(m_flag.grip == KillFlag::Grip::Free ? Qt::PointingHandCursor : Qt::ClosedHandCursor);
+    setCursor(Qt::PointingHandCursor);
     if (gap != m_flag.hovered) {
         m_flag.hovered = gap;
         update();
     }
-}
-
-void RailView::mouseReleaseEvent(QMouseEvent *event)
-{
-    if (std::exchange(m_flag.grip, KillFlag::Grip::Free) == KillFlag::Grip::Held && m_flag.isOnCross(m_layout, event->position()))
-        pick(std::nullopt);
 }
 
 void RailView::leaveEvent(QEvent *)
@@ -361,15 +334,11 @@ void RailView::describe()
     setAccessibleName(name.join(u' '));
     QStringList help{tr("The kill point is where the server’s process is killed: click between two steps, or use the arrow keys."),
                      tr("The steps in one box commit atomically: all of their changes are stored, or none.")};
-    if (m_killPointResults)
-        help << tr("Each marker shows the outcome of a kill at that point, or ? if it has not been tried.");
     for (const Step step : std::as_const(m_design.steps))
         help << stepLine(step) + QStringLiteral(": ") + stepDescription(step);
     help.removeDuplicates();
     setWhatsThis(help.join(u'\n'));
-    const QString place = RailView::itemText(RailView::currentItem()); // The editor, which is one, has other places.
-    const QString description = m_killPointResults && m_flag.gap && !m_flag.isInside ? tr("The worker is killed %1.").arg(killPointLabel(m_design, *m_flag.gap)) + u' ' + place : place;
-    setAccessibleDescription(m_flag.isPending() ? tr("Next run: %1").arg(description) : description);
+    setAccessibleDescription(RailView::itemText(RailView::currentItem())); // The editor, which is one, has other places.
 }
 
 QString RailView::itemText(int place) const
@@ -378,8 +347,7 @@ QString RailView::itemText(int place) const
         return m_flag.isAnywhere ? tr("The process can be killed at any kill point.") : tr("No kill point is selected.");
     const int gap = place - 1;
     return m_flag.isInside && gap == m_flag.gap ? tr("The worker is killed inside %1.").arg(stepLine(m_design.steps[gap]))
-        : m_killPointResults                   ? fateSentence(gap)
-                                    : tr("The worker is killed %1.").arg(killPointLabel(m_design, gap));
+        : tr("The worker is killed %1.").arg(killPointLabel(m_design, gap));
 }
 
 void RailView::setAsked(const QString &question)
@@ -405,13 +373,7 @@ QString RailView::toolTipAt(const QPoint &at) const
     }
     if (m_other)
         return tr("A different design handles the retry. Click to return to the selected design and set its kill point.");
-    if (const auto sign = signAt(at); sign && fateOf(*sign))
-        return fateSentence(*sign) + u'\n' + tr("Click to view this run.");
     const int gap = m_layout.gapAt(at.x());
-    if (m_flag.isPending() && gap == m_flag.gap)
-        return tr("This kill point applies to the next run. Drag the flag to move it, or click ✕ to clear it.");
-    if (m_killPointResults && gap == m_flag.gap)
-        return tr("The worker is killed here. Drag the flag to move the kill point, or click ✕ to clear it.");
     return gap == m_flag.gap && !m_flag.isInside ? tr("The worker is killed here. Click to clear the kill point.")
                         : tr("Kill the worker %1").arg(killPointLabel(m_design, gap));
 }

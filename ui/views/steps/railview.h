@@ -44,25 +44,14 @@ public:
     }
     void setKillGap(std::optional<int> gap, bool inside = false);
     std::optional<int> killGap() const { return m_flag.gap; }
-    /// The fault of the run on the page; see KillFlag.
-    void setRunFault(const std::optional<KillFlag::RunFault> &fault);
     const KillFlag &flag() const { return m_flag; }
     /// The text above the steps: the title, and the attempt whose progress is drawn.
     QString caption() const;
     /// Paints how far the request has come. activeWorker: whose; -1 leaves the choice to the rail.
     void setMoment(const Moment &moment, int activeWorker = -1);
 
-    /// A sign in each gap from now on: what became of the request when the worker died there, or a question mark. The flag of
-    /// the kill point is then dragged, and only its own cross takes it away.
+    /// For a figure: a marker at each of these kill points, with the outcome of a crash there.
     void setKillPointResults(const QHash<int, Judgement> &fates);
-    /// They are there and must not be read yet: question marks in their place.
-    void setFatesCovered(bool covered);
-    const std::optional<QHash<int, Judgement>> &fates() const { return m_killPointResults; }
-
-    /// Marks the present step as with a pointer, for an audience.
-    void setPointing(bool pointing);
-    /// Whether the box around a single step is labelled.
-    void setAutocommitShown(bool shown);
     /// The design's name above its steps, where the flag leaves room.
     void setTitle(const QString &title);
     /// What the user is asked to answer by a kill point, for those who only hear it.
@@ -95,9 +84,7 @@ public:
 
 Q_SIGNALS:
     void killGapPicked(std::optional<int> gap);
-    /// The sign in a gap was clicked: the user wants to see that death.
-    void resultPicked(int gap);
-
+    
 protected:
     bool event(QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
@@ -105,7 +92,6 @@ protected:
     void changeEvent(QEvent *event) override;
     void mousePressEvent(QMouseEvent *event) override;
     void mouseMoveEvent(QMouseEvent *event) override;
-    void mouseReleaseEvent(QMouseEvent *event) override;
     void leaveEvent(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void focusInEvent(QFocusEvent *event) override;
@@ -120,12 +106,7 @@ private:
     void paintTitle(QPainter &p, const Colors &c) const;
     void paintGroups(QPainter &p, const Colors &c) const;
     void paintSteps(QPainter &p, const Colors &c) const;
-    // The signs in the gaps: railfates.cpp.
-    std::optional<Judgement> fateOf(int gap) const;
-    std::optional<int> signAt(const QPointF &at) const;
-    void paintFates(QPainter &p, const Colors &c) const;
-    void pressWithFates(const QPointF &at);
-    QString fateSentence(int gap) const;
+    void paintMarkers(QPainter &p, const Colors &c) const;
 
     Design m_design;
     bool m_isRelay = false;
@@ -133,14 +114,11 @@ private:
     KillFlag m_flag;
     std::optional<int> m_lastGap; ///< Brought back by Space.
     std::optional<QHash<int, Judgement>> m_killPointResults;
-    bool m_covered = false;
     std::optional<WorkerStatus> m_worker;
     int m_active = -1;
     bool m_namesClient = false;  ///< The run has several clients.
     bool m_namesRequest = false; ///< Each client has several requests.
     bool m_focusRing = false;
-    bool m_pointing = false;
-    bool m_showsAutocommit = true;
     QString m_title;
     QString m_asked;
     RailLayout m_layout;

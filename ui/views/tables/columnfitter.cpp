@@ -31,7 +31,8 @@ void ColumnFitter::reset()
 {
     const QAbstractItemModel &model = *m_view.model();
     m_columns = QList<Column>(model.columnCount());
-    widen(0, QStringLiteral("×9"));
+    m_view.horizontalHeader()->moveSection(m_view.horizontalHeader()->visualIndex(0), model.columnCount() - 1);
+    widen(0, QStringLiteral(" "));
     for (int column = 1; column < m_columns.size(); ++column) {
         widen(column, model.headerData(column, Qt::Horizontal).toString());
         m_columns[column].longest = 0;
@@ -102,7 +103,7 @@ void ColumnFitter::measure(int firstRow, int lastRow)
         if (!isLarge || longest.size() > m_columns[column].longest)
             hasGrown = widen(column, longest) || hasGrown;
     }
-    if (hasGrown)
+    if (hasGrown || model.rowCount() <= kMeasuredRows) // A status may also have become shorter.
         apply();
 }
 
@@ -120,7 +121,8 @@ void ColumnFitter::apply()
     QList<int> wanted, narrowest;
     for (int column = 0; column <= last; ++column) {
         wanted << (column < last && m_view.isColumnHidden(column) ? 0 : m_columns[column].width);
-        narrowest << std::max(m_view.horizontalHeader()->sectionSizeHint(column), m_view.fontMetrics().height() * 3);
+        const int least = std::max(m_view.horizontalHeader()->sectionSizeHint(column), m_view.fontMetrics().height() * 3);
+        narrowest << (column == 0 ? wanted.constLast() : least);
     }
     const auto widthWith = [&](int column, int limit) { return std::min(wanted[column], std::max(limit, narrowest[column])); };
     const auto totalWith = [&](int limit) {
@@ -132,6 +134,11 @@ void ColumnFitter::apply()
     if (m_isLastWanted && (!*m_isLastWanted || (m_view.isVisible() && totalWith(room) > room)))
         wanted[last] = 0;
     m_view.setColumnHidden(last, wanted[last] == 0);
+    if (const QAbstractItemModel &model = *m_view.model(); totalWith(room) > room && model.rowCount() <= kMeasuredRows) {
+        wanted[0] = kCellPadding; // The room for an earlier status matters less than the data.
+        for (int row = 0; row < model.rowCount(); ++row)
+            wanted[0] = std::max(wanted[0], boldWidth(m_view.font(), model.index(row, 0).data().toString()) + kCellPadding);
+    }
     int limit = room;
     while (limit > 0 && totalWith(limit) > room)
         --limit;

@@ -12,6 +12,8 @@ namespace retrylab {
 /// Sizes the columns of a table so that no cell is shortened while there is room. If there is not, an optional last
 /// column is hidden, and then the widest ones give way.
 ///
+/// Column 0 has the status of a row. It is shown last, and is never shortened.
+///
 /// A column only grows until the table is emptied, so it does not jump during a run.
 class ColumnFitter : public QObject
 {

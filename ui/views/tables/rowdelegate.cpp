@@ -53,12 +53,12 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, c
     const Colors &colors = colorsOf(option.palette);
     const ShownTable::Row &row = static_cast<const RowsModel *>(index.model())->rowAt(index.row());
     const bool isGone = row.gone != ShownTable::Row::Gone::No, isUncommitted = row.ghostOf >= 0 && !isGone;
-    const bool isBadRow = index.data(RowsModel::BadRole).toBool(), isSelected = option.state.testFlag(QStyle::State_Selected);
+    const bool isBadRow = index.data(RowsModel::BadRole).toBool() && !row.isOriginal(),
+               isSelected = option.state.testFlag(QStyle::State_Selected);
     const QColor ink = isSelected         ? option.palette.color(QPalette::HighlightedText)
                        : isBadRow         ? colors.bad
                        : row.isUndecided  ? colors.warn
                        : row.ghostOf >= 0 ? colors.ghost
-                       : row.fresh        ? colors.good
                                           : colors.text;
     const bool isFading = m_fade.state() == QAbstractAnimation::Running && index.row() >= m_fadingRows.first &&
                           index.row() <= m_fadingRows.second && option.widget; // A figure has none.
@@ -70,8 +70,8 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, c
         QColor hatch = colors.ghost;
         hatch.setAlphaF(0.28F);
         painter->fillRect(option.rect.adjusted(0, 1, 0, -2), QBrush(hatch, Qt::BDiagPattern));
-    } else if (isBadRow || row.isUndecided || row.fresh) {
-        painter->fillRect(option.rect, isBadRow ? colors.badFill : row.isUndecided ? colors.warnFill : colors.goodFill);
+    } else if (isBadRow || row.isUndecided) {
+        painter->fillRect(option.rect, isBadRow ? colors.badFill : colors.warnFill);
     }
     if (isUncommitted || option.state.testFlag(QStyle::State_HasFocus)) {
         QStyleOptionViewItem own = option;

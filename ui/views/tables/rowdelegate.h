@@ -12,8 +12,8 @@ class QTableView;
 
 namespace retrylab {
 
-/// Paints the rows of a RowsModel. Uncommitted rows are hatched, rows that are gone are struck out, and new rows and duplicates
-/// have a background of their own.
+/// Paints the rows of a RowsModel. Uncommitted rows are hatched, rows that are gone are struck out, and harmful rows have a
+/// background of their own.
 class RowDelegate : public QStyledItemDelegate
 {
 public:

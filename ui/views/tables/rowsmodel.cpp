@@ -205,15 +205,14 @@ QString RowsModel::inProgressWord()
 QString RowsModel::mark(const Row &row) const
 {
     if (row.gone != Row::Gone::No)
-        return QStringLiteral("✕");
+        return row.gone == Row::Gone::Lost ? tr("lost") : tr("rolled back");
     if (row.ghostOf >= 0)
-        return QStringLiteral("◌");
+        return tr("uncommitted");
     if (row.damaged)
-        return verdictSign(Verdict::Corrupt);
-    if (row.copies > 1 && !row.orphan)
-        return QStringLiteral("×%1").arg(row.copies);
-    const QString sign = m_table->noteOn(row).sign;
-    return sign.isEmpty() && row.fresh ? QStringLiteral("+") : sign;
+        return tr("damaged");
+    if (row.copies > 1 && !row.orphan && !row.isOriginal())
+        return row.original > 0 ? tr("copy of %1").arg(row.original) : tr("duplicate");
+    return m_table->noteOn(row).status;
 }
 
 QString RowsModel::remark(const Row &row) const
@@ -252,7 +251,7 @@ QVariant RowsModel::data(const QModelIndex &index, int role) const
         const QString text = data(index, Qt::DisplayRole).toString();
         return index.column() == MarkColumn ? note : text;
     }
-    case Qt::TextAlignmentRole: return int(Qt::AlignVCenter | (index.column() == MarkColumn ? Qt::AlignHCenter : Qt::AlignLeft));
+    case Qt::TextAlignmentRole: return int(Qt::AlignVCenter | Qt::AlignLeft);
     case Qt::FontRole: {
         QFont font;
         if (row.ghostOf >= 0 && row.gone == Row::Gone::No)
@@ -276,10 +275,7 @@ QVariant RowsModel::data(const QModelIndex &index, int role) const
 
 QList<ShownTable::Column> RowsModel::columnsInLanguage() const
 {
-    return QList<ShownTable::Column>{{{},
-                                      tr("◌ not committed, ✕ rolled back or lost, + new, ×2 duplicate, ! incomplete, ∅ no such "
-                                         "job, … in progress, …! abandoned")}} +
-           m_table->columns();
+    return QList<ShownTable::Column>{{{}, tr("Not a column in the file: what is unusual about the row")}} + m_table->columns();
 }
 
 QVariant RowsModel::headerData(int section, Qt::Orientation orientation, int role) const

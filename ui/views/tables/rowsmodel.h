@@ -20,7 +20,7 @@ public:
         GoneRole,                 ///< bool: rolled back, or lost in a power cut.
         KeyRole,                  ///< qint64: the row's id or rowid; none if it is not committed.
     };
-    /// What a row is marked with, in the first column.
+    /// The status of a row, such as "copy of 5". Views show this column last.
     static constexpr int MarkColumn = 0;
 
     explicit RowsModel(Table table, QObject *parent = nullptr);

@@ -22,12 +22,8 @@ ShownTable::Column workerColumn()
 
 QString workerText(const ShownTable::Row &row)
 {
-    if (row.gone != ShownTable::Row::Gone::No)
-        return row.gone == ShownTable::Row::Gone::Lost ? RowsModel::tr("lost") : RowsModel::tr("rolled back");
-    if (row.damaged)
-        return RowsModel::tr("damaged");
-    if (row.isUndecided && std::holds_alternative<JobRow>(row.facts))
-        return RowsModel::tr("killed, no record");
+    if (row.damaged || (row.gone != ShownTable::Row::Gone::No && row.origin.worker < 0))
+        return {};
     if (row.origin.worker < 0)
         return row.seenAt > 1 ? RowsModel::tr("another program") : RowsModel::tr("earlier");
     if (row.namesClient)
@@ -39,13 +35,25 @@ QString workerText(const ShownTable::Row &row)
 
 ShownTable::Note noSuchJob(qint64 job)
 {
-    return {QStringLiteral("∅"), RowsModel::tr("Refers to job %1, which does not exist").arg(job)};
+    return {RowsModel::tr("no such job"), RowsModel::tr("Refers to job %1, which does not exist").arg(job)};
 }
 
 template<typename Entry>
 ShownTable::Row rowOf(const Entry &entry, qint64 key, qint64 copies, bool fresh)
 {
-    return {entry.row, key, -1, entry.origin, entry.seenAt, int(std::max<qint64>(1, copies)), fresh};
+    return {entry.row, key, -1, entry.origin, entry.seenAt, int(std::max<qint64>(1, copies)), 0, fresh};
+}
+
+/// Finds the first copy of a duplicate. It is unknown if an earlier run made one of them.
+void findOriginal(ShownTable::Row &row, Counted what, const Assessment &run)
+{
+    const int request = row.copies > 1 ? run.indexOf(row.origin) : -1;
+    if (request < 0 || run.trace(request).hasEarlierEffects)
+        return;
+    for (const RequestTrace::Effect &effect : run.trace(request).effects) {
+        if (effect.what == what && (what != Counted::Jobs || effect.item == row.origin.item))
+            row.original = row.original == 0 ? effect.id : std::min(row.original, effect.id);
+    }
 }
 
 /// The rows that have just disappeared, and those that workers have inserted but not committed.
@@ -97,6 +105,7 @@ class JobsTable : public ShownTable
         for (qsizetype i = from; i < moment.jobs().size(); ++i) {
             const Moment::Job &job = moment.jobs()[i];
             rows.append(rowOf(job, job.row.id, moment.assessment().copiesOf(Counted::Jobs, job.origin), cameLast(job, moment)));
+            findOriginal(rows.last(), Counted::Jobs, moment.assessment());
             rows.last().isUndecided = moment.experiment().isTraffic() && moment.assessment().isUnrecorded(job.origin);
         }
         addGhosts(rows, moment, &WorkerStatus::ghostJobs);
@@ -110,7 +119,7 @@ class JobsTable : public ShownTable
 
     Note noteOn(const Row &row) const override
     {
-        return row.isUndecided ? Note{QStringLiteral("!"),
+        return row.isUndecided ? Note{RowsModel::tr("no record"),
                                       RowsModel::tr("Its worker died before storing the record, so a retry can repeat this job")}
                                : Note();
     }
@@ -162,12 +171,10 @@ class RequestsTable : public ShownTable
     {
         const auto &result = std::get<RecordRow>(row.facts).result;
         if (row.stuck)
-            return {QStringLiteral("…!"),
+            return {RowsModel::tr("abandoned"),
                     RowsModel::tr("result is NULL: the key is reserved, but no worker is handling the request")};
         if (!result)
-            return {QStringLiteral("…"), RowsModel::tr("result is NULL: the key is reserved, but the request has not completed")};
-        if (row.isUndecided)
-            return {QStringLiteral("!"), noSuchJob(*result).words};
+            return {{}, RowsModel::tr("result is NULL: the key is reserved, but the request has not completed")};
         return row.orphan ? noSuchJob(*result) : Note();
     }
     QString copiesText(int copies) const override { return RowsModel::tr("%1 records with the same key").arg(copies); }
@@ -213,9 +220,11 @@ class MailsTable : public ShownTable
     {
         const int newest = newestOf(moment.mails());
         QList<Row> rows;
-        for (const Moment::Mail &mail : moment.mails())
+        for (const Moment::Mail &mail : moment.mails()) {
             rows.append(
                 rowOf(mail, mail.row.id, moment.assessment().copiesOf(Counted::Mails, mail.origin), mail.seenAt == newest));
+            findOriginal(rows.last(), Counted::Mails, moment.assessment());
+        }
         return rows;
     }
     QString value(const Row &row, int column) const override
@@ -239,10 +248,12 @@ class ChargesTable : public ShownTable
     {
         const int newest = newestOf(moment.charges());
         QList<Row> rows;
-        for (const Moment::Charge &charge : moment.charges())
+        for (const Moment::Charge &charge : moment.charges()) {
             rows.append(rowOf(charge, charge.row.id,
                               charge.row.refunded ? 1 : moment.assessment().copiesOf(Counted::Charges, charge.origin),
                               charge.seenAt == newest && !charge.row.refunded));
+            findOriginal(rows.last(), Counted::Charges, moment.assessment());
+        }
         return rows;
     }
     QString value(const Row &row, int column) const override
@@ -258,7 +269,7 @@ class ChargesTable : public ShownTable
     }
     Note noteOn(const Row &row) const override
     {
-        return std::get<ChargeRow>(row.facts).refunded ? Note{QStringLiteral("↩"), RowsModel::tr("Refunded")} : Note();
+        return std::get<ChargeRow>(row.facts).refunded ? Note{{}, RowsModel::tr("Refunded")} : Note();
     }
     QString copiesText(int copies) const override { return RowsModel::tr("%1 charges for the same request").arg(copies); }
 };

@@ -28,7 +28,8 @@ public:
         int ghostOf = -1; ///< The worker whose open transaction contains the row; -1 if it is committed.
         Origin origin;
         int seenAt = 0;
-        int copies = 1; ///< The number of rows for the same request.
+        int copies = 1;      ///< The number of rows for the same request.
+        qint64 original = 0; ///< With several copies: the key of the first, if it is known.
         bool fresh = false;
         bool orphan = false;      ///< A record whose job does not exist.
         bool stuck = false;       ///< A record that is in progress, although no worker is handling its request.
@@ -39,6 +40,7 @@ public:
         bool namesClient = false; ///< The run has several clients.
         bool isQueue = false;     ///< See Design::isQueue().
         bool operator==(const Row &) const = default;
+        bool isOriginal() const { return copies > 1 && original == key; }
         auto order() const { return std::tuple(ghostOf >= 0, gone == Gone::No, ghostOf, key); }
     };
     struct Column
@@ -48,7 +50,7 @@ public:
     };
     struct Note
     {
-        QString sign;
+        QString status;
         QString words;
     };
 

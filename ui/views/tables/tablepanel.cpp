@@ -97,7 +97,7 @@ TablePanel::TablePanel(RowsModel::Table table, QWidget *parent)
     m_view->setTabKeyNavigation(false);
     m_view->horizontalHeader()->setHighlightSections(false);
     m_view->horizontalHeader()->setStretchLastSection(true);
-    m_view->horizontalHeader()->setMinimumSectionSize(20);
+    m_view->horizontalHeader()->setMinimumSectionSize(10);
     m_view->installEventFilter(this);
     m_view->viewport()->installEventFilter(this);
     connect(m_view->verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] { m_harm.clear(); });
@@ -392,19 +392,18 @@ void TablePanel::showCount()
     if (m_table == RowsModel::Table::Custom && m_total > committed)
         text = tr("first %1 of %2 rows").arg(committed).arg(m_total);
     if (ghosts > 0)
-        text += QStringLiteral("  ◌ %1").arg(ghosts);
+        text = tr("%1, uncommitted: %2").arg(text).arg(ghosts);
     const qsizetype outlined = m_hasHighlight && m_total <= committed ? highlightedRows().size() : 0;
     if (m_isFiltered)
         text = tr("%1, shown: %2").arg(text).arg(outlined);
     else if (outlined > 1) // Some may be out of view.
         text = tr("%1, outlined: %2").arg(text).arg(outlined);
     m_count->setText(text);
-    const QString signs = m_model->headerData(RowsModel::MarkColumn, Qt::Horizontal, Qt::ToolTipRole).toString();
     const bool isPart = m_total > committed && m_table != RowsModel::Table::Custom;
     const QString part = tr("For a large table, only the last %1 rows and the rows you view are loaded, so memory use stays "
                             "bounded while another program keeps writing. The count includes all rows.")
                              .arg(QLocale().toString(Observer::rowLimit));
-    m_count->setToolTip(isPart ? part + u'\n' + signs : signs);
+    m_count->setToolTip(isPart ? part : QString());
 }
 
 bool TablePanel::eventFilter(QObject *watched, QEvent *event)

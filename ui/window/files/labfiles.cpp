@@ -31,10 +31,13 @@ LabFiles::LabFiles(QWidget *window)
 {
     m_new = m_actions.add(QKeySequence::New, QT_TR_NOOP("New lab file…"), QT_TR_NOOP("Create an empty lab file in a folder of your choice"),
                           [this] { choose(true); });
-    m_open = m_actions.add(QKeySequence::Open, QT_TR_NOOP("Open lab file…"), QT_TR_NOOP("Open a different lab file"),
+    m_open = m_actions.add(QKeySequence::Open, QT_TR_NOOP("Open…"), QT_TR_NOOP("Open a lab file, a lecture or saved runs"),
                            [this] { choose(false); });
+    m_open->setObjectName(QStringLiteral("openFile"));
+    m_open->setShortcuts({QKeySequence(QKeySequence::Open), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O)});
     m_forget = m_actions.add({}, QT_TR_NOOP("Clear this list"), QT_TR_NOOP("Clear the list of recent files without deleting them"), [this] {
         m_recent.clear();
+        m_recentLectures.clear();
         fillRecent();
     });
     m_recentMenu->setObjectName(QStringLiteral("recentFiles"));
@@ -120,6 +123,14 @@ void LabFiles::setCurrent(const QString &path)
     fillRecent();
 }
 
+void LabFiles::rememberLecture(const QString &path)
+{
+    m_recentLectures.removeAll(path);
+    m_recentLectures = (QStringList{path} + m_recentLectures).mid(0, kMostRecent);
+    QSettings().setValue(QStringLiteral("recentLectures"), m_recentLectures);
+    fillRecent();
+}
+
 void LabFiles::noteFailure(const Error &error)
 {
     if (error.code == ErrorCode::FileMissing && m_recent.removeAll(error.subject) > 0)
@@ -142,39 +153,45 @@ void LabFiles::fillRecent()
         open->setEnabled(path != m_current);
     }
     m_recentMenu->addSeparator();
+    for (const QString &path : std::as_const(m_recentLectures))
+        m_recentMenu->addAction(QDir::toNativeSeparators(path).replace(u'&', QStringLiteral("&&")), this, [this, path] { Q_EMIT lectureChosen(path); });
+    if (!m_recentLectures.isEmpty())
+        m_recentMenu->addSeparator();
     m_recentMenu->addAction(m_forget);
-    m_recentMenu->setEnabled(!m_recent.isEmpty());
+    m_recentMenu->setEnabled(!m_recent.isEmpty() || !m_recentLectures.isEmpty());
 }
 
 void LabFiles::retranslate()
 {
     m_actions.retranslate();
     m_open->setIcon(glyphIcon(Glyph::Open, m_window->palette()));
-    m_recentMenu->setTitle(tr("Recent lab files"));
+    m_recentMenu->setTitle(tr("Open recent"));
 }
 
 void LabFiles::restore(const QSettings &settings)
 {
     m_recent = settings.value(QStringLiteral("recentFiles")).toStringList().mid(0, kMostRecent);
     m_recent.removeAll(QString());
+    m_recentLectures = settings.value(QStringLiteral("recentLectures")).toStringList().mid(0, kMostRecent);
     fillRecent();
 }
 
 void LabFiles::save(QSettings &settings) const
 {
     settings.setValue(QStringLiteral("recentFiles"), m_recent);
+    settings.setValue(QStringLiteral("recentLectures"), m_recentLectures);
     if (!m_current.isEmpty()) // The usual one is not named: a stick has another letter on the next PC.
         settings.setValue(QStringLiteral("file"), m_current == standard() ? QString() : m_current);
 }
 
 void LabFiles::choose(bool make)
 {
-    const QString filter = tr("Lab files (*.sqlite)") + QStringLiteral(";;") + tr("All files (*)");
+    const QString filter = (make ? tr("Lab files (*.sqlite)") : tr("Lab files, lectures and runs (*.sqlite *.retrylab *.html)")) + QStringLiteral(";;") + tr("All files (*)");
     const QString folder = m_current.isEmpty() ? QDir::homePath() : QFileInfo(m_current).absolutePath();
     const QString path = make
         ? QFileDialog::getSaveFileName(m_window, tr("New lab file"), folder + QStringLiteral("/lab.sqlite"), filter, nullptr,
                                        QFileDialog::DontConfirmOverwrite)
-        : QFileDialog::getOpenFileName(m_window, tr("Open lab file"), folder, filter);
+        : QFileDialog::getOpenFileName(m_window, tr("Open"), folder, filter);
     if (!path.isEmpty())
         Q_EMIT chosen(path, make);
 }

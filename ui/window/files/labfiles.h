@@ -35,6 +35,8 @@ public:
     void startWith(const QString &path);
     /// The file that is open now.
     void setCurrent(const QString &path);
+    /// Adds a lecture or saved run to the recent files.
+    void rememberLecture(const QString &path);
     /// A recent file that is gone leaves the list. A window that has no file yet gets a temporary one.
     void noteFailure(const Error &error);
 
@@ -45,6 +47,7 @@ public:
 Q_SIGNALS:
     /// mayMake: where there is no such file, an empty one is wanted.
     void chosen(const QString &path, bool mayMake);
+    void lectureChosen(const QString &path);
     /// Another window also has the current file open.
     void openElsewhere();
     /// The window should start with this file. `notice` explains it if the file is temporary.
@@ -59,7 +62,7 @@ private:
     Actions m_actions;
     QAction *m_new, *m_open, *m_forget;
     QMenu *m_recentMenu;
-    QStringList m_recent; ///< The latest first.
+    QStringList m_recent, m_recentLectures; ///< The latest first.
     QString m_current; ///< Never the temporary file.
     std::shared_ptr<ScratchFolder> m_temporary;
     bool m_needsFile = true;

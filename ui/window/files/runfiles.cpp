@@ -29,21 +29,12 @@ RunFiles::RunFiles(QWidget *window, std::function<QList<Recording>()> shown)
     : QObject(window), m_window(window), m_shown(std::move(shown)), m_actions(window, &RunFiles::tr),
       m_lecture(new LectureFile(window, *this))
 {
-    m_open = m_actions.add(Qt::CTRL | Qt::SHIFT | Qt::Key_O, QT_TR_NOOP("Open lecture or runs…"),
-                           QT_TR_NOOP("Open saved runs to replay them"), [this] {
-                               const QString path = QFileDialog::getOpenFileName(
-                                   m_window, tr("Open lecture or runs"), m_folder,
-                                   tr("Saved runs and web pages (*.retrylab *.html)") + QStringLiteral(";;") +
-                                       tr("All files (*)"));
-                               if (!path.isEmpty())
-                                   openRuns(path);
-                           });
     m_saveLecture = m_actions.add({}, QT_TR_NOOP("Save lecture"), QT_TR_NOOP("Save all runs in the list, with their captions"),
                                   [this] { m_lecture->save(); });
     m_save = m_actions.add({}, QT_TR_NOOP("Save run…"), QT_TR_NOOP("Save the run on this page, including all its events"),
                            [this] { saveShown(false); });
     m_save->setObjectName(QStringLiteral("saveRun"));
-    m_page = m_actions.add({}, QT_TR_NOOP("Save as web page…"),
+    m_page = m_actions.add({}, QT_TR_NOOP("This run as a web page…"),
                            QT_TR_NOOP("Save this run, or the lecture it belongs to, as an interactive web page"),
                            [this] { saveShown(true); });
     m_page->setObjectName(QStringLiteral("savePage"));
@@ -64,12 +55,7 @@ void RunFiles::updateActions()
 
 void RunFiles::addTo(QMenu &menu)
 {
-    menu.addActions({m_open, m_save, m_page});
-}
-
-void RunFiles::addLectureActionsTo(QMenu &menu)
-{
-    menu.addActions({m_open, m_saveLecture});
+    menu.addActions({m_save, m_saveLecture});
 }
 
 void RunFiles::openRuns(const QString &path)

@@ -23,7 +23,7 @@ public:
     RunFiles(QWidget *window, std::function<QList<Recording>()> shown);
 
     void addTo(QMenu &menu);
-    void addLectureActionsTo(QMenu &menu);
+    QAction *pageAction() const { return m_page; }
     void retranslate() { m_actions.retranslate(); }
     /// Calls `otherwise` if the file is not a run file.
     void open(const QString &path, const std::function<void()> &otherwise);
@@ -55,7 +55,7 @@ private:
     std::function<QList<Recording>()> m_shown;
     Actions m_actions;
     LectureFile *m_lecture;
-    QAction *m_open, *m_saveLecture, *m_save, *m_page;
+    QAction *m_saveLecture, *m_save, *m_page;
     QString m_folder;
     int m_exports = 0; ///< Under way.
 };

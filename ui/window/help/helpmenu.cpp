@@ -20,14 +20,9 @@ HelpMenu::HelpMenu(QWidget *window) : QMenu(window), m_texts(window, &HelpMenu::
     };
     addAction(m_texts.add(Qt::SHIFT | Qt::Key_F1, QT_TR_NOOP("What is this?"), QT_TR_NOOP("Click a control to see what it does"),
                           &QWhatsThis::enterWhatsThisMode));
-    addAction(m_texts.add({}, QT_TR_NOOP("Which design should I use?"),
-                          QT_TR_NOOP("Compare what the designs survive, and get a recommendation"),
-                          [this] { Q_EMIT adviceWanted(); }));
     page({}, QT_TR_NOOP("Manual"), QT_TR_NOOP("Read and search the manual"), QStringLiteral("first-experiments.md"));
     page(Qt::Key_F1, QT_TR_NOOP("Glossary"), QT_TR_NOOP("Definitions of the terms on screen"), QStringLiteral("glossary.md"));
     page(Qt::CTRL | Qt::Key_F1, QT_TR_NOOP("Keyboard shortcuts"), nullptr, HelpWindow::kShortcuts.toString());
-    page({}, QT_TR_NOOP("The failure model"), QT_TR_NOOP("What is real and what is simulated"),
-         QStringLiteral("failure-model.md"));
     QAction *diagnostics = m_texts.add({}, QT_TR_NOOP("Copy diagnostics"),
                                        QT_TR_NOOP("Copy versions, folders and recent errors for a bug report"),
                                        [this] { copyDiagnostics(); });

@@ -18,8 +18,6 @@ public:
     void showPage(const QString &link);
 
 Q_SIGNALS:
-    /// The user asks which design to use.
-    void adviceWanted();
     void hintWanted(const QString &text);
 
 protected:

@@ -73,7 +73,7 @@ bool QuitPrompt::ask(const QList<Error> &copyErrors)
         return true;
     for (const Error &error : copyErrors)
         text << tr("The copy was not saved.") + u' ' + recordError(error);
-    text << tr("You can save a copy to another folder, and load it later with File › Restore a saved copy.");
+    text << tr("You can save a copy to another folder, and load it later with File › Recover unsaved work.");
 
     QMessageBox box(QMessageBox::Warning, tr("Work not saved"), text.join(u"\n\n"), QMessageBox::Retry | QMessageBox::Cancel,
                     m_window);

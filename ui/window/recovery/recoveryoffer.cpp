@@ -23,20 +23,16 @@ namespace retrylab {
 RecoveryOffer::RecoveryOffer(QWidget *window, Restore restore)
     : m_window(window), m_restore(std::move(restore)), m_actions(window, &RecoveryOffer::tr)
 {
-    m_recover = m_actions.add({}, QT_TR_NOOP("Recover unsaved work…"),
-                              QT_TR_NOOP("Restore work that was not saved before a crash or logout"),
-                              [this] { offerNext({}, true); });
+    m_recover = m_actions.add(
+        {}, QT_TR_NOOP("Recover unsaved work…"),
+        QT_TR_NOOP("Restore work from before a crash or logout, or from a copy that you saved when quitting"),
+        [this] { offerNext({}, true); });
     m_recover->setObjectName(u"recoverWork"_s);
-    m_open = m_actions.add(
-        {}, QT_TR_NOOP("Restore a saved copy…"),
-        QT_TR_NOOP("Restore answers, code, designs and settings that you saved to another folder when quitting"),
-        [this] { openChosenFolder(); });
-    m_open->setObjectName(u"restoreCopy"_s);
 }
 
 void RecoveryOffer::addTo(QMenu &menu)
 {
-    menu.addActions({m_recover, m_open});
+    menu.addAction(m_recover);
 }
 
 void RecoveryOffer::start(const QStringList &roots)
@@ -63,15 +59,15 @@ RecoveryOffer::Claim RecoveryOffer::claimNext(const QStringList &roots, const QS
     return {};
 }
 
-void RecoveryOffer::offerNext(const QStringList &seen, bool reportsNone)
+void RecoveryOffer::offerNext(const QStringList &seen, bool offersFolder)
 {
     BackgroundTask::run(
         *this, [roots = m_roots, seen] { return claimNext(roots, seen); },
-        [this, seen, reportsNone](const Claim &claim) {
+        [this, seen, offersFolder](const Claim &claim) {
             if (claim.lock && m_window->isVisible())
-                ask(claim, seen + QStringList{claim.folder.path});
-            else if (reportsNone)
-                Q_EMIT hintWanted(tr("There is no unsaved work to recover."));
+                ask(claim, seen + QStringList{claim.folder.path}, offersFolder);
+            else if (offersFolder)
+                offerFolder(!seen.isEmpty());
         });
 }
 
@@ -102,7 +98,7 @@ QString RecoveryOffer::describe(const RecoveryFolder &folder)
     return parts.join(u'\n');
 }
 
-void RecoveryOffer::ask(const Claim &claim, const QStringList &seen)
+void RecoveryOffer::ask(const Claim &claim, const QStringList &seen, bool offersFolder)
 {
     const bool isUsable = !claim.folder.work.isEmpty();
     const QString time = QLocale().toString(claim.folder.savedAt, QLocale::ShortFormat);
@@ -119,15 +115,16 @@ void RecoveryOffer::ask(const Claim &claim, const QStringList &seen)
     QPushButton *notNow = box->addButton(tr("Not now"), QMessageBox::RejectRole);
     box->setDefaultButton(restore ? restore : notNow);
     box->setEscapeButton(notNow);
-    const auto act = [this, box, restore, discard, claim, seen] {
+    const auto act = [this, box, restore, discard, claim, seen, offersFolder] {
         box->deleteLater();
-        const auto finish = [this, claim, seen](const std::function<void()> &removal) {
+        const bool isStillWanted = offersFolder && box->clickedButton() != restore;
+        const auto finish = [this, claim, seen, isStillWanted](const std::function<void()> &removal) {
             const auto work = [claim, removal] {
                 removal();
                 claim.lock->unlock();
                 return true;
             };
-            BackgroundTask::run(*this, work, [this, seen](bool) { offerNext(seen); });
+            BackgroundTask::run(*this, work, [this, seen, isStillWanted](bool) { offerNext(seen, isStillWanted); });
         };
         if (restore && box->clickedButton() == restore) {
             // The old copy stays until the window's own copy has replaced it, so a crash at any point loses nothing.
@@ -142,6 +139,20 @@ void RecoveryOffer::ask(const Claim &claim, const QStringList &seen)
         }
     };
     connect(box, &QMessageBox::finished, this, act, Qt::QueuedConnection); // Restoring may ask a question of its own.
+    box->open();
+}
+
+void RecoveryOffer::offerFolder(bool hasOfferedCopies)
+{
+    auto *box = new QMessageBox(QMessageBox::Information, tr("Recover unsaved work"),
+                                hasOfferedCopies ? tr("There is no other unsaved work to recover.")
+                                                 : tr("There is no unsaved work to recover."),
+                                QMessageBox::Close, m_window);
+    box->setObjectName(u"noRecovery"_s);
+    box->setInformativeText(tr("If you saved a copy to another folder when quitting, you can restore it."));
+    const QPushButton *choose = box->addButton(tr("Restore a saved copy…"), QMessageBox::AcceptRole);
+    connect(box, &QMessageBox::finished, box, &QObject::deleteLater);
+    connect(choose, &QPushButton::clicked, this, &RecoveryOffer::openChosenFolder, Qt::QueuedConnection);
     box->open();
 }
 

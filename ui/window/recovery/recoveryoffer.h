@@ -30,7 +30,6 @@ public:
     void start(const QStringList &roots);
 
 Q_SIGNALS:
-    void hintWanted(const QString &hint);
     void failed(const retrylab::Error &error);
 
 private:
@@ -41,14 +40,15 @@ private:
     };
     static Claim claimNext(const QStringList &roots, const QStringList &seen);
     static QString describe(const RecoveryFolder &folder);
-    void offerNext(const QStringList &seen, bool reportsNone = false);
-    void ask(const Claim &claim, const QStringList &seen);
+    void offerNext(const QStringList &seen, bool offersFolder = false);
+    void ask(const Claim &claim, const QStringList &seen, bool offersFolder);
+    void offerFolder(bool hasOfferedCopies);
     void openChosenFolder();
 
     QWidget *m_window;
     Restore m_restore;
     Actions m_actions;
-    QAction *m_recover, *m_open;
+    QAction *m_recover;
     QStringList m_roots;
 };
 

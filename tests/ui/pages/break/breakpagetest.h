@@ -15,7 +15,7 @@
 
 namespace retrylab {
 
-/// What a user does on the page "Break a design".
+/// What a user does in the editor and the deeper searches of the page "Designs".
 class BreakPageTest : public WindowTest
 {
 protected:
@@ -38,6 +38,18 @@ protected:
         auto *tabs = find<QTabBar>("pages");
         QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(int(page)).center());
         QCOMPARE(tabs->currentIndex(), int(page));
+    }
+    void turnToSearch()
+    {
+        turnTo(MainWindow::Page::Designs);
+        clickTab("designTabs", DesignsView::Search);
+    }
+    /// With the speed at single steps, the Lab waits at the start of the counterexample.
+    void replayPaused()
+    {
+        stepByStep();
+        click<QPushButton>("replay");
+        QCoreApplication::sendPostedEvents(); // The run controls move into the Lab.
     }
     void tick(const char *name)
     {

@@ -9,7 +9,7 @@
 
 using namespace retrylab;
 
-/// The page "Break a design" as a whole: each way has an answer of its own, and all that belongs to it.
+/// The tab "Search deeper" as a whole: each way has an answer of its own, and all that belongs to it.
 class TestBreakPage : public QObject, private BreakPageTest
 {
     Q_OBJECT
@@ -37,7 +37,7 @@ private Q_SLOTS:
     {
         open();
         chooseDesign(u"record-first");
-        turnTo(MainWindow::Page::Break);
+        turnToSearch();
         QTRY_VERIFY(tried().contains("Only kill points were tested"));
         QCOMPARE(figure(), QList{FigurePart::Order});
         QCOMPARE(tables(), QStringList{"Failures"});
@@ -70,7 +70,7 @@ private Q_SLOTS:
     {
         open();
         chooseDesign(u"lookup-outside-no-key");
-        turnTo(MainWindow::Page::Break);
+        turnToSearch();
         QTRY_VERIFY(tried().contains("Only kill points were tested"));
         const QString kills = "Kills: passed at all 7 points";
         QCOMPARE(checklist(),
@@ -112,7 +112,7 @@ private Q_SLOTS:
         };
         open();
         chooseDesign(design);
-        turnTo(MainWindow::Page::Break);
+        turnToSearch();
         QTRY_VERIFY(tried().contains("Only kill points were tested"));
         const QString first = selected();
         QVERIFY2(printed.contains("Counterexample: " + first + u'\n'), qPrintable(printed));
@@ -129,7 +129,7 @@ private Q_SLOTS:
     void faultsAppearAsTheyAreFound()
     {
         open();
-        turnTo(MainWindow::Page::Break);
+        turnToSearch();
         start(u"effect-first");
         bool early = false;
         connect(endings()->model(), &QAbstractItemModel::rowsInserted, this, [&] { early = early || isTrying(); });
@@ -144,7 +144,7 @@ private Q_SLOTS:
     {
         open();
         fullSpeed();
-        turnTo(MainWindow::Page::Break);
+        turnToSearch();
         auto *run = find<QAction>("run");
         QVERIFY(run->isEnabled() && !find<QAction>("step")->isEnabled());
         m_window->activateWindow();
@@ -156,7 +156,7 @@ private Q_SLOTS:
         press("run");
         settle();
         QCOMPARE(now().verdict(), Verdict::Once);
-        turnTo(MainWindow::Page::Break);
+        turnToSearch();
         QCOMPARE(run->text(), isTrying() ? "Stop" : "Run");
     }
 
@@ -164,7 +164,7 @@ private Q_SLOTS:
     SLOW void receiverRecognises()
     {
         open();
-        turnTo(MainWindow::Page::Break);
+        turnToSearch();
         QVERIFY(!find<QCheckBox>("breakRecognises")->isVisible());
         start(u"outbox");
         chooseWay(Way::Chance);

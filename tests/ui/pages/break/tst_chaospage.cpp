@@ -10,7 +10,7 @@
 
 using namespace retrylab;
 
-/// Kills by chance on the page "Break a design", in the real window: real ones, and a story replayed in the lab.
+/// Kills by chance under "Search deeper", in the real window: real ones, and a story replayed in the lab.
 class TestChaosPage : public QObject, private BreakPageTest
 {
     Q_OBJECT
@@ -25,7 +25,7 @@ class TestChaosPage : public QObject, private BreakPageTest
     {
         open();
         chooseDesign(design);
-        turnTo(MainWindow::Page::Break);
+        turnToSearch();
         chooseWay(Way::Chance);
         QCOMPARE(find<QComboBox>("builtDesign")->currentText(), findDesign(design)->title());
         auto *field = find<QSpinBox>("chaosKills");
@@ -70,11 +70,10 @@ private Q_SLOTS:
         auto *text = find<SheetDialog>();
         QVERIFY(text && text->findChild<QPlainTextEdit *>()->toPlainText().contains(verdictWord(Verdict::Lost)));
         text->close();
+        fullSpeed();
         click<QPushButton>("replay");
         QCOMPARE(find<QTabBar>("pages")->currentIndex(), int(MainWindow::Page::Lab));
-        QCOMPARE(m_window->session().state(), LabSession::State::Paused);
-        fullSpeed();
-        press("run");
+        QTRY_VERIFY(now().kill());
         settle();
         QCOMPARE(now().verdict(), Verdict::Lost);
     }

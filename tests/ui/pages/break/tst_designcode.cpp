@@ -24,7 +24,7 @@ private Q_SLOTS:
     {
         prepare();
         open();
-        turnTo(MainWindow::Page::Break);
+        turnToSearch();
         start(u"effect-first");
     }
     void cleanup() { tidyUp(); }
@@ -36,7 +36,7 @@ private Q_SLOTS:
         click<QToolButton>("designCode");
         QVERIFY(code() && code()->isVisible());
         QVERIFY(!code()->toPlainText().contains("BEGIN IMMEDIATE"));
-        click<QToolButton>("changeSteps");
+        clickTab("designTabs", DesignsView::Editor);
         find<RailEditor>("railEditor")->select(0);
         click<QToolButton>("add-begin-immediate");
         QVERIFY2(code()->toPlainText().contains("BEGIN IMMEDIATE"), qPrintable(code()->toPlainText()));
@@ -74,7 +74,7 @@ private Q_SLOTS:
             click<QToolButton>("designCode");
             m_window.reset();
             openWindow({1024, 768});
-            turnTo(MainWindow::Page::Break);
+            turnToSearch();
             QCOMPARE(panel() && panel()->isVisible(), open);
             QCOMPARE(find<QToolButton>("designCode")->isChecked(), open);
         }

@@ -14,7 +14,7 @@
 
 using namespace retrylab;
 
-/// A design is built and attacked on the page "Break a design", in the real window, by mouse and keys, with real attacks.
+/// A design is built and attacked on the page "Designs", in the real window, by mouse and keys, with real attacks.
 class TestDesignPage : public QObject, private BreakPageTest
 {
     Q_OBJECT
@@ -23,9 +23,8 @@ class TestDesignPage : public QObject, private BreakPageTest
 
     void turnToSteps()
     {
-        turnTo(MainWindow::Page::Break);
-        if (!find<QToolButton>("changeSteps")->isChecked())
-            click<QToolButton>("changeSteps");
+        turnTo(MainWindow::Page::Designs);
+        clickTab("designTabs", DesignsView::Editor);
         QVERIFY(rail() && rail()->isVisible());
     }
     void openPage()
@@ -56,7 +55,9 @@ class TestDesignPage : public QObject, private BreakPageTest
     /// The entry of the main page's design menu with this title, or null.
     QAction *offeredInLab(QString title) const
     {
-        const auto actions = find<QToolButton>("designs")->menu()->findChildren<QAction *>();
+        QMenu *menu = find<QToolButton>("designs")->menu();
+        Q_EMIT menu->aboutToShow();
+        const auto actions = menu->findChildren<QAction *>();
         title.replace(u'&', "&&");
         const auto found = std::find_if(actions.rbegin(), actions.rend(), [&](const QAction *one) { return one->text() == title; });
         return found == actions.rend() ? nullptr : *found;
@@ -210,7 +211,7 @@ private Q_SLOTS:
         QCOMPARE(storyRows().filter("INSERT jobs").size(), 2);
         QVERIFY(checklist().constFirst().startsWith("Kills: failure at "));
 
-        click<QPushButton>("replay");
+        replayPaused();
         QCOMPARE(find<QTabBar>("pages")->currentIndex(), int(MainWindow::Page::Lab));
         QCOMPARE(m_window->session().state(), LabSession::State::Paused);
         QCOMPARE(find<QToolButton>("designs")->text(), "My design");
@@ -238,7 +239,7 @@ private Q_SLOTS:
         experiment.file.journal = Journal::Wal;
         open();
         m_window->view().setExperiment(experiment);
-        turnTo(MainWindow::Page::Break);
+        turnToSearch();
         QCOMPARE(find<QComboBox>("builtDesign")->currentText(), "Mine");
         QCOMPARE(find<QComboBox>("breakJournal")->currentText(), journalWord(Journal::Wal));
         QTRY_VERIFY(tried().contains("Only kill points were tested"));
@@ -246,7 +247,7 @@ private Q_SLOTS:
         QCOMPARE(endings()->chosen()->verdict, Verdict::Lost);
         QVERIFY(storyRows().size() > 0);
         // It is a guest: the first change makes a copy, and that is the user's own.
-        click<QToolButton>("changeSteps");
+        clickTab("designTabs", DesignsView::Editor);
         QVERIFY(!find<QPushButton>("removeDesign")->isEnabled());
         QTest::mouseClick(find<QCheckBox>("recordKey"), Qt::LeftButton, {}, QPoint(8, find<QCheckBox>("recordKey")->height() / 2));
         QCOMPARE(find<QComboBox>("builtDesign")->currentText(), "Mine 2");
@@ -254,11 +255,11 @@ private Q_SLOTS:
         // Chosen here, it stays; chosen there, it is taken over again.
         start(u"effect-only");
         turnTo(MainWindow::Page::Lab);
-        turnTo(MainWindow::Page::Break);
+        turnToSearch();
         QCOMPARE(find<QComboBox>("builtDesign")->currentText(), findDesign(u"effect-only")->title());
         turnTo(MainWindow::Page::Lab);
         chooseDesign(u"effect-first");
-        turnTo(MainWindow::Page::Break);
+        turnToSearch();
         QCOMPARE(find<QComboBox>("builtDesign")->currentText(), findDesign(u"effect-first")->title());
     }
 
@@ -266,25 +267,25 @@ private Q_SLOTS:
     void nothingVanishesWhenFieldsHide()
     {
         open();
-        turnTo(MainWindow::Page::Break);
+        turnToSearch();
         start(u"outbox");
         for (const Way way : {Way::Orders, Way::Chance, Way::Attack}) {
             chooseWay(way);
-            for (int toggle = 0; toggle < 2; ++toggle) {
-                find<QAbstractButton>("changeSteps")->click();
+            for (const auto tab : {DesignsView::Editor, DesignsView::Search}) {
+                clickTab("designTabs", tab);
                 const auto *text = find<QLabel>("tried");
                 QTRY_VERIFY(text->height() >= text->heightForWidth(text->width()));
             }
         }
     }
 
-    /// Folded, the steps are safe from a slip.
+    /// Outside the editor, the steps are safe from a slip.
     void foldedStepsStay()
     {
         openPage();
         start(u"effect-first");
         const QList<Step> before = steps();
-        click<QToolButton>("changeSteps");
+        clickTab("designTabs", DesignsView::Search);
         QVERIFY(!find<QToolButton>("undo")->isVisible() && !find<QLineEdit>("designTitle")->isVisible());
         QCOMPARE(rail()->parentWidget()->childAt(rail()->pos() + rail()->stepCentre(1)), nullptr); // A click goes through it.
         QCOMPARE(rail()->focusPolicy(), Qt::NoFocus);

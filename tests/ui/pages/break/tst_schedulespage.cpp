@@ -13,13 +13,13 @@
 
 using namespace retrylab;
 
-/// The orders of workers on the page "Break a design", in the real window: real searches, and their results replayed in the lab.
+/// The orders of workers under "Search deeper", in the real window: real searches, and their results replayed in the lab.
 class TestSchedulesPage : public QObject, private BreakPageTest
 {
     Q_OBJECT
     void turnToPage()
     {
-        turnTo(MainWindow::Page::Break);
+        turnToSearch();
         QVERIFY(find<BreakView>()->isVisible());
         chooseWay(Way::Orders);
     }
@@ -72,11 +72,10 @@ private Q_SLOTS:
         QCOMPARE(worst.verdict, Verdict::Duplicate);
         QCOMPARE(endings()->currentRow(), 0);
         QCOMPARE(stepsIn(*find<StoryPanel>()).size(), scheduleOf(worst).size());
-        QCOMPARE(label("scheduleText"), "Schedule: " + scheduleText(scheduleOf(worst)));
         click<QPushButton>("copySchedule");
         QCOMPARE(QGuiApplication::clipboard()->text(), scheduleText(scheduleOf(worst)));
 
-        click<QPushButton>("replay");
+        replayPaused();
         QCOMPARE(find<QTabBar>("pages")->currentIndex(), int(MainWindow::Page::Lab));
         QCOMPARE(m_window->session().state(), LabSession::State::Paused);
         const Experiment shown = m_window->view().experiment();
@@ -111,7 +110,7 @@ private Q_SLOTS:
         const auto has = [this] { return !m_window->view().experiment().schedule.isEmpty(); };
         for (const char *what : {"clients", "gap", "button", "payload", "design"}) {
             turnToPage();
-            click<QPushButton>("replay");
+            replayPaused();
             QVERIFY(has());
             if (qstrcmp(what, "clients") == 0)
                 QTest::keyClick(find<QSpinBox>("clients"), Qt::Key_Up);
@@ -135,7 +134,7 @@ private Q_SLOTS:
         open();
         turnToPage();
         searchOf(u"lookup-outside-no-key");
-        click<QPushButton>("replay");
+        replayPaused();
         for (int worker : {0, 1}) {
             press("step");
             QTRY_COMPARE(now().workers().value(worker).phase, WorkerStatus::Phase::AtStep);
@@ -221,7 +220,7 @@ private Q_SLOTS:
 
     SLOW void cancelEndsTheWorkers()
     {
-        open();
+        openWindow({1366, 768}); // More settings would start workers to list the file operations.
         const auto labs = workers(); // The lab's own, if it has started some ahead.
         turnToPage();
         start(u"lookup-outside");
@@ -258,8 +257,8 @@ private Q_SLOTS:
         QCOMPARE(endings()->currentRow(), chosen); // Another language is no reason to lose it.
         QVERIFY(storyRows().size() > 0);
         QVERIFY(tried().contains(QStringLiteral("실행 순서")));
-        click<QPushButton>("replay");
-        QVERIFY(label("followedSchedule").contains(QStringLiteral("실행 순서")));
+        replayPaused();
+        QVERIFY(label("followedSchedule").contains(QStringLiteral("기록된 순서")));
         fullSpeed();
         press("run");
         settle();

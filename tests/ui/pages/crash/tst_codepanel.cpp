@@ -7,7 +7,7 @@
 
 using namespace retrylab;
 
-/// The design as code beside its rail, through a run whose worker is killed.
+/// The design as code in its tab, through a run whose worker is killed.
 class TestCodePanel : public QObject, private WindowTest
 {
     Q_OBJECT
@@ -28,7 +28,7 @@ class TestCodePanel : public QObject, private WindowTest
         Experiment killed = LabTest::experiment(u"effect-first", QStringLiteral("before-insert-record"));
         m_window->view().setExperiment(killed);
         QVERIFY(!find<CodePanel>()->isVisible());
-        trigger("showCode");
+        showLabTab(TraceColumn::Code);
         QVERIFY(find<CodePanel>()->isVisible());
     }
 
@@ -118,7 +118,7 @@ private Q_SLOTS:
         beginKilled();
         chooseIn("codeLanguage", "JavaScript");
         const QByteArray state = m_window->view().saveLayout();
-        trigger("showCode");
+        showLabTab(TraceColumn::Trace);
         chooseIn("codeLanguage", "Python");
         m_window->view().restoreLayout(state);
         QVERIFY(find<CodePanel>()->isVisible());

@@ -1,4 +1,5 @@
 #include "ui/window/windowtest.h"
+#include "widgets/choicebutton.h"
 
 #include <QPushButton>
 
@@ -28,7 +29,7 @@ private Q_SLOTS:
     /// What is mended afterwards does not make the gap safe.
     void reconciliationLeavesTheSignOfTheGap()
     {
-        const auto *rail = m_window->view().findChild<RailView *>();
+        trigger("showGuarantees");
         for (const Experiment &experiment : {LabTest::experiment(u"payment-no-key", "before-commit"),
                                              LabTest::experiment(u"payment-after-commit", "before-charge-with-key")}) {
             m_window->view().setExperiment(experiment);
@@ -40,7 +41,8 @@ private Q_SLOTS:
             click<QAbstractButton>("reconcile");
             QTRY_COMPARE(now().verdict(), Verdict::Once);
             settle();
-            QTRY_COMPARE(rail->fates()->value(*experiment.fault.place.step()), fate);
+            const auto outcome = killPoints().results().value(*experiment.fault.place.step()).outcome;
+            QCOMPARE(outcome.value_or(Judgement()), fate);
         }
     }
 
@@ -64,15 +66,20 @@ private Q_SLOTS:
     /// Several differ in their last words only.
     void theChosenDesignIsNamedWhole()
     {
+        const auto *button = dynamic_cast<ChoiceButton *>(find<QToolButton>("designs"));
+        QStringList shortened;
         for (const QString &language : Language::all()) {
             Language::use(language);
             for (const Design &design : builtInDesigns()) {
                 take(design);
-                const auto *button = find<QToolButton>("designs");
                 QTRY_COMPARE(button->text(), design.title());
-                QTRY_VERIFY2(button->width() >= button->sizeHint().width(), qPrintable(design.title()));
+                for (int pass = 0; pass < 6; ++pass) // Each level of nested layouts takes one pass.
+                    QCoreApplication::sendPostedEvents();
+                if (button->shownText() != design.title())
+                    shortened << button->shownText();
             }
         }
+        QVERIFY2(shortened.isEmpty(), qPrintable(shortened.join(u'\n')));
     }
 
     void aCacheIsEmptiedLikeTheRecords()

@@ -34,6 +34,7 @@ private Q_SLOTS:
         run();
         const QString explanation = label("why"), headline = label("headlineText");
         const PlaybackModel &playback = m_window->view().playback();
+        showLabTab(TraceColumn::Trace);
         trace().clickRow(trace().rowWith("killed"));
         QCOMPARE(find<QSlider>("rewind")->value(), playback.position());
         QVERIFY(playback.moment().kill() && playback.moment().totals().retries == 0);
@@ -108,16 +109,17 @@ private Q_SLOTS:
         chooseFailure(Fault::Kind::PowerCut);
         run();
         QTRY_COMPARE(nextStep(), "Try the fix");
-        trigger("compareLevels");
+        click<QToolButton>("compareLevels");
         QTRY_VERIFY(label("headlineText").contains("mode, a power cut is unsafe"));
     }
 
-    void aSweepOfTrafficSaysThatItIsReduced()
+    void resultsForTrafficSayThatTheyAreReduced()
     {
         chooseClients(u"continuous");
-        find<QTimer>("sweepPause")->setInterval(0);
-        trigger("everyGap");
-        QTRY_COMPARE(m_window->view().subject(), PageSubject::Sweep);
+        trigger("showGuarantees");
+        QCOMPARE(label("outcomeCaption"), "outcome for one request");
+        showLabTab(TraceColumn::Levels);
+        QCOMPARE(m_window->view().subject(), PageSubject::Grid);
         QVERIFY(headlineDetail().startsWith("Tested without traffic"));
     }
 };

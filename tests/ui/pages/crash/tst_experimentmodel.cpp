@@ -41,7 +41,7 @@ private Q_SLOTS:
         ExperimentModel model;
         const QSignalSpy changed(&model, &ExperimentModel::changed), edited(&model, &ExperimentModel::edited);
         model.set(withClients(2));
-        model.setKillPoint(1);
+        model.edit([](Experiment &e) { e.fault.place = FaultPlace::beforeStep(1); });
         QCOMPARE(changed.size(), 2);
         QCOMPARE(edited.size(), 1);
     }
@@ -58,26 +58,13 @@ private Q_SLOTS:
         QVERIFY(model.current().schedule.isEmpty());
     }
 
-    void runHasOneKillPoint()
-    {
-        ExperimentModel model;
-        model.set(withClients(1));
-        model.setKillPoint(2, 1);
-        model.setRelayKillPoint(0);
-        QVERIFY(!model.current().fault.place.step() && !model.current().fault.place.fileOp() &&
-                model.current().fault.place.relayStep() == 0);
-        model.setKillPoint(3);
-        model.setRelayKillPoint({});
-        QVERIFY(model.current().fault.place.step() == 3 && !model.current().fault.place.relayStep());
-    }
-
     void selectedDesignFollowsItsEdits()
     {
         Design mine = *findDesign(u"one-commit");
         mine.id = "mine";
         ExperimentModel model;
         model.set(withClients(1));
-        model.setDesign(mine);
+        model.chooseDesign(mine);
         mine.steps = findDesign(u"effect-first")->steps;
         model.setOwnDesigns({mine});
         QVERIFY(model.current().design == mine);

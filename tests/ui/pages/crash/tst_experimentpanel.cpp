@@ -1,6 +1,7 @@
 #include "model/experiment/clientmode.h"
 #include "model/experiment/tellinggap.h"
 #include "pages/crash/settings/experimentpanel.h"
+#include "pages/crash/settings/killpointlist.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "widgets/plaincombo.h"
@@ -23,7 +24,7 @@ class TestExperimentPanel : public QObject
 {
     Q_OBJECT
 
-    /// As the choice bar does.
+    /// As the design button does.
     static void chooseDesign(ExperimentPanel &panel, const Design &design)
     {
         Experiment experiment = panel.experiment();
@@ -156,7 +157,7 @@ private Q_SLOTS:
         other.fault.place = FaultPlace::beforeStep(2);
         panel.setExperiment(other);
         QCOMPARE(changed.size(), 0);
-        QCOMPARE(panel.findChild<QComboBox *>("killPoint")->currentIndex(), 3);
+        QCOMPARE(panel.experiment(), other);
     }
 
     /// What makes no sense cannot be run, and is said.
@@ -183,16 +184,33 @@ private Q_SLOTS:
     void designBringsItsKillPoints()
     {
         ExperimentPanel panel;
-        auto *kill = panel.findChild<QComboBox *>("killPoint");
+        KillPointList list;
         for (const Design &one : builtInDesigns()) {
             chooseDesign(panel, one);
+            list.setExperiment(panel.experiment());
             QCOMPARE(panel.experiment().design, one);
-            QCOMPARE(kill->count(), one.killPointCount() + one.relayKillPointCount() + 1);
+            QCOMPARE(list.itemCount(), one.killPointCount() + one.relayKillPointCount());
             QVERIFY(panel.experiment().fault.place.step());
-            QCOMPARE(kill->currentIndex(), *panel.experiment().fault.place.step() + 1);
+            QCOMPARE(list.currentItem(), *panel.experiment().fault.place.step());
         }
-        QTest::keyClick(kill, Qt::Key_Home);
-        QVERIFY(!panel.experiment().fault.place.step());
+    }
+
+    void runHasOneKillPoint()
+    {
+        Experiment experiment = LabTest::experiment(u"outbox");
+        experiment.fault.place = FaultPlace::insideStep(2, 1);
+        KillPointList list;
+        list.setExperiment(experiment);
+        connect(&list, &KillPointList::picked, &list, [&](const FaultPlace &place) {
+            experiment.fault.place = place;
+            list.setExperiment(experiment);
+        });
+        QTest::keyClick(&list, Qt::Key_End);
+        QCOMPARE(experiment.fault.place, FaultPlace::beforeRelayStep(experiment.design.relayKillPointCount() - 1));
+        QTest::keyClick(&list, Qt::Key_Home);
+        QCOMPARE(experiment.fault.place, FaultPlace::beforeStep(0));
+        QTest::keyClick(&list, Qt::Key_Delete);
+        QVERIFY(!experiment.fault.place);
     }
 
     void emptyKeyIsRefused()
@@ -210,22 +228,28 @@ private Q_SLOTS:
         QVERIFY(rid->actions().isEmpty());
     }
 
-    /// The rail and the list are one choice.
+    /// The list of steps and the list of file operations are one choice.
     void killPointBothWays()
     {
         ExperimentPanel panel;
         QSignalSpy changed(&panel, &ExperimentPanel::changed);
-        auto *kill = panel.findChild<QComboBox *>("killPoint");
+        auto *kill = panel.findChild<QComboBox *>("killInside");
+        Experiment inside = panel.experiment();
+        inside.fault.place = FaultPlace::insideStep(4, 1);
+        panel.setFileOperations({{"inside", inside}});
+        panel.setExperiment(inside);
+        QCOMPARE(kill->currentIndex(), 1);
         setKillGap(panel, 2);
-        QCOMPARE(kill->currentIndex(), 3);
-        setKillGap(panel, std::nullopt);
         QCOMPARE(kill->currentIndex(), 0);
         QCOMPARE(changed.size(), 0);
         QTest::keyClick(kill, Qt::Key_Down);
-        QCOMPARE(panel.experiment().fault.place.step(), std::optional(0));
+        QCOMPARE(panel.experiment().fault.place, inside.fault.place);
         QCOMPARE(changed.size(), 1);
-        QTest::keyClick(panel.findChild<QComboBox *>("retryDesign"), Qt::Key_End);
+        QTest::keyClick(kill, Qt::Key_Up);
+        QCOMPARE(panel.experiment().fault.place, FaultPlace::beforeStep(4));
         QCOMPARE(changed.size(), 2);
+        QTest::keyClick(panel.findChild<QComboBox *>("retryDesign"), Qt::Key_End);
+        QCOMPARE(changed.size(), 3);
     }
 
     void chosenStepIsKeptInAnotherDesign()
@@ -325,7 +349,7 @@ private Q_SLOTS:
             panel.resize(panel.minimumSizeHint().width(), 690);
             QApplication::processEvents();
             auto *area = panel.findChild<QScrollArea *>();
-            for (const char *name : {"retryDesign", "lockWait", "rid", "clients", "firstTryDelay"}) {
+            for (const char *name : {"retryDesign", "lockWait", "rid", "journal", "killInside", "firstTryDelay"}) {
                 auto *field = panel.findChild<QWidget *>(name);
                 const int right = field->mapTo(area->viewport(), field->rect().topRight()).x();
                 QVERIFY2(right < area->viewport()->width(), name);
@@ -338,7 +362,7 @@ private Q_SLOTS:
     void fieldsAreNamed()
     {
         ExperimentPanel panel;
-        for (const char *name : {"retryDesign", "killPoint", "scope", "rid",
+        for (const char *name : {"retryDesign", "journal", "killInside", "scope", "rid",
                                  "payload", "tries", "timeout", "backoff", "lockWait",
                                  "requestsEach", "firstTryDelay", "jitter", "seed"}) {
             auto *field = panel.findChild<QWidget *>(name);

@@ -1,4 +1,3 @@
-#include "pages/crash/raildeck.h"
 #include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
 #include "views/explanation/headlinebar.h"
@@ -11,7 +10,7 @@
 
 using namespace retrylab;
 
-/// The page as a class sees it: one sentence, a question at the death, and the fates of a design.
+/// The page as a class sees it: one sentence, a question at the death, and the outcomes of a design.
 class TestFirstPage : public QObject, private WindowTest
 {
     Q_OBJECT
@@ -29,16 +28,7 @@ class TestFirstPage : public QObject, private WindowTest
         QTRY_VERIFY(find<HeadlineBar>()->isAsking());
         QCOMPARE(m_window->session().state(), LabSession::State::Paused);
     }
-    void pickFromMenu(const char *button, const QString &id)
-    {
-        for (QAction *action : (find<QMenu>(button) ? find<QMenu>(button) : find<QToolButton>(button)->menu())->actions()) {
-            if (action->data().toString() == id)
-                return action->trigger();
-        }
-        QFAIL(qPrintable(id));
-    }
     TraceReader trace() const { return TraceReader(find<TimelineView>()); }
-    RailView *rail() const { return m_window->view().findChild<RailView *>(); }
 
 private Q_SLOTS:
     void initTestCase() { nameTheTest(); }
@@ -56,20 +46,21 @@ private Q_SLOTS:
     {
         QFETCH(QString, design);
         openAsNew();
+        trigger("showGuarantees");
         const Experiment experiment = LabTest::experiment(design, QStringLiteral("before-reply"));
         m_window->view().setExperiment(experiment);
         almostFullSpeed();
         runToQuestion();
         click<QPushButton>("predict1");
         settle();
-        QVERIFY2(label("headlineDetail").startsWith("You predicted 1. Correct!"), qPrintable(label("headlineDetail")));
+        QCOMPARE(feedback(), "You predicted 1. Correct!");
         trigger("deleteRecords");
         QTRY_VERIFY(now().records().isEmpty() && now().numbers().isEmpty());
         press("retry");
         QTRY_COMPARE(now().counts().jobs, 2);
         settle();
-        QVERIFY2(!label("headlineDetail").contains("You predicted"), qPrintable(label("headlineDetail")));
-        QTRY_COMPARE(rail()->fates()->value(*experiment.fault.place.step()), Verdict::Once);
+        QCOMPARE(feedback(), QString());
+        QCOMPARE(killPointOutcomes().value(*experiment.fault.place.step()), "once");
     }
 
     void asksAndAnswers()
@@ -80,12 +71,11 @@ private Q_SLOTS:
         runToQuestion();
         QVERIFY(headline().contains("How many jobs"));
         QCOMPARE(now().counts(), (Counts{1, 0})); // The run has not gone on.
-        openPanel("showExplanation");
-        QVERIFY(!find<QLabel>("verdict")->isVisible());
+        QVERIFY(!find<QTabBar>("labTabs")->isTabEnabled(TraceColumn::Why));
         click<QPushButton>("predict1");
         settle();
         QCOMPARE(headline(), "1 request, 2 jobs: done twice.");
-        QVERIFY(label("headlineDetail").startsWith("You predicted 1; the result is 2."));
+        QCOMPARE(feedback(), "You predicted 1; the result is 2.");
         // The death again, with every panel.
         trigger("watchDeath");
         QVERIFY(trace().view().currentItem() < trace().rowWith("killed")); // It begins a little before, and plays up to it.
@@ -125,12 +115,14 @@ private Q_SLOTS:
     void nothingGivesTheAnswerAway()
     {
         openAsNew();
+        trigger("showGuarantees");
         almostFullSpeed();
         runToQuestion();
         click<QPushButton>("goOnUnasked");
         settle();
-        QTRY_VERIFY(rail()->accessibleDescription().contains(verdictWord(Verdict::Duplicate)));
+        QTRY_VERIFY(killPoints().accessibleDescription().contains(verdictWord(Verdict::Duplicate)));
         runToQuestion();
+        QCOMPARE(killPointOutcomes().join(QString()), QString());
         for (const auto *widget : m_window->view().findChildren<QWidget *>()) {
             for (const QString &text : {widget->accessibleName(), widget->accessibleDescription()})
                 QVERIFY2(!widget->isVisible() || !text.contains(verdictWord(Verdict::Duplicate)), qPrintable(text));
@@ -151,43 +143,27 @@ private Q_SLOTS:
         QVERIFY(find<HeadlineBar>()->isAsking());
         click<QPushButton>("goOnUnasked");
         settle();
-        QCOMPARE(label("headlineDetail"), "Votes for 0: 0  ·  for 1: 2  ·  for 2 or more: 1 ✓");
-        QVERIFY(find<FittedLabel>("headlineDetail")->font().pixelSize() >=
-                m_window->height() / 40); // To be read from the back row.
+        QCOMPARE(feedback(), "Votes for 0: 0  ·  for 1: 2  ·  for 2 or more: 1 ✓");
+        m_window->setPresenting(true);
+        m_window->resize(1366, 768); // The offscreen platform's screen is smaller.
+        const auto *votes = find<FittedLabel>("headlineFeedback");
+        QTRY_VERIFY(votes->isVisible() && votes->font().pixelSize() >= m_window->height() / 40); // For the back row.
+        m_window->setPresenting(false);
     }
 
-    void everyGapShowsItsFate()
+    void everyKillPointShowsItsOutcome()
     {
-        openAsNew();
-        pickFromMenu("compare", QStringLiteral("one-commit"));
-        trigger("everyGap");
-        QTRY_COMPARE(headline(), "Only one design has an unsafe kill point.");
-        QCOMPARE(m_window->view().runs().size(), 5 + 7); // So that a web page of them has every gap.
-        using KillPointResults = QHash<int, Judgement>;
-        QCOMPARE(rail()->fates(),
-                 (KillPointResults{
-                     {0, Verdict::Once}, {1, Verdict::Once}, {2, Verdict::Duplicate}, {3, Verdict::Once}, {4, Verdict::Once}}));
-        const KillPointResults other = *find<RailView>("otherRail")->fates();
-        QCOMPARE(other.size(), 7);
-        QVERIFY(std::all_of(other.begin(), other.end(), [](const Judgement &one) { return one == Verdict::Once; }));
-        // A click on a sign shows that death, beginning at the kill, and leaves the kill point there.
-        QTest::mouseClick(rail(), Qt::LeftButton, {}, rail()->gapCentre(3));
-        QVERIFY2(trace().currentText().startsWith("worker 1: killed"), qPrintable(trace().text()));
-        QVERIFY2(trace().texts().value(trace().view().currentItem() - 1).endsWith("1 job, 1 record"), qPrintable(trace().text()));
-        QCOMPARE(m_window->view().experiment().fault.place.step(), 3);
-        // Its flag goes by its own cross only.
-        QTest::mouseClick(rail(), Qt::LeftButton, {}, rail()->gapCentre(3));
-        QCOMPARE(m_window->view().experiment().fault.place.step(), 3);
-    }
-
-    void choosingTheComparedDesignEndsTheComparison()
-    {
-        openAsNew();
-        pickFromMenu("compare", QStringLiteral("one-commit"));
-        QVERIFY(find<RailDeck>()->hasOther());
-        pickFromMenu("designs", QStringLiteral("one-commit"));
-        QCOMPARE(m_window->view().experiment().design, *findDesign(u"one-commit"));
-        QVERIFY(!find<RailDeck>()->hasOther());
+        openWindow({1366, 768});
+        trigger("showGuarantees");
+        QTRY_COMPARE(killPointOutcomes(), (QStringList{"once", "once", "duplicate", "once", "once"}));
+        QCOMPARE(m_window->view().runs().size(), 5); // So that a web page of them has every kill point.
+        pickDesign("one-commit");
+        QTRY_COMPARE(killPointOutcomes(), QStringList(7, "once"));
+        QCOMPARE(m_window->view().runs().size(), 7);
+        for (int clicks = 0; clicks < 2; ++clicks) { // The second click does not clear it.
+            QTest::mouseClick(&killPoints(), Qt::LeftButton, {}, killPoints().resultRect(3).center());
+            QCOMPARE(m_window->view().experiment().fault.place.step(), 3);
+        }
     }
 
     void killResultsStateTheirLimitAndOfferARace()
@@ -195,28 +171,29 @@ private Q_SLOTS:
         openAsNew({1024, 768});
         fullSpeed();
         m_window->view().setExperiment(LabTest::experiment(u"lookup-outside-no-key"));
-        trigger("everyGap");
-        QTRY_VERIFY(label("headlineDetail").startsWith("Only kills were tested"));
-        QCOMPARE(rail()->fates()->size(), 7);
+        trigger("showGuarantees");
+        clickGap(6);
+        press("run");
+        QTRY_COMPARE(killPointOutcomes(), QStringList(7, "once"));
+        QCOMPARE(label("outcomeCaption"), "outcome for one request");
+        settle();
         QVERIFY(playFailureUnder(FaultClass::Race));
         QTRY_COMPARE(now().verdict(), Verdict::Duplicate);
         settle();
         QVERIFY(label("headlineDetail").startsWith("Cause: a race condition."));
-        QVERIFY(rail()->fates()->isEmpty());
+        QCOMPARE(killPointOutcomes().join(QString()), QString());
         QCOMPARE(nextStep(), "Try the fix");
     }
 
-    /// What was said of all gaps is no longer said of other settings.
-    void anOldSumGoes()
+    /// What was said of all kill points is no longer said of other settings.
+    void oldOutcomesGo()
     {
-        openAsNew();
+        openWindow({1366, 768});
+        trigger("showGuarantees");
         pickDesign("effect-only");
-        trigger("everyGap");
-        QTRY_VERIFY(headline().contains("kill points"));
-        auto *level = find<QComboBox>("synchronous");
-        level->setFocus();
-        QTest::keyClick(level, Qt::Key_Home);
-        QVERIFY2(!headline().contains("kill point"), qPrintable(headline()));
+        QTRY_VERIFY(killPointOutcomes().contains("duplicate"));
+        chooseIn("synchronous", "OFF");
+        QCOMPARE(killPointOutcomes(), QStringList(killPoints().itemCount(), "…"));
     }
 
     /// The keyboard does not jump from the answer to another button, which a presenter's Space would press.
@@ -227,7 +204,7 @@ private Q_SLOTS:
         runToQuestion();
         click<QPushButton>("predict1");
         QVERIFY(!qobject_cast<QAbstractButton *>(QApplication::focusWidget()));
-        pickFromMenu("compare", QStringLiteral("one-commit"));
+        clickGap(1);
         QVERIFY(!qobject_cast<QAbstractButton *>(QApplication::focusWidget()));
         settle();
     }
@@ -244,18 +221,6 @@ private Q_SLOTS:
         press("run");
         settle();
         QCOMPARE(headline(), "1 request, 1 job: done once.");
-    }
-
-    void aKillPointsRecordingIsMarkedToo()
-    {
-        openAsNew();
-        trigger("everyGap");
-        QTRY_COMPARE(headline(), "1 of 5 kill points is unsafe.");
-        QTest::mouseClick(rail(), Qt::LeftButton, {}, rail()->gapCentre(3));
-        while (m_window->view().presenter().stepForward()) {}
-        QCOMPARE(headline(), "1 request, 1 job: done once.");
-        chooseIn("synchronous", "OFF");
-        QCOMPARE(headline(), "The settings have changed. Run again.");
     }
 
     void borrowedSettingsGoBack()
@@ -275,28 +240,22 @@ private Q_SLOTS:
         QCOMPARE(m_window->view().experiment(), ExperimentModel::defaults());
     }
 
-    /// The page fits, and the trace shows the result, also beside another design and before an audience.
+    /// The page fits, and the trace shows the result, also before an audience.
     void theResultIsInView_data()
     {
         QTest::addColumn<QString>("language");
         QTest::addColumn<QSize>("size");
-        QTest::addColumn<QString>("other");
         for (const char *language : {"en", "ko"}) {
-            for (const QSize size : {QSize(1024, 768), QSize(1366, 768)}) {
-                for (const char *other : {"", "one-commit"})
-                    QTest::addRow("%s %d %s", language, size.width(), other) << language << size << other;
-            }
+            for (const QSize size : {QSize(1024, 768), QSize(1366, 768)})
+                QTest::addRow("%s %d", language, size.width()) << language << size;
         }
     }
     void theResultIsInView()
     {
         QFETCH(QString, language);
         QFETCH(QSize, size);
-        QFETCH(QString, other);
         Language::use(language);
         openAsNew(size);
-        if (!other.isEmpty())
-            pickFromMenu("compare", other);
         fullSpeed();
         press("run");
         settle();
@@ -335,7 +294,11 @@ private Q_SLOTS:
             QVERIFY(bar->isWhole());
             QCOMPARE(bar->height(), height); // Nothing jumps.
         }
-        QVERIFY(bar->findChild<FittedLabel *>("headlineText")->font().pixelSize() >= size.height() / 40);
+        m_window->setPresenting(true);
+        m_window->resize(size); // The offscreen platform's screen is smaller.
+        bar->ask({Counted::Charges, {}, false});
+        QTRY_VERIFY(bar->isWhole() && bar->findChild<FittedLabel *>("headlineText")->font().pixelSize() >= size.height() / 40);
+        m_window->setPresenting(false);
     }
 };
 

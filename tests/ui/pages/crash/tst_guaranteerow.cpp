@@ -1,25 +1,25 @@
 #include "export/lecture/scenario.h"
+#include "guarantees/guaranteetext.h"
 #include "model/history/safety.h"
 #include "pages/crash/tablecolumn.h"
 #include "ui/window/windowtest.h"
 #include "views/explanation/headlinebar.h"
 #include "views/guarantees/guaranteechip.h"
 #include "views/guarantees/guaranteerow.h"
-#include "widgets/elidedlabel.h"
-#include "widgets/plaincombo.h"
+#include "views/guarantees/guaranteeview.h"
 
 #include <QPushButton>
 
 using namespace retrylab;
 
-/// The five guarantees beside a run, and on "Break a design".
+/// The five guarantees beside a run, and on the page "Designs".
 class TestGuaranteeRow : public QObject, WindowTest
 {
     Q_OBJECT
 
     GuaranteeRow &row() const { return *find<Pages>()->current()->findChild<GuaranteeRow *>(); }
     GuaranteeChip &chip(FaultClass fault) const { return *row().findChildren<GuaranteeChip *>().at(int(fault)); }
-    const ElidedLabel &note() const { return *dynamic_cast<ElidedLabel *>(row().findChild<QLabel *>("guaranteeNote")); }
+    const QLabel &note() const { return *row().findChild<QLabel *>("guaranteeNote"); }
     QString results() const
     {
         [this] { QTRY_VERIFY(row().isVisible() && !row().isSearching()); }();
@@ -78,18 +78,21 @@ private Q_SLOTS:
     void aLuckyRunShowsWhatItsDesignFails()
     {
         QVERIFY(!row().isVisible() && !row().isSearching());
-        const int height = find<TableColumn>()->height();
+        const auto places = [this] { return QList{find<TableColumn>()->geometry(), find<QWidget>("runButton")->geometry()}; };
+        QCoreApplication::processEvents();
+        const QList<QRect> before = places();
         run(LabTest::experiment(u"lookup-outside-no-key", "before-reply"));
         QCOMPARE(judgementOf(now()), Judgement(Verdict::Once));
-        QCOMPARE(results(), "✓ Kill | ×2 Race ▸ | ✓ Reused ID | ∅ Power cut ▸ | ×2 Expiry ▸");
+        QCOMPARE(results(), "✓ Kill | ✕ Race | ✓ Reused ID | ✕ Power cut | ✕ Expiry");
         QCOMPARE(note().text(), "Power cut: holds with EXTRA");
         QCOMPARE(chip(FaultClass::PowerCut).accessibleName(), "Power cut: fails (lost); holds with EXTRA.");
         QVERIFY(chip(FaultClass::Kill).accessibleDescription().contains("Not tested: a second kill, or a kill during a race."));
-        QTRY_COMPARE(height - find<TableColumn>()->height(), row().height());
-        QVERIFY(row().height() <= row().fontMetrics().height() + 2);
+        QCOMPARE(chip(FaultClass::Race).accessibleName(), "Race: fails (duplicate).");
+        QCoreApplication::processEvents();
+        QCOMPARE(places(), before);
         QCOMPARE(countsByShell(file()), "1,1");
         chooseIn("synchronous", "EXTRA");
-        QCOMPARE(results(), "✓ Kill | ×2 Race ▸ | ✓ Reused ID | ✓ Power cut | ×2 Expiry ▸");
+        QCOMPARE(results(), "✓ Kill | ✕ Race | ✓ Reused ID | ✓ Power cut | ✕ Expiry");
         QVERIFY(waitUntilSearchProcessesEnd());
     }
 
@@ -107,8 +110,10 @@ private Q_SLOTS:
             });
             QCOMPARE(judgementOf(now()), failure->harm);
             QCOMPARE(column("jobs", 0).size(), failure->harm.verdict == Verdict::Duplicate ? 2 : 1);
-            const auto *field = dynamic_cast<PlainCombo *>(find<QComboBox>("failure"));
-            QCOMPARE(field->choice(), now().hasLostPower() ? "cut the power" : now().kill() ? "kill the process" : "no crash");
+            const auto *field = find<SegmentedControl>("failure");
+            QCOMPARE(field->segment(field->current())->text(), now().hasLostPower() ? "Power cut"
+                                                               : now().kill()       ? "Kill"
+                                                                                    : "None");
         }
         click<QToolButton>("ownSettings");
         QCOMPARE(m_window->view().experiment(), own);
@@ -142,7 +147,10 @@ private Q_SLOTS:
                                                std::pair(twoDesigns, "another design for retries")}) {
             run(experiment);
             QCOMPARE(note().text(), QString("Not covered: ") + text);
-            QTRY_VERIFY(note().width() >= note().fontMetrics().horizontalAdvance(note().text()));
+            const auto needed = [this] {
+                return note().fontMetrics().boundingRect(note().rect(), Qt::TextWordWrap, note().text());
+            };
+            QTRY_VERIFY(note().isVisible() && note().rect().contains(needed()));
         }
         run(LabTest::experiment(u"effect-first"));
         QVERIFY(!note().text().contains("Not covered"));
@@ -188,7 +196,7 @@ private Q_SLOTS:
         chooseClients(u"continuous");
         almostFullSpeed();
         press("run");
-        QCOMPARE(results(), "×2 Kill ▸ | ×2 Race ▸ | ✓ Reused ID | ×2 Power cut ▸ | ×2 Expiry ▸");
+        QCOMPARE(results(), "✕ Kill | ✕ Race | ✓ Reused ID | ✕ Power cut | ✕ Expiry");
         QVERIFY(now().experiment().isTraffic() && !now().hasEnded());
     }
 
@@ -213,14 +221,26 @@ private Q_SLOTS:
         }
     }
 
-    void breakADesignShowsTheSameFive()
+    void theDesignsPageShowsTheSameFive()
     {
         run(LabTest::experiment(u"record-first"));
-        const QString beside = results();
-        m_window->showPage(MainWindow::Page::Break);
-        QCOMPARE(results(), beside);
-        QCOMPARE(note().text(), "synchronous FULL");
-        waitForRun([this] { QTest::mouseClick(&chip(FaultClass::Kill), Qt::LeftButton); });
+        results();
+        QList<Guarantee> beside;
+        for (const FaultClass fault : kFaultClasses)
+            beside << chip(fault).guarantee();
+        showDesigns(DesignsView::Guarantees);
+        const auto *table = find<Pages>()->current()->findChild<GuaranteeView *>();
+        QCOMPARE(find<QComboBox>("tableLevel")->currentText(), "FULL");
+        const int line = int(std::ranges::find(table->table().rows, now().experiment().design, &DesignGuarantees::design) -
+                             table->table().rows.begin());
+        QVERIFY(line < table->table().rows.size());
+        for (const FaultClass fault : kFaultClasses) {
+            const auto cell = [&] { return table->table().rows[line].under(fault); };
+            QTRY_COMPARE(cell().state, beside[int(fault)].state);
+            QCOMPARE(guaranteeSign(cell()), guaranteeSign(beside[int(fault)]));
+        }
+        const QPoint kill = table->visualRect(table->model()->index(line, 1 + int(FaultClass::Kill))).center();
+        waitForRun([&] { QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, kill); });
         QVERIFY(m_window->view().isVisible());
         QCOMPARE(now().verdict(), Verdict::Lost);
     }

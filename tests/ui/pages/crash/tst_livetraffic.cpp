@@ -5,6 +5,7 @@
 #include "ui/window/windowtest.h"
 #include "views/tables/rowsmodel.h"
 #include "widgets/choicebutton.h"
+#include "widgets/elidedlabel.h"
 
 #include <QComboBox>
 #include <QPushButton>
@@ -77,6 +78,13 @@ class TestLiveTraffic : public QObject, WindowTest
         settle();
     }
 
+    void killAnywhere() const
+    {
+        QMenu *targets = find<QToolButton>("killTarget")->menu();
+        Q_EMIT targets->aboutToShow();
+        targets->findChild<QAction *>("target-anywhere")->trigger();
+    }
+
     void startTraffic()
     {
         chooseClients(u"continuous");
@@ -142,7 +150,7 @@ private Q_SLOTS:
         QVERIFY(now().hasEnded() && !headlineDetail().contains("Stopping"));
     }
 
-    void aLongDesignTitleUsesTheSpareRoom()
+    void theDesignTitleIsWholeAtEveryWidth()
     {
         m_window->resize(1920, 1080);
         const auto *button = dynamic_cast<ChoiceButton *>(find<QToolButton>("designs"));
@@ -151,7 +159,7 @@ private Q_SLOTS:
             QTRY_COMPARE(button->shownText(), design.title());
         }
         chooseDesign(u"one-commit");
-        for (int width = 1024; width <= 1400; width += 16) { // The hidden journal field must not take its room.
+        for (int width = 1024; width <= 1400; width += 16) {
             m_window->resize(width, 768);
             for (int pass = 0; pass < 6; ++pass) // Each level of nested layouts takes one pass.
                 QCoreApplication::sendPostedEvents();
@@ -161,14 +169,17 @@ private Q_SLOTS:
 
     void theControlSaysWhatClientsSend()
     {
-        const auto *button = find<QToolButton>("clientMode");
-        QCOMPARE(button->accessibleName(), "Clients: 1 client");
+        const auto choice = [this] {
+            const auto *mode = find<SegmentedControl>("clientMode");
+            return find<QSpinBox>("clients")->text() + u' ' + mode->segment(mode->current())->text();
+        };
+        QCOMPARE(choice(), "1 One each");
         chooseClients(u"different");
-        QCOMPARE(button->accessibleName(), "Clients: 3, different requests");
+        QCOMPARE(choice(), "3 One each");
         chooseClients(u"continuous");
-        QCOMPARE(button->accessibleName(), "Clients: 3, continuously");
+        QCOMPARE(choice(), "3 Traffic");
         chooseClients(u"same");
-        QCOMPARE(button->accessibleName(), "Clients: 3, same request");
+        QCOMPARE(choice(), "3 Race");
         fullSpeed();
         press("run");
         QTRY_COMPARE(now().experiment().clients, 3);
@@ -182,7 +193,7 @@ private Q_SLOTS:
     {
         chooseDesign(u"one-commit");
         chooseClients(u"continuous");
-        QTest::keyClick(m_window->view().findChild<RailView *>(), Qt::Key_Delete);
+        chooseNoFailure();
         startTraffic();
         const auto isKillButton = [](const SceneShape &shape) { return shape.source.worker >= 0; };
         QTRY_VERIFY(shapeWhere(isKillButton));
@@ -215,7 +226,7 @@ private Q_SLOTS:
         QVERIFY2(!scoreboard()[0].contains("duplicated: 0"), qPrintable(scoreboard()[0]));
         QTRY_VERIFY(scoreboard()[1].contains(QString("once: %1, duplicated: 0, lost: 0").arg(score().once)));
         QVERIFY(sceneText().contains("Before · effect first") && sceneText().contains("After · effect and record"));
-        QVERIFY(!find<QPushButton>("comparePrevious")->isVisible() && !sceneText().contains("first attempts"));
+        QVERIFY(!find<QToolButton>("comparePrevious")->isVisible() && !sceneText().contains("first attempts"));
         QVERIFY(m_window->view().figureContent().run->baseline);
 
         const QStringList pair = scoreboard();
@@ -224,7 +235,7 @@ private Q_SLOTS:
         QTRY_VERIFY(scoreboard().isEmpty());
         m_window->view().lecture().open(*readRuns(writeRuns({step}), "pair"));
         QTRY_COMPARE(scoreboard(), pair);
-        find<QPushButton>("histogram")->click();
+        find<QToolButton>("histogram")->click();
         QCOMPARE(sceneText().count("first attempts"), 2);
     }
 
@@ -240,7 +251,8 @@ private Q_SLOTS:
         QTRY_VERIFY(trace().view().isVisible() && trace().captions().contains("killed"));
         QTRY_COMPARE(label("whyTitle"), "A crash between an effect and its record");
         const QString order = now().assessment().at(m_window->view().playback().selectedRequest()).request.rid;
-        QVERIFY(m_window->view().findChild<RailView *>()->caption().contains(order + " · Attempt"));
+        showLabTab(TraceColumn::Trace);
+        QVERIFY2(trace().text().contains(order + ", attempt 2"), qPrintable(trace().text()));
         clickShape(shapeWhere([](const SceneShape &shape) { return shape.kind == SceneShape::Kind::Link; }));
         QTRY_COMPARE(scoreboard().size(), 1);
     }
@@ -249,8 +261,10 @@ private Q_SLOTS:
     {
         chooseDesign(u"one-commit");
         chooseClients(u"continuous");
-        QTest::keyClick(m_window->view().findChild<RailView *>(), Qt::Key_Delete);
+        chooseNoFailure();
+        click<QToolButton>("moreSettings");
         chooseIn("journal", "WAL");
+        click<QToolButton>("moreSettings");
         chooseIn("synchronous", "NORMAL");
         startTraffic();
         QTRY_VERIFY(score().once >= 5);
@@ -274,17 +288,17 @@ private Q_SLOTS:
         QTRY_COMPARE(scoreboard().size(), 2);
     }
 
-    void trafficKillsAnywhereUntilAKillPointIsClicked()
+    void trafficKeepsTheKillPointUntilAllAreChosen()
     {
         const Experiment single = m_window->view().experiment(), &settings = m_window->view().experiment();
         chooseClients(u"continuous");
+        QCOMPARE(settings.fault.place, single.fault.place);
+        killAnywhere();
         chooseDesign(u"one-commit");
         QVERIFY(settings.fault.place.isAnywhere());
         clickGap(1);
         QCOMPARE(settings.fault.place, FaultPlace::beforeStep(1));
-        QMenu *targets = find<QToolButton>("killTarget")->menu();
-        Q_EMIT targets->aboutToShow();
-        targets->findChild<QAction *>("target-anywhere")->trigger();
+        killAnywhere();
         QVERIFY(settings.fault.place.isAnywhere());
         chooseDesign(u"effect-first");
         chooseClients(u"single");
@@ -326,7 +340,7 @@ private Q_SLOTS:
         clickGap(2);
         playUntil([](const Moment &moment) { return moment.totals().kills == 1; });
         const QAbstractItemModel *jobs = find<QTableView>("jobs")->model();
-        QCOMPARE(jobs->match(jobs->index(0, 0), Qt::DisplayRole, "!", -1).size(), 1);
+        QCOMPARE(jobs->match(jobs->index(0, 0), Qt::DisplayRole, "no record", -1).size(), 1);
         QTRY_COMPARE(label("headlineText"), "No duplicate or loss yet, but 1 request is at risk.");
         QCOMPARE(find<QToolButton>("speedButton")->text(), "12 steps/s");
 
@@ -340,6 +354,7 @@ private Q_SLOTS:
     {
         chooseClients(u"continuous");
         m_window->view().settings().edit([](Experiment &experiment) { experiment.trafficRequests = 40; });
+        killAnywhere();
         fullSpeed();
         for (const QStringView design : {u"effect-first", u"record-first", u"in-progress-lease"}) {
             chooseDesign(design);
@@ -364,17 +379,18 @@ private Q_SLOTS:
 
     void theJournalModeStaysVisibleWhileItIsWal()
     {
-        QVERIFY(!find<QComboBox>("journal")->isVisible());
+        const auto *status = dynamic_cast<ElidedLabel *>(find<QLabel>("labStatus"));
+        QVERIFY(!status->text().contains("journal"));
         m_window->view().settings().edit([](Experiment &experiment) { experiment.file.journal = Journal::Wal; });
-        for (QAction *panel : m_window->view().panelActions())
-            panel->setChecked(false);
-        QVERIFY(find<QComboBox>("journal")->isVisible());
+        QVERIFY2(status->isVisible() && status->text().contains("WAL"), qPrintable(status->text()));
+        QCOMPARE(find<QToolButton>("moreSettings")->text(), "More settings (1 changed)");
     }
 
     void theFixForAStuckKeyIsALease()
     {
         chooseDesign(u"in-progress-key");
         chooseClients(u"continuous");
+        killAnywhere();
         playUntil([](const Moment &moment) { return scoreOf(moment).lost > 0; });
         QTRY_COMPARE(nextStep(), "Try the fix");
         click<QPushButton>("nextStep");

@@ -63,7 +63,7 @@ private Q_SLOTS:
         connect(&playback, &PlaybackModel::eventsAdded, this, [&] { log << "events"; });
         connect(&playback, &PlaybackModel::momentChanged, this,
                 [&](const Moment &, int worker) { log << QString::number(worker); });
-        playback.showCase({}, crashAndRetry());
+        playback.showSaved(crashAndRetry(), false);
         playback.showLive();
         QCOMPARE(log.join(u' '), "timeline events 1 live timeline events -1");
     }
@@ -72,13 +72,13 @@ private Q_SLOTS:
     {
         WrittenRun live;
         PlaybackModel playback(live.timeline());
-        playback.showCase({"before-commit", {}}, crashAndRetry());
+        playback.showSaved(crashAndRetry(), false);
         playback.seek(3);
         live.handle(0, 0);
         playback.liveRestarted();
         playback.sync();
-        QCOMPARE(playback.source(), Source::Case);
-        QCOMPARE(playback.shownCase().id, "before-commit");
+        QCOMPARE(playback.source(), Source::Saved);
+        QCOMPARE(playback.timeline().events().size(), crashAndRetry().events.size());
         QCOMPARE(playback.position(), 3);
     }
 
@@ -105,15 +105,15 @@ private Q_SLOTS:
         QCOMPARE(playback.recording({}).events.size(), live.timeline().events().size());
     }
 
-    void summaryEndsWhenThePositionMoves()
+    void gridEndsWhenThePositionMoves()
     {
         WrittenRun live;
         PlaybackModel playback(live.timeline());
-        playback.showCase({}, crashAndRetry());
-        playback.setSweepShown(true);
+        playback.showSaved(crashAndRetry(), false);
+        playback.setGridShown(true);
         playback.refresh();
-        QCOMPARE(playback.subject(), PageSubject::Sweep);
-        playback.seekToCrash();
+        QCOMPARE(playback.subject(), PageSubject::Grid);
+        playback.seek(playback.crashPosition());
         QCOMPARE(playback.lastEvent()->kind, EventKind::Killed);
         QCOMPARE(playback.subject(), PageSubject::Recording);
     }
@@ -124,7 +124,7 @@ private Q_SLOTS:
         PlaybackModel playback(live.timeline());
         auto *timer = playback.findChild<QTimer *>("replay");
         timer->setInterval(0);
-        playback.showCase({}, crashAndRetry());
+        playback.showSaved(crashAndRetry(), false);
         playback.replayCrash();
         QVERIFY(playback.position() < playback.crashPosition());
         QTRY_VERIFY(!timer->isActive());

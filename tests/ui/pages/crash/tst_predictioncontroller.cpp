@@ -19,8 +19,7 @@ class TestPredictionController : public QObject
         WrittenRun whole;
         Timeline live;
         PlaybackModel playback{live};
-        bool isOutcomeHidden = false;
-        PredictionController predictions{playback, [this] { return isOutcomeHidden; }};
+        PredictionController predictions{playback};
         QSignalSpy continuedLive{&predictions, &PredictionController::continueLive};
 
         PausedRun()
@@ -51,7 +50,7 @@ private Q_SLOTS:
         QCOMPARE(run.continuedLive.size(), 1);
         QVERIFY(run.predictions.predictionFor(run.playback.moment()));
 
-        run.playback.showCase({}, run.recording());
+        run.playback.showSaved(run.recording(), false);
         QVERIFY(!run.predictions.predictionFor(run.playback.moment()));
     }
 
@@ -79,7 +78,7 @@ private Q_SLOTS:
         run.predictions.askAboutLiveRun();
         run.playback.seek(1);
         QVERIFY(run.predictions.hasLiveQuestion() && !run.predictions.visibleQuestion());
-        run.playback.showCase({}, run.recording());
+        run.playback.showSaved(run.recording(), false);
         QVERIFY(run.predictions.hasLiveQuestion() && !run.predictions.visibleQuestion());
         run.playback.showLive();
         QVERIFY(run.predictions.visibleQuestion());
@@ -119,15 +118,17 @@ private Q_SLOTS:
         QVERIFY(!run.playback.hasUnrevealed());
     }
 
-    void outcomeTableHidesTheResultExceptInAPresentation()
+    void aRequiredPredictionBlocksTheRunExceptInAPresentation()
     {
         PausedRun run;
-        QVERIFY(!run.predictions.awaitsTablePrediction(run.playback.moment()));
-        run.isOutcomeHidden = true;
-        QVERIFY(run.predictions.awaitsTablePrediction(run.playback.moment()));
-        QVERIFY(!run.predictions.awaitsTablePrediction(run.live.at(1)));
+        CrashQuestion question;
+        question.isBeforeRun = true;
+        QVERIFY(run.predictions.ask(question));
+        QVERIFY(!run.predictions.blocksRun());
+        run.predictions.setRequired(true);
+        QVERIFY(run.predictions.isRequired() && run.predictions.blocksRun());
         run.playback.setPresenting(true);
-        QVERIFY(!run.predictions.awaitsTablePrediction(run.playback.moment()));
+        QVERIFY(!run.predictions.isRequired() && !run.predictions.blocksRun());
     }
 };
 

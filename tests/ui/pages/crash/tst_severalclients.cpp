@@ -5,6 +5,7 @@
 #include "ui/window/windowtest.h"
 #include "views/durability/layersview.h"
 
+#include <QAccessible>
 #include <QActionGroup>
 #include <QPushButton>
 #include <QScrollBar>
@@ -21,7 +22,13 @@ class TestSeveralClients : public QObject, WindowTest
     TimelineView &timeline() const { return *m_window->view().findChild<TimelineView *>(); }
     TraceReader trace() const { return TraceReader(&timeline()); }
     QString sceneText() const { return timeline().overview().scene().texts().join(u' '); }
-    QString stepsCaption() const { return m_window->view().findChild<RailView *>()->caption(); }
+    /// The worker that the code follows.
+    WorkerStatus followedWorker() const
+    {
+        const PlaybackModel &playback = m_window->view().playback();
+        const Moment moment = playback.moment();
+        return moment.workers().value(playback.activeWorker(moment));
+    }
     bool isPair() const { return bool(m_window->view().playback().baseline()); }
     QString otherFaults() const { return find<QLabel>("otherFaults")->isVisible() ? label("otherFaults") : QString(); }
 
@@ -40,7 +47,10 @@ class TestSeveralClients : public QObject, WindowTest
     {
         chooseDesign(design);
         chooseClients(u"continuous");
-        edit([requests](Experiment &experiment) { experiment.trafficRequests = requests; });
+        edit([requests](Experiment &experiment) {
+            experiment.trafficRequests = requests;
+            experiment.fault.place = FaultPlace::anywhere();
+        });
     }
     void pauseAfterJobs(int jobs)
     {
@@ -111,14 +121,14 @@ private Q_SLOTS:
         QVERIFY2(trace().text().contains("too late, ignored"), qPrintable(trace().text()));
     }
 
-    void theTraceAndTheStepDiagramRewindTogether_data()
+    void theTraceAndTheCodeRewindTogether_data()
     {
         QTest::addColumn<QString>("mode");
         QTest::newRow("different requests") << "different";
         QTest::newRow("the same request") << "same";
     }
 
-    void theTraceAndTheStepDiagramRewindTogether()
+    void theTraceAndTheCodeRewindTogether()
     {
         QFETCH(QString, mode);
         chooseClients(u"2");
@@ -135,7 +145,8 @@ private Q_SLOTS:
                     continue;
                 trace().clickRow(row);
                 followed << rows[row].client;
-                QCOMPARE(stepsCaption(), QString("Client %1 · Attempt %2").arg(rows[row].client + 1).arg(rows[row].attempt));
+                QCOMPARE(followedWorker().client, rows[row].client);
+                QCOMPARE(followedWorker().tryNo, rows[row].attempt);
             }
         }
         QCOMPARE(followed.size(), 2);
@@ -170,24 +181,25 @@ private Q_SLOTS:
         QCOMPARE(settings().target(), FaultTarget());
     }
 
-    void everyArmedFaultIsInTheRow()
+    void everyArmedFaultIsNamed()
     {
         const auto *more = find<QToolButton>("moreSettings");
         chooseDesign(u"mail-before-commit");
         chooseClients(u"continuous");
         const Experiment usual = settings();
-        QVERIFY(otherFaults().isEmpty() && more->text() == "More" && !find<QToolButton>("resetMoreSettings")->isVisible());
+        QVERIFY(otherFaults().isEmpty() && more->text() == "More settings" &&
+                !find<QToolButton>("resetMoreSettings")->isVisible());
         edit([](Experiment &experiment) {
             experiment.cutAfterRequests = 13;
             experiment.service = ServiceFate::Down;
             experiment.policy.timeoutMs = 50;
             experiment.relays = 2; // It has no effect on this design.
         });
-        QCOMPARE(otherFaults(), "Also armed: power cut after reply 13 · service: down");
-        QCOMPARE(more->text(), "More (3)");
+        QCOMPARE(otherFaults(), "Also in this run: power cut after reply 13 · service: down");
+        QCOMPARE(more->text(), "More settings (3 changed)");
         click<QToolButton>("resetMoreSettings");
         QCOMPARE(settings(), usual);
-        QVERIFY(otherFaults().isEmpty() && more->text() == "More");
+        QVERIFY(otherFaults().isEmpty() && more->text() == "More settings");
     }
 
     void theResultOfAPowerCutFitsASmallScreen()
@@ -201,14 +213,14 @@ private Q_SLOTS:
         run();
         QTRY_COMPARE(nextStep(), "Run again with FULL");
         runBy([this] { click<QPushButton>("nextStep"); });
-        openPanel("showStorage");
+        showLabTab(TraceColumn::Storage);
         const auto isWhollyVisible = [](const QWidget *widget) {
             return widget->isVisible() && widget->visibleRegion().boundingRect() == widget->rect();
         };
-        QTRY_VERIFY(isPair() && isWhollyVisible(find<QPushButton>("addRun")) && isWhollyVisible(find<QWidget>("cutOutcomes")));
+        QTRY_VERIFY(isPair() && isWhollyVisible(find<QToolButton>("addRun")) && isWhollyVisible(find<QWidget>("cutOutcomes")));
         QTRY_VERIFY(isWhollyVisible(m_window->view().findChild<LayersView *>()));
-        click<QPushButton>("addRun");
-        openPanel("showExplanation");
+        click<QToolButton>("addRun");
+        showLabTab(TraceColumn::Why);
         QTRY_VERIFY(isWhollyVisible(find<QTextEdit>("why")));
     }
 
@@ -251,7 +263,7 @@ private Q_SLOTS:
         settle();
         QVERIFY(!isPair() && !sceneText().contains("Before"));
 
-        QMenu *earlier = find<QPushButton>("earlierRuns")->menu();
+        QMenu *earlier = find<QToolButton>("earlierRuns")->menu();
         Q_EMIT earlier->aboutToShow();
         earlier->actions().constFirst()->trigger();
         QVERIFY2(sceneText().contains("Before · effect first, record later · " + before), qPrintable(sceneText()));
@@ -341,7 +353,7 @@ private Q_SLOTS:
         QVERIFY(!m_window->view().playback().isAtEnd());
         QCOMPARE(timeline().tracedRequest(), shown);
         QCOMPARE(trace().captions(), captions);
-        QVERIFY2(stepsCaption().startsWith(QString("Client %1 ").arg(shown + 1)), qPrintable(stepsCaption()));
+        QCOMPARE(followedWorker().client, shown);
     }
 
     void presentingKeepsThePaceAndTheNewestRows()
@@ -378,12 +390,12 @@ private Q_SLOTS:
     void exclusiveChoicesAreRadioButtons()
     {
         chooseClients(u"3");
-        for (const char *button : {"clientMode", "killTarget"}) {
-            QMenu *menu = find<QToolButton>(button)->menu();
-            Q_EMIT menu->aboutToShow();
-            for (const QAction *action : menu->actions())
-                QVERIFY(action->isSeparator() || (action->actionGroup() && action->actionGroup()->isExclusive()));
-        }
+        QMenu *menu = find<QToolButton>("killTarget")->menu();
+        Q_EMIT menu->aboutToShow();
+        for (const QAction *action : menu->actions())
+            QVERIFY(action->isSeparator() || (action->actionGroup() && action->actionGroup()->isExclusive()));
+        for (QAbstractButton *segment : find<SegmentedControl>("clientMode")->findChildren<QAbstractButton *>())
+            QCOMPARE(QAccessible::queryAccessibleInterface(segment)->role(), QAccessible::RadioButton);
     }
 };
 

@@ -43,7 +43,7 @@ class TestSideBySide : public QObject, private WindowTest
         choose(0);
         choose(1, Qt::ControlModifier);
         click<QPushButton>("sideBySideWanted");
-        QVERIFY(pair().isVisible() && !list().isVisible() && !find<RailView>()->isVisible());
+        QVERIFY(pair().isVisible() && !list().isVisible() && !find<TraceColumn>()->isVisible());
     }
     SideBySide &pair() const { return *find<SideBySide>(); }
     void key(Qt::Key which) { QTest::keyClick(QApplication::focusWidget(), which); }
@@ -128,7 +128,7 @@ private Q_SLOTS:
         trace(0).clickRow(0);
         QCOMPARE(position(), 1); // The request is sent.
         key(Qt::Key_Escape);
-        QVERIFY(!pair().isVisible() && list().isVisible() && find<RailView>()->isVisible());
+        QVERIFY(!pair().isVisible() && list().isVisible() && find<TraceColumn>()->isVisible());
         QCOMPARE(list().selectedItems().size(), 2);
     }
 
@@ -196,7 +196,7 @@ private Q_SLOTS:
         fullSpeed();
         press("run"); // Which has the page for itself.
         settle();
-        QVERIFY(!pair().isVisible() && find<RailView>()->isVisible());
+        QVERIFY(!pair().isVisible() && find<TraceColumn>()->isVisible());
         choose(0);
         click<QPushButton>("sideBySideWanted");
         QCOMPARE(divergence(), "Identical at every step");

@@ -1,19 +1,16 @@
 #include "export/runfile/runfile.h"
 #include "pages/crash/presentation/sidebyside.h"
-#include "pages/crash/raildeck.h"
 #include "pages/crash/tablecolumn.h"
 #include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
 #include "views/durability/levelgridview.h"
 #include "views/explanation/headlinebar.h"
-#include "views/tables/matrixpanel.h"
 #include "widgets/elidedlabel.h"
 #include "window/messagebar.h"
 
 #include <QListWidget>
 #include <QPushButton>
 #include <QSpinBox>
-#include <QTableWidget>
 
 using namespace retrylab;
 
@@ -30,14 +27,21 @@ class TestSubject : public QObject, WindowTest
         return elided ? elided->text() : label->text();
     }
     LabView &lab() const { return m_window->view(); }
-    RailView *rail() const { return lab().findChild<RailView *>(); }
     TraceReader trace() const { return TraceReader(find<TimelineView>()); }
-    Marks marks() const { return rail()->fates().value_or(Marks()); }
+    /// The outcomes beside the kill points.
+    Marks marks() const
+    {
+        Marks shown;
+        for (int point = 0; point < killPoints().results().size(); ++point) {
+            if (const auto &outcome = killPoints().results()[point].outcome)
+                shown.insert(point, *outcome);
+        }
+        return shown;
+    }
     QString headline() const { return label("headlineText"); }
     QString status() const { return textOf(find<QLabel>("labStatus")); }
     QString fileStatus() const { return find<QLabel>("fileStatus")->accessibleName(); }
     bool isEnabled(const char *action) const { return find<QAction>(action)->isEnabled(); }
-    std::optional<int> runFlag() const { return rail()->flag().run.value_or(KillFlag::RunFault()).gap; }
 
     static Experiment powerCut(Journal journal, Synchronous level, const char *killPoint = "after-reply")
     {
@@ -51,7 +55,6 @@ class TestSubject : public QObject, WindowTest
     {
         openWindow({1366, 768});
         fullSpeed();
-        find<QTimer>("sweepPause")->setInterval(0);
         lab().setExperiment(experiment);
     }
     void run()
@@ -76,29 +79,25 @@ class TestSubject : public QObject, WindowTest
             QTRY_VERIFY(std::pair(now().fold(), now().eventCount()) != before && !m_window->session().choices().isEmpty());
         }
     }
-    void sweep()
+    void showOutcomes()
     {
-        trigger("everyGap");
-        QTRY_COMPARE(lab().subject(), PageSubject::Sweep);
+        openPanel("showGuarantees");
+        QTRY_COMPARE(marks().size(), killPoints().itemCount());
     }
     void showGrid()
     {
-        trigger("compareLevels");
+        click<QToolButton>("compareLevels");
         const auto *grid = find<LevelGridView>();
         QTRY_VERIFY(grid->itemCount() > 0 && grid->grid().isComplete());
     }
-    void compareWith(const QString &design) const
+    void openAsSavedRun()
     {
-        find<QMenu>("compare")->findChildren<QAction *>("design-" + design).constLast()->trigger();
+        const QString path = m_folder->filePath("saved.retrylab");
+        QVERIFY(saveRuns({{lab().runs().constFirst()}}, path));
+        m_window->openGiven(path, false);
+        QTRY_COMPARE(lab().subject(), PageSubject::Recording);
     }
-    void backToLiveRun() const
-    {
-        for (QPushButton *button : lab().findChildren<QPushButton *>()) {
-            if (button->isVisible() && button->text() == "Back to the live run")
-                return QTest::mouseClick(button, Qt::LeftButton);
-        }
-        QFAIL("The button is not visible");
-    }
+    bool showsAllKillPoints() const { return killPoints().visibleRegion().boundingRect() == killPoints().rect(); }
     bool showsText(const QString &text) const
     {
         return std::ranges::any_of(lab().findChildren<QLabel *>(),
@@ -113,7 +112,7 @@ private Q_SLOTS:
     void retryAfterAPowerCutKeepsTheMarks()
     {
         openWith(powerCut(Journal::Wal, Synchronous::Normal));
-        sweep();
+        showOutcomes();
         const Marks before = marks();
         QCOMPARE(before.value(6), Verdict::Lost);
         run();
@@ -128,6 +127,7 @@ private Q_SLOTS:
     void aMarkComesFromAFreshRun()
     {
         openWith(LabTest::experiment(u"one-commit", "before-reply"));
+        showOutcomes();
         step(1);
         press("retry"); // Interferes before the run has crashed.
         settle();
@@ -135,130 +135,109 @@ private Q_SLOTS:
         QTRY_COMPARE(now().counts().records, 0);
         retry();
         QCOMPARE(now().verdict(), Verdict::Duplicate);
-        QTRY_COMPARE(marks(), (Marks{{5, Verdict::Once}}));
+        QCOMPARE(marks().value(5), Verdict::Once);
     }
 
-    void marksOfOtherSettingsAreNotShown()
+    void marksOfOtherSettingsAreNotExportedWithTheRun()
     {
         openWith(LabTest::experiment(u"effect-first", "before-insert-record"));
-        sweep();
+        showOutcomes();
         run();
-        QCOMPARE(marks().size(), 5);
-        chooseClients(u"2");
+        QCOMPARE(lab().figureContent().outcomes.size(), 5);
+        chooseFailure(Fault::Kind::PowerCut);
         QVERIFY(marks().isEmpty());
 
-        // The table's results are for two clients, and the run on the diagram had one.
-        trigger("outcomeTable");
-        QCoreApplication::sendPostedEvents();
-        QTRY_VERIFY(!column("matrix", 2).contains("running…"));
-        QVERIFY(marks().isEmpty());
+        // The marks are for a power cut, and the run in the trace had a kill.
+        showOutcomes();
         QVERIFY(lab().figureContent().outcomes.isEmpty());
         run();
-        QCOMPARE(marks().size(), 5);
+        QCOMPARE(lab().figureContent().outcomes.size(), 5);
     }
 
-    void aSweepUsesTheClients()
+    void marksAreForOneRequestAndARaceHidesThem()
     {
-        Experiment race = LabTest::experiment(u"lookup-outside-no-key");
-        race.clients = 2;
-        race.sharedRequest = true;
-        openWith(race);
-        sweep();
-        const Marks swept = marks();
-        const Judgement inconclusive(Verdict::Nothing, Qualifier::OtherFault); // The race alone can cause a duplicate.
-        QVERIFY(swept.values().contains(inconclusive));
-        QVERIFY2(headlineDetail().contains("a race may be the cause"), qPrintable(headlineDetail()));
-        for (const int point : {0, 3, 6}) {
-            clickGap(point);
-            run();
-            QCOMPARE(now().verdict(), swept.value(point) == inconclusive ? Verdict::Duplicate : swept.value(point).verdict);
-            QCOMPARE(marks(), swept);
-        }
+        openWith(LabTest::experiment(u"lookup-outside-no-key"));
+        showOutcomes();
+        const Marks ofOne = marks();
+        chooseClients(u"2");
+        QCOMPARE(marks(), ofOne);
+        QCOMPARE(label("outcomeCaption"), "outcome for one request");
+        chooseClients(u"same"); // The race alone can cause a duplicate.
+        QVERIFY(marks().isEmpty());
+        clickGap(3);
+        run();
+        QVERIFY(marks().isEmpty() && lab().figureContent().outcomes.isEmpty());
+        QCOMPARE(label("outcomeCaption"), "no outcomes are shown in a race");
+        chooseClients(u"single");
+        QCOMPARE(marks(), ofOne);
     }
 
-    void aSweepIsTheOnlySubject()
+    void marksLeaveTheLiveRunOnThePage()
     {
         openWith(LabTest::experiment(u"one-commit", "before-reply"));
         run();
         pickDesign("effect-first");
-        QCOMPARE(rail()->caption(), "Next run: " + findDesign(u"effect-first")->title());
         clickGap(3);
-        sweep();
-        QCOMPARE(headline(), "1 of 5 kill points is unsafe.");
-        QCOMPARE(column("jobs", 1).size(), 2);
-        QCOMPARE(runFlag(), 2);
-        QVERIFY(rail()->flag().isPending());
-        QCOMPARE(fileStatus(), "recording, not the lab file");
-        QVERIFY(!status().contains("workers"));
-        QCOMPARE(trace().laneTitles().constLast(), "database");
-        for (const char *action : {"retry", "kill", "clockHour"})
-            QVERIFY2(!isEnabled(action), action);
-
-        backToLiveRun();
+        showOutcomes();
+        QCOMPARE(marks().value(2), Verdict::Duplicate);
+        QCOMPARE(lab().subject(), PageSubject::LiveRun);
+        QCOMPARE(headline(), "The settings have changed. Run again.");
+        QCOMPARE(killPoints().currentItem(), 3);
         QVERIFY(isEnabled("retry"));
         QVERIFY(fileStatus().endsWith("lab.sqlite"));
         QCOMPARE(column("jobs", 1).size(), 1);
     }
 
-    void aSweepEndsWithItsResults_data()
-    {
-        QTest::addColumn<QString>("change");
-        for (const char *change : {"comparison", "defaults"})
-            QTest::newRow(change) << change;
-    }
-    void aSweepEndsWithItsResults()
-    {
-        QFETCH(QString, change);
-        openWith(LabTest::experiment(u"effect-only"));
-        sweep();
-        if (change == "comparison")
-            compareWith("one-commit");
-        else
-            find<QAction>("defaultSettings")->trigger();
-        QCOMPARE(lab().subject(), PageSubject::Recording);
-        QVERIFY2(!headline().contains("kill point"), qPrintable(headline()));
-    }
-
-    void changingTheComparisonStopsASweep()
+    void marksEndWithTheirSettings()
     {
         openWith(LabTest::experiment(u"effect-only"));
-        compareWith("one-commit");
-        trigger("everyGap");
-        compareWith("effect-first");
-        QCOMPARE(find<QToolButton>("tryAll")->text(), "Try all");
-        sweep();
-        QCOMPARE(find<RailView>("otherRail")->fates().value_or(Marks()).size(), 5);
+        showOutcomes();
+        find<QAction>("defaultSettings")->trigger();
+        QVERIFY(marks().isEmpty());
+        QTRY_COMPARE(marks().size(), 5);
     }
 
-    void aSweepIsVisibleWhileTheLiveRunAsks()
+    void changingTheDesignDropsTheMarksThatAreUnderWay()
+    {
+        openWith(LabTest::experiment(u"effect-only"));
+        openPanel("showGuarantees");
+        pickDesign("effect-first");
+        QVERIFY(lab().outcomes().isRunning());
+        pickDesign("one-commit");
+        settle();
+        QCOMPARE(killPointOutcomes(), QStringList(7, "once"));
+    }
+
+    void marksAndTheGridWaitWhileTheLiveRunAsks()
     {
         openWith(ExperimentModel::defaults());
+        showOutcomes();
         lab().setAsks(true);
         almostFullSpeed();
         press("run");
         QTRY_VERIFY(find<HeadlineBar>()->isAsking());
-        sweep();
-        QCOMPARE(marks().size(), 5);
-        QCOMPARE(find<QAction>("run")->text(), "Run");
-        backToLiveRun();
-        QVERIFY(find<HeadlineBar>()->isAsking());
         QVERIFY(marks().isEmpty());
+        QVERIFY(!find<QToolButton>("compareLevels")->isEnabled() && !find<QTabBar>("labTabs")->isTabEnabled(TraceColumn::Levels));
         QCOMPARE(find<QAction>("run")->text(), "Resume");
+        click<QPushButton>("predict1");
+        settle();
+        QCOMPARE(marks().size(), 5);
+        QVERIFY(find<QToolButton>("compareLevels")->isEnabled());
     }
 
     void anotherOutcomeOfARecordingRunsLive()
     {
-        openWith(powerCut(Journal::Wal, Synchronous::Normal, "before-commit"));
-        sweep();
-        lab().presenter().stepBack();
-        lab().presenter().stepForward();
+        openWith(powerCut(Journal::Wal, Synchronous::Normal));
+        showOutcomes();
+        run();
+        openAsSavedRun();
         auto *outcomes = lab().findChild<QListWidget *>("cutOutcomes");
         QTRY_VERIFY(outcomes->isVisible());
         QCoreApplication::sendPostedEvents();
         QTest::mouseClick(outcomes->viewport(), Qt::LeftButton, {}, outcomes->visualItemRect(outcomes->item(1)).center());
         QTRY_COMPARE(headline(), "1 request, 1 job: done once.");
         QCOMPARE(lab().subject(), PageSubject::LiveRun);
-        QCOMPARE(rail()->killGap(), 6);
+        QCOMPARE(killPoints().currentItem(), 6);
         QCOMPARE(marks().value(6), Verdict::Lost);
     }
 
@@ -267,17 +246,14 @@ private Q_SLOTS:
         openWith(ExperimentModel::defaults());
         run();
         run();
-        click<QPushButton>("comparePrevious");
+        click<QToolButton>("comparePrevious");
         QVERIFY(find<SideBySide>()->isVisible());
         QVERIFY(!isEnabled("retry"));
         QVERIFY(!status().contains("synchronous"));
         run();
         QVERIFY(isEnabled("retry"));
 
-        const QString path = m_folder->filePath("saved.retrylab");
-        QVERIFY(saveRuns({{lab().runs().constFirst()}}, path));
-        m_window->openGiven(path, false);
-        QTRY_COMPARE(lab().subject(), PageSubject::Recording);
+        openAsSavedRun();
         QVERIFY(!isEnabled("retry"));
         QCOMPARE(fileStatus(), "recording, not the lab file");
     }
@@ -290,9 +266,11 @@ private Q_SLOTS:
         QTest::newRow("wal") << "one-commit"
                              << "In WAL mode, a power cut is unsafe at OFF and NORMAL."
                              << "The lowest level with no unsafe kill point is FULL.";
-        QTest::newRow("kill") << "effect-first"
-                              << "A kill is unsafe at 1 of 5 kill points."
-                              << "The synchronous level does not change the outcome of a kill.";
+        QTest::newRow("kill")
+            << "effect-first"
+            << "Below FULL, a power cut can lose commits."
+            << "At FULL in WAL mode, it loses none, and does no more harm than a kill. A kill is unsafe at 1 of 5 "
+               "kill points, at every level.";
     }
     void theGridHasItsOwnHeadline()
     {
@@ -303,15 +281,13 @@ private Q_SLOTS:
         experiment.file.journal = Journal::Wal;
         openWith(experiment);
         run();
-        sweep();
-        const QString ofSweep = headline();
-        openPanel("showExplanation");
+        const QString ofRun = headline();
+        showLabTab(TraceColumn::Why);
         showGrid();
         QCOMPARE(headline(), text);
         QCOMPARE(headlineDetail(), detail);
-        QVERIFY(!find<TableColumn>()->isVisible() && !find<QTextEdit>("why")->isVisible() && !isEnabled("retry"));
+        QVERIFY(find<TableColumn>()->isVisible() && !find<QTextEdit>("why")->isVisible() && !isEnabled("retry"));
         QVERIFY(!status().contains("synchronous"));
-        QCOMPARE(rail()->caption(), QString());
         const Sheet exported = m_window->view().sheets().constFirst().second;
         QCOMPARE(exported.rows.size(), 5);
         const auto forMachines = std::ranges::count(exported.columns, Sheet::For::Machines, &Sheet::Column::audience);
@@ -321,8 +297,8 @@ private Q_SLOTS:
         QVERIFY(!m_window->view().lecture().isInLecture() && find<MessageBar>()->isVisible());
         const QString footnote = find<LevelGridView>()->footnote();
         QVERIFY2(footnote.contains("OFF") && !footnote.contains("NORMAL"), qPrintable(footnote));
-        trigger("compareLevels");
-        QCOMPARE(headline(), ofSweep);
+        showLabTab(TraceColumn::Trace);
+        QCOMPARE(headline(), ofRun);
     }
 
     void theGridFollowsTheSettings()
@@ -343,7 +319,7 @@ private Q_SLOTS:
         QVERIFY(grid->footnote().startsWith("2 clients"));
         run();
         QCOMPARE(lab().subject(), PageSubject::LiveRun);
-        QVERIFY(!grid->isVisible() && !find<QAction>("compareLevels")->isChecked());
+        QVERIFY(!grid->isVisible() && find<QTabBar>("labTabs")->currentIndex() == TraceColumn::Trace);
     }
 
     SAMPLED void aCellOfARaceRunsAsInTheGrid()
@@ -373,45 +349,20 @@ private Q_SLOTS:
     {
         openWith(LabTest::experiment(u"one-commit", "before-commit"));
         step(3);
-        QVERIFY(!rail()->flag().isPending());
+        QVERIFY(!showsText("next run"));
         clickGap(5);
-        QVERIFY(rail()->flag().isPending());
-        QCOMPARE(runFlag(), 4);
+        QCOMPARE(now().experiment().fault.place.step(), 4);
         QCOMPARE(headlineDetail(), "The changed settings apply to the next run, not to this one.");
-        QVERIFY(showsText("with the previous settings"));
         clickGap(4);
-        QVERIFY(!rail()->flag().isPending() && !showsText("previous settings") && !showsText("next run"));
+        QVERIFY(!showsText("next run"));
 
         chooseIn("synchronous", "OFF");
         step(1);
         QVERIFY2(status().contains("synchronous FULL (next run: OFF)"), qPrintable(status()));
         QCOMPARE(headlineDetail(), "The changed settings apply to the next run, not to this one.");
         chooseFailure(Fault::Kind::PowerCut);
-        QVERIFY(rail()->flag().isPending());
         lab().presenter().stepBack();
         QCOMPARE(headlineDetail(), "Viewing an earlier point. The changed settings apply to the next run.");
-    }
-
-    void theDiagramNamesItsAttempt()
-    {
-        Experiment experiment = LabTest::experiment(u"in-progress-key", "before-commit");
-        openWith(experiment);
-        QCOMPARE(rail()->caption(), QString());
-        run();
-        QCOMPARE(rail()->caption(), "Attempt 3");
-        Language::use("ko");
-        QCOMPARE(rail()->caption(), "세 번째 시도");
-        Language::use("en");
-        trace().rewindToStart();
-        while (!lab().playback().moment().kill())
-            lab().presenter().stepForward();
-        QCOMPARE(rail()->caption(), "Attempt 1");
-
-        experiment = LabTest::experiment(u"one-commit");
-        experiment.clients = 2;
-        lab().setExperiment(experiment);
-        run();
-        QVERIFY2(rail()->caption().contains(QRegularExpression("^Client [12] · Attempt 1$")), qPrintable(rail()->caption()));
     }
 
     void onlyTheCopyIsCorruptAndRowsAreFromBeforeTheCut()
@@ -423,7 +374,7 @@ private Q_SLOTS:
         QCOMPARE(trace().laneTitles().constLast(), "database");
         int momentsBeforeRecovery = 0;
         do {
-            QVERIFY(!showsText("lab file is corrupt"));
+            QVERIFY(!showsText("database is corrupt"));
             const Moment moment = lab().playback().moment();
             if (moment.hasEnded())
                 QVERIFY(showsText("The simulated copy is corrupt"));
@@ -452,64 +403,30 @@ private Q_SLOTS:
         QVERIFY2(status().endsWith("journal WAL  ·  synchronous OFF"), qPrintable(status()));
     }
 
-    void aStoppedSweepIsNotAPass()
-    {
-        openWith(LabTest::experiment(u"effect-first", "before-insert-record"));
-        find<QTimer>("sweepPause")->setInterval(std::chrono::hours(1));
-        trigger("everyGap");
-        const auto *banner = lab().findChild<HeadlineBar *>();
-        QTRY_VERIFY(banner->headline().verdict == Verdict::Once);
-        Q_EMIT find<RailDeck>()->stopWanted();
-        QVERIFY2(headline().startsWith("Stopped with results for 1 of"), qPrintable(headline()));
-        QVERIFY(!banner->headline().verdict);
-        find<MatrixPanel>()->show(); // It runs the other kill points.
-        QTRY_VERIFY(headline().endsWith("unsafe."));
-        QVERIFY(banner->headline().verdict == Verdict::Duplicate);
-        QCOMPARE(lab().playback().moment().verdict(), Verdict::Duplicate);
-    }
-
-    void theOutcomeTableFitsAProjector()
+    void theOutcomesFitAProjector()
     {
         openWith(LabTest::experiment(u"effect-first", "before-insert-record"));
         m_window->resize(1280, 720);
-        sweep();
-        find<MatrixPanel>()->show();
-        const auto *table = find<QTableWidget>("matrix");
-        QTRY_VERIFY(
-            table->viewport()->visibleRegion().contains(table->visualItemRect(table->item(table->rowCount() - 1, 2)).center()));
+        showOutcomes();
+        QTRY_VERIFY(showsAllKillPoints());
     }
 
-    void theOutcomeTableScrollsToItsFailure()
+    void aFailureAtTheLastKillPointIsInView()
     {
         Experiment experiment = powerCut(Journal::Wal, Synchronous::Normal);
         experiment.fault.place = FaultPlace::beforeStep(0);
         openWith(experiment);
         m_window->resize(1280, 720);
-        sweep();
-        find<MatrixPanel>()->show();
-        const auto *table = find<QTableWidget>("matrix");
-        const QTableWidgetItem *last = table->item(table->rowCount() - 1, 2);
-        QVERIFY(last->text().contains("lost"));
-        QTRY_VERIFY(table->viewport()->visibleRegion().contains(table->visualItemRect(last).center()));
-    }
-
-    void theStopKeyEndsASweep()
-    {
-        openWith(LabTest::experiment(u"effect-first", "before-insert-record"));
-        m_window->activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
-        trigger("everyGap");
-        QVERIFY(lab().cases().isSweeping());
-        QTest::keyClick(m_window.get(), Qt::Key_F5, Qt::ShiftModifier);
-        QVERIFY(!lab().cases().isSweeping());
+        showOutcomes();
+        QCOMPARE(killPointOutcomes().constLast(), "lost");
+        QTRY_VERIFY(showsAllKillPoints());
     }
 
     void tablesOfPowerCutsNameTheirFault()
     {
         openWith(powerCut(Journal::Wal, Synchronous::Normal));
-        find<MatrixPanel>()->make();
-        QCOMPARE(find<QTableWidget>("matrix")->horizontalHeaderItem(0)->text(), "power cut");
-        QVERIFY(!find<QTableWidget>("matrix")->horizontalHeaderItem(2)->text().contains("retry")); // Not every row has one.
+        showOutcomes();
+        QCOMPARE(killPoints().itemText(6), "Power cut after reply. Worst outcome for one request: lost.");
         showGrid();
         QString csv;
         QTextStream out(&csv);
@@ -521,7 +438,7 @@ private Q_SLOTS:
                  qPrintable(csv));
         QVERIFY2(lines.value(4).contains(",FULL,") && lines[4].endsWith(",once"), qPrintable(csv));
         lab().setExperiment(LabTest::experiment(u"one-commit", "before-commit"));
-        QCOMPARE(find<QTableWidget>("matrix")->horizontalHeaderItem(0)->text(), "killed");
+        QVERIFY(killPoints().itemText(6).startsWith("Kill after reply."));
     }
 };
 

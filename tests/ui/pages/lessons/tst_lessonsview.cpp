@@ -8,7 +8,7 @@
 #include "views/durability/layersview.h"
 #include "views/questions/answerfield.h"
 #include "views/questions/questionbox.h"
-#include "views/tables/matrixpanel.h"
+#include "views/steps/railview.h"
 #include "widgets/plaincombo.h"
 #include "widgets/style.h"
 #include "widgets/theme.h"
@@ -312,7 +312,7 @@ private Q_SLOTS:
     void handingInAsksForTheNameOnAnyPage()
     {
         openLessons();
-        m_window->showPage(MainWindow::Page::Break);
+        m_window->showPage(MainWindow::Page::Designs);
         view().handIn();
         QInputDialog *question = find<QInputDialog>();
         QVERIFY(question && question->isVisible());
@@ -541,32 +541,22 @@ private Q_SLOTS:
         enterCounts("end", 0, 0);
         QVERIFY(find<QAction>("runLesson")->isEnabled());
 
-        // The lab's matrix, too: a row shows what it ends with once that was predicted.
+        // The Lab too: a kill point shows its outcome once that was predicted.
         m_window->showPage(MainWindow::Page::Lab);
-        fullSpeed();
-        clickGap(4);
-        press("run");
+        openPanel("showGuarantees");
         settle();
-        auto *matrix = find<QTableWidget>("matrix");
-        QCOMPARE(matrix->item(4, 1)->text(), "?");
-        QCOMPARE(matrix->item(4, 2)->text(), "?");
-        matrix->scrollToItem(matrix->item(4, 2));
-        QTest::mouseClick(matrix->viewport(), Qt::LeftButton, {}, matrix->visualItemRect(matrix->item(4, 2)).center());
+        QCOMPARE(killPointOutcomes().at(4), "predict…");
+        QTest::mouseClick(&killPoints(), Qt::LeftButton, {}, killPoints().resultRect(4).center());
         auto *menu = find<QMenu>("predict");
         QVERIFY(menu && menu->isVisible());
         QTest::keyClick(menu, Qt::Key_Down);
         QTest::keyClick(menu, Qt::Key_Down);
         QTest::keyClick(menu, Qt::Key_Return);
-        QTRY_VERIFY(matrix->item(4, 2)->text().contains("1 · 1"));
-        const auto says = [this](const QString &text) {
-            const auto labels = find<MatrixPanel>()->findChildren<QLabel *>();
-            return std::any_of(labels.begin(), labels.end(),
-                               [&text](const QLabel *label) { return label->isVisible() && label->text() == text; });
-        };
-        QVERIFY(says("Correct predictions: 1 of 1"));
-        QCOMPARE(matrix->item(3, 2)->text(), "?");
+        QTRY_COMPARE(killPointOutcomes().at(4), "once");
+        QCOMPARE(label("outcomeCaption"), "one request; you were right at 1 of 1");
+        QCOMPARE(killPointOutcomes().at(3), "predict…");
         find<QAction>("hideOutcomes")->trigger();
-        QTRY_VERIFY(matrix->item(3, 2)->text().endsWith("once"));
+        QTRY_COMPARE(killPointOutcomes().at(3), "once");
     }
 
     void teachersOwnLessons()

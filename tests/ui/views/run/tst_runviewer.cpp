@@ -90,15 +90,16 @@ class TestRunViewer : public QObject, WindowTest
     {
         for (const int width : {1366, 1024}) {
             m_window->resize(width, 768);
-            find<QAction>("showExplanation")->setChecked(width == 1366);
             finishLayout();
             const QString label = QString("%1-%2-%3").arg(QTest::currentDataTag(), name).arg(width);
             if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty())
                 m_window->grab().save(folder + u'/' + label + ".png");
             QVERIFY2(missingFromView().isEmpty(), qPrintable(label + ": " + missingFromView()));
+            showLabTab(TraceColumn::Why);
+            finishLayout();
             const auto *why = find<QTextEdit>("why");
-            QVERIFY2(width == 1024 || why->visibleRegion().boundingRect().height() >= 5 * why->fontMetrics().height(),
-                     qPrintable(label));
+            QVERIFY2(why->visibleRegion().boundingRect().height() >= 5 * why->fontMetrics().height(), qPrintable(label));
+            showLabTab(TraceColumn::Trace);
         }
     }
 
@@ -161,16 +162,16 @@ private Q_SLOTS:
             QVERIFY(onPage<TimelineView>()->overview().scene().texts().contains(part));
     }
 
-    void theOutcomeTableFillsItself()
+    void theOutcomesFillThemselves()
     {
         openWindow({1366, 768});
-        openPanel("outcomeTable");
+        openPanel("showGuarantees");
         for (const QStringView design : {u"one-commit", u"payment-no-key"}) {
             chooseDesign(design);
-            QCOMPARE(column("matrix", 2).constFirst(), "running…");
+            QCOMPARE(killPointOutcomes().constFirst(), "…");
             press("step"); // A live run does not stop it.
-            QTRY_VERIFY(find<CaseRunner>()->isComplete());
-            QCOMPARE(column("matrix", 2).filter(" · ").size(), findDesign(design)->killPointCount());
+            QTRY_VERIFY(m_window->view().outcomes().shown().isWhole());
+            QCOMPARE(killPointOutcomes().filter(QRegularExpression("^[a-z]")).size(), findDesign(design)->killPointCount());
         }
     }
 

@@ -1,10 +1,10 @@
-#include "pages/crash/filespanel.h"
+#include "export/blocks/outcometable.h"
+#include "pages/crash/settings/killpointlist.h"
 #include "pages/lessons/lessonstage.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "views/explanation/whypanel.h"
 #include "views/steps/railview.h"
-#include "views/tables/matrixpanel.h"
 #include "views/tables/quicktext.h"
 #include "views/tables/tablepanel.h"
 #include "widgets/fieldcolumn.h"
@@ -17,7 +17,6 @@
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
-#include <QSignalSpy>
 #include <QTableWidget>
 #include <QTextEdit>
 #include <QToolButton>
@@ -26,17 +25,6 @@
 using namespace retrylab;
 
 namespace {
-
-/// The moment after the first event of a kind.
-Moment momentAfter(const Timeline &timeline, EventKind kind)
-{
-    for (qsizetype i = 0; i < timeline.events().size(); ++i) {
-        if (timeline.events()[i].kind == kind)
-            return timeline.at(i + 1);
-    }
-    qFatal("no such event");
-    return Moment();
-}
 
 Moment momentWithJobs(int count)
 {
@@ -68,88 +56,48 @@ private Q_SLOTS:
         QApplication::processEvents();
     }
 
-    void matrix()
+    void outcomeTable()
     {
-        MatrixPanel panel;
-        panel.resize(300, 400);
-        panel.show();
-        Experiment base;
-        base.design = *findDesign(u"effect-first");
-        panel.setCases(killPointCases(base));
-        auto *table = panel.findChild<QTableWidget *>("matrix");
+        const Experiment base = LabTest::experiment(u"effect-first");
+        const QHash<int, Outcome> outcomes{{2, {Counts{1, 0}, Verdict::Half, Counts{2, 1}, Verdict::Duplicate, {}}},
+                                           {3, {{}, Verdict::Corrupt, {}, Verdict::Corrupt, {}}}};
+        const auto make = [&] { return makeOutcomeTable(killPointCases(base), outcomes, colorsOf(QApplication::palette())); };
+        const auto table = make();
         QCOMPARE(table->rowCount(), 5);
-        QCOMPARE(table->item(2, 2)->text(), "Not run yet");
-        panel.setOutcome(2, {Counts{1, 0}, Verdict::Half, Counts{2, 1}, Verdict::Duplicate, {}});
-        QVERIFY(table->item(2, 1)->text().contains("1 · 0"));
-        QVERIFY(table->item(2, 1)->text().contains(verdictWord(Verdict::Half)));
-        panel.setOutcome(3, {{}, Verdict::Corrupt, {}, Verdict::Corrupt, {}});
+        QCOMPARE(table->item(2, 0)->text(), killPointLabel(base.design, 2));
+        QCOMPARE(table->item(2, 1)->text(), "1 · 0  " + verdictLabel(Verdict::Half));
+        QCOMPARE(table->item(2, 2)->text(), "2 · 1  " + verdictLabel(Verdict::Duplicate));
         QCOMPARE(table->item(3, 2)->text(), verdictLabel(Verdict::Corrupt));
-        QVERIFY(table->item(2, 2)->text().contains(verdictSign(Verdict::Duplicate)));
-        QVERIFY(table->item(2, 2)->text().contains(verdictWord(Verdict::Duplicate)));
-        QCOMPARE(table->item(1, 2)->text(), "Not run yet");
+        QCOMPARE(table->item(1, 2)->text(), "");
 
-        QSignalSpy picked(&panel, &MatrixPanel::rowPicked);
-        QSignalSpy activated(&panel, &MatrixPanel::caseActivated);
-        const QPoint cell = table->visualItemRect(table->item(2, 1)).center();
-        QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, cell);
-        QCOMPARE(picked.size(), 1);
-        QCOMPARE(picked[0][0].toInt(), 2);
-        QTest::mouseDClick(table->viewport(), Qt::LeftButton, {}, cell);
-        QCOMPARE(activated.size(), 1);
-
-        const QPoint empty = table->visualItemRect(table->item(1, 1)).center();
-        QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, empty);
-        QTest::mouseDClick(table->viewport(), Qt::LeftButton, {}, empty); // There is no run behind this row.
-        QCOMPARE(activated.size(), 1);
-        table->setCurrentCell(2, 0);
-        QTest::keyClick(table, Qt::Key_Return);
-        QCOMPARE(activated.size(), 2);
-        QCOMPARE(activated[1][0].toInt(), 2);
-
-        panel.setCurrent(2);
-        const QString label = table->item(2, 0)->text();
-        QVERIFY(table->item(2, 0)->font().bold() && !table->item(1, 0)->font().bold());
-        QCOMPARE(label, killPointLabel(base.design, 2)); // The mark is beside the words and leaves them alone.
-        const QString verdict = table->item(2, 2)->text();
         Language::use("ko");
-        QTRY_VERIFY(table->item(2, 0)->text() != label);
-        QVERIFY(table->item(2, 2)->text() != verdict);
-        Language::use("en");
-        QTRY_COMPARE(table->item(2, 2)->text(), verdict);
-
-        panel.setRunning(true);
-        QCOMPARE(table->item(0, 2)->text(), "running…");
+        const auto korean = make();
+        for (int column = 0; column < table->columnCount(); ++column) {
+            QVERIFY(korean->item(2, column)->text() != table->item(2, column)->text());
+            QVERIFY(korean->horizontalHeaderItem(column)->text() != table->horizontalHeaderItem(column)->text());
+        }
     }
 
-    /// Rows keep their places and their height when outcomes come in.
-    void matrixDoesNotMove()
+    void killPointsDoNotMoveWhenOutcomesArrive()
     {
-        MatrixPanel panel;
-        panel.resize(290, 400);
-        panel.show();
-        Experiment base;
-        base.design = *findDesign(u"one-commit");
-        panel.setCases(killPointCases(base));
-        auto *table = panel.findChild<QTableWidget *>("matrix");
-        const auto rects = [table] {
-            QList<QRect> found;
-            for (int row = 0; row < table->rowCount(); ++row)
-                found << table->visualItemRect(table->item(row, 2));
+        KillPointList list;
+        list.setExperiment(LabTest::experiment());
+        list.resize(246, 300);
+        list.show();
+        const auto centres = [&list] {
+            QList<QPoint> found;
+            for (int point = 0; point < list.itemCount(); ++point)
+                found << list.pointCentre(point);
             return found;
         };
-        const auto before = rects();
-        panel.setRunning(true);
-        for (int row = 0; row < table->rowCount(); ++row)
-            panel.setOutcome(row, {Counts{1, 0}, Verdict::Half, Counts{2, 1}, Verdict::Duplicate, {}});
-        panel.setCurrent(3);
+        const auto before = centres();
+        const QSize needed = list.minimumSizeHint();
+        list.setResults(QList<KillPointList::Result>(list.itemCount(), {.outcome = Judgement(Verdict::Duplicate)}));
         QApplication::processEvents();
-        QCOMPARE(rects(), before);
-        for (int column : {1, 2}) {
-            const QFontMetrics metrics(table->item(3, column)->font());
-            const QSize text = metrics.size(0, table->item(3, column)->text());
-            QVERIFY(text.width() + 6 <= table->columnWidth(column));
-            QVERIFY(text.height() <= table->rowHeight(3));
-        }
+        QCOMPARE(centres(), before);
+        QCOMPARE(list.minimumSizeHint(), needed);
+        const QSize text = list.fontMetrics().size(0, list.resultText(3));
+        QVERIFY(text.width() <= list.resultRect(3).width() && text.height() <= list.resultRect(3).height());
     }
 
     void tableShowsGhostsAndCounts()
@@ -295,44 +243,6 @@ private Q_SLOTS:
         QFont bold = panel.view()->font();
         bold.setBold(true);
         QVERIFY(panel.view()->columnWidth(1) >= QFontMetrics(bold).horizontalAdvance("12345") + 6);
-    }
-
-    /// A journal is marked while a kill has left it, and not when a transaction has it open.
-    void filesBeforeAndAfterOpening()
-    {
-        LabTest lab;
-        const Timeline timeline = lab.run(LabTest::experiment(u"one-commit", QStringLiteral("before-commit")));
-        FilesPanel panel;
-        panel.resize(185, 180);
-        panel.show();
-        const auto texts = [&] {
-            QStringList found;
-            for (const auto *label : panel.findChildren<QLabel *>())
-                found << label->text();
-            return found.join(u'|');
-        };
-        qsizetype killed = 0;
-        while (timeline.events()[killed].kind != EventKind::Killed)
-            ++killed;
-        panel.show(timeline.at(killed), "lab.sqlite", false);
-        QVERIFY(!texts().contains("⚠"));
-        auto *journal = panel.findChild<QLabel *>("bytes-journal");
-        QApplication::processEvents();
-        const int place = journal->y();
-        panel.show(momentAfter(timeline, EventKind::FilesSeen), "lab.sqlite", true);
-        QApplication::processEvents();
-        QVERIFY(texts().contains("⚠ …-journal"));
-        QCOMPARE(journal->y(), place); // Though the line above has become longer.
-        panel.show(timeline.latest(), "lab.sqlite", false);
-        QVERIFY(!texts().contains("⚠"));
-        QVERIFY(panel.findChild<QLabel *>("countsAfterKill")->text().contains("0 · 0"));
-        QVERIFY(panel.findChild<QLabel *>("countsAfterRetry")->text().contains("1 · 1"));
-
-        const int width = panel.minimumSizeHint().width();
-        panel.show(timeline.latest(), QString(200, u'x') + ".sqlite", false);
-        QApplication::processEvents();
-        QCOMPARE(panel.minimumSizeHint().width(), width);
-        QVERIFY(texts().contains(u'…'));
     }
 
     void whyKeepsItsPlace()

@@ -114,7 +114,7 @@ private Q_SLOTS:
             const QModelIndex tag = model.index(0, RowsModel::MarkColumn);
             QCOMPARE(tag.data(RowsModel::BadRole).toBool(), moment.kill().has_value()); // A retry does not free the key.
         }
-        QCOMPARE(model.index(0, RowsModel::MarkColumn).data().toString(), "…!");
+        QCOMPARE(model.index(0, RowsModel::MarkColumn).data().toString(), "abandoned");
     }
 
     void aRowThatOnlyACorruptFileHasIsMarked()
@@ -131,7 +131,7 @@ private Q_SLOTS:
         RowsModel model(RowsModel::Table::Jobs);
         model.show(moment);
         const QModelIndex tag = model.index(0, RowsModel::MarkColumn);
-        QCOMPARE(tag.data().toString(), verdictSign(Verdict::Corrupt));
+        QCOMPARE(tag.data().toString(), "damaged");
         QVERIFY(tag.data(RowsModel::BadRole).toBool() && !tag.data(RowsModel::FreshRole).toBool());
     }
 
@@ -226,7 +226,7 @@ private Q_SLOTS:
         }
     }
 
-    /// NULL is no job 0: it is told by words and a sign of its own, committed or not, and goes when the record is finished.
+    /// NULL is no job 0: it is told by words, committed or not, and goes when the record is finished.
     void resultThatIsNull()
     {
         const auto moment = [](std::optional<qint64> result) {
@@ -245,19 +245,19 @@ private Q_SLOTS:
         RowsModel model(RowsModel::Table::Requests);
         model.show(moment({}));
         QCOMPARE(model.index(0, 4).data().toString(), RowsModel::inProgressWord());
-        QCOMPARE(model.index(0, RowsModel::MarkColumn).data().toString(), "…");
+        QCOMPARE(model.index(0, RowsModel::MarkColumn).data().toString(), "");
         QVERIFY(!model.index(0, 0).data(RowsModel::BadRole).toBool()); // It names no job that could be missing.
         QVERIFY(model.index(0, 4).data(Qt::ToolTipRole).toString().contains("NULL"));
         QVERIFY(model.index(0, 0).data(Qt::AccessibleTextRole).toString().contains("NULL"));
         model.show(moment(7));
         QCOMPARE(model.index(0, 4).data().toString(), "7");
-        QVERIFY(model.index(0, RowsModel::MarkColumn).data().toString() != "…");
+        QVERIFY(!model.index(0, 0).data(Qt::AccessibleTextRole).toString().contains("NULL"));
         Moment ghost;
         for (const Event &event : ghostsOf(0, 1, 1))
             ghost.apply(event);
         model.show(ghost);
         QCOMPARE(model.rowCount(), 1);
-        QCOMPARE(model.index(0, RowsModel::MarkColumn).data().toString(), "◌");
+        QCOMPARE(model.index(0, RowsModel::MarkColumn).data().toString(), "uncommitted");
     }
 
     /// Both tables at once, with ghosts of several workers that come, become rows, and vanish.
@@ -309,7 +309,7 @@ private Q_SLOTS:
                 const QModelIndex &mark = marks[row];
                 const bool ghost = row >= shown.records().size();
                 QCOMPARE(mark.data(RowsModel::GhostRole).toBool(), ghost);
-                QCOMPARE(mark.data().toString(), ghost ? "◌" : "∅"); // No job exists here: each record names none.
+                QCOMPARE(mark.data().toString(), ghost ? "uncommitted" : "no such job"); // No job exists here: each record names none.
             }
         }
     }
@@ -367,8 +367,8 @@ private Q_SLOTS:
                 QCOMPARE(ghost, row >= moment.jobs().size());
                 sawGhost = sawGhost || ghost;
                 sawFresh = sawFresh || mark.data(RowsModel::FreshRole).toBool();
-                // By a sign and in words, not by colour alone.
-                QVERIFY(!ghost || (mark.data().toString() == "◌" && !mark.data(Qt::ToolTipRole).toString().isEmpty()));
+                // In words, not by colour alone.
+                QVERIFY(!ghost || (mark.data().toString() == "uncommitted" && !mark.data(Qt::ToolTipRole).toString().isEmpty()));
             }
         }
         QVERIFY(sawGhost && sawFresh);
@@ -382,12 +382,12 @@ private Q_SLOTS:
         QCOMPARE(jobs.rowCount(), 2);
         for (int row = 0; row < 2; ++row) {
             QVERIFY(jobs.index(row, 0).data(RowsModel::BadRole).toBool());
-            QCOMPARE(jobs.index(row, 0).data().toString(), "×2");
+            QCOMPARE(jobs.index(row, 0).data().toString(), row == 0 ? "" : "copy of 1");
         }
         RowsModel requests(RowsModel::Table::Requests);
         requests.show(lab.run(LabTest::experiment(u"record-first", QStringLiteral("before-insert-job"))).latest());
         QCOMPARE(requests.rowCount(), 1);
-        QCOMPARE(requests.index(0, 0).data().toString(), "∅");
+        QCOMPARE(requests.index(0, 0).data().toString(), "no such job");
         QVERIFY(requests.index(0, 0).data(RowsModel::BadRole).toBool());
     }
 

@@ -53,7 +53,7 @@ CaptionBar::CaptionBar(std::function<QStringList()> titles, QWidget *parent)
     m_previous->setArrowType(Qt::LeftArrow);
     m_next->setArrowType(Qt::RightArrow);
     auto *rows = new QVBoxLayout(this);
-    rows->setContentsMargins(14, 0, 0, 0);
+    rows->setContentsMargins({});
     rows->setSpacing(0);
     auto *layout = new QHBoxLayout;
     layout->setSpacing(6);
@@ -231,7 +231,7 @@ void CaptionBar::refresh()
     m_exit->setToolTip(tr("Exit presentation"));
     m_exit->setAccessibleName(m_exit->toolTip());
     m_skip->setText(tr("Skip the optional steps"));
-    m_grid->setText(tr("Compare levels"));
+    m_grid->setText(tr("Compare the levels"));
     m_grid->setToolTip(tr("Show the verdict at every kill point, for a kill and for a power cut at each synchronous level"));
     m_place->setText(m_index < 0 ? tr("Go to…") : tr("%1 of %2").arg(m_index + 1).arg(m_count));
     m_place->setToolTip(tr("Jump to another step of the lecture"));

@@ -57,10 +57,6 @@ LectureController::LectureController(const LabSession &session, ExperimentModel 
         if (m_liveRow == LiveRow::No)
             leaveLecture();
     });
-    connect(&playback, &PlaybackModel::timelineReplaced, this, [this] {
-        if (m_playback.source() == PlaybackModel::Source::Case)
-            leaveLecture();
-    });
     connect(&session, &LabSession::timelineReset, this, [this] {
         m_break = Break::None;
         const bool hasStarted = m_liveRow == LiveRow::Starting && m_scenarios.isRequestedRun();
@@ -158,7 +154,6 @@ void LectureController::close()
 {
     m_isOpen = false;
     m_liveRow = LiveRow::No;
-    Q_EMIT storageWanted(std::nullopt);
     m_stage.setRunListOpen(false);
     m_experiment.giveBack();
     m_playback.showLive();
@@ -205,7 +200,6 @@ void LectureController::showRun(const SavedRun &run, bool fromStart)
     m_hasAsked = true; // Until the page has this run.
     if (run.isText())
         return showMoment();
-    Q_EMIT storageWanted(slide.options.showsStorage);
     const Scenario *scenario = scenarioOf(run);
     const Experiment experiment = experimentToRepeat(run.recording);
     if (slide.options.runsLive && fromStart && position <= 1 && !m_session.file().isEmpty() &&
@@ -252,17 +246,13 @@ void LectureController::leaveLecture()
 {
     m_playback.setStepBaseline(std::nullopt);
     m_liveRow = LiveRow::No;
-    if (!isInLecture())
-        return;
-    m_list->deselect();
-    Q_EMIT storageWanted(std::nullopt);
+    if (isInLecture())
+        m_list->deselect();
 }
 
 void LectureController::readSlide()
 {
     m_slide.reset();
-    if (isInLecture() && !showsText())
-        Q_EMIT storageWanted(slideOptions(*m_list->current()).showsStorage);
     showMoment();
 }
 
@@ -358,14 +348,13 @@ void LectureController::showMoment()
     if (showsText())
         showTextSlide(slide);
     using View = LectureStage::View;
-    // On a projector, the rows of many requests and their tables need the room of the step diagram.
-    const bool isCrowded = m_playback.position() > 1 && end.experiment().plannedRequests() > 3;
-    const bool isAtStart = m_playback.position() <= 1 || m_liveRow == LiveRow::Starting;
-    const View view = showsText()                                  ? View::Text
-                      : m_comparisons.showsStep()                  ? View::Comparison
-                      : !isPresenting || (!m_isOpen && !isCrowded) ? View::None
-                      : isAtStart                                  ? View::Question
-                                                                   : View::Run;
+    const bool isAtStart = m_playback.position() <= 1 || m_liveRow == LiveRow::Starting || !m_playback.isOfRun();
+    const View view = showsText()                 ? View::Text
+                      : m_comparisons.showsStep() ? View::Comparison
+                      : !isPresenting             ? View::None
+                      : isAtStart                 ? View::Question
+                      : m_isOpen                  ? View::Run
+                                                  : View::None;
     m_stage.setLectureView(view, panelsFor(slide));
     showCaption(showsText() ? Slide() : slide);
 

@@ -69,8 +69,6 @@ Q_SIGNALS:
     void comparisonToggled();
     /// The user has clicked Back (-1) or Next (1).
     void moveWanted(int by);
-    /// Whether the step that is shown has the storage layers. Nothing outside the lecture.
-    void storageWanted(std::optional<bool> wanted);
     void failed(const retrylab::Error &error);
 
 private:

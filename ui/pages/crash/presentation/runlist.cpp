@@ -87,19 +87,17 @@ RunList::RunList(QWidget *parent)
     title->addWidget(m_title, 1);
     title->addWidget(m_close);
     auto *buttons = new QGridLayout;
-    int cell = 0;
-    for (QPushButton *button : {m_add, m_compare, m_remove, m_undo, m_save, m_saveAs, m_present, m_export}) {
-        buttons->addWidget(button, cell / 2, cell % 2);
-        ++cell;
-    }
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(3);
     layout->addLayout(title);
-    layout->addWidget(m_list, 1);
-    layout->addWidget(m_editor);
-    layout->addWidget(m_options);
+    auto *body = new QBoxLayout(QBoxLayout::TopToBottom);
+    body->addWidget(m_list, 1);
+    body->addWidget(m_editor);
+    layout->addLayout(body, 1);
     layout->addLayout(buttons);
+    arrange(false);
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred); // The wide form must not keep the list from becoming narrow.
 
     connect(m_list, &QListWidget::currentRowChanged, this, [this] { pick(false); });
     connect(m_list, &QListWidget::itemClicked, this, [this] { pick(false); }); // The page may have switched to another run.
@@ -394,6 +392,32 @@ void RunList::undoRemove()
     }
     noteEdit();
     pick(false);
+}
+
+/// Below the trace, the list is wide and low, so the editor goes beside the steps and the buttons take fewer rows.
+void RunList::arrange(bool isWide)
+{
+    auto *body = static_cast<QBoxLayout *>(layout()->itemAt(1)->layout());
+    body->setDirection(isWide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    body->setStretch(0, 2);
+    body->setStretch(1, isWide ? 3 : 0);
+    auto *buttons = static_cast<QGridLayout *>(layout()->itemAt(2)->layout());
+    const int columns = isWide ? 3 : 2;
+    buttons->removeWidget(m_options);
+    buttons->addWidget(m_options, 0, 0, 1, isWide ? 1 : 2);
+    int cell = isWide ? 1 : 2;
+    for (QPushButton *button : {m_add, m_compare, m_remove, m_undo, m_save, m_saveAs, m_present, m_export}) {
+        buttons->removeWidget(button);
+        buttons->addWidget(button, cell / columns, cell % columns);
+        ++cell;
+    }
+}
+
+void RunList::resizeEvent(QResizeEvent *event)
+{
+    constexpr int widthForBoth = 28; // In line heights.
+    arrange(width() >= widthForBoth * fontMetrics().height());
+    QWidget::resizeEvent(event);
 }
 
 void RunList::changeEvent(QEvent *event)

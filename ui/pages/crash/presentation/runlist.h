@@ -75,8 +75,10 @@ Q_SIGNALS:
 
 protected:
     void changeEvent(QEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
+    void arrange(bool isWide);
     void retranslate();
     void select(int row, bool isNext);
     void pick(bool isNext);

@@ -22,7 +22,7 @@ ScenarioController::ScenarioController(LabSession &session, ExperimentModel &set
     connect(&settings, &ExperimentModel::edited, this, [this] {
         // Nothing has happened yet, so the question should be about the new settings.
         const bool isAtStart = m_session.state() == LabSession::State::Paused && m_session.timeline().events().size() == 1;
-        if (m_question && m_playback.isLive() && (isAtStart || isStarting()))
+        if ((m_question || m_predictions.isRequired()) && m_playback.isLive() && (isAtStart || isStarting()))
             restart();
     });
     connect(&session, &LabSession::timelineReset, this, [this] {
@@ -73,9 +73,12 @@ void ScenarioController::askIfStarted()
     if (m_start != Phase::Reset || events == 0)
         return;
     m_start = Phase::None;
-    if (!m_question || events > 1 || m_session.state() != LabSession::State::Paused)
+    auto topic = m_question;
+    if (m_predictions.isRequired() && topic.value_or(SlideOptions::Question::None) == SlideOptions::Question::None)
+        topic = usualQuestion(m_settings.current());
+    if (!topic || events > 1 || m_session.state() != LabSession::State::Paused)
         return;
-    const auto question = m_asksAtStart ? questionAbout(m_settings.current(), *m_question) : std::nullopt;
+    const auto question = m_asksAtStart ? questionAbout(m_settings.current(), *topic) : std::nullopt;
     if (question || !m_asksAtStart)
         m_session.onRun([](Run &run) { run.pauseAfterCrash({}); }); // One prediction per run is enough.
     Q_EMIT ready(question && m_playback.isLive() && m_predictions.ask(*question));

@@ -197,9 +197,10 @@ void SideBySide::fit()
     m_back->setVisible(!m_isStep || !m_presenting);
     m_rewind->setVisible(!m_isStep || !m_presenting);
     for (FittedLabel *label : {m_sides[0].name, m_sides[1].name, m_difference}) {
-        label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // Otherwise the layout gives it no height.
-        label->setFixedHeight(label == m_difference || m_presenting ? line * 6 / 5 : 2 * line);
-        label->setPixelRange(fontInfo().pixelSize() * (m_presenting ? 6 : 9) / 10, fontInfo().pixelSize());
+        label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);            // Otherwise the layout gives it no height.
+        const int nameHeight = line * (window()->width() < 84 * line ? 7 : 5) / 2; // Korean lines are taller.
+        label->setFixedHeight(m_presenting ? line * 6 / 5 : label == m_difference ? nameHeight - line : nameHeight);
+        label->setPixelRange(fontInfo().pixelSize() * (m_presenting ? 6 : 10) / 10, fontInfo().pixelSize());
     }
     for (Side &side : m_sides) {
         side.headline->setFixedHeight(head);

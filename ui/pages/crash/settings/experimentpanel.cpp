@@ -21,7 +21,10 @@ namespace retrylab {
 ExperimentPanel::ExperimentPanel(QWidget *parent) : FieldForm(parent)
 {
     m_form->setRowWrapPolicy(QFormLayout::WrapLongRows); // A design's title has the whole width.
-    m_kill = addCombo("killPoint");
+    m_journal = addCombo("journal");
+    for (const Journal journal : allJournals())
+        m_journal->addItem(journalWord(journal));
+    m_kill = addCombo("killInside");
     m_retryDesign = addCombo("retryDesign");
     m_service = addCombo("service");
     m_recognises = addCheck("recognises");
@@ -33,7 +36,6 @@ ExperimentPanel::ExperimentPanel(QWidget *parent) : FieldForm(parent)
     for (QLineEdit *text : std::initializer_list<QLineEdit *>{m_scope, m_rid, m_payload})
         text->setMaxLength(int(Request::longestText) + 1); // One more is refused in words, and not cut off in silence.
     addLine();
-    m_clients = addNumber("clients", limits::clients, 1);
     m_trafficRequests = addNumber("trafficRequests", limits::trafficRequests, 100);
     m_cutAfter = addNumber("cutAfterRequests", limits::cutAfterRequests, 10);
     m_tries = addNumber("tries", limits::tries, 1);
@@ -133,7 +135,7 @@ void ExperimentPanel::setExperiment(const Experiment &experiment)
         if (line->text() != text)
             line->setText(text);
     }
-    m_clients->setValue(experiment.clients);
+    m_journal->setCurrentIndex(int(allJournals().indexOf(experiment.file.journal)));
     m_trafficRequests->setValue(experiment.trafficRequests);
     m_cutAfter->setValue(experiment.cutAfterRequests);
     m_requestsEach->setValue(experiment.requestsEach);
@@ -164,6 +166,14 @@ void ExperimentPanel::setOwnDesigns(const QList<Design> &own)
     Experiment now = m_experiment;
     updateDesigns(now, own);
     setExperiment(now);
+}
+
+void ExperimentPanel::setFileOperations(const QList<Case> &cases)
+{
+    if (cases.isEmpty() && m_fileOperations.isEmpty())
+        return;
+    m_fileOperations = cases;
+    fillKillPoints();
 }
 
 bool ExperimentPanel::isAnyOfMoreInUse() const
@@ -210,8 +220,7 @@ void ExperimentPanel::userChanged()
     if (const int retry = m_retryDesign->currentIndex(); retry >= 0)
         m_experiment.retryDesign = retry > 0 ? std::optional(m_designs[retry - 1]) : std::nullopt;
     m_experiment.file.lockWaitMs = m_lockWait->value();
-    if (m_clients->value() != std::max(1, m_experiment.clients))
-        setClients(m_experiment, m_clients->value(), clientModeOf(m_experiment));
+    m_experiment.file.journal = allJournals().value(m_journal->currentIndex());
     m_experiment.trafficRequests = m_trafficRequests->value();
     m_experiment.cutAfterRequests = m_cutAfter->value();
     m_experiment.requestsEach = m_requestsEach->value();
@@ -226,10 +235,10 @@ void ExperimentPanel::userChanged()
     m_experiment.keepSeconds = secondsFromText(m_keep->text());
     m_experiment.retryAfterSeconds = secondsFromText(m_retryAfter->text());
     FaultPlace &place = m_experiment.fault.place;
-    if (const int kill = m_kill->currentIndex(); kill >= 0) {
-        const int own = m_experiment.design.killPointCount();
-        place = kill > own ? FaultPlace::beforeRelayStep(kill - own - 1) : kill > 0 ? FaultPlace::beforeStep(kill - 1) : FaultPlace();
-    }
+    if (const int kill = m_kill->currentIndex(); kill > 0)
+        place = m_fileOperations[kill - 1].experiment.fault.place;
+    else if (kill == 0 && place.fileOp())
+        place = FaultPlace::beforeStep(place.step());
     showOutsideFields();
     showClientFields();
     markProblems();
@@ -267,16 +276,15 @@ void ExperimentPanel::fillKillPoints()
 {
     const bool was = std::exchange(m_filling, true);
     m_kill->clear();
-    m_kill->addItem(tr("none"));
-    for (int i = 0; i < m_experiment.design.killPointCount(); ++i)
-        m_kill->addItem(killPointLabel(m_experiment.design, i));
-    for (int i = 0; i < m_experiment.design.relayKillPointCount(); ++i)
-        m_kill->addItem(relayKillPointLabel(m_experiment.design, i));
-    m_kill->setOther(killLabel(m_experiment));
+    m_kill->addItem(tr("no, between two steps"));
     const FaultPlace &place = m_experiment.fault.place;
-    m_kill->setCurrentIndex(place.fileOp() || place.isAnywhere() ? -1
-                            : place.relayStep() ? m_experiment.design.killPointCount() + 1 + *place.relayStep()
-                                                : place.step().value_or(-1) + 1);
+    int current = place.fileOp() ? -1 : 0;
+    for (const Case &one : std::as_const(m_fileOperations)) {
+        current = one.experiment.fault.place == place ? m_kill->count() : current;
+        m_kill->addItem(one.label());
+    }
+    m_kill->setOther(killLabel(m_experiment));
+    m_kill->setCurrentIndex(current);
     m_filling = was;
     showOutsideFields();
     showWholeChoices();
@@ -293,7 +301,7 @@ void ExperimentPanel::retranslate()
 {
     const bool was = std::exchange(m_filling, true);
     name(m_retryDesign, tr("Retry with"), tr("The design that handles the retry; it can differ from that of the first attempt"));
-    name(m_kill, tr("Kill point"), tr("Where to kill the worker that handles the first attempt"));
+    name(m_kill, tr("Crash inside a step"), tr("Move the kill point into a step, before one of SQLite’s file operations"));
     name(m_scope, tr("scope"), tr("Identifies the caller. The scope and request ID together form the key."));
     name(m_rid, tr("rid"), tr("The request ID (idempotency key), reused on every retry"));
     name(m_payload, tr("payload"), tr("The request body. A server that compares it can reject a reused request ID."));
@@ -326,7 +334,7 @@ void ExperimentPanel::retranslate()
     for (QSpinBox *number : {m_timeout, m_backoff, m_lockWait, m_firstDelay})
         number->setSuffix(QStringLiteral(" ms"));
     m_jitter->setSuffix(QStringLiteral(" %"));
-    name(m_clients, tr("Clients"), tr("Number of clients"));
+    name(m_journal, QStringLiteral("journal_mode"), tr("PRAGMA journal_mode: how SQLite makes a commit atomic"));
     name(m_trafficRequests, tr("Stop after"), tr("The traffic ends after this many requests in total"));
     name(m_cutAfter, tr("Cut power after"), tr("Simulates a power cut after this many acknowledged requests"));
     m_cutAfter->setSpecialValueText(tr("off"));

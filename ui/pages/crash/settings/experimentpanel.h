@@ -14,7 +14,7 @@ namespace retrylab {
 class PlainCombo;
 class RequiredLine;
 
-/// The settings of an experiment that are not in the ChoiceBar.
+/// The settings of an experiment that are not in the SetupColumn.
 class ExperimentPanel : public FieldForm
 {
     Q_OBJECT
@@ -27,6 +27,8 @@ public:
     /// The user's designs, offered beside the built-in ones. Where one of them is chosen and has changed since, it is that
     /// of now. Emits nothing.
     void setOwnDesigns(const QList<Design> &own);
+    /// The kill points inside the steps of the design. Emits nothing.
+    void setFileOperations(const QList<Case> &cases);
     bool isValid() const { return problem().isEmpty(); }
     /// What must be mended before a run, in one sentence; empty if nothing.
     QString problem() const;
@@ -51,8 +53,8 @@ private:
     void unfold(bool open);
     bool isAnyOfMoreInUse() const;
 
-    PlainCombo *m_retryDesign, *m_kill;
-    QSpinBox *m_clients, *m_trafficRequests, *m_cutAfter;
+    PlainCombo *m_journal, *m_kill, *m_retryDesign;
+    QSpinBox  *m_trafficRequests, *m_cutAfter;
     QSpinBox *m_tries, *m_timeout, *m_backoff, *m_lockWait;
     QToolButton *m_more; ///< Unfolds what follows.
     QSpinBox *m_requestsEach, *m_firstDelay, *m_jitter, *m_seed;
@@ -66,6 +68,7 @@ private:
     QWidget *m_requestLine;
     QLabel *m_problem;
     Experiment m_experiment;
+    QList<Case> m_fileOperations;
     QList<Design> m_designs = builtInDesigns(); ///< As the lists offer them.
     bool m_filling = true; ///< What changes is not by the user: until the fields have their first values, too.
 };

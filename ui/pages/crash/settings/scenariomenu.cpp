@@ -1,5 +1,6 @@
 #include "pages/crash/settings/scenariomenu.h"
 
+#include "course/lessons/course.h"
 #include "export/lecture/scenario.h"
 
 namespace retrylab {
@@ -19,26 +20,14 @@ void ScenarioMenu::fill()
         addAction(tr("Restore my settings"), this, &ScenarioMenu::ownSettingsWanted)
             ->setObjectName(QStringLiteral("leaveScenario"));
     addSeparator();
-    for (const Scenario &scenario : scenarios()) {
-        if (scenario.isInChapter() && !scenario.experiment().isTraffic())
-            addScenario(*this, scenario);
-    }
-    addSeparator();
-    QMenu *traffic = addMenu(tr("Live traffic"));
-    traffic->setToolTipsVisible(true);
-    for (const Scenario &scenario : scenarios()) {
-        if (scenario.experiment().isTraffic())
-            addScenario(*traffic, scenario);
-    }
-    QMenu *others = addMenu(tr("Other designs"));
-    others->setToolTipsVisible(true);
-    for (const DesignGroup &group : designGroups()) {
+    int number = 0;
+    for (const CoursePart &part : builtInCourse().core) {
+        QMenu *examples = addMenu(QStringLiteral("%1. %2").arg(++number).arg(part.text.title()));
+        examples->setToolTipsVisible(true);
         for (const Scenario &scenario : scenarios()) {
-            if (!scenario.isInChapter() && !scenario.experiment().isTraffic() &&
-                group.ids.contains(scenario.experiment().design.id))
-                addScenario(*others, scenario);
+            if (scenario.coursePart() == number)
+                addScenario(*examples, scenario);
         }
-        others->addSeparator();
     }
 }
 

@@ -6,7 +6,7 @@ namespace retrylab {
 
 class Scenario;
 
-/// Lists the scenarios: those of the chapter directly, the others by design group. It is filled when it opens.
+/// Lists the examples by the parts of the course. It is filled when it opens.
 class ScenarioMenu : public QMenu
 {
     Q_OBJECT

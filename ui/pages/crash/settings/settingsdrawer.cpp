@@ -2,19 +2,24 @@
 
 #include "pages/crash/settings/experimentpanel.h"
 #include "pages/crash/state/experimentmodel.h"
+#include "pages/crash/state/killpointoutcomes.h"
 
 #include <QScopedValueRollback>
 #include <QVBoxLayout>
 
 namespace retrylab {
 
-SettingsDrawer::SettingsDrawer(ExperimentModel &experiment, QWidget *parent) : QWidget(parent), m_experiment(experiment) {}
+SettingsDrawer::SettingsDrawer(ExperimentModel &experiment, KillPointOutcomes &outcomes)
+    : m_experiment(experiment), m_outcomes(outcomes)
+{
+}
 
 void SettingsDrawer::setOpen(bool open)
 {
     if (open && !m_fields)
         createFields();
     setVisible(open);
+    m_outcomes.setFileOperationsWanted(open);
 }
 
 QString SettingsDrawer::problem() const
@@ -39,6 +44,9 @@ void SettingsDrawer::createFields()
         if (!m_isEditing || experiment != m_fields->experiment()) // Do not overwrite what the user is typing.
             m_fields->setExperiment(experiment);
     });
+    const auto offerFileOperations = [this] { m_fields->setFileOperations(m_outcomes.fileOperations()); };
+    connect(&m_outcomes, &KillPointOutcomes::changed, this, offerFileOperations);
+    offerFileOperations();
     connect(&m_experiment, &ExperimentModel::ownDesignsChanged, m_fields, &ExperimentPanel::setOwnDesigns);
 }
 

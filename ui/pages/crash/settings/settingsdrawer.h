@@ -6,13 +6,14 @@ namespace retrylab {
 
 class ExperimentModel;
 class ExperimentPanel;
+class KillPointOutcomes;
 
-/// The column with all the fields of the experiment. They are created when it is first opened, because creating them would add
+/// The fields under “More settings”. They are created when it is first opened, because creating them would add
 /// almost 10% to the start-up time.
 class SettingsDrawer : public QWidget
 {
 public:
-    explicit SettingsDrawer(ExperimentModel &experiment, QWidget *parent = nullptr);
+    SettingsDrawer(ExperimentModel &experiment, KillPointOutcomes &outcomes);
 
     void setOpen(bool open);
     /// Why the experiment cannot be run, including invalid text in a field. Empty if it can.
@@ -22,6 +23,7 @@ private:
     void createFields();
 
     ExperimentModel &m_experiment;
+    KillPointOutcomes &m_outcomes;
     ExperimentPanel *m_fields = nullptr;
     bool m_isEditing = false; ///< The model is applying a change that came from m_fields.
 };

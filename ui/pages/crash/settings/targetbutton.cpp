@@ -9,12 +9,11 @@
 
 namespace retrylab {
 
-TargetButton::TargetButton(QWidget *parent) : QToolButton(parent)
+TargetButton::TargetButton()
 {
     setObjectName(QStringLiteral("killTarget"));
-    setPopupMode(QToolButton::InstantPopup);
     setFocusPolicy(Qt::TabFocus);
-    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     setMenu(new QMenu(this));
     connect(menu(), &QMenu::aboutToShow, this, &TargetButton::fillMenu);
     hide();
@@ -26,15 +25,8 @@ void TargetButton::setExperiment(const Experiment &experiment)
     m_requests = experiment.plannedRequests();
     m_isTraffic = experiment.isTraffic();
     m_isAnywhere = experiment.fault.place.isAnywhere();
-    m_matters = m_isTraffic || (experiment.fault.place && m_requests > 1);
-    setVisible(m_matters && m_isOffered);
+    setVisible(experiment.fault.place && m_requests > 1);
     retranslate();
-}
-
-void TargetButton::setOffered(bool offered)
-{
-    m_isOffered = offered;
-    setVisible(m_matters && m_isOffered);
 }
 
 void TargetButton::fillMenu()
@@ -50,7 +42,7 @@ void TargetButton::fillMenu()
         connect(add(name, text, target == m_target), &QAction::triggered, this, [this, target] { Q_EMIT picked(target); });
     };
     if (m_isTraffic) {
-        connect(add(QStringLiteral("anywhere"), tr("Kill anywhere"), m_isAnywhere), &QAction::triggered, this,
+        connect(add(QStringLiteral("anywhere"), tr("At any kill point"), m_isAnywhere), &QAction::triggered, this,
                 &TargetButton::anywherePicked);
         menu()->addSeparator();
     }
@@ -69,7 +61,7 @@ void TargetButton::askForRequest()
 {
     auto *dialog = new QInputDialog(this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(tr("Target"));
+    dialog->setWindowTitle(tr("Choose a request"));
     dialog->setLabelText(tr("Hit the first attempt of this request:"));
     dialog->setInputMode(QInputDialog::IntInput);
     dialog->setIntRange(1, m_requests);
@@ -81,7 +73,7 @@ void TargetButton::askForRequest()
 
 void TargetButton::retranslate()
 {
-    setText(tr("Target"));
+    setText((m_isAnywhere ? tr("Hits %1, anywhere") : tr("The crash hits %1")).arg(targetText(m_target)));
     setToolTip(tr("The kill point hits: %1").arg(targetText(m_target)));
     setAccessibleName(toolTip());
 }
@@ -90,7 +82,7 @@ void TargetButton::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::LanguageChange)
         retranslate();
-    QToolButton::changeEvent(event);
+    ChoiceButton::changeEvent(event);
 }
 
 } // namespace retrylab

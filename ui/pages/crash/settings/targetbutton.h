@@ -1,22 +1,18 @@
 #pragma once
 
 #include "model/experiment/experiment.h"
-
-#include <QToolButton>
+#include "widgets/choicebutton.h"
 
 namespace retrylab {
 
-/// Chooses the attempts that the kill point hits. Outside traffic, it is hidden while there is only one request, or no kill
-/// point.
-class TargetButton : public QToolButton
+/// Chooses the attempts that the kill point hits. It is hidden while there is only one request, or no kill point.
+class TargetButton : public ChoiceButton
 {
     Q_OBJECT
 public:
-    explicit TargetButton(QWidget *parent = nullptr);
+    TargetButton();
 
     void setExperiment(const Experiment &experiment);
-    /// A presented lecture does not offer it.
-    void setOffered(bool offered);
 
 Q_SIGNALS:
     void picked(const retrylab::FaultTarget &target);
@@ -33,7 +29,6 @@ private:
     FaultTarget m_target;
     int m_requests = 1;
     bool m_isTraffic = false, m_isAnywhere = false;
-    bool m_matters = false, m_isOffered = true;
 };
 
 } // namespace retrylab

@@ -39,22 +39,12 @@ void ExperimentModel::edit(const std::function<void(Experiment &)> &change)
     Q_EMIT edited(m_current);
 }
 
-void ExperimentModel::setDesign(const Design &design)
+// NOLINTNEXTLINE(performance-unnecessary-value-param): the menu that owns the design may be rebuilt.
+void ExperimentModel::chooseDesign(Design design)
 {
+    if (isTryingOut())
+        goBack();
     edit([&design](Experiment &experiment) { changeDesign(experiment, design); });
-}
-
-void ExperimentModel::setKillPoint(std::optional<int> gap, std::optional<int> fileOp)
-{
-    edit([&](Experiment &experiment) { experiment.fault.place = FaultPlace::insideStep(gap, fileOp); });
-}
-
-void ExperimentModel::setRelayKillPoint(std::optional<int> gap)
-{
-    edit([&](Experiment &experiment) {
-        FaultPlace &place = experiment.fault.place;
-        place = gap ? FaultPlace::beforeRelayStep(gap) : place.withRelayStep({});
-    });
 }
 
 void ExperimentModel::dropSchedule()

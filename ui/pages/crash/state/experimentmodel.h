@@ -32,10 +32,8 @@ public:
 
     /// Applies a change by the user. Drops the recorded schedule if it no longer fits, and keeps a default target the default.
     void edit(const std::function<void(Experiment &)> &change);
-    void setDesign(const Design &design);
-    /// A run has at most one kill, so each of these clears the other's kill point.
-    void setKillPoint(std::optional<int> gap, std::optional<int> fileOp = {});
-    void setRelayKillPoint(std::optional<int> gap);
+    /// A counterexample has hidden settings that apply only to its own design, so they are undone first.
+    void chooseDesign(Design design);
     void dropSchedule();
 
     const QList<Design> &ownDesigns() const { return m_ownDesigns; }

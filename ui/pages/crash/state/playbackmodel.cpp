@@ -21,16 +21,7 @@ PlaybackModel::PlaybackModel(const Timeline &live, QObject *parent) : QObject(pa
 
 PageSubject PlaybackModel::subject() const
 {
-    return m_showsGrid    ? PageSubject::Grid
-           : m_showsSweep ? PageSubject::Sweep
-           : isLive()     ? PageSubject::LiveRun
-                          : PageSubject::Recording;
-}
-
-void PlaybackModel::setSweepShown(bool shown)
-{
-    if (std::exchange(m_showsSweep, shown) != shown)
-        refresh();
+    return m_showsGrid ? PageSubject::Grid : isLive() ? PageSubject::LiveRun : PageSubject::Recording;
 }
 
 void PlaybackModel::setGridShown(bool shown)
@@ -41,7 +32,7 @@ void PlaybackModel::setGridShown(bool shown)
 
 QString PlaybackModel::fileName(const QString &labFile) const
 {
-    const bool isTemporary = m_source == Source::Case || (isOfRun() && timeline().experiment().fault.cutsPower());
+    const bool isTemporary = isOfRun() && timeline().experiment().fault.cutsPower();
     return isTemporary ? QString() : QFileInfo(isLive() ? labFile : m_recordedFile).fileName();
 }
 
@@ -83,17 +74,11 @@ const Event *PlaybackModel::lastEvent() const
 void PlaybackModel::showLive()
 {
     Q_EMIT aboutToShowLive();
-    m_showsSweep = m_showsGrid = false;
+    m_showsGrid = false;
     if (isLive())
         seek(m_live.events().size());
     else
         load(Source::Live, {}, 0);
-}
-
-void PlaybackModel::showCase(const Case &one, const Recording &recording)
-{
-    m_case = one;
-    load(Source::Case, recording, recording.events.size());
 }
 
 void PlaybackModel::showSaved(const Recording &recording, bool fromStart, qsizetype revealed)
@@ -125,7 +110,7 @@ void PlaybackModel::reveal(const std::function<bool()> &isDone)
 void PlaybackModel::seek(qsizetype position)
 {
     if (std::clamp<qsizetype>(position, 0, timeline().events().size()) != m_position)
-        m_showsSweep = m_showsGrid = false;
+        m_showsGrid = false;
     moveTo(position);
 }
 
@@ -190,7 +175,7 @@ void PlaybackModel::liveRestarted()
 void PlaybackModel::announceTimeline()
 {
     m_isAtEnd = true;
-    m_showsSweep = m_showsGrid = false;
+    m_showsGrid = false;
     m_selectedClient = m_selectedRequest = -1;
     m_replay.stop();
     Q_EMIT timelineReplaced();
@@ -216,12 +201,6 @@ qsizetype PlaybackModel::crashPosition() const
     if (kill == events.crend())
         kill = std::find_if(events.crbegin(), events.crend(), isKill);
     return std::distance(kill, events.crend());
-}
-
-void PlaybackModel::seekToCrash()
-{
-    if (const qsizetype crash = crashPosition(); crash > 0)
-        seek(crash);
 }
 
 void PlaybackModel::replayCrash()

@@ -20,7 +20,6 @@ class PlaybackModel : public QObject
 public:
     enum class Source {
         Live,  ///< The session's current run.
-        Case,  ///< The recording of one kill point case.
         Saved, ///< A run from a file, which a lecture reveals step by step.
     };
 
@@ -45,8 +44,6 @@ public:
     void chooseBaseline(const Baseline &baseline);
     /// The name of the database file of the run that is shown, given the path of the lab file. Empty for a temporary file.
     QString fileName(const QString &labFile) const;
-    /// Meaningful only with Source::Case.
-    const Case &shownCase() const { return m_case; }
 
     qsizetype position() const { return m_position; }
     bool isAtEnd() const { return m_isAtEnd; }
@@ -61,7 +58,6 @@ public:
 
     /// Each of these switches the source and moves to its end.
     void showLive();
-    void showCase(const Case &one, const Recording &recording);
     /// With `fromStart`, only the first `revealed` events are shown, and reveal() adds the others.
     void showSaved(const Recording &recording, bool fromStart, qsizetype revealed = 1);
 
@@ -92,12 +88,9 @@ public:
     int activeWorker(const Moment &now) const;
     /// The position just after the last kill, preferring one that hit the selected client or request; 0 if there was none.
     qsizetype crashPosition() const;
-    void seekToCrash();
     /// Plays the last few events up to the crash. Seeking elsewhere stops it.
     void replayCrash();
 
-    /// Makes the sweep the subject, with the recording that is shown as its example, or returns to that recording.
-    void setSweepShown(bool shown);
     /// Makes the grid the subject, or returns to the previous one.
     void setGridShown(bool shown);
 
@@ -131,10 +124,8 @@ private:
     std::optional<Baseline> m_stepBaseline;
     QList<Event> m_unrevealed;
     std::function<QList<qsizetype>()> m_stops;
-    Case m_case;
     qsizetype m_position = 0;
     bool m_isAtEnd = true;
-    bool m_showsSweep = false;
     bool m_showsGrid = false;
     PageSubject m_announcedSubject = PageSubject::LiveRun;
     bool m_isPresenting = false;

@@ -7,8 +7,7 @@
 
 namespace retrylab {
 
-PredictionController::PredictionController(PlaybackModel &playback, std::function<bool()> isOutcomeHidden, QObject *parent)
-    : QObject(parent), m_playback(playback), m_isOutcomeHidden(std::move(isOutcomeHidden))
+PredictionController::PredictionController(PlaybackModel &playback, QObject *parent) : QObject(parent), m_playback(playback)
 {
     connect(&playback, &PlaybackModel::timelineReplaced, this, [this] { m_savedQuestion.reset(); });
     connect(&playback, &PlaybackModel::eventsAdded, this, [this] {
@@ -22,14 +21,27 @@ PredictionController::PredictionController(PlaybackModel &playback, std::functio
 void PredictionController::setEnabled(bool enabled)
 {
     m_isEnabled = enabled;
+    Q_EMIT modeChanged();
     if (enabled)
         return;
     if (std::exchange(m_savedQuestion, std::nullopt))
         m_playback.refresh();
-    if (m_liveQuestion) {
+    if (m_liveQuestion && !blocksRun()) {
         closeLiveQuestion();
         Q_EMIT continueLive();
     }
+}
+
+void PredictionController::setRequired(bool required)
+{
+    m_isRequired = required;
+    Q_EMIT modeChanged();
+    m_playback.refresh();
+}
+
+bool PredictionController::isRequired() const
+{
+    return m_isRequired && !m_playback.isPresenting();
 }
 
 void PredictionController::askAboutLiveRun()
@@ -47,7 +59,7 @@ void PredictionController::askAboutLiveRun()
 
 bool PredictionController::ask(const CrashQuestion &question)
 {
-    if (!m_isEnabled)
+    if (!m_isEnabled && !isRequired())
         return false;
     (m_playback.isLive() ? m_liveQuestion : m_savedQuestion) = question;
     (m_playback.isLive() ? m_askedAt : m_savedAskedAt) = m_playback.timeline().events().size();
@@ -97,11 +109,6 @@ const Prediction *PredictionController::predictionFor(const Moment &moment) cons
                                                                                                                   : nullptr;
     }
     return &prediction;
-}
-
-bool PredictionController::awaitsTablePrediction(const Moment &moment) const
-{
-    return moment.kill() && !isAsking() && m_isOutcomeHidden() && !m_playback.isPresenting();
 }
 
 } // namespace retrylab

@@ -18,11 +18,16 @@ class PredictionController : public QObject
 {
     Q_OBJECT
 public:
-    /// `isOutcomeHidden` returns whether the outcome table still hides the result of the selected kill point.
-    PredictionController(PlaybackModel &playback, std::function<bool()> isOutcomeHidden, QObject *parent = nullptr);
+    explicit PredictionController(PlaybackModel &playback, QObject *parent = nullptr);
 
     /// Disabling it withdraws the open questions.
     void setEnabled(bool enabled);
+    bool isEnabled() const { return m_isEnabled; }
+    /// Hides each outcome until it has been predicted. A presentation has its own questions, so it does not apply there.
+    void setRequired(bool required);
+    bool isRequired() const;
+    /// Whether the live run must not start until its question has been answered.
+    bool blocksRun() const { return isRequired() && m_liveQuestion && m_liveQuestion->isBeforeRun; }
 
     /// Call when the live run has paused after a crash. Opens a question, or emits continueLive() if there is nothing to ask.
     void askAboutLiveRun();
@@ -39,10 +44,10 @@ public:
     std::optional<CrashQuestion> visibleQuestion() const;
     /// The prediction to compare with `moment`, or nullptr.
     const Prediction *predictionFor(const Moment &moment) const;
-    /// Whether the outcome at `moment` stays hidden until the user makes a prediction in the outcome table.
-    bool awaitsTablePrediction(const Moment &moment) const;
 
 Q_SIGNALS:
+    /// isEnabled() or isRequired() may have changed.
+    void modeChanged();
     void liveQuestionChanged(bool isOpen);
     void continueLive();
     void continueSaved();
@@ -56,8 +61,7 @@ private:
     };
 
     PlaybackModel &m_playback;
-    std::function<bool()> m_isOutcomeHidden;
-    bool m_isEnabled = false;
+    bool m_isEnabled = false, m_isRequired = false;
     std::optional<CrashQuestion> m_liveQuestion, m_savedQuestion;
     qsizetype m_askedAt = 0, m_savedAskedAt = 0; ///< The number of events when each was opened.
     std::optional<Answer> m_answer;

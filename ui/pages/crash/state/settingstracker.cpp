@@ -10,10 +10,7 @@ SettingsTracker::SettingsTracker(const ExperimentModel &settings, const Playback
 {
     connect(&settings, &ExperimentModel::edited, this, [this] { m_isEdited = true; });
     connect(&settings, &ExperimentModel::originChanged, this, [this] { m_isEdited = false; });
-    connect(&playback, &PlaybackModel::timelineReplaced, this, [this] {
-        m_whenShown = m_settings.current();
-        m_isEdited = false;
-    });
+    connect(&playback, &PlaybackModel::timelineReplaced, this, [this] { m_isEdited = false; });
 }
 
 bool SettingsTracker::differFromShownRun() const
@@ -31,15 +28,7 @@ bool SettingsTracker::differFromShownRun() const
         return e;
     };
     const Experiment &run = m_playback.timeline().experiment();
-    if (!m_playback.isOfRun())
-        return false;
-    if (source != Source::Case)
-        return relevant(m_settings.current()) != relevant(run);
-    // A case is derived from the settings. It has its own kill point, and may use the design that is being compared.
-    Experiment current = m_settings.current();
-    if (current.fault.place == run.fault.place)
-        current.fault.place = m_whenShown.fault.place;
-    return relevant(current) != relevant(m_whenShown);
+    return m_playback.isOfRun() && relevant(m_settings.current()) != relevant(run);
 }
 
 } // namespace retrylab

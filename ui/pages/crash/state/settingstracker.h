@@ -24,7 +24,6 @@ public:
 private:
     const ExperimentModel &m_settings;
     const PlaybackModel &m_playback;
-    Experiment m_whenShown; ///< The settings when the run appeared.
     bool m_isEdited = false;
 };
 

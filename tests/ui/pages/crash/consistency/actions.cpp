@@ -57,7 +57,8 @@ const QList<ActionKind> &actionKinds()
             {12, "journal", upTo(int(allJournals().size()))},
             {25, "clients", {"1", "1", "1", "1", "2", "2", "2", "2", "3", "3", "3", "3", "4", "5", "12"}},
             {24, "clientMode", {"single", "different", "same", "same", "continuous", "continuous"}},
-            {8, "killTarget", {"first", "20", "50"}},
+            {3, "killInside", upTo(12)},
+            {20, "killTarget", {"anywhere", "anywhere", "anywhere", "first", "20", "50"}},
             {2, "cutAfterRequests", {"0", "4"}},
             {15, "stopTraffic"},
             {20, "cutTraffic"},
@@ -94,10 +95,7 @@ const QList<ActionKind> &actionKinds()
             {20, "stepWorker2"},
             {10, "killWorker1"},
 
-            {8, "everyGap"},
-            {2, "everyGapSlowly"},
-            {20, "matrix", upTo(9)},
-            {1, "compareWith", designs},
+            {25, "showGuarantees"}, // A session starts without them, because they triple its cost.
             {3, "compareLevels"},
             {60, "levelGrid", upTo(45)},
             {30, "cutOutcomes", upTo(3)},
@@ -106,17 +104,15 @@ const QList<ActionKind> &actionKinds()
             {22, "scenario", scenarioIds},
             {8, "ownSettings"},
             {4, "present"},
+            {25, "whatIf"},
             {25, "pageDown"},
             {6, "pageUp"},
             {5, "asks"},
             {100, "predict1"},
             {3, "moreSettings"},
-            {10, "outcomeTable"},
-            {25, "showExplanation"},
-            {2, "showStorage"},
+            {20, "labTabs", {"0", "0", "0", "0", "1", "3"}},
             {15, "nextStep"},
-            {3, "details"},
-            {2, "insideCommit"},
+            {2, "stepIntoFileOperations"},
             {2, "reopen"},
         };
     }();
@@ -170,8 +166,7 @@ QList<Action> runWithSeveralClients(QRandomGenerator &random)
                           "requestsEach=2", "firstTryDelay=1000", "timeout=50", "backoff=0", "lockWait=0", "jitter=50",
                           "retryAfter=2h", "keepRecords=1h", "killTarget=50", "cutAfterRequests=4"});
     }
-    return actions << "details"
-                   << "run"
+    return actions << "run"
                    << oneOf({"retry", "deleteRecords retry", "reconcile", "timeline=3", "jobs=1", "rewind=50", "nextStep",
                              "cutOutcomes=1"})
                           .split(u' ');

@@ -12,12 +12,14 @@
 #include <QSpinBox>
 
 #include <algorithm>
+#include <mutex>
 
 namespace retrylab::consistency {
 
 PageDriver::PageDriver()
 {
-    nameTheTest();
+    static std::once_flag named; // Qt can register only 16 settings formats, and after that no setting is stored.
+    std::call_once(named, nameTheTest);
     prepare();
     // Wakes waitUntil(), and confirms that rows may be deleted.
     QObject::connect(&m_tick, &QTimer::timeout, [] {
@@ -47,8 +49,6 @@ void PageDriver::start()
     m_window->openFile(file());
     m_window->view().setAnimated(false);
     find<QAction>("showGuarantees")->setChecked(m_showsGuarantees);
-    for (const char *name : {"showExplanation", "showStorage", "details"})
-        openPanel(name);
     for (const char *name : {"moreSettings", "more"}) {
         if (auto *button = find<QAbstractButton>(name); button && !button->isChecked())
             button->click();
@@ -71,38 +71,28 @@ bool PageDriver::dispatch(const QString &name, const QString &value)
     const int number = value.toInt();
     if (name == "step")
         return step(number);
-    if (name == "design" || name == "compareWith")
-        return chooseInMenu(name == "design" ? "designs" : "tryAll", "design-" + value);
-    if (name == "clientMode") {
-        const bool isOffered = chooseInMenu(name, "clients-" + value);
-        if (isOffered && value == "continuous") // Otherwise each run would last for thousands of requests.
-            m_window->view().findChild<QSpinBox *>("trafficRequests")->setValue(12);
-        return isOffered;
-    }
+    if (name == "design")
+        return chooseInMenu("designs", "design-" + value);
+    if (name == "clientMode")
+        return chooseClientMode(value);
     if (name == "killTarget")
         return chooseInMenu(name, "target-" + value);
     if (name == "killTrafficWorker")
         return clickKillButton(number - 1);
     if (name == "raceFailure")
         return playFailureUnder(FaultClass::Race);
-    if (name == "compareLevels")
-        return chooseInMenu("tryAll", name) || (find<QAction>("compareLevels")->isChecked() && clickButton("tryAll"));
-    if (name == "showExplanation") { // The outcome table closes it, and the oracle needs it most of the time.
-        openPanel("showExplanation");
-        return true;
-    }
-    if (name == "cutPower" || name == "killProcess")
-        return setField("failure", name == "cutPower" ? "1" : "0");
-    if (name == "nextStep" && nextStep() == "Start the lessons") // That would leave the page.
+    if (name == "whatIf" && !m_window->isFullScreen())
+        return false;
+    if (const auto segment = QStringList{"killProcess", "cutPower", "noKillPoint"}.indexOf(name); segment >= 0)
+        return setField("failure", QString::number(segment));
+    if (name == "nextStep" && nextStep() == "Start the course") // That would leave the page.
         return false;
     if (name == "nextStep" && nextStep().contains("traffic")) // It has 10,000 requests. "clientMode" starts shorter traffic.
         return false;
-    if (name == "nextStep")
-        setSweepPause(0);
     if (name == "scenario")
         return chooseInMenu("scenarios", "scenario-" + value);
-    if (name == "killPoint" || name == "relayKillPoint" || name == "noKillPoint")
-        return clickRail(name == "relayKillPoint" ? "labRelayRail" : "", value.isEmpty() ? -1 : number);
+    if (name == "killPoint" || name == "relayKillPoint")
+        return clickKillPoint(name == "relayKillPoint", number);
     if (name == "timeline")
         return clickTimeline(number);
     if (name == "rewindToMessage")
@@ -114,10 +104,6 @@ bool PageDriver::dispatch(const QString &name, const QString &value)
         const bool isOffered = trigger("retry");
         setSpeed(true);
         return isOffered;
-    }
-    if (name == "everyGap" || name == "everyGapSlowly") { // A slow sweep stays at its first kill point.
-        setSweepPause(name == "everyGap" ? 0 : 3'600'000);
-        return chooseInMenu("tryAll", "everyGap") || (find<CaseRunner>()->isSweeping() && clickButton("tryAll"));
     }
     if (name == "present") {
         m_window->setPresenting(!m_window->isFullScreen());
@@ -144,7 +130,7 @@ bool PageDriver::dispatch(const QString &name, const QString &value)
 template<typename T>
 T *PageDriver::offered(const QString &name) const
 {
-    for (T *widget : m_window->view().findChildren<T *>(name)) {
+    for (T *widget : m_window->findChildren<T *>(name)) {
         if (widget->isVisible() && widget->isEnabled() && widget->objectName() == name)
             return widget;
     }
@@ -166,8 +152,10 @@ bool PageDriver::chooseInMenu(const QString &button, const QString &item)
     if (!owner || !owner->menu())
         return false;
     Q_EMIT owner->menu()->aboutToShow(); // Some menus are filled then.
-    owner->menu()->findChildren<QAction *>(item).constLast()->trigger();
-    return true;
+    const QList<QAction *> entries = owner->menu()->findChildren<QAction *>(item);
+    if (!entries.isEmpty())
+        entries.constLast()->trigger();
+    return !entries.isEmpty();
 }
 
 bool PageDriver::clickButton(const QString &name)
@@ -182,8 +170,13 @@ bool PageDriver::setField(const QString &name, const QString &value)
 {
     auto *field = offered<QWidget>(name);
     if (auto *combo = qobject_cast<QComboBox *>(field)) {
-        combo->setCurrentIndex(value.toInt());
-        Q_EMIT combo->activated(value.toInt());
+        const int index = value.toInt() % combo->count();
+        combo->setCurrentIndex(index);
+        Q_EMIT combo->activated(index);
+    } else if (auto *segments = qobject_cast<SegmentedControl *>(field)) {
+        segments->segment(value.toInt())->click();
+    } else if (auto *tabs = qobject_cast<QTabBar *>(field); tabs && tabs->isTabEnabled(value.toInt())) {
+        tabs->setCurrentIndex(value.toInt());
     } else if (auto *number = qobject_cast<QSpinBox *>(field)) {
         number->setValue(value.toInt());
     } else if (auto *line = qobject_cast<QLineEdit *>(field)) {
@@ -196,16 +189,23 @@ bool PageDriver::setField(const QString &name, const QString &value)
     return true;
 }
 
-/// Gap -1 removes the kill point.
-bool PageDriver::clickRail(const QString &name, int gap)
+bool PageDriver::chooseClientMode(const QString &mode)
 {
-    auto *rail = offered<RailView>(name.isEmpty() ? QString() : name);
-    if (!rail)
+    if (!offered<SegmentedControl>("clientMode"))
         return false;
-    if (gap < 0)
-        QTest::keyClick(rail, Qt::Key_Delete);
-    else
-        QTest::mouseClick(rail, Qt::LeftButton, {}, rail->gapCentre(gap % (rail->itemCount() - 1)));
+    chooseClients(mode);
+    if (mode == "continuous") // Otherwise each run would last for thousands of requests.
+        m_window->view().findChild<QSpinBox *>("trafficRequests")->setValue(12);
+    return true;
+}
+
+bool PageDriver::clickKillPoint(bool isOfRelay, int choice)
+{
+    const Design &design = m_window->view().experiment().design;
+    const int count = isOfRelay ? design.relayKillPointCount() : design.killPointCount();
+    if (!offered<KillPointList>("killPoints") || count == 0)
+        return false;
+    clickGap((isOfRelay ? design.killPointCount() : 0) + choice % count);
     return true;
 }
 
@@ -268,8 +268,6 @@ bool PageDriver::clickItem(const QString &name, int choice)
     const QModelIndex index = view->model()->index(choice % view->model()->rowCount(), 0);
     view->scrollTo(index);
     QTest::mouseClick(view->viewport(), Qt::LeftButton, {}, view->visualRect(index).center());
-    if (name == "matrix")
-        QTest::keyClick(view, Qt::Key_Return);
     return true;
 }
 
@@ -288,11 +286,6 @@ bool PageDriver::step(int times)
 void PageDriver::setSpeed(bool isUnlimited)
 {
     isUnlimited ? fullSpeed() : stepByStep();
-}
-
-void PageDriver::setSweepPause(int ms)
-{
-    find<QTimer>("sweepPause")->setInterval(ms);
 }
 
 void PageDriver::waitUntil(const std::function<bool()> &isDone)
@@ -328,14 +321,7 @@ qsizetype PageDriver::waitForRun()
 
 void PageDriver::waitForPage()
 {
-    const auto isSweeping = [this] {
-        const QTimer *pause = find<QTimer>("sweepPause");
-        const auto isStop = [this](const char *name) {
-            const auto *button = find<QAbstractButton>(name);
-            return button && button->text() == "Stop";
-        };
-        return isStop("tryAll") && !(pause->isActive() && pause->interval() > 0);
-    };
+    const KillPointOutcomes &outcomes = m_window->view().outcomes();
     const auto isFillingGrid = [this] {
         const auto *grid = offered<LevelGridView>("levelGrid");
         return grid && m_window->view().problem().isEmpty() && (grid->itemCount() == 0 || !grid->grid().isComplete());
@@ -343,11 +329,12 @@ void PageDriver::waitForPage()
     const LabSession &session = m_window->session();
     qsizetype events = 0;
     do { // What arrives may start more, as when a scenario continues after its first event.
-        waitUntil([&] { return !isSweeping() && !isFillingGrid(); });
+        waitUntil([&] { return !outcomes.isRunning() && !isFillingGrid(); });
         events = waitForRun();
         waitUntil([&] { return session.timeline().events().size() >= events || session.state() != LabSession::State::Paused; });
         QCoreApplication::sendPostedEvents();
-    } while (!m_isStuck && (session.state() == LabSession::State::Running || session.timeline().events().size() != events));
+    } while (!m_isStuck && (session.state() == LabSession::State::Running || session.timeline().events().size() != events ||
+                            outcomes.isRunning()));
     QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
 }
 

@@ -26,14 +26,14 @@ private:
     bool chooseInMenu(const QString &button, const QString &item);
     bool clickButton(const QString &name);
     bool setField(const QString &name, const QString &value);
-    bool clickRail(const QString &name, int gap);
+    bool chooseClientMode(const QString &mode);
+    bool clickKillPoint(bool isOfRelay, int choice);
     bool clickTimeline(int choice);
     bool clickKillButton(int choice);
     bool rewindToMessage(int choice);
     bool clickItem(const QString &name, int choice);
     bool step(int times);
     void setSpeed(bool isUnlimited);
-    void setSweepPause(int ms);
     template<typename T>
     T *offered(const QString &name) const;
 

@@ -78,16 +78,9 @@ const QList<Phrase> &sentencePhrases()
         {R"(synchronous=\w+: (the journal rolled|COMMIT returned without|the writes had not|only some writes))",
          because(Cause::PowerCut)},
 
-        {R"((?<n>\d+) of (?<total>\d+) kill points (is|are) unsafe)", {Kind::KillPoints}},
-        {R"(^Harm in (?<n>\d+) of (?<total>\d+) runs)", {Kind::KillPoints}},
-        {R"(^Killed (?<name>.*: .*)\.$)", {Kind::UnsafeKillPoint}},
-        {R"([Dd]one once at each of the (?<n>\d+) kill points)", {Kind::AllKillPoints}},
-        {R"(Stopped with results for (?<n>\d+) of)", {Kind::TestedSoFar}},
-        {R"(Runs with harm so far: (?<n>\d+))", {Kind::UnsafeSoFar}},
-        {R"(The others were not tested)", {.kind = Kind::UnsafeSoFar, .number = 0}},
-
         {R"(A kill is unsafe at (?<n>\d+) of (?<total>\d+) kill points)", {Kind::GridKills}},
         {R"(In \w+ mode, a power cut is unsafe at (?<name>[^.]+)|No kill point is unsafe at any level)", {Kind::GridLevels}},
+        {R"(a power cut is no worse than a kill is (?<name>\w+))", {Kind::GridLikeKill}},
 
         {R"(even the highest level|A kill is unsafe too|not every case is shown|at \d+ of \d+ (kill )?points|unsafe kill point|kill points tested|is it safe to)",
          {}},
@@ -101,7 +94,9 @@ const QList<Phrase> &labelPhrases()
     static const QList<Phrase> phrases{
         {R"(repaired|^↩$)", {Kind::Verdict, Repaired}},
         {R"(some gave up)", {Kind::Verdict, Nothing}},
-        {R"(^!$|at risk)", {}}, // See checkScore().
+        {R"(^✕$)", {.kind = Kind::Sign, .endings = {ReusedId, Duplicate, Lost, Corrupt}}},
+        {R"(^!$)", {.kind = Kind::Sign, .endings = {Repaired, Half}}},
+        {R"(at risk)", {}}, // See checkScore().
         {R"(\bonce\b(?!.*(repaired|gave up))|^✓$|^–$|not tested|pending)", {Kind::Verdict, Once}},
         {R"(\bnot done\b|^○$)", {Kind::Verdict, Nothing}},
         {R"(\bhalf\b|^◐$)", {Kind::Verdict, Half}},
@@ -143,13 +138,23 @@ QList<Assertion> assertionsIn(const QString &text)
 QList<Assertion> assertionsInLabel(const QString &text)
 {
     static const QRegularExpression total("^[^:]*: (\\d+)$");
-    static const QRegularExpression otherHarm(R"( \+ (lost|duplicate|half|reused ID accepted))");
+    static const QRegularExpression otherHarm(R"( \+ (lost|duplicate|half done|reused ID accepted))");
     QList<Assertion> found = matchPhrases(labelPhrases(), QString(text).remove(otherHarm));
     if (const auto match = total.match(text); match.hasMatch() && !found.isEmpty()) {
         found.first().kind = found.first().kind == Kind::Verdict ? Kind::Share : found.first().kind;
         found.first().number = match.captured(1).toInt();
     }
     return found;
+}
+
+QSet<Ending> endingsIn(const QString &label)
+{
+    QSet<Ending> endings;
+    for (const Assertion &assertion : assertionsInLabel(label)) {
+        if (assertion.kind == Assertion::Kind::Verdict)
+            endings << assertion.ending;
+    }
+    return endings;
 }
 
 bool soundsLikeVerdict(const QString &text)
@@ -162,12 +167,6 @@ bool soundsLikeVerdict(const QString &text)
 bool announcesPendingSettings(const QString &text)
 {
     static const QRegularExpression words("settings have changed|[Nn]ext run|previous settings");
-    return text.contains(words);
-}
-
-bool announcesOneClient(const QString &text)
-{
-    static const QRegularExpression words("\\b([Oo]ne|single) client");
     return text.contains(words);
 }
 

@@ -10,16 +10,6 @@ namespace retrylab::consistency {
 
 namespace {
 
-QSet<Ending> endingsIn(const QString &label)
-{
-    QSet<Ending> endings;
-    for (const Assertion &assertion : assertionsInLabel(label)) {
-        if (assertion.kind == Assertion::Kind::Verdict)
-            endings << assertion.ending;
-    }
-    return endings;
-}
-
 /// Whether the last counts in a text, if it has any, are those at the end of the run.
 bool hasFinalCounts(const QString &text, const RunTruth &truth)
 {
@@ -53,19 +43,26 @@ bool PageCheck::isRepeatable(bool (*isEnd)(const Event &))
 
 void PageCheck::checkMarks()
 {
-    Experiment base = withoutTraffic(m_page.settings);
-    base.cutOutcome = 0;
+    if (m_page.marks.isEmpty())
+        return;
+    const Experiment &chosen = m_page.settings;
+    expect(Rule::Marks, m_page.marksCaption.contains("one request"), m_page.marksCaption,
+           "the outcomes are those of one request");
+    expect(Rule::Marks, !m_page.isAsking, "the outcomes", "a question is open");
+    expect(Rule::Marks, !chosen.sharedRequest || chosen.clients == 1, "the outcomes", "the clients race");
+
+    Experiment base = withoutTraffic(chosen);
     base.forgetSchedule();
-    if (std::ranges::any_of(m_page.labels, announcesOneClient)) {
-        base.clients = base.requestsEach = 1;
-        base.sharedRequest = false;
-        base.firstTryDelayMs = 0;
-    }
-    const bool isSingle = base.clients == 1 && base.requestsEach == 1 && base.firstTryDelayMs == 0;
+    base.clients = base.requestsEach = 1;
+    base.workload = ClientWorkload::Copies;
+    base.workers = Experiment().workers;
+    base.sharedRequest = base.messages = false;
+    base.askAgain = true;
+    base.fault.target = {};
+    const QList<Case> cases = killPointCases(base);
+    expect(Rule::Marks, m_page.marks.size() == cases.size(), QString("%1 outcomes").arg(m_page.marks.size()),
+           QString("the design has %1 kill points").arg(cases.size()));
     for (const VisiblePage::KillPointMark &mark : m_page.marks) {
-        base.design = mark.design;
-        const QList<Case> cases = killPointCases(base);
-        expect(Rule::Marks, mark.index < cases.size(), "mark: " + mark.text, "its design has no such kill point");
         if (mark.index >= cases.size())
             continue;
         const QList<Recording> runs = m_fresh.runOutcomes(cases[mark.index].experiment);
@@ -73,12 +70,11 @@ void PageCheck::checkMarks()
             *std::ranges::max_element(runs, {}, [](const Recording &run) { return truthAtEnd(run).worstEnding(); }));
         if (!truth.isDecidable())
             continue;
-        const QString text = (mark.isInTable ? "outcome table: " : "mark: ") + mark.text;
-        const QString fresh = isSingle ? "a fresh run " : "a fresh run with all clients and requests ";
-        const bool isTrue = mark.text.contains("inconclusive") ? isHarm(truth.worstEnding())
-                                                               : endingsIn(mark.text) == QSet{truth.worstEnding()};
-        expect(Rule::Marks, isTrue, text, fresh + "is " + nameOf(truth.worstEnding()));
-        expect(Rule::Marks, hasFinalCounts(mark.text, truth), "outcome table: counts", fresh + "has other counts");
+        for (const QString &text : {mark.word, mark.spoken}) {
+            const bool isTrue = text == "inconclusive" ? isHarm(truth.worstEnding())
+                                                       : endingsIn(text) == QSet{truth.worstEnding()};
+            expect(Rule::Marks, isTrue, "outcome: " + text, "a fresh run of one request is " + nameOf(truth.worstEnding()));
+        }
     }
 }
 

@@ -91,23 +91,17 @@ void PageCheck::checkTables()
         return;
     const QString file = m_page.namedFile.section(": ", -1);
     const bool showsFile = m_page.isIdle && !m_page.isRewound() && QFileInfo(file).isFile();
+    if (m_page.tablesSource == "live, on disk") {
+        expect(Rule::File, m_page.isLive && !m_page.isRewound(), m_page.tablesSource, "the tables show another moment");
+        expect(Rule::File, QFileInfo(file).fileName() == m_page.tablesFile, m_page.tablesFile, "the status bar names " + file);
+    }
     for (auto table = m_page.tables.begin(); table != m_page.tables.end(); ++table) {
         const QString &name = table.key();
         const RunTruth::Table stored = m_truth.table(name);
         QList<qint64> keys;
         for (const VisiblePage::Row &row : *table) {
             keys << row.key;
-            const RunTruth::StoredRow own = stored.value(row.key);
-            if (!m_truth.isDecidable() || name == "outbox" || name == "cache" || (name == "charges" && !own.isOpen))
-                continue;
-            const int copies = m_truth.rowsOf(own.request, name);
-            const QString text = name + " row tagged " + row.tag;
-            if (row.tag.startsWith(u'×'))
-                expect(Rule::RowTags, row.tag.mid(1).toInt() == copies, text, QString("there are %1").arg(copies));
-            else if (name != "requests") // Records with different IDs are not copies.
-                expect(Rule::RowTags, copies == 1, text, QString("there are %1").arg(copies));
-            if (name == "requests" && m_truth.hasEnded() && m_truth.endingOf(own.request) == Ending::Lost && own.isOpen)
-                expect(Rule::RowTags, row.isMarkedBad, text, "its key is stuck");
+            checkRowTag(name, row);
         }
         expect(Rule::Rows, keys == stored.keys(), name + u' ' + listOf(keys), "the events give " + listOf(stored.keys()));
         if (showsFile && (name == "jobs" || name == "requests")) {
@@ -116,26 +110,32 @@ void PageCheck::checkTables()
                    "the named file has " + (inFile ? listOf(*inFile) : "an error"));
         }
     }
+}
 
-    const auto events = m_truth.events();
-    if (m_page.countsAtEnd.contains(u'·')) {
-        const QString counts = countsText(m_truth.countsAfter(int(events.size()) - 1));
-        expect(Rule::Rows, m_page.countsAtEnd.endsWith(counts), "at the end " + m_page.countsAtEnd, counts);
+/// The first of several copies has no tag, and the others name it.
+void PageCheck::checkRowTag(const QString &table, const VisiblePage::Row &row)
+{
+    const RunTruth::Table stored = m_truth.table(table);
+    const RunTruth::StoredRow own = stored.value(row.key);
+    if (!m_truth.isDecidable() || table == "outbox" || table == "cache" || (table == "charges" && !own.isOpen))
+        return;
+    const auto first = std::ranges::find_if(stored, [&](const RunTruth::StoredRow &other) {
+        return other.request == own.request && (other.isOpen || table != "charges");
+    });
+    const qint64 original = first == stored.end() ? row.key : first.key();
+    const int copies = m_truth.rowsOf(own.request, table);
+    const QString text = table + " row tagged " + row.tag;
+    const bool namesOriginal = row.tag.startsWith("copy of "), isTagged = namesOriginal || row.tag == "duplicate";
+    if (isTagged || table != "requests") { // Records with different IDs are not copies.
+        expect(Rule::RowTags, row.copies == copies && (isTagged ? copies > 1 : row.key == original), text,
+               QString("there are %1").arg(copies));
     }
-    if (m_page.countsAfterCrash.contains(u'·')) {
-        const auto crash = std::find_if(events.rbegin(), events.rend(),
-                                        [](const Event &e) { return e.kind == EventKind::Killed; });
-        const auto read = std::find_if(crash.base(), events.end(), [](const Event &e) { return e.kind == EventKind::FileRead; });
-        const QString counts = read == events.end() ? "no crash" : countsText(m_truth.countsAfter(int(read - events.begin())));
-        expect(Rule::Rows, m_page.countsAfterCrash.endsWith(counts), "after the crash " + m_page.countsAfterCrash, counts);
+    if (namesOriginal) {
+        expect(Rule::RowTags, row.key != original && row.tag.section(u' ', -1).toLongLong() == original, text,
+               QString("the first is %1").arg(original));
     }
-    for (const QString &label : m_page.labels.filter("files after the crash")) {
-        const auto later = m_page.run.events.mid(m_page.position);
-        const auto restart = std::ranges::find_if(later, [](const Event &event) { return event.cut.has_value(); });
-        const bool isDown = std::ranges::any_of(events, &Event::powerCut) && restart != later.end();
-        expect(Rule::Rows, !isDown || !restart->changes || restart->changes->rows.jobsRemoved.isEmpty(), label,
-               "the tables show rows that the power cut lost");
-    }
+    if (table == "requests" && m_truth.hasEnded() && m_truth.endingOf(own.request) == Ending::Lost && own.isOpen)
+        expect(Rule::RowTags, row.isMarkedBad, text, "its key is stuck");
 }
 
 void PageCheck::checkSubject(bool isFollowUp)
@@ -158,7 +158,7 @@ void PageCheck::checkSubject(bool isFollowUp)
                                                : "paused run";
     const QString truth = "the " + state + " has another, and nothing says that the change is pending";
     if (m_page.flag)
-        expect(Rule::Subject, m_page.flag == killPointOf(ran), "the kill point's flag", truth);
+        expect(Rule::Subject, m_page.flag == killPointOf(ran), "the selected kill point", truth);
     if (m_page.isLive) {
         expect(Rule::Subject,
                std::tie(ran.design, ran.file, ran.clients, ran.fault.kind) ==

@@ -11,7 +11,7 @@ namespace {
 
 QString panelName(VisiblePage::Panel panel)
 {
-    return QStringList{"headline", "explanation", "timeline", "files", "layers"}.at(int(panel));
+    return QStringList{"headline", "explanation", "timeline", "layers"}.at(int(panel));
 }
 
 QString quoted(const VisiblePage::Statement &statement)
@@ -23,6 +23,18 @@ bool isUnsafe(const QString &result)
 {
     return result.contains("inconclusive") ||
            std::ranges::any_of(assertionsInLabel(result), [](const Assertion &one) { return isHarm(one.ending); });
+}
+
+/// The cells of the kill come first, and then those of each level, from the lowest one up.
+QString lowestLevelLikeKill(const QList<VisiblePage::GridCell> &grid)
+{
+    const auto points = std::ranges::count_if(grid, [](const auto &cell) { return !cell.experiment.fault.cutsPower(); });
+    qsizetype first = points;
+    for (qsizetype i = points; i < grid.size(); ++i) {
+        if (std::ranges::any_of(endingsIn(grid[i].text) - endingsIn(grid[i % points].text), isHarm))
+            first = (i / points + 1) * points;
+    }
+    return first < grid.size() ? synchronousWord(grid[first].experiment.file.synchronous) : "none";
 }
 
 /// The headline's first line counts effects, and leaves it to the sign and the second line to tell of a repair.
@@ -42,37 +54,35 @@ QList<Assertion> assertionsOf(const VisiblePage::Statement &statement)
 void PageCheck::checkStatements()
 {
     using enum Assertion::Kind;
-    const bool isSummary = m_page.showsGrid || std::ranges::any_of(m_page.statements, [this](const auto &statement) {
-                               return statement.panel == VisiblePage::Panel::Headline &&
-                                      statement.text.contains(QRegularExpression("kill point|the kill may not be the cause")) &&
-                                      !m_page.run.experiment.isTraffic() && !statement.text.contains("Not tested");
-                           });
-    QMap<int, std::pair<Ending, QString>> said; // By client.
+    QMap<int, std::pair<QList<Ending>, QString>> said; // By client.
     for (const VisiblePage::Statement &statement : m_page.statements) {
         const QList<Assertion> assertions = assertionsOf(statement);
         if (statement.isVerdict || (statement.panel != VisiblePage::Panel::Layers && soundsLikeVerdict(statement.text)))
             expect(Rule::Readable, !assertions.isEmpty(), quoted(statement), "phrases.cpp has no pattern for it");
         for (const Assertion &assertion : assertions) {
-            if (isSummary && statement.panel == VisiblePage::Panel::Headline) {
+            if (m_page.showsGrid && statement.panel == VisiblePage::Panel::Headline) {
                 if (!statement.isVerdict)
                     checkSummary(quoted(statement), assertion);
                 continue;
             }
+            const QList<Ending> endings = assertion.kind == Sign ? assertion.endings : QList{assertion.ending};
             if (statement.isVerdict && statement.panel == VisiblePage::Panel::Headline && m_page.run.experiment.isTraffic() &&
                 !m_truth.hasEnded()) { // The sign is about the finished requests only.
                 const bool occurs = std::ranges::any_of(
-                    m_truth.requests(), [&](const QString &request) { return m_truth.endingOf(request) == assertion.ending; });
-                expect(Rule::Score, occurs || assertion.kind != Verdict || !m_truth.isDecidable() || m_truth.isCorrupt(),
-                       quoted(statement), "no request has that outcome");
+                    m_truth.requests(), [&](const QString &request) { return endings.contains(m_truth.endingOf(request)); });
+                const bool isAtRisk = statement.text == "!" && m_page.score.value("at risk") > 0;
+                expect(Rule::Score, occurs || isAtRisk || !m_truth.isDecidable() || m_truth.isCorrupt(), quoted(statement),
+                       "no request has that outcome");
                 continue;
             }
             checkAssertion(statement, assertion);
             const bool isOfSeveral = statement.client >= 0 && m_truth.requests(statement.client).size() > 1;
-            if (assertion.kind != Verdict || isOfSeveral || m_truth.isDecidable() || onlyCountsEffects(statement, assertion))
+            if ((assertion.kind != Verdict && assertion.kind != Sign) || isOfSeveral || m_truth.isDecidable() ||
+                onlyCountsEffects(statement, assertion))
                 continue;
-            const auto &[ending, text] = *said.insert(statement.client,
-                                                      said.value(statement.client, {assertion.ending, quoted(statement)}));
-            expect(Rule::Agreement, ending == assertion.ending, quoted(statement), text);
+            auto &[possible, text] = *said.insert(statement.client, said.value(statement.client, {endings, quoted(statement)}));
+            possible.removeIf([&endings](Ending ending) { return !endings.contains(ending); });
+            expect(Rule::Agreement, !possible.isEmpty(), quoted(statement), text);
         }
     }
     const Experiment &ran = m_page.run.experiment;
@@ -122,6 +132,7 @@ void PageCheck::checkAssertion(const VisiblePage::Statement &statement, const As
         else
             holds(count(own, assertion.ending) > 0, "that request is " + nameOf(m_truth.endingOf(own.constLast())));
         break;
+    case Sign: holds(assertion.endings.contains(m_truth.worstEnding()), worst); break;
     case Each:
         holds(count(all, assertion.ending) == all.size() && (assertion.number < 0 || assertion.number == all.size()), worst);
         break;
@@ -171,11 +182,7 @@ void PageCheck::checkAssertion(const VisiblePage::Statement &statement, const As
         break;
     case LabFileCorrupt: expect(Rule::Verdict, !keysInFile(m_page.run.file, "jobs"), quoted(statement), "it is intact"); break;
     case Because: checkCause(statement, assertion); break;
-    case KillPoints:
-    case UnsafeKillPoint:
-    case AllKillPoints:
-    case TestedSoFar:
-    case UnsafeSoFar:
+    case GridLikeKill:
     case GridKills:
     case GridLevels: checkSummary(quoted(statement), assertion); break;
     case None: break;
@@ -225,27 +232,16 @@ void PageCheck::checkCause(const VisiblePage::Statement &statement, const Assert
                QString("it explains at most %1 of %2 surplus effects").arg(share).arg(surplus));
 }
 
-/// A headline about many runs must agree with their marks or cells.
+/// The headline of the grid must agree with its cells.
 void PageCheck::checkSummary(const QString &text, const Assertion &assertion)
 {
     using enum Assertion::Kind;
     if (assertion.kind == None || assertion.kind == Crash)
         return;
-    const bool isOfGrid = assertion.kind == GridKills || assertion.kind == GridLevels;
+    const bool isOfGrid = assertion.kind == GridKills || assertion.kind == GridLevels || assertion.kind == GridLikeKill;
     expect(Rule::Subject, m_page.showsGrid == isOfGrid, text,
            isOfGrid ? "there is no grid" : "the page shows the grid of levels");
-    if (assertion.kind == TestedSoFar || assertion.kind == UnsafeSoFar) {
-        const auto marks = std::ranges::count_if(m_page.marks, [&](const VisiblePage::KillPointMark &mark) {
-            return !mark.isInTable && (assertion.kind == TestedSoFar || isUnsafe(mark.text));
-        });
-        expect(Rule::Agreement, m_page.marks.isEmpty() || assertion.number == marks, text,
-               QString("the markers show %1").arg(marks));
-    }
     QStringList results, unsafeLevels;
-    for (const VisiblePage::KillPointMark &mark : m_page.marks) {
-        if (!isOfGrid && !mark.isInTable && mark.design == m_page.settings.design)
-            results << mark.text;
-    }
     for (const VisiblePage::GridCell &cell : m_page.grid) {
         if (!cell.experiment.fault.cutsPower())
             results << cell.text;
@@ -257,14 +253,12 @@ void PageCheck::checkSummary(const QString &text, const Assertion &assertion)
         return;
     const auto unsafe = std::ranges::count_if(results, isUnsafe);
     const QString truth = QString("%1 of %2 kills are unsafe").arg(unsafe).arg(results.size());
-    if (assertion.kind == KillPoints || assertion.kind == GridKills)
+    if (assertion.kind == GridKills)
         expect(Rule::Agreement, assertion.number == unsafe && assertion.total == results.size(), text, truth);
-    if (assertion.kind == UnsafeKillPoint) {
-        const QString word = assertion.name.section(": ", -1);
-        expect(Rule::Agreement, unsafe == 1 && std::ranges::find_if(results, isUnsafe)->startsWith(word), text, truth);
+    if (assertion.kind == GridLikeKill) {
+        const QString level = lowestLevelLikeKill(m_page.grid);
+        expect(Rule::Agreement, assertion.name == level, text, "the cells give " + level);
     }
-    if (assertion.kind == AllKillPoints)
-        expect(Rule::Agreement, unsafe == 0 && assertion.number == results.size(), text, truth);
     if (assertion.kind == GridLevels)
         expect(Rule::Agreement,
                (unsafe == 0 || m_page.settings.fault.cutsPower()) &&

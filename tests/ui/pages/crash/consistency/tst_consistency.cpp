@@ -30,19 +30,21 @@ private Q_SLOTS:
         const QString script =
             "run nextStep design=effect-first run rewind=60 resume step=2 kill run deleteRecords retry jobs=0 requests=0 "
             "timeline=3 reset "
-            "run raceFailure ownSettings design=job-with-key everyGap outcomeTable runAll matrix=1 showExplanation "
-            "compareWith=effect-only everyGapSlowly everyGap compareLevels levelGrid=4 ownSettings "
-            "asks scenario=power-cut predict1 asks cutOutcomes=1 killProcess cutPower ownSettings "
+            "run raceFailure ownSettings showGuarantees design=job-with-key killPoint=1 killInside=2 run labTabs=1 labTabs=0 "
+            "design=effect-first compareLevels levelGrid=4 ownSettings "
+            "asks scenario=power-cut predict1 asks cutOutcomes=1 killProcess cutPower showGuarantees ownSettings "
             "design=payment-no-key killPoint=5 service=0 run reconcile clockHour clockDay clockBack "
             "retryInSteps run design=outbox relayKillPoint=2 recognises relays=2 design=one-commit "
             "noKillPoint run rewindToMessage=0 doubleMessage loseMessage holdMessage letMessageArrive run "
-            "clientMode=continuous killPoint=2 killTarget=50 cutAfterRequests=0 step=8 killTrafficWorker=1 stopTraffic "
+            "clientMode=continuous killPoint=2 killTarget=anywhere killPoint=2 killTarget=50 cutAfterRequests=0 step=8 "
+            "killTrafficWorker=1 stopTraffic "
             "step=8 cutTraffic run noKillPoint clientMode=single clients=2 clientMode=same step=3 stepWorker2 stepWorker1 step=1 "
             "stepWorker2 "
             "stepWorker1 killWorker1 "
             "run synchronous=0 journal=1 tries=2 retryDesign=0 retryAs=0 requestsEach=1 firstTryDelay=0 "
             "timeout=300 backoff=100 lockWait=5000 jitter=0 keepRecords=1h retryAfter=2h payload=invoice "
-            "rid=request-8 emptyFirst insideCommit present pageDown pageUp present details showStorage moreSettings reopen";
+            "rid=request-8 emptyFirst stepIntoFileOperations present pageDown pageUp whatIf present moreSettings "
+            "reopen";
         Explorer explorer(qEnvironmentVariableIsSet("RETRYLAB_LIST"));
         explorer.replay(script.split(u' '));
         verifyNoFindings(explorer);
@@ -56,10 +58,9 @@ private Q_SLOTS:
         QTest::addColumn<QString>("script");
         QTest::newRow("reset with invalid settings") << "run retryAs=3 reset";
         QTest::newRow("what-if with invalid settings") << "scenario=after-commit retryAs=3 present pageDown present";
-        QTest::newRow("worst outcome without a retry") << "design=effect-only tries=1 killPoint=1 cutPower run everyGap";
+        QTest::newRow("worst outcome without a retry") << "showGuarantees design=effect-only tries=1 killPoint=1 cutPower run";
         QTest::newRow("rewound before a duplicate is committed") << "design=queue-done-last killPoint=3 run rewind=75 rewind=80";
-        QTest::newRow("outcomes of a cut with racing clients")
-            << "clientMode=same outcomeTable synchronous=0 matrix=4 cutPower run";
+        QTest::newRow("outcomes of a cut with racing clients") << "clientMode=same synchronous=0 killPoint=4 cutPower run";
         QTest::newRow("grid with invalid settings") << "killPoint=2 run killPoint=1 retryAs=3 compareLevels";
         QTest::newRow("refund of a request that was never done")
             << "design=payment-no-key killPoint=5 tries=1 clients=3 run reconcile";
@@ -73,8 +74,13 @@ private Q_SLOTS:
             << "run design=job-with-key emptyFirst cutPower step=1 retry cutOutcomes=1";
         QTest::newRow("requests with and without records") << "design=deferred-begin clients=12 cutPower run deleteRecords retry";
         QTest::newRow("power cut with two relays") << "design=outbox relays=2 synchronous=1 cutPower killPoint=7 run";
-        QTest::newRow("power cut after the traffic") << "clientMode=continuous run cutTraffic cutOutcomes=1 timeline=9";
-        QTest::newRow("one unsafe kill point") << "design=cache-after-commit tries=1 everyGap";
+        QTest::newRow("power cut after the traffic")
+            << "clientMode=continuous killTarget=anywhere run cutTraffic cutOutcomes=1 timeline=9";
+        QTest::newRow("kill point changed while the power is off") << "cutPower step=1 kill killPoint=3";
+        QTest::newRow("kill point changed while a question is open") << "asks step=1 kill killPoint=3";
+        QTest::newRow("outcomes with several clients")
+            << "showGuarantees design=outbox clients=3 killTarget=50 clientMode=continuous clientMode=same";
+        QTest::newRow("one unsafe kill point") << "showGuarantees design=cache-after-commit tries=1";
     }
     SLOW void earlierFindings()
     {

@@ -1,18 +1,21 @@
 #include "ui/pages/crash/consistency/visiblepage.h"
 
 #include "pages/crash/labview.h"
+#include "pages/crash/settings/killpointlist.h"
+#include "pages/crash/tracecolumn.h"
 #include "ui/views/trace/tracereader.h"
 #include "views/durability/levelgridview.h"
 #include "views/explanation/headlinebar.h"
 #include "views/explanation/whypanel.h"
-#include "views/steps/railview.h"
 #include "views/tables/rowsmodel.h"
 #include "widgets/elidedlabel.h"
 #include "window/mainwindow.h"
 
+#include <QCoreApplication>
 #include <QLabel>
 #include <QListWidget>
 #include <QRegularExpression>
+#include <QTabBar>
 #include <QTableView>
 #include <QTextEdit>
 
@@ -53,10 +56,11 @@ void readHeadline(const QWidget &view, VisiblePage &page)
 {
     static const QRegularExpression cause(R"(Causes?(?: for ([^\s:]+)[^:]*?(?: from (?:client|queue) (\d+))?)?: [^.]*\. ?)");
     for (const HeadlineBar *bar : visibleIn<HeadlineBar>(view)) {
+        page.isAsking |= bar->isAsking();
         if (bar->isAsking())
             continue;
         for (const QLabel *label : visibleIn<QLabel>(*bar)) {
-            page.statements.append({Panel::Headline, label->text().remove(cause), -1, label->objectName().isEmpty()});
+            page.statements.append({Panel::Headline, label->text().remove(cause), -1, label->objectName() == "headlineSign"});
             const auto match = cause.match(label->text());
             if (const QString rid = match.captured(1); !rid.isEmpty())
                 page.explainedRequest = {clientOf(match.captured(2), page.run, rid), rid};
@@ -67,43 +71,27 @@ void readHeadline(const QWidget &view, VisiblePage &page)
     }
 }
 
-/// Its title and its badge are about the selected request, or else about the run.
-void readExplanation(const QWidget &view, const VisiblePage::RequestName &selected, VisiblePage &page)
+void readExplanation(const QWidget &view, VisiblePage &page)
 {
     for (const WhyPanel *panel : visibleIn<WhyPanel>(view)) {
         for (const QLabel *label : visibleIn<QLabel>(*panel, "whyTitle") + visibleIn<QLabel>(*panel, "verdict"))
-            page.statements.append(
-                {Panel::Explanation, label->text(), selected.client, label->objectName() == "verdict", selected.rid});
+            page.statements.append({Panel::Explanation, label->text(), -1, label->objectName() == "verdict"});
         page.explanation = panel->findChild<QTextEdit *>()->toPlainText();
     }
 }
 
 void readKillPoints(const QWidget &view, VisiblePage &page)
 {
-    Design design; // A relay's diagram follows that of its design.
-    for (const RailView *rail : visibleIn<RailView>(view)) {
-        const bool isRelay = rail->objectName() == "labRelayRail";
-        if (!isRelay)
-            design = rail->design();
-        const int first = isRelay ? design.killPointCount() : 0;
-        const KillFlag &flag = rail->flag();
-        if (const auto gap = flag.run ? flag.run->gap : flag.gap;
-            gap && design == page.run.experiment.design && rail->shownDesign() == rail->design())
-            page.flag = first + *gap;
-        page.labels << rail->caption() << rail->accessibleDescription();
-        if (rail->shownDesign() != rail->design())
-            continue; // It shows the steps of a run, without marks.
-        for (int item = 1; item < rail->itemCount(); ++item) {
-            if (const QString text = rail->itemText(item); text.contains(": ") && !text.contains("not run yet"))
-                page.marks.append({design, first + item - 1, text.section(": ", 1)});
+    for (const KillPointList *list : visibleIn<KillPointList>(view)) {
+        if (list->currentItem() >= 0 && page.settings.design == page.run.experiment.design)
+            page.flag = list->currentItem();
+        for (int point = 0; point < list->itemCount(); ++point) {
+            if (const QString word = list->resultText(point); !word.isEmpty())
+                page.marks.append({point, word, list->itemText(point).section(": ", -1).section(u'.', 0, 0)});
         }
     }
-    for (const QTableView *table : visibleIn<QTableView>(view, "matrix")) {
-        for (int row = 0; row < table->model()->rowCount(); ++row) {
-            if (const QString text = table->model()->index(row, 2).data(Qt::AccessibleTextRole).toString(); text.contains(": "))
-                page.marks.append({page.settings.design, row, text, true});
-        }
-    }
+    for (const QLabel *label : visibleIn<QLabel>(view, "outcomeCaption"))
+        page.marksCaption = label->text();
 }
 
 void readDurability(const QWidget &view, VisiblePage &page)
@@ -120,19 +108,15 @@ void readDurability(const QWidget &view, VisiblePage &page)
                 page.grid.append({cell.experiment, grid->itemText(item++).section(": ", 1)});
         }
     }
-    for (const QWidget *layers : visibleIn<QWidget>(view, "layers"))
-        page.statements.append({Panel::Layers, layers->accessibleName()});
-    for (const QLabel *label : visibleIn<QLabel>(view, "countsAfterKill"))
-        page.countsAfterCrash = label->text();
-    for (const QLabel *label : visibleIn<QLabel>(view, "countsAfterRetry")) {
-        page.countsAtEnd = label->text();
-        if (page.countsAtEnd.contains(u'·'))
-            page.statements.append({Panel::Files, label->toolTip().section(": ", 1), -1, true});
-    }
 }
 
 void readTables(const QWidget &view, VisiblePage &page)
 {
+    static const QRegularExpression copies(R"((\d+) (times|\w+ (for|with) the same))");
+    for (const QLabel *label : visibleIn<QLabel>(view, "tablesFile"))
+        page.tablesFile = textOf(*label);
+    for (const QLabel *label : visibleIn<QLabel>(view, "tablesSource"))
+        page.tablesSource = label->text();
     for (const QTableView *table : visibleIn<QTableView>(view)) {
         const auto *model = qobject_cast<const RowsModel *>(table->model());
         if (!model)
@@ -141,7 +125,8 @@ void readTables(const QWidget &view, VisiblePage &page)
         for (int row = 0; row < model->rowCount(); ++row) {
             const QModelIndex tag = model->index(row, RowsModel::MarkColumn);
             if (const QVariant key = tag.data(RowsModel::KeyRole); key.isValid())
-                rows.append({key.toLongLong(), tag.data().toString(), tag.data(RowsModel::BadRole).toBool()});
+                rows.append({key.toLongLong(), tag.data().toString(), tag.data(RowsModel::BadRole).toBool(),
+                             std::max(1, copies.match(tag.data(Qt::ToolTipRole).toString()).captured(1).toInt())});
         }
     }
 }
@@ -174,6 +159,38 @@ void readTrace(const TraceReader &trace, VisiblePage &page)
             {row.text(page.position), row.event, row.lastEvent, row.client, row.attempt, row.isHighlighted(page.position)});
 }
 
+void readOpenTab(const QWidget &view, VisiblePage &page)
+{
+    for (const TimelineView *timeline : visibleIn<TimelineView>(view)) {
+        if (timeline->overview().isVisible())
+            readOverview(*timeline, page);
+        if (timeline->traceView().isVisible())
+            readTrace(TraceReader(timeline), page);
+    }
+    readExplanation(view, page);
+    for (const QWidget *layers : visibleIn<QWidget>(view, "layers"))
+        page.statements.append({Panel::Layers, layers->accessibleName()});
+}
+
+/// Opening a tab updates the page, so it must come after everything else has been read.
+void readOtherTabs(const QWidget &view, VisiblePage &page)
+{
+    for (QTabBar *tabs : visibleIn<QTabBar>(view, "labTabs")) {
+        const int open = tabs->currentIndex();
+        const auto show = [tabs](int tab) {
+            tabs->setCurrentIndex(tab);
+            QCoreApplication::sendPostedEvents();
+        };
+        for (const int tab : {TraceColumn::Trace, TraceColumn::Why, TraceColumn::Storage}) {
+            if (tab != open && tabs->isTabEnabled(tab)) {
+                show(tab);
+                readOpenTab(view, page);
+            }
+        }
+        show(open);
+    }
+}
+
 } // namespace
 
 VisiblePage readPage(QWidget &window)
@@ -192,19 +209,21 @@ VisiblePage readPage(QWidget &window)
     readKillPoints(view, page);
     readDurability(view, page);
     readTables(view, page);
-    for (const TimelineView *timeline : visibleIn<TimelineView>(view)) {
-        if (timeline->overview().isVisible())
-            readOverview(*timeline, page);
-        if (timeline->traceView().isVisible())
-            readTrace(TraceReader(timeline), page);
-    }
-    readExplanation(view, playback.selectedRequest() >= 0 ? page.openRequest : VisiblePage::RequestName(), page);
+    readOpenTab(view, page);
     for (const QLabel *label : visibleIn<QLabel>(window, "labStatus"))
         page.status = textOf(*label);
     for (const QLabel *label : visibleIn<QLabel>(window, "fileStatus"))
         page.namedFile = label->accessibleName();
     for (const QLabel *label : visibleIn<QLabel>(window))
         page.labels << textOf(*label);
+    if (!page.showsGrid)
+        readOtherTabs(view, page);
+    for (VisiblePage::Statement &statement : page.statements) { // Why? is about the selected request, or else about the run.
+        if (statement.panel == Panel::Explanation && playback.selectedRequest() >= 0) {
+            statement.client = page.openRequest.client;
+            statement.order = page.openRequest.rid;
+        }
+    }
     return page;
 }
 

@@ -9,10 +9,10 @@ class QWidget;
 
 namespace retrylab::consistency {
 
-/// What the page "Crash and retry" shows, as plain data. Hidden panels contribute nothing.
+/// What the page "Lab" shows, as plain data. The tabs Trace, Why? and Storage count as shown together.
 struct VisiblePage
 {
-    enum class Panel { Headline, Explanation, Timeline, Files, Layers };
+    enum class Panel { Headline, Explanation, Timeline, Layers };
     struct Statement
     {
         Panel panel = Panel::Headline;
@@ -24,13 +24,12 @@ struct VisiblePage
         /// The others are about the run's latest state.
         bool followsRewinding() const { return panel != Panel::Headline && panel != Panel::Explanation; }
     };
-    /// A result at one kill point, on the step diagram or in the outcome table.
+    /// The outcome beside one kill point.
     struct KillPointMark
     {
-        Design design;
         int index = 0; ///< In killPointCases().
-        QString text;
-        bool isInTable = false;
+        QString word;
+        QString spoken; ///< What a screen reader and the tooltip say about it.
     };
     struct GridCell
     {
@@ -42,6 +41,7 @@ struct VisiblePage
         qint64 key = 0;
         QString tag;
         bool isMarkedBad = false;
+        int copies = 1; ///< In its tooltip.
     };
     struct TraceItem
     {
@@ -68,7 +68,9 @@ struct VisiblePage
     // What the page says.
     QList<Statement> statements;
     QList<KillPointMark> marks;
-    std::optional<int> flag; ///< The kill point that is flagged on the diagram of the shown run's design.
+    QString marksCaption;
+    std::optional<int> flag; ///< The selected kill point, if the list has the steps of the shown run's design.
+    bool isAsking = false;
     QStringList cutOutcomes;
     bool showsGrid = false; ///< It has no cells if the settings are invalid.
     QList<GridCell> grid;
@@ -80,14 +82,15 @@ struct VisiblePage
     QString explanation;              ///< The paragraphs of Why?.
     QStringList cells;                ///< The sign of each request.
     QMap<QString, int> score;         ///< The last row of the scoreboard, by column.
-    QString countsAfterCrash, countsAtEnd;
-    QString status, namedFile; ///< Empty without a status bar.
-    QStringList labels;        ///< Every other text.
+    QString tablesFile, tablesSource; ///< In the heading of the tables.
+    QString status, namedFile;        ///< Empty without a status bar.
+    QStringList labels;               ///< Every other text.
 
     bool isRewound() const { return position < run.events.size(); }
 };
 
 /// The only function that knows which widget shows what. It finds them by type and name, so their layout does not matter.
+/// It visits the other tabs of the run, and returns to the open one.
 VisiblePage readPage(QWidget &window);
 
 } // namespace retrylab::consistency

@@ -1,0 +1,73 @@
+#include "export/blocks/outcometable.h"
+
+#include "widgets/theme.h"
+#include "widgets/verdictpainting.h"
+
+#include <QCoreApplication>
+#include <QHeaderView>
+
+using namespace Qt::StringLiterals;
+
+namespace retrylab {
+
+namespace {
+
+struct OutcomeTableText
+{
+    Q_DECLARE_TR_FUNCTIONS(OutcomeTable)
+};
+
+/// The count that a verdict is about, if the rows of the database do not show it.
+QString externalCountText(Verdict verdict, const Counts &counts, const Outcome::Outside &outside)
+{
+    const auto explains = [&](qint64 count) {
+        return isBad(verdict) && (verdict == Verdict::Duplicate ? count > 1 : count != counts.jobs);
+    };
+    if (outside.mails && explains(*outside.mails))
+        return u", "_s + OutcomeTableText::tr("emails: %1").arg(*outside.mails);
+    if (outside.charges && explains(*outside.charges))
+        return u", "_s + OutcomeTableText::tr("charges: %1").arg(*outside.charges);
+    return {};
+}
+
+} // namespace
+
+std::unique_ptr<QTableWidget> makeOutcomeTable(const QList<Case> &cases, const QHash<int, Outcome> &outcomes,
+                                               const Colors &colors)
+{
+    auto table = std::make_unique<QTableWidget>(int(cases.size()), 3);
+    table->verticalHeader()->hide();
+    const Experiment &first = cases.constFirst().experiment;
+    const bool cutsPower = first.fault.cutsPower();
+    table->setHorizontalHeaderLabels(
+        {first.retryAfterSeconds ? OutcomeTableText::tr("case")
+         : cutsPower             ? OutcomeTableText::tr("power cut")
+                                 : OutcomeTableText::tr("killed"),
+         cutsPower ? OutcomeTableText::tr("after the restart") : OutcomeTableText::tr("just after the kill"),
+         cutsPower ? OutcomeTableText::tr("at the end") : OutcomeTableText::tr("after the retry")});
+
+    for (int row = 0; row < cases.size(); ++row) {
+        table->setItem(row, 0, new QTableWidgetItem(cases[row].label()));
+        const auto fill = [&](int column, const std::optional<Counts> &counts, const std::optional<Judgement> &verdict,
+                              const Outcome::Outside &outside) {
+            auto *item = new QTableWidgetItem(outcomes.contains(row) ? OutcomeTableText::tr("no crash") : QString());
+            item->setTextAlignment(Qt::AlignCenter);
+            item->setForeground(colors.dim);
+            table->setItem(row, column, item);
+            if (!verdict || (!counts && verdict != Verdict::Corrupt)) // The rows of a corrupt file cannot be counted.
+                return;
+            const auto [ink, fillColor] = verdictColors(*verdict, colors);
+            item->setForeground(ink);
+            item->setBackground(fillColor);
+            item->setText(counts ? u"%1 · %2  %3"_s.arg(counts->jobs).arg(counts->records).arg(verdictLabel(*verdict)) +
+                                       externalCountText(verdict->verdict, *counts, outside)
+                                 : verdictLabel(*verdict));
+        };
+        const Outcome outcome = outcomes.value(row);
+        fill(1, outcome.afterKill, outcome.judgementAfterKill(), outcome.outsideAfterKill);
+        fill(2, outcome.atEnd(), outcome.judgement(), outcome.outside);
+    }
+    return table;
+}
+
+} // namespace retrylab
