@@ -147,7 +147,7 @@ void HeadlineBar::fitColumn()
         least.setPixelSize(&label == m_text ? leastTitle : pixels);
         return QFontMetrics(least).boundingRect(0, 0, width, 0, Qt::TextWordWrap, label.text()).height();
     };
-    const int title = std::max(em * 14 / 5, heightOf(*m_text, room - 3 * em));
+    const int title = std::max(em * 3, heightOf(*m_text, room - 3 * em));
     const int detail = std::max(em * (width() < wideColumn * em ? 13 : 10) / 4, heightOf(*m_detail, room));
     const int buttons = std::max(em * 11 / 5, heightOf(*m_feedback, room - m_next->sizeHint().width() - 10));
     m_words->setStretch(0, title);

@@ -110,7 +110,7 @@ private Q_SLOTS:
         run();
         QTRY_COMPARE(nextStep(), "Try the fix");
         click<QToolButton>("compareLevels");
-        QTRY_VERIFY(label("headlineText").contains("mode, a power cut is unsafe"));
+        QTRY_COMPARE(label("headlineText"), "Below EXTRA, a power cut can lose commits.");
     }
 
     void resultsForTrafficSayThatTheyAreReduced()

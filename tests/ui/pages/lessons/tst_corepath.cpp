@@ -231,7 +231,7 @@ private Q_SLOTS:
     void ownProgramOpensFromTheBreakPageAndTheMenu()
     {
         openWindow({1366, 768});
-        m_window->showPage(MainWindow::Page::Designs);
+        showDesigns(DesignsView::Search);
         click<QToolButton>("moreSearchSettings");
         QCoreApplication::sendPostedEvents();
         click<QPushButton>("ownProgram");

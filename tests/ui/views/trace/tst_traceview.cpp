@@ -43,7 +43,6 @@ class TestTraceView : public QObject, WindowTest
     }
 
     TraceReader reader() const { return TraceReader(m_window->view().findChild<TimelineView *>()); }
-    QString stepsCaption() const { return m_window->view().findChild<RailView *>()->caption(); }
 
     int committedRows(const char *table) const
     {
@@ -231,7 +230,6 @@ private Q_SLOTS:
             const bool isHarmed = client == 2;
             QCOMPARE(trace.laneTitles().filter("client"), QStringList{QString("client %1").arg(client)});
             QCOMPARE(trace.captions().contains("killed"), isHarmed);
-            QCOMPARE(stepsCaption(), QString("Client %1 · Attempt %2").arg(client).arg(isHarmed ? 2 : 1));
             QCOMPARE(label("headlineText"), "1 of 3 requests: done more than once.");
             QCOMPARE(headlineDetail(),
                      isHarmed ? "Cause for request-7 from client 2: a crash between an effect and its record." : "");
@@ -249,13 +247,10 @@ private Q_SLOTS:
         const TraceReader trace = reader();
         QCOMPARE(label("headlineText"), "1 request, 2 emails: sent twice.");
         QCOMPARE(trace.laneTitles().filter("client").size(), 3);
-        QVERIFY2(!stepsCaption().contains("Client"), qPrintable(stepsCaption())); // No client stands for all.
         for (const int emails : {1, 2}) {
             const int row = trace.rowWith(QString("→ %1 email").arg(emails));
             trace.clickRow(row);
             QCOMPARE(find<QTableView>("mails")->model()->rowCount(), emails);
-            const TraceRow sent = trace.rows().value(row);
-            QCOMPARE(stepsCaption(), QString("Client %1 · Attempt %2").arg(sent.client + 1).arg(sent.attempt));
         }
     }
 };

@@ -400,12 +400,12 @@ void RunList::arrange(bool isWide)
     auto *body = static_cast<QBoxLayout *>(layout()->itemAt(1)->layout());
     body->setDirection(isWide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     body->setStretch(0, 2);
-    body->setStretch(1, isWide ? 3 : 0);
+    body->setStretch(1, isWide ? 4 : 0);
     auto *buttons = static_cast<QGridLayout *>(layout()->itemAt(2)->layout());
-    const int columns = isWide ? 3 : 2;
+    const int columns = isWide ? 5 : 2;
     buttons->removeWidget(m_options);
-    buttons->addWidget(m_options, 0, 0, 1, isWide ? 1 : 2);
-    int cell = isWide ? 1 : 2;
+    buttons->addWidget(m_options, 0, 0, 1, 2);
+    int cell = 2;
     for (QPushButton *button : {m_add, m_compare, m_remove, m_undo, m_save, m_saveAs, m_present, m_export}) {
         buttons->removeWidget(button);
         buttons->addWidget(button, cell / columns, cell % columns);
