@@ -12479,7 +12479,7 @@ email</source>
     </message>
     <message>
         <source>A request is half done if some of its effects and its record exist without the others.</source>
-        <translation>요청의 효과와 완료 기록 중 일부만 있고 나머지는 없으면 ‘한쪽만 남음’으로 판정합니다.</translation>
+        <translation>요청의 효과와 완료 기록 중 일부만 있고 나머지는 없으면 ‘일부만 처리’로 판정합니다.</translation>
     </message>
     <message>
         <source>A request ID that comes with a different payload is another request, not a retry. The server should reject it.</source>

@@ -53,7 +53,7 @@ DesignTable::DesignTable(const DesignShelf &shelf, const QString &workerProgram)
     connect(view.selectionModel(), &QItemSelectionModel::currentChanged, this, &DesignTable::showState);
     connect(&m_panel->source(), &GuaranteeSource::changed, this, &DesignTable::showState);
     retranslate();
-    }
+}
 
 QLayout *DesignTable::makeSwitches()
 {
@@ -127,8 +127,8 @@ void DesignTable::requestTable()
     const int entry = m_show->currentIndex();
     const UseCase use = useCases().value(entry - kFirstUseCaseEntry);
     QList<Design> designs = entry == kChapterEntry ? chapterDesigns()
-                                  : entry == kAllEntry   ? builtInDesigns() + m_shelf.runnable()
-                                                         : use.designs;
+                            : entry == kAllEntry   ? builtInDesigns() + m_shelf.runnable()
+                                                   : use.designs;
     if (const Design &current = m_shelf.current(); use.designs.isEmpty() && !designs.contains(current) && !problemOf(current))
         designs << current;
     m_panel->source().setTable(
@@ -136,8 +136,9 @@ void DesignTable::requestTable()
                                      m_receiver->isChecked()}));
     m_advice.clear();
     if (use.designs.isEmpty()) {
-        m_headline->showHeadline({Headline::Kind::Ask, tr("Which design survives which fault?"),
-                                  tr("Select a design to use it, edit its steps or search it deeper. Click a failure to play it in the Lab.")});
+        m_headline->showHeadline(
+            {Headline::Kind::Ask, tr("Which design survives which fault?"),
+             tr("Select a design to use it, edit its steps or search it deeper. Click a failure to play it in the Lab.")});
         return;
     }
     m_advice = {tr("Recommended: %1").arg(designs.constFirst().title()),

@@ -79,8 +79,8 @@ LabLayout::LabLayout(QWidget &page, const Columns &columns, const ExperimentMode
     m_sidebar->setAutoFillBackground(true);
     m_sidebar->layout()->setContentsMargins(kPageSpacing, kPageSpacing, kPageSpacing, kPageSpacing);
     m_content->layout()->setContentsMargins(kPageMargin, kPageSpacing, kPageMargin - 3, kPageSpacing);
-    middle->addWidget(m_sidebar, 2);
-    middle->addWidget(m_content, 3);
+    middle->addWidget(m_sidebar);
+    middle->addWidget(m_content, 6);
     m_splitter->addWidget(m_middle);
     m_splitter->addWidget(columns.tables);
     m_splitter->setChildrenCollapsible(false);
@@ -157,7 +157,7 @@ void LabLayout::fitColumns()
     boxOf(m_middle).setDirection(isBeside ? QBoxLayout::LeftToRight : QBoxLayout::BottomToTop);
     if (m_runList) // Below the trace, there is room for only one of them.
         m_runList->setVisible(m_isRunListOpen && !m_isPresenting && (isBeside || m_columns.drawer->isHidden()));
-    boxOf(m_middle).setStretchFactor(m_sidebar, m_runList && !m_runList->isHidden() ? 3 : 2);
+    boxOf(m_middle).setStretchFactor(m_sidebar, m_runList && !m_runList->isHidden() ? 5 : 4);
     m_sidebar->setMinimumWidth(isBeside ? kSidebarWidth * sidebarPixels : 0);
     m_sidebar->setMaximumWidth(isBeside ? kSidebarWidth * sidebarPixels : QWIDGETSIZE_MAX);
 
@@ -302,6 +302,7 @@ void LabLayout::updateVisibility()
     // A lecture's list below the trace needs the room, so the outcomes of a power cut are then only under Storage.
     const bool isLow = m_isRunListOpen && !m_isPresenting && m_page.width() < kWidthForSidebar * m_page.fontInfo().pixelSize();
     trace->setOnSlide(isOnSlide, isLow ? m_toggles.isOpen(PanelToggles::Storage) : m_header == Header::Full || isWhatIf);
+    trace->headline().setReservesRoom(!isLow);
     placeHeader();
 
     const bool showsPair = m_fullPageView && !m_fullPageView->isHidden();

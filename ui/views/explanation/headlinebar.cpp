@@ -135,6 +135,12 @@ void HeadlineBar::setInColumn(bool inColumn)
     fitToWindow();
 }
 
+void HeadlineBar::setReservesRoom(bool reserves)
+{
+    if (std::exchange(m_reservesRoom, reserves) != reserves)
+        fitToWindow();
+}
+
 /// The height depends on the text only if that would not fit in the window's font, so the trace below rarely moves.
 void HeadlineBar::fitColumn()
 {
@@ -148,8 +154,9 @@ void HeadlineBar::fitColumn()
         return QFontMetrics(least).boundingRect(0, 0, width, 0, Qt::TextWordWrap, label.text()).height();
     };
     const int title = std::max(em * 3, heightOf(*m_text, room - 3 * em));
-    const int detail = std::max(em * (width() < wideColumn * em ? 13 : 10) / 4, heightOf(*m_detail, room));
-    const int buttons = std::max(em * 11 / 5, heightOf(*m_feedback, room - m_next->sizeHint().width() - 10));
+    const int detail = std::max(m_reservesRoom ? em * (width() < wideColumn * em ? 13 : 10) / 4 : 0, heightOf(*m_detail, room));
+    const bool hasLastRow = m_reservesRoom || m_question || !m_next->isHidden() || !m_feedbackText.isEmpty();
+    const int buttons = hasLastRow ? std::max(em * 11 / 5, heightOf(*m_feedback, room - m_next->sizeHint().width() - 10)) : 0;
     m_words->setStretch(0, title);
     m_words->setStretch(1, detail);
     auto *rows = static_cast<QVBoxLayout *>(layout());

@@ -39,6 +39,8 @@ public:
     void fitToWindow();
     /// In a narrow column, the choices, the feedback and the next step share a row below the text.
     void setInColumn(bool inColumn);
+    /// In a column, the bar usually keeps room for a longer text and for buttons, so that nothing below it moves.
+    void setReservesRoom(bool reserves);
     /// A compact bar grows only a little for a row of choices.
     void setCompact(bool compact);
     /// Whether the text fits without being cut off.
@@ -73,7 +75,7 @@ private:
     QHBoxLayout *m_choicesBeside, *m_choicesBelow;
     bool m_hasChoicesBelow = false;
     bool m_isCompact = false, m_isInColumn = false;
-    bool m_maySkip = true;
+    bool m_maySkip = true, m_reservesRoom = true;
     Headline m_headline;
     QString m_feedbackText, m_questionNote;
     std::optional<CrashQuestion> m_question;

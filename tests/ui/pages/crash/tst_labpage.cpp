@@ -289,8 +289,8 @@ private Q_SLOTS:
     void eachPageHasOnePrimaryButton()
     {
         openWindow({1366, 768});
-        using enum MainWindow::Page;
-        for (const auto page : {Lessons, Lab, Designs, PowerCut, Retention}) {
+        using Page = MainWindow::Page;
+        for (const auto page : {Page::Lessons, Page::Lab, Page::Designs, Page::PowerCut, Page::Retention}) {
             m_window->showPage(page);
             const auto isPrimary = [](const QAbstractButton *button) {
                 return button->isVisible() && button->property(kPrimaryProperty).toBool();

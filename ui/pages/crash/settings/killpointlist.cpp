@@ -253,11 +253,12 @@ void KillPointList::paintSteps(QPainter &painter, const QList<Step> &steps, cons
         painter.drawRoundedRect(box.adjusted(0, 2, 0, -2), 4, 4);
     }
 
-    painter.setFont(codeFont().resolve(font()));
+    const QFont code = codeFont().resolve(font());
     painter.setPen(colors.text);
     for (int step = 0; step < steps.size(); ++step) {
         const QRectF room = stepRect(firstPoint + step).adjusted(5, 0, -2, 0);
         const QString text = stepLine(m_design, steps[step]);
+        painter.setFont(QFontMetricsF(code).horizontalAdvance(text) <= room.width() ? code : font()); // That one is narrower.
         painter.drawText(room, Qt::AlignVCenter, painter.fontMetrics().elidedText(text, Qt::ElideRight, int(room.width())));
     }
 }
