@@ -1,6 +1,7 @@
 // Processor use of the window and its workers while nothing happens: on each page, after a run, and during a presentation.
 #include "figures.h"
 #include "pages/crash/labview.h"
+#include "views/guarantees/guaranteepanel.h"
 #include "window/mainwindow.h"
 
 #include <QAction>
@@ -98,6 +99,11 @@ int main(int argc, char *argv[])
     for (const auto &[page, name] : {std::pair(Page::Lessons, "Course"), std::pair(Page::Designs, "Designs"),
                                      std::pair(Page::PowerCut, "Inside COMMIT"), std::pair(Page::Retention, "Retention")}) {
         window.showPage(page);
+        runEventLoop(100);
+        for (GuaranteePanel *table : window.findChildren<GuaranteePanel *>()) {
+            while (table->source().isSearching())
+                runEventLoop(100);
+        }
         isMet &= measureRest(QString::fromLatin1(name), seconds);
     }
     window.findChild<QAction *>(QStringLiteral("presentChapter"))->trigger();
