@@ -14856,10 +14856,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>결과를 잠시 가렸습니다</translation>
     </message>
     <message>
-        <source>no outcomes are shown in a race</source>
-        <translation>경쟁에서는 결과를 표시하지 않습니다</translation>
-    </message>
-    <message>
         <source>one request; you were right at %1 of %2</source>
         <translation>요청 하나 기준, 예측 %2개 중 %1개 적중</translation>
     </message>
@@ -14910,6 +14906,10 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>worst outcome with only one request</source>
         <translation>요청이 하나뿐일 때 최악의 결과</translation>
+    </message>
+    <message>
+        <source>a race has no outcome per point</source>
+        <translation>경쟁에는 지점별 결과가 없습니다</translation>
     </message>
 </context>
 <context>
@@ -18509,6 +18509,10 @@ any level</source>
         <source>This level syncs every commit completely. The journal mode is %1.</source>
         <translation>이 수준은 모든 커밋을 끝까지 동기화합니다. 저널 모드는 %1입니다.</translation>
     </message>
+    <message>
+        <source>Predict all points to compare levels</source>
+        <translation>모든 지점을 예측하면 수준 비교 가능</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::SheetDialog</name>
@@ -19104,12 +19108,12 @@ any level</source>
         <translation>요청 선택</translation>
     </message>
     <message>
-        <source>Hits %1, anywhere</source>
-        <translation>대상: %1, 모든 지점</translation>
-    </message>
-    <message>
         <source>The crash hits %1</source>
         <translation>장애 대상: %1</translation>
+    </message>
+    <message>
+        <source>%1, anywhere</source>
+        <translation>%1, 모든 지점</translation>
     </message>
 </context>
 <context>

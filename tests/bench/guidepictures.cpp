@@ -82,7 +82,6 @@ private Q_SLOTS:
     void guarantees()
     {
         openLab();
-        m_window->resize(kSize.width(), 600);
         showDesigns(DesignsView::Guarantees);
         const GuaranteeSource &source = find<GuaranteePanel>()->source();
         QTRY_VERIFY(!source.isSearching());

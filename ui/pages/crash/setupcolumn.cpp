@@ -5,6 +5,7 @@
 #include "pages/crash/settings/killpointfield.h"
 #include "pages/crash/settings/settingsnotice.h"
 #include "pages/crash/state/experimentmodel.h"
+#include "pages/crash/state/killpointoutcomes.h"
 #include "views/durability/levelgridheadline.h"
 #include "views/guarantees/guaranteerow.h"
 #include "widgets/card.h"
@@ -30,8 +31,9 @@ constexpr int kUsualRacers = 2, kUsualTrafficClients = 5;
 } // namespace
 
 SetupColumn::SetupColumn(ExperimentModel &settings, KillPointOutcomes &outcomes, const QString &workerProgram)
-    : m_settings(settings), m_clientsTitle(new SectionTitle), m_designTitle(new SectionTitle), m_levelTitle(new SectionTitle),
-      m_levelNote(new NoteLabel), m_count(new QSpinBox), m_clientMode(new SegmentedControl("clientMode", 3)),
+    : m_settings(settings), m_outcomes(outcomes), m_clientsTitle(new SectionTitle), m_designTitle(new SectionTitle),
+      m_levelTitle(new SectionTitle), m_levelNote(new NoteLabel), m_count(new QSpinBox),
+      m_clientMode(new SegmentedControl("clientMode", 3)),
       m_level(new SegmentedControl("synchronous", int(allSynchronous().size()))), m_notice(new SettingsNotice(settings)),
       m_run(new QPushButton), m_levels(new LinkButton("compareLevels")), m_more(new LinkButton("moreSettings")),
       m_reset(new LinkButton("resetMoreSettings")), m_guarantees(new GuaranteeRow(workerProgram))
@@ -94,6 +96,7 @@ SetupColumn::SetupColumn(ExperimentModel &settings, KillPointOutcomes &outcomes,
         m_settings.edit([index](Experiment &experiment) { experiment.file.synchronous = allSynchronous()[index]; });
     });
     connect(design, &DesignButton::adviceWanted, this, &SetupColumn::adviceWanted);
+    connect(&outcomes, &KillPointOutcomes::changed, this, &SetupColumn::nameLevelsLink);
     connect(m_levels, &QToolButton::clicked, this, &SetupColumn::levelsWanted);
     connect(m_more, &QToolButton::toggled, this, &SetupColumn::showSettings);
     connect(m_more, &QToolButton::toggled, this, &SetupColumn::moreToggled);
@@ -193,6 +196,11 @@ void SetupColumn::showSettings()
     m_reset->setVisible(!changed.isEmpty());
 }
 
+void SetupColumn::nameLevelsLink()
+{
+    m_levels->setText(m_outcomes.awaitsAnyPrediction() ? tr("Predict all points to compare levels") : tr("Compare the levels"));
+}
+
 void SetupColumn::retranslate()
 {
     m_clientsTitle->setText(tr("Clients"));
@@ -212,7 +220,7 @@ void SetupColumn::retranslate()
         m_level->setSegment(index, synchronousWord(allSynchronous()[index]),
                             tr("PRAGMA synchronous: how thoroughly SQLite waits for a commit to reach the disk"));
     }
-    m_levels->setText(tr("Compare the levels"));
+    nameLevelsLink();
     m_levels->setToolTip(tr("Show the verdict at every kill point, for a kill and for a power cut at each synchronous level"));
     m_reset->setText(tr("Reset"));
     m_reset->setToolTip(tr("Reset the settings under More settings to their defaults"));

@@ -57,9 +57,11 @@ protected:
 private:
     void chooseClients(int count, ClientMode mode);
     void showSettings();
+    void nameLevelsLink();
     void retranslate();
 
     ExperimentModel &m_settings;
+    const KillPointOutcomes &m_outcomes;
     QLabel *m_clientsTitle, *m_designTitle, *m_levelTitle, *m_levelNote;
     QSpinBox *m_count;
     SegmentedControl *m_clientMode, *m_level;

@@ -251,6 +251,24 @@ private Q_SLOTS:
         runToEnd(); // Its kill point has been predicted.
     }
 
+    void aRehearsalIsNotAPrediction()
+    {
+        QSettings().setValue("asksAtDeath", true);
+        m_showsGuarantees = true;
+        openWindow({1366, 768});
+        almostFullSpeed();
+        run();
+        QTRY_VERIFY(headline().isAsking());
+        click<QAbstractButton>("predict2");
+        settle();
+        trigger("hideOutcomes");
+        QCOMPARE(settledOutcomes(), QStringList(5, "predict…"));
+        QCOMPARE(find<QToolButton>("compareLevels")->text(), "Predict all points to compare levels");
+        run();
+        QTRY_VERIFY(headline().isAsking());
+        QVERIFY(now().jobs().isEmpty());
+    }
+
     void theCrashThatIsNamedHappens()
     {
         openWindow({1366, 768});

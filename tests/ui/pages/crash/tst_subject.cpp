@@ -167,7 +167,7 @@ private Q_SLOTS:
         clickGap(3);
         run();
         QVERIFY(marks().isEmpty() && lab().figureContent().outcomes.isEmpty());
-        QCOMPARE(label("outcomeCaption"), "no outcomes are shown in a race");
+        QCOMPARE(label("outcomeCaption"), "a race has no outcome per point");
         chooseClients(u"single");
         QCOMPARE(marks(), ofOne);
     }

@@ -131,7 +131,7 @@ void KillPointField::showOutcomes()
     case Off: break;
     case BeforePrediction: caption = tr("outcomes appear after a run"); break;
     case Covered: caption = tr("outcomes are hidden for now"); break;
-    case InRace: caption = tr("no outcomes are shown in a race"); break;
+    case InRace: caption = tr("a race has no outcome per point"); break;
     case Shown:
         caption = predicted > 0 ? tr("one request; you were right at %1 of %2").arg(correct).arg(predicted)
                   : m_settings.current().fault.cutsPower() ? tr("worst outcome with only one request")

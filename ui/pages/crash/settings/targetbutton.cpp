@@ -73,7 +73,7 @@ void TargetButton::askForRequest()
 
 void TargetButton::retranslate()
 {
-    setText((m_isAnywhere ? tr("Hits %1, anywhere") : tr("The crash hits %1")).arg(targetText(m_target)));
+    setText((m_isAnywhere ? tr("%1, anywhere") : tr("The crash hits %1")).arg(targetText(m_target)));
     setToolTip(tr("The kill point hits: %1").arg(targetText(m_target)));
     setAccessibleName(toolTip());
 }

@@ -40,7 +40,11 @@ KillPointOutcomes::KillPointOutcomes(LabSession &session, const ExperimentModel 
     connect(&settings, &ExperimentModel::changed, this, &KillPointOutcomes::takeSettings);
     connect(&playback, &PlaybackModel::momentChanged, this, [this] { update(noteWatchedRun()); });
     connect(&predictions, &PredictionController::liveQuestionChanged, this, [this] { update(); });
-    connect(&predictions, &PredictionController::modeChanged, this, [this] { update(true); });
+    connect(&predictions, &PredictionController::modeChanged, this, [this] {
+        if (!m_questions.isRequired()) // A class must not inherit the predictions of a rehearsal.
+            m_predictions.clear();
+        update(true);
+    });
 
     connect(&session, &LabSession::caseEnded, this, [this](int batch, int row, const Recording &run, const Outcome &outcome) {
         if (batch != m_batch)
@@ -94,7 +98,7 @@ bool KillPointOutcomes::noteWatchedRun()
     if (!m_watchedDesigns.contains(run.design))
         m_watchedDesigns << run.design;
     const int row = rowOfKillPoint(run);
-    if (row < 0 || !m_playback.isLive() || !awaitsPrediction(row) || !appliesTo(run))
+    if (row < 0 || !m_playback.isLive() || !awaitsPrediction(row) || !m_questions.predictionFor(end) || !appliesTo(run))
         return false;
     m_predictions.insert(row, std::nullopt);
     return true;

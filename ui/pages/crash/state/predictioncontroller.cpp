@@ -35,6 +35,8 @@ void PredictionController::setEnabled(bool enabled)
 void PredictionController::setRequired(bool required)
 {
     m_isRequired = required;
+    if (required) // An earlier answer must not reveal an outcome.
+        m_answer.reset();
     Q_EMIT modeChanged();
     m_playback.refresh();
 }
