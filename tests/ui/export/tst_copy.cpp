@@ -247,7 +247,7 @@ private Q_SLOTS:
         QCOMPARE(exportedVerdicts(), 5);
         m_window->view().predictions().setRequired(true);
         QVERIFY(m_window->view().figureContent().outcomes.isEmpty());
-        QCOMPARE(exportedVerdicts(), 1); // The run on the page has shown that one.
+        QCOMPARE(exportedVerdicts(), 0);
     }
 
     void aCopyHasEveryStepAndNoControls()

@@ -17,7 +17,9 @@
 #include "widgets/card.h"
 #include "widgets/reservedplace.h"
 
+#include <QDataStream>
 #include <QEvent>
+#include <QIODevice>
 #include <QSplitter>
 
 #include <algorithm>

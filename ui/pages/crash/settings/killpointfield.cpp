@@ -9,6 +9,7 @@
 #include "widgets/textwidgets.h"
 
 #include <QBoxLayout>
+#include <QEvent>
 #include <QMenu>
 #include <QScrollArea>
 
