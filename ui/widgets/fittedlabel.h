@@ -17,7 +17,7 @@ public:
     /// Hides QLabel::setText(), which is not virtual. Call it through this type.
     void setText(const QString &text);
     /// Whether all the text is visible.
-    bool isWhole() const { return m_isWhole; }
+    bool isWhole() const { return m_isWhole || text().isEmpty(); }
 
     bool hasHeightForWidth() const override { return false; }
     QSize sizeHint() const override { return {0, 0}; }
