@@ -132,8 +132,10 @@ private Q_SLOTS:
         tidyUp();
         open(); // The next day.
         runAnew();
+        const quint64 before = now().fold();
         press("reset");
-        QTRY_COMPARE(now().counts(), Counts());
+        QTRY_VERIFY(now().fold() != before && now().hasEnded()); // A new timeline is empty before the file is.
+        QCOMPARE(now().counts(), Counts());
         QCOMPARE(countsByShell(file()), "0,0");
     }
 
