@@ -17,12 +17,14 @@ const isHighlighted = (row, position) => row.provenAt >= 0 && position >= row.pr
 const textOfRow = (row, position) => isHighlighted(row, position) ? row.highlightedText : row.text;
 
 function decodeTrace({lanes, rows, differs}, texts) {
+    let event = 0;
     return {
         lanes: lanes.map(([kind, title]) => ({kind: LANE_KINDS[kind], title: texts[title]})),
-        rows: rows.map(([kind, event, position, lane, target, arrow, changeKind, provenAt, bars, words], index) => {
+        rows: rows.map(([kind, distance, length, lane, target, arrow, changeKind, provenAt, bars, words], index) => {
             const [actor, caption, detail, change, proof, text, highlightedText] = words.map(i => texts[i]);
-            return {kind: ROW_KINDS[kind], event, position, lane, target, arrow: ARROWS[arrow], changeKind: CHANGES[changeKind], provenAt,
-                    bars, actor, caption, detail, change, proof, text, highlightedText, differs: index === differs};
+            event += distance;
+            return {kind: ROW_KINDS[kind], event, position: event + length, lane, target, arrow: ARROWS[arrow], changeKind: CHANGES[changeKind],
+                    provenAt, bars, actor, caption, detail, change, proof, text, highlightedText, differs: index === differs};
         }),
     };
 }

@@ -97,12 +97,7 @@ QString countsText(const std::optional<Counts> &counts)
 
 QList<Sheet> tableSheets(const Moment &moment, const RowFilter &filter)
 {
-    const auto accepted = [&](const auto &entries) {
-        std::remove_cvref_t<decltype(entries)> some;
-        std::copy_if(entries.begin(), entries.end(), std::back_inserter(some),
-                     [&](const auto &entry) { return filter.accepts(moment, entry.origin, entry.seenAt); });
-        return some;
-    };
+    const auto accepted = [&](const auto &entries) { return filter.entriesOf(moment, entries); };
     const bool haveKeys = moment.hasKeyedJobs();
     Sheet jobs = haveKeys ? fileSheet("jobs", {"id", "payload", "scope", "rid"}) : fileSheet("jobs", {"id", "payload"});
     Sheet requests = fileSheet("requests", {"scope", "rid", "payload", "result"});
@@ -123,11 +118,8 @@ QList<Sheet> tableSheets(const Moment &moment, const RowFilter &filter)
         addRecord(record.row, record.origin, true);
     for (const Moment::Message &message : accepted(moment.outbox()))
         addMessage(message.row, message.origin, true);
-    for (int i = 0; i < moment.workers().size(); ++i) {
+    for (const int i : filter.workersOf(moment)) {
         const WorkerStatus &worker = moment.workers()[i];
-        const bool hasRows = !worker.ghostJobs.isEmpty() || !worker.ghostRecords.isEmpty() || !worker.ghostMessages.isEmpty();
-        if (!hasRows || !filter.accepts(moment, worker.origin(i), kUncommittedTime))
-            continue;
         for (const JobRow &row : worker.ghostJobs)
             addJob(row, worker.origin(i), false);
         for (const RecordRow &row : worker.ghostRecords)

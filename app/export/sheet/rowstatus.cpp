@@ -2,11 +2,26 @@
 
 #include "model/history/moment.h"
 
+#include <numeric>
+
 namespace retrylab {
 
-bool RowFilter::accepts(const Moment &moment, const Origin &origin, int seenAt) const
+bool RowFilter::accepts(const Moment &moment, const Origin &origin) const
 {
-    return seenAt >= since && (request < 0 || moment.assessment().indexOf(origin) == request);
+    return request < 0 || moment.assessment().indexOf(origin) == request;
+}
+
+QList<int> RowFilter::workersOf(const Moment &moment) const
+{
+    QList<int> numbers = only ? only->workers : QList<int>(moment.workers().size());
+    if (!only)
+        std::iota(numbers.begin(), numbers.end(), 0);
+    numbers.removeIf([&](int number) {
+        const WorkerStatus &worker = moment.workers()[number];
+        const bool hasRows = !worker.ghostJobs.isEmpty() || !worker.ghostRecords.isEmpty() || !worker.ghostMessages.isEmpty();
+        return !hasRows || !accepts(moment, worker.origin(number));
+    });
+    return numbers;
 }
 
 QList<RowStatus> rowStatuses(const Moment &moment, const QString &table, const RowFilter &filter)
@@ -14,22 +29,18 @@ QList<RowStatus> rowStatuses(const Moment &moment, const QString &table, const R
     const Assessment &assessment = moment.assessment();
     QList<RowStatus> rows;
     const auto addCommitted = [&](const auto &entries, const auto &idAndCopies) {
-        for (const auto &entry : entries) {
-            if (!filter.accepts(moment, entry.origin, entry.seenAt))
-                continue;
+        for (const auto &entry : filter.entriesOf(moment, entries)) {
             const std::pair<qint64, qint64> row = idAndCopies(entry);
             const int singleMark = entry.seenAt > 1 && entry.seenAt == moment.lastChange() ? kNewMark : kCommittedMark;
             rows.append({row.first, entry.origin.worker, entry.origin.tryNo, row.second > 1 ? int(row.second) : singleMark,
-                         assessment.indexOf(entry.origin), entry.seenAt});
+                         assessment.indexOf(entry.origin)});
         }
     };
     const auto addUncommitted = [&](auto list) {
-        for (int number = 0; number < moment.workers().size(); ++number) {
+        for (const int number : filter.workersOf(moment)) {
             const WorkerStatus &worker = moment.workers()[number];
-            for (const auto &row : worker.*list) {
-                if (filter.accepts(moment, worker.origin(number), kUncommittedTime))
-                    rows.append({keyOf(row), number, worker.tryNo, kUncommittedMark, assessment.indexOfWorker(number)});
-            }
+            for (const auto &row : worker.*list)
+                rows.append({keyOf(row), number, worker.tryNo, kUncommittedMark, assessment.indexOfWorker(number)});
         }
     };
     const auto single = [](const auto &entry) { return std::pair(entry.row.id, 1); };

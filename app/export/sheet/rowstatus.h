@@ -3,7 +3,8 @@
 #include <QList>
 #include <QString>
 
-#include <limits>
+#include <algorithm>
+#include <optional>
 
 namespace retrylab {
 
@@ -12,8 +13,6 @@ struct Origin;
 
 /// A mark above 1 is a number of duplicates.
 inline constexpr int kAbsentMark = 0, kCommittedMark = 1, kUncommittedMark = -1, kNewMark = -2;
-/// An uncommitted row counts as newer than any other.
-inline constexpr int kUncommittedTime = std::numeric_limits<int>::max();
 
 /// What is shown about a row besides its cells.
 struct RowStatus
@@ -23,16 +22,44 @@ struct RowStatus
     int tryNo = 0;
     int mark = kAbsentMark;
     int request = -1;
-    int seenAt = kUncommittedTime; ///< The event count when it appeared.
+};
+
+/// A few rows of each table, which can be found without reading the others.
+struct RowSelection
+{
+    QList<qint64> ids;  ///< Of committed rows, in ascending order.
+    QList<int> workers; ///< Those whose uncommitted rows are selected, in ascending order.
 };
 
 /// Selects rows of the tables. By default, it accepts all.
 struct RowFilter
 {
     int request = -1; ///< Only the rows of the request with this index.
-    int since = 0;    ///< Only the rows that have appeared at this event count or later, and uncommitted ones.
+    std::optional<RowSelection> only = {};
 
-    bool accepts(const Moment &moment, const Origin &origin, int seenAt) const;
+    /// The accepted entries of one of the moment's tables, which are ordered by ID.
+    template<typename Entry>
+    QList<Entry> entriesOf(const Moment &moment, const QList<Entry> &table) const
+    {
+        const auto idOf = [](const Entry &entry) {
+            if constexpr (requires { entry.row.rowid; })
+                return entry.row.rowid;
+            else
+                return entry.row.id;
+        };
+        QList<Entry> entries = only ? QList<Entry>() : table;
+        for (const qint64 id : only ? only->ids : QList<qint64>()) {
+            for (const Entry &entry : std::ranges::equal_range(table, id, {}, idOf))
+                entries.append(entry);
+        }
+        entries.removeIf([&](const Entry &entry) { return !accepts(moment, entry.origin); });
+        return entries;
+    }
+    /// The workers that have accepted uncommitted rows.
+    QList<int> workersOf(const Moment &moment) const;
+
+private:
+    bool accepts(const Moment &moment, const Origin &origin) const;
 };
 
 /// In the order of the rows in tableSheets(): the committed rows, then each worker's uncommitted ones.

@@ -1,6 +1,7 @@
 #include "export/webpage/pagetrace.h"
 
 #include <algorithm>
+#include <utility>
 
 using namespace Qt::StringLiterals;
 
@@ -24,13 +25,14 @@ QJsonObject traceJson(const RunTrace &trace, int differingEvent, JsonPool<QStrin
     QJsonArray lanes, rows;
     for (const TraceLane &lane : trace.lanes)
         lanes.append(QJsonArray{int(lane.kind), texts(lane.title)});
+    int previous = 0;
     for (const TraceRow &row : trace.rows) {
         QJsonArray bars;
         for (const TraceBar &bar : row.bars)
             bars.append(QJsonArray{bar.lane, int(bar.above), int(bar.below)});
         const QStringList words{row.actor, row.caption, row.detail, row.change, row.proof, row.text(0), row.text(RunTrace::end)};
-        rows.append(QJsonArray{int(row.kind), row.event, row.position(), row.lane, row.target, int(row.arrow),
-                               int(row.changeKind), row.provenAt, bars, texts(words)});
+        rows.append(QJsonArray{int(row.kind), row.event - std::exchange(previous, row.event), row.position() - row.event,
+                               row.lane, row.target, int(row.arrow), int(row.changeKind), row.provenAt, bars, texts(words)});
     }
     return {{u"lanes"_s, lanes}, {u"rows"_s, rows}, {u"differs"_s, trace.firstRowFrom(differingEvent)}};
 }

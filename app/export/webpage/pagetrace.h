@@ -32,6 +32,7 @@ private:
 ///
 ///   lanes    [kind, title]
 ///   rows     [kind, event, position, lane, target, arrow, kind of change, provenAt, bars, texts]
+///              the event is counted from that of the previous row, and the position from the event, which compresses well
 ///              a bar is [lane, above, below]
 ///              the texts are [actor, caption, detail, change, proof, the whole row, the whole row when highlighted]
 ///   differs  the first row with `differingEvent` or a later event, or -1

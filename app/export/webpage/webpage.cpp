@@ -14,6 +14,7 @@
 #include <QLocale>
 
 #include <algorithm>
+#include <functional>
 
 namespace retrylab {
 
@@ -48,7 +49,7 @@ Error tooLarge(const QList<SavedRun> &runs, qsizetype limit)
 {
     QList<qsizetype> sizes;
     for (const SavedRun &run : runs) {
-        const auto json = runsToJson({run}, maxWebPageRunBytes);
+        const auto json = runs.size() > 1 ? runsToJson({run}, maxWebPageRunBytes) : std::nullopt; // One step needs no size.
         sizes << (json ? json->size() : maxWebPageRunBytes);
     }
     return {ErrorCode::BadArgument,
@@ -76,7 +77,8 @@ Result<> checkRunSizes(const QList<SavedRun> &runs)
 struct PageContent
 {
     QByteArray stories; ///< The text version.
-    QByteArray runs, display;
+    QByteArray runs;    ///< Their element.
+    QByteArray display;
 };
 
 QByteArray assemblePage(const QList<SavedRun> &runs, const PageContent &content, bool isCompressed)
@@ -96,8 +98,40 @@ QByteArray assemblePage(const QList<SavedRun> &runs, const PageContent &content,
            "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n" +
            "<meta name=\"generator\" content=\"Retry Lab\">\n" + "<title>" +
            slideTitle(runs.constFirst()).toHtmlEscaped().toUtf8() + "</title>\n<style>" + style + "</style>\n</head>\n" +
-           "<body>\n<main id=\"story\">\n" + content.stories + "</main>\n" + runsElement(runs, content.runs, isCompressed) +
-           '\n' + R"(<script type="application/json" id="display">)" + display + "</script>\n" + scripts + "</body>\n</html>\n";
+           "<body>\n<main id=\"story\">\n" + content.stories + "</main>\n" + content.runs + '\n' +
+           R"(<script type="application/json" id="display">)" + display + "</script>\n" + scripts + "</body>\n</html>\n";
+}
+
+/// Calls `add` in each language, starting with the author's.
+void inEveryLanguage(const std::function<void(const QString &)> &add)
+{
+    const QString current = Language::current();
+    QStringList languages = Language::all();
+    languages.removeOne(current);
+    languages.prepend(current);
+    for (const QString &language : std::as_const(languages)) {
+        Language::use(language);
+        add(language);
+    }
+    Language::use(current);
+}
+
+QByteArray textVersion(const QList<SavedRun> &runs)
+{
+    QByteArray html;
+    inEveryLanguage([&](const QString &language) {
+        html += "<section lang=\"" + language.toLatin1() + "\">\n" + staticPage(runs) + "</section>\n";
+    });
+    return html;
+}
+
+/// The traces and the states, which take most of the time.
+QByteArray displayJson(const QList<SavedRun> &runs)
+{
+    QJsonObject words;
+    inEveryLanguage([&](const QString &language) { words[language] = pageData(runs); });
+    const QJsonObject display{{QStringLiteral("languages"), words}, {QStringLiteral("states"), pageStates(runs)}};
+    return QJsonDocument(display).toJson(QJsonDocument::Compact);
 }
 
 } // namespace
@@ -107,29 +141,20 @@ Result<QByteArray> webPage(const QList<SavedRun> &runs)
     if (const auto fits = checkRunSizes(runs); !fits)
         return fits.error();
     const auto json = runsToJson(runs, maxWebPageRunBytes);
-    if (!json) // Fail early, before generating the traces.
+    if (!json)
         return tooLarge(runs, maxWebPageRunBytes);
-    if (const auto readable = runFileData(runs, WebPageText::tr("The web page")); !readable)
-        return readable.error();
-    const QString current = Language::current();
-    QStringList languages = Language::all();
-    languages.removeOne(current);
-    languages.prepend(current); // The author's language comes first.
-    QJsonObject words;
-    QByteArray stories;
-    for (const QString &language : std::as_const(languages)) {
-        Language::use(language);
-        words[language] = pageData(runs);
-        stories += "<section lang=\"" + language.toLatin1() + "\">\n";
-        stories += staticPage(runs) + "</section>\n";
+    if (!checkRunsJson(*json))
+        return runFileData(runs, WebPageText::tr("The web page")).error();
+    PageContent content{textVersion(runs), runsElement(runs, *json, true), {}};
+    if (content.stories.size() + content.runs.size() > maxWebPageBytes)
+        return tooLarge(runs, maxWebPageBytes);
+    content.display = displayJson(runs);
+    if (content.stories.size() + json->size() + content.display.size() <= maxPlainPageBytes) {
+        QByteArray plain = assemblePage(runs, {content.stories, runsElement(runs, *json, false), content.display}, false);
+        if (plain.size() <= maxPlainPageBytes)
+            return plain;
     }
-    Language::use(current);
-
-    const QJsonObject display{{QStringLiteral("languages"), words}, {QStringLiteral("states"), pageStates(runs)}};
-    const PageContent content{stories, *json, QJsonDocument(display).toJson(QJsonDocument::Compact)};
-    QByteArray page = assemblePage(runs, content, false);
-    if (page.size() > maxPlainPageBytes)
-        page = assemblePage(runs, content, true);
+    QByteArray page = assemblePage(runs, content, true);
     if (page.size() > maxWebPageBytes)
         return tooLarge(runs, maxWebPageBytes);
     return page;

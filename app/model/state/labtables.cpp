@@ -37,6 +37,19 @@ std::optional<LabTables::Job> replacementOf(qint64 job, const SeenChanges &chang
     return replacement.origin.worker >= 0 && replacement.origin.hasKey() ? std::optional(replacement) : std::nullopt;
 }
 
+/// Whether a worker of this run has written each removed job and record again, as an UPDATE does.
+bool onlyUpdatesRows(const SeenChanges &changes)
+{
+    const auto isUpdatedJob = [&changes](qint64 job) { return replacementOf(job, changes).has_value(); };
+    const auto isUpdatedRecord = [&changes](qint64 rowid) {
+        const QList<RecordRow> &added = changes.rows.recordsAdded;
+        const auto row = std::ranges::find(added, rowid, &RecordRow::rowid);
+        return row != added.end() && changes.recordOrigins.value(row - added.begin()).worker >= 0;
+    };
+    return std::ranges::all_of(changes.rows.jobsRemoved, isUpdatedJob) &&
+           std::ranges::all_of(changes.rows.recordsRemoved, isUpdatedRecord);
+}
+
 } // namespace
 
 Origin ownerOf(const RecordRow &record)
@@ -88,11 +101,14 @@ void LabTables::applyChanges(const Update &update)
     const TableChanges &rows = update.changes.rows;
     const bool hadAllJobs = hasAllJobs(), hadAllRecords = hasAllRecords();
     const bool removes = !rows.jobsRemoved.isEmpty() || !rows.recordsRemoved.isEmpty();
+    // Some designs update a row for each request, so linking all records again would take quadratic time.
+    const bool keepsLinks = hadAllJobs && m_missingJobs.isEmpty() && !m_wasChangedByOtherProgram && !update.isAfterCut &&
+                            onlyUpdatesRows(update.changes);
     const QList<qint64> undoneJobs = removeJobs(update);
     const QList<Origin> removedRecords = removeRecords(update);
     const bool hasFoundMissingJob = addJobs(update);
     undoValues(undoneJobs, update.ledger);
-    addRecords(update, removes || hasFoundMissingJob);
+    addRecords(update, (removes && !keepsLinks) || hasFoundMissingJob);
     for (const Origin &owner : removedRecords) {
         if (update.ledger.tally(owner).records <= 0) // Otherwise the record was only updated.
             noteMissingRecord(owner, update);

@@ -102,8 +102,8 @@ class TestDocumentedLimits : public QObject
                              }});
         };
         addPage("8 MB when writing", "8 MB", 3, 1'500'000); // The text version has each slide in both languages.
-        addPage("15 MB of runs before compression (about 3,800 requests of the default traffic, or half as many with an outbox)",
-                "15 MB", 11, 1'500'000);
+        addPage("20 MB of runs before compression (about 5,000 requests of the default traffic, or half as many with an outbox)",
+                "20 MB", 14, 1'500'000);
         addPage("2 MB for one run that is not traffic", "2 MB", 1, 2'000'001);
         m_limits.append({"Web page", "16 MiB when reading", "16 MiB",
                          [this] { return messageOf(loadRuns(save("a.html", "<html>" + QByteArray(16 << 20, ' ')))); }});

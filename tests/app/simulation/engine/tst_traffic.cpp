@@ -641,10 +641,10 @@ private Q_SLOTS:
     {
         const QTemporaryDir folder;
         const QString page = folder.filePath("traffic.html");
-        // The manual gives the limit as 15 MB of runs, or about 4,000 requests.
-        const Ended ended = retrylabRun(words("run traffic --requests 4400 --save-run") << page);
+        // The manual gives the limit as 20 MB of runs, or about 5,000 requests.
+        const Ended ended = retrylabRun(words("run traffic --requests 5800 --save-run") << page);
         QCOMPARE(ended.code, 3);
-        QVERIFY2(ended.err.contains("15 MB") && ended.err.contains("step 1"), qPrintable(ended.err));
+        QVERIFY2(ended.err.contains("20 MB") && ended.err.contains("step 1"), qPrintable(ended.err));
         QVERIFY(!QFile::exists(page));
     }
 
