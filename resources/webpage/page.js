@@ -31,6 +31,12 @@ const isTraffic = () => runs[shown.run].experiment.workload === 'traffic' && !ru
 const isBeforeAnswer = () => told().ask !== undefined && shown.reached <= told().ask.at;
 const isAsking = () => isBeforeAnswer() && shown.reached === told().ask.at && !shown.said.has(shown.run);
 
+/// The position of the state that the question is about.
+function answerPosition() {
+    const {answeredAt} = told().ask || {}, {clock} = evidence();
+    return answeredAt === undefined ? last() : clock ? clock.findIndex(([, count]) => count >= answeredAt) : answeredAt;
+}
+
 /// The number of events that have happened at a position. In a comparison, side 0 is run A.
 const eventsAt = (position, side) => evidence().clock ? evidence().clock[position][side] : position;
 /// The evidence of the run, or of both compared runs.
@@ -109,11 +115,11 @@ function go(at = shown.at, row = null) {
 const hasMore = by => by > 0 ? shown.at < last() || !areOnRail() && shown.run + 1 < runs.length
     : shown.at > 0 || !areOnRail() && shown.run > 0;
 
-/// The positions of the rows and of the question. Traffic stops only at its key moments.
+/// The positions of the rows, the question and its answer. Traffic stops only at its key moments.
 function stops() {
     const {ask} = told(), isUnsent = evidence().requests && selectedRequest() < 0;
     const ofRows = () => isUnsent ? [states.runs[shown.run].requestOf.indexOf(0) + 1] : sides().flatMap(positionsOfRows);
-    return [0, last(), ...ask ? [ask.at] : [], ...isTraffic() ? told().stops : ofRows()].sort((a, b) => a - b);
+    return [0, last(), ...ask ? [ask.at, answerPosition()] : [], ...isTraffic() ? told().stops : ofRows()].sort((a, b) => a - b);
 }
 
 function step(by) {
@@ -143,7 +149,7 @@ function play() {
         shown.at = 0;
     const next = () => {
         step(1);
-        const goesOn = shown.at < last() && !(isAsking() && shown.at === shown.reached);
+        const goesOn = shown.at < last() && shown.at !== answerPosition() && !(isAsking() && shown.at === shown.reached);
         shown.timer = goesOn ? setTimeout(next, isTraffic() ? 2500 : 600 + 15 * textAtCursor().length) : 0;
         draw();
     };
@@ -185,6 +191,16 @@ function answer(place) {
 
 // ---- rendering ----
 
+/// The choices, with marks on the correct one and on a wrong prediction.
+function markedChoices(texts, words) {
+    const {ask} = told(), prediction = shown.said.get(shown.run);
+    const choice = (text, i) => {
+        const [className, sign, meaning] = i === ask.correct ? ['correct', '✓ ', words.correct] : i === prediction ? ['wrong', '✕ ', words.wrong] : [];
+        return className ? el('li', {className, title: meaning}, sign, texts[text], el('span', {className: 'heard'}, ` (${meaning})`)) : el('li', {}, texts[text]);
+    };
+    return ask ? el('div', {className: 'marked'}, el('p', {}, texts[ask.label]), el('ol', {}, ...ask.choices.map(choice))) : null;
+}
+
 function headline(texts, words) {
     const side = evidence().compared && shown.reached > 0 ? 'B: ' : '';
     if (isAsking()) {
@@ -200,14 +216,18 @@ function headline(texts, words) {
         });
         return box;
     }
+    const prediction = shown.said.get(shown.run), feedback = typeof prediction === 'number' ? el('p', {}, texts[told().ask.said[prediction]]) : null;
+    if (!isOver() && shown.reached >= answerPosition()) {
+        return el('section', {className: 'headline'}, el('div', {}, el('p', {className: 'said'}, side + texts[told().ask.answer]), feedback),
+                  markedChoices(texts, words));
+    }
     if (!isOver()) {
         return el('section', {className: shown.reached === 0 ? 'headline ask' : 'headline'},
                   el('div', {}, el('p', {className: 'said'}, texts[told().opening]), el('p', {}, shown.reached === 0 ? words.start : '')));
     }
-    const [text, detail, tone] = result().headline, prediction = shown.said.get(shown.run);
+    const [text, detail, tone] = result().headline;
     return el('section', {className: `headline ${tone}`}, el('span', {className: 'sign'}, told().end.sign),
-              el('div', {}, el('p', {className: 'said'}, side + texts[text]), el('p', {}, texts[detail]),
-                 typeof prediction === 'number' ? el('p', {}, texts[told().ask.said[prediction]]) : null));
+              el('div', {}, el('p', {className: 'said'}, side + texts[text]), el('p', {}, texts[detail]), feedback), markedChoices(texts, words));
 }
 
 /// The summary of all kill points, or a button that reveals it until every run has been viewed.
@@ -340,8 +360,8 @@ function chooser(texts, words) {
     if (areOnRail() || runs.length < 2)
         return null;
     const options = runs.map((run, i) => el('option', {value: i, selected: i === shown.run}, `${i + 1}. ${texts[spoken().runs[i].name]}`));
-    const select = el('select', {id: 'run', onchange: () => choose(Number(select.value))}, ...options);
-    return el('label', {className: 'chooser'}, words.run + ' ', select);
+    const select = el('select', {id: 'run', 'aria-label': words.step, onchange: () => choose(Number(select.value))}, ...options);
+    return el('div', {className: 'chooser'}, el('span', {}, fill(words.of, shown.run + 1, runs.length)), select);
 }
 
 function tools(words) {
@@ -461,7 +481,7 @@ function draw() {
     const title = isOver() && texts[told().answerTitle] || texts[told().title];
     const caption = isOver() && texts[told().conclusion] || texts[told().caption];
     const settingsLine = !run.isText && (shown.reached === 0 || isAsking()) && texts[told().settings];
-    Object.assign(document.documentElement.dataset, {started: shown.reached > 0, over: isOver(), text: !!run.isText,
+    Object.assign(document.documentElement.dataset, {started: shown.reached > 0, asking: isAsking(), over: isOver(), text: !!run.isText,
                                                      lecture: !areOnRail(), traffic: isTraffic()});
     show(parts.head, el('header', {}, el('h1', {}, title), chooser(texts, words), tools(words)),
          caption ? el('p', {className: 'words'}, caption) : null, settingsLine ? el('p', {className: 'settings'}, settingsLine) : null,
@@ -481,7 +501,7 @@ function draw() {
     const isRewound = shown.at < shown.reached || shown.row !== null;
     if (shown.row === null) // A screen reader announces a selected row by itself.
         hear(isAsking() && !isRewound ? `${texts[told().ask.text]} ${texts[told().ask.detail]}`
-            : shown.at === last() ? texts[result().headline[0]] : textAtCursor());
+            : shown.at === last() ? texts[result().headline[0]] : shown.at === answerPosition() ? texts[told().ask.answer] : textAtCursor());
     const wanted = isAsking() && !isRewound && !focus.startsWith('request') ? document.querySelector('.answer') : focus && document.getElementById(focus);
     if (wanted && wanted !== document.activeElement)
         wanted.focus({preventScroll: true});

@@ -4,6 +4,7 @@
 #include "export/lecture/slide.h"
 #include "export/webpage/jsonpool.h"
 #include "export/webpage/pageguarantees.h"
+#include "export/webpage/pagequestion.h"
 #include "export/webpage/pagetrace.h"
 #include "export/webpage/pagetraffic.h"
 #include "guarantees/guaranteetext.h"
@@ -14,7 +15,6 @@
 #include "narration/eventtext.h"
 #include "narration/keymoments.h"
 #include "narration/killpointresults.h"
-#include "narration/prediction.h"
 #include "narration/scoretext.h"
 #include "narration/storagelayers.h"
 #include "narration/tracealignment.h"
@@ -79,23 +79,6 @@ QString classOf(const Judgement &judgement)
 QString toneOf(const Headline &headline)
 {
     return headline.verdict ? classOf(*headline.verdict) : QString();
-}
-
-QJsonObject questionJson(qsizetype at, const CrashQuestion &question, const Moment &end, Texts &texts)
-{
-    const QStringList choices = choicesOf(question);
-    QStringList said;
-    for (int answer = 0; answer < choices.size(); ++answer) {
-        Prediction prediction{question};
-        prediction.said = answer;
-        said << prediction.beside(end);
-    }
-    const auto [text, detail] = wordsOf(question);
-    return {{QStringLiteral("at"), at},
-            {QStringLiteral("text"), texts(text)},
-            {QStringLiteral("detail"), texts(detail)},
-            {QStringLiteral("choices"), texts(choices)},
-            {QStringLiteral("said"), texts(said)}};
 }
 
 QJsonArray storageJson(const StorageLayers &picture, Texts &texts)
@@ -293,7 +276,7 @@ QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
                                   .showsStorage = slide.options.showsStorage};
     words[u"evidence"] = saved.comparedRun ? comparisonJson(saved, options, askedAt, texts) : evidenceJson(run, options, texts);
     if (question)
-        words[u"ask"] = questionJson(askedAt, *question, end, texts);
+        words[u"ask"] = questionJson(saved, askedAt, *question, end, texts);
     if (const FaultPlace &place = run.experiment.fault.place; run.experiment.isTraffic()) { // It has crashes at other places too.
         QJsonArray stops;
         for (const qsizetype position : keyMomentsOf(run.experiment, run.events))
@@ -354,7 +337,9 @@ QJsonObject pageData(const QList<SavedRun> &runs)
         {QStringLiteral("pause"), WebPageText::tr("Pause")},
         {QStringLiteral("moment"), WebPageText::tr("Position in the run")},
         {QStringLiteral("of"), WebPageText::tr("%1 of %2")},
-        {QStringLiteral("run"), WebPageText::tr("Run")},
+        {QStringLiteral("step"), WebPageText::tr("Step")},
+        {QStringLiteral("correct"), WebPageText::tr("correct")},
+        {QStringLiteral("wrong"), WebPageText::tr("your prediction, which was wrong")},
         {QStringLiteral("rail"), WebPageText::tr("Step diagram. Select a marker between two steps to see the result of a kill "
                                                  "at that point.")},
         {QStringLiteral("killHere"), WebPageText::tr("Killed: %1")},

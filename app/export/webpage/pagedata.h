@@ -22,7 +22,7 @@ namespace retrylab {
 ///     kill              {gap} or {relay}: where a process was killed
 ///     end               {id, sign, word}: the verdict
 ///     opening           the headline until the reader has reached the end
-///     ask               {at, text, detail, choices, said}: the prediction, and the feedback for each answer
+///     ask               the prediction; see pagequestion.h
 ///     stops             the key moments of traffic
 ///     evidence:
 ///       result            {headline: [text, detail, tone], why: [title, paragraphs…]} at the end

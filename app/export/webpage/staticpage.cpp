@@ -104,10 +104,10 @@ QByteArray staticGuarantees(const GuaranteeTable &table)
     return html + "</table></div>\n" + textElement("p", guaranteeLegend(table));
 }
 
-QByteArray staticStep(const SavedRun &run)
+QByteArray staticStep(const SavedRun &run, const QString &number)
 {
     const Slide slide = slideOf(run);
-    QByteArray html = textElement("h2", markedTitle(slide.title, slide.options));
+    QByteArray html = textElement("h2", number + markedTitle(slide.title, slide.options));
     if (run.isText())
         return html + textElement("p", withBullets(slide.caption)) + (run.guarantees ? staticGuarantees(*run.guarantees) : "");
     html += textElement("p", slide.caption) +
@@ -124,9 +124,10 @@ QByteArray staticStep(const SavedRun &run)
     if (!slide.prediction)
         return html + answer;
     const auto [question, detail] = wordsOf(*slide.prediction);
+    const QString result = answerLabel(*slide.prediction) + u' ' + resultText(*slide.prediction, endOf(run.recording));
     return html + textElement("h3", question) + textElement("p", detail) +
            textElement("p", choicesOf(*slide.prediction).join(u" / ")) + "<details>" +
-           textElement("summary", WebPageText::tr("Show the answer")) + answer + "</details>\n";
+           textElement("summary", WebPageText::tr("Show the answer")) + textElement("p", result) + answer + "</details>\n";
 }
 
 } // namespace
@@ -136,8 +137,8 @@ QByteArray staticPage(const QList<SavedRun> &runs)
     const QString note = WebPageText::tr(
         "Scripts are blocked here. To step through the runs, download the file and open it in a browser.");
     QByteArray html = textElement("h1", lectureTitle(runs)) + "<p role=\"note\">" + textElement("strong", note) + "</p>\n";
-    for (const SavedRun &run : runs)
-        html += staticStep(run);
+    for (qsizetype i = 0; i < runs.size(); ++i)
+        html += staticStep(runs[i], runs.size() > 1 ? QStringLiteral("%1. ").arg(i + 1) : QString());
     return html;
 }
 

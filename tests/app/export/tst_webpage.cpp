@@ -3,6 +3,7 @@
 #include "export/lecture/slide.h"
 #include "export/runfile/runfile.h"
 #include "export/sheet/labsheets.h"
+#include "export/webpage/changedrows.h"
 #include "export/webpage/webpage.h"
 #include "model/experiment/clientmode.h"
 #include "model/history/timeline.h"
@@ -276,8 +277,38 @@ private Q_SLOTS:
         const QString page = m_folder.filePath("chapter.html");
         QCOMPARE(retrylabRun({"lecture", "-o", page}).code, 0);
         QFile written(page);
-        QVERIFY(written.open(QIODevice::ReadOnly) && written.readAll().contains("<td class=\"fails\">∅ lost</td>"));
+        QVERIFY(written.open(QIODevice::ReadOnly));
+        const QByteArray html = written.readAll();
+        QVERIFY(html.contains("<td class=\"fails\">∅ lost</td>"));
+        QVERIFY(html.contains("<h2>5. Killed before COMMIT") && html.contains("right after the crash: (0, 0)</p>"));
         node({kScripts + "phone.js", page});
+        node({kScripts + "questions.js", page});
+    }
+
+    /// A commit concerns one request, so the rows to read after it must not grow with the tables or with an outbox's backlog.
+    void readsFewRowsAfterEachCommit()
+    {
+        Experiment traffic = LabTest::experiment(u"outbox");
+        setClientsWithDefaults(traffic, 3, ClientMode::Continuous);
+        traffic.trafficRequests = 60;
+        traffic.file.synchronous = Synchronous::Off;
+        LabTest lab;
+        const Timeline ran = lab.run(traffic);
+        Moment now(traffic);
+        ChangedRows changed;
+        qsizetype mostRows = 0;
+        for (const Event &event : ran.events()) {
+            now.apply(event);
+            if (!changed.note(event, now))
+                continue;
+            const RowFilter filter{.only = changed.take()};
+            for (const Sheet &sheet : tableSheets(now, filter)) {
+                changed.noteRows(rowStatuses(now, sheet.name, filter));
+                mostRows = std::max(mostRows, sheet.rows.size());
+            }
+        }
+        QCOMPARE(now.jobs().size(), traffic.trafficRequests);
+        QVERIFY2(mostRows > 0 && mostRows <= 10, QByteArray::number(mostRows));
     }
 
     void showsGridsRequestsAndComparisons()
