@@ -2,7 +2,9 @@
 
 #include "export/blocks/durabilityblocks.h"
 #include "export/blocks/outcometable.h"
+#include "export/blocks/runblock.h"
 #include "export/blocks/runtableblock.h"
+#include "export/lecture/interventions.h"
 #include "export/lecture/settingstext.h"
 #include "export/runfile/runfile.h"
 #include "export/blocks/tableblock.h"
@@ -43,7 +45,8 @@ namespace {
 constexpr double kPixelsPerMm = 96 / 25.4;
 constexpr qreal kSmallestPrintScale = 7.05 / 9; ///< The usual size is 9 pt, and print needs at least 7 pt.
 constexpr qreal kSlideLines = 50; ///< The least width of a slide, in lines of text.
-constexpr int kSlideTraceRows = 30; ///< Up to so many, a slide has the tables beside the trace.
+constexpr qreal kWideningStep = 1.04;
+constexpr qreal kNearlyHalfPage = 1.2; ///< A figure that stays higher than so many half pages keeps its usual spacing.
 constexpr int kSlideTableRows = 6, kTrafficTableRows = 6;
 constexpr std::array kParts{FigurePart::KillPointResults, FigurePart::Chaos, FigurePart::Periods, FigurePart::Rail, FigurePart::Inside, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix,
                             FigurePart::Why, FigurePart::Order, FigurePart::Endings, FigurePart::Layers,
@@ -64,6 +67,11 @@ QString processIdsText(const Experiment &experiment, const QList<Event> &events)
 bool hasPageBreaks(const PlacedBlocks &blocks)
 {
     return std::ranges::any_of(blocks, [](const PlacedBlock &one) { return !one.block->pageBreaks().isEmpty(); });
+}
+
+qreal halfPageHeight(qreal width)
+{
+    return FigureOptions::halfPageMm * std::max(kPixelsPerMm, width / FigureOptions().widthMm);
 }
 
 } // namespace
@@ -123,7 +131,9 @@ double figurePresetWidthMm(FigurePreset preset)
 bool isUsualPart(FigurePart part, const FigureContent &content)
 {
     if (content.showsComparison())
-        return part == FigurePart::Timeline || part == FigurePart::Tables;
+        return part == FigurePart::Timeline; // Each trace counts the rows of its tables.
+    if (part == FigurePart::Rail && content.run) // A trace has the same steps and the same kill point.
+        return (content.run->experiment.isTraffic() && content.request < 0) || content.position == 0 || content.position == 1;
     if (part == FigurePart::KillPointResults) // Beside a run, it is about other runs.
         return !content.run;
     if (part == FigurePart::Matrix && content.run) // It would give away the end of a rewound run.
@@ -166,6 +176,10 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
     parts.removeIf([&](FigurePart part) { return options.parts.isEmpty() ? !isUsualPart(part, content) : !options.parts.contains(part); });
     if (!m_title.isEmpty())
         add(std::make_unique<TextBlock>(m_look, m_title, TextBlock::Rank::Title));
+    const auto isOfRun = [](FigurePart part) { return part == FigurePart::Timeline || part == FigurePart::Tables || part == FigurePart::Layers; };
+    const bool showsRun = std::ranges::any_of(parts, isOfRun);
+    if (showsRun && options.namesSettings)
+        addSettings(content);
     if (parts.contains(FigurePart::KillPointResults))
         addKillPointResults(content.fates);
     if (parts.contains(FigurePart::Chaos))
@@ -183,7 +197,7 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
         list->setSearchOutcomes(content.endings);
         addList(std::move(list), FigureText::tr("Possible outcomes (jobs · records) and interleavings for each"));
     }
-    if (parts.contains(FigurePart::Layers))
+    if (parts.contains(FigurePart::Layers) && content.showsComparison())
         add(makeLayersBlock(m_look, *content.run, content.position, options.listsCutOutcomes));
     if (parts.contains(FigurePart::Grid))
         add(makeLevelGridBlock(m_look, *content.grid));
@@ -193,10 +207,10 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
         addGuarantees(*content.guarantees);
     if (!m_caption.isEmpty())
         add(std::make_unique<TextBlock>(m_look, m_caption, TextBlock::Rank::Caption));
-    layOut(options);
+    layOut(options, showsRun);
 }
 
-Figure::Figure(std::vector<std::unique_ptr<FigureBlock>> blocks, const FigureOptions &options)
+Figure::Figure(std::vector<std::unique_ptr<FigureBlock>> blocks, const FigureOptions &options, bool showsRun)
     : m_look(options.scheme), m_title(options.title), m_caption(options.caption), m_maxRunRows(0)
 {
     if (!m_title.isEmpty())
@@ -205,7 +219,7 @@ Figure::Figure(std::vector<std::unique_ptr<FigureBlock>> blocks, const FigureOpt
         add(std::make_unique<TextBlock>(m_look, m_caption, TextBlock::Rank::Caption));
     for (std::unique_ptr<FigureBlock> &block : blocks)
         add(std::move(block));
-    layOut(options);
+    layOut(options, showsRun);
 }
 
 Figure::Figure(std::unique_ptr<FigureBlock> block, qreal width, Scheme scheme)
@@ -219,48 +233,84 @@ void Figure::add(std::unique_ptr<FigureBlock> block)
     m_blocks.push_back({std::move(block), {}});
 }
 
-/// Where a part needs more width than there is, all is drawn smaller: no word is cut. So it is where all together would
-/// be longer than a page, while one can read it.
-void Figure::layOut(const FigureOptions &options)
+void Figure::place(qreal inner, FigureDensity density)
+{
+    const qreal gap = m_look.em() * (density == FigureDensity::Usual ? 0.8 : 0.5);
+    qreal y = m_margin;
+    for (PlacedBlock &one : m_blocks) {
+        one.block->setDensity(density);
+        one.area = QRectF(m_margin, y, inner, one.block->heightFor(inner));
+        y = one.area.bottom() + gap;
+    }
+    m_scale = m_size.width() / (inner + 2 * m_margin);
+    m_size.setHeight(std::ceil((y - gap + m_margin) * m_scale));
+}
+
+/// Lays the blocks out wider and wider, and so draws them smaller, until they fit. Returns false if they never do.
+bool Figure::shrinkTo(qreal height, qreal narrowest, qreal widest, FigureDensity density)
+{
+    qreal inner = narrowest;
+    place(inner, density);
+    while (m_size.height() > height && inner < widest) {
+        inner = std::min(inner * kWideningStep, widest);
+        place(inner, density);
+    }
+    return m_size.height() <= height;
+}
+
+/// Everything is drawn smaller if a part needs more width than there is, so that no word is cut. To save height, text shrinks
+/// only as far as 7 pt.
+void Figure::layOut(const FigureOptions &options, bool showsRun)
 {
     const double width = options.widthMm * kPixelsPerMm;
-    const bool isSlide = options.isSlide;
-    const qreal margin = m_look.em() * (isSlide ? 1.2 : 0.4), gap = m_look.em() * 0.8;
-    const bool isColumn = !isSlide && options.widthMm <= figurePresetWidthMm(FigurePreset::Column);
-    const qreal widest = width / kSmallestPrintScale - 2 * margin;
-    qreal inner = isSlide ? m_look.em() * kSlideLines : isColumn ? widest : width - 2 * margin;
-    m_margin = margin;
+    const bool isColumn = !options.isSlide && options.widthMm <= figurePresetWidthMm(FigurePreset::Column);
+    const bool isWholeSlide = options.isSlide && options.slideAspect == FigureOptions().slideAspect;
+    m_size.setWidth(width);
+    m_margin = m_look.em() * (isWholeSlide ? 1.2 : 0.4);
+    const qreal widest = width / kSmallestPrintScale - 2 * m_margin;
+    qreal inner = options.isSlide ? m_look.em() * kSlideLines : isColumn ? widest : width - 2 * m_margin;
     for (const PlacedBlock &one : m_blocks) {
         if (isColumn)
             one.block->setMinTextScale(1);
         inner = std::max(inner, one.block->wantedWidth());
     }
-    const auto place = [&] {
-        qreal y = margin;
-        for (PlacedBlock &one : m_blocks) {
-            one.area = QRectF(margin, y, inner, one.block->heightFor(inner));
-            y = one.area.bottom() + gap;
-        }
-        m_scale = width / (inner + 2 * margin);
-        m_size = QSizeF(width, std::ceil((y - gap + margin) * m_scale));
-    };
-    place();
-    if (isSlide) {
+    if (options.isSlide) {
         const qreal height = std::round(width * options.slideAspect);
-        // A trace keeps 7 pt, even if that makes the figure higher than a slide.
-        const qreal limit = hasPageBreaks(m_blocks) ? widest : m_look.em() * kSlideLines * 20;
-        while (m_size.height() > height && inner < limit) {
-            inner = std::min(inner * 1.05, limit);
-            place();
-        }
+        // A long trace keeps 7 pt, even if that makes the figure higher than a slide.
+        if (!shrinkTo(height, inner, inner, FigureDensity::Usual) && !shrinkTo(height, inner, widest, FigureDensity::TwoColumns) &&
+            !hasPageBreaks(m_blocks))
+            shrinkTo(height, std::max(inner, widest), m_look.em() * kSlideLines * 20, FigureDensity::TwoColumns);
         m_top = std::max(0.0, (height - m_size.height()) / 2);
         m_size.setHeight(std::max(height, m_size.height()));
         return;
     }
-    while (m_size.height() > FigureOptions::pageHeightMm * kPixelsPerMm && inner < widest) {
-        inner = std::min(inner * 1.05, widest);
-        place();
+    if (const qreal half = halfPageHeight(width); showsRun && !isColumn) {
+        if (shrinkTo(half, inner, inner, FigureDensity::Usual) || shrinkTo(half, inner, widest, FigureDensity::Tight) ||
+            shrinkTo(half, inner, widest, FigureDensity::TwoColumns) || m_size.height() <= half * kNearlyHalfPage)
+            return;
     }
+    shrinkTo(FigureOptions::pageHeightMm * kPixelsPerMm, inner, widest, FigureDensity::Usual);
+}
+
+bool Figure::fitsHalfPage() const
+{
+    return m_size.height() <= halfPageHeight(m_size.width());
+}
+
+/// The heading of each compared run names what is special about it.
+void Figure::addSettings(const FigureContent &content)
+{
+    QStringList settings;
+    if (content.showsComparison()) {
+        settings = sharedSettings(content.clock->run(0).latest(), content.clock->run(1).latest());
+    } else {
+        const Recording &run = *content.run;
+        settings = runSettings({run.experiment, {}, run.events.mid(0, content.position == kNoPosition ? -1 : content.position)});
+        if (m_title.startsWith(run.experiment.design.title(), Qt::CaseInsensitive))
+            settings.removeFirst();
+    }
+    if (!settings.isEmpty())
+        add(std::make_unique<TextBlock>(m_look, settingsLine(settings), TextBlock::Rank::Caption));
 }
 
 void Figure::addKillPointResults(const QList<KillPointResults> &fates)
@@ -318,23 +368,18 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
         add(std::make_unique<PanelBlock>(
             m_look, std::make_unique<FileOpTrack>(run.experiment.design, moment.stepOps(), run.experiment.fault.place)));
     }
-    bool needsTables = parts.contains(FigurePart::Tables) && !content.showsComparison();
+    std::vector<std::unique_ptr<FigureBlock>> panels;
+    if (parts.contains(FigurePart::Layers) && !content.showsComparison())
+        panels.push_back(makeLayersBlock(m_look, *content.run, content.position, options.listsCutOutcomes));
+    if (parts.contains(FigurePart::Tables) && !content.showsComparison())
+        panels.push_back(tablesBlock(moment, request));
     if (parts.contains(FigurePart::Timeline) && !content.showsComparison()) {
-        auto timeline = TimelineBlock::of(m_look, run, content);
-        const qsizetype rows = timeline->rowCount();
-        if (options.isSlide && rows > 0 && rows <= kSlideTraceRows && std::exchange(needsTables, false)) {
-            std::vector<std::unique_ptr<FigureBlock>> columns;
-            columns.push_back(std::move(timeline));
-            columns.push_back(tablesBlock(QList{RowsModel::Table::Jobs, RowsModel::Table::Requests} + ShownTable::outsideOf(moment), moment, request));
-            add(std::make_unique<RowBlock>(m_look, std::move(columns)));
-        } else {
-            add(std::move(timeline));
-        }
+        add(std::make_unique<RunBlock>(m_look, TimelineBlock::of(m_look, run, content), std::exchange(panels, {})));
         if (!options.masked)
             add(std::make_unique<TextBlock>(m_look, processIdsText(run.experiment, run.events.mid(0, count)), TextBlock::Rank::Caption));
     }
-    if (needsTables)
-        addTables(moment, request);
+    for (std::unique_ptr<FigureBlock> &panel : panels)
+        add(std::move(panel));
     if (parts.contains(FigurePart::Matrix))
         addMatrix(content);
     if (parts.contains(FigurePart::Why))
@@ -370,8 +415,11 @@ void Figure::addTwoRuns(const FigureContent &content, const QList<FigurePart> &p
     const TraceAlignment clock(runOf(0), runOf(1));
     const std::array shown{clock.runIn(0, content.columns), clock.runIn(1, content.columns)};
     if (parts.contains(FigurePart::Timeline)) {
+        const auto detailOf = [](const Timeline &run) {
+            return (interventionsIn({run.experiment(), {}, run.events()}) << headlineOf(run.latest()).whole()).join(u'\n');
+        };
         add(std::make_unique<ComparisonBlock>(m_look, clock, content.columns, pairTitles(shown[0].latest(), shown[1].latest()),
-                                              std::array{headlineOf(shown[0].latest()).whole(), headlineOf(shown[1].latest()).whole()}));
+                                              std::array{detailOf(shown[0]), detailOf(shown[1])}));
     }
     for (int number : {0, 1}) {
         if (const Timeline &run = shown[std::size_t(number)]; parts.contains(FigurePart::Timeline) && !isMasked) {
@@ -381,7 +429,7 @@ void Figure::addTwoRuns(const FigureContent &content, const QList<FigurePart> &p
         if (parts.contains(FigurePart::Tables)) {
             add(std::make_unique<TextBlock>(m_look, TraceAlignment::nameOf(number) + QStringLiteral(": ") + shown[std::size_t(number)].experiment().design.title(),
                                             TextBlock::Rank::Heading));
-            addTables(shown[std::size_t(number)].latest());
+            add(tablesBlock(shown[std::size_t(number)].latest()));
         }
     }
 }
@@ -404,30 +452,22 @@ void Figure::addRails(const FigureContent &content, const Moment &moment)
     addRail(std::move(rail));
     if (experiment.design.relay.isEmpty())
         return;
-    add(std::make_unique<TextBlock>(m_look, FigureText::tr("Relay (a separate process):"), TextBlock::Rank::Plain));
     auto relay = std::make_unique<RailView>();
     relay->setRelayOf(experiment.design);
+    relay->setTitle(FigureText::tr("Relay (a separate process)"));
     relay->setCutsPower(experiment.fault.cutsPower());
     relay->setKillTarget(experiment.target(), experiment.fault.place.isAnywhere());
     relay->setKillGap(experiment.fault.place.relayStep());
     addRail(std::move(relay));
 }
 
-std::unique_ptr<FigureBlock> Figure::tablesBlock(const QList<ShownTable::Which> &which, const Moment &moment, int request) const
+std::unique_ptr<FigureBlock> Figure::tablesBlock(const Moment &moment, int request) const
 {
     const int maxRows = moment.experiment().isTraffic() ? kTrafficTableRows : m_maxRunRows;
     std::vector<std::unique_ptr<FigureBlock>> tables;
-    for (const ShownTable::Which table : which)
+    for (const ShownTable::Which table : ShownTable::askedAbout(Counted::Jobs, moment))
         tables.push_back(makeRunTableBlock(m_look, table, moment, {maxRows, request}));
     return std::make_unique<RowBlock>(m_look, std::move(tables));
-}
-
-void Figure::addTables(const Moment &moment, int request)
-{
-    for (const auto &row : {QList{RowsModel::Table::Jobs, RowsModel::Table::Requests}, ShownTable::outsideOf(moment)}) {
-        if (!row.isEmpty())
-            add(tablesBlock(row, moment, request));
-    }
 }
 
 void Figure::addMatrix(const FigureContent &content)

@@ -2,7 +2,6 @@
 
 #include "export/blocks/figureblock.h"
 #include "session/exportable.h"
-#include "views/tables/showntable.h"
 #include "widgets/glyphs.h"
 
 class QListWidget;
@@ -36,10 +35,12 @@ struct FigureOptions
     QString title, caption;
     double widthMm = 160;                       ///< The width of an A4 page without margins.
     static constexpr double pageHeightMm = 247; ///< The height of an A4 page without margins.
-    bool isSlide = false;                       ///< The figure is 16:9, and its content is scaled to fit.
-    double slideAspect = 9.0 / 16;              ///< Height by width, for a figure that takes only part of a slide.
+    static constexpr double halfPageMm = pageHeightMm / 2;
+    bool isSlide = false;          ///< The figure is 16:9, and its content is scaled to fit.
+    double slideAspect = 9.0 / 16; ///< Height by width, for a figure that takes only part of a slide.
     Scheme scheme = Scheme::Light;
     bool listsCutOutcomes = true; ///< Beside the storage layers.
+    bool namesSettings = true;    ///< False if the text around the figure does.
     bool masked = true;           ///< Omits process IDs and measured times, which differ between runs.
     static constexpr double leastWidthMm = 80, mostWidthMm = 400;
 };
@@ -50,12 +51,14 @@ class Figure
 {
 public:
     Figure(const FigureContent &content, const FigureOptions &options);
-    /// These blocks, below the title and the caption of `options`.
-    Figure(std::vector<std::unique_ptr<FigureBlock>> blocks, const FigureOptions &options);
+    /// These blocks, below the title and the caption of `options`. A figure of a run tries to fit half a page.
+    Figure(std::vector<std::unique_ptr<FigureBlock>> blocks, const FigureOptions &options, bool showsRun);
     /// One block that fills the figure.
     Figure(std::unique_ptr<FigureBlock> block, qreal width, Scheme scheme);
 
     QSizeF size() const { return m_size; }
+    /// The limit grows with a figure that is wider than a page.
+    bool fitsHalfPage() const;
     QColor paper() const { return m_look.colors().base; }
     const QString &title() const { return m_title; }
     const QString &caption() const { return m_caption; }
@@ -69,7 +72,10 @@ public:
 
 private:
     void add(std::unique_ptr<FigureBlock> block);
-    void layOut(const FigureOptions &options);
+    void layOut(const FigureOptions &options, bool showsRun);
+    void place(qreal inner, FigureDensity density);
+    bool shrinkTo(qreal height, qreal narrowest, qreal widest, FigureDensity density);
+    void addSettings(const FigureContent &content);
     void addKillPointResults(const QList<KillPointResults> &fates);
     void addChaos(const QList<ChaosSample> &samples);
     void addPeriods(const FigureContent &content);
@@ -78,8 +84,7 @@ private:
     void addRails(const FigureContent &content, const Moment &moment);
     void addVerdict(const Moment &moment, int request);
     void addWhy(const Recording &run, const Moment &moment, int request);
-    std::unique_ptr<FigureBlock> tablesBlock(const QList<ShownTable::Which> &which, const Moment &moment, int request) const;
-    void addTables(const Moment &moment, int request = -1);
+    std::unique_ptr<FigureBlock> tablesBlock(const Moment &moment, int request = -1) const;
     void addList(std::unique_ptr<QListWidget> list, const QString &title);
     void addMatrix(const FigureContent &content);
     void addLevels(const QList<LevelCell> &cells, bool isMasked);

@@ -277,7 +277,13 @@ Result<> drawFigure(const Invocation &call, const Experiment &experiment)
             return badArgument(FigureText::tr("--parts: figure %1 has no part “%2”")
                                    .arg(call.command().words().value(1, call.value(u"file")), figurePartId(part)));
     }
-    const auto data = figureData(Figure(drawn->content, options), format, call.integer(u"scale"));
+    Figure figure(drawn->content, options);
+    if (call.has(u"kill") && options.parts.isEmpty() && !options.isSlide && !figure.fitsHalfPage()) {
+        FigureContent oneKillPoint = drawn->content;
+        oneKillPoint.cases.clear();
+        figure = Figure(oneKillPoint, options);
+    }
+    const auto data = figureData(figure, format, call.integer(u"scale"));
     return data ? writeOutput(output, *data) : Result<>(data.error());
 }
 

@@ -1,9 +1,14 @@
 #include "export/partfigure.h"
 
+#include "export/blocks/runblock.h"
+#include "export/lecture/settingstext.h"
 #include "export/shownblocks.h"
 #include "export/shownpart.h"
 #include "pages/crash/presentation/sidebyside.h"
+#include "session/pageview.h"
 #include "support/i18n/contexts.h"
+#include "views/durability/cutoutcomelist.h"
+#include "views/durability/layersview.h"
 #include "views/explanation/headlinebar.h"
 #include "views/tables/tablepanel.h"
 #include "views/timeline/timelineview.h"
@@ -26,13 +31,16 @@ FigureOptions copyOptionsFor(const QWidget &source)
     return options;
 }
 
-/// It names both runs, and has their headlines.
+/// It names both runs, and has their headlines. The tables are left out if they would take it beyond half a page.
 Figure figureOfPair(const SideBySide &pair, bool mayHaveTables)
 {
     FigureOptions options = copyOptionsFor(pair);
+    if (mayHaveTables && std::ranges::any_of(pair.findChildren<TablePanel *>(), &QWidget::isVisible)) {
+        options.parts = {FigurePart::Timeline, FigurePart::Tables};
+        if (Figure figure(pair.figureContent(), options); figure.fitsHalfPage())
+            return figure;
+    }
     options.parts = {FigurePart::Timeline};
-    if (mayHaveTables && std::ranges::any_of(pair.findChildren<TablePanel *>(), &QWidget::isVisible))
-        options.parts << FigurePart::Tables;
     return {pair.figureContent(), options};
 }
 
@@ -42,28 +50,62 @@ bool isRewoundTrace(const QWidget *part)
     return diagram && diagram->position() < diagram->eventCount();
 }
 
+bool isPictureOfRun(const QWidget *part)
+{
+    return qobject_cast<const TimelineView *>(part) || qobject_cast<const LayersView *>(part);
+}
+
+/// The run that a trace or the storage layers show, up to their moment. The layers belong to the nearest trace, which may be on
+/// another tab.
+std::optional<Recording> runShownBy(const QWidget &part)
+{
+    for (const QWidget *area = &part; area; area = area->parentWidget()) {
+        const auto *diagram = area == &part ? qobject_cast<const TimelineView *>(area) : area->findChild<TimelineView *>();
+        if (const Timeline *run = diagram ? diagram->timeline() : nullptr; run && run->experiment().clients > 0)
+            return Recording{run->experiment(), {}, run->events().mid(0, diagram->position())};
+        if (diagram)
+            break;
+        if (const auto *page = dynamic_cast<const PageView *>(area))
+            return page->runs().size() == 1 ? std::optional(page->runs().constFirst()) : std::nullopt;
+    }
+    return std::nullopt;
+}
+
+/// The settings of the run, and whether it is rewound.
+QString noteAbout(const QWidget &picture)
+{
+    QStringList lines;
+    if (const std::optional<Recording> run = runShownBy(picture))
+        lines << settingsLine(runSettings(*run));
+    if (const auto *diagram = qobject_cast<const TimelineView *>(&picture); isRewoundTrace(diagram))
+        lines << FigureText::tr("The run is rewound to event %L1 of %L2.").arg(diagram->position()).arg(diagram->eventCount());
+    return lines.join(u'\n');
+}
+
 std::optional<Figure> figureOfParts(const QList<QWidget *> &parts, const FigureOptions &options)
 {
+    using Blocks = std::vector<std::unique_ptr<FigureBlock>>;
     const FigureLook look(options.scheme);
-    std::vector<std::unique_ptr<FigureBlock>> blocks, tables;
-    const auto endLine = [&] {
-        if (!tables.empty())
-            blocks.push_back(std::make_unique<RowBlock>(look, std::exchange(tables, {})));
-    };
+    Blocks blocks, storage, tables, panels;
+    const auto picture = std::ranges::find_if(parts, isPictureOfRun);
+    if (const QString note = picture == parts.end() ? QString() : noteAbout(**picture); !note.isEmpty())
+        blocks.push_back(std::make_unique<TextBlock>(look, note, TextBlock::Rank::Caption));
     for (QWidget *part : parts) {
+        const bool isStorage = qobject_cast<LayersView *>(part) || qobject_cast<CutOutcomeList *>(part);
         if (auto block = makeShownBlock(look, *part))
-            (qobject_cast<TablePanel *>(part) ? tables : blocks).push_back(std::move(block));
-        if (const auto *diagram = qobject_cast<const TimelineView *>(part); isRewoundTrace(diagram)) {
-            const QString note = FigureText::tr("The run is rewound to event %L1 of %L2.")
-                                     .arg(diagram->position())
-                                     .arg(diagram->eventCount());
-            blocks.push_back(std::make_unique<TextBlock>(look, note, TextBlock::Rank::Caption));
-        }
-        if (tables.size() == 2)
-            endLine();
+            (qobject_cast<TablePanel *>(part) ? tables : isStorage ? storage : blocks).push_back(std::move(block));
     }
-    endLine();
-    return blocks.empty() ? std::nullopt : std::optional(Figure(std::move(blocks), options));
+    for (Blocks *group : {&storage, &tables}) {
+        if (!group->empty())
+            panels.push_back(std::make_unique<RowBlock>(look, std::move(*group)));
+    }
+    if (!blocks.empty() && dynamic_cast<TimelineBlock *>(blocks.back().get())) {
+        std::unique_ptr<TimelineBlock> trace(dynamic_cast<TimelineBlock *>(blocks.back().release()));
+        blocks.back() = std::make_unique<RunBlock>(look, std::move(trace), std::move(panels));
+    } else {
+        std::ranges::move(panels, std::back_inserter(blocks));
+    }
+    return blocks.empty() ? std::nullopt : std::optional(Figure(std::move(blocks), options, picture != parts.end()));
 }
 
 } // namespace

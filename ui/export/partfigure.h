@@ -11,7 +11,7 @@ namespace retrylab {
 
 /// See shownpart.h.
 std::optional<Figure> figureOfPart(QWidget &part);
-/// The headline and every visible part, one below the other. Tables share a line where they fit.
+/// The headline, the settings of the run and every visible part.
 std::optional<Figure> figureOfPage(const QWidget &window);
 
 /// It has at least 300 dpi, and fits the text area of an A4 page. Null without a figure.

@@ -1,5 +1,6 @@
 #include "export/lecture/settingstext.h"
 
+#include "export/lecture/interventions.h"
 #include "export/runfile/runfile.h"
 #include "model/experiment/clientmode.h"
 #include "model/history/moment.h"
@@ -7,6 +8,8 @@
 #include "support/i18n/duration.h"
 
 #include <QCoreApplication>
+
+#include <algorithm>
 
 using namespace Qt::StringLiterals;
 
@@ -94,10 +97,10 @@ bool hasFailingService(const Experiment &e)
     return e.service != ServiceFate::Up && (e.design.goesOutside() || e.designOfTry(2).goesOutside());
 }
 
-QList<NamedSetting> settingsWithControls(const Experiment &e)
+QList<NamedSetting> settingsWithControls(const Experiment &e, bool hasLostPower = false)
 {
     const Experiment usual;
-    const bool isAboutDurability = (e.fault.place && e.fault.cutsPower()) || e.cutAfterRequests > 0 ||
+    const bool isAboutDurability = hasLostPower || (e.fault.place && e.fault.cutsPower()) || e.cutAfterRequests > 0 ||
                                    e.file.synchronous != usual.file.synchronous;
     const bool isAboutJournal = e.file.journal != usual.file.journal || e.fault.place.fileOp() ||
                                 (e.clients > 1 && e.design.steps.contains(Step::BeginDeferred));
@@ -161,6 +164,31 @@ QStringList settingLines(const QList<NamedSetting> &settings)
 QStringList decidingSettings(const Experiment &experiment)
 {
     return settingLines(settingsWithControls(experiment) + otherSettings(experiment));
+}
+
+QStringList runSettings(const Recording &run)
+{
+    const bool hasLostPower = std::ranges::any_of(
+        run.events, [](const Event &event) { return event.kind == EventKind::Killed && event.powerCut; });
+    return settingLines(settingsWithControls(run.experiment, hasLostPower) + otherSettings(run.experiment)) +
+           interventionsIn(run);
+}
+
+QStringList sharedSettings(const Moment &first, const Moment &second)
+{
+    const auto settingsOf = [](const Moment &run) {
+        QList<NamedSetting> settings = settingsWithControls(run.experiment(), run.hasLostPower()) +
+                                       otherSettings(run.experiment());
+        settings.removeIf([](const NamedSetting &one) {
+            return one.name == SettingsText::tr("Design") || one.name == SettingsText::tr("Failure");
+        });
+        return settings;
+    };
+    QList<NamedSetting> settings = settingsOf(first);
+    const QList<NamedSetting> others = settingsOf(second);
+    for (qsizetype i = 0; i < settings.size(); ++i)
+        settings[i].matters = settings[i].value == others[i].value && (settings[i].matters || others[i].matters);
+    return settingLines(settings);
 }
 
 QString settingsLine(QStringList settings)
@@ -237,8 +265,11 @@ QStringList changedSettings(const Experiment &before, const Experiment &after)
     const QList<NamedSetting> now = settingsWithControls(after) + otherSettings(after);
     QStringList changes;
     for (qsizetype i = 0; i < old.size(); ++i) {
-        if (old[i].value != now[i].value && (old[i].matters || now[i].matters))
-            changes << u"%1: %2 → %3"_s.arg(old[i].name, old[i].value, now[i].value);
+        if (old[i].value == now[i].value || !(old[i].matters || now[i].matters))
+            continue;
+        const bool isShort = old[i].value.size() + now[i].value.size() <= 16;
+        changes << (isShort ? u"%1: %2 → %3"_s.arg(old[i].name, old[i].value, now[i].value)
+                            : u"%1: %2"_s.arg(old[i].name, now[i].value));
     }
     return changes;
 }

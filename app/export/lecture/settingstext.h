@@ -8,16 +8,21 @@
 namespace retrylab {
 
 class Moment;
+struct Recording;
 
 /// "Design: …", "Clients: …" and so on. A setting that has no effect on this experiment is left out.
 QStringList decidingSettings(const Experiment &experiment);
+/// The same for a run, in which the power may also have been cut by hand, followed by interventionsIn(). The design is first.
+QStringList runSettings(const Recording &run);
+/// The settings that are equal in both runs and have an effect on either, except those that pairTitles() names.
+QStringList sharedSettings(const Moment &first, const Moment &second);
 /// The settings of `own` that `other` does not share, unless they have no effect on either.
 QStringList differingSettings(const Experiment &own, const Experiment &other);
 /// The headings of two compared runs: the label of each, and the settings that the other does not share.
 std::array<QString, 2> pairTitles(const Moment &first, const Moment &second);
 /// The faults that the experiment injects besides the crash at its kill point.
 QStringList otherFaults(const Experiment &experiment);
-/// One entry for each difference, such as "journal: WAL → DELETE".
+/// One entry for each difference, such as "journal: WAL → DELETE". Of two long values, it has only the new one.
 QStringList changedSettings(const Experiment &before, const Experiment &after);
 /// The entries as one text, which wraps only between them.
 QString settingsLine(QStringList settings);

@@ -10,7 +10,9 @@
 #include "model/experiment/clientmode.h"
 #include "pages/crash/presentation/runlist.h"
 #include "pages/crash/presentation/sidebyside.h"
+#include "support/i18n/language.h"
 #include "ui/export/pairwords.h"
+#include "ui/export/printedfigure.h"
 #include "ui/window/windowtest.h"
 #include "views/explanation/headlinebar.h"
 #include "views/timeline/overviewview.h"
@@ -81,7 +83,7 @@ class TestCopy : public QObject, private WindowTest
         const auto probe = TextProbe::of(figure->size(), [&figure](QPainter &painter) { figure->paint(painter); });
         QStringList words;
         for (const TextProbe::Word &word : probe->words()) {
-            const bool isWhole = QRectF({}, figure->size()).contains(word.box) && word.text != "…" && word.text != "?";
+            const bool isWhole = QRectF({}, figure->size()).contains(word.box) && !word.text.endsWith(u'…') && word.text != "?";
             QTest::qVerify(isWhole, "the text is whole", qPrintable(name + ": " + word.text), __FILE__, __LINE__);
             words << word.text;
         }
@@ -316,12 +318,57 @@ private Q_SLOTS:
             if (page == MainWindow::Page::PowerCut)
                 QTRY_VERIFY(!PartText::of(*find<QTreeWidget>("phases")).tabSeparated().contains(u'…'));
             QVERIFY(copiedWords(QString("page-%1").arg(int(page))).size() > 10);
+            if (page == MainWindow::Page::PowerCut)
+                QCOMPARE(PrintedFigure(*figureOfPage(*m_window)).problem({"journal: DELETE", "synchronous: FULL"}), "");
         }
         const QList<QLineEdit *> fields = m_window->findChildren<QLineEdit *>();
         QLineEdit *field = *std::ranges::find_if(fields, [](const QLineEdit *one) { return one->isVisible(); });
         field->setFocus();
         field->deselect();
         QVERIFY(!pressCopy(field).isNull());
+    }
+
+    void aCopiedRunFitsHalfAPage_data()
+    {
+        QTest::addColumn<QString>("design");
+        QTest::addColumn<QString>("language");
+        Sample sample = Sample::of({"outbox, ko"});
+        for (const Design &design : builtInDesigns()) {
+            for (const QString &language : Language::all())
+                sample.newRow(design.id + ", " + language) << design.id << language;
+        }
+    }
+    EXHAUSTIVE void aCopiedRunFitsHalfAPage()
+    {
+        QFETCH(QString, design);
+        QFETCH(QString, language);
+        Language::use(language);
+        const auto english = qScopeGuard([] { Language::use("en"); });
+        const auto problem = [&](const char *name, const QStringList &expected) {
+            copiedWords(QString("%1-%2-%3").arg(design, language, name));
+            return PrintedFigure(*figureOfPage(*m_window)).problem(expected);
+        };
+        Experiment experiment = LabTest::experiment(design);
+        experiment.fault.place = FaultPlace::beforeStep(int(experiment.design.steps.size()) - 2);
+        QStringList settings{experiment.design.title(), killLabel(experiment)};
+        for (const Fault::Kind kind : {experiment.fault.kind, Fault::Kind::PowerCut}) {
+            experiment.fault.kind = kind;
+            m_window->view().setExperiment(experiment);
+            fullSpeed();
+            press("run");
+            settle();
+            if (kind == Fault::Kind::PowerCut)
+                settings << "journal: " + journalWord(experiment.file.journal)
+                         << "synchronous: " + synchronousWord(experiment.file.synchronous);
+            showLabTab(TraceColumn::Trace);
+            QCOMPARE(problem(kind == Fault::Kind::PowerCut ? "cut" : "kill", settings), "");
+        }
+        showLabTab(TraceColumn::Storage);
+        QCOMPARE(problem("storage", settings), "");
+        showLabTab(TraceColumn::Trace);
+        click<QToolButton>("comparePrevious");
+        QVERIFY(lecture().comparison());
+        QCOMPARE(problem("pair", settings), "");
     }
 
     void aFigureLeavesOutOutcomesThatWereNotRun()

@@ -225,6 +225,7 @@ class TestDrawnTrace : public QObject
             options.parts = {FigurePart::Timeline};
             options.widthMm = figurePresetWidthMm(preset);
             options.isSlide = preset == FigurePreset::Slide;
+            options.namesSettings = false;
             const QString output = figurePresetId(preset) + " figure";
             const QList<Figure> pages = Figure(figureContentOf(step), options).pages();
             const QString rest = checkPages(output, pagesOf(pages), {trace}, options.isSlide ? 0 : 7);

@@ -282,7 +282,9 @@ private Q_SLOTS:
     {
         FigureContent content = m_contents["two runs"];
         const QString divergence = "First difference. A: killed before INSERT requests · B: INSERT requests";
-        const QStringList words = wordsOf(Figure(content, options()));
+        FigureOptions withTables = options();
+        withTables.parts = {FigurePart::Timeline, FigurePart::Tables};
+        const QStringList words = wordsOf(Figure(content, withTables));
         QCOMPARE(words.count(divergence), 1);
         QCOMPARE(words.count("killed"), 2);
         QCOMPARE(words.count("id"), 2); // One jobs table each. The word "jobs" also occurs in the steps.

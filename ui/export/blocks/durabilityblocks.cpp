@@ -34,7 +34,7 @@ std::unique_ptr<FigureBlock> makeLayersBlock(const FigureLook &look, const Recor
     for (int i = 0; i < outcomes.size(); ++i)
         lines << (i == now.cut()->shown ? QStringLiteral("● ") : QStringLiteral("○ ")) +
                      cutOutcomeLabel(outcomes[i], now.experiment().design.isQueue());
-    lines << QString() << cutCoverageText(*now.cut());
+    lines << cutCoverageText(*now.cut());
     blocks.push_back(std::make_unique<TextBlock>(look, lines.join(u'\n'), TextBlock::Rank::Plain));
     return std::make_unique<RowBlock>(look, std::move(blocks));
 }

@@ -91,25 +91,42 @@ RowBlock::RowBlock(const FigureLook &look, std::vector<std::unique_ptr<FigureBlo
 qreal RowBlock::heightFor(qreal width)
 {
     m_places.clear();
-    const qreal gaps = m_gap * qreal(m_blocks.size() - 1);
     // Text wraps to any width, but it still needs a column of its own.
-    const auto widthOf = [this](const FigureBlock &block) { return block.wantedWidth() > 0 ? block.wantedWidth() : m_gap * 12; };
-    qreal wanted = gaps;
-    for (const auto &block : m_blocks)
-        wanted += widthOf(*block);
-    const bool beside = wanted <= width;
-    qreal x = 0, y = 0, height = 0;
-    for (const auto &block : m_blocks) {
-        const qreal own = beside ? widthOf(*block) * (width - gaps) / (wanted - gaps) : width;
-        const QRectF place(x, y, own, block->heightFor(own));
-        m_places.push_back(place);
-        height = std::max(height, place.bottom());
-        if (beside)
-            x = place.right() + m_gap;
-        else
-            y = place.bottom() + m_gap / 2;
+    const auto widthOf = [this](std::size_t i) { return m_blocks[i]->wantedWidth() > 0 ? m_blocks[i]->wantedWidth() : m_gap * 12; };
+    qreal height = 0;
+    for (std::size_t first = 0; first < m_blocks.size(); first = m_places.size()) {
+        std::size_t end = first + 1;
+        qreal wanted = widthOf(first), room = width;
+        for (; end < m_blocks.size() && wanted + widthOf(end) <= room - m_gap; ++end) {
+            wanted += widthOf(end);
+            room -= m_gap;
+        }
+        if (end - first > 2 && end + 1 == m_blocks.size()) { // Rather two and two than three and one.
+            wanted -= widthOf(--end);
+            room += m_gap;
+        }
+        const qreal top = first == 0 ? 0 : height + m_gap / 2;
+        for (std::size_t i = first; i < end; ++i) {
+            const qreal own = widthOf(i) * room / wanted;
+            m_places.emplace_back(i == first ? 0 : m_places.back().right() + m_gap, top, own, m_blocks[i]->heightFor(own));
+            height = std::max(height, m_places.back().bottom());
+        }
     }
     return height;
+}
+
+qreal RowBlock::preferredWidth() const
+{
+    qreal widest = 0;
+    for (const auto &block : m_blocks)
+        widest = std::max(widest, block->wantedWidth());
+    return widest;
+}
+
+void RowBlock::setDensity(FigureDensity density)
+{
+    for (const auto &block : m_blocks)
+        block->setDensity(density);
 }
 
 void RowBlock::paint(QPainter &painter, const QRectF &area)

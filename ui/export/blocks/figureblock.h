@@ -29,6 +29,13 @@ struct FigureLook
     void dress(QWidget &panel) const;
 };
 
+/// What a figure gives up to become lower. It never leaves anything out.
+enum class FigureDensity {
+    Usual,
+    Tight,      ///< The rows of traces and tables are closer together.
+    TwoColumns, ///< Tight, and blocks stand beside a trace even if its captions then wrap.
+};
+
 /// One part of a figure, as high as it must be for its width.
 class FigureBlock
 {
@@ -38,10 +45,13 @@ public:
     virtual qreal heightFor(qreal width) = 0;
     /// The width in which nothing of it is cut; 0: any.
     virtual qreal wantedWidth() const { return 0; }
+    /// The width below which its content has to wrap.
+    virtual qreal preferredWidth() const { return wantedWidth(); }
     /// A block that scales its own text wraps instead of going below this.
     virtual void setMinTextScale(qreal) {}
     /// A trace spaces its rows, and an overview scales itself, to come close to this height. 0: any.
     virtual void setWantedHeight(qreal) {}
+    virtual void setDensity(FigureDensity) {}
     virtual void paint(QPainter &painter, const QRectF &area) = 0;
 
     /// After heightFor(), in ascending order.
@@ -82,12 +92,14 @@ private:
     qreal m_wanted;
 };
 
-/// Blocks side by side where they have the room, else one below the other.
+/// Blocks side by side. Those that have no room continue on the next line.
 class RowBlock : public FigureBlock
 {
 public:
     RowBlock(const FigureLook &look, std::vector<std::unique_ptr<FigureBlock>> blocks);
     qreal heightFor(qreal width) override;
+    qreal preferredWidth() const override;
+    void setDensity(FigureDensity density) override;
     void paint(QPainter &painter, const QRectF &area) override;
 
 private:

@@ -10,11 +10,13 @@
 #include <QHeaderView>
 #include <QPainter>
 #include <QStyleOptionViewItem>
+#include <QStyledItemDelegate>
 #include <QTableView>
 #include <QTreeView>
 
 #include <algorithm>
 #include <numeric>
+#include <typeinfo>
 
 namespace retrylab {
 
@@ -59,8 +61,7 @@ TableBlock::TableBlock(const FigureLook &look, std::unique_ptr<QWidget> panel, c
     for (int column = 0; column < columnCount(); ++column) {
         int width = columnTitle(column).isEmpty() ? 0 : QFontMetrics(m_look.font).size(0, columnTitle(column)).width() + kPadding;
         for (int row = 0; row < rowCount(); ++row)
-            width = std::max(width, m_view->itemDelegate()->sizeHint(option(cell(row, column)), cell(row, column)).width() + 2 +
-                                        indentOf(cell(row, column)));
+            width = std::max(width, cellSize(cell(row, column), {}).width() + 2 + indentOf(cell(row, column)));
         m_natural.append(width);
     }
     for (int row = 0; row < rowCount(); ++row)
@@ -173,6 +174,17 @@ void TableBlock::fitColumns(int room)
         --*std::max_element(m_widths.begin(), m_widths.end());
 }
 
+/// At its natural width if `room` is null. An item's own size hint is ignored, because it is for the window's layout.
+QSize TableBlock::cellSize(const QModelIndex &index, const QRect &room) const
+{
+    const QAbstractItemDelegate &delegate = *m_view->itemDelegate();
+    if (typeid(delegate) != typeid(QStyledItemDelegate) || !index.data(Qt::SizeHintRole).isValid())
+        return delegate.sizeHint(option(index, room), index);
+    const QFontMetrics metrics(index.data(Qt::FontRole).value<QFont>().bold() ? m_bold : m_look.font);
+    const QRect area(0, 0, room.isValid() ? room.width() - kPadding : 9999, 9999);
+    return metrics.boundingRect(area, Qt::TextWordWrap, index.data().toString()).size() + QSize(kPadding, 0);
+}
+
 qreal TableBlock::heightFor(qreal width)
 {
     fitColumns(int(width) - m_rowTitles);
@@ -187,11 +199,9 @@ qreal TableBlock::heightFor(qreal width)
     m_heights.clear();
     for (int row = 0; row < rowCount(); ++row) {
         int height = 0;
-        for (int column = 0; column < columnCount(); ++column) {
-            const QStyleOptionViewItem there = option(cell(row, column), QRect(0, 0, m_widths[column], 9999));
-            height = std::max(height, m_view->itemDelegate()->sizeHint(there, cell(row, column)).height());
-        }
-        m_heights.append(height + kPadding);
+        for (int column = 0; column < columnCount(); ++column)
+            height = std::max(height, cellSize(cell(row, column), QRect(0, 0, m_widths[column], 9999)).height());
+        m_heights.append(height + (m_isTight ? 1 : kPadding));
     }
     const int rows = m_heights.isEmpty() ? metrics.height() + kPadding : std::accumulate(m_heights.begin(), m_heights.end(), 0);
     return m_head + rows + (m_omitted.isEmpty() ? 0 : plain.height() + kPadding) + 1;

@@ -26,6 +26,7 @@ public:
     void setEmptyText(const QString &text);
     qreal heightFor(qreal width) override;
     qreal wantedWidth() const override { return m_wanted; }
+    void setDensity(FigureDensity density) override { m_isTight = density != FigureDensity::Usual; }
     void paint(QPainter &painter, const QRectF &area) override;
 
 private:
@@ -39,6 +40,7 @@ private:
     QModelIndex cell(int row, int column) const;
     int indentOf(const QModelIndex &index) const;
     bool isSelected(int row) const;
+    QSize cellSize(const QModelIndex &index, const QRect &room) const;
     void fitColumns(int room);
     void paintTitles(QPainter &painter) const;
 
@@ -51,6 +53,7 @@ private:
     QModelIndexList m_rows; ///< The first cell of each row that is shown.
     QString m_omitted;      ///< The last line; empty if every row is shown.
     qreal m_wanted = 0;
+    bool m_isTight = false;
     int m_rowTitles = 0;    ///< Width of the column of the rows' titles; 0: they have none.
     QList<int> m_natural;   ///< Widths of the columns.
     QList<int> m_widths;    ///< As laid out.

@@ -16,7 +16,7 @@ namespace {
 
 constexpr qreal kMinOverviewWidth = 28;   ///< In lines of text.
 constexpr qreal kCaptionColumnWidth = 26; ///< Beside thin lanes, in units of the font size.
-constexpr qreal kPrintedPitch = 1.55;
+constexpr qreal kPrintedPitch = 1.55, kTightPitch = 1.35;
 // A pair that is wider would be printed below 7 pt, and one that is higher would not fit on a page. In pixels.
 constexpr qreal kMaxPairWidth = 756, kMaxPairHeight = 800;
 constexpr std::size_t kPartsOfRun = 3;
@@ -79,12 +79,12 @@ qreal TimelineBlock::overviewHeight() const
 qreal TimelineBlock::heightFor(qreal width)
 {
     if (m_overview)
-        m_scene = m_overview(m_sceneFont,
-                             {.size = {width, m_trace ? 0 : std::floor(m_wantedHeight)}, .minScale = m_minTextScale});
+        m_scene = m_overview(
+            m_sceneFont, {.size = {width, m_trace ? 0 : std::floor(m_wantedHeight)}, .minScale = m_isTight ? 1 : m_minTextScale});
     const qreal above = overviewHeight();
     if (!m_trace)
         return above;
-    m_layout.emplace(*m_trace, m_traceFont, width, kPrintedPitch);
+    m_layout.emplace(*m_trace, m_traceFont, width, m_isTight ? kTightPitch : kPrintedPitch);
     if (m_wantedHeight > 0)
         m_layout = TraceLayout(*m_trace, m_traceFont, width, m_layout->pitchFor(m_wantedHeight - above));
     return above + m_layout->height();
@@ -157,10 +157,18 @@ void ComparisonBlock::setMinTextScale(qreal scale)
         run->setMinTextScale(scale);
 }
 
+void ComparisonBlock::setDensity(FigureDensity density)
+{
+    m_prefersColumns = density == FigureDensity::TwoColumns;
+    for (TimelineBlock *run : m_runs)
+        run->setDensity(density);
+}
+
 qreal ComparisonBlock::heightFor(qreal width)
 {
     // A slide is wide and low, so wrapped captions side by side serve it better than two slides.
-    const bool hasRoom = width >= sideBySideWidth() || (m_wantedHeight > 0 && width > 2 * m_wantedHeight);
+    const bool hasRoom = width >= std::min(sideBySideWidth(), m_prefersColumns ? kMaxPairWidth : sideBySideWidth()) ||
+                         (m_wantedHeight > 0 && width > 2 * m_wantedHeight);
     if (const qreal height = hasRoom ? place(width, false) : 0;
         hasRoom && height <= (m_wantedHeight > 0 ? m_wantedHeight : kMaxPairHeight))
         return height;

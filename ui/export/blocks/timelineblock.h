@@ -27,6 +27,8 @@ public:
     void setState(const TraceState &state) { m_state = state; }
     /// Marks the first row with this event or a later one.
     void setFirstDifference(int event);
+    /// Outlines the last row that has happened at this position.
+    void setCursor(qsizetype position) { m_state.cursorRow = m_trace ? m_trace->rowAt(position) : -1; }
     /// The least width at which few captions wrap.
     qreal legibleWidth() const;
     qsizetype rowCount() const { return m_trace ? m_trace->rows.size() : 0; }
@@ -35,6 +37,7 @@ public:
     qreal wantedWidth() const override;
     void setMinTextScale(qreal scale) override { m_minTextScale = scale; }
     void setWantedHeight(qreal height) override { m_wantedHeight = height; }
+    void setDensity(FigureDensity density) override { m_isTight = density != FigureDensity::Usual; }
     QList<PageBreak> pageBreaks() const override;
     void paint(QPainter &painter, const QRectF &area) override;
     void paintPart(QPainter &painter, const QRectF &area, qreal top, qreal bottom) override;
@@ -49,6 +52,7 @@ private:
     std::optional<RunTrace> m_trace;
     TraceState m_state;
     qreal m_minTextScale = 0, m_wantedHeight = 0;
+    bool m_isTight = false;
     Scene m_scene;
     std::optional<TraceLayout> m_layout;
 };
@@ -65,6 +69,7 @@ public:
     qreal wantedWidth() const override;
     void setMinTextScale(qreal scale) override;
     void setWantedHeight(qreal height) override { m_wantedHeight = height; }
+    void setDensity(FigureDensity density) override;
     QList<PageBreak> pageBreaks() const override { return m_isStacked ? pageBreaksOf(m_parts) : QList<PageBreak>(); }
     void paint(QPainter &painter, const QRectF &area) override { paintPart(painter, area, 0, area.height()); }
     void paintPart(QPainter &painter, const QRectF &area, qreal top, qreal bottom) override;
@@ -77,7 +82,7 @@ private:
     PlacedBlocks m_parts; ///< The title, detail and picture of each run, and then the sentence.
     std::array<TimelineBlock *, 2> m_runs{};
     qreal m_wantedHeight = 0;
-    bool m_isStacked = false, m_isInColumn = false;
+    bool m_isStacked = false, m_isInColumn = false, m_prefersColumns = false;
 };
 
 } // namespace retrylab

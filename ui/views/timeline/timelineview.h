@@ -21,6 +21,7 @@ public:
 
     /// Starts over. The timeline is not owned and may be null.
     void setTimeline(const Timeline *timeline);
+    const Timeline *timeline() const { return m_timeline; }
     /// The same for a run without a timeline. `descriptions` has a sentence for each event.
     void setTrace(const RunTrace &trace, const QStringList &descriptions, bool hasEnded);
     /// Call after events were appended to the timeline. The position follows them if it was at the end.
