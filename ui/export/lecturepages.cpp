@@ -40,6 +40,17 @@ QString choicesText(const Slide &slide)
     return slide.prediction ? u"○ "_s + choicesOf(*slide.prediction).join(u"      ○ "_s) : QString();
 }
 
+/// The options with the right one marked, after `lead`.
+void addMarkedOptions(PageColumn &page, const QString &lead, const SlideAnswer &answer, int pixels)
+{
+    QStringList parts = answer.options;
+    if (!answer.choice.isEmpty())
+        parts << answer.choice;
+    if (!lead.isEmpty())
+        parts.prepend(lead);
+    page.addLine(parts, answer.rightOption + (lead.isEmpty() ? 0 : 1), pixels);
+}
+
 QString settingsText(const SavedRun &run)
 {
     return settingsLine(stepSettings(run));
@@ -97,16 +108,13 @@ Document paginate(const PageColumn &heading, const QList<SavedRun> &runs,
     pages.last().addText(document.title, {22, 1, QFont::Bold});
     pages.last().addColumn(heading);
     pages.last().addSpace(14);
-    int number = 0;
     for (qsizetype i = 0; i < runs.size(); ++i) {
         document.userTexts += userTextsOfRun(runs[i], i + 1);
         if (runs[i].isText())
             continue;
         const Slide slide = printedSlideOf(runs[i]);
         PageColumn item = empty;
-        item.addText(u"%1. %2"_s.arg(++number).arg(markedTitle(slide.title, slide.options)), {15, 2, QFont::Bold});
-        if (number != i + 1)
-            item.addText(LecturePagesText::tr("Step %1 of the lecture").arg(i + 1), {11, 1});
+        item.addText(u"%1. %2"_s.arg(i + 1).arg(markedTitle(slide.title, slide.options)), {15, 2, QFont::Bold});
         fill(item, slide, runs[i]);
         const qreal room = kPaperSize.height() - 2 * kPaperMargin;
         for (const PageColumn &part : item.split(room)) {
@@ -159,13 +167,14 @@ PageColumn guaranteePage(Scheme scheme, const Slide &slide, const SavedRun &run,
 
 QList<PageColumn> questionPages(Scheme scheme, const Slide &slide, const SavedRun &run, const QString &number)
 {
+    const bool hasRelay = !run.recording.experiment.design.relay.isEmpty(); // Its steps need a second line.
     PageColumn page(scheme, kSlideWidth), poll = page;
     page.addText(number, {18, 1});
-    page.addText(markedTitle(slide.title, slide.options), {44, 1, QFont::Bold});
-    page.addText(slide.caption, {26, 3});
-    page.addText(settingsText(run), {19, 2});
-    poll.addText(questionText(slide), {28, 2, QFont::Bold});
-    poll.addText(choicesText(slide), {28, 1});
+    page.addText(markedTitle(slide.title, slide.options), {hasRelay ? 38 : 44, 1, QFont::Bold});
+    page.addText(slide.caption, {hasRelay ? 22 : 26, 3});
+    page.addText(settingsText(run), {hasRelay ? 17 : 19, 2});
+    poll.addText(questionText(slide), {hasRelay ? 24 : 28, 2, QFont::Bold});
+    poll.addText(choicesText(slide), {hasRelay ? 24 : 28, 1});
     const QSizeF room(kSlideWidth, kSlideBottom - 28 - page.height() - poll.height());
     QList<PageColumn> pages;
     for (const Figure &figure : figuresOfPicture(SlidePicture::ofQuestion(run, scheme, room), kSlideWidth, scheme)) {
@@ -180,8 +189,13 @@ QList<PageColumn> answerPages(Scheme scheme, const Slide &slide, const SavedRun 
 {
     const SlideAnswer answer = slideAnswerOf(run);
     PageColumn page(scheme, kSlideWidth);
-    page.addText(u"%1 · %2"_s.arg(number, slide.title) + (answer.choice.isEmpty() ? QString() : u" · "_s + answer.choice),
-                 {18, 1});
+    constexpr qsizetype maxQuestionBesideOptions = 60;
+    const QString lead = u"%1 · %2"_s.arg(number, answer.options.isEmpty() ? slide.title : answer.question);
+    const bool isOneLine = !answer.options.isEmpty() && answer.question.size() <= maxQuestionBesideOptions;
+    if (!isOneLine)
+        page.addText(lead, {18, 1});
+    if (!answer.options.isEmpty())
+        addMarkedOptions(page, isOneLine ? lead : QString(), answer, 20);
     page.addText(answer.title, {38, 1, QFont::Bold});
     page.addText(answer.explanation, {22, 2});
     page.addSpace(8);
@@ -199,7 +213,7 @@ FigureOptions optionsFor(const QList<FigurePart> &parts, Scheme scheme, FigurePr
     options.scheme = scheme;
     options.widthMm = figurePresetWidthMm(preset);
     options.isSlide = preset == FigurePreset::Slide;
-    options.listsCutOutcomes = false;
+    options.listsCutOutcomes = options.namesSettings = false;
     return options;
 }
 
@@ -278,7 +292,7 @@ Document lectureAnswerKey(const QList<SavedRun> &runs)
         const SlideAnswer answer = slideAnswerOf(run);
         if (slide.prediction) {
             item.addText(questionText(slide), {13, 4});
-            item.addText(answer.choice, {13, 1, QFont::Bold});
+            addMarkedOptions(item, {}, answer, 13);
         }
         if (!slide.answerTitle.isEmpty())
             item.addText(slide.answerTitle, {13, 2, QFont::Bold});
@@ -299,12 +313,16 @@ Document lectureAnswerKey(const QList<SavedRun> &runs)
 Figure lectureFigure(const SavedRun &run, qsizetype number, Scheme scheme, FigurePreset preset)
 {
     const Slide slide = printedSlideOf(run);
-    FigureOptions options = optionsFor(QList{FigurePart::Rail} + panelsOf(slide.options, run.recording), scheme, preset);
+    const FigureContent content = figureContentOf(run);
+    FigureOptions options = optionsFor(panelsOf(slide.options, run.recording), scheme, preset);
+    options.namesSettings = true;
+    if (!slide.options.showsTimeline || isUsualPart(FigurePart::Rail, content))
+        options.parts << FigurePart::Rail;
     if (slide.options.showsStorage)
         options.parts << FigurePart::Layers;
     options.title = slide.title;
     options.caption = (slide.caption + u'\n' + slide.conclusion).trimmed();
-    return withOrigin({figureContentOf(run), options}, run, number);
+    return withOrigin({content, options}, run, number);
 }
 
 QList<Figure> slideFigures(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, QSizeF size)

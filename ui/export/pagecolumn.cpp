@@ -33,6 +33,37 @@ void PageColumn::addText(const QString &whole, const TextStyle &style)
     });
 }
 
+void PageColumn::addLine(const QStringList &texts, qsizetype marked, int pixels)
+{
+    const auto fontOf = [marked, plain = m_look.font](qsizetype index, int size) {
+        QFont font = plain;
+        font.setPixelSize(size);
+        font.setBold(index == marked);
+        return font;
+    };
+    const qreal height = pixels * 1.45;
+    int size = pixels + 1;
+    QList<QRectF> places;
+    while (places.isEmpty() || (places.constLast().right() > m_width && size > 1)) {
+        --size;
+        places = {};
+        for (qsizetype i = 0; i < texts.size(); ++i)
+            places << QRectF(i == 0 ? 0 : places.constLast().right() + 1.4 * size, 0,
+                             QFontMetricsF(fontOf(i, size)).horizontalAdvance(texts[i]), height);
+    }
+    add(height + pixels * 0.25, [texts, places, marked, size, fontOf, colors = m_look.colors()](QPainter &painter) {
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.setPen(colors.good);
+        painter.setBrush(colors.goodFill);
+        painter.drawRoundedRect(places[marked].adjusted(-0.35 * size, 0, 0.35 * size, 0), 4, 4);
+        for (qsizetype i = 0; i < texts.size(); ++i) {
+            painter.setFont(fontOf(i, size));
+            painter.setPen(i == marked ? colors.good : colors.text);
+            painter.drawText(places[i], int(Qt::AlignVCenter) | Qt::TextDontClip, texts[i]);
+        }
+    });
+}
+
 void PageColumn::addBody(const QString &text, int pixels, qreal maxHeight, Qt::Alignment alignment)
 {
     QFont font = m_look.font;

@@ -22,6 +22,8 @@ public:
     qreal height() const { return m_height; }
     void addSpace(qreal height) { m_height += height; }
     void addText(const QString &text, const TextStyle &style);
+    /// Texts side by side on one line, of which the one at index `marked` is highlighted. The font shrinks until they fit.
+    void addLine(const QStringList &texts, qsizetype marked, int pixels);
     /// See SlideBody.
     void addBody(const QString &text, int pixels, qreal maxHeight, Qt::Alignment alignment);
     void addFigure(Figure figure);

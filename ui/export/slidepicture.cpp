@@ -17,7 +17,7 @@ namespace {
 // Multiples of the size of a figure's text, which is 12 pixels.
 constexpr qreal kLargestSlideScale = 1.9, kSlideLabelScale = 1.6, kLargestTraceScale = 21.0 / 12, kSmallestTraceScale = 14.0 / 12;
 constexpr qreal kMinTraceWidth = 340; ///< Before it is scaled.
-constexpr qreal kSlideTablesShare = 0.33;
+constexpr qreal kMinSlideTablesShare = 0.33, kMaxSlideTablesShare = 0.42;
 constexpr qreal kSlidePartGap = 10;
 constexpr qreal kStepWidthInFigure = 68;
 
@@ -36,7 +36,7 @@ SlidePicture SlidePicture::ofQuestion(const SavedRun &run, Scheme scheme, QSizeF
     SavedRun soFar{masked(run.recording)}; // The lanes of later events would hint at the answer.
     soFar.recording.events = soFar.recording.events.mid(0, slide.askedAt);
     slide.options.request = -1;
-    picture.addEvidence(soFar, slide, endOf(soFar.recording), {});
+    picture.addEvidence(soFar, slide, endOf(soFar.recording));
     return picture;
 }
 
@@ -44,7 +44,7 @@ SlidePicture SlidePicture::ofAnswer(const SavedRun &run, const SlideAnswer &answ
 {
     SlidePicture picture(scheme, size);
     if (!run.comparedRun) {
-        picture.addEvidence(run, slideOf(run), answer.moment, answer.momentName);
+        picture.addEvidence(run, slideOf(run), answer.moment, answer.momentName, answer.position);
         return picture;
     }
     const TraceAlignment alignment(masked(*run.comparedRun), masked(run.recording));
@@ -53,7 +53,8 @@ SlidePicture SlidePicture::ofAnswer(const SavedRun &run, const SlideAnswer &answ
     return picture;
 }
 
-void SlidePicture::addEvidence(const SavedRun &run, const Slide &slide, const Moment &moment, const QString &momentName)
+void SlidePicture::addEvidence(const SavedRun &run, const Slide &slide, const Moment &moment, const QString &momentName,
+                               qsizetype position)
 {
     const SlideOptions &options = slide.options;
     const bool isTraffic = moment.experiment().isTraffic();
@@ -79,24 +80,27 @@ void SlidePicture::addEvidence(const SavedRun &run, const Slide &slide, const Mo
             tables.push_back(
                 makeRunTableBlock(m_look, which, moment, {maxRows, request, momentName, !isNarrow() && !isBesideTrace}));
         const QRectF whole = m_free;
+        const auto block = std::make_shared<RowBlock>(m_look, std::move(tables));
         if (isBesideTrace)
-            m_free.setLeft(whole.right() - whole.width() * kSlideTablesShare);
-        qreal scale = kSlideLabelScale;
-        for (const auto &table : tables)
-            scale = std::min(scale, m_free.width() / std::max(1.0, table->wantedWidth()));
-        addBlock(std::make_shared<RowBlock>(m_look, std::move(tables)), Qt::TopEdge, 1, scale);
+            m_free.setLeft(whole.right() - std::clamp(block->preferredWidth() * kSlideLabelScale,
+                                                      whole.width() * kMinSlideTablesShare,
+                                                      whole.width() * kMaxSlideTablesShare));
+        addBlock(block, Qt::TopEdge, 1, kSlideLabelScale);
         m_free = whole.adjusted(0, 0, -m_free.width() - 2 * kSlidePartGap, 0);
     }
     if (options.showsTimeline) {
         FigureContent content;
         content.request = options.request;
-        addTraces(TimelineBlock::of(m_look, masked(run.recording), content));
+        const std::shared_ptr trace = TimelineBlock::of(m_look, masked(run.recording), content);
+        if (!momentName.isEmpty())
+            trace->setCursor(position);
+        addTraces(trace);
     }
 }
 
 void SlidePicture::addBlock(const std::shared_ptr<FigureBlock> &block, Qt::Edge edge, qreal share, qreal maxScale)
 {
-    qreal scale = std::min(maxScale, m_free.width() / std::max(1.0, block->wantedWidth()));
+    qreal scale = std::min(maxScale, m_free.width() / std::max(1.0, block->preferredWidth()));
     while (block->heightFor(m_free.width() / scale) * scale > m_free.height() * share && scale > 0.2)
         scale *= 0.97;
     const QRectF area(0, 0, m_free.width() / scale, block->heightFor(m_free.width() / scale));
@@ -127,7 +131,11 @@ void SlidePicture::addSteps(const Recording &run)
     options.parts = {FigurePart::Rail};
     options.widthMm = std::max(width * 25.4 / 96, figurePresetWidthMm(FigurePreset::Column) + 1);
     options.scheme = m_scheme;
-    const auto figure = std::make_shared<Figure>(content, options);
+    auto figure = std::make_shared<Figure>(content, options);
+    if (const qreal filling = figure->size().height() * m_free.width() / m_free.height(); filling > figure->size().width()) {
+        options.widthMm = filling * 25.4 / 96; // Its height limits the scale, so the steps can be further apart.
+        figure = std::make_shared<Figure>(content, options);
+    }
     const QSizeF shown = figure->size().scaled(m_free.size(), Qt::KeepAspectRatio);
     m_parts.append({m_free.center() - QPointF(shown.width(), shown.height()) / 2, shown.width() / figure->size().width(),
                     [figure](QPainter &painter) { figure->paint(painter); }});

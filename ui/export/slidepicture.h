@@ -26,7 +26,9 @@ private:
     SlidePicture(Scheme scheme, QSizeF size) : m_look(scheme), m_scheme(scheme), m_size(size), m_free({}, size) {}
 
     bool isNarrow() const { return m_size.width() < 2 * m_size.height(); }
-    void addEvidence(const SavedRun &run, const Slide &slide, const Moment &moment, const QString &momentName);
+    /// The tables show `moment`. If it has a name, the trace outlines its row, which is that of `position`.
+    void addEvidence(const SavedRun &run, const Slide &slide, const Moment &moment, const QString &momentName = {},
+                     qsizetype position = 0);
     /// Puts the block at the top or bottom of the free area, as large as fits into `share` of its height.
     void addBlock(const std::shared_ptr<FigureBlock> &block, Qt::Edge edge, qreal share, qreal maxScale);
     void addLabel(const QString &text, Qt::Edge edge, TextBlock::Rank rank, qreal share);

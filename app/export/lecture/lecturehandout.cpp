@@ -84,17 +84,14 @@ QString handoutTables(const SavedRun &run, const SlideOptions &options, const Sl
     return markdown;
 }
 
-QString handoutRun(const SavedRun &run, qsizetype index, const Slide &slide, const QStringList &settings,
-                   const std::function<QString(NotesFigure)> &image)
+QString handoutRun(const SavedRun &run, qsizetype index, const Slide &slide, const std::function<QString(NotesFigure)> &image)
 {
-    QString markdown = inWordStyle(u"Settings"_s, paragraphsOf(settings.join(u" · "_s))) + image(NotesFigure::Steps);
+    QString markdown = inWordStyle(u"Settings"_s, paragraphsOf(stepSettings(run).join(u" · "_s))) + image(NotesFigure::Steps);
     if (slide.prediction)
         markdown += questionOf(*slide.prediction) + inWordStyle(u"Choices"_s, choiceLinesOf(*slide.prediction, false));
     const SlideAnswer answer = slideAnswerOf(run);
     markdown += u'#' + stepHeading(index, answer.title); // With the step's number, because it may start the next page.
-    if (!answer.choice.isEmpty())
-        markdown += u"**%1**\n\n"_s.arg(plainLine(answer.choice));
-    markdown += paragraphsOf(answer.explanation);
+    markdown += markedOptionsOf(answer) + paragraphsOf(answer.explanation);
     if (slide.options.showsTimeline || run.comparedRun)
         markdown += image(NotesFigure::Timeline);
     if (slide.options.showsStorage)
@@ -115,7 +112,6 @@ QString handoutRun(const SavedRun &run, qsizetype index, const Slide &slide, con
 QString lectureHandout(const QList<SavedRun> &runs, const NotesFigureSource &figureFile)
 {
     QString markdown = titleBlock(runs);
-    qsizetype runCount = 0; // Only the runs have numbers, as on the worksheet.
     for (qsizetype i = hasTitleSlide(runs) ? 1 : 0; i < runs.size(); ++i) {
         const Slide slide = slideOf(runs[i]);
         const auto image = [&](NotesFigure which) { // Without the space, Pandoc would print the alternative text as a caption.
@@ -124,18 +120,11 @@ QString lectureHandout(const QList<SavedRun> &runs, const NotesFigureSource &fig
                 pages += u"![%1](%2)&#8203;\n\n"_s.arg(plainLine(alternativeTextOf(runs[i], which)), file);
             return pages;
         };
-        const QString title = markedTitle(slide.title, slide.options);
-        if (runs[i].isText()) {
-            markdown += u"# %1\n\n"_s.arg(plainLine(title)) + paragraphsOf(slide.caption);
-            markdown += runs[i].guarantees ? image(NotesFigure::Guarantees) : QString();
-        } else {
-            QStringList settings = stepSettings(runs[i]);
-            if (runCount != i)
-                settings.prepend(HandoutText::tr("Step %1 of the lecture").arg(i + 1));
-            markdown += stepHeading(runCount, title) + paragraphsOf(slide.caption) +
-                        handoutRun(runs[i], runCount, slide, settings, image);
-            ++runCount;
-        }
+        markdown += stepHeading(i, markedTitle(slide.title, slide.options)) + paragraphsOf(slide.caption);
+        if (runs[i].guarantees)
+            markdown += image(NotesFigure::Guarantees);
+        else if (!runs[i].isText())
+            markdown += handoutRun(runs[i], i, slide, image);
         markdown += inWordStyle(u"Step End"_s, u"&#8203;\n"_s);
     }
     return markdown;

@@ -85,11 +85,6 @@ QString textBesidePicture(const QString &text, const QString &picture, bool need
            u":::\n::::\n\n"_s;
 }
 
-QString choiceOf(const SlideAnswer &answer)
-{
-    return answer.choice.isEmpty() ? QString() : u"**%1**\n\n"_s.arg(plainLine(answer.choice));
-}
-
 /// Returns the Markdown of each page of a picture of the step.
 using StepPicture = std::function<QStringList(NotesFigure)>;
 
@@ -111,7 +106,7 @@ QString slidesWithColumns(qsizetype index, const SavedRun &run, const Slide &sli
     markdown += textBesidePicture(paragraphsOf(slide.caption) + poll, question.constFirst()) +
                 continuedSlides(index, slide.title, question);
     return markdown + stepHeading(index, answer.title) +
-           textBesidePicture(choiceOf(answer) + paragraphsOf(answer.explanation), evidence.constFirst(),
+           textBesidePicture(markedOptionsOf(answer) + paragraphsOf(answer.explanation), evidence.constFirst(),
                              run.comparedRun.has_value()) +
            continuedSlides(index, answer.title, evidence);
 }
@@ -133,8 +128,8 @@ QString wideSlides(qsizetype index, const SavedRun &run, const Slide &slide, con
 
     const SlideAnswer answer = slideAnswerOf(run);
     const QString evidence = pages.constFirst() + continuedSlides(index, answer.title, pages);
-    markdown += stepHeading(index, answer.title) + choiceOf(answer);
-    if (fitsWith(answer.explanation, choiceOf(answer)))
+    markdown += stepHeading(index, answer.title) + markedOptionsOf(answer);
+    if (fitsWith(answer.explanation, markedOptionsOf(answer)))
         return markdown + paragraphsOf(answer.explanation) + evidence;
     return markdown + evidence + textSlides(index, answer.title, answer.explanation, kDeckBodyBox);
 }

@@ -51,7 +51,16 @@ QString pipeTable(const QStringList &titles, const QList<QStringList> &rows)
         std::ranges::transform(cells, cells.begin(), plainLine);
         return u"| "_s + cells.join(u" | "_s) + u" |\n"_s;
     };
-    QString markdown = lineOf(titles) + u"|---"_s.repeated(titles.size()) + u"|\n"_s;
+    // Pandoc takes the widths of the columns from a rule of more than 72 characters. Otherwise LibreOffice makes them equal.
+    const qsizetype padding = std::max<qsizetype>(3, 72 / std::max<qsizetype>(1, titles.size()));
+    QString markdown = lineOf(titles);
+    for (qsizetype column = 0; column < titles.size(); ++column) {
+        qsizetype longest = titles[column].size();
+        for (const QStringList &row : rows)
+            longest = std::max(longest, row.value(column).size());
+        markdown += u'|' + QString(longest + padding, u'-');
+    }
+    markdown += u"|\n"_s;
     for (const QStringList &row : rows)
         markdown += lineOf(row);
     return markdown + u'\n';
@@ -83,12 +92,24 @@ QString choiceLinesOf(const CrashQuestion &question, bool isNarrow)
     const qsizetype perLine = !isNarrow ? choices.size() : choices.size() == 4 ? 2 : 3;
     QString markdown;
     for (qsizetype i = 0; i < choices.size(); ++i) {
-        markdown += plainLine(u"○ "_s + choices[i]);
+        markdown += plainLine(u"○ "_s + choices[i]).replace(u' ', u'\u00a0');
         markdown += i + 1 == choices.size()  ? u"\n\n"_s
                     : (i + 1) % perLine == 0 ? u"\\\n"_s
                                              : u" \u00a0"_s.repeated(isNarrow ? 1 : 3) + u'\u00a0';
     }
     return markdown;
+}
+
+QString markedOptionsOf(const SlideAnswer &answer)
+{
+    if (answer.options.isEmpty())
+        return {};
+    QStringList parts{plainLine(answer.question)};
+    for (qsizetype i = 0; i < answer.options.size(); ++i)
+        parts << (i == answer.rightOption ? u"**%1**"_s : u"%1"_s).arg(plainLine(answer.options[i]).replace(u' ', u'\u00a0'));
+    if (!answer.choice.isEmpty())
+        parts << u"**%1**"_s.arg(plainLine(answer.choice).replace(u' ', u'\u00a0'));
+    return parts.join(u"\u00a0\u00a0 "_s) + u"\n\n"_s;
 }
 
 } // namespace retrylab

@@ -2,7 +2,7 @@
 
 // The parts of a lecture in Pandoc's Markdown.
 
-#include "export/lecture/slide.h"
+#include "export/lecture/slideanswer.h"
 
 namespace retrylab {
 
@@ -20,5 +20,7 @@ QString stepHeading(qsizetype index, const QString &title);
 QString questionOf(const CrashQuestion &question);
 /// `isNarrow` breaks the line for half a slide.
 QString choiceLinesOf(const CrashQuestion &question, bool isNarrow);
+/// The question again, and its options with the right one in bold. Empty without a question.
+QString markedOptionsOf(const SlideAnswer &answer);
 
 } // namespace retrylab

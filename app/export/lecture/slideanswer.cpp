@@ -110,10 +110,18 @@ SlideAnswer slideAnswerOf(const SavedRun &run)
     if (answer.explanation.isEmpty())
         answer.explanation = answer.title.endsWith(headline.text) ? headline.detail : headline.whole();
     if (slide.prediction) {
-        answer.choice = (run.comparedRun          ? SlideAnswerText::tr("Answer for run B: %1")
-                         : run.recording.baseline ? SlideAnswerText::tr("Answer after the change: %1")
-                                                  : SlideAnswerText::tr("Answer: %1"))
-                            .arg(resultText(*slide.prediction, end));
+        const QStringList options = choicesOf(*slide.prediction);
+        const QString result = resultText(*slide.prediction, end);
+        answer.question = wordsOf(*slide.prediction).first;
+        answer.rightOption = correctChoice(*slide.prediction, end);
+        for (int i = 0; i < options.size(); ++i)
+            answer.options << (i == answer.rightOption ? u"● "_s : u"○ "_s) + options[i];
+        if (run.comparedRun)
+            answer.choice = SlideAnswerText::tr("Answer for run B: %1").arg(result);
+        else if (run.recording.baseline)
+            answer.choice = SlideAnswerText::tr("Answer after the change: %1").arg(result);
+        else if (result != options.value(answer.rightOption))
+            answer.choice = SlideAnswerText::tr("Answer: %1").arg(result);
     }
     const bool isAboutCrash = slide.prediction && slide.prediction->topic == CrashQuestion::Topic::RowsAfterCrash;
     if (const qsizetype crash = isAboutCrash ? positionAfterCrash(timeline) : 0; crash > 0) {
@@ -122,6 +130,11 @@ SlideAnswer slideAnswerOf(const SavedRun &run)
         answer.momentName = SlideAnswerText::tr("right after the crash");
     }
     return answer;
+}
+
+QString crashRowsSentence(const Moment &now)
+{
+    return rowsSentence(now);
 }
 
 Timeline maskedTimelineOf(const Recording &run)

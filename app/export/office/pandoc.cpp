@@ -8,7 +8,9 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QProcess>
+#include <QRegularExpression>
 #include <QStandardPaths>
+#include <QVersionNumber>
 
 #ifdef Q_OS_LINUX
 #include <csignal>
@@ -36,21 +38,20 @@ Error pandocError(const QString &reason)
             {}};
 }
 
-/// Returns the content of `output`, a file name in the folder.
-Result<QByteArray> runPandoc(const QString &program, const ScratchFolder &folder, const QString &output,
-                             const QStringList &arguments)
+/// Returns its standard output.
+Result<QByteArray> runPandocIn(const QString &directory, const QString &program, const QStringList &arguments)
 {
     QProcess process;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     if (const QString date = u"SOURCE_DATE_EPOCH"_s; !environment.contains(date))
         environment.insert(date, u"315619200"_s); // So that the same input gives the same bytes. Zip dates start in 1980.
     process.setProcessEnvironment(environment);
-    process.setWorkingDirectory(folder.path());
+    process.setWorkingDirectory(directory);
     bindToThisProcess(process);
 #ifdef Q_OS_LINUX
     process.setChildProcessModifier([] { prctl(PR_SET_PDEATHSIG, SIGKILL); });
 #endif
-    process.start(program, QStringList{u"-o"_s, output} + arguments, QIODevice::ReadOnly);
+    process.start(program, arguments, QIODevice::ReadOnly);
     if (!process.waitForFinished(kPandocMinutes * 60'000)) {
         const bool isStuck = process.state() != QProcess::NotRunning;
         const QString reason = isStuck ? PandocText::tr("it did not finish in %1 minutes").arg(kPandocMinutes)
@@ -64,6 +65,15 @@ Result<QByteArray> runPandoc(const QString &program, const ScratchFolder &folder
         return pandocError(complaint + u' ' + process.errorString());
     if (process.exitCode() != 0)
         return pandocError(complaint.isEmpty() ? PandocText::tr("exit code %1").arg(process.exitCode()) : complaint);
+    return process.readAllStandardOutput();
+}
+
+/// Returns the content of `output`, a file name in the folder.
+Result<QByteArray> runPandoc(const QString &program, const ScratchFolder &folder, const QString &output,
+                             const QStringList &arguments)
+{
+    if (const Result<QByteArray> ran = runPandocIn(folder.path(), program, QStringList{u"-o"_s, output} + arguments); !ran)
+        return ran.error();
     QFile file(folder.filePath(output));
     const QByteArray data = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     return data.startsWith("PK") ? Result<QByteArray>(data) : pandocError(PandocText::tr("it produced no document"));
@@ -80,6 +90,24 @@ Result<> writeInputs(const ScratchFolder &folder, const QList<OutputFile> &files
     return Done{};
 }
 
+/// Before 2.15, Pandoc puts each picture on a slide of its own. A version that cannot be read is tried.
+Result<QString> checkedPandoc(const QString &program)
+{
+    static const QRegularExpression number(uR"(\A\S+ (\d+(?:\.\d+)+))"_s);
+    const QVersionNumber oldest(2, 15);
+    const Result<QByteArray> output = runPandocIn({}, program, {u"--version"_s});
+    if (!output)
+        return output.error();
+    const QVersionNumber version = QVersionNumber::fromString(number.match(QString::fromUtf8(*output)).captured(1));
+    if (version.isNull() || version >= oldest)
+        return program;
+    return Error{ErrorCode::BadArgument,
+                 PandocText::tr("Pandoc %1 is too old for this export. Install version %2 or later from "
+                                "https://pandoc.org/installing.html, and export again.")
+                     .arg(version.toString(), oldest.toString()),
+                 {}};
+}
+
 } // namespace
 
 Result<QString> findPandoc()
@@ -93,7 +121,7 @@ Result<QString> findPandoc()
     }
 #endif
     if (!program.isEmpty())
-        return program;
+        return checkedPandoc(program);
     return Error{
         ErrorCode::BadArgument,
         PandocText::tr("Exporting to PowerPoint or Word needs Pandoc, a free converter. Install it from "
@@ -119,7 +147,7 @@ Result<QByteArray> convertWithPandoc(const QString &program, OfficeFormat format
         return written.error();
     const Result<QByteArray> converted = runPandoc(program, folder, u"lecture"_s + suffix,
                                                    {u"--reference-doc"_s, reference, u"--slide-level=1"_s, source});
-    return converted && format == OfficeFormat::Word ? withAnswersKept(*converted) : converted;
+    return converted && format == OfficeFormat::Word ? adaptedToLibreOffice(*converted) : converted;
 }
 
 } // namespace retrylab

@@ -5,7 +5,7 @@
 
 namespace retrylab {
 
-/// The path of the program. The error says how to install it.
+/// The path of the program. The error says how to install it, if it is missing or too old.
 Result<QString> findPandoc();
 
 /// Converts Markdown in a temporary folder. It refers to its pictures by file name only. Blocks until Pandoc has ended.

@@ -70,7 +70,7 @@ bool restyleSlides(OfficeParts &parts)
         {u"Title and Content"_s, title, slideTitleArea, 22, true},
         {u"Title and Content"_s, content, slideBodyArea, 20, false, 8},
         {u"Content with Caption"_s, title, slideTitleArea, 22, true},
-        {u"Content with Caption"_s, uR"(type="body"[^>]*idx="2")"_s, slideCaptionArea, 15, false, 2},
+        {u"Content with Caption"_s, uR"(type="body"[^>]*idx="2")"_s, slideCaptionArea, 13, false, 2},
         {u"Content with Caption"_s, content, slidePictureArea, 18},
     };
     qsizetype restyled = 0;
@@ -121,9 +121,10 @@ Result<QByteArray> restyledReference(OfficeFormat format, const QByteArray &orig
     return packZip(*parts, false);
 }
 
-Result<QByteArray> withAnswersKept(const QByteArray &wordFile)
+Result<QByteArray> adaptedToLibreOffice(const QByteArray &wordFile)
 {
     static const QRegularExpression cellStyle(uR"((<w:pStyle w:val="Compact"\s*/>))"_s);
+    static const QRegularExpression korean(uR"(<w:lang [^>]*"ko\b[^>]*/>)"_s);
     Result<OfficeParts> parts = unpackZip(wordFile);
     if (!parts)
         return parts.error();
@@ -132,6 +133,9 @@ Result<QByteArray> withAnswersKept(const QByteArray &wordFile)
     xml.replace(cellStyle, uR"(\1<w:keepNext/>)"_s); // In a cell, it ignores the style's setting.
     xml.replace(u">\u200b</w:t>"_s, u"></w:t>"_s);   // The handout's space after a picture would wrap to a line of its own.
     document = xml.toUtf8();
+    // Pandoc declares Latin text to be Korean too, which may break after any letter.
+    QByteArray &styles = (*parts)[u"word/styles.xml"_s];
+    styles = QString::fromUtf8(styles).replace(korean, uR"(<w:lang w:val="en-US" w:eastAsia="ko-KR"/>)"_s).toUtf8();
     return packZip(*parts, false);
 }
 

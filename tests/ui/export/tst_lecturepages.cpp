@@ -1,8 +1,10 @@
 #include "export/lecture/chapterlecture.h"
 #include "export/lecture/lecturehandout.h"
+#include "export/lecture/lecturenotes.h"
 #include "export/lecture/slide.h"
 #include "export/lecture/slideanswer.h"
 #include "export/lecturepages.h"
+#include "export/office/referencedocument.h"
 #include "export/textprobe.h"
 #include "narration/prediction.h"
 #include "support/i18n/language.h"
@@ -137,6 +139,35 @@ private Q_SLOTS:
         }
     }
 
+    void everyFormNumbersAStepByItsPlaceInTheLecture()
+    {
+        const auto noPicture = [](qsizetype, NotesFigure) { return QStringList{"a.png"}; };
+        const QStringList withSlides{lectureHandout(m_own, noPicture), lectureNotes(m_own, noPicture),
+                                     lectureDeck(m_own, noPicture)};
+        const QStringList onlyRuns{textOf(lectureWorksheet(m_own)), textOf(lectureAnswerKey(m_own))};
+        const QString slides = textOf(lectureSlides(m_own, Scheme::Light));
+        for (qsizetype i = 1; i < m_own.size(); ++i) {
+            const QString heading = QString("%1. %2").arg(i + 1).arg(m_own[i].name);
+            QVERIFY(slides.contains(squeezed(QString("%1 of 6").arg(i + 1) + m_own[i].name)));
+            QCOMPARE(withSlides.filter("# " + heading).size(), 3);
+            QCOMPARE(onlyRuns.filter(squeezed(heading)).size(), m_own[i].isText() ? 0 : 2);
+        }
+    }
+
+    void onlyTheAnswerMarksAnOptionOrCountsTheRows()
+    {
+        const SavedRun step{.recording = m_own[1].recording,
+                            .options = SlideOptions{SlideOptions::Question::RowsAfterCrash, SlideOptions::AskedAt::BeforeCrash}};
+        const Document slides = lectureSlides({step}, Scheme::Light);
+        for (const QString &question : {textOf(slides, 0), textOf(lectureWorksheet({step}))})
+            QVERIFY2(!question.contains("●") && !question.contains("1job") && !question.contains("payload"),
+                     qPrintable(question));
+        const auto noPicture = [](qsizetype, NotesFigure) { return QStringList{"a.png"}; };
+        for (const QString &answer : {textOf(slides, 1), textOf(lectureAnswerKey({step})), lectureDeck({step}, noPicture),
+                                      lectureHandout({step}, noPicture)})
+            QVERIFY2(answer.count("●") == 1 && squeezed(answer).contains("●(1,0)"), qPrintable(answer));
+    }
+
     void slidesAreLegible()
     {
         QStringList small;
@@ -158,6 +189,20 @@ private Q_SLOTS:
         }
         small.removeDuplicates();
         QVERIFY2(small.isEmpty(), qPrintable(small.join('\n')));
+    }
+
+    FULL_ONLY void theTableOfGuaranteesIsLegibleInPowerPoint()
+    {
+        const auto steps = withGuaranteeTables({*std::ranges::find_if(m_chapter, &SavedRun::isGuaranteeTable)});
+        QVERIFY(steps);
+        for (const QString &language : Language::all()) {
+            Language::use(language);
+            const Figure figure = slideFigures(steps->constFirst(), 1, NotesFigure::Guarantees, Scheme::Light,
+                                               slideBodyArea.size())
+                                      .constFirst();
+            const auto probe = TextProbe::of(figure.size(), [&figure](QPainter &painter) { figure.paint(painter); });
+            QCOMPARE_GE(heightOf(std::ranges::min(probe->words(), {}, heightOf)), 17); // Of 720.
+        }
     }
 
     void tablesShowTheMomentAskedAbout()
@@ -202,8 +247,10 @@ private Q_SLOTS:
             QCOMPARE(own.size(), 2);
             const SlideAnswer answer = slideAnswerOf(steps[i]);
             QVERIFY(own[0].text.contains(slide.caption) && own[0].text.contains(wordsOf(*slide.prediction).first));
-            QCOMPARE(own[1].text, QString("%1. ").arg(i + 1) + answer.title + answer.choice + answer.explanation);
-            QVERIFY(word.text.contains(answer.title + answer.choice + answer.explanation));
+            const QString told = squeezed(QString("%1. ").arg(i + 1) + answer.title + answer.question + answer.options.join("") +
+                                          answer.choice + answer.explanation);
+            QCOMPARE(squeezed(own[1].text), told);
+            QVERIFY(squeezed(word.text).contains(told));
             for (const OfficePart &one : own) { // The title, one text box and one picture.
                 QCOMPARE((QList{one.counts["sp"], one.counts["pic"], one.counts["tbl"]}), (QList{2, 1, 0}));
                 QVERIFY2(one.descriptions.value(0).section("run-", 0, 0).size() > 40, qPrintable(slide.title));
@@ -254,7 +301,7 @@ private Q_SLOTS:
     void worksheetsHaveANameLineAndPageNumbers()
     {
         const Document worksheet = lectureWorksheet(m_chapter);
-        QVERIFY(textOf(worksheet, 0).contains("Name:1."));
+        QVERIFY(textOf(worksheet, 0).contains("Name:3."));
         QVERIFY(textOf(worksheet, 1).contains(QString("Page2of%1").arg(worksheet.pages.size())));
         QVERIFY(!textOf(lectureAnswerKey(m_own)).contains("diskstates"));
     }

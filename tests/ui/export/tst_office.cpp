@@ -90,8 +90,9 @@ private Q_SLOTS:
             const QByteArray slide = parts->value(QString("ppt/slides/slide%1.xml").arg(number));
             const SlideAnswer answer = slideAnswerOf(step);
             const QString text = number % 2 == 0 ? markedTitle(slideTitle(step), slideOptions(step)) + slideOf(step).caption
-                                                 : answer.title + answer.choice + answer.explanation;
-            QVERIFY2(textOf(slide).contains(text), qPrintable(textOf(slide)));
+                                                 : answer.title + answer.question + answer.options.join("") + answer.choice +
+                                                       answer.explanation;
+            QVERIFY2(textOf(slide).simplified().remove(' ').contains(text.simplified().remove(' ')), qPrintable(textOf(slide)));
             QVERIFY(captured(slide, "<p:pic>.*?<a:ext cx=\"(\\d+)\"").toDouble() > 0.9 * slideWidth);
 
             const QString layoutName = captured(parts->value(QString("ppt/slides/_rels/slide%1.xml.rels").arg(number)),
@@ -115,7 +116,7 @@ private Q_SLOTS:
         QVERIFY(parts);
         const QString styles = parts->value("word/styles.xml"), body = parts->value("word/document.xml");
         textOf(styles.toUtf8());
-        QVERIFY(textOf(body.toUtf8()).contains("1. Two commits") && body.contains("w:w=\"11906\""));
+        QVERIFY(textOf(body.toUtf8()).contains("2. Two commits") && body.contains("w:w=\"11906\""));
         QStringList blocks{QString()}; // A page can end only between two of them.
         const QRegularExpression paragraph("<w:p ?/>|<w:p>.*?</w:p>", QRegularExpression::DotMatchesEverythingOption);
         for (const QRegularExpressionMatch &match : paragraph.globalMatch(body)) {
@@ -125,13 +126,23 @@ private Q_SLOTS:
         }
         const QStringList answers = blocks.filter("\"Heading2\"");
         QCOMPARE(answers.size(), 3);
-        QVERIFY(answers.constLast().contains(">3. "));
+        QVERIFY(answers.constLast().contains(">4. "));
         for (const QString &answer : answers)
             QVERIFY(answer.contains("<pic:pic") && answer.contains("Rows in jobs") && !answer.contains("\"Heading1\""));
         QVERIFY(answers.constLast().contains("Rows in charges: 2") && answers.constLast().contains(">(attempt)<"));
         QCOMPARE(answers.constLast().count(">×2 duplicate<"), 2);
         QVERIFY(captured(body, "(<w:tc>.*?</w:tc>)").contains("<w:keepNext/>") &&
                 !body.contains(QChar(0x200b))); // For LibreOffice.
+    }
+
+    /// Otherwise LibreOffice breaks a word such as COMMIT after any letter.
+    SLOW void latinTextOfAKoreanHandoutIsEnglish()
+    {
+        SKIP_WITHOUT("pandoc");
+        Language::use("ko");
+        QCOMPARE(exportTo("korean.docx").err, "");
+        const QString language = captured(unpackZip(read("korean.docx"))->value("word/styles.xml"), "(<w:lang [^>]*>)");
+        QVERIFY2(language.contains("w:val=\"en") && language.contains("w:eastAsia=\"ko"), qPrintable(language));
     }
 
     void aMissingOrFailingPandocLeavesTheFile()
@@ -141,13 +152,18 @@ private Q_SLOTS:
         QVERIFY(QDir().mkpath(path("bin")));
         write("kept.docx", "my edits");
         const auto variables = withVariables({{"PATH", path("bin").toUtf8()}});
-        const QByteArray start = "#!/bin/sh\n[ \"$3\" != --print-default-data-file ] || exec '" + pandoc.toUtf8() + "' \"$@\"\n";
+        const QByteArray start = "#!/bin/sh\ncase \"$*\" in --version|*--print-default-data-file*) exec '" + pandoc.toUtf8() +
+                                 "' \"$@\";; esac\n";
         const QList<std::pair<QByteArray, QString>> failures{
             {{}, "pandoc.org/installing"},
             {start + "echo PK half >\"$2\"; echo no space >&2; exit 1", "no space"},
             {start + "echo PK half >\"$2\"; kill -9 $$", "Pandoc failed"},
             {start + "exit 0", "no document"},
-            {"#!/bin/sh\necho PK >\"$2\"", "2.15 or later"},
+            {"#!/bin/sh\n[ $# = 1 ] || echo PK >\"$2\"", "2.15 or later"},
+            {"#!/bin/sh\necho pandoc 2.14.2", "Pandoc 2.14.2 is too old"},
+            {"#!/bin/sh\necho pandoc.exe 2.9.2.1", "Pandoc 2.9.2.1 is too old"},
+            {"#!/bin/sh\necho pandoc 2.15", "no document"},
+            {"#!/bin/sh\necho pandoc 3.1", "no document"},
         };
         for (const auto &[script, message] : failures) {
             if (!script.isEmpty())
