@@ -7,6 +7,14 @@
 
 namespace retrylab {
 
+/// What a state key keeps about earlier kills.
+enum class KillHistory {
+    Kept,
+    /// Dead processes and the numbers of attempts are left out, so a run that has recovered from a kill can equal one without.
+    /// Equal keys then have the same futures only if nothing else makes a client retry or a lock time out.
+    Ignored,
+};
+
 /// A point in a run at which the scheduler made a choice.
 struct Decision
 {
@@ -26,15 +34,17 @@ public:
     using Predicate = std::function<bool(const Decision &)>;
 
     /// stopAt is asked about each decision after the first replayed ones.
-    void enable(qsizetype replayed, Predicate stopAt)
+    void enable(qsizetype replayed, Predicate stopAt, KillHistory killHistory)
     {
         m_isEnabled = true;
         m_replayed = replayed;
+        m_killHistory = killHistory;
         m_stopAt = std::move(stopAt);
     }
     /// Keeps the decisions so far. The rest of the run has no alternatives to search.
     void close() { m_isEnabled = false; }
     bool isEnabled() const { return m_isEnabled; }
+    KillHistory killHistory() const { return m_killHistory; }
     const QList<Decision> &decisions() const { return m_decisions; }
     /// The last decision matched stopAt and must not be executed.
     bool isCutShort() const { return m_isCutShort; }
@@ -54,6 +64,7 @@ private:
     QList<Decision> m_decisions;
     Predicate m_stopAt;
     qsizetype m_replayed = 0;
+    KillHistory m_killHistory = KillHistory::Kept;
     bool m_isEnabled = false;
     bool m_isCutShort = false;
 };

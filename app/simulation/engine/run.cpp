@@ -140,11 +140,16 @@ QList<Choice> Run::choices() const
     return m_scheduler.choices();
 }
 
-void Run::keepDecisions(DecisionLog::Predicate stopAt)
+void Run::keepDecisions(DecisionLog::Predicate stopAt, KillHistory killHistory)
 {
-    m_decisions.enable(m_log.experiment().schedule.size(), std::move(stopAt));
+    m_decisions.enable(m_log.experiment().schedule.size(), std::move(stopAt), killHistory);
     m_network.omitRedundantChoices();
     m_scheduler.useScheduleNotation();
+}
+
+std::pair<QByteArray, SymmetryPermutation> Run::currentState() const
+{
+    return stateKey({m_log, m_clients, m_network, m_workers, m_services, m_scheduler}, m_decisions.killHistory());
 }
 
 void Run::killWorkers()
@@ -363,7 +368,7 @@ void Run::runTransitions()
             if (chosen->whole() != m_scheduler.defaultChoice(among))
                 m_log.markDeviation(chosen->kind);
             if (m_decisions.isEnabled()) {
-                const auto [state, permutation] = stateKey({m_log, m_clients, m_network, m_workers, m_services, m_scheduler});
+                const auto [state, permutation] = currentState();
                 m_decisions.append(
                     {among, m_scheduler.freeChoices(among), *chosen, state, permutation, timeline().events().size()});
             }

@@ -59,7 +59,9 @@ public:
     QList<Choice> choices() const;
 
     /// Records each decision. Past its schedule, the run ends at the first one that matches stopAt.
-    void keepDecisions(DecisionLog::Predicate stopAt = {});
+    void keepDecisions(DecisionLog::Predicate stopAt = {}, KillHistory killHistory = KillHistory::Kept);
+    /// See stateKey().
+    std::pair<QByteArray, SymmetryPermutation> currentState() const;
     const QList<Decision> &decisions() const { return m_decisions.decisions(); }
     bool isCutShort() const { return m_decisions.isCutShort(); }
 

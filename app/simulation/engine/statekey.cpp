@@ -20,7 +20,7 @@ QByteArray storedState(const RunState &run)
     for (const Moment::Record &record : moment.records())
         out << record.row.rowid << record.row.scope << record.row.rid << record.row.payload << record.row.result.value_or(-1);
     for (const Moment::Message &message : moment.outbox())
-        out << message.row.id << message.row.sentAt.value_or(-1);
+        out << message.row.id << message.row.sentAt.has_value();
     for (const Moment::Mail &mail : moment.mails())
         out << mail.row.number << mail.row.recipient << mail.row.text;
     for (const Moment::Charge &charge : moment.charges())
@@ -90,8 +90,20 @@ QByteArray agesOf(const RunState &run, const SymmetryPermutation &permutation)
     return key;
 }
 
+/// An idle worker matters only to a client that is about to send. Until a kill, the clients' states say which workers are idle.
+bool hasFuture(const RunState &run, const WorkerState &worker)
+{
+    if (worker.phase != WorkerState::Phase::Idle || worker.attempt || worker.isRelay || !worker.history.isEmpty())
+        return worker.phase != WorkerState::Phase::Dead;
+    for (int i = 0; i < run.clients.count(); ++i) {
+        if (run.clients[i].phase == ClientState::Phase::BackingOff)
+            return true;
+    }
+    return false;
+}
+
 /// Encodes workers, clients and messages for the given order of clients, and fills in the order of the workers.
-QByteArray volatileState(const RunState &run, SymmetryPermutation &permutation, bool sortsWorkers)
+QByteArray volatileState(const RunState &run, SymmetryPermutation &permutation, bool sortsWorkers, KillHistory killHistory)
 {
     const Experiment &experiment = run.log.experiment();
     const LabClock &clock = run.log.clock();
@@ -107,8 +119,9 @@ QByteArray volatileState(const RunState &run, SymmetryPermutation &permutation, 
     // Message faults leave many attempts that no client waits for. They differ only in their number, which is then irrelevant.
     const bool areAttemptsAlike = experiment.messages && !experiment.retryDesign && !experiment.fault.place.step() &&
                                   experiment.policy.retryAs == RetryAs::Same;
+    const bool keepsKills = killHistory == KillHistory::Kept;
     const auto numberOf = [&](const Attempt &attempt) {
-        return areAttemptsAlike && attempt.client >= 0 && run.clients.isLate(attempt) ? 0 : attempt.number;
+        return !keepsKills || (areAttemptsAlike && attempt.client >= 0 && run.clients.isLate(attempt)) ? 0 : attempt.number;
     };
 
     qint64 oldestRequestAge = 0;
@@ -135,13 +148,15 @@ QByteArray volatileState(const RunState &run, SymmetryPermutation &permutation, 
     QByteArray key;
     QDataStream out(&key, QIODevice::WriteOnly);
     for (const auto &[worker, index] : workers) {
+        if (!keepsKills && !hasFuture(run, run.workers[index]))
+            continue;
         permutation.workers.append(index);
         out << worker;
     }
     for (const int index : std::as_const(permutation.clients)) {
         const ClientState &client = run.clients[index];
         out << int(client.phase) << client.requestIndex;
-        if (!areAttemptsAlike || client.phase != ClientState::Phase::Done)
+        if (keepsKills && (!areAttemptsAlike || client.phase != ClientState::Phase::Done))
             out << client.attemptNumber << client.attemptsLeft;
         if (experiment.script.followUps.contains(FollowUp::RetryAlone))
             out << client.hasGivenUp;
@@ -168,7 +183,7 @@ QByteArray volatileState(const RunState &run, SymmetryPermutation &permutation, 
         for (const Moment::Record &record : records) // A lease that has expired for every worker stays expired.
             out << (record.row.result ? 0 : std::min(clock.seconds() - record.row.storedAt, lease + oldestRequestAge));
     }
-    if (run.workers.isAnyBlocked()) { // In a deadlock, the order of the timers decides what happens.
+    if (keepsKills && run.workers.isAnyBlocked()) { // In a deadlock, the order of the timers decides what happens.
         QList<Choice> timers = run.scheduler.timers();
         std::stable_sort(timers.begin(), timers.end(), [&run](const Choice &a, const Choice &b) {
             return run.scheduler.deadlineOf(a) < run.scheduler.deadlineOf(b);
@@ -182,7 +197,7 @@ QByteArray volatileState(const RunState &run, SymmetryPermutation &permutation, 
 
 } // namespace
 
-std::pair<QByteArray, SymmetryPermutation> stateKey(const RunState &run)
+std::pair<QByteArray, SymmetryPermutation> stateKey(const RunState &run, KillHistory killHistory)
 {
     const Experiment &experiment = run.log.experiment();
     const auto uses = [&experiment](Step step) {
@@ -202,7 +217,7 @@ std::pair<QByteArray, SymmetryPermutation> stateKey(const RunState &run)
     QByteArray smallest;
     SymmetryPermutation representative;
     do {
-        const QByteArray key = volatileState(run, candidate, areWorkersSymmetric);
+        const QByteArray key = volatileState(run, candidate, areWorkersSymmetric, killHistory);
         if (smallest.isEmpty() || key < smallest) {
             smallest = key;
             representative = candidate;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "simulation/engine/decisionlog.h"
 #include "simulation/engine/scheduler.h"
 
 namespace retrylab {
@@ -17,6 +18,6 @@ struct RunState
 
 /// A canonical encoding for state caching: runs with equal keys have the same futures, up to renumbering of workers and
 /// clients (symmetry reduction). Also returns the permutation that maps this run to the key.
-std::pair<QByteArray, SymmetryPermutation> stateKey(const RunState &run);
+std::pair<QByteArray, SymmetryPermutation> stateKey(const RunState &run, KillHistory killHistory);
 
 } // namespace retrylab

@@ -44,6 +44,19 @@ struct SymmetryPermutation
         };
         return {mapped(workers, other.workers), mapped(clients, other.clients)};
     }
+    /// relativeTo() for permutations that leave out dead workers. A new worker's index in its run depends on how many have died,
+    /// so it is replaced by a label that is the same in every run.
+    SymmetryPermutation relativeToSurvivors(const SymmetryPermutation &other) const
+    {
+        constexpr int firstLabel = 1000;
+        SymmetryPermutation relative = relativeTo(other);
+        for (qsizetype i = 0; i < workers.size(); ++i) {
+            const auto isNewBefore = [&](int worker) { return worker < workers[i] && !other.workers.contains(worker); };
+            if (!other.workers.contains(workers[i]))
+                relative.workers[i] = firstLabel + int(std::ranges::count_if(workers, isNewBefore));
+        }
+        return relative;
+    }
     bool operator==(const SymmetryPermutation &) const = default;
 
 private:

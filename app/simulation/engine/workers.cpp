@@ -487,6 +487,8 @@ void Workers::onStepDone(int index, const StepDone &done)
         m_decisions.setLastFootprint(footprints().ofStep(worker, done));
         StepDone result = done;
         result.ops.clear();
+        if (worker.isRelay) // It marks the message whether or not the service has seen it before.
+            result.called.reset();
         worker.history += encode(result);
     }
     worker.hasUnreadFile = worker.hasUnreadFile && !usesFile(worker.steps(experiment)[done.step]);
@@ -605,6 +607,7 @@ void Workers::onRelayRoundDone(int index, const Reply &reply)
         m_log.record(eventOf(EventKind::KillPointMissed, index));
     worker.dies = false;
     worker.attempt.reset();
+    worker.history.clear();
 }
 
 void Workers::onEnded(int index, int signal)

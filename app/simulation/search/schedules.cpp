@@ -35,6 +35,26 @@ std::optional<Choice> usualNext(const QList<Decision> &before, const QList<Choic
     return step == among.end() ? std::nullopt : std::optional(*step);
 }
 
+/// Whether an attempt behaves the same whatever its number, and a client has a retry to spare for a kill.
+bool mayIgnoreKillHistory(const Experiment &experiment, const ScheduleOptions &options)
+{
+    return options.onlyEnds && options.kills && options.merge && !experiment.fault.place && !experiment.messages
+        && !experiment.retryDesign && !experiment.retryAfterSeconds && experiment.firstTryDelayMs == 0
+        && !experiment.script.dropsFirstReply && experiment.policy.retryAs == RetryAs::Same && experiment.policy.tries > 1;
+}
+
+/// Whether a lock has timed out, or an attempt has failed although its worker was not killed.
+bool hasFailureWithoutKill(const RunResult &run)
+{
+    const QList<Event> &events = run.recording.events;
+    const auto kill = std::ranges::find(events, EventKind::Killed, &Event::kind);
+    const auto isLockTimeout = [](const Decision &decision) { return decision.chosen.kind == Choice::Kind::Lock; };
+    return std::ranges::any_of(run.decisions, isLockTimeout) || std::ranges::any_of(events, [&](const Event &event) {
+        const bool hasFailed = event.kind == EventKind::ClientBacksOff || event.kind == EventKind::ClientGaveUp;
+        return hasFailed && (kill == events.end() || kill->client != event.client || kill->tryNo != event.tryNo);
+    });
+}
+
 } // namespace
 
 Experiment raceOf(const Experiment &base, int workers)
@@ -81,8 +101,9 @@ QString ScheduleReport::advice() const
 
 ScheduleSearch::ScheduleSearch(const Experiment &experiment, const ScheduleOptions &options, QString folder,
                                WorkerPool &pool, int atATime, QObject *parent)
-    : QObject(parent), m_experiment(experiment), m_options(options), m_executor(std::move(folder), pool, atATime),
-      m_open{experiment.schedule}
+    : QObject(parent), m_experiment(experiment), m_options(options),
+      m_killHistory(mayIgnoreKillHistory(experiment, options) ? KillHistory::Ignored : KillHistory::Kept),
+      m_executor(std::move(folder), pool, atATime), m_open{Branch{experiment.schedule, -1, {}}}
 {
 }
 
@@ -106,21 +127,61 @@ void ScheduleSearch::startNext()
             takeWave();
     };
     const auto prepare = [this](Run &run) {
-        run.keepDecisions([this](const Decision &at) { return m_options.merge && m_stateOfKey.contains(digestOf(at.state)); });
-        run.setDirector([&run](const auto &among) { return usualNext(run.decisions(), among); });
+        const bool goesOn = m_options.onlyEnds && m_options.kills && m_options.merge;
+        const auto isKnown = [=, this](const Decision &at) {
+            return m_options.merge && m_stateOfKey.contains(digestOf(at.state)) && !(goesOn && untriedChoice(at.state));
+        };
+        run.keepDecisions(isKnown, m_killHistory);
+        run.setDirector([=, this, &run](const auto &among) -> std::optional<Choice> {
+            if (goesOn) {
+                const auto [key, permutation] = run.currentState();
+                if (const auto choice = untriedChoice(key))
+                    return permutation.fromCanonical(*choice);
+            }
+            return usualNext(run.decisions(), among);
+        });
     };
     for (int i = 0; i < m_executor.concurrency() && !m_open.isEmpty() && m_runs < m_options.maxRuns; ++i) {
         ++m_runs;
         Experiment experiment = m_experiment;
-        experiment.schedule = m_options.usualFirst ? m_open.takeFirst() : m_open.takeLast();
+        experiment.schedule = (m_options.usualFirst ? m_open.takeFirst() : m_open.takeLast()).path;
         m_executor.submit({experiment, collect, prepare});
     }
     if (m_executor.isIdle())
         stop(std::nullopt);
 }
 
+/// Nothing unless the state is known. Kills are left to runs of their own.
+std::optional<Choice> ScheduleSearch::untriedChoice(const QByteArray &key) const
+{
+    const int index = m_stateOfKey.value(digestOf(key), -1);
+    if (index < 0)
+        return std::nullopt;
+    const State &state = m_states[index];
+    const auto untried = std::ranges::find_if(state.choices, [&state](const Choice &choice) {
+        return choice.kind != Choice::Kind::Kill && !state.edge(choice);
+    });
+    return untried == state.choices.end() ? std::nullopt : std::optional(*untried);
+}
+
+void ScheduleSearch::restartWithExactStates()
+{
+    m_killHistory = KillHistory::Kept;
+    m_wave.clear();
+    m_open = {Branch{m_experiment.schedule, -1, {}}};
+    m_kills.clear();
+    m_detours.clear();
+    m_stateOfKey.clear();
+    m_states.clear();
+    m_isKilling = false;
+    m_runs = 0;
+    startNext();
+}
+
 void ScheduleSearch::takeWave()
 {
+    if (m_killHistory == KillHistory::Ignored && std::ranges::any_of(m_wave, hasFailureWithoutKill))
+        return restartWithExactStates();
     for (const RunResult &run : std::exchange(m_wave, {})) {
         if (run.error)
             return stop(run.error);
@@ -129,6 +190,11 @@ void ScheduleSearch::takeWave()
             return;
     }
     takeDetours();
+    if (m_options.onlyEnds) { // Runs have tried some of them on their way.
+        const auto isTried = [this](const auto &branch) { return m_states[branch.state].edge(branch.choice) != nullptr; };
+        m_open.removeIf(isTried);
+        m_detours.removeIf(isTried);
+    }
     openMore();
     Q_EMIT progressed(m_runs, int(m_open.size() + m_kills.size()));
     startNext();
@@ -155,7 +221,8 @@ void ScheduleSearch::take(const RunResult &run)
         bool isNew = false;
         edge.state = stateOf(m_options.merge ? decision.state : scheduleText(path).toUtf8(), isNew);
         if (before) {
-            edge.naming = decision.permutation.relativeTo(before->permutation);
+            edge.naming = m_killHistory == KillHistory::Kept ? decision.permutation.relativeTo(before->permutation)
+                                                             : decision.permutation.relativeToSurvivors(before->permutation);
             note(from, before->permutation.toCanonical(before->chosen), edge);
         }
         if (m_states.size() == 1 && isNew)
@@ -202,6 +269,9 @@ void ScheduleSearch::branch(int index, const Decision &decision, const Decision 
     };
     state.deadlock = has(Choice::Kind::Lock) && !has(Choice::Kind::Step);
     state.choices.append(decision.permutation.toCanonical(decision.chosen));
+    // A step that nobody else can see leaves nothing behind after a kill, so a kill before it stands for one after it.
+    const bool followsInvisibleStep = m_options.onlyEnds && m_options.swap && before && before->chosen.kind == Choice::Kind::Step
+        && (before->footprint.reads | before->footprint.writes) == Footprint::None;
     for (const Choice &other : decision.free) {
         if (other == decision.chosen || (other.kind == Choice::Kind::Kill && (killed || !m_options.kills))
             || (other.kind == Choice::Kind::Copy && !m_options.duplicates))
@@ -209,12 +279,13 @@ void ScheduleSearch::branch(int index, const Decision &decision, const Decision 
         const Choice choice = decision.permutation.toCanonical(other);
         state.choices.append(choice);
         const Schedule way = path + Schedule{other};
-        const bool couldBeEarlier = m_options.merge && m_options.swap && before && !isSame(other, before->chosen)
+        const bool couldBeEarlier = m_options.merge && m_options.swap && before
+            && (!isSame(other, before->chosen) || (followsInvisibleStep && other.kind == Choice::Kind::Kill))
             && m_states[from].choices.contains(before->permutation.toCanonical(other));
         if (couldBeEarlier)
             m_detours.append({from, before->permutation.toCanonical(before->chosen), before->permutation.toCanonical(other), index, choice, way});
         else
-            (other.kind == Choice::Kind::Kill ? m_kills : m_open).append(way);
+            (other.kind == Choice::Kind::Kill ? m_kills : m_open).append({way, index, choice});
     }
 }
 
@@ -226,8 +297,14 @@ void ScheduleSearch::takeDetours()
         const Edge *first = before.edge(detour.other), *by = before.edge(detour.by);
         if (!first)
             return false;
+        if (isSame(detour.by, detour.other)) { // A kill after an invisible step.
+            Edge same = *first;
+            same.naming = first->naming.relativeTo(by->naming);
+            note(detour.state, detour.choice, same);
+            return true;
+        }
         if (first->state < 0 || !first->footprint.commutesWith(by->footprint)) {
-            m_open.append(detour.path);
+            m_open.append({detour.path, detour.state, detour.choice});
             return true;
         }
         const Edge *second = m_states[first->state].edge(first->naming.toCanonical(detour.by));
@@ -248,10 +325,12 @@ void ScheduleSearch::openMore()
 {
     const auto openDetours = [this](bool kills) {
         for (qsizetype i = 0; i < m_detours.size() && m_open.size() < m_executor.concurrency();) {
-            if ((m_detours[i].choice.kind == Choice::Kind::Kill) == kills)
-                m_open.append(m_detours.takeAt(i).path);
-            else
+            if ((m_detours[i].choice.kind == Choice::Kind::Kill) == kills) {
+                const Detour detour = m_detours.takeAt(i);
+                m_open.append({detour.path, detour.state, detour.choice});
+            } else {
                 ++i;
+            }
         }
     };
     if (m_open.isEmpty())
@@ -393,7 +472,7 @@ ScheduleReport ScheduleSearch::report() const
     report.runs = m_runs;
     report.states = int(m_states.size());
     report.error = m_error;
-    if (m_states.isEmpty())
+    if (m_states.isEmpty() || m_options.onlyEnds) // Without the history of kills, the states can form cycles.
         return report;
     const auto &counts = countFrom(countFrom, 0);
     const auto &examples = shortestFrom(shortestFrom, {0, -1, m_naming});

@@ -22,6 +22,10 @@ struct ScheduleOptions
     bool duplicates = true; ///< Where there are message faults, these include duplication.
     bool usualFirst = false; ///< Those first that differ least from the usual one: where not all can be tried, the plainest are.
     bool tellsShortest = false; ///< Runs the shortest schedule of each class again, for ScheduleClass::story.
+    /// The caller needs only runEnded(), so the report has no classes. That allows KillHistory::Ignored, which saves most of the
+    /// runs after a kill. If a client turns out to retry without a kill, the search starts again with exact states.
+    /// With kills, a run that reaches a known state also goes on to a choice that nobody has tried.
+    bool onlyEnds = false;
     int maxRuns = 10'000; ///< Then it stops, and says so. Every built-in design needs fewer with two workers.
 };
 
@@ -116,8 +120,18 @@ private:
         Schedule path;   ///< To its end, if it must be run.
     };
 
+    /// A choice that is still to be run.
+    struct Branch
+    {
+        Schedule path; ///< Ends with the choice.
+        int state = -1;
+        Choice choice;
+    };
+
     void startNext();
+    std::optional<Choice> untriedChoice(const QByteArray &key) const;
     void takeWave();
+    void restartWithExactStates();
     void take(const RunResult &run);
     int stateOf(const QByteArray &key, bool &isNew);
     void note(int from, const Choice &by, const Edge &edge);
@@ -130,10 +144,11 @@ private:
 
     Experiment m_experiment;
     ScheduleOptions m_options;
+    KillHistory m_killHistory;
     RunExecutor m_executor;
     QList<RunResult> m_wave; ///< Results are processed when all concurrent runs have ended, which keeps the search deterministic.
-    QList<Schedule> m_open; ///< Prefixes whose last choice has not been tried yet.
-    QList<Schedule> m_kills; ///< The same that end with a kill, until there is nothing else to try.
+    QList<Branch> m_open;
+    QList<Branch> m_kills; ///< Those that are kills, until there is nothing else to try.
     QList<Detour> m_detours; ///< Not taken yet: what they lead to may still come out by itself.
     QList<std::pair<Verdict, bool>> m_bad; ///< Ends of broke().
     bool m_isKilling = false; ///< All without a kill has been tried.

@@ -123,7 +123,8 @@ private Q_SLOTS:
     void theDecisionLogStopsOnlyAfterTheReplayedPrefix()
     {
         DecisionLog log;
-        log.enable(1, [](const Decision &) { return true; });
+        log.enable(
+            1, [](const Decision &) { return true; }, KillHistory::Kept);
         log.append({});
         QVERIFY(!log.isCutShort());
         log.append({});
