@@ -7,6 +7,7 @@
 #include "pages/break/designstore.h"
 #include "pages/crash/labview.h"
 #include "storage/labfile/scratchfolder.h"
+#include "storage/labfile/sqlitefile.h"
 #include "support/files/settingsfile.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
@@ -200,6 +201,7 @@ int runWindow(int argc, char *argv[])
 #ifdef Q_OS_UNIX
     std::signal(SIGXFSZ, SIG_IGN); // A file grown too large is an error to tell, not a reason to die.
 #endif
+    disableSqliteMemoryStatistics();
     ScratchFolder::goWithSignals();
     hideHarmlessWarnings();
     const bool isLecture = argc > 1 && qstrcmp(argv[1], "lecture") == 0;

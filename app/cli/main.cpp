@@ -98,6 +98,7 @@ int main(int argc, char *argv[])
 #ifdef Q_OS_UNIX
     std::signal(SIGXFSZ, SIG_IGN); // Exceeding the file size limit is then reported as a write error.
 #endif
+    disableSqliteMemoryStatistics();
     useUtf8Console();
     Language::use(Language::fromLocale());
     return flushOutput(dispatch(Invocation(QCoreApplication::arguments().mid(1))));

@@ -88,6 +88,7 @@ int main(int argc, char *argv[])
     if (!tieToParent(argc, argv))
         return 1;
     QCoreApplication app(argc, argv);
+    disableSqliteMemoryStatistics();
     bool appIsGone = false;
     const auto await = [&appIsGone] {
         auto command = nextCommand();

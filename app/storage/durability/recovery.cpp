@@ -13,6 +13,8 @@ namespace retrylab {
 
 namespace {
 
+constexpr std::size_t kMaxRememberedDatabaseBytes = 64 << 10;
+
 /// Steps to the first row. False if SQLite failed.
 bool firstRow(sqlite3 *db, const char *sql, auto take)
 {
@@ -148,7 +150,17 @@ std::optional<Tables> Recovery::recoverRows()
 {
     if (!attach())
         return std::nullopt;
-    auto rows = passesIntegrityCheck(m_db) ? readLabTables(m_db) : std::nullopt;
+    const auto read = [this] { return passesIntegrityCheck(m_db) ? readLabTables(m_db) : std::nullopt; };
+    const std::vector<char> &bytes = m_disk->file(FileRole::Database).bytes;
+    std::optional<Tables> rows;
+    if (m_disk->file(FileRole::Wal).exists || bytes.size() > kMaxRememberedDatabaseBytes) {
+        rows = read();
+    } else {
+        const auto [entry, isNew] = m_rowsOfDatabase.try_emplace(std::string(bytes.data(), bytes.size()));
+        if (isNew)
+            entry->second = read();
+        rows = entry->second;
+    }
     detach();
     return rows;
 }

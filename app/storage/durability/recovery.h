@@ -4,6 +4,8 @@
 #include "storage/labfile/rows.h"
 
 #include <memory>
+#include <string>
+#include <unordered_map>
 
 struct sqlite3;
 struct sqlite3_stmt;
@@ -49,6 +51,8 @@ private:
     void detach();
 
     std::unique_ptr<MemoryVfs> m_disk;
+    /// By the database after its rollback. Most states of a commit are rolled back to the same bytes.
+    std::unordered_map<std::string, std::optional<Tables>> m_rowsOfDatabase;
     sqlite3 *m_db = nullptr;
     sqlite3_stmt *m_attach = nullptr;
     sqlite3_stmt *m_detach = nullptr;

@@ -125,6 +125,11 @@ Result<> isStillThere(const QSqlDatabase &connection, const QString &path)
     return Error{QFileInfo::exists(path) ? ErrorCode::FileReplaced : ErrorCode::FileMissing, path, {}};
 }
 
+void disableSqliteMemoryStatistics()
+{
+    sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
+}
+
 QString sqliteVersion()
 {
     return QString::fromLatin1(sqlite3_libversion());

@@ -48,6 +48,9 @@ Error errorFromSql(const class QSqlQuery &query, const QString &path);
 /// SQLite's primary result code; 0 where the error is not SQLite's.
 int sqliteCode(const class QSqlError &error);
 
+/// Stops SQLite from counting its allocations under a global lock. Call it before any other use of SQLite.
+void disableSqliteMemoryStatistics();
+
 /// SQLite's version as the library in use tells it.
 QString sqliteVersion();
 
