@@ -84,6 +84,8 @@ case $part,$preset in
 *) labels=quick ;;
 esac
 status=0
+mkdir -m 1777 "$scratch/cache"
+export XDG_CACHE_HOME="$scratch/cache" # The suites share their guarantees, but not with the user or an earlier run.
 set -- python3 -B tests/support/progress.py ctest --preset "$preset" --label-regex "^($labels)\$"
 if [ -n "${RETRYLAB_TEST_USER:-}" ]; then
     install -d -m 700 -o "$RETRYLAB_TEST_USER" "$scratch/home"

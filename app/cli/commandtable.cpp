@@ -471,13 +471,15 @@ CommandSpec guaranteesRow(const CommonOptions &common)
                                                                     "built-in design."));
     designs.name = u"designs"_s;
     designs.type = Type::Design;
+    const Option searchAgain = flagOption(u"search-again"_s,
+                                          CommandLineText::tr("Search again, and replace the cached results."));
     return {.name = u"guarantees"_s,
             .summary = CommandLineText::tr("show which faults each design survives"),
             .description = CommandLineText::tr(
                 "Searches each design under a kill, a race, a reused ID, a power cut and expired keys. Each result is holds, "
                 "fails or incomplete. For a single design, it also prints what each search covered."),
             .example = u"effect-first one-commit --synchronous EXTRA"_s,
-            .options = {designs, common.format, common.journal, common.synchronous, common.receiver},
+            .options = {designs, searchAgain, common.format, common.journal, common.synchronous, common.receiver},
             .run = guaranteesCommand};
 }
 

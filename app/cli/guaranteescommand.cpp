@@ -11,11 +11,10 @@ namespace retrylab {
 
 namespace {
 
-Result<GuaranteeTable> searchWithProgress(const GuaranteeTable &pending)
+Result<GuaranteeTable> searchWithProgress(const GuaranteeTable &pending, StoredResults stored)
 {
-    GuaranteeCache cache;
     ProgressLine progress;
-    return searchGuarantees(pending, cache, [&progress](const GuaranteeTable &table) {
+    return findGuarantees(pending, stored, [&progress](const GuaranteeTable &table) {
         const qsizetype total = table.rows.size() * qsizetype(kFaultClasses.size());
         qsizetype left = 0;
         for (const DesignGuarantees &row : table.rows)
@@ -36,7 +35,8 @@ int guaranteesCommand(const Invocation &call, const Options &options)
         designs << *design;
     }
     const GuaranteeSettings settings = GuaranteeSettings::of(options.base);
-    const auto table = searchWithProgress(GuaranteeTable::of(designs.isEmpty() ? builtInDesigns() : designs, settings));
+    const auto table = searchWithProgress(GuaranteeTable::of(designs.isEmpty() ? builtInDesigns() : designs, settings),
+                                          call.has(u"search-again") ? StoredResults::Replace : StoredResults::Use);
     if (!table)
         return runError(table.error());
     Sheet sheet = guaranteeSheet(*table);

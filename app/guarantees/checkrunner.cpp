@@ -35,7 +35,7 @@ GuaranteeCheckRunner::GuaranteeCheckRunner(GuaranteeCheck check, const QString &
 void GuaranteeCheckRunner::searchInterleavings(const Experiment &experiment, const QString &folder, WorkerPool &pool)
 {
     const bool kills = m_check.kind == CheckKind::KillsInWorkerRace || m_check.kind == CheckKind::KillsInRelayRace;
-    const ScheduleOptions options{.kills = kills, .usualFirst = true, .maxRuns = AttackOptions().mostRuns};
+    const ScheduleOptions options{.kills = kills, .usualFirst = true, .onlyEnds = true, .maxRuns = AttackOptions().mostRuns};
     m_search = std::make_unique<ScheduleSearch>(experiment, options, folder, pool, runsAtATime);
     QObject::connect(m_search.get(), &ScheduleSearch::runEnded, &m_executor, [this](const RunResult &run) {
         judge(enactmentOf(run.recording, run.decisions).recording, run.end);
@@ -120,8 +120,10 @@ void GuaranteeCheckRunner::finish(const Result<GuaranteeCheckResult> &result)
 }
 
 Result<GuaranteeTable> searchGuarantees(GuaranteeTable table, GuaranteeCache &cache,
-                                        const std::function<void(const GuaranteeTable &)> &progress)
+                                        const std::function<void(const GuaranteeTable &)> &progress, const GuaranteeStore *store)
 {
+    if (cache.fill(table).isEmpty())
+        return table;
     const ScratchFolder folder;
     if (!folder.isValid())
         return Error{ErrorCode::CannotCreate, folder.path(), folder.errorString()};
@@ -141,8 +143,20 @@ Result<GuaranteeTable> searchGuarantees(GuaranteeTable table, GuaranteeCache &ca
         if (!result)
             return result.error();
         cache.insert(missing.constFirst(), *result);
+        if (store)
+            store->save(missing.constFirst(), *result);
     }
     return table;
+}
+
+Result<GuaranteeTable> findGuarantees(const GuaranteeTable &table, StoredResults stored,
+                                      const std::function<void(const GuaranteeTable &)> &progress)
+{
+    const GuaranteeStore store = GuaranteeStore::ofUser(WorkerPool::defaultProgram());
+    GuaranteeCache cache;
+    if (stored == StoredResults::Use)
+        store.loadInto(cache, table);
+    return searchGuarantees(table, cache, progress, &store);
 }
 
 } // namespace retrylab

@@ -30,7 +30,8 @@ ColumnPlan planOf(FaultClass fault, const Design &design)
     return {{Expiry}};
 }
 
-/// The settings that could make a difference, nearest first.
+} // namespace
+
 QList<GuaranteeSettings> possibleCures(const Design &design, const GuaranteeSettings &settings, FaultClass fault)
 {
     QList<GuaranteeSettings> cures;
@@ -45,8 +46,6 @@ QList<GuaranteeSettings> possibleCures(const Design &design, const GuaranteeSett
     cures.removeOne(settings);
     return cures;
 }
-
-} // namespace
 
 QList<GuaranteeCheck> GuaranteeCache::fill(GuaranteeTable &table) const
 {

@@ -23,6 +23,7 @@ struct GuaranteeCheckResult
     bool isComplete = true; ///< False at the run limit, or if some run left an email unsent.
     bool isSampled = false;
     std::optional<Counterexample> failure = {};
+    bool operator==(const GuaranteeCheckResult &) const = default;
 };
 
 } // namespace retrylab

@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
-"""Compares two builds in one run: start-up, processor use at rest, table refresh, the attack command and traffic.
+"""Compares two builds in one run: start-up, processor use at rest, table refresh, searches, traffic and exports.
 
-usage: compare.py BIN BASELINE_BIN [startup] [rest] [refresh] [attack] [traffic]
+usage: compare.py BIN BASELINE_BIN [startup] [rest] [refresh] [attack] [traffic] [page] [guarantees] [lecture]
 
-Both folders need retrylab-window and retrylab-worker; "refresh" also needs retrylab-bench-scale, and the last two retrylab.
+Both folders need retrylab-window and retrylab-worker; "refresh" also needs retrylab-bench-scale, and the later ones retrylab.
 The builds take turns, so that a drift in the machine's speed affects both.
 """
 import contextlib
+import functools
 import glob
 import os
 import re
@@ -19,14 +20,14 @@ import time
 
 
 @contextlib.contextmanager
-def started(folder, program, *arguments):
+def started(folder, program, *arguments, cache="~/.cache"):
     """Runs the program with a home of its own, and ends it afterwards."""
     with tempfile.TemporaryDirectory() as home:
         environment = {name: value for name, value in os.environ.items() if not name.startswith("XDG_")}
-        # The font cache stays warm, as it is for a user.
-        environment.update(HOME=home, XDG_RUNTIME_DIR=home, XDG_CACHE_HOME=os.path.expanduser("~/.cache"))
+        # By default, the font cache stays warm, as it is for a user.
+        environment.update(HOME=home, XDG_RUNTIME_DIR=home, XDG_CACHE_HOME=os.path.expanduser(cache))
         environment["QT_QPA_PLATFORM"] = "xcb" if os.environ.get("DISPLAY") else "offscreen"
-        with subprocess.Popen([os.path.join(folder, program), *arguments], cwd=home, env=environment, text=True,
+        with subprocess.Popen([os.path.join(folder, program), *arguments], cwd=home, env=environment, text=True, errors="replace",
                               stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as process:
             try:
                 yield process
@@ -70,14 +71,14 @@ def refresh(folder):
     sys.exit(f"{folder}: retrylab-bench-scale reported no refresh")
 
 
-def time_command(folder, name, *arguments):
+def time_command(folder, name, *arguments, **options):
     """The processor time includes the workers."""
     def clocks():
         usage = resource.getrusage(resource.RUSAGE_CHILDREN)
         return time.perf_counter(), usage.ru_utime + usage.ru_stime
 
     before = clocks()
-    with started(folder, "retrylab", *arguments) as process:
+    with started(folder, "retrylab", *arguments, **options) as process:
         if not process.communicate()[0]:
             sys.exit(f"{folder}: {name} could not run")
     elapsed, processor = ((end - start) * 1000 for start, end in zip(before, clocks()))
@@ -96,9 +97,46 @@ def traffic(folder):
             **time_command(folder, "traffic with kills", "run", "traffic", "effect-first", *size, *kills)}
 
 
+@functools.cache
+def recorded_traffic(requests):
+    """One run file for both builds. In WAL mode it is small enough for the web page of release 1.1."""
+    arguments = ("run", "traffic", "effect-first", "--requests", str(requests), "--kill", "anywhere", "--kill-rate", "0.1",
+                 "--journal", "WAL", "--synchronous", "NORMAL")
+    folder = tempfile.TemporaryDirectory()
+    with started(os.path.abspath(sys.argv[2]), "retrylab", *arguments, "--save-run", f"{folder.name}/run.retrylab") as process:
+        process.communicate()
+    return folder
+
+
+def page(folder):
+    figures = {}
+    for requests in (1000, 4000):
+        name = f"page of {requests:,} requests"
+        times = time_command(folder, name, "page", f"{recorded_traffic(requests).name}/run.retrylab", "-o", "-")
+        figures[f"{name}, processor ms"] = times[f"{name}, processor ms"]
+    small, large = figures.values()
+    return {**figures, "page, 4,000 relative to 1,000": large / small}
+
+
+def guarantees(folder):
+    designs = ("effect-only", "effect-first", "record-first", "lookup-outside-no-key", "one-commit", "refuse-old",
+               "mail-before-commit", "mail-after-commit", "outbox", "payment-no-key", "payment-with-key")
+    figures = {}
+    for level in ("EXTRA", "FULL"):
+        with tempfile.TemporaryDirectory() as cache:
+            figures |= time_command(folder, f"table at {level}", "guarantees", *designs, "--synchronous", level, cache=cache)
+    return figures
+
+
+def lecture(folder):
+    with tempfile.TemporaryDirectory() as cache:
+        return {figure: value for name in ("first PDF", "second PDF")
+                for figure, value in time_command(folder, name, "lecture", "-o", "-", cache=cache).items()}
+
+
 def main():
     measurements = {"startup": (startup, 21), "rest": (rest, 1), "refresh": (refresh, 3), "attack": (attack, 11),
-                    "traffic": (traffic, 11)}
+                    "traffic": (traffic, 11), "page": (page, 3), "guarantees": (guarantees, 3), "lecture": (lecture, 3)}
     names = sys.argv[3:] or list(measurements)
     if len(sys.argv) < 3 or not set(names) <= set(measurements):
         sys.exit(__doc__)

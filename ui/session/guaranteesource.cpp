@@ -15,6 +15,12 @@ GuaranteeCache &sharedGuaranteeCache()
     return cache;
 }
 
+QList<GuaranteeSource *> &allGuaranteeSources()
+{
+    static QList<GuaranteeSource *> sources;
+    return sources;
+}
+
 void markUndecidedCells(GuaranteeTable &table, const Error &error)
 {
     for (DesignGuarantees &row : table.rows) {
@@ -28,8 +34,15 @@ void markUndecidedCells(GuaranteeTable &table, const Error &error)
 } // namespace
 
 GuaranteeSource::GuaranteeSource(const QString &workerProgram, QObject *parent)
-    : QObject(parent), m_runner(workerProgram, [this](const Error &error) { finish(error); })
+    : QObject(parent), m_workerProgram(workerProgram), m_runner(workerProgram, [this](const Error &error) { finish(error); })
 {
+    allGuaranteeSources() << this;
+}
+
+GuaranteeSource::~GuaranteeSource()
+{
+    allGuaranteeSources().removeOne(this);
+    releaseCheck();
 }
 
 void GuaranteeSource::setTable(const GuaranteeTable &pending)
@@ -39,6 +52,7 @@ void GuaranteeSource::setTable(const GuaranteeTable &pending)
         return;
     m_table = pending;
     m_error.reset();
+    m_needsLoading = true;
     advance();
 }
 
@@ -47,6 +61,7 @@ void GuaranteeSource::setActive(bool active)
     if (std::exchange(m_isActive, active) == active)
         return;
     m_error.reset();
+    m_needsLoading = true;
     if (active)
         advance();
     else
@@ -55,8 +70,20 @@ void GuaranteeSource::setActive(bool active)
 
 void GuaranteeSource::stop()
 {
-    m_running.reset();
+    m_isSearching = false;
+    releaseCheck();
     m_runner.stop();
+}
+
+/// The other sources may be waiting for its result, or else have to run it themselves.
+void GuaranteeSource::releaseCheck()
+{
+    if (!std::exchange(m_running, std::nullopt))
+        return;
+    for (GuaranteeSource *other : std::as_const(allGuaranteeSources())) {
+        if (other != this && other->m_isSearching)
+            QMetaObject::invokeMethod(other, &GuaranteeSource::advance, Qt::QueuedConnection);
+    }
 }
 
 void GuaranteeSource::advance()
@@ -64,19 +91,51 @@ void GuaranteeSource::advance()
     const QList<GuaranteeCheck> missing = sharedGuaranteeCache().fill(m_table);
     if (m_error)
         markUndecidedCells(m_table, *m_error);
-    if (missing.isEmpty() || m_error || !m_isActive)
+    const bool isNeeded = !missing.isEmpty() && !m_error && m_isActive;
+    if (!isNeeded || (m_running && !missing.contains(*m_running)))
         stop();
-    else if (!m_running || !missing.contains(*m_running))
-        run(missing.constFirst());
+    m_isSearching = isNeeded;
+    if (isNeeded && !m_isLoading && !m_running)
+        m_needsLoading ? load() : runNext(missing);
     Q_EMIT changed();
+}
+
+void GuaranteeSource::load()
+{
+    m_needsLoading = false;
+    m_isLoading = true;
+    const auto read = [program = m_workerProgram, table = m_table, known = sharedGuaranteeCache()] {
+        GuaranteeCache cache = known;
+        GuaranteeStore::ofUser(program).loadInto(cache, table);
+        return cache;
+    };
+    BackgroundTask::run(*this, read, [this](const GuaranteeCache &loaded) {
+        sharedGuaranteeCache().insert(loaded);
+        m_isLoading = false;
+        advance();
+    });
+}
+
+/// If other sources are running all of them, it waits for their results.
+void GuaranteeSource::runNext(const QList<GuaranteeCheck> &missing)
+{
+    const auto free = std::ranges::find_if(missing, [](const GuaranteeCheck &check) {
+        return std::ranges::none_of(allGuaranteeSources(),
+                                    [&check](const GuaranteeSource *other) { return other->m_running == check; });
+    });
+    if (free != missing.end())
+        run(*free);
 }
 
 void GuaranteeSource::run(const GuaranteeCheck &check)
 {
     m_running = check;
-    m_runner.start([this, check](const QString &folder, WorkerPool &pool, const BackgroundTask::Context &context) {
+    m_runner.start([this, check, program = m_workerProgram](const QString &folder, WorkerPool &pool,
+                                                            const BackgroundTask::Context &context) {
         lowerThreadPriority();
-        const auto deliver = [this, context](const Result<GuaranteeCheckResult> &result) {
+        const auto deliver = [this, context, check, program](const Result<GuaranteeCheckResult> &result) {
+            if (result)
+                GuaranteeStore::ofUser(program).save(check, *result);
             context.post([this, result] { finish(result); });
         };
         return std::make_shared<GuaranteeCheckRunner>(check, folder, pool, deliver);
@@ -85,11 +144,12 @@ void GuaranteeSource::run(const GuaranteeCheck &check)
 
 void GuaranteeSource::finish(const Result<GuaranteeCheckResult> &result)
 {
-    const std::optional<GuaranteeCheck> check = std::exchange(m_running, std::nullopt);
     if (!result)
         m_error = result.error();
-    else if (check)
-        sharedGuaranteeCache().insert(*check, *result);
+    else if (m_running)
+        sharedGuaranteeCache().insert(*m_running, *result);
+    releaseCheck();
+    m_needsLoading = true; // The result may call for further checks that are stored already.
     advance();
 }
 

@@ -7,12 +7,15 @@ namespace retrylab {
 
 /// Fills a table of guarantees in the background, one check at a time. It has no process or file while it is idle.
 ///
-/// All sources share one cache, so they must live in the GUI thread.
+/// It first loads the results in the user's cache folder. All sources share their results and never run the same check at once,
+/// so they must live in the GUI thread.
 class GuaranteeSource : public QObject
 {
     Q_OBJECT
 public:
     explicit GuaranteeSource(const QString &workerProgram, QObject *parent = nullptr);
+    Q_DISABLE_COPY_MOVE(GuaranteeSource)
+    ~GuaranteeSource() override;
 
     /// Sets the designs and settings. A running check continues only if the new table needs it too.
     void setTable(const GuaranteeTable &pending);
@@ -20,7 +23,7 @@ public:
     /// being destroyed.
     void setActive(bool active);
     const GuaranteeTable &table() const { return m_table; }
-    bool isSearching() const { return m_running.has_value(); }
+    bool isSearching() const { return m_isSearching; }
 
 Q_SIGNALS:
     /// The table or isSearching() may have changed.
@@ -29,13 +32,18 @@ Q_SIGNALS:
 private:
     void advance();
     void stop();
+    void releaseCheck();
+    void load();
+    void runNext(const QList<GuaranteeCheck> &missing);
     void run(const GuaranteeCheck &check);
     void finish(const Result<GuaranteeCheckResult> &result);
 
+    QString m_workerProgram;
     GuaranteeTable m_table;
     std::optional<GuaranteeCheck> m_running;
     std::optional<Error> m_error; ///< Stops the search until the table changes or the source is activated again.
-    bool m_isActive = false;
+    bool m_isActive = false, m_isSearching = false;
+    bool m_needsLoading = true, m_isLoading = false;
     ScratchRunner m_runner;
 };
 

@@ -49,11 +49,10 @@ std::unique_ptr<RunExecutor> recordChapterLecture(const QString &folder, WorkerP
 
 Result<QList<SavedRun>> withGuaranteeTables(QList<SavedRun> runs)
 {
-    GuaranteeCache cache;
     for (SavedRun &run : runs) {
         if (!run.isGuaranteeTable())
             continue;
-        const Result<GuaranteeTable> table = searchGuarantees(chapterTable(), cache);
+        const Result<GuaranteeTable> table = findGuarantees(chapterTable());
         if (!table)
             return table.error();
         run.guarantees = *table;

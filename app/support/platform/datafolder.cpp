@@ -36,6 +36,13 @@ QString dataFolder()
     return portable.isEmpty() ? QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation) : portable;
 }
 
+QString cacheFolder()
+{
+    const QString portable = portableFolder();
+    return portable.isEmpty() ? QStandardPaths::writableLocation(QStandardPaths::CacheLocation)
+                              : portable + QStringLiteral("/cache");
+}
+
 QStringList recoveryRoots()
 {
     QStringList roots{dataFolder()};

@@ -18,6 +18,7 @@ GuaranteePanel::GuaranteePanel(const QString &workerProgram, Fit fit, QWidget *p
     m_legend->setObjectName(u"guaranteeLegend"_s);
     m_legend->setTextFormat(Qt::PlainText);
     m_legend->setWordWrap(true);
+    m_legend->setAlignment(Qt::AlignLeft | Qt::AlignTop);
     if (fit != Fit::Scroll)
         m_view->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     auto *column = new QVBoxLayout(this);
@@ -35,8 +36,24 @@ GuaranteePanel::GuaranteePanel(const QString &workerProgram, Fit fit, QWidget *p
 void GuaranteePanel::refresh()
 {
     m_view->setTable(m_source.table());
-    m_legend->setText(guaranteeLegend(m_source.table()) + u' ' + tr("Click a failure to play its counterexample."));
+    m_legend->setText(legendOf(m_source.table()));
     fit();
+}
+
+QString GuaranteePanel::legendOf(const GuaranteeTable &table)
+{
+    return guaranteeLegend(table) + u' ' + tr("Click a failure to play its counterexample.");
+}
+
+/// The legend grows by a sentence once a power cut has been sampled.
+int GuaranteePanel::reserveLegend()
+{
+    GuaranteeTable sampled = m_source.table();
+    for (DesignGuarantees &row : sampled.rows)
+        row.cells[std::size_t(FaultClass::PowerCut)].isSampled = true;
+    const int needed = m_legend->fontMetrics().boundingRect(0, 0, width(), 0, Qt::TextWordWrap, legendOf(sampled)).height();
+    m_legend->setMinimumHeight(needed);
+    return needed;
 }
 
 void GuaranteePanel::fit()
@@ -60,7 +77,7 @@ void GuaranteePanel::scaleText()
         own.setPixelSize(pixels);
         m_view->setFont(own);
         m_view->horizontalHeader()->setFont(own);
-        const int needed = m_view->fitCells() + layout()->spacing() + m_legend->heightForWidth(width());
+        const int needed = m_view->fitCells() + layout()->spacing() + reserveLegend();
         if (pixels <= smallest || (needed <= height() && m_view->hasRoomForLabels()))
             break;
     }

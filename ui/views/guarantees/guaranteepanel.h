@@ -35,6 +35,8 @@ protected:
 
 private:
     void refresh();
+    static QString legendOf(const GuaranteeTable &table);
+    int reserveLegend();
     void fit();
     void scaleText();
 

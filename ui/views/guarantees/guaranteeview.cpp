@@ -1,5 +1,6 @@
 #include "views/guarantees/guaranteeview.h"
 
+#include "guarantees/guaranteecache.h"
 #include "guarantees/guaranteetext.h"
 #include "widgets/theme.h"
 #include "widgets/verdictpainting.h"
@@ -16,6 +17,16 @@ namespace retrylab {
 
 namespace {
 
+/// A cell that is searching, the failure with the longest usual label, and that failure with each possible cure.
+QList<Guarantee> likelyResults(const Design &design, const GuaranteeSettings &settings, FaultClass fault)
+{
+    const Guarantee duplicate{.state = Guarantee::State::Fails, .failure = Counterexample{{}, Verdict::Duplicate}};
+    QList<Guarantee> results{{}, duplicate};
+    for (const GuaranteeSettings &cure : possibleCures(design, settings, fault))
+        results.emplaceBack(duplicate).cure = cure;
+    return results;
+}
+
 /// Paints a result on its colour, in bold if it is a failure, and its cure below it.
 class GuaranteeDelegate : public QStyledItemDelegate
 {
@@ -25,14 +36,17 @@ public:
     {
     }
 
-    /// In a figure, a cell is wide enough for its cure on about two lines.
+    /// On screen, a cell has room for each result that it is likely to get, so that nothing moves while the table fills.
     QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
-        const Content content = contentOf(option, index);
-        const int forCure = m_isInteractive ? 0 : QFontMetrics(option.font).size(0, content.cure).width() * 2 / 3;
-        const int natural = std::max(QFontMetrics(content.font).size(0, content.label).width(), forCure) + 2 * kPadding + 1;
-        const int width = option.rect.width() > 0 ? option.rect.width() : natural;
-        return {natural, heightOf(content.label, content.font, width) + heightOf(content.cure, option.font, width) + kPadding};
+        QSize size = sizeOf(contentOf(option, index), option);
+        if (!m_isInteractive || !m_model.guaranteeAt(index))
+            return size;
+        const GuaranteeTable &table = m_model.table();
+        for (const Guarantee &cell :
+             likelyResults(table.rows[index.row()].design, table.settings, FaultClass(index.column() - 1)))
+            size = size.expandedTo(sizeOf(contentOf(option, cell), option));
+        return size;
     }
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
@@ -69,13 +83,27 @@ private:
 
     Content contentOf(const QStyleOptionViewItem &option, const QModelIndex &index) const
     {
-        const QString text = index.data().toString();
-        Content content{text.section(u'\n', 0, 0), text.section(u'\n', 1), option.font};
-        if (const Guarantee *cell = m_model.guaranteeAt(index); cell && cell->failure) {
+        const Guarantee *cell = m_model.guaranteeAt(index);
+        return cell ? contentOf(option, *cell) : Content{index.data().toString(), {}, option.font};
+    }
+
+    Content contentOf(const QStyleOptionViewItem &option, const Guarantee &cell) const
+    {
+        Content content{guaranteeLabel(cell), cureText(cell, m_model.table().settings), option.font};
+        if (cell.failure) {
             content.font.setBold(true);
             content.label += m_isInteractive ? u"\u00a0▸"_s : QString();
         }
         return content;
+    }
+
+    /// In a figure, a cell is wide enough for its cure on two or three lines.
+    QSize sizeOf(const Content &content, const QStyleOptionViewItem &option) const
+    {
+        const int forCure = m_isInteractive ? 0 : QFontMetrics(option.font).size(0, content.cure).width() / 2;
+        const int natural = std::max(QFontMetrics(content.font).size(0, content.label).width(), forCure) + 2 * kPadding + 1;
+        const int width = option.rect.width() > 0 ? option.rect.width() : natural;
+        return {natural, heightOf(content.label, content.font, width) + heightOf(content.cure, option.font, width) + kPadding};
     }
 
     static int heightOf(const QString &text, const QFont &font, int width)
