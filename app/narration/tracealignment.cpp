@@ -31,7 +31,9 @@ std::optional<Counts> rowsOf(const Event &event)
 /// True if the same process did the same thing with the same result.
 bool isSame(const Event &a, const Experiment &runA, const Event &b, const Experiment &runB)
 {
-    const auto who = [](const Event &e) { return std::tuple(e.kind, e.client, e.worker, e.tryNo, e.relay, e.late, e.lost); };
+    const auto who = [](const Event &e) {
+        return std::tuple(e.kind, e.client, e.worker, e.tryNo, e.relay, e.late, e.lost, e.powerCut);
+    };
     const auto where = [](const Event &e, const Experiment &run) {
         const bool isKill = e.kind == EventKind::Killed; // A kill inside a step differs from one before it.
         return std::tuple(stepsOf(e, run).value(e.step, Step::Reply), isKill ? e.op : -1,
@@ -53,7 +55,8 @@ bool isSame(const Event &a, const Experiment &runA, const Event &b, const Experi
 QString wordsOf(const Event &event, const Experiment &experiment)
 {
     if (event.kind == EventKind::Killed)
-        return TraceAlignmentText::tr("killed %1").arg(killLabel(killedWhere(experiment, event.step, event.op, event.relay)));
+        return (event.powerCut ? TraceAlignmentText::tr("simulated power cut %1") : TraceAlignmentText::tr("killed %1"))
+            .arg(killLabel(killedWhere(experiment, event.step, event.op, event.relay)));
     if (const auto rows = rowsOf(event))
         return rowsLeftText(*rows, event.changes->rows.damage);
     const QString sentence = describe(masked({experiment, {}, {event}}).events.constFirst(), experiment);

@@ -108,6 +108,10 @@ private Q_SLOTS:
         inside.fault.place = FaultPlace::insideStep(inside.fault.place.step(), 1);
         QTest::newRow("inside the step")
             << early << inside << "killed before INSERT requests / killed inside INSERT requests, before file operation 2";
+        Experiment cut = early;
+        cut.fault.kind = Fault::Kind::PowerCut;
+        QTest::newRow("a power cut") << early << cut
+                                     << "killed before INSERT requests / simulated power cut before INSERT requests";
         Experiment other = early;
         other.request.payload = "other";
         QTest::newRow("another request")
