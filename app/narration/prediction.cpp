@@ -56,6 +56,19 @@ QStringList choicesOf(const CrashQuestion &question)
     return QStringList{u"0"_s, u"1"_s, PredictionText::tr("2 or more")} + corrupt;
 }
 
+QString answerLabel(const CrashQuestion &question)
+{
+    if (question.topic == Topic::RowsAfterCrash)
+        return PredictionText::tr("(jobs, records) right after the crash:");
+    if (!question.wording.isEmpty() || question.client >= 0)
+        return PredictionText::tr("Answer:");
+    if (question.topic != Topic::Count)
+        return question.topic == Topic::LastReply ? PredictionText::tr("Last reply:") : PredictionText::tr("Worst outcome:");
+    return question.of == Counted::Mails     ? PredictionText::tr("Emails delivered:")
+           : question.of == Counted::Charges ? PredictionText::tr("Charges:")
+                                             : PredictionText::tr("Jobs in the end:");
+}
+
 QString resultText(const CrashQuestion &question, const Moment &now)
 {
     if (isAnsweredByCorruption(question, now))
@@ -105,9 +118,16 @@ QString Prediction::beside(const Moment &now) const
     return (question.client < 0 ? what : PredictionText::tr("Client %1: %2").arg(question.client + 1).arg(what)) + u' ';
 }
 
+QString Prediction::feedback(const Moment &now) const
+{
+    if (isMade())
+        return QString(beside(now) + votes(now)).trimmed();
+    return u"%1 %2 ✓"_s.arg(answerLabel(question), choicesOf(question).value(correctChoice(question, now)));
+}
+
 QString Prediction::votes(const Moment &now) const
 {
-    if (hands == decltype(hands)())
+    if (!hasVotes())
         return {};
     const QStringList choices = choicesOf(question);
     QStringList votes;

@@ -10,6 +10,8 @@ inline constexpr int maxChoices = 5;
 
 /// The labels of the choices, in the current language. Exactly one is correct, however the run ends.
 QStringList choicesOf(const CrashQuestion &question);
+/// Names what was asked for, before its answer: "Last reply:".
+QString answerLabel(const CrashQuestion &question);
 /// The index of the choice that is correct in this state.
 int correctChoice(const CrashQuestion &question, const Moment &now);
 /// The exact answer, such as "3" where the choice is "2 or more".
@@ -22,11 +24,14 @@ struct Prediction
     std::optional<int> said = {};           ///< An index into choicesOf().
     std::array<int, maxChoices> hands = {}; ///< The votes for each choice.
 
-    bool isMade() const { return said || hands != decltype(hands)(); }
+    bool hasVotes() const { return hands != decltype(hands)(); }
+    bool isMade() const { return said || hasVotes(); }
     /// Compares one person's prediction with the current state, in the current language.
     QString beside(const Moment &now) const;
     /// The votes, with a check mark at the actual outcome. Empty if there was no vote.
     QString votes(const Moment &now) const;
+    /// beside() and votes(), or just the right choice if the question was skipped.
+    QString feedback(const Moment &now) const;
 };
 
 } // namespace retrylab

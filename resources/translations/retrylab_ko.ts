@@ -2086,6 +2086,10 @@
         <source>To review them, open this class in the window (Course › Class results, or Class results from a zip file). Then fill in the gradebook there, and use that copy instead.</source>
         <translation>검토하려면 창에서 이 학급을 여세요(‘학습 과정 › 학급 결과’ 또는 ‘zip 파일에서 학급 결과 보기’). 그런 다음 창에서 성적부를 다시 채우고 그 사본을 쓰세요.</translation>
     </message>
+    <message>
+        <source>Search again, and replace the cached results.</source>
+        <translation>다시 탐색해서 캐시에 저장된 결과를 바꿉니다.</translation>
+    </message>
 </context>
 <context>
     <name>CommitPhase</name>
@@ -3575,10 +3579,6 @@ email</source>
         <translation>요청 결과</translation>
     </message>
     <message>
-        <source>Relay (a separate process):</source>
-        <translation>별도의 전달 프로세스:</translation>
-    </message>
-    <message>
         <source>Outcome (jobs · records)</source>
         <translation>결과(작업 · 완료 기록)</translation>
     </message>
@@ -3745,6 +3745,10 @@ email</source>
     <message>
         <source>Only the rows that show the harm:</source>
         <translation>피해를 보여 주는 줄만 표시:</translation>
+    </message>
+    <message>
+        <source>Relay (a separate process)</source>
+        <translation>별도의 전달 프로세스</translation>
     </message>
 </context>
 <context>
@@ -4927,6 +4931,38 @@ email</source>
         <source>So far: %1</source>
         <translation>지금까지: %1</translation>
     </message>
+    <message>
+        <source>drop the request</source>
+        <translation>요청 유실</translation>
+    </message>
+    <message>
+        <source>drop the ack</source>
+        <translation>확인 응답 유실</translation>
+    </message>
+    <message>
+        <source>drop the reply</source>
+        <translation>응답 유실</translation>
+    </message>
+    <message>
+        <source>duplicate a message</source>
+        <translation>메시지 복제</translation>
+    </message>
+    <message>
+        <source>delay a message</source>
+        <translation>메시지 지연</translation>
+    </message>
+    <message>
+        <source>stop the traffic</source>
+        <translation>트래픽 중지</translation>
+    </message>
+    <message>
+        <source>change the file with another program</source>
+        <translation>다른 프로그램으로 파일 변경</translation>
+    </message>
+    <message>
+        <source>reconcile</source>
+        <translation>결제 대사</translation>
+    </message>
 </context>
 <context>
     <name>LabStatus</name>
@@ -4994,10 +5030,6 @@ email</source>
         <translation>이 요청</translation>
     </message>
     <message>
-        <source>Step %1 of the lecture</source>
-        <translation>강의의 %1번 항목</translation>
-    </message>
-    <message>
         <source>What happened in the run.</source>
         <translation>실행 중에 일어난 일입니다.</translation>
     </message>
@@ -5035,10 +5067,6 @@ email</source>
     <message>
         <source>Page %1 of %2</source>
         <translation>%1 / %2쪽</translation>
-    </message>
-    <message>
-        <source>Step %1 of the lecture</source>
-        <translation>강의의 %1번 항목</translation>
     </message>
     <message>
         <source>The tables %1:</source>
@@ -6301,6 +6329,10 @@ email</source>
         <source>The installed Pandoc lacks a layout that this export needs. Install version 2.15 or later from pandoc.org, or export the notes as Markdown.</source>
         <translation>설치된 Pandoc에는 이 내보내기에 필요한 레이아웃이 없습니다. pandoc.org에서 2.15 이상 버전을 설치하거나, 노트를 Markdown으로 내보내세요.</translation>
     </message>
+    <message>
+        <source>Pandoc %1 is too old for this export. Install version %2 or later from https://pandoc.org/installing.html, and export again.</source>
+        <translation>Pandoc %1 버전은 너무 오래되어 내보낼 수 없습니다. https://pandoc.org/installing.html에서 %2 이상 버전을 설치한 뒤 다시 내보내세요.</translation>
+    </message>
 </context>
 <context>
     <name>Platform</name>
@@ -6626,6 +6658,34 @@ email</source>
     <message>
         <source>no reply</source>
         <translation>응답 없음</translation>
+    </message>
+    <message>
+        <source>(jobs, records) right after the crash:</source>
+        <translation>장애 직후의 (작업, 완료 기록):</translation>
+    </message>
+    <message>
+        <source>Answer:</source>
+        <translation>정답:</translation>
+    </message>
+    <message>
+        <source>Last reply:</source>
+        <translation>마지막 응답:</translation>
+    </message>
+    <message>
+        <source>Worst outcome:</source>
+        <translation>최악의 결과:</translation>
+    </message>
+    <message>
+        <source>Emails delivered:</source>
+        <translation>전달된 메일 수:</translation>
+    </message>
+    <message>
+        <source>Charges:</source>
+        <translation>결제 횟수:</translation>
+    </message>
+    <message>
+        <source>Jobs in the end:</source>
+        <translation>최종 작업 수:</translation>
     </message>
 </context>
 <context>
@@ -11621,6 +11681,10 @@ email</source>
         <source>First difference. A: %1 · B: %2</source>
         <translation>첫 차이. A: %1 · B: %2</translation>
     </message>
+    <message>
+        <source>simulated power cut %1</source>
+        <translation>%1 전원 차단(시뮬레이션)</translation>
+    </message>
 </context>
 <context>
     <name>TrafficCaption</name>
@@ -12164,10 +12228,6 @@ email</source>
         <translation>%1 / %2</translation>
     </message>
     <message>
-        <source>Run</source>
-        <translation>실행</translation>
-    </message>
-    <message>
         <source>Killed: %1</source>
         <translation>%1 종료</translation>
     </message>
@@ -12330,6 +12390,18 @@ email</source>
     <message>
         <source>Trace</source>
         <translation>트레이스</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>단계</translation>
+    </message>
+    <message>
+        <source>correct</source>
+        <translation>정답</translation>
+    </message>
+    <message>
+        <source>your prediction, which was wrong</source>
+        <translation>틀린 예측</translation>
     </message>
 </context>
 <context>
@@ -12804,6 +12876,13 @@ email</source>
     </message>
 </context>
 <context>
+    <name>retrylab::AnswerRow</name>
+    <message>
+        <source>In the end: (%1, %2).</source>
+        <translation>실행이 끝난 뒤에는 (%1, %2)입니다.</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::Appearance</name>
     <message>
         <source>Larger text</source>
@@ -13126,20 +13205,28 @@ email</source>
         <translation>조건을 바꾸면?</translation>
     </message>
     <message>
-        <source>After this run, Page Down returns to the lecture.</source>
-        <translation>이 실행이 끝난 뒤 Page Down을 누르면 강의로 돌아갑니다.</translation>
-    </message>
-    <message>
-        <source>Changed: %1. After this run, Page Down returns to the lecture.</source>
-        <translation>설정을 바꿨습니다(%1). 이 실행이 끝난 뒤 Page Down을 누르면 강의로 돌아갑니다.</translation>
-    </message>
-    <message>
         <source>Exit presentation</source>
         <translation>발표 끝내기</translation>
     </message>
     <message>
         <source>Compare the levels</source>
         <translation>수준 비교</translation>
+    </message>
+    <message>
+        <source>Another outcome of the power cut</source>
+        <translation>전원 차단의 다른 결과</translation>
+    </message>
+    <message>
+        <source>Manually: %1</source>
+        <translation>수동 조작: %1</translation>
+    </message>
+    <message>
+        <source>Page Down runs it.</source>
+        <translation>Page Down을 누르면 실행합니다.</translation>
+    </message>
+    <message>
+        <source>Page Down returns to the lecture.</source>
+        <translation>Page Down을 누르면 강의로 돌아갑니다.</translation>
     </message>
 </context>
 <context>
@@ -16352,14 +16439,6 @@ any level</source>
 </context>
 <context>
     <name>retrylab::PlaybackBar</name>
-    <message>
-        <source>Back to the lecture</source>
-        <translation>강의로 돌아가기</translation>
-    </message>
-    <message>
-        <source>Return to the moment at which you left the lecture</source>
-        <translation>강의를 떠났던 시점으로 돌아갑니다</translation>
-    </message>
     <message>
         <source>Back to the live run</source>
         <translation>현재 실행으로 돌아가기</translation>

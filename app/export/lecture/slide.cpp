@@ -1,11 +1,14 @@
 #include "export/lecture/slide.h"
 
 #include "export/lecture/interventions.h"
+#include "export/lecture/manualactions.h"
 #include "export/lecture/scenario.h"
 #include "export/lecture/settingstext.h"
+#include "export/lecture/slideanswer.h"
 #include "model/history/runfacts.h"
 #include "model/history/timeline.h"
 #include "narration/keymoments.h"
+#include "narration/prediction.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -30,19 +33,36 @@ bool hasOneRequest(const Experiment &experiment)
     return !experiment.isTraffic() && experiment.requestsEach == 1 && (experiment.clients == 1 || experiment.sharedRequest);
 }
 
-qsizetype positionOfQuestion(const Recording &run, const SlideOptions &options)
+/// Whether the class could read the answer from the trace and the tables at this moment.
+bool showsAnswer(const CrashQuestion &question, const Moment &now, const Moment &end)
+{
+    switch (question.topic) {
+    case CrashQuestion::Topic::RowsAfterCrash: return now.kill() || !question.powerCut; // A kill keeps the committed rows.
+    case CrashQuestion::Topic::LastReply: {
+        const Moment::Client &client = now.clients().value(0);
+        return client.reply && client.tryNo == end.clients().value(0).tryNo &&
+               resultText(question, now) == resultText(question, end);
+    }
+    case CrashQuestion::Topic::Outcome: return now.verdict() == Verdict::Duplicate && end.verdict() == Verdict::Duplicate;
+    case CrashQuestion::Topic::Count: break;
+    }
+    return answerTo(question, now) >= 2 && (!question.powerCut || now.cut());
+}
+
+/// The key moment that the options choose, or the last one before it that does not show the answer.
+qsizetype positionOfQuestion(const Recording &run, const SlideOptions &options, const CrashQuestion &question)
 {
     const auto crash = std::ranges::find(run.events, EventKind::Killed, &Event::kind);
     if (options.askedAt == SlideOptions::AskedAt::Start || crash == run.events.end())
         return 1;
     QList<qsizetype> moments = keyMomentsOf(run.experiment, run.events);
     moments.removeOne(run.events.size()); // The end shows the answer.
-    const auto after = std::ranges::upper_bound(moments, crash - run.events.begin());
-    // After the crash, the tables would show the rows that it left.
-    if (options.askedAt == SlideOptions::AskedAt::AfterCrash && options.question != Question::RowsAfterCrash &&
-        after != moments.end())
-        return *after;
-    return after == moments.begin() ? 1 : *std::prev(after);
+    const qsizetype beforeCrash = std::ranges::upper_bound(moments, crash - run.events.begin()) - moments.begin();
+    moments = moments.mid(0, beforeCrash + (options.askedAt == SlideOptions::AskedAt::AfterCrash ? 1 : 0));
+    const Timeline timeline = maskedTimelineOf(run);
+    while (!moments.isEmpty() && showsAnswer(question, timeline.at(moments.constLast()), timeline.latest()))
+        moments.removeLast();
+    return moments.value(moments.size() - 1, 1);
 }
 
 } // namespace
@@ -171,7 +191,7 @@ Slide slideOf(const SavedRun &run)
         question->powerCut = question->powerCut && run.recording.experiment.cutOutcome == 0; // Another is not the worst.
         question->mayCorrupt = question->mayCorrupt || end.verdict() == Verdict::Corrupt;
         slide.prediction = question;
-        slide.askedAt = positionOfQuestion(run.recording, slide.options);
+        slide.askedAt = positionOfQuestion(run.recording, slide.options, *question);
     }
     return slide;
 }
@@ -191,7 +211,7 @@ Slide printedSlideOf(const SavedRun &run)
 
 QStringList stepSettings(const SavedRun &run)
 {
-    const Experiment &experiment = run.recording.experiment;
+    const Experiment experiment = settingsAsRun(run.recording);
     QStringList lines = decidingSettings(experiment);
     if (experiment.fault.place && experiment.policy.tries > 1)
         lines << (experiment.design.isQueue() ? SlideText::tr("Redelivery: only if there is no ack")

@@ -66,6 +66,15 @@ private Q_SLOTS:
         QVERIFY(!answer(1, Question::None).explanation.contains(answer(1, Question::None).title));
     }
 
+    void aPowerCutByHandMakesTheDurabilitySettingsMatter()
+    {
+        Recording run = m_own[1].recording;
+        QVERIFY(runSettings(run).filter("journal").isEmpty());
+        Event &crash = *std::ranges::find(run.events, EventKind::Killed, &Event::kind);
+        crash.byHand = crash.powerCut = true;
+        QVERIFY(runSettings(run).contains("journal: DELETE") && runSettings(run).contains("synchronous: FULL"));
+    }
+
     void aTeacherWritesTheAnswer()
     {
         for (const auto question : {SlideOptions::Question::None, SlideOptions::Question::Jobs}) {
@@ -160,7 +169,27 @@ private Q_SLOTS:
         step.options->askedAt = SlideOptions::AskedAt::AfterCrash;
         QVERIFY(slideOf(step).askedAt > crash && slideOf(step).askedAt < events.size());
         step.options->question = SlideOptions::Question::RowsAfterCrash; // The tables would show the answer.
-        QVERIFY(slideOf(step).askedAt <= crash);
+        QCOMPARE(slideOf(step).askedAt, 1);
+        step.options->askedAt = SlideOptions::AskedAt::BeforeCrash; // A kill does not change the committed rows.
+        QCOMPARE(slideOf(step).askedAt, 1);
+
+        Experiment replied = LabTest::experiment(u"one-commit", "after-reply");
+        replied.askAgain = false;
+        step = {.recording = {replied, {}, LabTest().run(replied).events()},
+                .options = SlideOptions{SlideOptions::Question::LastReply, SlideOptions::AskedAt::AfterCrash}};
+        const QList<Event> seen = step.recording.events.first(slideOf(step).askedAt);
+        QCOMPARE(std::ranges::count(seen, EventKind::Replied, &Event::kind), 0);
+    }
+
+    void theSettingsNameTheKillThatHappened()
+    {
+        SavedRun step = m_own[1];
+        Event &kill = *std::ranges::find(step.recording.events, EventKind::Killed, &Event::kind);
+        const QString place = killLabel(step.recording.experiment);
+        kill.byHand = true;
+        step.recording.experiment.fault.place = FaultPlace::beforeStep(kill.step + 1);
+        QVERIFY(stepSettings(step).contains("Failure: process killed " + place));
+        QVERIFY(stepSettings(step).contains("Manually, during the run: kill (" + place + ")"));
     }
 
     void aQuestionNamesWhatWasDoneByHand()
@@ -201,8 +230,7 @@ private Q_SLOTS:
             return changedSettings(findScenario(from)->experiment(), findScenario(to)->experiment());
         };
         QCOMPARE(changes(u"delete-full", u"delete-extra"), QStringList{"synchronous: FULL → EXTRA"});
-        QCOMPARE(changes(u"kill-unsynced", u"power-cut"),
-                 QStringList{"Failure: process killed after reply → simulated power cut after reply"});
+        QCOMPARE(changes(u"kill-unsynced", u"power-cut"), QStringList{"Failure: simulated power cut after reply"});
     }
 
     void onlyNewFeaturesNeedVersion4()
@@ -252,7 +280,8 @@ private Q_SLOTS:
             QCOMPARE(notes.count(QRegularExpression(R"(!\[\]\(\d-\d\.png ".{20,}"\))")), 8);
             const QString attempt = language == "ko" ? "시도" : "attempt";
             const QString mark = language == "ko" ? "×2 중복" : "×2 duplicate";
-            QVERIFY(notes.contains(
+            const QString withShortRules = QString(notes).replace(QRegularExpression("-{4,}"), "---");
+            QVERIFY(withShortRules.contains(
                 QString("| id | payload | \\(%1) |  |\n|---|---|---|---|\n| 1 | report | 1 | %2 |\n| 2 | report | 2 | %2 |\n")
                     .arg(attempt, mark)));
             QVERIFY(notes.contains("- Commit together\n- Keep the record\n"));

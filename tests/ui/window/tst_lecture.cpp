@@ -159,8 +159,8 @@ private Q_SLOTS:
         QVERIFY(headline() != twice && traceRows().size() < whole.size());
         key(Qt::Key_Space); // Another run in between; then the same one again, from its beginning.
         settle();
-        click<QPushButton>("backToLecture");
-        QVERIFY(!find<QPushButton>("backToLecture")->isVisible());
+        key(Qt::Key_PageDown);
+        QCOMPARE(find<QToolButton>("lecturePlace")->text(), "2 of 2");
         tellUntil(twice);
         key(Qt::Key_Escape);
     }

@@ -148,12 +148,6 @@ class TestProjector : public QObject, private WindowTest
     void visitRun(const Scenario &scenario, const QString &step)
     {
         QVERIFY2(waitForStart(scenario), qPrintable(scenario.id()));
-        if (scenario.options().askedAt != SlideOptions::AskedAt::Start) {
-            inspect(step + "-start");
-            key(Qt::Key_Y);
-            QVERIFY(!isShown("why"));
-            QVERIFY(goToNextStop());
-        }
         QTRY_VERIFY2(isAsking() && !now().kill(), qPrintable(scenario.id()));
         QCOMPARE(label("slideTitle"), markedTitle(scenario.title(), scenario.options()));
         savePicture(step + "-question");

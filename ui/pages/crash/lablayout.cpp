@@ -126,6 +126,7 @@ void LabLayout::fitHeader()
     if (m_caption) // The sentence and the headline take the same room, so that the picture stays in its place.
         m_caption->setSentenceHeight(m_header == Header::Full       ? std::nullopt
                                      : m_header == Header::Sentence ? std::optional(headline.height() + kPageSpacing)
+                                     : m_header == Header::WhatIf   ? std::optional(m_caption->fontMetrics().height() * 5 / 4)
                                                                     : 0);
     if (!m_caption || !m_isPresenting || m_header != Header::Full)
         return;

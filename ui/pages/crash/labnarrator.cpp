@@ -31,9 +31,9 @@ bool followsMessageFault(const PlaybackModel &playback)
 
 LabNarrator::LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
                          PlaybackModel &playback, const PredictionController &predictions, const DurabilityController &durability,
-                         OpeningQuestion openingQuestion, HeadlineBar &headline, LazyPanel<WhyPanel> &why)
+                         StepPrediction stepPrediction, HeadlineBar &headline, LazyPanel<WhyPanel> &why)
     : m_session(session), m_experiment(experiment), m_tracker(tracker), m_playback(playback), m_predictions(predictions),
-      m_durability(durability), m_openingQuestion(std::move(openingQuestion)), m_headline(headline), m_why(why)
+      m_durability(durability), m_stepPrediction(std::move(stepPrediction)), m_headline(headline), m_why(why)
 {
 }
 
@@ -91,12 +91,6 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
     if (kind == Kind::Ask && m_playback.isOfRun() &&
         (m_playback.source() == PlaybackModel::Source::Saved || m_playback.isPresenting()))
         headline.text = tr("What will happen?"); // The usual opening assumes that a reply will be lost.
-    const bool isRewoundToStart = !m_playback.isAtEnd() && moment.assessment().requestCount() == 0;
-    if (const auto question = isRewoundToStart && !hasPendingSettings ? m_openingQuestion() : std::nullopt) {
-        const auto [text, conditions] = wordsOf(*question);
-        return {Kind::Ask, text, QString(conditions + u' ' + tr("Viewing an earlier point in the run.")).trimmed()};
-    }
-
     const bool isPaused = m_playback.isLive() && m_session.state() == LabSession::State::Paused;
     const bool awaitsUser = kind == Kind::Ask || (kind == Kind::Progress && followsMessageFault(m_playback));
     if (m_playback.isAtEnd() && latest.hasLostPower() && !latest.cut() && !hasPendingSettings)
@@ -128,10 +122,14 @@ void LabNarrator::showHeadline(const Moment &moment)
         return m_headline.ask(*question, !m_predictions.blocksRun(), note);
     }
     const Headline headline = headlineFor(moment);
-    const bool isFinal = showsFinalResult(m_playback, headline);
-    const Prediction *prediction = isFinal ? m_predictions.predictionFor(moment) : nullptr;
-    m_headline.showHeadline(headline,
-                            prediction ? QString(prediction->beside(moment) + prediction->votes(moment)).trimmed() : QString());
+    std::optional<Prediction> prediction;
+    if (showsFinalResult(m_playback, headline)) {
+        const Prediction *own = m_predictions.predictionFor(moment);
+        prediction = own && own->isMade() ? *own : m_stepPrediction();
+        if (!prediction && own)
+            prediction = *own;
+    }
+    m_headline.showHeadline(headline, prediction ? prediction->feedback(moment) : QString());
 }
 
 void LabNarrator::showExplanation()

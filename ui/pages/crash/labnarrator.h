@@ -1,6 +1,7 @@
 #pragma once
 
 #include "narration/headline.h"
+#include "narration/prediction.h"
 #include "widgets/lazypanel.h"
 
 #include <QObject>
@@ -24,12 +25,12 @@ class LabNarrator : public QObject
 {
     Q_OBJECT
 public:
-    /// Returns the question with which the presented step of a lecture begins, if any.
-    using OpeningQuestion = std::function<std::optional<CrashQuestion>()>;
+    /// Returns the prediction for the presented step of a lecture, if any.
+    using StepPrediction = std::function<std::optional<Prediction>()>;
 
     LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
                 PlaybackModel &playback, const PredictionController &predictions, const DurabilityController &durability,
-                OpeningQuestion openingQuestion, HeadlineBar &headline, LazyPanel<WhyPanel> &why);
+                StepPrediction stepPrediction, HeadlineBar &headline, LazyPanel<WhyPanel> &why);
 
     /// Starts following the models. Call it last: the texts depend on the other subscribers being up to date.
     void subscribe();
@@ -47,7 +48,7 @@ private:
     PlaybackModel &m_playback;
     const PredictionController &m_predictions;
     const DurabilityController &m_durability;
-    OpeningQuestion m_openingQuestion;
+    StepPrediction m_stepPrediction;
     HeadlineBar &m_headline;
     LazyPanel<WhyPanel> &m_why;
     bool m_hasOnlyStepped = false; ///< The live run began paused, as a resumed one does, and has not run by itself since.

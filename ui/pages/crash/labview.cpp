@@ -55,7 +55,7 @@ LabView::LabView(LabSession &session, QWidget *parent)
       m_traffic(session, m_settings, m_tracker, m_playback, *m_columns.trace),
       m_guarantees(m_settings, m_playback, m_predictions, m_outcomes, m_toggles, m_columns.setup->guarantees()),
       m_narrator(
-          session, m_settings, m_tracker, m_playback, m_predictions, m_durability, [this] { return m_lecture.openingQuestion(); },
+          session, m_settings, m_tracker, m_playback, m_predictions, m_durability, [this] { return m_lecture.stepPrediction(); },
           m_columns.trace->headline(), m_columns.trace->why()),
       m_nextStep(m_settings, m_playback, m_tracker, m_durability, m_columns.trace->headline()),
       m_scenarios(session, m_settings, m_playback, m_predictions),
@@ -109,7 +109,6 @@ void LabView::connectTrace()
     connect(&m_playback, &PlaybackModel::momentChanged, &trace->code(), &CodePanel::setMoment);
     connect(&m_playback, &PlaybackModel::momentChanged, this, [this, trace](const Moment &moment) {
         offerResults();
-        trace->playbackBar().setLeftLecture(m_playback.isLive() && m_playback.isPresenting() && m_lecture.canReturn());
         trace->timeline().setFileName(m_playback.fileName(m_session.file()));
         const std::optional<CrashQuestion> question = m_predictions.visibleQuestion();
         trace->timeline().setAskedRequest(question ? moment.assessment().indexOf(question->request) : -1);
@@ -146,7 +145,10 @@ void LabView::connectLecture()
 {
     connect(m_tools, &LabTools::addWanted, &m_lecture, &LectureController::addShownRun);
     connect(m_columns.trace, &TraceColumn::comparisonWanted, &m_lecture, &LectureController::compareWithPrevious);
-    connect(&m_columns.trace->playbackBar(), &PlaybackBar::lectureWanted, &m_lecture, &LectureController::returnToLecture);
+    // The trace and the storage layers need the room of the controls.
+    connect(
+        &m_lecture, &LectureController::whatIfLostPower, this, [this] { m_toggles.setOpen(PanelToggles::WhatIf, false); },
+        Qt::QueuedConnection);
     connect(&m_lecture, &LectureController::runActionsChanged, this, [this](bool canAdd, bool canCompare) {
         m_tools->setCanAdd(canAdd);
         m_columns.trace->setComparisonOffered(canCompare);

@@ -15,12 +15,12 @@ using namespace Qt::StringLiterals;
 namespace retrylab {
 
 PlaybackBar::PlaybackBar(PlaybackModel &playback, QSlider *slider)
-    : m_playback(playback), m_messages(new DeliveryBar), m_backToLive(new QPushButton), m_backToLecture(new QPushButton),
+    : m_playback(playback), m_messages(new DeliveryBar), m_backToLive(new QPushButton),
+
       m_resume(new QPushButton), m_slider(slider), m_controls(new QWidget), m_forward(new QAction(this)),
       m_replay(new QAction(this))
 {
     m_backToLive->setObjectName(u"backToLive"_s);
-    m_backToLecture->setObjectName(u"backToLecture"_s);
     m_resume->setObjectName(u"resume"_s);
     m_forward->setObjectName(u"stepForward"_s);
     m_replay->setObjectName(u"watchDeath"_s);
@@ -28,7 +28,7 @@ PlaybackBar::PlaybackBar(PlaybackModel &playback, QSlider *slider)
 
     auto *offers = new QHBoxLayout;
     offers->setAlignment(Qt::AlignLeft);
-    for (QAbstractButton *button : {m_resume, m_backToLive, m_backToLecture}) {
+    for (QAbstractButton *button : {m_resume, m_backToLive}) {
         offers->addWidget(button);
         button->hide();
     }
@@ -44,7 +44,6 @@ PlaybackBar::PlaybackBar(PlaybackModel &playback, QSlider *slider)
     connect(m_forward, &QAction::triggered, this, [this] { m_playback.step(1); });
     connect(m_replay, &QAction::triggered, &playback, &PlaybackModel::replayCrash);
     connect(m_backToLive, &QPushButton::clicked, &playback, &PlaybackModel::showLive);
-    connect(m_backToLecture, &QPushButton::clicked, this, &PlaybackBar::lectureWanted);
     connect(m_resume, &QPushButton::clicked, this, [this] {
         window()->setFocus(); // The button disappears, and Space would press the next one.
         Q_EMIT resumeRequested();
@@ -77,15 +76,8 @@ void PlaybackBar::setControlsShown(bool shown)
     showPosition();
 }
 
-void PlaybackBar::setLeftLecture(bool left)
-{
-    m_backToLecture->setVisible(left);
-}
-
 void PlaybackBar::retranslate()
 {
-    m_backToLecture->setText(tr("Back to the lecture"));
-    m_backToLecture->setToolTip(tr("Return to the moment at which you left the lecture"));
     m_backToLive->setText(tr("Back to the live run"));
     m_backToLive->setToolTip(tr("Return to the latest point of the most recent run"));
     m_resume->setText(tr("Resume from here"));

@@ -26,11 +26,8 @@ public:
     QList<QAction *> playbackActions() const { return {m_forward, m_replay}; }
     /// The slider and "Resume from here", which a presented lecture hides.
     void setControlsShown(bool shown);
-    /// Shows or hides the button that returns from the live run to the lecture.
-    void setLeftLecture(bool left);
 
 Q_SIGNALS:
-    void lectureWanted();
     /// The user wants to resume the run from the playback position.
     void resumeRequested();
 
@@ -43,7 +40,7 @@ private:
 
     PlaybackModel &m_playback;
     DeliveryBar *m_messages;
-    QAbstractButton *m_backToLive, *m_backToLecture, *m_resume;
+    QAbstractButton *m_backToLive, *m_resume;
     QSlider *m_slider;
     QWidget *m_controls;
     QAction *m_forward, *m_replay;

@@ -60,6 +60,8 @@ CaptionBar::CaptionBar(std::function<QStringList()> titles, QWidget *parent)
     rows->addLayout(layout);
     rows->addWidget(m_text);
     rows->addWidget(m_settings);
+    rows->addWidget(m_answer);
+    m_answer->hide();
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     layout->addWidget(m_title, 1);
     layout->addWidget(m_buttons);
@@ -179,10 +181,12 @@ void CaptionBar::setSentenceHeight(std::optional<int> height)
         refresh();
 }
 
-void CaptionBar::setFeedback(const QString &feedback)
+void CaptionBar::setAnswer(const AnswerRow::Content &answer)
 {
-    if (std::exchange(m_feedback, feedback) != feedback)
-        refresh();
+    if (m_answer->content() == answer)
+        return;
+    m_answer->setContent(answer);
+    refresh();
 }
 
 void CaptionBar::setControlsPinned(bool isPinned)
@@ -214,11 +218,11 @@ void CaptionBar::refresh()
     QFont weight = m_text->font();
     weight.setBold(m_isConclusion && !m_sentenceHeight); // On a slide, it must not compete with the title.
     m_text->setFont(weight);
-    m_settings->setText(m_sentenceHeight ? m_feedback
-                        : m_experiment   ? settingsLine(decidingSettings(*m_experiment) + m_interventions)
-                                         : QString());
+    m_settings->setText(m_experiment && !m_sentenceHeight ? settingsLine(decidingSettings(*m_experiment) + m_interventions)
+                                                          : QString());
     const bool hasRoom = m_sentenceHeight != 0;
     m_settings->setVisible(hasRoom && !m_settings->text().isEmpty());
+    m_answer->setVisible(m_sentenceHeight > 0 && !m_answer->content().options.isEmpty());
     m_text->setVisible(hasRoom &&
                        (m_experiment || !m_text->text().isEmpty())); // A run without a caption may still get a conclusion.
     m_title->setVisible(m_count > 0);
@@ -253,8 +257,10 @@ int CaptionBar::textHeight(const FittedLabel &label, int pixels) const
 void CaptionBar::fitText()
 {
     const int line = fontMetrics().height(), usual = fontInfo().pixelSize(), smallest = m_isPresenting ? usual * 2 / 3 : usual;
-    const int room = m_sentenceHeight.value_or(
+    m_answer->setFixedHeight(std::min(line * 3 / 2, m_sentenceHeight.value_or(0) * 2 / 5));
+    const int below = m_sentenceHeight.value_or(
         m_isPresenting && m_presentedHeight > 0 ? m_presentedHeight - (m_count > 0 ? m_title->height() : 0) : line * 2);
+    const int room = below - (m_answer->isHidden() ? 0 : m_answer->maximumHeight());
     int pixels = std::max(smallest, usual * 9 / 10);
     while (pixels > smallest && textHeight(*m_text, pixels + 1) + textHeight(*m_settings, pixels) > room)
         --pixels;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "model/experiment/experiment.h"
+#include "pages/crash/presentation/answerrow.h"
 
 #include <QWidget>
 
@@ -41,11 +42,11 @@ public:
     void setTogglesShown(bool shown);
     /// In a presentation, the bar has this height, unless its text would not fit in the smallest font. 0: two lines.
     void setPresentedHeight(int height);
-    /// For a presented step: below the title there is only the text, with any feedback, in this height. Nothing returns to the
+    /// For a presented step: below the title there is only the text, with any answer, in this height. Nothing returns to the
     /// usual bar.
     void setSentenceHeight(std::optional<int> height);
-    /// How the class's prediction compares with the result.
-    void setFeedback(const QString &feedback);
+    /// For a presented step whose question has been answered. Without options, it shows nothing.
+    void setAnswer(const AnswerRow::Content &answer);
     /// In a presentation, the buttons otherwise appear only when the mouse moves or Tab is pressed.
     void setControlsPinned(bool isPinned);
     bool isEmpty() const;
@@ -74,7 +75,7 @@ private:
     FittedLabel *m_title, *m_text, *m_settings;
     std::optional<Experiment> m_experiment;
     QStringList m_interventions;
-    QString m_feedback;
+    AnswerRow *m_answer = new AnswerRow;
     std::optional<int> m_sentenceHeight;
     bool m_areControlsWanted = false, m_areControlsPinned = false;
     QWidget *m_buttons, *m_toggles;

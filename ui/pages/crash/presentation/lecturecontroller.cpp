@@ -2,6 +2,7 @@
 
 #include "export/lecture/scenario.h"
 #include "export/lecture/settingstext.h"
+#include "export/lecture/slideanswer.h"
 #include "model/history/runfacts.h"
 #include "pages/crash/presentation/captionbar.h"
 #include "pages/crash/presentation/lecturestage.h"
@@ -27,7 +28,7 @@ LectureController::LectureController(const LabSession &session, ExperimentModel 
                                      PredictionController &predictions, ScenarioController &scenarios, LectureStage &stage,
                                      TimelineView &diagram)
     : m_session(session), m_experiment(experiment), m_playback(playback), m_predictions(predictions), m_scenarios(scenarios),
-      m_stage(stage), m_diagram(diagram), m_comparisons(session, playback, stage)
+      m_stage(stage), m_diagram(diagram), m_comparisons(session, playback, stage), m_prefetcher(session.workerProgram())
 {
     connect(&m_comparisons, &ComparisonController::failed, this, &LectureController::failed);
     connect(&m_comparisons, &ComparisonController::addWanted, this, &LectureController::addShownRun);
@@ -65,13 +66,19 @@ LectureController::LectureController(const LabSession &session, ExperimentModel 
         else if (hasStarted || m_liveRow == LiveRow::Yes)
             leaveLecture();
     });
+    connect(&session, &LabSession::aboutToResetTimeline, this, [this] {
+        m_manualLog = {};
+        m_hasLostPower = false;
+        m_manualActions.clear();
+    });
+    connect(&predictions, &PredictionController::answered, this, [this](const Prediction &prediction) {
+        if (isPresentingStep())
+            m_answer.record(prediction);
+    });
     // Queued, so that the page has the new events and the new state.
     connect(&session, &LabSession::stateChanged, this, &LectureController::askIfDue, Qt::QueuedConnection);
     connect(&scenarios, &ScenarioController::ready, this, &LectureController::askIfDue);
-    connect(&playback, &PlaybackModel::eventsAdded, this, [this] {
-        if (!m_playback.isLive())
-            askIfDue();
-    });
+    connect(&playback, &PlaybackModel::eventsAdded, this, [this] { m_playback.isLive() ? followManualActions() : askIfDue(); });
 }
 
 void LectureController::openList()
@@ -96,6 +103,7 @@ RunList &LectureController::open(const QList<SavedRun> &runs)
     m_list->add(runs, isFirstFile);
     if (isFirstFile)
         hideAnswer();
+    m_prefetcher.setSteps(m_list->runs());
     updatePresenting();
     return *m_list;
 }
@@ -153,6 +161,7 @@ bool LectureController::addShownRun()
 void LectureController::close()
 {
     m_isOpen = false;
+    m_prefetcher.setSteps({});
     m_liveRow = LiveRow::No;
     m_stage.setRunListOpen(false);
     m_experiment.giveBack();
@@ -198,6 +207,7 @@ void LectureController::showRun(const SavedRun &run, bool fromStart)
     const Slide slide = slideOfRow(run);
     m_liveRow = LiveRow::No;
     m_hasAsked = true; // Until the page has this run.
+    m_answer.setStep(m_list->currentRow(), run, slide);
     if (run.isText())
         return showMoment();
     const Scenario *scenario = scenarioOf(run);
@@ -279,22 +289,65 @@ void LectureController::askIfDue()
         m_predictions.ask(*slide.prediction);
 }
 
+/// It comes before the page shows the new events, so the lecture's position is still one of the planned run.
+void LectureController::followManualActions()
+{
+    if (!m_playback.isPresenting() || !(m_liveRow == LiveRow::Yes || canReturn()))
+        return;
+    const bool wasPlanned = m_manualActions.isEmpty();
+    m_manualActions = m_manualLog.update(m_playback.live().experiment(), m_playback.live().events());
+    if (wasPlanned && !m_manualActions.isEmpty()) {
+        m_predictions.forgetAnswer();
+        leaveLecture();
+        Q_EMIT improvised();
+    }
+    const Moment &now = m_playback.live().latest();
+    if (now.hasLostPower() && !std::exchange(m_hasLostPower, true) && canReturn() && now.experiment().cutOutcome == 0 &&
+        !m_session.isCatchingUp())
+        Q_EMIT whatIfLostPower();
+}
+
+/// What differs from the step, in one line. Empty if nothing does.
+QString LectureController::whatIfText(const SavedRun &planned) const
+{
+    const Experiment &shown = m_playback.timeline().experiment(), &plan = planned.recording.experiment;
+    QStringList changes;
+    if (!planned.isText()) {
+        Experiment next = m_isEdited ? m_experiment.current() : shown;
+        next.emptyFirst = plan.emptyFirst;
+        changes = changedSettings(plan, next);
+        if (changes.isEmpty())
+            changes = differingSettings(next, plan);
+        if (shown.cutOutcome != plan.cutOutcome && changes.isEmpty())
+            changes << CaptionBar::tr("Another outcome of the power cut");
+    }
+    if (m_playback.isLive() && !m_manualActions.isEmpty())
+        changes << CaptionBar::tr("Manually: %1").arg(actionSequenceText(m_manualActions));
+    return changes.join(u"  ·  ");
+}
+
+bool LectureController::isWhatIf() const
+{
+    if (!m_playback.isPresenting() || showsText())
+        return false;
+    return isInLecture() ? m_isEdited && !whatIfText(*m_list->current()).isEmpty() : canReturn();
+}
+
 /// The texts for the run on the page: those of its step or scenario, or what a what-if has changed.
 Slide LectureController::shownSlide()
 {
+    const Experiment &shown = m_playback.timeline().experiment();
+    if (isWhatIf()) {
+        const QString changes = whatIfText(isInLecture() ? *m_list->current() : *m_list->lastShown());
+        const QString hint = isInLecture()              ? CaptionBar::tr("Page Down runs it.")
+                             : m_predictions.isAsking() ? QString()
+                                                        : CaptionBar::tr("Page Down returns to the lecture.");
+        QStringList parts{changes, hint};
+        parts.removeAll(QString());
+        return {changes.isEmpty() ? CaptionBar::tr("Outside the lecture") : CaptionBar::tr("What if?"), parts.join(u"  ·  "), {}};
+    }
     if (isInLecture())
         return slideOfRow(*m_list->current());
-    const Experiment &shown = m_playback.timeline().experiment();
-    if (const SavedRun *left = canReturn() && m_playback.isPresenting() ? m_list->lastShown() : nullptr) {
-        const QStringList changes = left->isText() ? QStringList() : changedSettings(left->recording.experiment, shown);
-        if (changes.isEmpty())
-            return {
-                CaptionBar::tr("Outside the lecture"), CaptionBar::tr("After this run, Page Down returns to the lecture."), {}};
-        return {CaptionBar::tr("What if?"),
-                CaptionBar::tr("Changed: %1. After this run, Page Down returns to the lecture.")
-                    .arg(changes.join(QStringLiteral("; "))),
-                {}};
-    }
     const Scenario *scenario = m_scenarios.current();
     if (scenario && scenario->isSetUpIn(m_experiment.current()) && scenario->isSetUpIn(shown))
         return {{}, scenario->caption(), scenario->conclusion()};
@@ -355,15 +408,18 @@ void LectureController::showMoment()
                       : isAtStart                 ? View::Question
                       : m_isOpen                  ? View::Run
                                                   : View::None;
-    m_stage.setLectureView(view, panelsFor(slide));
+    m_stage.setLectureView(view, panelsFor(isInLecture() ? slideOfRow(*m_list->current()) : slide));
     showCaption(showsText() ? Slide() : slide);
 
     using Header = LectureStage::Header;
     const bool isOver = end.hasEnded() && m_playback.isAtEnd() && !m_playback.hasUnrevealed();
     const bool needsHeadline = m_predictions.visibleQuestion() ||
                                (isOver && (slide.conclusion.isEmpty() || !hasReachedConclusion()));
-    const bool isPlanned = view == View::Run && isPresentingStep() && m_playback.subject() != PageSubject::Grid;
-    m_stage.setHeader(!isPlanned ? Header::Full : needsHeadline ? Header::Headline : Header::Sentence);
+    const bool isPlanned = view == View::Run && isInLecture() && m_playback.subject() != PageSubject::Grid;
+    m_stage.setHeader(isWhatIf() && !comparison() ? Header::WhatIf
+                      : !isPlanned                ? Header::Full
+                      : needsHeadline             ? Header::Headline
+                                                  : Header::Sentence);
 }
 
 void LectureController::showTextSlide(const Slide &slide)
@@ -398,13 +454,19 @@ void LectureController::showCaption(const Slide &slide)
         connect(m_caption, &CaptionBar::moveWanted, this, &LectureController::moveWanted);
         connect(m_caption, &CaptionBar::jumpWanted, this, [this](int index) { m_list->start(index); });
     }
+    const Experiment settings = isInLecture() && !m_playback.isLive() && !slide.interventions.isEmpty()
+                                    ? settingsAsRun(m_list->current()->recording)
+                                    : m_playback.timeline().experiment();
     const bool showsSettings = count > 0 && !showsText() && !m_comparisons.showsStep();
-    const Moment &end = m_playback.timeline().latest();
-    const Prediction *prediction = isConcluded ? m_predictions.predictionFor(end) : nullptr;
+    const bool isAfterCrash = stepPrediction() && m_liveRow != LiveRow::Starting &&
+                              m_answer.isAnsweredByCrash(m_playback.position());
+    const bool marksAnswer = isAfterCrash || (isConcluded && stepPrediction());
     m_caption->setText(text, isConcluded);
-    m_caption->setFeedback(prediction ? prediction->beside(end) + prediction->votes(end) : QString());
-    m_caption->setTitle(isAnswered && !slide.answerTitle.isEmpty() ? slide.answerTitle : markedTitle(slide.title, slide.options));
-    m_caption->setSettings(showsSettings ? std::optional(m_playback.timeline().experiment()) : std::nullopt, slide.interventions);
+    m_caption->setAnswer(marksAnswer ? m_answer.contentAt(m_playback.moment()) : AnswerRow::Content());
+    m_caption->setTitle(isAnswered && !slide.answerTitle.isEmpty() ? slide.answerTitle
+                        : isAfterCrash                             ? crashRowsSentence(m_playback.moment())
+                                                                   : markedTitle(slide.title, slide.options));
+    m_caption->setSettings(showsSettings ? std::optional(settings) : std::nullopt, slide.interventions);
     m_caption->setPlace(isInLecture() ? m_list->currentRow() : -1, count);
     m_caption->setVisible(!m_caption->isEmpty() && (!comparison() || m_comparisons.showsStep()));
 }
@@ -429,12 +491,21 @@ bool LectureController::isPresentingStep() const
     return m_playback.isPresenting() && isInLecture() && !m_isEdited;
 }
 
-std::optional<CrashQuestion> LectureController::openingQuestion()
+std::optional<Prediction> LectureController::stepPrediction() const
 {
-    if (!isPresentingStep() || showsText())
-        return std::nullopt;
-    const Slide &slide = slideOfRow(*m_list->current());
-    return slide.askedAt <= 1 ? slide.prediction : std::nullopt;
+    const bool hasAsked = m_playback.isPresenting() && isInLecture() && !isWhatIf() && m_predictions.isEnabled();
+    return hasAsked ? m_answer.prediction() : std::nullopt;
+}
+
+void LectureController::repeatIfRewound()
+{
+    if (!isPresentingStep() || showsText() || m_liveRow == LiveRow::Starting)
+        return;
+    const qsizetype position = std::max<qsizetype>(1, m_playback.position());
+    if (position == m_playback.timeline().events().size() || (position > 1 && position != slideOfRow(*m_list->current()).askedAt))
+        return;
+    m_returnTo = position;
+    m_list->start(m_list->currentRow());
 }
 
 bool LectureController::go(int by)

@@ -1,7 +1,10 @@
 #pragma once
 
+#include "export/lecture/manualactions.h"
 #include "export/lecture/slide.h"
 #include "pages/crash/presentation/comparisoncontroller.h"
+#include "pages/crash/presentation/guaranteeprefetcher.h"
+#include "pages/crash/presentation/stepanswer.h"
 
 namespace retrylab {
 
@@ -44,14 +47,16 @@ public:
     bool showsText() const;
     /// Whether a presentation shows a step of the lecture, with no setting changed.
     bool isPresentingStep() const;
-    /// The question that the presented step asks before its run, if any.
-    std::optional<CrashQuestion> openingQuestion();
+    /// Nothing unless a presented step has asked a question.
+    std::optional<Prediction> stepPrediction() const;
+    /// Call after going back. At the start of a presented step, or at its question, the step begins again from there.
+    void repeatIfRewound();
     /// Starts the next run (1), or shows the end of the previous one (-1). Returns false if there is none.
     /// A step's selected request or comparison comes between its result and the next run.
     bool go(int by);
     /// Whether the user has left the lecture for another run and can return to it.
     bool canReturn() const;
-    /// Shows the moment at which the user left.
+    /// Shows the step as it was planned, at the moment at which the user left.
     void returnToLecture();
 
     /// The side-by-side view while it is shown, otherwise nullptr.
@@ -69,6 +74,10 @@ Q_SIGNALS:
     void comparisonToggled();
     /// The user has clicked Back (-1) or Next (1).
     void moveWanted(int by);
+    /// The presenter has acted on the live run for the first time, which makes it a what-if.
+    void improvised();
+    /// A what-if has reached its power cut, other than to show another outcome of it.
+    void whatIfLostPower();
     void failed(const retrylab::Error &error);
 
 private:
@@ -84,6 +93,10 @@ private:
     void readSlide();
     const Slide &slideOfRow(const SavedRun &row);
     void askIfDue();
+    void followManualActions();
+    QString whatIfText(const SavedRun &planned) const;
+    /// A presentation has left its step, or a changed setting is waiting to be run.
+    bool isWhatIf() const;
     Slide shownSlide();
     bool hasReachedConclusion() const;
     SlideOptions panelsFor(const Slide &slide) const;
@@ -99,13 +112,17 @@ private:
     LectureStage &m_stage;
     TimelineView &m_diagram;
     ComparisonController m_comparisons;
+    GuaranteePrefetcher m_prefetcher;
+    StepAnswer m_answer;
+    ManualActionLog m_manualLog;
+    QStringList m_manualActions; ///< Of the live run, in a presentation.
     RunList *m_list = nullptr;
     CaptionBar *m_caption = nullptr;
     TextSlideView *m_textSlide = nullptr;
     std::optional<std::pair<QString, Slide>> m_slide; ///< A cache for the current row, with its language.
     qsizetype m_position = 1;                         ///< The last position in a run of the lecture.
     std::optional<qsizetype> m_returnTo;              ///< Where the next showRun() continues.
-    bool m_hasAsked = false;
+    bool m_hasAsked = false, m_hasLostPower = false;
     bool m_isEdited = false; ///< The user has changed a setting since the step was shown.
     bool m_wasPresenting = false;
     enum class Break { None, Taken, Ending } m_break = Break::None; ///< Between Esc and the next presentation.

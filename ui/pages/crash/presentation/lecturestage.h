@@ -26,6 +26,7 @@ public:
         Full,     ///< The caption, the settings and the headline.
         Sentence, ///< Only the step's caption or conclusion.
         Headline, ///< Only the open question, or a result that the step has no conclusion for.
+        WhatIf,   ///< One line that says what has changed, and the headline.
     };
 
     virtual ~LectureStage() = default;

@@ -32,6 +32,14 @@ Presenter::Presenter(LabSession &session, PlaybackModel &playback, PredictionCon
         isInterrupted ? m_frames.stop() : revealFrame();
     });
     connect(&lecture, &LectureController::moveWanted, this, [this](int by) { by > 0 ? next() : previous(); });
+    connect(
+        &lecture, &LectureController::improvised, this,
+        [this] {
+            if (isInWhatIf() && m_session.state() == LabSession::State::Paused && !m_session.isCatchingUp() &&
+                !m_headline.isAsking())
+                playToNext();
+        },
+        Qt::QueuedConnection);
     connect(&predictions, &PredictionController::continueSaved, this, &Presenter::revealNext);
     connect(&predictions, &PredictionController::continueLive, this, [this] {
         if (m_drivesLiveRun && m_playback.isPresenting())
@@ -46,6 +54,8 @@ void Presenter::noteScenarioReady(bool isAsking)
     m_drivesLiveRun = m_playback.isPresenting();
     if (!isAsking && !m_drivesLiveRun)
         Q_EMIT continueWanted();
+    else if (!isAsking && isInWhatIf() && std::exchange(m_playsWhenReady, false))
+        playToNext();
 }
 
 QList<qsizetype> Presenter::keyMoments() const
@@ -62,6 +72,7 @@ bool Presenter::next()
     const bool isUnderWay = m_playback.isLive() && m_session.state() != LabSession::State::Idle;
     m_drivesLiveRun = m_drivesLiveRun || isUnderWay;
     if (m_playback.isPresenting() && m_tracker.hasUntriedEdit()) {
+        m_playsWhenReady = true;
         Q_EMIT whatIfWanted();
     } else if (m_headline.isAsking()) {
         m_headline.submit();
@@ -71,7 +82,7 @@ bool Presenter::next()
         m_playback.seek(following == moments.end() ? m_playback.timeline().events().size() : *following);
     } else if (m_playback.hasUnrevealed()) {
         revealNext();
-    } else if (isUnderWay) {
+    } else if (isUnderWay && (!isInWhatIf() || m_session.state() == LabSession::State::Running || m_playback.position() <= 1)) {
         playToNext();
     } else if (m_lecture.canReturn()) {
         m_lecture.returnToLecture();
@@ -95,6 +106,7 @@ bool Presenter::previous()
     const QList<qsizetype> moments = keyMoments();
     const auto current = std::ranges::lower_bound(moments, m_playback.position());
     m_playback.seek(current == moments.begin() ? 1 : *std::prev(current));
+    m_lecture.repeatIfRewound();
     return true;
 }
 
@@ -128,6 +140,8 @@ bool Presenter::stepBack()
         m_playback.step(-1);
     else
         return false;
+    if (!m_lecture.comparison())
+        m_lecture.repeatIfRewound();
     return true;
 }
 
@@ -154,6 +168,11 @@ void Presenter::revealFrame()
     m_playback.reveal([this, end] { return m_playback.position() >= end; });
 }
 
+bool Presenter::isInWhatIf() const
+{
+    return m_playback.isPresenting() && m_playback.isLive() && m_lecture.canReturn();
+}
+
 void Presenter::playToNext()
 {
     // A second press during the play hurries it, and so does a run too large to watch step by step.
@@ -162,6 +181,8 @@ void Presenter::playToNext()
     const int pace = experiment.isTraffic() ? (isFirstPress ? kWatchedTrafficPaceMs : int(Run::Unlimited))
                      : isFirstPress && experiment.plannedRequests() <= 2 ? kWatchedPaceMs
                                                                          : kHurriedPaceMs;
+    if (isInWhatIf())
+        return m_session.playUntil(pace, {});
     const qsizetype seen = m_playback.live().events().size();
     m_session.playUntil(pace, [seen, finder = KeyMomentFinder()](const Timeline &timeline) mutable {
         const QList<qsizetype> &moments = finder.update(timeline.experiment(), timeline.events());

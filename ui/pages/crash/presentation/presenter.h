@@ -22,7 +22,8 @@ public:
               const SettingsTracker &tracker, HeadlineBar &headline);
 
     /// By one key moment, as a remote control does; see keyMomentsOf(). A live run plays on until it gets there.
-    /// If the user has changed a setting, next() starts a run with it instead.
+    /// If the user has changed a setting, next() starts a run with it instead. Within a lecture, such a what-if plays to its end,
+    /// and next() then returns to the lecture.
     bool next();
     bool previous();
     /// By one row of the trace, without running anything.
@@ -45,6 +46,7 @@ private:
     void revealNext();
     void revealFrame();
     void playToNext();
+    bool isInWhatIf() const;
 
     LabSession &m_session;
     PlaybackModel &m_playback;
@@ -56,7 +58,8 @@ private:
     qsizetype m_frameTarget = 0; ///< The key moment at which that stops.
     qsizetype m_frameEvents = 1;
     bool m_isAnimated = true;
-    bool m_drivesLiveRun = false; ///< After a prediction, the run goes only as far as the next key moment.
+    bool m_playsWhenReady = false; ///< next() has started a what-if.
+    bool m_drivesLiveRun = false;  ///< After a prediction, the run goes only as far as the next key moment.
 };
 
 } // namespace retrylab

@@ -80,7 +80,8 @@ void PredictionController::closeLiveQuestion()
 void PredictionController::answer(const Prediction &prediction)
 {
     const Timeline &timeline = m_playback.timeline();
-    if (prediction.isMade())
+    Q_EMIT answered(prediction);
+    if (prediction.isMade() || m_playback.isPresenting())
         m_answer = Answer{prediction, timeline.latest().fold(), timeline.events().size()};
     if (m_savedQuestion)
         return Q_EMIT continueSaved();

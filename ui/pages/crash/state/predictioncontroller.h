@@ -35,8 +35,11 @@ public:
     bool ask(const CrashQuestion &question);
     /// Call when the live run has resumed or been replaced.
     void closeLiveQuestion();
-    /// An empty prediction skips the question.
+    /// An empty prediction skips the question. A presentation still shows the right choice, because a remote cannot answer.
     void answer(const Prediction &prediction);
+
+    /// The run is no longer the one that was asked about.
+    void forgetAnswer() { m_answer.reset(); }
 
     bool hasLiveQuestion() const { return m_liveQuestion.has_value(); }
     bool isAsking() const { return m_liveQuestion || m_savedQuestion; }
@@ -49,6 +52,7 @@ Q_SIGNALS:
     /// isEnabled() or isRequired() may have changed.
     void modeChanged();
     void liveQuestionChanged(bool isOpen);
+    void answered(const retrylab::Prediction &prediction);
     void continueLive();
     void continueSaved();
 

@@ -1,0 +1,115 @@
+#pragma once
+
+#include "export/lecture/scenario.h"
+#include "ui/window/windowtest.h"
+#include "views/explanation/headlinebar.h"
+#include "window/appearance.h"
+
+#include <QPushButton>
+
+namespace retrylab {
+
+/// Drives a presentation as a teacher does.
+class PresentingTest : protected WindowTest
+{
+protected:
+    void key(Qt::Key which, Qt::KeyboardModifiers modifiers = {}) { QTest::keyClick(m_window.get(), which, modifiers); }
+    QString caption() const { return find<QLabel>("caption")->isVisible() ? label("caption") : QString(); }
+    static QString placeOf(int step) { return QStringLiteral("%1 of %2").arg(step).arg(chapterScenarios().size()); }
+    QString place() const { return find<QToolButton>("lecturePlace")->text(); }
+    bool isAsking() const { return m_window->view().findChild<HeadlineBar *>()->isAsking(); }
+    QString headline() const { return m_window->view().findChild<QLabel *>("headlineText")->text(); }
+    /// Each level of nested layouts takes one pass.
+    static void finishLayout()
+    {
+        for (int pass = 0; pass < 6; ++pass)
+            QCoreApplication::sendPostedEvents();
+    }
+    void savePicture(const QString &name) const
+    {
+        finishLayout();
+        if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty())
+            m_window->grab().save(QStringLiteral("%1/%2.png").arg(folder, name));
+    }
+    bool isResting() const { return m_window->session().state() != LabSession::State::Running; }
+
+    void openForClass(QSize size = {1366, 768})
+    {
+        QSettings().setValue("asksAtDeath", true);
+        openWindow(size);
+        m_window->appearance().setAnimated(false);
+        fullSpeed();
+    }
+    /// A presented step shows its buttons after that.
+    void moveMouse() const
+    {
+        for (const int x : {1, 2}) // Qt drops a move to the position that the mouse already has.
+            QTest::mouseMove(m_window->windowHandle(), {x, 1});
+        finishLayout();
+    }
+
+    /// Clicks the button, then the submenu that has the entry if there is one, then the entry.
+    void clickEntry(const char *button, const std::function<QAction *(QMenu &)> &entry)
+    {
+        moveMouse();
+        QMenu *menu = find<QToolButton>(button)->menu();
+        QTimer::singleShot(0, menu, [menu, entry] {
+            QAction *action = entry(*menu);
+            auto *owner = qobject_cast<QMenu *>(action->parent());
+            if (owner != menu) {
+                clickInMenu(*menu, owner->menuAction());
+                QTRY_VERIFY(owner->isVisible());
+            }
+            clickInMenu(*owner, action);
+            menu->close();
+        });
+        click<QToolButton>(button);
+        QTRY_VERIFY(!menu->isVisible()); // Newer Qt versions do not block while the menu is open.
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+    }
+    void pickScenario(const QString &entry)
+    {
+        clickEntry("scenarios", [entry](QMenu &menu) { return menu.findChild<QAction *>(entry); });
+    }
+    void runScenario(const QString &id)
+    {
+        pickScenario("scenario-" + id);
+        QTRY_VERIFY(isAsking());
+        click<QPushButton>("predict1");
+        settle();
+    }
+    void presentChapter()
+    {
+        pickScenario("scenarioLecture");
+        QTRY_VERIFY(m_window->isFullScreen() && !textSlide().isEmpty());
+    }
+    /// The title of the text slide on screen, if there is one.
+    QString textSlide() const
+    {
+        const QLabel *title = find<QLabel>("textSlideTitle");
+        return title && title->isVisible() ? title->text() : QString();
+    }
+    void jumpTo(const QString &id)
+    {
+        const QList<Scenario> steps = chapterScenarios();
+        const int index = int(std::ranges::find(steps, id, &Scenario::id) - steps.begin());
+        clickEntry("lecturePlace", [index](QMenu &menu) { return menu.actions().value(index); });
+        QTRY_VERIFY(findScenario(id)->isSetUpIn(now().experiment()) && isAsking());
+    }
+    /// Presses Next until the run has ended, and returns how often.
+    int pressThroughRun(const QString &conclusion)
+    {
+        int presses = 0;
+        while (!now().hasEnded() && caption() != conclusion && presses < 20) {
+            const int events = now().eventCount();
+            key(Qt::Key_PageDown);
+            ++presses;
+            if (!QTest::qWaitFor([&] { return now().eventCount() > events && isResting(); }, waitLimitMs()))
+                break;
+        }
+        return now().hasEnded() ? presses : -1;
+    }
+};
+
+} // namespace retrylab
