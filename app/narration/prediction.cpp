@@ -64,6 +64,8 @@ QString answerLabel(const CrashQuestion &question)
         return PredictionText::tr("Answer:");
     if (question.topic != Topic::Count)
         return question.topic == Topic::LastReply ? PredictionText::tr("Last reply:") : PredictionText::tr("Worst outcome:");
+    if (question.powerCut && question.of == Counted::Jobs)
+        return PredictionText::tr("Jobs in the worst case:");
     return question.of == Counted::Mails     ? PredictionText::tr("Emails delivered:")
            : question.of == Counted::Charges ? PredictionText::tr("Charges:")
                                              : PredictionText::tr("Jobs in the end:");
@@ -122,7 +124,8 @@ QString Prediction::feedback(const Moment &now) const
 {
     if (isMade())
         return QString(beside(now) + votes(now)).trimmed();
-    return u"%1 %2 ✓"_s.arg(answerLabel(question), choicesOf(question).value(correctChoice(question, now)));
+    return u"%1 %2\u00a0✓"_s.arg(answerLabel(question),
+                                 choicesOf(question).value(correctChoice(question, now)).replace(u' ', u'\u00a0'));
 }
 
 QString Prediction::votes(const Moment &now) const

@@ -4963,6 +4963,10 @@ email</source>
         <source>reconcile</source>
         <translation>결제 대사</translation>
     </message>
+    <message>
+        <source>simulated power cut, which ends the traffic</source>
+        <translation>전원 차단(시뮬레이션)으로 트래픽 종료</translation>
+    </message>
 </context>
 <context>
     <name>LabStatus</name>
@@ -6686,6 +6690,10 @@ email</source>
     <message>
         <source>Jobs in the end:</source>
         <translation>최종 작업 수:</translation>
+    </message>
+    <message>
+        <source>Jobs in the worst case:</source>
+        <translation>최악의 경우 작업 수:</translation>
     </message>
 </context>
 <context>

@@ -74,6 +74,8 @@ QString ManualActionReader::readKill(const Event &event) const
 {
     if (!event.byHand)
         return {};
+    if (event.powerCut && m_experiment.isTraffic())
+        return ManualActionText::tr("simulated power cut, which ends the traffic");
     const QString action = event.powerCut ? ManualActionText::tr("simulated power cut") : ManualActionText::tr("kill");
     Experiment killed = m_experiment;
     killed.fault.place = placeOfKill(event, m_experiment);

@@ -49,8 +49,8 @@ struct RowFilter
         };
         QList<Entry> entries = only ? QList<Entry>() : table;
         for (const qint64 id : only ? only->ids : QList<qint64>()) {
-            for (const Entry &entry : std::ranges::equal_range(table, id, {}, idOf))
-                entries.append(entry);
+            for (auto entry = std::ranges::lower_bound(table, id, {}, idOf); entry != table.end() && idOf(*entry) == id; ++entry)
+                entries.append(*entry);
         }
         entries.removeIf([&](const Entry &entry) { return !accepts(moment, entry.origin); });
         return entries;

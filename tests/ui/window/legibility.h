@@ -76,7 +76,10 @@ private:
                 const QModelIndex cell = table.model()->index(row, column);
                 const QFontMetrics metrics(cell.data(Qt::FontRole).value<QFont>().resolve(table.font()));
                 const QString text = cell.data().toString();
-                if (!table.isColumnHidden(column) && metrics.horizontalAdvance(text) + margins > table.columnWidth(column))
+                const QRect room(0, 0, table.columnWidth(column) - margins, table.rowHeight(row));
+                const bool fits = text.contains(u'\n') ? room.contains(metrics.boundingRect(room, Qt::TextWordWrap, text))
+                                                       : metrics.horizontalAdvance(text) <= room.width();
+                if (!table.isColumnHidden(column) && !fits)
                     problems << "shortened: " + text;
             }
         }

@@ -56,7 +56,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("change");
         Sample sample = Sample::of({"power cut", "kill"});
         sample.newRow("power cut") << "traffic-fixed" << 1 << "cutTraffic"
-                                   << "simulated power cut";
+                                   << "simulated power cut, which ends the traffic";
         sample.newRow("stop") << "traffic-fixed" << 1 << "stopTraffic"
                               << "stop the traffic";
         sample.newRow("kill") << "after-commit" << 1 << "kill"
@@ -136,6 +136,21 @@ private Q_SLOTS:
         pressUntilConclusion(*findScenario(u"lost-reply"));
         QCOMPARE(find<AnswerRow>()->content().options, (QStringList{"0 ↑ 0", "1 ↑ 1", "2 or more ↑ 2"}));
         QCOMPARE(find<AnswerRow>()->content().right, 1);
+    }
+
+    void closingTheLectureEndsItsUnfinishedRun()
+    {
+        openForClass();
+        const Experiment own = m_window->view().experiment();
+        presentChapter();
+        jumpTo("power-cut-full");
+        key(Qt::Key_Escape);
+        QTRY_VERIFY(!m_window->isFullScreen());
+        click<QToolButton>("closeRuns");
+        QTRY_VERIFY(m_window->session().state() == LabSession::State::Idle && now().clients().isEmpty());
+        m_window->view().setAsks(false);
+        press("run");
+        QTRY_VERIFY(now().experiment() == own);
     }
 
     /// The expected options are reasoned from each step's caption.

@@ -334,7 +334,7 @@ void LabLayout::updateVisibility()
     tables->setSlideQuestion(isBesideTrace ? std::optional(counted) : std::nullopt);
     tables->setParts(slide.showsTables && !layersReplaceTables, showsLayers);
     const bool presentsTables = showsRun && m_lectureView != View::Question && !showsGrid && (slide.showsTables || showsLayers);
-    tables->setVisible(m_isPresenting ? presentsTables : !showsPair);
+    tables->setVisible(m_isPresenting ? presentsTables : showsRun);
     m_middle->setVisible(slide.showsTimeline || !showsTrace || showsMore || tables->isHidden());
 
     if (m_caption) {

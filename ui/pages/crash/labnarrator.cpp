@@ -7,6 +7,7 @@
 #include "pages/crash/state/playbackmodel.h"
 #include "pages/crash/state/predictioncontroller.h"
 #include "pages/crash/state/settingstracker.h"
+#include "session/labsession.h"
 #include "views/durability/levelgridheadline.h"
 #include "views/explanation/headlinebar.h"
 #include "views/explanation/whypanel.h"

@@ -27,6 +27,7 @@ GuaranteePanel::GuaranteePanel(const QString &workerProgram, Fit fit, QWidget *p
     column->addWidget(m_legend);
     if (fit == Fit::Scale) {
         m_view->setFocusPolicy(Qt::TabFocus); // After a click, the arrow keys must still turn the pages.
+        m_view->setFillsHeight(true);
         column->setSizeConstraint(QLayout::SetNoConstraint);
         setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     }

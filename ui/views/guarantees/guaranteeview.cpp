@@ -208,7 +208,10 @@ int GuaranteeView::fitCells()
         }
         setRowHeight(row, height + fontMetrics().height() / 4);
     }
-    return horizontalHeader()->sizeHint().height() + verticalHeader()->length() + 2 * frameWidth();
+    const int needed = horizontalHeader()->sizeHint().height() + verticalHeader()->length() + 2 * frameWidth();
+    for (int row = 0; m_fillsHeight && needed < height() && row < m_model.rowCount(); ++row)
+        setRowHeight(row, rowHeight(row) + (height() - needed + row) / m_model.rowCount());
+    return needed;
 }
 
 bool GuaranteeView::hasRoomForLabels() const

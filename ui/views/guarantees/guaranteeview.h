@@ -18,6 +18,8 @@ public:
     const GuaranteeTable &table() const { return m_model.table(); }
     /// Lays out the table for its current width and font, and returns the height at which it needs no scrolling.
     int fitCells();
+    /// The rows then share any height that they do not need.
+    void setFillsHeight(bool fills) { m_fillsHeight = fills; }
     /// Whether no title or result is wrapped.
     bool hasRoomForLabels() const;
 
@@ -33,6 +35,7 @@ private:
     int naturalWidth(int column) const;
 
     GuaranteeModel m_model;
+    bool m_fillsHeight = false;
 };
 
 } // namespace retrylab

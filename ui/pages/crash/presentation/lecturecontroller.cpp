@@ -164,7 +164,7 @@ void LectureController::close()
     m_prefetcher.setSteps({});
     m_liveRow = LiveRow::No;
     m_stage.setRunListOpen(false);
-    m_experiment.giveBack();
+    m_scenarios.abandon();
     m_playback.showLive();
 }
 

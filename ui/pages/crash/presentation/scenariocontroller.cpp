@@ -57,6 +57,15 @@ void ScenarioController::restart(bool asks)
     m_session.start(m_settings.current(), Run::Paused);
 }
 
+void ScenarioController::abandon()
+{
+    const bool wasBorrowed = m_settings.isBorrowed();
+    m_settings.giveBack();
+    const Experiment &run = m_session.timeline().experiment();
+    if (wasBorrowed && m_session.state() == LabSession::State::Paused && run.emptyFirst && run != m_settings.current())
+        m_session.reset(m_settings.current());
+}
+
 bool ScenarioController::isStarting() const
 {
     return m_start != Phase::None && m_session.pendingStarts() > 0;

@@ -28,6 +28,8 @@ public:
     void restart(bool asks = true);
     /// Whether the lab thread is still preparing the run of restart().
     bool isStarting() const;
+    /// Returns to the user's own settings. A run with the borrowed ones ends if it is under way, or Run would resume it.
+    void abandon();
     /// During LabSession::timelineReset(): whether the new run has the current settings, and no later start will replace it.
     bool isRequestedRun() const;
 

@@ -81,8 +81,9 @@ void TextSlideView::fit()
 {
     constexpr int smallest = 10;
     auto *rows = static_cast<QVBoxLayout *>(layout());
-    rows->setContentsMargins(width() / 20, 0, width() / 20, height() / 30);
     const bool showsTable = m_table && !m_table->isHidden();
+    const int margin = width() / (showsTable ? 80 : 20);
+    rows->setContentsMargins(margin, 0, margin, height() / 30);
     rows->setSpacing(height() / (showsTable ? 100 : 30));
     rows->setStretch(0, showsTable ? 2 : m_isOpening ? 5 : 1);
     rows->setStretch(1, showsTable ? 1 : 6);
