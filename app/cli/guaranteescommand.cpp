@@ -1,5 +1,6 @@
 #include "cli/handlers.h"
 #include "cli/progressline.h"
+#include "export/runfile/guaranteestore.h"
 #include "export/sheet/guaranteesheet.h"
 #include "guarantees/checkrunner.h"
 #include "guarantees/guaranteetext.h"

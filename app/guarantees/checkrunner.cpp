@@ -120,7 +120,8 @@ void GuaranteeCheckRunner::finish(const Result<GuaranteeCheckResult> &result)
 }
 
 Result<GuaranteeTable> searchGuarantees(GuaranteeTable table, GuaranteeCache &cache,
-                                        const std::function<void(const GuaranteeTable &)> &progress, const GuaranteeStore *store)
+                                        const std::function<void(const GuaranteeTable &)> &progress,
+                                        const std::function<void(const GuaranteeCheck &, const GuaranteeCheckResult &)> &found)
 {
     if (cache.fill(table).isEmpty())
         return table;
@@ -143,20 +144,10 @@ Result<GuaranteeTable> searchGuarantees(GuaranteeTable table, GuaranteeCache &ca
         if (!result)
             return result.error();
         cache.insert(missing.constFirst(), *result);
-        if (store)
-            store->save(missing.constFirst(), *result);
+        if (found)
+            found(missing.constFirst(), *result);
     }
     return table;
-}
-
-Result<GuaranteeTable> findGuarantees(const GuaranteeTable &table, StoredResults stored,
-                                      const std::function<void(const GuaranteeTable &)> &progress)
-{
-    const GuaranteeStore store = GuaranteeStore::ofUser(WorkerPool::defaultProgram());
-    GuaranteeCache cache;
-    if (stored == StoredResults::Use)
-        store.loadInto(cache, table);
-    return searchGuarantees(table, cache, progress, &store);
 }
 
 } // namespace retrylab

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "guarantees/guaranteestore.h"
+#include "guarantees/guaranteecache.h"
 #include "simulation/search/schedules.h"
 
 namespace retrylab {
@@ -34,15 +34,10 @@ private:
     std::unique_ptr<ScheduleSearch> m_search;
 };
 
-/// Runs every check that the table needs and `cache` lacks, in a local event loop. `progress` is called before each one, and each
-/// result is saved in `store`, if there is one.
-Result<GuaranteeTable> searchGuarantees(GuaranteeTable table, GuaranteeCache &cache,
-                                        const std::function<void(const GuaranteeTable &)> &progress = {},
-                                        const GuaranteeStore *store = nullptr);
-
-enum class StoredResults { Use, Replace };
-/// searchGuarantees() with the user's cache folder.
-Result<GuaranteeTable> findGuarantees(const GuaranteeTable &table, StoredResults stored = StoredResults::Use,
-                                      const std::function<void(const GuaranteeTable &)> &progress = {});
+/// Runs every check that the table needs and `cache` lacks, in a local event loop. `progress` is called before each one, and
+/// `found` after it.
+Result<GuaranteeTable>
+searchGuarantees(GuaranteeTable table, GuaranteeCache &cache, const std::function<void(const GuaranteeTable &)> &progress = {},
+                 const std::function<void(const GuaranteeCheck &, const GuaranteeCheckResult &)> &found = {});
 
 } // namespace retrylab

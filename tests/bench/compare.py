@@ -136,7 +136,7 @@ def lecture(folder):
 
 def main():
     measurements = {"startup": (startup, 21), "rest": (rest, 1), "refresh": (refresh, 3), "attack": (attack, 11),
-                    "traffic": (traffic, 11), "page": (page, 3), "guarantees": (guarantees, 3), "lecture": (lecture, 3)}
+                    "traffic": (traffic, 11), "page": (page, 3), "guarantees": (guarantees, 5), "lecture": (lecture, 3)}
     names = sys.argv[3:] or list(measurements)
     if len(sys.argv) < 3 or not set(names) <= set(measurements):
         sys.exit(__doc__)

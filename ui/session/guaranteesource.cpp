@@ -1,5 +1,6 @@
 #include "session/guaranteesource.h"
 
+#include "export/runfile/guaranteestore.h"
 #include "guarantees/checkrunner.h"
 #include "support/platform/priority.h"
 

@@ -1,6 +1,7 @@
 #include "export/lecture/chapterlecture.h"
 
 #include "export/lecture/scenario.h"
+#include "export/runfile/guaranteestore.h"
 #include "guarantees/checkrunner.h"
 #include "model/history/masked.h"
 #include "model/history/trafficscore.h"

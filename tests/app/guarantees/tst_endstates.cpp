@@ -48,6 +48,15 @@ class TestEndStates : public QObject
     }
 
 private Q_SLOTS:
+    void fewerRunsFindTheSameEnds()
+    {
+        const auto check = GuaranteeCheck::of(CheckKind::KillsInWorkerRace, *findDesign(u"one-commit"), {});
+        const Found exact = search(*interleavedExperiment(check), {});
+        const Found reduced = search(*interleavedExperiment(check), {.usualFirst = true, .onlyEnds = true});
+        QCOMPARE(reduced.ends, exact.ends);
+        QVERIFY(reduced.report.complete && reduced.report.runs < exact.report.runs);
+    }
+
     void theSameEndsAreFound_data()
     {
         QTest::addColumn<QString>("design");

@@ -1,4 +1,4 @@
-#include "guarantees/guaranteestore.h"
+#include "export/runfile/guaranteestore.h"
 #include "pages/crash/presentation/answerrow.h"
 #include "pages/crash/presentation/runlist.h"
 #include "ui/window/presentingtest.h"

@@ -1,6 +1,7 @@
-#include "guarantees/guaranteestore.h"
+#include "export/runfile/guaranteestore.h"
 
 #include "export/runfile/experimentjson.h"
+#include "guarantees/checkrunner.h"
 #include "storage/labfile/sqlitefile.h"
 #include "support/platform/datafolder.h"
 
@@ -138,6 +139,16 @@ void GuaranteeStore::removeOldBuilds() const
     builds.removeOne(m_build);
     for (const QString &build : builds.mid(othersKept))
         QDir(root.filePath(build)).removeRecursively();
+}
+
+Result<GuaranteeTable> findGuarantees(const GuaranteeTable &table, StoredResults stored,
+                                      const std::function<void(const GuaranteeTable &)> &progress)
+{
+    const GuaranteeStore store = GuaranteeStore::ofUser(WorkerPool::defaultProgram());
+    GuaranteeCache cache;
+    if (stored == StoredResults::Use)
+        store.loadInto(cache, table);
+    return searchGuarantees(table, cache, progress, std::bind_front(&GuaranteeStore::save, &store));
 }
 
 } // namespace retrylab

@@ -1,3 +1,4 @@
+#include "export/runfile/guaranteestore.h"
 #include "guarantees/checkrunner.h"
 #include "support/labtest.h"
 
@@ -54,7 +55,7 @@ private Q_SLOTS:
         const GuaranteeStore store(folder.path(), "build");
         GuaranteeTable table = GuaranteeTable::of({*findDesign(u"effect-first"), *findDesign(u"set-value")}, {});
         GuaranteeCache searched, loaded;
-        const auto found = searchGuarantees(table, searched, {}, &store);
+        const auto found = searchGuarantees(table, searched, {}, std::bind_front(&GuaranteeStore::save, &store));
         QVERIFY(found && found->rows[0].under(FaultClass::Race).failure);
         store.loadInto(loaded, table);
         QVERIFY(loaded.fill(table).isEmpty());

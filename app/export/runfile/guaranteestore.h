@@ -1,6 +1,9 @@
 #pragma once
 
 #include "guarantees/guaranteecache.h"
+#include "support/base/error.h"
+
+#include <functional>
 
 namespace retrylab {
 
@@ -28,5 +31,10 @@ private:
     QString m_folder;
     QString m_build; ///< The name of a subfolder.
 };
+
+enum class StoredResults { Use, Replace };
+/// searchGuarantees(), with each result loaded from the user's cache folder or else saved there.
+Result<GuaranteeTable> findGuarantees(const GuaranteeTable &table, StoredResults stored = StoredResults::Use,
+                                      const std::function<void(const GuaranteeTable &)> &progress = {});
 
 } // namespace retrylab
