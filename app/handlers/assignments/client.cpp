@@ -129,6 +129,10 @@ const Assignment &clientAssignment()
         .stageList = {{ProgramStage::Client,
                        {OrderFirst, OrderTimeout, OrderKeys, OrderRejection, OrderOutage, OrderDeadline, OrderBackoff},
                        OrderOutage}},
+        .rules = {{"key", QT_TRANSLATE_NOOP("Program", "Use one key for each order"), {OrderFirst, OrderTimeout, OrderKeys}},
+                  {"rejection", QT_TRANSLATE_NOOP("Program", "Stop after a rejection"), {OrderRejection}, false},
+                  {"deadline", QT_TRANSLATE_NOOP("Program", "Retry until a deadline"), {OrderOutage, OrderDeadline}},
+                  {"backoff", QT_TRANSLATE_NOOP("Program", "Back off"), {OrderBackoff}}},
         .histories = clientHistories,
         .invariant = ordersAreSafe};
     return assignment;

@@ -153,6 +153,15 @@ const Assignment &outboxAssignment()
                        {EmailFirst, EmailCrash, EmailReplies, EmailPerRequest, EmailRace, SubmitOutage, RelayCrash, RelayTimeout,
                         RelayOutage, RelayRejection, RelayRequest, RelayRace, RelayLock},
                        RelayCrash}},
+        .rules = {{"queue",
+                   QT_TRANSLATE_NOOP("Program", "Commit the email with the job"),
+                   {EmailFirst, EmailCrash, EmailReplies, EmailPerRequest, EmailRace}},
+                  {"outage", QT_TRANSLATE_NOOP("Program", "Reply while the service is down"), {SubmitOutage}},
+                  {"relay",
+                   QT_TRANSLATE_NOOP("Program", "Make the relay safe to repeat"),
+                   {RelayCrash, RelayTimeout, RelayOutage, RelayRequest, RelayRace}},
+                  {"rejection", QT_TRANSLATE_NOOP("Program", "Drop a rejected email"), {RelayRejection}, false},
+                  {"lock", QT_TRANSLATE_NOOP("Program", "Call without the write lock"), {RelayLock}, false}},
         .histories = outboxHistories,
         .invariant = emailsHaveJobs};
     return assignment;

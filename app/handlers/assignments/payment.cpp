@@ -61,6 +61,13 @@ const Assignment &paymentAssignment()
                        {ChargeFirst, ChargeCrash, ChargeReplies, ChargePerRequest, ChargeTimeout, ChargeSequences, ChargeConflict,
                         ChargeRace},
                        ChargeCrash}},
+        .rules = {{"crash", QT_TRANSLATE_NOOP("Program", "Survive a crash"), {ChargeFirst, ChargeCrash}},
+                  {"timeout", QT_TRANSLATE_NOOP("Program", "Survive a timeout"), {ChargeTimeout}},
+                  {"keys", QT_TRANSLATE_NOOP("Program", "Keep requests apart"), {ChargePerRequest, ChargeSequences}},
+                  {"replies",
+                   QT_TRANSLATE_NOOP("Program", "Replay retries and report conflicts"),
+                   {ChargeReplies, ChargeConflict}},
+                  {"race", QT_TRANSLATE_NOOP("Program", "Handle concurrent requests"), {ChargeRace}, false}},
         .histories = paymentHistories,
         .invariant = oneChargePerRequest};
     return assignment;

@@ -17,7 +17,12 @@ QList<ProgramStage> Assignment::stages() const
 QList<ProgramCheck> Assignment::checksInRunOrder() const
 {
     using enum ProgramCheck;
-    QList<ProgramCheck> all = checks();
+    QList<ProgramCheck> all;
+    for (const TaskRule &rule : rules)
+        all += rule.checks;
+    if (!all.isEmpty())
+        return all;
+    all = checks();
     std::stable_partition(all.begin(), all.end(),
                           [](ProgramCheck check) { return check <= Replay || check == OtherPayload || check == Kill; });
     return all;
@@ -41,6 +46,12 @@ ProgramStage Assignment::stageOf(ProgramCheck check) const
 {
     const auto found = std::ranges::find_if(stageList, [check](const Stage &one) { return one.checks.contains(check); });
     return (found == stageList.end() ? stageList.constFirst() : *found).id;
+}
+
+qsizetype Assignment::ruleOf(ProgramCheck check) const
+{
+    const auto found = std::ranges::find_if(rules, [check](const TaskRule &one) { return one.checks.contains(check); });
+    return found == rules.end() ? -1 : found - rules.begin();
 }
 
 ProgramStep Assignment::stepFor(const Request &request) const

@@ -11,6 +11,16 @@ class ProgramLaunch;
 /// The coding stages of all assignments. Those of one assignment are in the order in which a student does them.
 enum class ProgramStage { Replay, Conflict, Crash, Race, PowerCut, Repair, Outbox, Payment, Client };
 
+/// One numbered requirement of a task: the unit of partial credit, and of the student's progress within the stage.
+struct TaskRule
+{
+    const char *id;
+    const char *title; ///< Untranslated, in the context "Program".
+    QList<ProgramCheck> checks;
+    /// False if a program can meet it without solving any part of the task. Such rules earn nothing by themselves.
+    bool showsProgress = true;
+};
+
 /// One file that a student writes, with everything that is needed to run and judge it.
 struct Assignment
 {
@@ -42,18 +52,22 @@ struct Assignment
     /// With a service, the Python runner calls the file's functions. Without, the program is a command in any language.
     std::optional<Service> service = {};
     QList<Stage> stageList;
+    /// Empty, or a partition of the only stage's checks, in the order of the task. No check has a prerequisite in a later rule.
+    QList<TaskRule> rules = {};
     QList<PlannedHistory> (*histories)(HistoryPlanner &, ProgramCheck);
     EffectRule invariant = nullptr; ///< In addition to the Specification's rules for submit().
 
     QList<ProgramStage> stages() const;
     /// In the order in which a student should fix them.
     QList<ProgramCheck> checks() const { return checksUpTo(stageList.constLast().id); }
-    /// The same, but the short checks that find the most common faults come first.
+    /// The same, but rule by rule. Without rules, the short checks that find the most common faults come first.
     QList<ProgramCheck> checksInRunOrder() const;
     /// The checks of a stage and of all earlier ones.
     QList<ProgramCheck> checksUpTo(ProgramStage last) const;
     const Stage &stage(ProgramStage wanted) const;
     ProgramStage stageOf(ProgramCheck check) const;
+    /// An index into `rules`, or -1.
+    qsizetype ruleOf(ProgramCheck check) const;
 
     /// Sends the request to `entry`.
     ProgramStep stepFor(const Request &request) const;

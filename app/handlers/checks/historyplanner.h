@@ -32,11 +32,11 @@ public:
     Request request(int scope, int rid, int payload) const;
     /// Null after an error, which historiesFor() then returns.
     std::shared_ptr<const Observation> observeStep(const ProgramHistory &prefix, const ProgramStep &step);
+    /// Whether none of the checks is broken. Records the first that is.
+    bool canUse(const QList<ProgramCheck> &checks);
     QList<PlannedHistory> handlerHistories(ProgramCheck check);
 
 private:
-    /// Whether none of the checks is broken. Records the first that is.
-    bool canUse(const QList<ProgramCheck> &checks);
     bool worksAlone(const Request &sent);
     std::shared_ptr<const Observation> observe(const ProgramHistory &prefix, const Request &sent);
     /// One kill for each class of crash states.

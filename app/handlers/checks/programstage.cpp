@@ -81,4 +81,21 @@ int stagesPassed(const ProgramReport &report)
     }));
 }
 
+QString ruleTitle(const TaskRule &rule)
+{
+    return ProgramText::tr(rule.title);
+}
+
+CheckResult::Status ruleStatus(const QList<CheckResult> &results, const TaskRule &rule)
+{
+    using Status = CheckResult::Status;
+    const auto count = [&](Status status) {
+        return std::ranges::count_if(
+            results, [&](const CheckResult &one) { return one.status == status && rule.checks.contains(one.check); });
+    };
+    return count(Status::Failed) > 0                     ? Status::Failed
+           : count(Status::Passed) == rule.checks.size() ? Status::Passed
+                                                         : Status::NotRun;
+}
+
 } // namespace retrylab

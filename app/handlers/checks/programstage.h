@@ -16,4 +16,8 @@ int programStageNumber(ProgramStage stage);
 CheckResult::Status stageStatus(const ProgramReport &report, ProgramStage stage);
 int stagesPassed(const ProgramReport &report);
 
+QString ruleTitle(const TaskRule &rule); ///< Translated.
+/// A rule fails if one of its checks fails, and passes if all of them pass.
+CheckResult::Status ruleStatus(const QList<CheckResult> &results, const TaskRule &rule);
+
 } // namespace retrylab

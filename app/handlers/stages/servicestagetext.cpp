@@ -47,11 +47,13 @@ StageText outboxStageText()
             "UPDATE outbox SET sent=1 WHERE id=?",
             (row_id,)))py"),
             {ServiceStages::tr(
-                 "Each committed job gets exactly one email, with its request’s scope and payload unchanged, even if the "
-                 "client never retries. Nothing else is sent."),
-             ServiceStages::tr("`submit()` keeps its usual replies, even while the email service is down."),
+                 "Each committed job gets exactly one email, with its request’s scope and payload unchanged, even if `submit()` "
+                 "crashes and the client never retries. Retries and conflicts get their usual replies. Nothing else is sent, "
+                 "and once everything is delivered, the relay stops calling."),
+             ServiceStages::tr("`submit()` replies as usual while the email service is down, and the email is sent later."),
+             ServiceStages::tr("No email is lost or sent twice when the relay crashes, a call times out, the service is down, "
+                               "or another relay or a request runs at the same time."),
              ServiceStages::tr("A rejected email is dropped, and blocks no other."),
-             ServiceStages::tr("Once everything is delivered, the relay stops calling."),
              ServiceStages::tr("No call to `mail()` holds the write lock.")}};
 }
 
@@ -77,13 +79,16 @@ StageText paymentStageText()
                 scope, payload, key=repr((scope, rid)))
         except services.KeyConflict:
             return "PAYLOAD_CONFLICT")py"),
-        {ServiceStages::tr("A request that got `NEW` or `REPLAY` has exactly one charge, with its scope and payload unchanged."),
-         ServiceStages::tr("One `scope` and `rid` never have more than one charge, even if no reply was given."),
+        {ServiceStages::tr("A request that got `NEW` or `REPLAY` has exactly one charge, even if an earlier attempt crashed. One "
+                           "`scope` and `rid` never have more than one, even if no reply was given."),
+         ServiceStages::tr("The same holds after a timeout. `submit()` may then end without a reply, by raising the exception. "
+                           "Once the service works, a retry must get one."),
+         ServiceStages::tr("Each `scope` and `rid` get their own charge, with the scope and payload unchanged, even if other "
+                           "requests arrive between a failed attempt and its retry."),
          ServiceStages::tr(
              "The usual replies hold. If a failed attempt has already charged, the same `scope` and `rid` with another "
              "payload get `PAYLOAD_CONFLICT`."),
-         ServiceStages::tr("After a timeout, `submit()` may end without a reply, by raising the exception. Once the service "
-                           "works, a retry must get one.")}};
+         ServiceStages::tr("Two requests that run at once get correct replies, and no `scope` and `rid` are charged twice.")}};
 }
 
 StageText clientStageText()
@@ -119,7 +124,8 @@ StageText clientStageText()
     return "UNKNOWN")py"),
         {ServiceStages::tr(
              "Each call of `send()` is a new order, even with the same arguments, in the same process or another. It "
-             "creates at most one job, with its scope and payload unchanged."),
+             "creates at most one job, with its scope and payload unchanged, and returns that job’s ID even if one call or "
+             "reply is lost."),
          ServiceStages::tr("Return `\"FAILED\"` only after `Rejected`, and at once."),
          ServiceStages::tr(
              "After timeouts, retry for about five minutes, then return `\"UNKNOWN\"`. The server forgets a key after "

@@ -159,6 +159,12 @@ QString strictDurabilityText()
     return Stages::tr("This is the strict durability rule. Neither the starter’s settings nor SQLite’s defaults meet it.");
 }
 
+QString ruleScoringText()
+{
+    return Stages::tr("These rules are what is tested and scored. With partial credit, each is worth the same, but a program "
+                      "that does no better than the starter earns nothing.");
+}
+
 StageText stageText(ProgramStage stage)
 {
     switch (stage) {

@@ -14,7 +14,7 @@ struct StageText
     QStringList task;           ///< Paragraphs.
     QStringList hints;          ///< The idea, the approach, and where to put `code`.
     QString code;               ///< Indented as in the starter.
-    QStringList rules = {};     ///< They follow the task. Nothing else is tested.
+    QStringList rules = {};     ///< They follow the task: one for each of Assignment::rules.
     bool opensWithRace = false; ///< The student first races the starter in Try it.
 };
 StageText stageText(ProgramStage stage);
@@ -25,6 +25,8 @@ struct InterfaceText
     QStringList items;
 };
 QList<InterfaceText> interfaceText(const Assignment &assignment);
+/// Introduces a task's rules.
+QString ruleScoringText();
 /// Follows the goal of the power-cut stage.
 QString strictDurabilityText();
 

@@ -1,5 +1,6 @@
 #include "handlers/stages/starter.h"
 
+#include "handlers/checks/programstage.h"
 #include "handlers/stages/stagetext.h"
 #include "support/files/atomicwrite.h"
 
@@ -90,10 +91,12 @@ QStringList taskDocstring(const Assignment &assignment, const QString &fileName)
     for (const ProgramStage stage : assignment.stages()) {
         const StageText text = stageText(stage);
         lines << text.goal << (stage == ProgramStage::PowerCut ? wrappedTaskLines(strictDurabilityText()) : QStringList());
-        for (const QString &paragraph : text.rules.isEmpty() ? QStringList() : text.task)
+        for (const QString &paragraph : text.rules.isEmpty() ? QStringList() : text.task + QStringList{ruleScoringText()})
             lines << QString() << wrappedTaskLines(paragraph);
-        for (qsizetype i = 0; i < text.rules.size(); ++i)
-            lines << QStringList(i == 0 ? 1 : 0) << wrappedTaskLines(text.rules[i], u"%1. "_s.arg(i + 1));
+        for (qsizetype i = 0; i < text.rules.size(); ++i) {
+            const QString rule = u"%1. %2"_s.arg(ruleTitle(assignment.rules[i]), text.rules[i]);
+            lines << QStringList(i == 0 ? 1 : 0) << wrappedTaskLines(rule, u"%1. "_s.arg(i + 1));
+        }
     }
     for (const InterfaceText &function : interfaceText(assignment)) {
         lines << QString() << function.heading;
