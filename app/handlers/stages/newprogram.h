@@ -16,5 +16,7 @@ enum class ProgramTemplate {
 };
 /// Fails if the path already exists.
 Result<> makeProgram(const QString &language, const QString &path, ProgramTemplate kind = ProgramTemplate::Correct);
+/// Copies a file of :/program-template, whose comments refer to it as `usualName`. Fails if the path already exists.
+Result<> copyProgramTemplate(const QString &templateName, const QString &usualName, const QString &path);
 
 } // namespace retrylab
