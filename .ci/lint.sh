@@ -13,6 +13,8 @@ git: finds the recently changed files
 libzstd-dev: headers for linting the Linux launcher
 mypy: checks the types in Python
 nodejs: runs ESLint
+python3-flask: types for the HTTP example
+python3-psycopg: types for the HTTP example
 shellcheck: lints shell scripts'
 # Other vendors' nodejs packages include npm and conflict with Debian's.
 command -v npm >/dev/null || more_packages="$more_packages

@@ -2,6 +2,7 @@
 # Called with the preset (see CMakePresets.json) in $preset and the CMake targets in $targets. A function
 # before_build, where there is one, is called when the packages are there. A caller that can also use conda-forge lists
 # its environment files in $conda_files. Afterwards, $preset and $build name the preset and the folder that were used.
+# $install_wrapper, if set, is a command that runs the installation, which it gets as its arguments.
 
 say() { printf '%s\n' "retry-lab: $*" >&2; }
 
@@ -70,7 +71,7 @@ install_packages() {
     log=$(mktemp)
     $as_root apt-get update >"$log" 2>&1 || true # One broken repository need not prevent the installation.
     check_apt_versions || return 1
-    if ! $as_root env DEBIAN_FRONTEND=noninteractive \
+    if ! $as_root env DEBIAN_FRONTEND=noninteractive ${install_wrapper:-} \
          apt-get -o DPkg::Lock::Timeout=300 install -y --no-install-recommends $missing >>"$log" 2>&1; then
         tail -n 15 "$log" >&2
         say "the packages could not be installed (full log: $log)"

@@ -55,6 +55,10 @@ function(retrylab_tests program folder)
     add_dependencies(${program} ${program}-mocs retrylab-worker retrylab retrylab-window)
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${sources}) # A new tag must register its part.
     foreach(name file IN ZIP_LISTS names sources)
+        if(name STREQUAL tst_httpserver) # The quick tests must not need PostgreSQL.
+            retrylab_register(${name} postgresql quick ${program} ${name})
+            continue()
+        endif()
         retrylab_add_test(${name} quick ${program} ${name})
         file(STRINGS ${file} tagged REGEX "^    (SLOW|SAMPLED|EXHAUSTIVE|FULL_ONLY) ")
         if(tagged MATCHES "    (SLOW|SAMPLED) ")

@@ -1,4 +1,5 @@
-# Registers tests with ctest. Each has one label, by which tests/run.sh selects it: quick, rest, exhaustive or sanitized.
+# Registers tests with ctest. Each has one label, by which tests/run.sh selects it: quick, rest, exhaustive, postgresql or
+# sanitized.
 
 # The lines of a list in this folder, without comments.
 function(retrylab_read_list variable name)

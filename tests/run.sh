@@ -1,15 +1,16 @@
 #!/bin/sh
-# sh tests/run.sh [--full | --rest] [PRESET]: installs what is missing, builds, and runs the quick tests: every suite, with a
-# sample of each large matrix. --rest runs the slower tests of CI instead, and --full every case.
+# sh tests/run.sh [--full | --rest | --postgresql] [PRESET]: installs what is missing, builds, and runs the quick tests, with a
+# sample of each large matrix. --rest runs the slower tests of CI instead, --postgresql the HTTP example's, and --full every case.
 # PRESET: release (the default), dev or asan. In place of the quick tests, asan runs those in tests/sanitized.txt.
 # With RETRYLAB_TEST_USER=NAME, root installs and builds, and that user runs the tests.
 # sh tests/run.sh windows [--qt FOLDER]: runs every case of the portable suites under Wine; --qt as for app/package.sh.
 set -eu
 cd "$(dirname "$0")/.."
 
-usage='usage: sh tests/run.sh [--full | --rest] [release | dev | asan]
+usage='usage: sh tests/run.sh [--full | --rest | --postgresql] [release | dev | asan]
        sh tests/run.sh windows [--qt FOLDER]
-Runs the quick tests by default. --rest runs the slower tests of CI instead, and --full every case.'
+Runs the quick tests by default. --rest runs the slower tests of CI instead, --postgresql those of the HTTP example,
+and --full every case.'
 reject() {
     printf '%s\n' "retry-lab: unexpected argument: $1" "$usage" >&2
     exit 2
@@ -20,7 +21,7 @@ if [ "${1:-}" = windows ]; then
 else
     for argument in "$@"; do
         case $argument in
-        --full | --rest) [ -z "$part" ] || reject "$argument"; part=$argument ;;
+        --full | --rest | --postgresql) [ -z "$part" ] || reject "$argument"; part=$argument ;;
         release | dev | asan) [ -z "$preset" ] || reject "$argument"; preset=$argument ;;
         -h | --help) echo "$usage"; exit ;;
         *) reject "$argument" ;;
@@ -53,8 +54,16 @@ clang: compiles with the sanitizers
 libclang-rt-dev: the sanitizers' run-time libraries
 lld: links the large instrumented programs quickly
 llvm: function names in the sanitizers' reports"
+if [ "$part" = --full ] || [ "$part" = --postgresql ]; then
+    more_packages="$more_packages
+postgresql: the database of the HTTP example
+python3-flask: the HTTP example uses it
+python3-psycopg: the HTTP example uses it
+curl: sends requests to the HTTP example"
+    install_wrapper='sh tests/nocluster.sh'
+fi
 # CI must not fall back to conda-forge, where some tests lack their tools.
-if [ "$preset" = release ] && { [ -z "${CI:-}" ] || [ "${RETRYLAB_CONDA:-}" = 1 ]; }; then
+if [ "$preset" = release ] && [ "$part" != --postgresql ] && { [ -z "${CI:-}" ] || [ "${RETRYLAB_CONDA:-}" = 1 ]; }; then
     conda_files='app/environment.yml tests/environment.yml'
 fi
 . app/setup.sh
@@ -78,7 +87,9 @@ if [ "$preset" = asan ]; then
 fi
 
 case $part,$preset in
---full,*) labels='quick|rest|exhaustive' ;;
+--full,conda) labels='quick|rest|exhaustive' ;;
+--full,*) labels='quick|rest|exhaustive|postgresql' ;;
+--postgresql,*) labels=postgresql ;;
 --rest,*) labels=rest ;;
 ,asan) labels=sanitized ;;
 *) labels=quick ;;
@@ -108,5 +119,6 @@ if grep -a '^SKIP  ' "$build/Testing/Temporary/LastTest.log" >&2; then
     say "the tests above were skipped${CI:+, which is an error in CI}"
     [ -z "${CI:-}" ] || status=1
 fi
+[ "$part,$preset" != --full,conda ] || say "the HTTP example was not tested, because that needs Debian's packages"
 [ "$status" != 0 ] || [ "$labels" != quick ] || say "the quick tests passed; --full runs every case"
 exit $status

@@ -12,6 +12,7 @@ ESLINT = [str(BUILD / "eslint/node_modules/.bin/eslint"), "--config", str(BUILD 
 SHELLCHECK = ["shellcheck", "--external-sources", "--format=gcc"]
 LINTERS = {".py": FLAKE8, ".js": ESLINT, ".sh": [*SHELLCHECK, "--shell=sh"], ".bash": [*SHELLCHECK, "--shell=bash"]}
 UNTYPED = [ROOT / "tests", ROOT / "resources/program-template"]  # The templates are written for beginners.
+HTTP_EXAMPLE = ROOT / "resources/program-template/server.py"
 
 
 def check_scripts(files: Iterable[Path]) -> list[Check]:
@@ -23,4 +24,6 @@ def check_scripts(files: Iterable[Path]) -> list[Check]:
 
 def check_types(files: Iterable[Path]) -> list[Check]:
     typed = sorted(str(file) for file in files if file.suffix == ".py" and not any(map(file.is_relative_to, UNTYPED)))
-    return [Check([*MYPY, f"--platform={name}", f"--cache-dir={BUILD}/mypy/{name}", *typed]) for name in ("linux", "win32")]
+    by_platform = {"linux": [*typed, str(HTTP_EXAMPLE)], "win32": typed}  # Reading Flask and psycopg is slow, so do it once.
+    return [Check([*MYPY, f"--platform={name}", f"--cache-dir={BUILD}/mypy/{name}", *paths])
+            for name, paths in by_platform.items()]

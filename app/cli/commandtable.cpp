@@ -619,17 +619,19 @@ QList<CommandSpec> lessonsRows(const CommonOptions &common)
 
 QList<CommandSpec> assignmentRows(const CommonOptions &common)
 {
-    Option which = choiceOption(u"assignment"_s, u"ASSIGNMENT"_s, CommandLineText::tr("The assignment."), assignmentIds());
+    Option which = choiceOption(u"assignment"_s, u"NAME"_s, CommandLineText::tr("An assignment, or the HTTP example."),
+                                assignmentIds() << u"http"_s);
     which.syntax = Syntax::Positional;
     which.isRequired = true;
     Option reportFormat = listedAs(Listing::Own, common.format);
     reportFormat.choices << u"junit"_s;
     return {
         {.name = u"new"_s,
-         .summary = CommandLineText::tr("write the starter of an assignment"),
+         .summary = CommandLineText::tr("write an assignment’s starter, or the HTTP example"),
          .description = CommandLineText::tr(
              "Writes the Python starter of an assignment, with the task at the top. For outbox, payment and client, it also "
-             "writes services.py next to it, for use in plain Python. No existing file is replaced."),
+             "writes services.py next to it, for use in plain Python. For http, it writes an idempotent web service that "
+             "uses Flask and PostgreSQL. No existing file is replaced."),
          .example = u"outbox outbox.py"_s,
          .options = {which, pathArgument(u"file"_s, u"FILE"_s, CommandLineText::tr("The file to create."), true)},
          .run = newCommand},

@@ -6,6 +6,7 @@
 #include "handlers/report/programsheet.h"
 #include "handlers/report/programtext.h"
 #include "handlers/stages/handlertest.h"
+#include "handlers/stages/httpexample.h"
 #include "handlers/stages/newprogram.h"
 #include "handlers/stages/sourcetext.h"
 #include "handlers/stages/starter.h"
@@ -69,6 +70,15 @@ int testAndReport(ProgramAttackOptions attack, const Invocation &call, const Opt
     return report.complete ? ExitOk : ExitCouldNotRun;
 }
 
+Result<QStringList> writeNewFiles(const QString &name, const QString &path)
+{
+    if (name != u"http")
+        return writeStarter(assignmentWithId(name), path);
+    if (const auto written = writeHttpExample(path); !written)
+        return written.error();
+    return QStringList{path};
+}
+
 } // namespace
 
 int attackProgramCommand(const Invocation &call, const Options &options)
@@ -103,9 +113,9 @@ int testFileCommand(const Invocation &call, const Options &options)
 
 int newCommand(const Invocation &call, const Options &)
 {
-    const auto written = writeStarter(assignmentWithId(call.value(u"assignment")), pathFromText(call.value(u"file")));
+    const auto written = writeNewFiles(call.value(u"assignment"), pathFromText(call.value(u"file")));
     if (!written)
-        return runError(written.error());
+        return written.error().code == ErrorCode::BadArgument ? usageError(written.error().text()) : runError(written.error());
     for (const QString &path : *written)
         complain(CommandLineText::tr("wrote %1").arg(QDir::toNativeSeparators(path)));
     return ExitOk;

@@ -29,10 +29,11 @@ class TestSetup : public QObject
         stub("dpkg-query", "exit 1");
         stub("apt-cache", "[ $2 = cmake ] && echo '  Candidate: " + cmakeVersion + "' || echo '  Candidate: 4:12.2.0-3'");
     }
-    Ended runScript() const
+    Ended runScript(const QStringList &command = {"app/run.sh", "--", "--version"}) const
     {
-        return runProgram("env", {"-i", "HOME=" + m_folder->path(), "PATH=" + m_folder->filePath("bin"), "/bin/sh",
-                                  m_folder->filePath("app/run.sh"), "--", "--version"});
+        return runProgram("env", QStringList{"-i", "HOME=" + m_folder->path(), "PATH=" + m_folder->filePath("bin"), "/bin/sh",
+                                             m_folder->filePath(command.first())} +
+                                     command.mid(1));
     }
     QString calls() const { return QString::fromUtf8(bytesOfFile(m_folder->filePath("calls"))); }
 
@@ -40,7 +41,7 @@ private Q_SLOTS:
     void init()
     {
         m_folder.emplace();
-        for (const char *file : {"app/run.sh", "app/setup.sh", "app/conda.sh", "app/environment.yml"})
+        for (const char *file : {"app/run.sh", "app/setup.sh", "app/conda.sh", "app/environment.yml", "tests/run.sh"})
             writeClassFolder(m_folder->path(), {{file, bytesOfFile(QString(RETRYLAB_SOURCE_DIR "/") + file)}});
         QVERIFY(QDir(m_folder->path()).mkdir("bin"));
         for (const char *tool : {"cat", "cp", "dirname", "env", "grep", "head", "mkdir", "mktemp", "rm", "sed", "sort", "tail"})
@@ -56,6 +57,26 @@ private Q_SLOTS:
         stubApt("3.25.1-1");
         runScript();
         QVERIFY2(calls().contains(" install -y ") && calls().contains("cmake --preset release"), qPrintable(calls()));
+    }
+
+    void postgresqlIsInstalledOnlyOnRequest_data()
+    {
+        QTest::addColumn<bool>("isInstalled");
+        QTest::newRow("app/run.sh") << false;
+        QTest::newRow("tests/run.sh") << false;
+        QTest::newRow("tests/run.sh --postgresql") << true;
+        QTest::newRow("tests/run.sh --full") << true;
+    }
+    void postgresqlIsInstalledOnlyOnRequest()
+    {
+        QFETCH(bool, isInstalled);
+        stubApt("3.25.1-1");
+        stub("sh");
+        stub("cmake", "exit 1"); // Ends the script after the installation.
+        runScript(words(QTest::currentDataTag()));
+        QVERIFY2(calls().contains(" install -y "), qPrintable(calls()));
+        QCOMPARE(calls().contains(" postgresql "), isInstalled);
+        QCOMPARE(calls().contains("sh tests/nocluster.sh apt-get "), isInstalled);
     }
 
     void oldAptIsNamedAndCondaIsUsedInstead()
