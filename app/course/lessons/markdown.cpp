@@ -2,6 +2,7 @@
 
 #include "model/design/request.h"
 #include "support/i18n/contexts.h"
+#include "support/i18n/hangul.h"
 
 #include <QRegularExpression>
 
@@ -79,6 +80,21 @@ private:
         return tag(name, begins, attributes);
     }
 
+    /// Italic, or bold if it contains Hangul.
+    int emphasis(bool begins)
+    {
+        flush();
+        if (begins) {
+            m_emphasisAt << m_html.size();
+            return nestingTag("i", true);
+        }
+        const qsizetype at = m_emphasisAt.isEmpty() ? -1 : m_emphasisAt.takeLast();
+        const bool isBold = at >= 0 && containsHangul(QStringView(m_html).sliced(at));
+        if (isBold)
+            m_html[at + 1] = u'b';
+        return nestingTag(isBold ? "b" : "i", false);
+    }
+
     /// Qt before 6.6 ignores <ol start>, so a list that does not start at 1 gets its numbers as text.
     int list(const char *name, unsigned start, bool begins)
     {
@@ -133,7 +149,7 @@ private:
     {
         writeItemNumber();
         switch (type) {
-        case MD_SPAN_EM: return nestingTag("i", begins);
+        case MD_SPAN_EM: return emphasis(begins);
         case MD_SPAN_STRONG: return nestingTag("b", begins);
         case MD_SPAN_CODE: return tag("code", begins);
         case MD_SPAN_A:
@@ -193,8 +209,9 @@ private:
 
     const std::function<QString(const QString &)> &m_fill;
     QString m_html;
-    QString m_text;         ///< Plain text buffered until the next flush().
-    qsizetype m_linkAt = 0; ///< Where the text of the last link begins.
+    QString m_text;                ///< Plain text buffered until the next flush().
+    qsizetype m_linkAt = 0;        ///< Where the text of the last link begins.
+    QList<qsizetype> m_emphasisAt; ///< Where each open emphasis has its tag.
     int m_depth = 0, m_deepest = 0;
     QList<std::optional<unsigned>> m_nextNumbers; ///< For each open list; none if Qt draws its markers.
     QString m_itemNumber;

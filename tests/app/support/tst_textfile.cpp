@@ -116,7 +116,8 @@ private Q_SLOTS:
             QTest::newRow(markdown) << QString::fromUtf8(markdown) << QString::fromUtf8(html);
         };
         row("**(0, 0)**이고", "<b>(0, 0)</b>이고");
-        row("*“한 번”*만", "<i>“한 번”</i>만");
+        row("*“한 번”*만", "<b>“한 번”</b>만");
+        row("*“once”*만", "<i>“once”</i>만");
         row("1. a\n   - b\n2. c", "<ol><li>a<ul><li>b</li></ul></li><li>c</li></ol>");
         row("~~~\n*a* {x.y.z}\n~~~", "<pre>*a* {x.y.z}\n</pre>");
         row("a \\*b\\* &lt;i&gt; c", "a *b* &lt;i&gt; c");

@@ -2,6 +2,7 @@
 
 #include "model/history/requeststate.h"
 #include "model/state/eraserun.h"
+#include "support/i18n/hangul.h"
 
 #include <QFont>
 
@@ -255,7 +256,7 @@ QVariant RowsModel::data(const QModelIndex &index, int role) const
     case Qt::FontRole: {
         QFont font;
         if (row.ghostOf >= 0 && row.gone == Row::Gone::No)
-            font.setItalic(true);
+            font.setItalic(!containsHangul(data(index, Qt::DisplayRole).toString()));
         else if (row.fresh || index.column() == MarkColumn)
             font.setBold(true);
         else
