@@ -47,4 +47,11 @@ GuaranteeTable chapterTable()
     return GuaranteeTable::of(chapterDesigns(), {.synchronous = Synchronous::Extra});
 }
 
+GuaranteeTable courseTable()
+{
+    GuaranteeTable table = chapterTable();
+    table.settings.receiverDeduplicates = true;
+    return table;
+}
+
 } // namespace retrylab

@@ -86,7 +86,9 @@ struct GuaranteeTable
 
 /// The designs that the chapter discusses, each faulty one before its fix.
 QList<Design> chapterDesigns();
-/// The pending table of the supplied lecture and the course's summary. At EXTRA, a failure is the design's and not the level's.
+/// The pending table of the supplied lecture. At EXTRA, a failure is the design's and not the level's.
 GuaranteeTable chapterTable();
+/// The same for the course's summary. Its receiver deduplicates, like that of the outbox assignment.
+GuaranteeTable courseTable();
 
 } // namespace retrylab

@@ -160,6 +160,14 @@ QString cureText(const Guarantee &cell, const GuaranteeSettings &settings)
         .arg(synchronousWord(cell.cure->synchronous));
 }
 
+QString assumptionText(const Design &design, const GuaranteeSettings &settings)
+{
+    if (design.hasOutbox())
+        return settings.receiverDeduplicates ? GuaranteeText::tr("receiver deduplicates by key")
+                                             : GuaranteeText::tr("receiver does not deduplicate");
+    return design.steps.contains(Step::ChargeWithKey) ? GuaranteeText::tr("service deduplicates by key") : QString();
+}
+
 QString guaranteeSummary(const Guarantee &cell, FaultClass fault, const GuaranteeSettings &settings)
 {
     if (!cell.failure)
@@ -205,6 +213,8 @@ QString guaranteeLegend(const GuaranteeTable &table)
         sentences << GuaranteeText::tr("The disk states were sampled.");
     if (table.settings.receiverDeduplicates)
         sentences << GuaranteeText::tr("The receiver deduplicates emails from the outbox.");
+    else if (std::ranges::any_of(table.rows, &Design::hasOutbox, &DesignGuarantees::design))
+        sentences << GuaranteeText::tr("The receiver does not deduplicate emails.");
     return sentences.join(u' ');
 }
 

@@ -11,7 +11,8 @@ QList<QList<PageCell>> pageCellsOf(const GuaranteeTable &table)
     for (const FaultClass fault : kFaultClasses)
         rows.first().append({faultClassTitle(fault) + u'\n' + faultClassSubtitle(fault)});
     for (const DesignGuarantees &row : table.rows) {
-        rows.append({{row.design.title()}});
+        const QString assumption = assumptionText(row.design, table.settings);
+        rows.append({{row.design.title() + (assumption.isEmpty() ? QString() : QStringLiteral("\n(%1)").arg(assumption))}});
         for (const Guarantee &cell : row.cells) {
             const QString text = guaranteeLabel(cell) + u'\n' + cureText(cell, table.settings);
             rows.last().append({text.trimmed(), guaranteeStateId(cell.state)});

@@ -42,10 +42,12 @@ QVariant GuaranteeModel::data(const QModelIndex &index, int role) const
     const Guarantee *cell = guaranteeAt(index);
     const auto summary = [&] { return guaranteeSummary(*cell, FaultClass(index.column() - 1), m_table.settings); };
     const auto details = [&] { return cell ? guaranteeBounds(*cell, FaultClass(index.column() - 1)) : design.summary(); };
+    const QString assumption = assumptionText(design, m_table.settings);
+    const QString title = assumption.isEmpty() ? design.title() : u"%1\n(%2)"_s.arg(design.title(), assumption);
     switch (role) {
     case Qt::DisplayRole:
-        return cell ? QString(guaranteeLabel(*cell) + u'\n' + cureText(*cell, m_table.settings)).trimmed() : design.title();
-    case Qt::AccessibleTextRole: return cell ? QString(design.title() + u". "_s + summary()) : design.title();
+        return cell ? QString(guaranteeLabel(*cell) + u'\n' + cureText(*cell, m_table.settings)).trimmed() : title;
+    case Qt::AccessibleTextRole: return cell ? QString(design.title() + u". "_s + summary()) : title.simplified();
     case Qt::AccessibleDescriptionRole: return details();
     case Qt::ToolTipRole: return QString((cell ? summary() : design.title()) + u'\n' + details().replace(u". "_s, u".\n"_s));
     default: return {};
