@@ -25,7 +25,7 @@
     </message>
     <message>
         <source>end a wait or move the clock</source>
-        <translation>대기 끝내기 또는 시계 조정</translation>
+        <translation>타임아웃 또는 시계 조정</translation>
     </message>
 </context>
 <context>
@@ -195,7 +195,7 @@
     </message>
     <message>
         <source>a crash between an effect and its record</source>
-        <translation>효과가 발생한 뒤 기록하기 전에 강제 종료됨</translation>
+        <translation>효과가 발생한 뒤 기록하기 전에 비정상 종료됨</translation>
     </message>
     <message>
         <source>an error between an effect and its record</source>
@@ -203,7 +203,7 @@
     </message>
     <message>
         <source>a crash between the record and its effect</source>
-        <translation>기록한 뒤 효과를 내기 전에 강제 종료됨</translation>
+        <translation>기록한 뒤 효과를 내기 전에 비정상 종료됨</translation>
     </message>
     <message>
         <source>an error between the record and its effect</source>
@@ -405,7 +405,7 @@
     </message>
     <message>
         <source>Line %1 has an error.</source>
-        <translation>%1행에 오류가 있습니다.</translation>
+        <translation>%1번 줄에 오류가 있습니다.</translation>
     </message>
     <message>
         <source>The program cannot be tested yet.</source>
@@ -418,10 +418,6 @@
     <message>
         <source>Stage %1 (%2) must pass first.</source>
         <translation>%1단계(%2)부터 통과해야 합니다.</translation>
-    </message>
-    <message>
-        <source>A constraint stops the second INSERT, so one client gets an error and must retry. That is safe, but BEGIN IMMEDIATE before the lookup would make it wait instead.</source>
-        <translation>제약 조건이 두 번째 INSERT를 막으므로 한 클라이언트는 오류를 받고 재시도해야 합니다. 안전하지만, 조회 전에 BEGIN IMMEDIATE를 실행하면 오류 없이 기다리게 할 수 있습니다.</translation>
     </message>
     <message>
         <source>Checks passed: %1. Runs of your program: %L2.</source>
@@ -444,14 +440,6 @@
         <translation>프로그램이 끝나지 않았습니다.</translation>
     </message>
     <message>
-        <source>One client gets “database is locked” and must retry, which is safe. To make it wait instead, use BEGIN IMMEDIATE before the lookup, on a connection with a timeout.</source>
-        <translation>한 클라이언트는 “database is locked” 오류를 받고 재시도해야 하지만 안전합니다. 오류 없이 기다리게 하려면 타임아웃을 설정한 연결에서 조회 전에 BEGIN IMMEDIATE를 실행하세요.</translation>
-    </message>
-    <message>
-        <source>One client gets “database is locked” and must retry, which is safe. %1 BEGIN IMMEDIATE would wait.</source>
-        <translation>클라이언트 하나가 “database is locked” 오류를 받고 재시도해야 하지만 안전합니다. %1 BEGIN IMMEDIATE를 쓰면 기다립니다.</translation>
-    </message>
-    <message>
         <source>“%1” could not be decided.</source>
         <translation>‘%1’ 단계를 판정하지 못했습니다.</translation>
     </message>
@@ -462,6 +450,14 @@
     <message>
         <source>Warm-up for stage %1, with a supplied handler: %2.</source>
         <translation>%1단계 준비(제공된 핸들러): %2.</translation>
+    </message>
+    <message>
+        <source>Passed, with 1 warning.</source>
+        <translation>통과했지만 경고가 1개 있습니다.</translation>
+    </message>
+    <message>
+        <source>Passed, with %1 warnings.</source>
+        <translation>통과했지만 경고가 %1개 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -812,7 +808,7 @@
     </message>
     <message>
         <source>Kills: %1 (%2 between the file operations of a step); service crashes: %3; requests: %4; retries: %5; rounds with real processes and files: %6.</source>
-        <translation>강제 종료 %1번(그중 단계 내부의 파일 연산 사이에서 %2번), 외부 서비스 강제 종료 %3번, 요청 %4건, 재시도 %5번. 실제 프로세스와 파일로 %6라운드 실행했습니다.</translation>
+        <translation>강제 종료 %1번(그중 단계 내부의 파일 연산 사이에서 %2번), 외부 서비스 비정상 종료 %3번, 요청 %4건, 재시도 %5번. 실제 프로세스와 파일로 %6라운드 실행했습니다.</translation>
     </message>
     <message>
         <source>%1, shortest counterexample (to reproduce: %2):</source>
@@ -1688,7 +1684,7 @@
     </message>
     <message>
         <source>How the external service fails: down for the whole run, or a crash on its first call.</source>
-        <translation>외부 서비스의 장애: 실행 내내 중단되거나, 첫 호출에서 강제 종료됩니다.</translation>
+        <translation>외부 서비스의 장애: 실행 내내 중단되거나, 첫 호출에서 비정상 종료됩니다.</translation>
     </message>
     <message>
         <source>The external service was down in every run, so delivery was not tested.</source>
@@ -1752,7 +1748,7 @@
     </message>
     <message>
         <source>%1: decisions needed: at least %2; random plays won: %3 of %4</source>
-        <translation>%1: 필요한 결정: 최소 %2번, 무작위 플레이 성공: %4번 중 %3번</translation>
+        <translation>%1: 필요한 개입: 최소 %2번, 무작위 플레이 성공: %4번 중 %3번</translation>
     </message>
     <message>
         <source>Write a program without deduplication, for homework.</source>
@@ -1768,7 +1764,7 @@
     </message>
     <message>
         <source>test your own program with retries, crashes and races</source>
-        <translation>직접 만든 프로그램을 재시도, 강제 종료, 경쟁 조건으로 테스트합니다</translation>
+        <translation>직접 만든 프로그램을 재시도, 비정상 종료, 경쟁 조건으로 테스트합니다</translation>
     </message>
     <message>
         <source>consumer %1: %2</source>
@@ -1828,7 +1824,7 @@
     </message>
     <message>
         <source>Simulate a power cut after this many acknowledged requests. The clients then finish their retries, and the run ends.</source>
-        <translation>이만큼의 요청에 성공 응답을 보낸 뒤 전원 차단을 시뮬레이션합니다. 클라이언트가 재시도를 마치면 실행이 끝납니다.</translation>
+        <translation>성공 응답 수가 이 값에 이르면 전원 차단을 시뮬레이션합니다. 클라이언트가 재시도를 마치면 실행이 끝납니다.</translation>
     </message>
     <message>
         <source>--kill-rate and --kill-request cannot be used together</source>
@@ -1971,14 +1967,6 @@
         <translation>과제.</translation>
     </message>
     <message>
-        <source>write the starter of an assignment</source>
-        <translation>과제의 시작 코드를 만듭니다</translation>
-    </message>
-    <message>
-        <source>Writes the Python starter of an assignment, with the task at the top. For outbox, payment and client, it also writes services.py next to it, for use in plain Python. No existing file is replaced.</source>
-        <translation>과제의 Python 시작 코드를 만들고 맨 위에 과제 설명을 넣습니다. outbox, payment, client 과제에서는 Python만으로 실행해 볼 수 있도록 services.py도 같은 폴더에 만듭니다. 기존 파일은 덮어쓰지 않습니다.</translation>
-    </message>
-    <message>
         <source>test a Python file as the course does</source>
         <translation>학습 과정과 같은 방식으로 Python 파일을 테스트합니다</translation>
     </message>
@@ -2089,6 +2077,22 @@
     <message>
         <source>Search again, and replace the cached results.</source>
         <translation>다시 탐색해서 캐시에 저장된 결과를 바꿉니다.</translation>
+    </message>
+    <message>
+        <source>An assignment, or the HTTP example.</source>
+        <translation>과제 또는 HTTP 예제.</translation>
+    </message>
+    <message>
+        <source>write an assignment’s starter, or the HTTP example</source>
+        <translation>과제의 시작 코드나 HTTP 예제를 만듭니다</translation>
+    </message>
+    <message>
+        <source>Writes the Python starter of an assignment, with the task at the top. For outbox, payment and client, it also writes services.py next to it, for use in plain Python. For http, it writes an idempotent web service that uses Flask and PostgreSQL. No existing file is replaced.</source>
+        <translation>과제의 Python 시작 코드를 만들고 맨 위에 과제 설명을 넣습니다. outbox, payment, client 과제에서는 Python만으로 실행해 볼 수 있도록 services.py도 같은 폴더에 만듭니다. http를 지정하면 Flask와 PostgreSQL을 쓰는 멱등한 웹 서비스를 만듭니다. 기존 파일은 덮어쓰지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Score the outbox, payment or client by the fraction of its task’s rules that it meets. Otherwise, its score is 0 or 1.</source>
+        <translation>아웃박스, 결제, 클라이언트의 점수를 과제의 규칙 중 충족한 비율로 매깁니다. 지정하지 않으면 점수는 0 또는 1입니다.</translation>
     </message>
 </context>
 <context>
@@ -2289,7 +2293,7 @@
     </message>
     <message>
         <source>Stores the result in the worker’s memory, which is lost if the worker crashes.</source>
-        <translation>결과를 worker의 메모리에 저장합니다. worker가 강제 종료되면 사라집니다.</translation>
+        <translation>결과를 worker의 메모리에 저장합니다. worker가 비정상 종료되면 사라집니다.</translation>
     </message>
     <message>
         <source>Looks up the request ID in a cache, which is independent of the database.</source>
@@ -2585,7 +2589,7 @@ in cache</source>
     </message>
     <message>
         <source>Stores completed requests in an in-memory dictionary, which is lost when the worker crashes.</source>
-        <translation>완료된 요청을 메모리의 딕셔너리에 저장하므로 worker가 강제 종료되면 기록이 사라집니다.</translation>
+        <translation>완료된 요청을 메모리의 딕셔너리에 저장하므로 worker가 비정상 종료되면 기록이 사라집니다.</translation>
     </message>
     <message>
         <source>Commits the key as in progress, then commits the job with the completed record. While the key is in progress, other attempts are told to retry later.</source>
@@ -2597,11 +2601,11 @@ in cache</source>
     </message>
     <message>
         <source>The client is a queue and the reply is the ack. A crash between the ack and COMMIT loses the job, because the queue does not redeliver.</source>
-        <translation>클라이언트가 메시지 큐이고, 응답이 확인 응답(ack)입니다. ack와 COMMIT 사이에 강제 종료되면 큐가 재전달하지 않아 작업이 유실됩니다.</translation>
+        <translation>클라이언트가 메시지 큐이고, 응답이 확인 응답(ack)입니다. ack와 COMMIT 사이에 비정상 종료되면 큐가 재전달하지 않아 작업이 유실됩니다.</translation>
     </message>
     <message>
         <source>The client is a queue and the reply is the ack. After a crash between COMMIT and the ack, the queue redelivers the message and the duplicate goes undetected.</source>
-        <translation>클라이언트가 메시지 큐이고, 응답이 확인 응답(ack)입니다. COMMIT과 ack 사이에 강제 종료되면 큐가 메시지를 재전달하고, 서버는 중복을 감지하지 못합니다.</translation>
+        <translation>클라이언트가 메시지 큐이고, 응답이 확인 응답(ack)입니다. COMMIT과 ack 사이에 비정상 종료되면 큐가 메시지를 재전달하고, 서버는 중복을 감지하지 못합니다.</translation>
     </message>
     <message>
         <source>Commits each message ID to an inbox together with its job. A redelivered message is acknowledged without being processed again.</source>
@@ -2609,11 +2613,11 @@ in cache</source>
     </message>
     <message>
         <source>Looks up the key in a cache and stores it there before COMMIT. After a crash in between, the cache refers to a job that does not exist.</source>
-        <translation>캐시에서 키를 확인하고 COMMIT 전에 캐시에 저장합니다. 그 사이에 강제 종료되면 캐시가 존재하지 않는 작업을 가리킵니다.</translation>
+        <translation>캐시에서 키를 확인하고 COMMIT 전에 캐시에 저장합니다. 그 사이에 비정상 종료되면 캐시가 존재하지 않는 작업을 가리킵니다.</translation>
     </message>
     <message>
         <source>Looks up the key in a cache and stores it there after COMMIT. After a crash in between, or a cache restart, the job exists but its key is missing.</source>
-        <translation>캐시에서 키를 확인하고 COMMIT 뒤에 캐시에 저장합니다. 그 사이에 강제 종료되거나 캐시가 재시작되면 작업만 있고 키는 없습니다.</translation>
+        <translation>캐시에서 키를 확인하고 COMMIT 뒤에 캐시에 저장합니다. 그 사이에 비정상 종료되거나 캐시가 재시작되면 작업만 있고 키는 없습니다.</translation>
     </message>
     <message>
         <source>Sends the email inside the transaction, before COMMIT. ROLLBACK cannot undo an email.</source>
@@ -2621,7 +2625,7 @@ in cache</source>
     </message>
     <message>
         <source>Commits the job and record, then sends the email. After a crash in between, the retry finds the record and sends nothing.</source>
-        <translation>작업과 완료 기록을 커밋한 뒤 메일을 보냅니다. 그 사이에 강제 종료되면 재시도는 완료 기록을 찾고 메일을 보내지 않습니다.</translation>
+        <translation>작업과 완료 기록을 커밋한 뒤 메일을 보냅니다. 그 사이에 비정상 종료되면 재시도는 완료 기록을 찾고 메일을 보내지 않습니다.</translation>
     </message>
     <message>
         <source>Transactional outbox: commits the message, job and record atomically. A separate relay process sends each message, then marks it as sent.</source>
@@ -2629,7 +2633,7 @@ in cache</source>
     </message>
     <message>
         <source>Uses an outbox, but the relay marks each message as sent before sending it. After a crash in between, it is never sent.</source>
-        <translation>아웃박스를 쓰지만 전달 프로세스가 메시지를 보내기 전에 발송 완료로 표시합니다. 그 사이에 강제 종료되면 메시지가 발송되지 않습니다.</translation>
+        <translation>아웃박스를 쓰지만 전달 프로세스가 메시지를 보내기 전에 발송 완료로 표시합니다. 그 사이에 비정상 종료되면 메시지가 발송되지 않습니다.</translation>
     </message>
     <message>
         <source>Calls the payment service before COMMIT, with no idempotency key to identify a retry.</source>
@@ -2637,7 +2641,7 @@ in cache</source>
     </message>
     <message>
         <source>Commits the job and record, then calls the payment service. After a crash in between, no charge is ever made.</source>
-        <translation>작업과 완료 기록을 커밋한 뒤 결제 서비스를 호출합니다. 그 사이에 강제 종료되면 결제가 누락됩니다.</translation>
+        <translation>작업과 완료 기록을 커밋한 뒤 결제 서비스를 호출합니다. 그 사이에 비정상 종료되면 결제가 누락됩니다.</translation>
     </message>
     <message>
         <source>Sets one value per client, such as an address. This is idempotent even without a record, but a delayed old request can overwrite a newer value.</source>
@@ -2876,7 +2880,7 @@ email</source>
     </message>
     <message>
         <source>Invalid JSON on line %1: %2.</source>
-        <translation>%1행의 JSON이 올바르지 않습니다: %2.</translation>
+        <translation>%1번 줄의 JSON이 올바르지 않습니다: %2.</translation>
     </message>
     <message>
         <source>Not a Retry Lab design: the field “format” must be “%1”.</source>
@@ -3872,7 +3876,7 @@ email</source>
     </message>
     <message>
         <source>the same after a kill at each kill point</source>
-        <translation>각 종료 지점에서 강제 종료한 뒤의 같은 재사용</translation>
+        <translation>각 종료 지점에서 강제 종료한 뒤의 번호 재사용</translation>
     </message>
     <message>
         <source>a simulated power cut at each kill point and inside each commit</source>
@@ -4073,6 +4077,22 @@ email</source>
     <message>
         <source>Not covered: %1</source>
         <translation>탐색 범위 밖: %1</translation>
+    </message>
+    <message>
+        <source>receiver deduplicates by key</source>
+        <translation>받는 쪽이 키로 중복 제거</translation>
+    </message>
+    <message>
+        <source>receiver does not deduplicate</source>
+        <translation>받는 쪽의 중복 제거 없음</translation>
+    </message>
+    <message>
+        <source>service deduplicates by key</source>
+        <translation>서비스가 키로 중복 제거</translation>
+    </message>
+    <message>
+        <source>The receiver does not deduplicate emails.</source>
+        <translation>받는 쪽은 메일의 중복을 제거하지 않습니다.</translation>
     </message>
 </context>
 <context>
@@ -4722,7 +4742,7 @@ email</source>
     </message>
     <message>
         <source>Memory and the page cache are gone. The rows shown are from before the cut.</source>
-        <translation>메모리와 페이지 캐시가 사라졌습니다. 표시된 행은 전원 차단 전의 것입니다.</translation>
+        <translation>메모리와 페이지 캐시가 사라졌습니다. 표시된 행은 전원 차단 전의 상태입니다.</translation>
     </message>
     <message>
         <source>%1 requests</source>
@@ -5003,7 +5023,7 @@ email</source>
     </message>
     <message>
         <source>The crash is marked %1.</source>
-        <translation>강제 종료 지점: %1.</translation>
+        <translation>비정상 종료 지점: %1.</translation>
     </message>
     <message>
         <source>Result</source>
@@ -5141,7 +5161,7 @@ email</source>
     </message>
     <message>
         <source>%1, line %2: %3</source>
-        <translation>%1, %2행: %3</translation>
+        <translation>%1, %2번 줄: %3</translation>
     </message>
     <message>
         <source>%1: the file is empty</source>
@@ -5509,7 +5529,7 @@ email</source>
     </message>
     <message>
         <source>%1, line %2, column %3: invalid JSON</source>
-        <translation>%1, %2행 %3열: 올바른 JSON이 아닙니다</translation>
+        <translation>%1, %2번 줄 %3번째 글자: 올바른 JSON이 아닙니다</translation>
     </message>
     <message>
         <source>all interleavings of %1 workers</source>
@@ -5521,11 +5541,11 @@ email</source>
     </message>
     <message>
         <source>the service crashes before processing the call</source>
-        <translation>외부 서비스가 처리 전에 강제 종료됨</translation>
+        <translation>외부 서비스가 처리 전에 비정상 종료됨</translation>
     </message>
     <message>
         <source>the service crashes before replying</source>
-        <translation>외부 서비스가 응답 전에 강제 종료됨</translation>
+        <translation>외부 서비스가 응답 전에 비정상 종료됨</translation>
     </message>
     <message>
         <source>the feedback for mistake %1 says that %2 is %3, but the run showed %4</source>
@@ -5829,7 +5849,7 @@ email</source>
     </message>
     <message>
         <source>Decisions: %1</source>
-        <translation>결정: %1번</translation>
+        <translation>개입: %1번</translation>
     </message>
     <message>
         <source>All answers and solved puzzles count. This hand-in and this computer have different versions of these lessons, which is normal after an update: %1.</source>
@@ -5881,7 +5901,7 @@ email</source>
     </message>
     <message>
         <source>this design is invalid or exceeds the move limit of %1</source>
-        <translation>이 설계는 올바르지 않거나 조작 횟수 한도(%1번)을 넘습니다</translation>
+        <translation>이 설계는 올바르지 않거나 조작 횟수 한도(%1번)를 넘습니다</translation>
     </message>
     <message>
         <source>your name</source>
@@ -6036,10 +6056,6 @@ email</source>
         <translation>내 핸들러: %2개 단계 중 %1개 통과</translation>
     </message>
     <message>
-        <source>%1 (passed)</source>
-        <translation>%1 (통과)</translation>
-    </message>
-    <message>
         <source>%1 (not passed)</source>
         <translation>%1 (미통과)</translation>
     </message>
@@ -6106,6 +6122,62 @@ email</source>
     <message>
         <source>First predictions correct: %1 of %2 · Puzzles solved: %3 (without optional practice)</source>
         <translation>첫 예측 %2개 중 %1개 정답 · 해결한 퍼즐 %3개(선택 연습 제외)</translation>
+    </message>
+    <message>
+        <source>once</source>
+        <translation>한 번</translation>
+    </message>
+    <message>
+        <source>twice</source>
+        <translation>두 번</translation>
+    </message>
+    <message>
+        <source>%1 times</source>
+        <translation>%1번</translation>
+    </message>
+    <message>
+        <source>Killed a process %1.</source>
+        <translation>프로세스를 %1 강제 종료했습니다.</translation>
+    </message>
+    <message>
+        <source>Added a second client.</source>
+        <translation>클라이언트를 하나 더 추가했습니다.</translation>
+    </message>
+    <message>
+        <source>Interrupted a process %1.</source>
+        <translation>프로세스의 진행을 %1 끊었습니다.</translation>
+    </message>
+    <message>
+        <source>Dropped, delayed or duplicated a message %1.</source>
+        <translation>메시지 장애(유실, 지연 또는 중복)를 %1 일으켰습니다.</translation>
+    </message>
+    <message>
+        <source>Dropped or delayed a message %1.</source>
+        <translation>메시지 장애(유실 또는 지연)를 %1 일으켰습니다.</translation>
+    </message>
+    <message>
+        <source>Forced a timeout or advanced the clock %1.</source>
+        <translation>타임아웃이나 시계 조정을 %1 사용했습니다.</translation>
+    </message>
+    <message>
+        <source>Forced a timeout %1.</source>
+        <translation>타임아웃을 %1 일으켰습니다.</translation>
+    </message>
+    <message>
+        <source>Deleted the records %1.</source>
+        <translation>완료 기록을 %1 삭제했습니다.</translation>
+    </message>
+    <message>
+        <source>Cut the power.</source>
+        <translation>전원을 차단했습니다.</translation>
+    </message>
+    <message>
+        <source>expected lists of distinct warning IDs, by passed stage</source>
+        <translation>통과한 단계별로 서로 다른 경고 ID의 목록이 필요합니다</translation>
+    </message>
+    <message>
+        <source>journal %1</source>
+        <translation>저널 %1</translation>
     </message>
 </context>
 <context>
@@ -6389,7 +6461,7 @@ email</source>
     </message>
     <message>
         <source>killed before line %1</source>
-        <translation>%1행 직전에 강제 종료됨</translation>
+        <translation>%1번 줄 직전에 강제 종료됨</translation>
     </message>
 </context>
 <context>
@@ -6400,7 +6472,7 @@ email</source>
     </message>
     <message>
         <source>Line %1 · %2</source>
-        <translation>%1행 · %2</translation>
+        <translation>%1번 줄 · %2</translation>
     </message>
     <message>
         <source>key expires</source>
@@ -7252,11 +7324,11 @@ email</source>
     </message>
     <message>
         <source>A crash during line %1</source>
-        <translation>%1행 실행 중에 강제 종료되면</translation>
+        <translation>%1번 줄 실행 중에 강제 종료되면</translation>
     </message>
     <message>
         <source>A crash before line %1</source>
-        <translation>%1행 직전에 강제 종료되면</translation>
+        <translation>%1번 줄 직전에 강제 종료되면</translation>
     </message>
     <message>
         <source>A crash</source>
@@ -7268,7 +7340,7 @@ email</source>
     </message>
     <message>
         <source>A full disk at line %1</source>
-        <translation>%1행에서 디스크가 가득 차면</translation>
+        <translation>%1번 줄에서 디스크가 가득 차면</translation>
     </message>
     <message>
         <source>A full disk</source>
@@ -7276,7 +7348,7 @@ email</source>
     </message>
     <message>
         <source>A race at line %1</source>
-        <translation>%1행에서 다른 프로세스가 끼어들면</translation>
+        <translation>%1번 줄에서 다른 프로세스가 끼어들면</translation>
     </message>
     <message>
         <source>A race</source>
@@ -7284,7 +7356,7 @@ email</source>
     </message>
     <message>
         <source>A long pause at line %1</source>
-        <translation>%1행에서 오래 멈추면</translation>
+        <translation>%1번 줄에서 오래 멈추면</translation>
     </message>
     <message>
         <source>A long pause</source>
@@ -7292,7 +7364,7 @@ email</source>
     </message>
     <message>
         <source>A lock timeout at line %1</source>
-        <translation>%1행에서 잠금 타임아웃이 나면</translation>
+        <translation>%1번 줄에서 잠금 타임아웃이 나면</translation>
     </message>
     <message>
         <source>A lock timeout</source>
@@ -7332,7 +7404,7 @@ email</source>
     </message>
     <message>
         <source>Line %1 had already committed the job, but no record, so the retry inserted another.</source>
-        <translation>%1행이 완료 기록 없이 작업만 커밋했기 때문에 재시도가 작업을 또 삽입했습니다.</translation>
+        <translation>%1번 줄이 완료 기록 없이 작업만 커밋했기 때문에 재시도가 작업을 또 삽입했습니다.</translation>
     </message>
     <message>
         <source>Process 2 handled the same request while process 1 was paused, and both inserted a job.</source>
@@ -7736,11 +7808,11 @@ email</source>
     </message>
     <message>
         <source>No transaction was open, so the %1 at line %2 committed by itself.</source>
-        <translation>열린 트랜잭션이 없어서 %2행의 %1 문이 자동 커밋되었습니다.</translation>
+        <translation>열린 트랜잭션이 없어서 %2번 줄의 %1 문이 자동 커밋되었습니다.</translation>
     </message>
     <message>
         <source>Line %1 does not start one: with isolation_level=None, only BEGIN does.</source>
-        <translation>%1행은 트랜잭션을 시작하지 않습니다. isolation_level=None에서는 BEGIN을 직접 실행해야 합니다.</translation>
+        <translation>%1번 줄은 트랜잭션을 시작하지 않습니다. isolation_level=None에서는 BEGIN을 직접 실행해야 합니다.</translation>
     </message>
     <message>
         <source>A failed statement does not undo the earlier ones. After an error, execute ROLLBACK instead of COMMIT, and give no final reply.</source>
@@ -7776,15 +7848,15 @@ email</source>
     </message>
     <message>
         <source>The query at line %1 found no row.</source>
-        <translation>%1행의 조회에서 행을 찾지 못했습니다.</translation>
+        <translation>%1번 줄의 조회에서 행을 찾지 못했습니다.</translation>
     </message>
     <message>
         <source>The query at line %1 found %2.</source>
-        <translation>%1행의 조회 결과는 %2입니다.</translation>
+        <translation>%1번 줄의 조회 결과는 %2입니다.</translation>
     </message>
     <message>
         <source>Line %1 raised an error that the program caught: “%2”.</source>
-        <translation>%1행에서 난 오류를 프로그램이 잡았습니다: “%2”.</translation>
+        <translation>%1번 줄에서 난 오류를 프로그램이 잡았습니다: “%2”.</translation>
     </message>
     <message>
         <source>invalid reply %1</source>
@@ -7811,18 +7883,6 @@ email</source>
         <translation>조회 결과 %1</translation>
     </message>
     <message>
-        <source>Advice: the program refuses very long keys. That is safe, but clients need to know the limit.</source>
-        <translation>참고: 프로그램이 매우 긴 키를 거부합니다. 안전하지만 클라이언트가 그 제한을 알아야 합니다.</translation>
-    </message>
-    <message>
-        <source>Advice: the program refuses an empty payload. That is safe, because it changes nothing.</source>
-        <translation>참고: 프로그램이 빈 요청 내용을 거부합니다. 아무것도 바꾸지 않으므로 안전합니다.</translation>
-    </message>
-    <message>
-        <source>Advice: the program takes the value “-n” for an option and refuses the request. That is safe, but such a value is data here.</source>
-        <translation>참고: 프로그램이 “-n”이라는 값을 옵션으로 보고 요청을 거부합니다. 안전하지만 여기서는 이런 값도 데이터입니다.</translation>
-    </message>
-    <message>
         <source>Some histories are left out until “%1” passes.</source>
         <translation>“%1” 검사를 통과할 때까지 일부 실행 이력은 제외합니다.</translation>
     </message>
@@ -7844,7 +7904,7 @@ email</source>
     </message>
     <message>
         <source>It was at line %1: %2</source>
-        <translation>%1행을 실행하던 중이었습니다: %2</translation>
+        <translation>%1번 줄을 실행하던 중이었습니다: %2</translation>
     </message>
     <message>
         <source>%1 (caught by the program)</source>
@@ -7856,7 +7916,7 @@ email</source>
     </message>
     <message>
         <source>Line %1 turns off the journal file, so SQLite cannot roll back a partial commit.</source>
-        <translation>%1행에서 저널 파일을 껐기 때문에 SQLite가 중단된 커밋을 롤백할 수 없습니다.</translation>
+        <translation>%1번 줄에서 저널 파일을 껐기 때문에 SQLite가 중단된 커밋을 롤백할 수 없습니다.</translation>
     </message>
     <message>
         <source>PRAGMA synchronous is not stored in the file. Set it on every connection.</source>
@@ -7864,27 +7924,27 @@ email</source>
     </message>
     <message>
         <source>Line %1 sets the synchronous level.</source>
-        <translation>synchronous 수준은 %1행에서 설정합니다.</translation>
+        <translation>synchronous 수준은 %1번 줄에서 설정합니다.</translation>
     </message>
     <message>
         <source>Line %1 sets an unknown level, which SQLite treats as NORMAL.</source>
-        <translation>%1행에 지정한 수준은 없는 값이어서 SQLite가 NORMAL로 처리합니다.</translation>
+        <translation>%1번 줄에 지정한 수준은 없는 값이어서 SQLite가 NORMAL로 처리합니다.</translation>
     </message>
     <message>
         <source>The previous transaction was committed at line %1.</source>
-        <translation>앞선 트랜잭션은 %1행에서 이미 커밋되었습니다.</translation>
+        <translation>앞선 트랜잭션은 %1번 줄에서 이미 커밋되었습니다.</translation>
     </message>
     <message>
         <source>The program did not finish. Check for an endless loop at line %1.</source>
-        <translation>프로그램이 끝나지 않았습니다. %1행에 무한 루프가 있는지 확인하세요.</translation>
+        <translation>프로그램이 끝나지 않았습니다. %1번 줄에 무한 루프가 있는지 확인하세요.</translation>
     </message>
     <message>
         <source>Line %1 committed after the error.</source>
-        <translation>오류가 난 뒤에 %1행에서 커밋했습니다.</translation>
+        <translation>오류가 난 뒤에 %1번 줄에서 커밋했습니다.</translation>
     </message>
     <message>
         <source>The query at line %1 ran before the pause, so it missed the second process’s changes.</source>
-        <translation>%1행의 조회는 멈추기 전에 실행되어 두 번째 프로세스의 변경을 보지 못했습니다.</translation>
+        <translation>%1번 줄의 조회는 멈추기 전에 실행되어 두 번째 프로세스의 변경을 보지 못했습니다.</translation>
     </message>
     <message>
         <source>Pass values to SQL as ? parameters, not as part of the statement’s text.</source>
@@ -7892,7 +7952,7 @@ email</source>
     </message>
     <message>
         <source>An injected SQL error at line %1</source>
-        <translation>%1행에 SQL 오류를 주입하면</translation>
+        <translation>%1번 줄에 SQL 오류를 주입하면</translation>
     </message>
     <message>
         <source>submit() must return NEW n, REPLAY n or PAYLOAD_CONFLICT.</source>
@@ -7912,7 +7972,7 @@ email</source>
     </message>
     <message>
         <source>Line %1 misspells “synchronous”, so SQLite ignores it.</source>
-        <translation>%1행은 “synchronous”의 철자가 틀려서 SQLite가 무시합니다.</translation>
+        <translation>%1번 줄은 “synchronous”의 철자가 틀려서 SQLite가 무시합니다.</translation>
     </message>
     <message>
         <source>Execute this PRAGMA before BEGIN.</source>
@@ -8115,16 +8175,8 @@ email</source>
         <translation>거절되면 곧바로 FAILED를 반환한다</translation>
     </message>
     <message>
-        <source>An order survives an outage of a minute</source>
-        <translation>1분 장애 뒤에도 주문이 처리된다</translation>
-    </message>
-    <message>
         <source>Retries stop before the key expires</source>
         <translation>키가 만료되기 전에 재시도를 멈춘다</translation>
-    </message>
-    <message>
-        <source>The waits between attempts grow</source>
-        <translation>시도 사이의 대기 시간이 늘어난다</translation>
     </message>
     <message>
         <source>Repair</source>
@@ -8156,7 +8208,7 @@ email</source>
     </message>
     <message>
         <source>%1 (called from line %2)</source>
-        <translation>%2행에서 호출한 %1</translation>
+        <translation>%2번 줄에서 호출한 %1</translation>
     </message>
     <message>
         <source>The deleted journal reappears and rolls back the last commit.</source>
@@ -8241,10 +8293,6 @@ email</source>
     <message>
         <source>The job %1 is committed, but no call to %2() was made for it.</source>
         <translation>%1 작업은 커밋됐지만, 이 작업에 대한 %2() 호출은 없었습니다.</translation>
-    </message>
-    <message>
-        <source>Its last call timed out without arriving, and was never repeated. A timeout is not a success.</source>
-        <translation>마지막 호출이 서비스에 닿지 못한 채 타임아웃됐고, 다시 호출하지 않았습니다. 타임아웃은 성공이 아닙니다.</translation>
     </message>
     <message>
         <source>The last call had %1, which another request had already used, so the service did nothing.</source>
@@ -8539,28 +8587,12 @@ email</source>
         <translation>호출이 유실되면</translation>
     </message>
     <message>
-        <source>Advice: a call holds the write lock, so a slow service delays every other request.</source>
-        <translation>참고: 쓰기 잠금을 쥔 채 호출하므로, 서비스가 느리면 다른 요청이 모두 지연됩니다.</translation>
-    </message>
-    <message>
-        <source>Advice: a call runs while a read lock is held, which blocks writers. Read the rows with fetchall() first, outside any transaction.</source>
-        <translation>참고: 읽기 잠금을 쥔 채 호출하므로 쓰기가 막힙니다. 트랜잭션 밖에서 fetchall()로 행을 먼저 읽으세요.</translation>
-    </message>
-    <message>
-        <source>Advice: joined keys can collide, as “ab” + “c” and “a” + “bc” do. So can keys with a separator that an ID may contain. repr((scope, rid)) cannot.</source>
-        <translation>참고: 이어 붙인 키는 “ab” + “c”와 “a” + “bc”처럼 겹칠 수 있습니다. 구분자를 넣어도 ID에 그 문자가 들어 있으면 겹칩니다. repr((scope, rid))는 겹치지 않습니다.</translation>
-    </message>
-    <message>
         <source>returns</source>
         <translation>반환</translation>
     </message>
     <message>
         <source>Retry Lab cannot follow this program, so it cannot supply the services.</source>
         <translation>Retry Lab이 이 프로그램을 추적할 수 없어 서비스를 제공하지 못합니다.</translation>
-    </message>
-    <message>
-        <source>Attempts: %1, %2. Without backoff, clients overload a server that is trying to recover.</source>
-        <translation>시도: %1번, %2. 백오프가 없으면 복구 중인 서버에 과부하가 걸립니다.</translation>
     </message>
     <message>
         <source>returns %1</source>
@@ -8680,11 +8712,7 @@ email</source>
     </message>
     <message>
         <source>Line %1 replies before the commit, and that one mistake can cost several stages.</source>
-        <translation>%1행에서 커밋 전에 응답합니다. 이 실수 하나로 여러 단계를 잃을 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>That left most of the program untested.</source>
-        <translation>이 때문에 프로그램의 대부분을 검사하지 못했습니다.</translation>
+        <translation>%1번 줄에서 커밋 전에 응답합니다. 이 실수 하나로 여러 단계를 잃을 수 있습니다.</translation>
     </message>
     <message>
         <source>A power cut can undo the last commit, so the program fails the strict durability rule.</source>
@@ -8692,7 +8720,7 @@ email</source>
     </message>
     <message>
         <source>Line %1 prints the reply while the transaction is still open. Reply only after it has committed.</source>
-        <translation>%1행은 트랜잭션이 아직 열려 있을 때 응답을 출력합니다. 커밋한 뒤에 응답하세요.</translation>
+        <translation>%1번 줄은 트랜잭션이 아직 열려 있을 때 응답을 출력합니다. 커밋한 뒤에 응답하세요.</translation>
     </message>
     <message>
         <source>Check the comparison: values are compared with == or !=.</source>
@@ -8715,10 +8743,6 @@ email</source>
         <translation>빈 scope나 요청 번호는 거절하거나 그대로 써야 합니다. 새로 만든 값은 재시도할 때 달라집니다.</translation>
     </message>
     <message>
-        <source>Advice: the program refuses an empty scope or request ID. That is safe, because it changes nothing.</source>
-        <translation>참고: 프로그램이 빈 scope나 요청 번호를 거절합니다. 아무것도 바꾸지 않으므로 안전합니다.</translation>
-    </message>
-    <message>
         <source>Durability rule: strict. Every acknowledged job must survive a power cut.</source>
         <translation>지속성 기준: 엄격. 성공 응답을 보낸 작업은 전원이 끊겨도 모두 남아야 합니다.</translation>
     </message>
@@ -8728,7 +8752,7 @@ email</source>
     </message>
     <message>
         <source>submit() was called directly, without running these lines: %1.</source>
-        <translation>submit()을 직접 호출했으며, 다음 행은 실행하지 않았습니다: %1.</translation>
+        <translation>submit()을 직접 호출했으며, 다음 줄은 실행하지 않았습니다: %1.</translation>
     </message>
     <message>
         <source>This program fails the strict rule (--strict-durability).</source>
@@ -8945,6 +8969,190 @@ email</source>
     <message>
         <source>invalid reply</source>
         <translation>응답 형식 오류</translation>
+    </message>
+    <message>
+        <source>Rules left untested: %1.</source>
+        <translation>검사하지 못한 규칙: %1.</translation>
+    </message>
+    <message>
+        <source>Stages left untested: %1.</source>
+        <translation>검사하지 못한 단계: %1.</translation>
+    </message>
+    <message>
+        <source>One mistake may have cost several rules: %1.</source>
+        <translation>실수 하나로 여러 규칙의 점수를 잃었을 수 있습니다: %1.</translation>
+    </message>
+    <message>
+        <source>One mistake may have cost several stages: %1.</source>
+        <translation>실수 하나로 여러 단계의 점수를 잃었을 수 있습니다: %1.</translation>
+    </message>
+    <message>
+        <source>Only one rule failed, but without partial credit that costs the whole score.</source>
+        <translation>어긴 규칙은 하나뿐이지만, 부분 점수가 없어 0점입니다.</translation>
+    </message>
+    <message>
+        <source>The race may be repaired, but this other failure costs the whole score.</source>
+        <translation>경쟁 조건은 고쳤을 수도 있지만, 이 실패 때문에 0점입니다.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 rules</source>
+        <translation>규칙 %2개 중 %1개</translation>
+    </message>
+    <message>
+        <source>Rules met: %1 of %2, none of which earns credit by itself. Score: %3 of 1</source>
+        <translation>규칙 %2개 중 %1개를 충족했지만, 그것만으로는 점수가 되지 않습니다. 1점 만점에 %3점</translation>
+    </message>
+    <message>
+        <source>Rules met: %1 of %2. Score: %3 of 1</source>
+        <translation>규칙 %2개 중 %1개 충족, 1점 만점에 %3점</translation>
+    </message>
+    <message>
+        <source>Rule %1</source>
+        <translation>규칙 %1</translation>
+    </message>
+    <message>
+        <source>Rules with checks that were not run</source>
+        <translation>실행하지 못한 검사가 있는 규칙</translation>
+    </message>
+    <message>
+        <source>Warnings: %1.</source>
+        <translation>경고 %1개.</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>경고</translation>
+    </message>
+    <message>
+        <source>Use one key for each order</source>
+        <translation>주문마다 키 하나 쓰기</translation>
+    </message>
+    <message>
+        <source>Stop after a rejection</source>
+        <translation>거절되면 멈추기</translation>
+    </message>
+    <message>
+        <source>Retry until a deadline</source>
+        <translation>기한까지 재시도하기</translation>
+    </message>
+    <message>
+        <source>Back off</source>
+        <translation>백오프하기</translation>
+    </message>
+    <message>
+        <source>Commit the email with the job</source>
+        <translation>메일을 작업과 함께 커밋하기</translation>
+    </message>
+    <message>
+        <source>Reply while the service is down</source>
+        <translation>서비스가 중단되어도 응답하기</translation>
+    </message>
+    <message>
+        <source>Make the relay safe to repeat</source>
+        <translation>다시 실행해도 안전하게 전달하기</translation>
+    </message>
+    <message>
+        <source>Drop a rejected email</source>
+        <translation>거절된 메일 버리기</translation>
+    </message>
+    <message>
+        <source>Call without the write lock</source>
+        <translation>쓰기 잠금 없이 호출하기</translation>
+    </message>
+    <message>
+        <source>Survive a crash</source>
+        <translation>강제 종료 견디기</translation>
+    </message>
+    <message>
+        <source>Survive a timeout</source>
+        <translation>타임아웃 견디기</translation>
+    </message>
+    <message>
+        <source>Keep requests apart</source>
+        <translation>요청 구별하기</translation>
+    </message>
+    <message>
+        <source>Replay retries and report conflicts</source>
+        <translation>재시도와 충돌에 올바르게 응답하기</translation>
+    </message>
+    <message>
+        <source>Handle concurrent requests</source>
+        <translation>동시 요청 처리하기</translation>
+    </message>
+    <message>
+        <source>Retries continue during an outage</source>
+        <translation>서버가 중단된 동안에도 재시도한다</translation>
+    </message>
+    <message>
+        <source>The load on a server that is down falls</source>
+        <translation>중단된 서버에 주는 부하가 줄어든다</translation>
+    </message>
+    <message>
+        <source>Rule %1 of %2: %3</source>
+        <translation>규칙 %1/%2: %3</translation>
+    </message>
+    <message>
+        <source>Line %1 sets synchronous=%2 only after the commit. Set it before BEGIN.</source>
+        <translation>%1번 줄은 커밋이 끝난 뒤에야 synchronous=%2 설정을 합니다. BEGIN 전에 설정하세요.</translation>
+    </message>
+    <message>
+        <source>Line %1 sets synchronous=%2, but not on the connection that commits. The setting belongs to one connection, and is not stored in the file.</source>
+        <translation>%1번 줄의 synchronous=%2 설정은 커밋하는 연결에 적용되지 않습니다. 이 설정은 연결마다 따로이며 파일에 저장되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The process placed its previous order %1 hours ago.</source>
+        <translation>이 프로세스는 %1시간 전에 이전 주문을 보냈습니다.</translation>
+    </message>
+    <message>
+        <source>rule</source>
+        <translation>규칙</translation>
+    </message>
+    <message>
+        <source>All %1 calls for it timed out without arriving, and then the program gave up. An outage can outlast any number of attempts.</source>
+        <translation>호출 %1번이 모두 도착하지 못하고 타임아웃되자 프로그램이 포기했습니다. 몇 번을 시도하든 서비스 중단은 그보다 길어질 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Its only call timed out without arriving, and was never repeated. After a timeout, it is unknown whether a call took effect.</source>
+        <translation>한 번뿐인 호출이 도착하지 못하고 타임아웃되었는데 다시 호출하지 않았습니다. 타임아웃 뒤에는 호출이 처리되었는지 알 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>The client overloads a server that is down.</source>
+        <translation>클라이언트가 중단된 서버에 과부하를 줍니다.</translation>
+    </message>
+    <message>
+        <source>at most %1 calls a minute, after the first minute</source>
+        <translation>처음 1분이 지난 뒤에는 1분에 최대 %1번 호출</translation>
+    </message>
+    <message>
+        <source>%1 calls in one minute</source>
+        <translation>1분에 %1번 호출</translation>
+    </message>
+    <message>
+        <source>After the first minute of the outage, it still makes %1 calls in a minute; the limit is %2. Every retry needs a wait that has grown.</source>
+        <translation>서버가 중단되고 1분이 지난 뒤에도 1분에 %1번 호출합니다. 한도는 %2번입니다. 재시도할 때마다 늘어난 시간만큼 기다려야 합니다.</translation>
+    </message>
+    <message>
+        <source>Attempts: %1, %2. The load on the server does not fall while it is trying to recover.</source>
+        <translation>시도 %1번, %2. 서버가 복구하려는 동안에도 부하가 줄지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The same order works in a new process, but this one is %1 hours old. Each call of send() needs its own deadline and waits.</source>
+        <translation>새 프로세스에서는 같은 주문이 성공하지만, 이 프로세스는 시작한 지 %1시간이 지났습니다. 기한과 대기 시간은 send()를 호출할 때마다 새로 정해야 합니다.</translation>
+    </message>
+    <message>
+        <source>It took only %L1 orders for a key to repeat. A whole random UUID does not.</source>
+        <translation>주문 %L1건 만에 같은 키가 다시 나왔습니다. 무작위 UUID를 자르지 않고 쓰면 겹치지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The write at line %1 was committed, and later passes skip the email: %2</source>
+        <translation>%1번 줄의 쓰기가 커밋된 뒤로 전달 프로세스가 이 메일을 건너뜁니다: %2</translation>
+    </message>
+    <message>
+        <source>The write at line %1 was committed, but later passes still select the email: %2</source>
+        <translation>%1번 줄의 쓰기가 커밋되었는데도 전달 프로세스가 이 메일을 계속 조회합니다: %2</translation>
+    </message>
+    <message>
+        <source>A file named %1 would shadow the Python module “%2”, which can break Flask. Choose another name, such as %3.</source>
+        <translation>파일 이름이 %1이면 Python의 ‘%2’ 모듈을 가려 Flask가 동작하지 않을 수 있습니다. %3 같은 다른 이름을 쓰세요.</translation>
     </message>
 </context>
 <context>
@@ -9658,11 +9866,11 @@ email</source>
     </message>
     <message>
         <source>crashes before it acts</source>
-        <translation>처리 전에 강제 종료</translation>
+        <translation>처리 전에 비정상 종료</translation>
     </message>
     <message>
         <source>crashes before it replies</source>
-        <translation>응답 전에 강제 종료</translation>
+        <translation>응답 전에 비정상 종료</translation>
     </message>
     <message>
         <source>running</source>
@@ -9920,7 +10128,7 @@ email</source>
     </message>
     <message>
         <source>The run does not crash.</source>
-        <translation>이 실행에는 강제 종료가 없습니다.</translation>
+        <translation>이 실행에는 비정상 종료가 없습니다.</translation>
     </message>
     <message>
         <source>1 record</source>
@@ -9972,7 +10180,7 @@ email</source>
     </message>
     <message>
         <source>right after the crash</source>
-        <translation>강제 종료 직후</translation>
+        <translation>비정상 종료 직후</translation>
     </message>
     <message>
         <source>Run B: %1</source>
@@ -10221,7 +10429,7 @@ email</source>
     </message>
     <message>
         <source>To do that by hand, open the tab “Try it”, click a line number to kill the process before that line, and press Send twice.</source>
-        <translation>직접 해 보려면 ‘직접 실행’ 탭을 열고, 행 번호를 클릭해 그 행 직전에 강제 종료되게 한 뒤 ‘보내기’를 두 번 누르세요.</translation>
+        <translation>직접 해 보려면 ‘직접 실행’ 탭을 열고, 줄 번호를 클릭해 그 줄 직전에 강제 종료되게 한 뒤 ‘보내기’를 두 번 누르세요.</translation>
     </message>
     <message>
         <source>The starter connects with `isolation_level=None`, which is autocommit mode: Python never begins a transaction for you, not even in `with db:`. Keep the PRAGMA outside any transaction.</source>
@@ -10229,11 +10437,11 @@ email</source>
     </message>
     <message>
         <source>Change the line that sets `synchronous=OFF`, and keep its indentation:</source>
-        <translation>`synchronous=OFF`를 설정하는 행을 들여쓰기는 그대로 두고 다음과 같이 고치세요.</translation>
+        <translation>`synchronous=OFF`를 설정하는 줄을 들여쓰기는 그대로 두고 다음과 같이 고치세요.</translation>
     </message>
     <message>
         <source>`submit()` returns the reply as a string, and the last line of the file prints it</source>
-        <translation>`submit()`은 응답을 문자열로 반환하고, 파일의 마지막 행이 이를 출력합니다</translation>
+        <translation>`submit()`은 응답을 문자열로 반환하고, 파일의 마지막 줄이 이를 출력합니다</translation>
     </message>
     <message>
         <source>`PRAGMA synchronous` controls fsync, and must be set before the transaction begins. With the default, `FULL`, the deleted journal can reappear and roll back the last commit. `EXTRA` syncs the directory after the deletion, which prevents that. With `PRAGMA journal_mode=WAL`, `FULL` is enough.</source>
@@ -10246,10 +10454,6 @@ email</source>
     <message>
         <source>Every job gets exactly one email.</source>
         <translation>모든 작업에 메일이 정확히 한 통 나갑니다.</translation>
-    </message>
-    <message>
-        <source>The starter sends an email after COMMIT, so a crash in between loses it. Replace this dual write with a transactional outbox: `submit()` stores what must be sent, and `relay(path)`, which runs in another process, sends it in one pass and returns. You may use the table `outbox` (see Schema); the test never reads it.</source>
-        <translation>시작 코드는 COMMIT 뒤에 메일을 보내므로, 그 사이에 강제 종료되면 메일을 잃습니다. 이 이중 쓰기를 아웃박스로 바꾸세요. `submit()`은 보낼 내용을 저장하고, 다른 프로세스에서 실행되는 `relay(path)`는 이를 한 차례 보낸 뒤 반환합니다. `outbox` 테이블을 써도 되며(스키마 참고), 테스트는 이 테이블을 읽지 않습니다.</translation>
     </message>
     <message>
         <source>The test kills either function, loses calls and replies, and takes the service down for 12 hours. Two relays, or a relay and a request, may run at once. The relay runs hourly, in simulated time, during the outage and for up to a day after the last fault.</source>
@@ -10268,20 +10472,8 @@ email</source>
         <translation>`isolation_level=None`으로 연결했을 때, 전달 프로세스의 핵심은 다음과 같습니다.</translation>
     </message>
     <message>
-        <source>Each committed job gets exactly one email, with its request’s scope and payload unchanged, even if the client never retries. Nothing else is sent.</source>
-        <translation>클라이언트가 재시도하지 않더라도, 커밋된 작업마다 요청의 scope와 payload를 그대로 담은 메일이 정확히 한 통 나갑니다. 다른 메일은 보내지 않습니다.</translation>
-    </message>
-    <message>
-        <source>`submit()` keeps its usual replies, even while the email service is down.</source>
-        <translation>메일 서비스가 중단된 동안에도 `submit()`은 평소대로 응답합니다.</translation>
-    </message>
-    <message>
         <source>A rejected email is dropped, and blocks no other.</source>
         <translation>거절된 메일은 버리며, 그 때문에 다른 메일이 막히지 않습니다.</translation>
-    </message>
-    <message>
-        <source>Once everything is delivered, the relay stops calling.</source>
-        <translation>모두 전달한 뒤에는 더 호출하지 않습니다.</translation>
     </message>
     <message>
         <source>No call to `mail()` holds the write lock.</source>
@@ -10312,20 +10504,8 @@ email</source>
         <translation>호출을 다음과 같이 바꾸세요. 연결을 닫으면 열려 있던 트랜잭션은 롤백됩니다.</translation>
     </message>
     <message>
-        <source>A request that got `NEW` or `REPLAY` has exactly one charge, with its scope and payload unchanged.</source>
-        <translation>`NEW`나 `REPLAY` 응답을 받은 요청에는 scope와 payload를 그대로 담은 결제가 정확히 한 건 있습니다.</translation>
-    </message>
-    <message>
-        <source>One `scope` and `rid` never have more than one charge, even if no reply was given.</source>
-        <translation>응답하지 못한 경우에도, 같은 `scope`와 `rid`의 결제는 한 건을 넘지 않습니다.</translation>
-    </message>
-    <message>
         <source>The usual replies hold. If a failed attempt has already charged, the same `scope` and `rid` with another payload get `PAYLOAD_CONFLICT`.</source>
         <translation>응답 규칙은 그대로입니다. 실패한 시도가 이미 결제했다면, 같은 `scope`와 `rid`에 다른 payload가 올 때 `PAYLOAD_CONFLICT`로 응답합니다.</translation>
-    </message>
-    <message>
-        <source>After a timeout, `submit()` may end without a reply, by raising the exception. Once the service works, a retry must get one.</source>
-        <translation>타임아웃이 나면 `submit()`은 예외를 그대로 던지고 응답 없이 끝나도 됩니다. 서비스가 복구된 뒤의 재시도에는 반드시 응답합니다.</translation>
     </message>
     <message>
         <source>Retry safely, and know when to stop.</source>
@@ -10342,22 +10522,6 @@ email</source>
     <message>
         <source>A timeout does not say whether the job was created. A retry is safe only with the same key, and only while the server remembers that key.</source>
         <translation>타임아웃만으로는 작업이 생겼는지 알 수 없습니다. 재시도는 같은 키를 쓸 때, 그리고 서버가 그 키를 기억하는 동안에만 안전합니다.</translation>
-    </message>
-    <message>
-        <source>Before the loop, create one key with `uuid.uuid4()`, and a deadline from `time.monotonic()`. Check the clock before each attempt: counting attempts ignores slow timeouts. Double the wait up to a limit.</source>
-        <translation>반복문 앞에서 `uuid.uuid4()`로 키 하나를, `time.monotonic()`으로 기한을 만드세요. 시도 횟수만 세면 느린 타임아웃을 놓치므로, 시도하기 전마다 시계를 확인하세요. 대기 시간은 상한까지 두 배씩 늘립니다.</translation>
-    </message>
-    <message>
-        <source>With `import time`, the loop looks like this:</source>
-        <translation>`import time`을 추가하면 반복문은 다음과 같습니다.</translation>
-    </message>
-    <message>
-        <source>Each call of `send()` is a new order, even with the same arguments, in the same process or another. It creates at most one job, with its scope and payload unchanged.</source>
-        <translation>인수가 같아도, 같은 프로세스든 다른 프로세스든 `send()` 호출 하나하나가 새 주문입니다. 주문 하나는 scope와 payload를 그대로 담은 작업을 최대 하나 만듭니다.</translation>
-    </message>
-    <message>
-        <source>Return `&quot;FAILED&quot;` only after `Rejected`, and at once.</source>
-        <translation>`&quot;FAILED&quot;`는 `Rejected`를 받았을 때만, 곧바로 반환합니다.</translation>
     </message>
     <message>
         <source>After timeouts, retry for about five minutes, then return `&quot;UNKNOWN&quot;`. The server forgets a key after ten minutes, and one timeout can take any time.</source>
@@ -10405,7 +10569,7 @@ email</source>
     </message>
     <message>
         <source>Step both processes past the SELECT before either commits. `INSERT OR IGNORE` then hides the primary key conflict. To repair it, make the lookup and the INSERTs one write transaction.</source>
-        <translation>어느 쪽도 커밋하기 전에 두 프로세스가 모두 SELECT를 지나게 하세요. 그러면 `INSERT OR IGNORE`가 기본 키 충돌을 숨깁니다. 고치려면 조회와 INSERT를 쓰기 트랜잭션 하나로 묶으세요.</translation>
+        <translation>두 프로세스가 모두 SELECT를 지날 때까지 어느 쪽도 커밋하지 않게 하세요. 그러면 `INSERT OR IGNORE`가 기본 키 충돌을 숨깁니다. 고치려면 조회와 INSERT를 쓰기 트랜잭션 하나로 묶으세요.</translation>
     </message>
     <message>
         <source>Move this line above the lookup:</source>
@@ -10440,24 +10604,76 @@ email</source>
         <translation>테스트는 `submit()`을 강제 종료하고, 호출과 응답을 유실시키고, 서비스를 중단하고, 요청 두 개를 동시에 실행합니다. 재시도는 최대 하루 뒤에 올 수 있고, 그 전에 다른 요청이 올 수도 있습니다. `Rejected`는 처리하지 않아도 됩니다.</translation>
     </message>
     <message>
-        <source>The test loses calls and replies, rejects an order, and takes the server down for a minute or for longer. Time is simulated: `time.sleep()` returns at once, and sleeps and timeouts advance the clocks of `time` and `datetime`. The client is never killed.</source>
-        <translation>테스트는 호출과 응답을 유실시키고, 주문을 거절하고, 서버를 1분 또는 그보다 오래 중단합니다. 시간은 시뮬레이션됩니다. `time.sleep()`은 곧바로 반환하고, `time`과 `datetime`의 시계는 대기와 타임아웃만큼 흐릅니다. 클라이언트를 강제 종료하지는 않습니다.</translation>
-    </message>
-    <message>
-        <source>Back off: the longest wait between attempts is at least a second, and at least twice the first wait.</source>
-        <translation>백오프를 적용합니다. 시도 사이의 가장 긴 대기는 1초 이상이고, 첫 대기의 두 배 이상이어야 합니다.</translation>
-    </message>
-    <message>
-        <source>`services.Rejected`: the call can never succeed; the scope `nobody` causes this</source>
-        <translation>`services.Rejected`: 다시 호출해도 처리되지 않음. scope가 `nobody`이면 발생</translation>
-    </message>
-    <message>
         <source>Then change the code so that every interleaving leaves one job, and press F5. The test pauses the handler at each step, and runs a second process meanwhile. Every reply must be correct, also after a crash. A process that fails without replying is retried.</source>
         <translation>그런 다음 어떤 실행 순서에서도 작업이 하나만 남도록 코드를 고치고 F5를 누르세요. 테스트는 단계마다 핸들러를 멈추고 그사이에 두 번째 프로세스를 실행합니다. 강제 종료 뒤에도 모든 응답이 올바라야 합니다. 응답 없이 실패한 요청은 재시도됩니다.</translation>
     </message>
     <message>
         <source>This is the strict durability rule. Neither the starter’s settings nor SQLite’s defaults meet it.</source>
         <translation>이를 엄격한 지속성 기준이라고 합니다. 시작 코드의 설정이나 SQLite의 기본 설정으로는 부족합니다.</translation>
+    </message>
+    <message>
+        <source>Each committed job gets exactly one email, with its request’s scope and payload unchanged, even if `submit()` crashes and the client never retries. Retries and conflicts get their usual replies. Nothing else is sent, and once everything is delivered, the relay stops calling.</source>
+        <translation>`submit()`이 강제 종료되고 클라이언트가 재시도하지 않더라도, 커밋된 작업마다 요청의 scope와 payload를 그대로 담은 메일이 정확히 한 통 나갑니다. 재시도와 충돌에는 평소대로 응답합니다. 다른 메일은 보내지 않으며, 모두 전달한 뒤에는 더 호출하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>`submit()` replies as usual while the email service is down, and the email is sent later.</source>
+        <translation>메일 서비스가 중단된 동안에도 `submit()`은 평소대로 응답하고, 메일은 나중에 나갑니다.</translation>
+    </message>
+    <message>
+        <source>No email is lost or sent twice when the relay crashes, a call times out, the service is down, or another relay or a request runs at the same time.</source>
+        <translation>전달 프로세스가 강제 종료되거나, 호출이 타임아웃되거나, 서비스가 중단되거나, 다른 전달 프로세스나 요청이 동시에 실행되어도 메일이 유실되거나 두 번 나가지 않습니다.</translation>
+    </message>
+    <message>
+        <source>A request that got `NEW` or `REPLAY` has exactly one charge, even if an earlier attempt crashed. One `scope` and `rid` never have more than one, even if no reply was given.</source>
+        <translation>앞선 시도가 강제 종료되었더라도, `NEW`나 `REPLAY` 응답을 받은 요청에는 결제가 정확히 한 건 있습니다. 응답하지 못한 경우에도 같은 `scope`와 `rid`의 결제는 한 건을 넘지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The same holds after a timeout. `submit()` may then end without a reply, by raising the exception. Once the service works, a retry must get one.</source>
+        <translation>타임아웃이 난 뒤에도 마찬가지입니다. 이때 `submit()`은 예외를 그대로 던지고 응답 없이 끝나도 됩니다. 서비스가 복구된 뒤의 재시도에는 반드시 응답합니다.</translation>
+    </message>
+    <message>
+        <source>Each `scope` and `rid` get their own charge, with the scope and payload unchanged, even if other requests arrive between a failed attempt and its retry.</source>
+        <translation>실패한 시도와 재시도 사이에 다른 요청이 도착하더라도, `scope`와 `rid`의 쌍마다 scope와 payload를 그대로 담은 결제가 따로 생깁니다.</translation>
+    </message>
+    <message>
+        <source>Two requests that run at once get correct replies, and no `scope` and `rid` are charged twice.</source>
+        <translation>두 요청이 동시에 실행되어도 올바르게 응답하며, 같은 `scope`와 `rid`를 두 번 결제하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The test loses calls and replies, rejects an order, and takes the server down for a minute or for longer. Time is simulated: `time.sleep()` returns at once, and sleeps and timeouts advance the clocks of `time` and `datetime`. The client is never killed, but its process may run for hours and place thousands of orders.</source>
+        <translation>테스트는 호출과 응답을 유실시키고, 주문을 거절하고, 서버를 1분 이상 중단시킵니다. 시간은 시뮬레이션입니다. `time.sleep()`은 바로 반환하며, 대기와 타임아웃만큼 `time`과 `datetime`의 시계가 흐릅니다. 클라이언트를 강제 종료하지는 않지만, 프로세스 하나가 몇 시간 동안 실행되며 주문을 수천 건 보낼 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Before the loop, create one key with `uuid.uuid4()`, and a deadline from `time.monotonic()`. Check the clock before each attempt: counting attempts ignores slow timeouts. Double the wait up to a limit, and sleep for a random part of it.</source>
+        <translation>반복문에 들어가기 전에 `uuid.uuid4()`로 키를 하나 만들고 `time.monotonic()`으로 기한을 정하세요. 시도 횟수만 세면 느린 타임아웃을 놓치므로, 시도하기 전마다 시계를 확인하세요. 대기 시간은 상한까지 두 배씩 늘리고, 그 안에서 무작위로 고른 시간만큼 기다리세요.</translation>
+    </message>
+    <message>
+        <source>With `import random` and `import time`, the loop looks like this:</source>
+        <translation>`import random`과 `import time`을 추가하면 반복문은 다음과 같습니다.</translation>
+    </message>
+    <message>
+        <source>Each call of `send()` is a new order, even with the same arguments, in the same process or another. It creates at most one job, with its scope and payload unchanged, and returns that job’s ID even if one call or reply is lost.</source>
+        <translation>인수가 같아도, 같은 프로세스든 다른 프로세스든 `send()` 호출 하나하나가 새 주문입니다. 주문 하나는 scope와 payload를 그대로 담은 작업을 최대 하나 만들고, 호출이나 응답이 한 번 유실되어도 그 작업 번호를 반환합니다.</translation>
+    </message>
+    <message>
+        <source>Backoff is judged by the load on a server that is down, with timeouts of one second. After the first minute, make at most 50 calls in any minute; a client that never waits makes 60. The load must also fall: the longest wait is at least a second, and at least twice the first.</source>
+        <translation>백오프는 중단된 서버에 주는 부하로 판정하며, 이때 타임아웃은 1초입니다. 처음 1분이 지난 뒤에는 어느 1분 동안에도 50번을 넘게 호출하면 안 됩니다. 전혀 기다리지 않는 클라이언트는 60번 호출합니다. 또한 부하가 줄어들어야 합니다. 가장 긴 대기 시간은 1초 이상이고, 첫 대기 시간의 두 배 이상이어야 합니다.</translation>
+    </message>
+    <message>
+        <source>These rules are what is tested and scored. With partial credit, each is worth the same, but a program that does no better than the starter earns nothing.</source>
+        <translation>테스트와 채점은 이 규칙들을 기준으로 합니다. 부분 점수를 줄 때 규칙별 배점은 같지만, 시작 코드보다 나아진 것이 없으면 0점입니다.</translation>
+    </message>
+    <message>
+        <source>The starter sends an email after COMMIT, so a crash in between loses it. Replace this dual write with a transactional outbox: `submit()` stores what must be sent, and `relay(path)`, which runs in another process, sends it in one pass and returns. You may use the table `outbox` (see Schema) or your own; the test reads neither.</source>
+        <translation>시작 코드는 COMMIT 뒤에 메일을 보내므로, 그 사이에 강제 종료되면 메일을 잃습니다. 이 이중 쓰기를 아웃박스로 바꾸세요. `submit()`은 보낼 내용을 저장하고, 다른 프로세스에서 실행되는 `relay(path)`는 이를 한 차례 보낸 뒤 반환합니다. `outbox` 테이블(스키마 참고)이나 직접 만든 테이블을 써도 되며, 테스트는 어느 것도 읽지 않습니다.</translation>
+    </message>
+    <message>
+        <source>After `Rejected`, return `&quot;FAILED&quot;` at once.</source>
+        <translation>`Rejected`를 받으면 즉시 `&quot;FAILED&quot;`를 반환합니다.</translation>
+    </message>
+    <message>
+        <source>`services.Rejected`: the call can never succeed; the scope `&quot;nobody&quot;` causes this</source>
+        <translation>`services.Rejected`: 다시 호출해도 성공할 수 없습니다. scope가 `&quot;nobody&quot;`이면 발생합니다</translation>
     </message>
 </context>
 <context>
@@ -11328,7 +11544,7 @@ email</source>
     </message>
     <message>
         <source>line %1</source>
-        <translation>%1행</translation>
+        <translation>%1번 줄</translation>
     </message>
     <message>
         <source>this request’s rows</source>
@@ -11785,7 +12001,7 @@ email</source>
     </message>
     <message>
         <source>Line %1 was never reached, so the process was not killed.</source>
-        <translation>%1행에 도달하지 않아 프로세스를 강제 종료하지 않았습니다.</translation>
+        <translation>%1번 줄에 도달하지 않아 프로세스를 강제 종료하지 않았습니다.</translation>
     </message>
     <message>
         <source>It had committed a job and a record.</source>
@@ -11805,7 +12021,7 @@ email</source>
     </message>
     <message>
         <source>The previous attempt was killed before line %1.</source>
-        <translation>이전 시도는 %1행 직전에 강제 종료되었습니다.</translation>
+        <translation>이전 시도는 %1번 줄 직전에 강제 종료되었습니다.</translation>
     </message>
     <message>
         <source>The previous attempt was killed.</source>
@@ -11813,7 +12029,7 @@ email</source>
     </message>
     <message>
         <source>Process %1 is running, last seen at line %2.</source>
-        <translation>%1번 프로세스가 실행 중입니다(최근 위치: %2행).</translation>
+        <translation>%1번 프로세스가 실행 중입니다(최근 위치: %2번 줄).</translation>
     </message>
     <message>
         <source>Process %1 is starting.</source>
@@ -11821,23 +12037,23 @@ email</source>
     </message>
     <message>
         <source>Process %1 sleeps at line %2.</source>
-        <translation>%1번 프로세스가 %2행의 sleep에서 대기 중입니다.</translation>
+        <translation>%1번 프로세스가 %2번 줄의 sleep에서 대기 중입니다.</translation>
     </message>
     <message>
         <source>Process %1 waits for the write lock at line %2.</source>
-        <translation>%1번 프로세스가 %2행에서 쓰기 잠금을 기다립니다.</translation>
+        <translation>%1번 프로세스가 %2번 줄에서 쓰기 잠금을 기다립니다.</translation>
     </message>
     <message>
         <source>Process %1 waits for a lock at line %2.</source>
-        <translation>%1번 프로세스가 %2행에서 잠금을 기다립니다.</translation>
+        <translation>%1번 프로세스가 %2번 줄에서 잠금을 기다립니다.</translation>
     </message>
     <message>
         <source>Process %1 was killed before line %2.</source>
-        <translation>%1번 프로세스가 %2행 직전에 강제 종료되었습니다.</translation>
+        <translation>%1번 프로세스가 %2번 줄 직전에 강제 종료되었습니다.</translation>
     </message>
     <message>
         <source>Process %1 was killed, last seen at line %2.</source>
-        <translation>%1번 프로세스가 강제 종료되었습니다(최근 위치: %2행).</translation>
+        <translation>%1번 프로세스가 강제 종료되었습니다(최근 위치: %2번 줄).</translation>
     </message>
     <message>
         <source>Process %1 was killed.</source>
@@ -11865,7 +12081,7 @@ email</source>
     </message>
     <message>
         <source>Line %1: %2.</source>
-        <translation>%1행: %2.</translation>
+        <translation>%1번 줄: %2.</translation>
     </message>
     <message>
         <source>A reply is NEW n, REPLAY n or PAYLOAD_CONFLICT.</source>
@@ -11957,11 +12173,11 @@ email</source>
     </message>
     <message>
         <source>No duplicate yet. Press Empty tables, start two processes, and step both past the SELECT before either commits.</source>
-        <translation>아직 중복이 없습니다. ‘테이블 비우기’를 누르고 프로세스 2개를 시작한 뒤, 어느 쪽도 커밋하기 전에 둘 다 SELECT를 실행하게 하세요.</translation>
+        <translation>아직 중복이 없습니다. ‘테이블 비우기’를 누르고 프로세스 2개를 시작한 뒤, 둘 다 SELECT를 실행할 때까지 어느 쪽도 커밋하지 않게 하세요.</translation>
     </message>
     <message>
         <source>Process %1 is paused before line %2.</source>
-        <translation>%1번 프로세스가 %2행 직전에 멈춰 있습니다.</translation>
+        <translation>%1번 프로세스가 %2번 줄 직전에 멈춰 있습니다.</translation>
     </message>
     <message>
         <source>One key must have only one job. Drag the slider to see the order of the statements.</source>
@@ -12025,7 +12241,7 @@ email</source>
     </message>
     <message>
         <source>Both looked up the key before either had committed, and INSERT OR IGNORE hid the primary key conflict. Now repair the code, and press F5.</source>
-        <translation>어느 쪽도 커밋하기 전에 둘 다 키를 조회했고, INSERT OR IGNORE가 기본 키 충돌을 숨겼습니다. 이제 코드를 고치고 F5를 누르세요.</translation>
+        <translation>아직 어느 쪽도 커밋하지 않았을 때 둘 다 키를 조회했고, INSERT OR IGNORE가 기본 키 충돌을 숨겼습니다. 이제 코드를 고치고 F5를 누르세요.</translation>
     </message>
     <message>
         <source>A job has no email, and the relay sent nothing.</source>
@@ -12080,7 +12296,7 @@ email</source>
     </message>
     <message>
         <source>killed before line %1</source>
-        <translation>%1행 직전에 강제 종료됨</translation>
+        <translation>%1번 줄 직전에 강제 종료됨</translation>
     </message>
 </context>
 <context>
@@ -12206,6 +12422,85 @@ email</source>
     <message>
         <source>half done</source>
         <translation>일부만 처리</translation>
+    </message>
+</context>
+<context>
+    <name>Warnings</name>
+    <message>
+        <source>The program refuses very long keys. That is safe, but clients need to know the limit.</source>
+        <translation>프로그램이 아주 긴 키를 거부합니다. 안전하지만 클라이언트가 길이 제한을 알아야 합니다.</translation>
+    </message>
+    <message>
+        <source>The program refuses an empty scope or request ID. That is safe, because it changes nothing.</source>
+        <translation>프로그램이 빈 scope나 빈 요청 번호를 거부합니다. 아무것도 바꾸지 않으므로 안전합니다.</translation>
+    </message>
+    <message>
+        <source>The program refuses an empty payload. That is safe, because it changes nothing.</source>
+        <translation>프로그램이 빈 요청 내용을 거부합니다. 아무것도 바꾸지 않으므로 안전합니다.</translation>
+    </message>
+    <message>
+        <source>The program takes the value “-n” for an option and refuses the request. That is safe, but such a value is data here.</source>
+        <translation>프로그램이 값 “-n”을 옵션으로 여겨 요청을 거부합니다. 안전하지만 여기서는 이런 값도 데이터입니다.</translation>
+    </message>
+    <message>
+        <source>In a race, a constraint stops the second INSERT, so a real client gets an error and must retry. That is safe, but BEGIN IMMEDIATE before the lookup would make it wait for its reply.</source>
+        <translation>경쟁이 일어나면 제약 조건이 두 번째 INSERT를 막으므로, 실제 클라이언트는 오류를 받고 재시도해야 합니다. 안전하기는 하지만, 조회 전에 BEGIN IMMEDIATE를 실행하면 기다렸다가 응답을 받습니다.</translation>
+    </message>
+    <message>
+        <source>In a race, a real client gets “database is locked” and must retry. That is safe, but BEGIN IMMEDIATE before the lookup, on a connection with a timeout, would make it wait for its reply. SQLite ignores the timeout once a transaction has read.</source>
+        <translation>경쟁이 일어나면 실제 클라이언트는 “database is locked” 오류를 받고 재시도해야 합니다. 안전하기는 하지만, 타임아웃을 지정한 연결에서 조회 전에 BEGIN IMMEDIATE를 실행하면 기다렸다가 응답을 받습니다. 트랜잭션이 이미 읽은 뒤에는 SQLite가 타임아웃을 무시합니다.</translation>
+    </message>
+    <message>
+        <source>In a race, a real client gets “database is locked” and must retry. That is safe, but with a longer timeout on the connection it would wait for its reply.</source>
+        <translation>경쟁이 일어나면 실제 클라이언트는 “database is locked” 오류를 받고 재시도해야 합니다. 안전하기는 하지만, 연결의 타임아웃을 늘리면 기다렸다가 응답을 받습니다.</translation>
+    </message>
+    <message>
+        <source>A call to the service holds the write lock, so a slow service delays every other request. Make the call outside the transaction.</source>
+        <translation>쓰기 잠금을 잡은 채 서비스를 호출하므로, 서비스가 느리면 다른 모든 요청이 지연됩니다. 트랜잭션 밖에서 호출하세요.</translation>
+    </message>
+    <message>
+        <source>A call to the service holds a read lock, which blocks writers. Finish reading first, for example with fetchall(), and make the call outside any transaction.</source>
+        <translation>읽기 잠금을 잡은 채 서비스를 호출하므로 쓰기가 막힙니다. fetchall() 등으로 먼저 끝까지 읽고, 트랜잭션 밖에서 호출하세요.</translation>
+    </message>
+    <message>
+        <source>The key joins the scope and the request ID with a separator. Such keys collide if an ID contains the separator, as “a:b” + “c” and “a” + “b:c” do. repr((scope, rid)) cannot.</source>
+        <translation>scope와 요청 번호를 구분자로 이어 키를 만듭니다. 값에 구분자가 들어 있으면 “a:b” + “c”와 “a” + “b:c”처럼 키가 겹칩니다. repr((scope, rid))는 겹치지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The key is made from the clock, so two requests at the same instant get the same key. Use a random UUID, or a unique ID.</source>
+        <translation>시계로 키를 만들므로 같은 순간의 두 요청이 같은 키를 받습니다. 무작위 UUID나 고유한 ID를 쓰세요.</translation>
+    </message>
+    <message>
+        <source>The keys seem to have fewer than a trillion possible values, so a busy server will see two orders with the same key. Use all of uuid.uuid4().</source>
+        <translation>가능한 키가 1조 개보다 적어 보입니다. 주문이 많은 서버에서는 두 주문의 키가 겹칩니다. uuid.uuid4()를 자르지 말고 쓰세요.</translation>
+    </message>
+    <message>
+        <source>One pass of the relay leaves queued emails unsent although the service works, so the queue grows whenever requests come faster. Repeat until no email is left.</source>
+        <translation>서비스가 정상인데도 전달 프로세스가 한 차례에 밀린 메일을 다 보내지 않으므로, 요청이 그보다 빨리 들어오면 메일이 계속 쌓입니다. 남은 메일이 없을 때까지 반복하세요.</translation>
+    </message>
+    <message>
+        <source>The waits have no jitter, so clients that fail together also retry together. Make each wait random, for example random.uniform(0, wait).</source>
+        <translation>대기 시간에 지터가 없어서, 함께 실패한 클라이언트들이 함께 재시도합니다. random.uniform(0, wait)처럼 대기 시간을 무작위로 정하세요.</translation>
+    </message>
+    <message>
+        <source>The waits get shorter again during an outage, so the load on the server returns. Once they reach their limit, keep them there.</source>
+        <translation>서버가 중단된 동안 대기 시간이 다시 짧아져 부하가 되살아납니다. 상한에 이르면 그대로 유지하세요.</translation>
+    </message>
+    <message>
+        <source>Warning: %1</source>
+        <translation>경고: %1</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <translation>통과</translation>
+    </message>
+    <message>
+        <source>passed, with 1 warning</source>
+        <translation>통과, 경고 1개</translation>
+    </message>
+    <message>
+        <source>passed, with %1 warnings</source>
+        <translation>통과, 경고 %1개</translation>
     </message>
 </context>
 <context>
@@ -12523,7 +12818,7 @@ email</source>
     </message>
     <message>
         <source>A cause is named only where removing it is known to remove the harm. With several faults or rows from elsewhere, that may not be known. To find the cause, start with empty tables and try one fault at a time.</source>
-        <translation>원인은 그것을 없애면 피해도 사라진다고 확인된 경우에만 표시합니다. 장애가 여러 개이거나 다른 곳에서 생긴 행이 있으면 확인하지 못할 수 있습니다. 원인을 찾으려면 빈 테이블에서 시작해 장애를 하나씩 테스트하세요.</translation>
+        <translation>없앴을 때 피해도 사라진다고 확인된 원인만 표시합니다. 장애가 여러 개이거나 다른 곳에서 생긴 행이 있으면 확인하지 못할 수 있습니다. 원인을 찾으려면 빈 테이블에서 시작해 장애를 하나씩 테스트하세요.</translation>
     </message>
     <message>
         <source>More than one cause</source>
@@ -12607,7 +12902,7 @@ email</source>
     </message>
     <message>
         <source>A record that was not durable</source>
-        <translation>지속성이 없었던 완료 기록</translation>
+        <translation>디스크에 남지 않은 완료 기록</translation>
     </message>
     <message>
         <source>The cache lost its keys</source>
@@ -12631,7 +12926,7 @@ email</source>
     </message>
     <message>
         <source>This is a check-then-act race: two processes both check whether the work is done before either has recorded it, so both do it. The check and the write must be atomic. Take the write lock before the lookup, or let a unique key reject the second write before its effect is committed.</source>
-        <translation>‘확인 후 행동’ 경쟁 조건입니다. 어느 쪽도 기록을 남기기 전에 두 프로세스가 처리 여부를 확인하므로, 둘 다 같은 일을 처리합니다. 확인과 쓰기는 원자적이어야 합니다. 조회하기 전에 쓰기 잠금을 얻거나, 효과가 커밋되기 전에 고유 키로 두 번째 쓰기를 거절하세요.</translation>
+        <translation>‘확인 후 행동’ 경쟁 조건입니다. 두 프로세스가 모두 아직 기록이 없을 때 처리 여부를 확인하므로, 둘 다 같은 일을 처리합니다. 확인과 쓰기는 원자적이어야 합니다. 조회하기 전에 쓰기 잠금을 얻거나, 효과가 커밋되기 전에 고유 키로 두 번째 쓰기를 거절하세요.</translation>
     </message>
     <message>
         <source>A lease expired too early</source>
@@ -12803,7 +13098,7 @@ email</source>
     </message>
     <message>
         <source>Without a durable record, the server cannot reliably detect a retry. A request is then done once only as long as no further attempt is processed.</source>
-        <translation>지속되는 완료 기록이 없으면 서버는 재시도를 확실히 식별할 수 없습니다. 시도가 더 처리되지 않는 동안에만 요청이 한 번 처리된 상태로 남습니다.</translation>
+        <translation>완료 기록이 지속적으로 저장되지 않으면 서버는 재시도를 확실히 식별할 수 없습니다. 지금은 한 번만 처리되었지만, 재시도가 오면 다시 처리될 수 있습니다.</translation>
     </message>
     <message>
         <source>A client that gives up or is rejected has no result that it can use, even if a reply arrives later. It cannot tell whether its request took effect, and must find out in another way.</source>
@@ -13482,7 +13777,7 @@ email</source>
     <name>retrylab::CodeEditor</name>
     <message>
         <source>Line %1: %2</source>
-        <translation>%1행: %2</translation>
+        <translation>%1번 줄: %2</translation>
     </message>
     <message>
         <source>F9 sets a kill point on the current line.</source>
@@ -13509,11 +13804,11 @@ email</source>
     </message>
     <message>
         <source>Executing line %1: %2</source>
-        <translation>%1행 실행 중: %2</translation>
+        <translation>%1번 줄 실행 중: %2</translation>
     </message>
     <message>
         <source>The server was killed at line %1: %2</source>
-        <translation>서버가 %1행에서 강제 종료됨: %2</translation>
+        <translation>서버가 %1번 줄에서 강제 종료됨: %2</translation>
     </message>
     <message>
         <source>Save as a standalone program</source>
@@ -13854,7 +14149,7 @@ email</source>
     </message>
     <message>
         <source>Write it: %1</source>
-        <translation>작성하기: %1</translation>
+        <translation>코딩: %1</translation>
     </message>
     <message>
         <source>passed</source>
@@ -13875,6 +14170,14 @@ email</source>
     <message>
         <source>Second sitting · %1 min</source>
         <translation>2회차 · %1분</translation>
+    </message>
+    <message>
+        <source>Recap and break</source>
+        <translation>복습과 휴식</translation>
+    </message>
+    <message>
+        <source>You have finished the lessons that this one replaces</source>
+        <translation>이 수업으로 합쳐진 이전 수업을 모두 마쳤습니다</translation>
     </message>
 </context>
 <context>
@@ -13901,7 +14204,7 @@ email</source>
     </message>
     <message>
         <source>Service crashes: %1.</source>
-        <translation>외부 서비스 강제 종료: %1번.</translation>
+        <translation>외부 서비스 비정상 종료: %1번.</translation>
     </message>
     <message>
         <source>Progress</source>
@@ -14483,7 +14786,7 @@ email</source>
     </message>
     <message>
         <source>The traffic ends after this many requests in total</source>
-        <translation>요청이 모두 이만큼 되면 트래픽이 끝납니다</translation>
+        <translation>전체 요청 수가 이 값에 이르면 트래픽이 끝납니다</translation>
     </message>
     <message>
         <source>Cut power after</source>
@@ -14491,7 +14794,7 @@ email</source>
     </message>
     <message>
         <source>Simulates a power cut after this many acknowledged requests</source>
-        <translation>이만큼의 요청에 성공 응답을 보낸 뒤 전원 차단을 시뮬레이션합니다</translation>
+        <translation>성공 응답 수가 이 값에 이르면 전원 차단을 시뮬레이션합니다</translation>
     </message>
     <message>
         <source>The request body. A server that compares it can reject a reused request ID.</source>
@@ -14723,6 +15026,22 @@ email</source>
         <source>The name of the file to run if a student submitted several</source>
         <translation>학생이 파일을 여러 개 제출했을 때 실행할 파일의 이름</translation>
     </message>
+    <message>
+        <source>Scoring</source>
+        <translation>채점 방식</translation>
+    </message>
+    <message>
+        <source>Partial credit</source>
+        <translation>부분 점수</translation>
+    </message>
+    <message>
+        <source>All or nothing</source>
+        <translation>부분 점수 없음</translation>
+    </message>
+    <message>
+        <source>With partial credit, the score is the fraction of the task’s rules that a program meets. Doing no better than the starter earns nothing.</source>
+        <translation>부분 점수는 과제의 규칙 중 프로그램이 충족한 비율입니다. 시작 코드보다 나아진 것이 없으면 0점입니다.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::GradeTable</name>
@@ -14819,6 +15138,45 @@ email</source>
     <message>
         <source>Each cell is the result of a search with real workers. Click a failure, or press Enter, to play it.</source>
         <translation>각 칸은 실제 worker로 탐색한 결과입니다. 실패한 칸을 클릭하거나 Enter를 누르면 재현합니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::HandInWriter</name>
+    <message>
+        <source>Hand in</source>
+        <translation>제출용 문서 저장</translation>
+    </message>
+    <message>
+        <source>Your name, so that your teacher knows whose hand-in it is:</source>
+        <translation>누구의 문서인지 알 수 있도록 이름을 입력하세요:</translation>
+    </message>
+    <message>
+        <source>PDF (*.pdf)</source>
+        <translation>PDF (*.pdf)</translation>
+    </message>
+    <message>
+        <source>HTML (*.html)</source>
+        <translation>HTML (*.html)</translation>
+    </message>
+    <message>
+        <source>Markdown (*.md)</source>
+        <translation>Markdown (*.md)</translation>
+    </message>
+    <message>
+        <source>A written answer is empty in: %1. You can write it and hand in again.</source>
+        <translation>서술형 답이 비어 있습니다: %1. 답을 쓴 뒤 다시 제출할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Your name, for the hand-in</source>
+        <translation>제출물에 넣을 이름</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>이름</translation>
+    </message>
+    <message>
+        <source>Appears on your hand-in</source>
+        <translation>제출용 문서에 표시됩니다</translation>
     </message>
 </context>
 <context>
@@ -15718,48 +16076,12 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>수업</translation>
     </message>
     <message>
-        <source>Hand in</source>
-        <translation>제출용 문서 저장</translation>
-    </message>
-    <message>
-        <source>PDF (*.pdf)</source>
-        <translation>PDF (*.pdf)</translation>
-    </message>
-    <message>
-        <source>HTML (*.html)</source>
-        <translation>HTML (*.html)</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>이름</translation>
-    </message>
-    <message>
-        <source>Markdown (*.md)</source>
-        <translation>Markdown (*.md)</translation>
-    </message>
-    <message>
         <source>The lessons, with the number of questions you answered correctly first time.</source>
         <translation>수업 목록과 첫 답으로 맞힌 문제 수입니다.</translation>
     </message>
     <message>
-        <source>Appears on your hand-in</source>
-        <translation>제출용 문서에 표시됩니다</translation>
-    </message>
-    <message>
         <source>About %1 min left</source>
         <translation>약 %1분 남음</translation>
-    </message>
-    <message>
-        <source>Your name, for the hand-in</source>
-        <translation>제출물에 넣을 이름</translation>
-    </message>
-    <message>
-        <source>A written answer is empty in: %1. You can write it and hand in again.</source>
-        <translation>서술형 답이 비어 있습니다: %1. 답을 쓴 뒤 다시 제출할 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Your name, so that your teacher knows whose hand-in it is:</source>
-        <translation>누구의 문서인지 알 수 있도록 이름을 입력하세요:</translation>
     </message>
 </context>
 <context>
@@ -16129,7 +16451,7 @@ any level</source>
     </message>
     <message>
         <source>Hand in your work. The file contains your answers, the stages passed and the best tested version of each program, so test your latest changes first.</source>
-        <translation>결과를 제출하세요. 제출용 문서에는 답안, 통과한 단계, 코드가 들어갑니다. 코드는 테스트한 버전 중 가장 좋은 것이 들어가므로, 방금 고친 코드는 먼저 테스트하세요.</translation>
+        <translation>결과를 제출하세요. 제출용 문서에는 답안, 통과한 단계, 코드가 들어갑니다. 코드는 가장 많은 단계를 통과한 버전이 들어가므로, 방금 고친 코드는 먼저 테스트하세요.</translation>
     </message>
     <message>
         <source>You have finished the core path</source>
@@ -16165,15 +16487,15 @@ any level</source>
     </message>
     <message>
         <source>The best version of your handler passed all five stages. It replays retries, rejects conflicts, and keeps exactly one job through the crashes, races and power cuts that were tested.</source>
-        <translation>직접 작성한 핸들러의 가장 좋은 버전이 다섯 단계를 모두 통과했습니다. 재시도에는 저장된 결과를 돌려주고, 충돌은 거절하며, 테스트한 강제 종료와 경쟁과 전원 차단에서 작업을 정확히 하나만 남깁니다.</translation>
+        <translation>직접 작성한 핸들러가 다섯 단계를 모두 통과했습니다. 재시도에는 저장된 결과를 돌려주고, 충돌은 거절하며, 테스트한 비정상 종료와 경쟁과 전원 차단에서 작업을 정확히 하나만 남깁니다.</translation>
     </message>
     <message>
         <source>The best version of your handler passed %1 of %2 stages.</source>
-        <translation>직접 작성한 핸들러의 가장 좋은 버전이 %2개 단계 중 %1개를 통과했습니다.</translation>
+        <translation>직접 작성한 핸들러가 지금까지 %2개 단계 중 최대 %1개를 통과했습니다.</translation>
     </message>
     <message>
         <source>That version is handed in, even if you have changed the code since.</source>
-        <translation>그 뒤에 코드를 고쳤더라도 이 버전이 제출됩니다.</translation>
+        <translation>그 뒤에 코드를 고쳤더라도 통과했을 때의 코드가 제출됩니다.</translation>
     </message>
     <message>
         <source>What each design survives</source>
@@ -16202,6 +16524,26 @@ any level</source>
     <message>
         <source>Your handler has not passed any of its five stages yet.</source>
         <translation>핸들러의 다섯 단계 중 아직 통과한 단계가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Left from this sitting</source>
+        <translation>이번 회차에서 남은 항목</translation>
+    </message>
+    <message>
+        <source>The guide below takes your handler to a real web service, with HTTP and PostgreSQL.</source>
+        <translation>아래 안내서에서는 핸들러를 HTTP와 PostgreSQL을 쓰는 실제 웹 서비스로 옮겨 봅니다.</translation>
+    </message>
+    <message>
+        <source>Your assignments correspond to the rows “%1”, “%2” and “%3”. These fail only once the record has expired, which is why your client stops in time.</source>
+        <translation>직접 작성한 과제는 ‘%1’, ‘%2’, ‘%3’ 행에 해당합니다. 이 설계들은 완료 기록이 만료된 뒤에만 실패합니다. 그래서 클라이언트가 제때 멈춰야 합니다.</translation>
+    </message>
+    <message>
+        <source>Start the second sitting</source>
+        <translation>2회차 시작하기</translation>
+    </message>
+    <message>
+        <source>Open the guide to HTTP and PostgreSQL</source>
+        <translation>HTTP와 PostgreSQL 안내서 열기</translation>
     </message>
 </context>
 <context>
@@ -16488,7 +16830,7 @@ any level</source>
     </message>
     <message>
         <source>line %1</source>
-        <translation>%1행</translation>
+        <translation>%1번 줄</translation>
     </message>
     <message>
         <source>waiting</source>
@@ -16543,7 +16885,7 @@ any level</source>
     </message>
     <message>
         <source>Solved with the fewest decisions!</source>
-        <translation>최소 결정으로 해결했습니다!</translation>
+        <translation>최소한의 개입으로 해결했습니다!</translation>
     </message>
     <message>
         <source>Solved!</source>
@@ -16571,7 +16913,7 @@ any level</source>
     </message>
     <message>
         <source>Each fault is a decision, and so is interrupting a worker. The fewest decisions earn a star.</source>
-        <translation>장애를 주입하거나 worker의 진행을 끊으면 결정 한 번입니다. 결정이 가장 적으면 별을 받습니다.</translation>
+        <translation>장애를 주입하거나 worker의 진행을 끊을 때마다 개입 횟수가 늘어납니다. 최소 횟수로 풀면 별을 받습니다.</translation>
     </message>
     <message>
         <source>Now play the run to its end</source>
@@ -16780,7 +17122,7 @@ any level</source>
     </message>
     <message>
         <source>Play the next move without a fault. Faults and switches between workers count as decisions.</source>
-        <translation>장애 없이 다음 조작을 진행합니다. 장애 주입과 worker 전환은 결정으로 셉니다.</translation>
+        <translation>장애 없이 다음 조작을 진행합니다. 장애 주입과 worker 전환은 개입 횟수에 들어갑니다.</translation>
     </message>
     <message>
         <source>Undo</source>
@@ -17587,7 +17929,7 @@ any level</source>
     </message>
     <message>
         <source>The server processes the request and crashes before replying. Drag the retry to any time, then run.</source>
-        <translation>서버가 요청을 처리한 뒤 응답 전에 강제 종료됩니다. 재시도를 원하는 시각으로 끌고 실행하세요.</translation>
+        <translation>서버가 요청을 처리한 뒤 응답 전에 비정상 종료됩니다. 재시도를 원하는 시각으로 끌고 실행하세요.</translation>
     </message>
     <message>
         <source>Retry after %1: %2. Jobs: %3, records: %4.</source>
@@ -17680,10 +18022,6 @@ any level</source>
         <translation>파일: %1</translation>
     </message>
     <message>
-        <source>Stages passed: %1 of %2</source>
-        <translation>%2개 단계 중 %1개 통과</translation>
-    </message>
-    <message>
         <source>No check failed.</source>
         <translation>실패한 검사가 없습니다.</translation>
     </message>
@@ -17738,6 +18076,10 @@ any level</source>
     <message>
         <source>Enter your review again</source>
         <translation>검토 내용을 다시 입력하세요</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>규칙</translation>
     </message>
 </context>
 <context>
@@ -17892,7 +18234,7 @@ any level</source>
     </message>
     <message>
         <source>Rolled back: this row was never committed</source>
-        <translation>롤백: 커밋되지 않은 행입니다</translation>
+        <translation>롤백: 커밋되지 못하고 사라진 행입니다</translation>
     </message>
     <message>
         <source>lost</source>
@@ -18782,7 +19124,7 @@ any level</source>
     </message>
     <message>
         <source>the rows right after the crash</source>
-        <translation>강제 종료 직후의 행 수</translation>
+        <translation>비정상 종료 직후의 행 수</translation>
     </message>
     <message>
         <source>the last reply</source>
@@ -18798,11 +19140,11 @@ any level</source>
     </message>
     <message>
         <source>just before the crash</source>
-        <translation>강제 종료 직전</translation>
+        <translation>비정상 종료 직전</translation>
     </message>
     <message>
         <source>just after the crash</source>
-        <translation>강제 종료 직후</translation>
+        <translation>비정상 종료 직후</translation>
     </message>
     <message>
         <source>Trace</source>
@@ -18932,6 +19274,10 @@ any level</source>
     <message>
         <source>○ passed by an earlier version</source>
         <translation>○ 이전 버전으로 통과</translation>
+    </message>
+    <message>
+        <source>△ passed, with warnings</source>
+        <translation>△ 통과했지만 경고 있음</translation>
     </message>
 </context>
 <context>
@@ -19113,7 +19459,7 @@ any level</source>
     </message>
     <message>
         <source>Dashed rows are uncommitted and are discarded if their worker crashes.</source>
-        <translation>점선으로 표시된 행은 아직 커밋되지 않았으며, worker가 강제 종료되면 버려집니다.</translation>
+        <translation>점선으로 표시된 행은 아직 커밋되지 않았으며, worker가 비정상 종료되면 버려집니다.</translation>
     </message>
     <message>
         <source>first %1 of %2 rows</source>
@@ -19224,6 +19570,14 @@ any level</source>
     <message>
         <source>A Python file may instead define `submit(path, scope, rid, payload)`. For Python, the tab “Try it” appears, where you can send, kill and step requests by hand.</source>
         <translation>Python 파일은 `submit(path, scope, rid, payload)`만 정의해도 됩니다. Python 파일을 열면 ‘직접 실행’ 탭에서 요청을 보내고, 강제 종료하고, 한 문장씩 실행할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Collapse the rules</source>
+        <translation>규칙 접기</translation>
+    </message>
+    <message>
+        <source>Show all rules in full</source>
+        <translation>모든 규칙 펼치기</translation>
     </message>
 </context>
 <context>
@@ -19342,7 +19696,7 @@ any level</source>
     </message>
     <message>
         <source>The next process will be killed before line %1.</source>
-        <translation>다음 프로세스는 %1행 직전에 강제 종료됩니다.</translation>
+        <translation>다음 프로세스는 %1번 줄 직전에 강제 종료됩니다.</translation>
     </message>
     <message>
         <source>The tables have rows from earlier requests. To crash a first attempt, press Empty tables before Send.</source>
@@ -19354,7 +19708,7 @@ any level</source>
     </message>
     <message>
         <source>kill before line %1</source>
-        <translation>%1행 직전에 종료 예정</translation>
+        <translation>%1번 줄 직전에 종료 예정</translation>
     </message>
     <message>
         <source>Press Send or Run relay, whichever reaches that line.</source>
@@ -19362,11 +19716,11 @@ any level</source>
     </message>
     <message>
         <source>Line %1: %2.</source>
-        <translation>%1행: %2.</translation>
+        <translation>%1번 줄: %2.</translation>
     </message>
     <message>
         <source>killed before line %1</source>
-        <translation>%1행 직전에 강제 종료됨</translation>
+        <translation>%1번 줄 직전에 강제 종료됨</translation>
     </message>
 </context>
 <context>
@@ -19564,6 +19918,13 @@ any level</source>
     <message>
         <source>Starter</source>
         <translation>시작 코드</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::WarningList</name>
+    <message>
+        <source>Warnings</source>
+        <translation>경고</translation>
     </message>
 </context>
 <context>

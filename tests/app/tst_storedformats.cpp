@@ -152,6 +152,11 @@ class TestStoredFormats : public QObject
         for (const QString &key : raw.keys().filter("handler")) {
             progress.handlers[key.section('-', -1)] = {raw[key]["code"].toString(), raw[key]["stages"].toVariant().toStringList(),
                                                        timeOf(raw[key]["tested"])};
+            const QVariantMap warnings = raw[key]["warnings"].toObject().toVariantMap();
+            for (const auto &[stage, ids] : warnings.asKeyValueRange()) {
+                for (const QString &id : ids.toStringList())
+                    progress.handlers[key.section('-', -1)].warnings[stage] << warningWithId(id).value_or(ProgramWarning());
+            }
         }
         return progress;
     }
@@ -391,7 +396,7 @@ private Q_SLOTS:
         QVERIFY(store.readReview(gradedSubmission()) == (Review{{2.5, "잘했어요. Use one COMMIT."}}));
         QVERIFY(store.readResult(gradedSubmission()));
         const GradeStore::TestResult result = store.readResult(gradedSubmission()).value_or(GradeStore::TestResult());
-        QVERIFY(result.settings == (GradingSettings{"python3 {}", "true", "submit.py", true}));
+        QVERIFY(result.settings == (GradingSettings{"python3 {}", "true", "submit.py", true, false}));
         QVERIFY(result.time.isValid());
         const GradeRecord &record = result.record;
         QVERIFY(record.testStatus == Grade::Status::Graded && record.isAtRisk);

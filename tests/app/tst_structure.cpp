@@ -46,7 +46,7 @@ class TestStructure : public QObject
           {"storage"},
           {"support"}}},
         {"app/classroom", {{"gradebook"}, {"grading"}, {"results"}}},
-        {"app/handlers", {{"stages", "interactive"}, {"report"}, {"assignments"}, {"checks"}, {"tracing"}}},
+        {"app/handlers", {{"stages", "interactive"}, {"report"}, {"assignments"}, {"checks"}, {"files"}, {"tracing"}}},
         {"app/handlers/tracing", {{"preload"}}},
         {"app/course", {{"progress", "puzzles"}, {"lessons"}}},
         {"app/export", {{"webpage"}, {"lecture", "office"}, {"codegen", "runfile", "sheet", "zip"}}},

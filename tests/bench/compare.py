@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Compares two builds in one run: start-up, processor use at rest, table refresh, searches, traffic and exports.
+"""Compares two builds in one run: start-up, processor use at rest, table refresh, searches, traffic, exports and the checker.
 
-usage: compare.py BIN BASELINE_BIN [startup] [rest] [refresh] [attack] [traffic] [page] [guarantees] [lecture]
+usage: compare.py BIN BASELINE_BIN [startup] [rest] [refresh] [attack] [traffic] [page] [guarantees] [lecture] [check]
 
 Both folders need retrylab-window and retrylab-worker; "refresh" also needs retrylab-bench-scale, and the later ones retrylab.
 The builds take turns, so that a drift in the machine's speed affects both.
@@ -134,9 +134,22 @@ def lecture(folder):
                 for figure, value in time_command(folder, name, "lecture", "-o", "-", cache=cache).items()}
 
 
+def check(folder):
+    """All checks on a correct program for each assignment."""
+    root = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..")
+    programs = {"handler": "resources/program-template/submit.py", "outbox": "tests/programs/assignments/outbox-cursor.py",
+                "payment": "tests/programs/assignments/payment-charges-first.py",
+                "client": "tests/programs/assignments/client-full-jitter.py"}
+    figures = {}
+    for name, path in programs.items():
+        figures |= time_command(folder, f"check {name}", "test", os.path.join(root, path), "--assignment", name)
+    return figures
+
+
 def main():
     measurements = {"startup": (startup, 21), "rest": (rest, 1), "refresh": (refresh, 3), "attack": (attack, 11),
-                    "traffic": (traffic, 11), "page": (page, 3), "guarantees": (guarantees, 5), "lecture": (lecture, 3)}
+                    "traffic": (traffic, 11), "page": (page, 3), "guarantees": (guarantees, 5), "lecture": (lecture, 3),
+                    "check": (check, 5)}
     names = sys.argv[3:] or list(measurements)
     if len(sys.argv) < 3 or not set(names) <= set(measurements):
         sys.exit(__doc__)

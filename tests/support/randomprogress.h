@@ -47,6 +47,10 @@ public:
                 if (m_random.bounded(3) == 0)
                     handlers[id] = SavedHandler{u'#' + text(), QStringList(m_random.bounded(2), id), time()};
             }
+            for (SavedHandler &handler : handlers) {
+                if (!handler.stages.isEmpty() && m_random.bounded(3) == 0)
+                    handler.warnings[handler.stages.constLast()] = {ProgramWarning::RaceLockError, ProgramWarning::NoJitter};
+            }
         }
         return result;
     }

@@ -47,7 +47,7 @@ inline QString solutionOf(ProgramStage stage)
     if (stage == ProgramStage::Payment)
         return code.replace("        services.charge(scope, payload)\n", hint);
     if (stage == ProgramStage::Client)
-        return "import time\n" + code.left(code.indexOf("    for _ in")) + hint;
+        return "import random\nimport time\n" + code.left(code.indexOf("    for _ in")) + hint;
     return code
         .replace("        db.execute(\"COMMIT\")\n        services.mail(scope, payload)\n",
                  "        db.execute(\"INSERT INTO outbox(scope, payload) VALUES(?, ?)\", (scope, payload))\n"

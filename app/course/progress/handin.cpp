@@ -1,5 +1,6 @@
 #include "course/progress/handin.h"
 
+#include "course/lessons/course.h"
 #include "course/lessons/jsonfields.h"
 #include "storage/labfile/labfile.h"
 #include "support/i18n/contexts.h"
@@ -11,14 +12,17 @@ namespace retrylab {
 
 namespace {
 
-/// 2 added "written", 3 added "activity", 4 added "handler", and 5 added the other assignments.
-constexpr int kVersion = 5;
+/// 2 added "written", 3 added "activity", 4 added "handler", 5 added the other assignments, and 6 added warnings and "core".
+constexpr int kVersion = 6;
 
 /// The oldest version that can hold the content, so that older releases can collect it.
-int handInVersionFor(const Progress &progress)
+int handInVersionFor(const HandIn &handIn)
 {
+    const Progress &progress = handIn.progress;
+    if (hasWarnings(progress.handlers) || !handIn.promotedLessons.isEmpty())
+        return kVersion;
     if (!progress.handlers.isEmpty())
-        return hasLaterAssignment(progress.handlers) ? kVersion : 4;
+        return hasLaterAssignment(progress.handlers) ? 5 : 4;
     return !progress.activity.isEmpty() ? 3 : !progress.written.isEmpty() ? 2 : 1;
 }
 
@@ -47,8 +51,11 @@ Result<HandIn> HandIn::fromJson(const QByteArray &json, const QString &path)
     handIn.sqlite = fields.text(u"sqlite");
     handIn.progress = Progress::fromLessonsOf(fields);
     handIn.progress.handlers = readHandlers(fields);
-    for (const QJsonValue lesson : fields.value(u"lessons").toArray())
+    for (const QJsonValue lesson : fields.value(u"lessons").toArray()) {
         handIn.sums.insert(lesson[u"lesson"].toString(), lesson[u"sum"].toString());
+        if (lesson[u"core"].toBool())
+            handIn.promotedLessons.insert(lesson[u"lesson"].toString());
+    }
     handIn.isAsWritten = fields.text(u"sum") == handInChecksum(*object);
     if (problems.first())
         return *problems.first();
@@ -61,10 +68,12 @@ QByteArray HandIn::toJson() const
     for (QJsonValueRef value : lessons) {
         QJsonObject lesson = value.toObject();
         lesson[u"sum"] = sums.value(lesson[u"lesson"].toString());
+        if (promotedLessons.contains(lesson[u"lesson"].toString()))
+            lesson[u"core"] = true;
         value = lesson;
     }
     QJsonObject object{{QStringLiteral("format"), QStringLiteral("retrylab-hand-in")},
-                       {QStringLiteral("version"), handInVersionFor(progress)},
+                       {QStringLiteral("version"), handInVersionFor(*this)},
                        {QStringLiteral("at"), at.toString(Qt::ISODate)},
                        {QStringLiteral("lessons"), lessons}};
     for (const auto &[key, text] : {std::pair(u"name", &name), std::pair(u"program", &program), std::pair(u"sqlite", &sqlite)}) {
@@ -104,6 +113,10 @@ HandIn handInOf(const QList<Lesson> &lessons, const Progress &progress, const QS
             continue;
         handIn.progress.lessons.insert(lesson.id, answers);
         handIn.sums.insert(lesson.id, lesson.sum);
+    }
+    for (const CourseItem &item : builtInCourse().coreItems()) {
+        if (item.wasOptional && handIn.sums.contains(item.id))
+            handIn.promotedLessons.insert(item.id);
     }
     return handIn;
 }

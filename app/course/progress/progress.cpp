@@ -239,7 +239,8 @@ QJsonArray Progress::toArray() const
 
 QByteArray Progress::toJson() const
 {
-    const int format = hasLaterAssignment(handlers) ? kProgressFormat
+    const int format = hasWarnings(handlers)          ? kProgressFormat
+                       : hasLaterAssignment(handlers) ? kProgressFormatWithAssignments
                        : handlers.isEmpty()         ? kFormatWithoutHandler
                                                     : kProgressFormatWithHandler;
     QJsonObject object{{QStringLiteral("format"), format},

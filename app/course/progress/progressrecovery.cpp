@@ -163,7 +163,7 @@ SavedHandlers recoverHandlers(const ScannedProgress &scanned, const Progress &la
     SavedHandlers handlers;
     for (const QString &assignment : builtInCourse().assignments()) {
         const QString json = scanned.handlerJson.value(handlerFieldName(assignment));
-        const int firstFormat = assignment == kHandlerAssignmentId ? kProgressFormatWithHandler : kProgressFormat;
+        const int firstFormat = assignment == kHandlerAssignmentId ? kProgressFormatWithHandler : kProgressFormatWithAssignments;
         const bool mayHaveExisted = !json.isEmpty() || scanned.format == 0 || scanned.format >= firstFormat;
         if (const auto handler = intactHandlerIn(json, assignment)) {
             handlers.insert(assignment, *handler);
@@ -175,7 +175,8 @@ SavedHandlers recoverHandlers(const ScannedProgress &scanned, const Progress &la
         }
     }
     damage.lostHandler |= (scanned.format == kProgressFormatWithHandler && handlers.isEmpty()) ||
-                          (scanned.format == kProgressFormat && !hasLaterAssignment(handlers));
+                          (scanned.format == kProgressFormatWithAssignments && !hasLaterAssignment(handlers)) ||
+                          (scanned.format == kProgressFormat && handlers.isEmpty());
     return handlers;
 }
 

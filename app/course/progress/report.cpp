@@ -4,6 +4,7 @@
 #include "course/lessons/grading.h"
 #include "course/lessons/markdown.h"
 #include "course/progress/coursestatus.h"
+#include "course/progress/puzzleanswer.h"
 #include "course/progress/score.h"
 #include "export/sheet/sheet.h"
 #include "support/i18n/contexts.h"
@@ -64,7 +65,8 @@ QList<ReportRow> reportRows(const Lesson &lesson, const Progress &progress)
                 rows.append({asked, LessonText::tr("not solved"), activity, {}, {}});
             continue;
         }
-        const QString answer = answerText(lesson, question, record->answer);
+        const QString answer = question.kind == Question::Kind::Break ? puzzleAnswerText(lesson, question, record->answer)
+                                                                      : answerText(lesson, question, record->answer);
         const QString hints = activity.isEmpty() && record->hints > 0 ? hintsText(*record) : activity;
         if (question.kind != Question::Kind::Explain) {
             const QString subject = question.kind == Question::Kind::KillPoint ? factText(question.wanted.fact) + QStringLiteral(": ") : QString();
@@ -140,11 +142,14 @@ ReportSection codeSection(const QString &assignment, const SavedHandler &handler
     const QList<CourseStage> stages = builtInCourse().stagesOf(assignment);
     QStringList lines;
     for (const CourseStage &stage : stages) {
-        const QString line = handler.stages.contains(stage.id) ? LessonText::tr("%1 (passed)") : LessonText::tr("%1 (not passed)");
-        lines << line.arg(builtInCourse().stageTitle(stage));
+        const QString title = builtInCourse().stageTitle(stage);
+        const QList<ProgramWarning> warnings = handler.warnings.value(stage.id);
+        lines << (handler.stages.contains(stage.id) ? QStringLiteral("%1 (%2)").arg(title, passedText(warnings.size()))
+                                                    : LessonText::tr("%1 (not passed)").arg(title))
+              << warningLines(warnings);
     }
     if (stages.size() == 1)
-        return {lines.constFirst(), {}, handler.code};
+        return {lines.constFirst(), lines.sliced(1), handler.code};
     return {LessonText::tr("My handler: %1 of %2 stages passed").arg(handler.stages.size()).arg(stages.size()),
             lines << LessonText::tr("The course tests power cuts by the strict durability rule."), handler.code};
 }
@@ -154,13 +159,13 @@ QList<ReportPart> reportParts(const QList<Lesson> &lessons, const HandIn &handIn
 {
     const Course &course = builtInCourse();
     ReportPart code{LessonText::tr("Code"), {}, {}}, written{LessonText::tr("Written answers"), {}, {}},
-        core{LessonText::tr("Predictions and puzzles"), {coreScore(lessons, handIn.progress).text()}, {}},
+        core{LessonText::tr("Predictions and puzzles"), {coreScore(lessons, handIn).text()}, {}},
         practice{status.practiceText(), {}, {}};
     for (const QString &assignment : course.assignments()) {
         if (handIn.progress.handlers.contains(assignment))
             code.sections << codeSection(assignment, handIn.progress.handlers[assignment]);
     }
-    const QStringList optional = course.order().mid(course.coreItems().size());
+    const QStringList optional = optionalLessonsOf(handIn);
     for (const Lesson &lesson : inCourseOrder(lessons)) {
         const QString &name = lesson.proseIn(Language::current()).title;
         ReportSection texts{name}, predictions{name, {scoreOf(lesson, handIn)}};
@@ -193,9 +198,9 @@ QString sectionHtml(const ReportSection &section)
         QString answer = QStringLiteral("<span style=\"white-space:pre-wrap\">%1</span>")
                              .arg(one.answer.toHtmlEscaped().replace(u'\n', QStringLiteral("<br>")));
         if (!one.note.isEmpty())
-            answer += QStringLiteral("<br><i>%1</i>").arg(one.note);
+            answer += QStringLiteral("<br><small>%1</small>").arg(one.note);
         if (one.isWritten)
-            html += QStringLiteral("<div style=\"font-style:italic\">%1</div><p style=\"margin-left:24px\">%2</p>").arg(toHtml(one.question), answer);
+            html += QStringLiteral("<div style=\"color:#555555\">%1</div><p style=\"margin-left:24px\">%2</p>").arg(toHtml(one.question), answer);
         else
             table += row({toHtml(one.question), answer, one.result.toHtmlEscaped(), one.mark}, "td");
     }

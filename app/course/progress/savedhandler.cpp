@@ -6,15 +6,51 @@
 
 #include <QJsonArray>
 
+#include <algorithm>
 #include <utility>
 
 namespace retrylab {
 
+namespace {
+
+StageWarnings readWarnings(JsonFields &handler, const QStringList &passedStages)
+{
+    if (!handler.has(u"warnings"))
+        return {};
+    StageWarnings all;
+    const QJsonObject stored = handler.value(u"warnings").toObject();
+    bool isValid = !stored.isEmpty();
+    for (auto stage = stored.begin(); stage != stored.end(); ++stage) {
+        const QJsonArray ids = stage->toArray();
+        QList<ProgramWarning> &warnings = all[stage.key()];
+        for (const QJsonValue id : ids) {
+            if (const auto warning = warningWithId(id.toString()); warning && !warnings.contains(*warning))
+                warnings << *warning;
+        }
+        isValid = isValid && passedStages.contains(stage.key()) && !ids.isEmpty() && warnings.size() == ids.size();
+    }
+    if (!isValid)
+        handler.refuse(u"warnings", LessonText::tr("expected lists of distinct warning IDs, by passed stage"));
+    return all;
+}
+
+} // namespace
+
 QJsonObject SavedHandler::toJson() const
 {
-    return {{QStringLiteral("code"), code},
-            {QStringLiteral("stages"), QJsonArray::fromStringList(stages)},
-            {QStringLiteral("tested"), tested.toString(Qt::ISODate)}};
+    QJsonObject object{{QStringLiteral("code"), code},
+                       {QStringLiteral("stages"), QJsonArray::fromStringList(stages)},
+                       {QStringLiteral("tested"), tested.toString(Qt::ISODate)}};
+    QJsonObject byStage;
+    for (const auto &[stage, list] : warnings.asKeyValueRange()) {
+        QJsonArray ids;
+        for (const ProgramWarning warning : list)
+            ids << warningId(warning);
+        byStage[stage] = ids;
+    }
+    if (!byStage.isEmpty())
+        object[u"warnings"] = byStage;
+    return object;
 }
 
 std::optional<SavedHandler> SavedHandler::fromFieldOf(JsonFields &parent, const QString &assignment)
@@ -34,6 +70,7 @@ std::optional<SavedHandler> SavedHandler::fromFieldOf(JsonFields &parent, const 
     }
     if (!listed.isArray() || handler.stages.size() != listed.toArray().size())
         fields.refuse(u"stages", LessonText::tr("expected a list of distinct stage IDs"));
+    handler.warnings = readWarnings(fields, handler.stages);
     return handler;
 }
 
@@ -63,6 +100,11 @@ bool hasLaterAssignment(const SavedHandlers &handlers)
     return handlers.size() > handlers.count(kHandlerAssignmentId);
 }
 
+bool hasWarnings(const SavedHandlers &handlers)
+{
+    return std::any_of(handlers.begin(), handlers.end(), [](const SavedHandler &one) { return !one.warnings.isEmpty(); });
+}
+
 void keepBestHandlers(SavedHandlers &kept, const SavedHandlers &added)
 {
     const auto rank = [](const SavedHandler &handler) {
@@ -71,6 +113,12 @@ void keepBestHandlers(SavedHandlers &kept, const SavedHandlers &added)
     for (const auto &[assignment, handler] : added.asKeyValueRange()) {
         if (!kept.contains(assignment) || rank(handler) >= rank(kept[assignment]))
             kept.insert(assignment, handler);
+        // A test of fewer stages can still find warnings in code that an earlier release passed.
+        SavedHandler &best = kept[assignment];
+        for (const QString &stage : best.code == handler.code ? handler.warnings.keys() : QStringList()) {
+            if (best.stages.contains(stage))
+                best.warnings.insert(stage, handler.warnings[stage]);
+        }
     }
 }
 

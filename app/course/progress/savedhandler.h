@@ -7,6 +7,8 @@
 
 #include <optional>
 
+#include "course/progress/programwarning.h"
+
 namespace retrylab {
 
 class JsonFields;
@@ -18,8 +20,9 @@ inline constexpr qsizetype kMaxHandlerLength = 100'000;
 struct SavedHandler
 {
     QString code;
-    QStringList stages; ///< IDs, in course order.
-    QDateTime tested;   ///< In UTC, to the second.
+    QStringList stages;          ///< IDs, in course order.
+    QDateTime tested;            ///< In UTC, to the second.
+    StageWarnings warnings = {}; ///< Only of `stages`.
 
     QJsonObject toJson() const;
     /// Reads an assignment's field of a progress file or hand-in. Nothing if it is absent.
@@ -36,6 +39,8 @@ SavedHandlers readHandlers(JsonFields &parent);
 void writeHandlers(const SavedHandlers &handlers, QJsonObject &parent);
 /// Whether there is code that version 1.0 cannot read.
 bool hasLaterAssignment(const SavedHandlers &handlers);
+/// Version 1.1 cannot read warnings.
+bool hasWarnings(const SavedHandlers &handlers);
 
 /// Keeps the version that passed more stages, or else the later one. Breaking a file therefore loses no stage, and testing
 /// the kept code again confirms every stage that is claimed.

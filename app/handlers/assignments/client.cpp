@@ -12,6 +12,8 @@ namespace {
 
 using CallOutcome = ServiceCall::Outcome;
 
+constexpr int kShortestPatienceSeconds = 120; // The task says about five minutes.
+
 /// The order has created at most one job, with its own key, scope and payload.
 std::optional<Violation> jobViolationOf(const Exchange &order, const QList<Effect> &jobs)
 {
@@ -32,7 +34,6 @@ std::optional<Violation> jobViolationOf(const Exchange &order, const QList<Effec
 
 std::optional<Violation> resultViolationOf(const Exchange &order)
 {
-    constexpr qint64 kShortestPatienceUs = 120'000'000; // The task says about five minutes.
     const QList<ServiceCall> &calls = order.calls;
     const auto rejection = std::ranges::find_if(calls,
                                                 [](const ServiceCall &one) { return one.reported(CallOutcome::Rejected); });
@@ -50,8 +51,6 @@ std::optional<Violation> resultViolationOf(const Exchange &order)
                                                     : QString::number(reply->id);
     if (order.returned != expected)
         return Violation::ofRun(ProgramFault::WrongResult, order, expected);
-    if (isUnknown && order.returnedUs - calls.constFirst().startUs < kShortestPatienceUs)
-        return Violation::ofRun(ProgramFault::GaveUpEarly, order);
     return std::nullopt;
 }
 
@@ -67,43 +66,78 @@ std::optional<Violation> ordersAreSafe(const Specification &, const QList<Exchan
     return std::nullopt;
 }
 
+std::optional<Violation> keepsRetrying(const Specification &, const QList<Exchange> &orders, const requestfile::Contents &)
+{
+    const Exchange &order = orders.constFirst();
+    const bool isEarly = order.returnedUs - order.calls.value(0).startUs < kShortestPatienceSeconds * qint64(1'000'000);
+    return order.returned == u"UNKNOWN" && isEarly ? std::optional(Violation::ofRun(ProgramFault::GaveUpEarly, order))
+                                                   : std::nullopt;
+}
+
 /// The task asks for twice the first wait, and for a second. The slack leaves room for jitter.
-std::optional<Violation> waitsGrow(const Specification &, const QList<Exchange> &orders, const requestfile::Contents &)
+std::optional<Violation> loadFalls(const Specification &, const QList<Exchange> &orders, const requestfile::Contents &)
 {
     constexpr qint64 kShortestUs = 750'000;
-    const QList<qint64> waits = orders.constFirst().waitsUs();
-    return !waits.isEmpty() && std::ranges::max(waits) >= std::max(waits.constFirst() * 3 / 2, kShortestUs)
+    const Exchange &order = orders.constFirst();
+    const QList<qint64> waits = order.waitsUs();
+    const bool grows = !waits.isEmpty() && std::ranges::max(waits) >= std::max(waits.constFirst() * 3 / 2, kShortestUs);
+    return grows && order.callsInBusiestLaterMinute() <= kMaxCallsPerMinute
                ? std::nullopt
-               : std::optional(Violation::ofRun(ProgramFault::NoBackoff, orders.constFirst()));
+               : std::optional(Violation::ofRun(ProgramFault::NoBackoff, order));
+}
+
+/// For grading a client that gives up early. It waits too few times to tell growth from jitter.
+std::optional<Violation> waitsVary(const Specification &, const QList<Exchange> &orders, const requestfile::Contents &)
+{
+    constexpr qint64 kResolutionUs = 1'000;
+    const Exchange &order = orders.constFirst();
+    const QList<qint64> waits = order.waitsUs();
+    const bool varies = !waits.isEmpty() && std::ranges::max(waits) - std::ranges::min(waits) > kResolutionUs;
+    return varies && order.callsInBusiestLaterMinute() <= kMaxCallsPerMinute
+               ? std::nullopt
+               : std::optional(Violation::ofRun(ProgramFault::NoBackoff, order));
 }
 
 QList<PlannedHistory> clientHistories(HistoryPlanner &planner, ProgramCheck check)
 {
     using enum ProgramCheck;
     constexpr int kKeySeconds = 600;
-    constexpr int kManyOrders = 120; // With only 1,000 possible keys, two of them collide with a probability of 99.9%.
+    constexpr int kManyOrders = 2000; // With 100,000 possible keys, the probability that no two collide is e^-20.
+    constexpr int kBackoffRuns = 8;   // In one run, jitter alone can make a wait longer than the first.
     const auto orderOf = [](const Request &request) { return clientAssignment().stepFor(request); };
     const ProgramStep order = orderOf(planner.request(0, 0, 0)), rejected = orderOf({kRejectedScope, {}, order.request.payload});
     const auto repeated = [&order](int times) {
         return ProgramStep{.request = order.request, .entry = order.entry, .repeats = times};
     };
+    const auto patient = [&order](const ServiceFault &fault, int idleHours = 0) {
+        ProgramStep step = withServiceFault(order, fault);
+        step.rule = keepsRetrying;
+        step.idleHours = idleHours;
+        return step;
+    };
     QList<ProgramStep> faults;
     switch (check) {
     case OrderFirst: return {{{order}}, {{orderOf(unusualRequest({}))}}};
-    case OrderTimeout: faults = {withServiceFault(order, {.lostReply = 0}), withServiceFault(order, {.lostCall = 0})}; break;
+    case OrderTimeout: faults = {patient({.lostReply = 0}), patient({.lostCall = 0})}; break;
     case OrderKeys: return {{{order, order}}, {{repeated(2)}}, {{repeated(kManyOrders)}}};
     case OrderRejection: return {{{rejected}}, {{withServiceFault(rejected, {.lostCall = 0})}}};
     case OrderOutage:
-        faults = {withServiceFault(order, {.downSeconds = 60}), withServiceFault(order, {.lostReply = 0, .downSeconds = 60})};
+        faults = {patient({.downSeconds = kShortestPatienceSeconds}),
+                  patient({.downSeconds = kShortestPatienceSeconds, .timeoutSeconds = 30}),
+                  patient({.downSeconds = kShortestPatienceSeconds, .timeoutSeconds = 90}),
+                  patient({.downSeconds = kShortestPatienceSeconds}, 5)};
+        if (planner.canUse({OrderTimeout}))
+            faults.insert(1, patient({.lostReply = 0, .downSeconds = 60}));
         break;
     case OrderDeadline:
         for (const int timeout : {1, 30, 90, kKeySeconds + 60})
             faults << withServiceFault(order, {.lostReply = 0, .downSeconds = kKeySeconds, .timeoutSeconds = timeout});
         break;
-    default: // Several runs, because jitter alone can make one wait longer than another.
-        for (const int payload : {0, 1, 2}) {
+    default:
+        for (int payload = 0; payload < kBackoffRuns; ++payload) {
             faults << withServiceFault(orderOf(planner.request(0, 0, payload)), {.downSeconds = ServiceFault::forever});
-            faults.last().rule = waitsGrow;
+            faults.last().rule = planner.canUse({OrderOutage}) ? loadFalls : waitsVary;
+            faults.last().checksOnlyRule = !planner.canUse({OrderOutage, OrderDeadline});
         }
     }
     return historiesAround({}, faults, {});

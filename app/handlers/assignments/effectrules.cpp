@@ -46,6 +46,11 @@ std::optional<Violation> atMostOneEffectPerKey(const Specification &requests, co
     return std::nullopt;
 }
 
+QList<Request> requestsWithEqualConcatenation(const QString &payload)
+{
+    return {{QStringLiteral("7"), QStringLiteral("77"), payload}, {QStringLiteral("77"), QStringLiteral("7"), payload}};
+}
+
 Request unusualRequest(const QString &rid)
 {
     return {QStringLiteral("Team: a|b,c"), rid, QStringLiteral(" It's \"100%\"; a|b,c:d\n보고서 ")};

@@ -11,5 +11,7 @@ std::optional<Violation> atMostOneEffectPerKey(const Specification &requests, co
 
 /// A request whose scope and payload break a program that packs them into one text.
 Request unusualRequest(const QString &rid);
+/// Two requests whose scope and request ID give the same text when they are joined, in either order, without a separator.
+QList<Request> requestsWithEqualConcatenation(const QString &payload);
 
 } // namespace retrylab

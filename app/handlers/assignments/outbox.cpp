@@ -111,9 +111,15 @@ QList<PlannedHistory> outboxHistories(HistoryPlanner &planner, ProgramCheck chec
         return historiesAround({}, crashesOf(planner, {}, a), {finish}) +
                historiesAround({}, crashesOf(planner, {}, a), {a, finish});
     case EmailReplies: return {{{a, a, submit(0, 0, 1), finish, a, finish}}};
-    case EmailPerRequest:
-        return {{{a, finish, submit(0, 1, 0), finish}},
-                {{a, submit(0, 1, 0), submit(1, 0, 0), {.request = unusualRequest(a.request.rid)}, finish}}};
+    case EmailPerRequest: {
+        constexpr int kQueueLength = 11; // One more than a small batch.
+        ProgramHistory queue{a, submit(0, 1, 0), submit(1, 0, 0), {.request = unusualRequest(a.request.rid)}};
+        for (const Request &request : requestsWithEqualConcatenation(b.request.payload))
+            queue.append({.request = request});
+        for (int i = int(queue.size()); i < kQueueLength; ++i)
+            queue << submit(0, i, i);
+        return {{{a, finish, submit(0, 1, 0), finish}}, {queue << finish}};
+    }
     case EmailRace: return historiesAround({}, racesOf(planner, {}, a, a), {a, finish});
     case SubmitOutage: return {{{withServiceFault({.request = a.request, .rule = submitReplies}, outage), finish}}};
     case RelayCrash: return historiesAround(queued, crashesOf(planner, queued, relay), recovery(planner, queued, finish));
@@ -124,7 +130,9 @@ QList<PlannedHistory> outboxHistories(HistoryPlanner &planner, ProgramCheck chec
         const ProgramStep rejected{.request = {kRejectedScope, a.request.rid, b.request.payload}};
         return {{{rejected, a, finish}}};
     }
-    case RelayRequest: return historiesAround(queued, racesOf(planner, queued, relay, b), {b, finish});
+    case RelayRequest:
+        return historiesAround(queued, racesOf(planner, queued, relay, b),
+                               planner.canUse({EmailReplies}) ? ProgramHistory{b, finish} : ProgramHistory{finish});
     case RelayRace: return historiesAround(queued, racesOf(planner, queued, relay, relay), {finish});
     default: return {{withoutWriteLock(queued + ProgramHistory{relay})}, {withoutWriteLock({a})}};
     }

@@ -25,20 +25,30 @@ QList<PlannedHistory> paymentHistories(HistoryPlanner &planner, ProgramCheck che
     };
     const ProgramStep a = submit(0, 0, 0), conflicting = submit(0, 0, 1), samePayload = submit(0, 1, 0), b = submit(0, 1, 1);
     const ProgramStep nextDay{ProgramStep::Kind::Wait, {}, 23};
-    const QList<ProgramStep> crashes = crashesOf(planner, {}, a), timeouts = timeoutsOf(planner, {}, a);
+    const bool reusesFaults = check == ChargeSequences || check == ChargeConflict;
+    const auto crashes = reusesFaults && !planner.canUse({ChargeCrash}) ? QList<ProgramStep>() : crashesOf(planner, {}, a);
+    const auto timeouts = reusesFaults && !planner.canUse({ChargeTimeout}) ? QList<ProgramStep>() : timeoutsOf(planner, {}, a);
     switch (check) {
     case ChargeFirst: return {{{a}}};
     case ChargeCrash: return historiesAround({}, crashes, {a, a}) + historiesAround({}, crashes, {nextDay, a});
     case ChargeReplies: return {{{a, a, conflicting, a}}};
-    case ChargePerRequest: return {{{a, samePayload, submit(1, 0, 0), {.request = unusualRequest(a.request.rid)}, a}}};
+    case ChargePerRequest: {
+        const QList<Request> alike = requestsWithEqualConcatenation(a.request.payload);
+        return {{{a, samePayload, submit(1, 0, 0), {.request = unusualRequest(a.request.rid)}, a}},
+                {{{.request = alike[0]}, {.request = alike[1]}}}};
+    }
     case ChargeTimeout:
         return historiesAround({}, timeouts + QList{withServiceFault(a, {.downSeconds = ServiceFault::forever})}, {a, a});
     case ChargeSequences: return historiesAround({}, crashes + timeouts, {b, a}) + historiesAround({}, crashes, {samePayload, a});
     case ChargeConflict: return historiesAround({}, crashes + timeouts, {conflicting, a, conflicting});
-    default:
-        return historiesAround({}, racesOf(planner, {}, a, a), {a}) + historiesAround({}, racesOf(planner, {}, a, b), {a, b}) +
-               historiesAround({}, racesOf(planner, {}, a, conflicting), {a, conflicting});
+    default: break;
     }
+    QList<PlannedHistory> races = historiesAround({}, racesOf(planner, {}, a, a), {a});
+    if (planner.canUse({ChargePerRequest}))
+        races += historiesAround({}, racesOf(planner, {}, a, b), {a, b});
+    if (planner.canUse({ChargeReplies}))
+        races += historiesAround({}, racesOf(planner, {}, a, conflicting), {a, conflicting});
+    return races;
 }
 
 } // namespace
@@ -53,7 +63,7 @@ const Assignment &paymentAssignment()
         .schema = handlerAssignment().schema,
         .service = Assignment::Service{QStringLiteral("charge"), QT_TRANSLATE_NOOP("Program", "payment service"),
                                        QT_TRANSLATE_NOOP("Program", "charge"), QStringLiteral("charges"),
-                                       QStringLiteral("13-mail-and-payment"),
+                                       QStringLiteral("49-charged-twice"),
                                        QT_TRANSLATE_NOOP("Program",
                                                          "A client that stops retrying can still leave charges and jobs "
                                                          "unmatched. Only reconciliation finds those.")},

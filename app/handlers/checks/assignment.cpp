@@ -54,6 +54,14 @@ qsizetype Assignment::ruleOf(ProgramCheck check) const
     return found == rules.end() ? -1 : found - rules.begin();
 }
 
+QList<ProgramCheck> Assignment::prerequisitesWithinRule(ProgramCheck check) const
+{
+    QList<ProgramCheck> all = prerequisitesOf(check);
+    if (all.removeIf([&](ProgramCheck earlier) { return ruleOf(earlier) != ruleOf(check); }) > 0)
+        all.prepend(checks().constFirst());
+    return all;
+}
+
 ProgramStep Assignment::stepFor(const Request &request) const
 {
     return {.request = {request.scope, entry == EntryPoint::Send ? QString() : request.rid, request.payload}, .entry = entry};
@@ -70,7 +78,9 @@ TracedCommand Assignment::commandFor(const ProgramLaunch &launch, TracerKind tra
 {
     constexpr int kClientSleepSeconds = 3600;
     const Request &request = step.request;
-    const QStringList function = service ? QStringList{entryPointName(step.entry), QString::number(step.repeats)} : QStringList();
+    const QStringList function = service ? QStringList{entryPointName(step.entry), QString::number(step.repeats),
+                                                       QString::number(step.idleHours)}
+                                         : QStringList();
     const QStringList arguments = step.entry == EntryPoint::Submit
                                       ? QStringList{database, request.scope, request.rid, request.payload}
                                   : step.entry == EntryPoint::Relay ? QStringList{database}

@@ -68,6 +68,8 @@ struct Assignment
     ProgramStage stageOf(ProgramCheck check) const;
     /// An index into `rules`, or -1.
     qsizetype ruleOf(ProgramCheck check) const;
+    /// What must pass before a check if each rule is to be judged by itself: the first check, and prerequisites in its own rule.
+    QList<ProgramCheck> prerequisitesWithinRule(ProgramCheck check) const;
 
     /// Sends the request to `entry`.
     ProgramStep stepFor(const Request &request) const;

@@ -1,6 +1,7 @@
 #include "handlers/checks/checkrunner.h"
 
 #include "handlers/checks/historyshrinker.h"
+#include "handlers/checks/warningsearch.h"
 #include "handlers/tracing/tracerecorder.h"
 
 #include <algorithm>
@@ -52,25 +53,6 @@ void addSourceLines(QList<ExecutedStep> &steps, const Violation &violation)
     }
 }
 
-void addServiceAdvice(const QList<ExecutedStep> &steps, QList<ServiceAdvice> &advice)
-{
-    const auto addIf = [&advice](bool applies, ServiceAdvice one) {
-        if (applies && !advice.contains(one))
-            advice << one;
-    };
-    for (const ExecutedStep &step : steps) {
-        const Exchange exchange = step.result.runs.value(0).exchange;
-        const Request &request = exchange.request;
-        for (const ServiceCall &call : exchange.calls) {
-            const QString key = call.key.value_or(QString());
-            addIf(call.holdsWriteLock, ServiceAdvice::CallHoldsWriteLock);
-            addIf(call.holdsReadLock, ServiceAdvice::CallHoldsReadLock);
-            addIf(!request.rid.isEmpty() && key.startsWith(request.scope) && key.endsWith(request.rid),
-                  ServiceAdvice::KeyJoinsScopeAndId);
-        }
-    }
-}
-
 } // namespace
 
 CheckRunner::CheckRunner(std::deque<ProgramWorkspace> &workspaces, StepCache &cache, Setup setup)
@@ -94,8 +76,6 @@ Result<CheckResult> CheckRunner::run(ProgramCheck check, const QList<PlannedHist
     m_hangCount += int(hasHung);
     for (qsizetype i = 0; i < histories.size() && !m_setup.stop.stop_requested(); ++i) {
         const HistoryResult &result = (*results)[i];
-        outcome.refused += result.refused;
-        addServiceAdvice(result.steps, outcome.advice);
         if (!result.violation && m_setup.keepsHistories)
             outcome.survived << result.steps;
         if (!result.violation)
@@ -123,6 +103,8 @@ Result<CheckResult> CheckRunner::run(ProgramCheck check, const QList<PlannedHist
         outcome.reason = CheckResult::Reason::NeedsClockToDecide;
     else if (!m_setup.stop.stop_requested())
         outcome.status = CheckResult::Status::Passed;
+    if (outcome.status == CheckResult::Status::Passed)
+        outcome.warnings = findWarnings(check, *results);
     return outcome;
 }
 

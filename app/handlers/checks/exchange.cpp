@@ -1,5 +1,7 @@
 #include "handlers/checks/exchange.h"
 
+#include <algorithm>
+
 namespace retrylab {
 
 QString entryPointName(EntryPoint entry)
@@ -15,6 +17,19 @@ QList<qint64> Exchange::waitsUs() const
     for (qsizetype i = 1; i < calls.size(); ++i)
         waits << calls[i].startUs - calls[i - 1].endUs;
     return waits;
+}
+
+int Exchange::callsInBusiestLaterMinute() const
+{
+    constexpr qint64 kMinuteUs = 60'000'000;
+    qsizetype most = 0;
+    for (qsizetype first = 0, end = 0; first < calls.size(); ++first) {
+        while (end < calls.size() && calls[end].startUs < calls[first].startUs + kMinuteUs)
+            ++end;
+        if (calls[first].startUs >= calls.constFirst().startUs + kMinuteUs)
+            most = std::max(most, end - first);
+    }
+    return int(most);
 }
 
 Exchange Exchange::of(EntryPoint entry, const Request &request, const QByteArray &output, const QList<TraceEntry> &trace,

@@ -10,6 +10,9 @@ enum class EntryPoint { Submit, Relay, Send };
 
 QString entryPointName(EntryPoint entry);
 
+/// The load that a client may put on a server that is down, if each timeout takes a second.
+inline constexpr int kMaxCallsPerMinute = 50;
+
 /// One call of an entry point, with what it did and its result, if the caller received one.
 struct Exchange
 {
@@ -25,6 +28,8 @@ struct Exchange
 
     /// The time between each call and the next.
     QList<qint64> waitsUs() const;
+    /// The most calls that start within any 60 seconds after the first minute.
+    int callsInBusiestLaterMinute() const;
 
     static Exchange of(EntryPoint entry, const Request &request, const QByteArray &output, const QList<TraceEntry> &trace,
                        const ReplyReader &reader = {});

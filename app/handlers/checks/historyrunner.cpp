@@ -171,16 +171,13 @@ private:
         }
         if (step.repeats == 1)
             return record(step, *result);
-        const qsizetype first = m_result.steps.size();
         ProgramStep call = step;
-        const qsizetype effects = first > 0 ? m_result.steps.constLast().result.contents.effects.size() : 0;
+        const qsizetype effects = m_result.steps.isEmpty() ? 0 : m_result.steps.constLast().result.contents.effects.size();
         for (const StepResult &part : splitRepeatedCalls(*result, m_state.files, effects)) {
-            ++call.point;
-            if (!record(call, part)) {
-                if (m_result.violation)
-                    keepCallsWithLastKey(m_result.steps, first);
+            const QList<ServiceCall> &calls = part.runs.constFirst().exchange.calls;
+            call.point = calls.isEmpty() ? (step.repeats == 2 ? call.point + 1 : 0) : calls.constFirst().order;
+            if (!record(call, part))
                 return false;
-            }
         }
         return true;
     }
@@ -199,6 +196,8 @@ private:
         m_result.steps.append({step, m_state, result});
         m_state.files = result.files;
         advanceClock(step, result);
+        if (step.checksOnlyRule)
+            return true;
         if (accept(m_specification.apply(exchanges, result.contents)) && result.keepsWriteLock) {
             m_result.violation = m_specification.missingReply(step.request, result.contents);
             m_result.isHang = true;

@@ -183,6 +183,7 @@ Result<> ProgramChecker::runChecks()
             outcome->isUndoUndecided = m_report.power->isUndoUndecided;
             outcome->settings = m_commitSettings;
         }
+        outcome->warnings.removeIf([known = m_report.warnings()](ProgramWarning one) { return known.contains(one); });
         outcome->elapsedMs = timer.elapsed();
         outcome->isStrict = m_report.resultOf(check).isStrict;
         publish(*outcome);
@@ -230,6 +231,7 @@ void ProgramChecker::moveShrunkFailures(CheckResult &outcome)
         failure.check = outcome.prerequisite = target.check;
         if (std::exchange(target.status, Status::Failed) == Status::Passed) {
             target.failures << failure;
+            target.warnings.clear();
             publish(target);
         }
     }
@@ -245,7 +247,8 @@ std::optional<CheckResult> ProgramChecker::skipped(ProgramCheck check) const
         return CheckResult{.check = check, .reason = Reason::NotTraced, .detail = m_untracedReason};
     if (needsShiftedClock(check) && !firstRun().end.readsShiftedClock)
         return CheckResult{.check = check, .reason = Reason::NoClock, .detail = m_untracedReason};
-    for (const ProgramCheck earlier : prerequisitesOf(check)) {
+    for (const ProgramCheck earlier :
+         m_options.testsEveryRule ? m_options.assignment->prerequisitesWithinRule(check) : prerequisitesOf(check)) {
         const CheckResult &result = m_report.resultOf(earlier);
         if (result.status != Status::Passed && result.reason != Reason::NoClock)
             return CheckResult{check, Status::NotRun, Reason::Prerequisite,

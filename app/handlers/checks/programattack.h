@@ -24,8 +24,7 @@ struct ProgramAttackOptions
     bool repeatsTimeouts = true; ///< A timeout in real time counts only if it happens twice.
     /// They are tried in this order until one can follow the program. The Python runner is tried only for Python programs.
     QList<TracerKind> tracers = {TracerKind::Python, TracerKind::Seccomp, TracerKind::None};
-    /// For grading: a prerequisite in another TaskRule does not hold back a check, unless it is the assignment's first check.
-    bool testsEveryRule = false;
+    bool testsEveryRule = false; ///< For grading; see Assignment::prerequisitesWithinRule().
     bool keepsHistories = false; ///< Fill in CheckResult::survived.
     std::stop_token stop = {};
     /// Called on the calling thread after each check, and again if its result changes or testing starts over.

@@ -71,9 +71,9 @@ const QList<CheckRow> &checkRows()
         {"timeout", QT_TRANSLATE_NOOP("Program", "A lost call or reply leaves one job"), {OrderFirst}},
         {"other-orders", QT_TRANSLATE_NOOP("Program", "Each order has its own key"), {OrderFirst}},
         {"rejection", QT_TRANSLATE_NOOP("Program", "A rejection returns FAILED at once"), {OrderFirst}},
-        {"outage", QT_TRANSLATE_NOOP("Program", "An order survives an outage of a minute"), {OrderTimeout}},
+        {"outage", QT_TRANSLATE_NOOP("Program", "Retries continue during an outage"), {OrderTimeout}},
         {"deadline", QT_TRANSLATE_NOOP("Program", "Retries stop before the key expires"), {OrderTimeout}},
-        {"backoff", QT_TRANSLATE_NOOP("Program", "The waits between attempts grow"), {OrderOutage, OrderDeadline}},
+        {"backoff", QT_TRANSLATE_NOOP("Program", "The load on a server that is down falls"), {OrderOutage, OrderDeadline}},
     };
     return rows;
 }

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "handlers/checks/programpowercut.h"
-#include "handlers/checks/requestfile.h"
+#include "handlers/files/requestfile.h"
 #include "handlers/checks/specification.h"
 #include "handlers/tracing/folderstate.h"
 #include "handlers/tracing/servicefault.h"
@@ -45,10 +45,13 @@ struct ProgramStep
     EntryPoint entry = EntryPoint::Submit, rivalEntry = EntryPoint::Submit;
     ServiceFault service = {};
     /// One process calls the entry point this often. Each call becomes an ExecutedStep, whose `point` is its number from 1.
+    /// Of more than two orders, only two with the same key are traced, or else the last.
     int repeats = 1;
+    int idleHours = 0; ///< If set, the process has placed an untraced order and then been idle for this long.
     /// The relay runs once an hour, up to this many times. It stops early once its `rule` holds.
     int hourlyRuns = 1;
-    EffectRule rule = nullptr; ///< Must hold after this step, in addition to the assignment's invariant.
+    EffectRule rule = nullptr;   ///< Must hold after this step, in addition to the assignment's invariant.
+    bool checksOnlyRule = false; ///< Another check has already shown that this step violates the invariant.
 
     ProgramStep withoutFault() const { return {.request = request, .entry = entry}; }
     bool isRace() const { return kind == Kind::Race || kind == Kind::SlowRace; }

@@ -1,6 +1,6 @@
 #include "handlers/checks/programpowercut.h"
 
-#include "handlers/checks/disktrace.h"
+#include "handlers/files/disktrace.h"
 #include "handlers/tracing/tracerecorder.h"
 #include "storage/durability/exploration.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "handlers/checks/commitsettings.h"
-#include "handlers/checks/crashstateclass.h"
+#include "handlers/files/commitsettings.h"
+#include "handlers/files/crashstateclass.h"
 #include "handlers/checks/replyreader.h"
 #include "model/design/request.h"
 #include "storage/durability/story.h"

@@ -1,6 +1,6 @@
 #include "handlers/checks/programrace.h"
 
-#include "handlers/checks/observedrun.h"
+#include "handlers/files/observedrun.h"
 
 #include <QDeadlineTimer>
 

@@ -21,40 +21,24 @@ QString ProgramFailure::lesson() const
     using enum ProgramFault;
     const auto &[step, before, result, source] = cause();
     const ProgramFault fault = violation.fault;
-    const bool isBlocked = fault == Half || fault == NotApplied || fault == NoAnswer;
     if (assignment->service)
         return codingError() ? QString() : assignment->service->lesson;
     // No lesson is about mistakes in Python or SQL, or about handling text.
     if (codingError() || check == ProgramCheck::SpecialText || (!step.isFault() && !lastRun().endedByItself()))
         return {};
-    if (step.kind == Kind::PowerCut) {
-        const bool usesWal = std::ranges::any_of(step.cut->loss.trace.ops,
-                                                 [](const FileOp &op) { return op.role == FileRole::Wal; });
-        return usesWal ? u"11-wal"_s : u"10-power-cut"_s;
-    }
-    if (step.isRace() && fault == Duplicate)
-        return step.kind == Kind::SlowRace ? u"51-not-dead-only-slow"_s : u"25-look-up-too-early"_s;
-    if (step.isRace())
-        return step.kind == Kind::SlowRace ? u"04b-told-to-ask-again"_s : u"04-same-time"_s;
-    if (step.kind == Kind::Kill) {
-        // A kill between two writes to the database is harmless unless the journal is off or deleted.
-        const bool isTornCommit = result.op && result.op->role == FileRole::Database && result.op->kind == FileOpKind::Write;
-        if (isTornCommit || fault == Corrupt)
-            return u"09-inside-commit"_s;
-        if (result.runs.constFirst().exchange.reply)
-            return u"05-killed-before-commit"_s;
-        return fault == Duplicate ? u"07-effect-only"_s
-               : isBlocked        ? u"28-reserved-for-ever"_s
-               : fault == Lost    ? u"08-record-first"_s
-                                  : u"06-killed-after-commit"_s;
-    }
+    if (step.kind == Kind::PowerCut)
+        return u"10-power-cut"_s;
+    if (step.isRace() || step.isLockWait())
+        return u"25-look-up-too-early"_s;
+    if (step.kind == Kind::Kill && fault == Lost && !result.runs.constFirst().exchange.reply)
+        return u"42-a-record-of-nothing"_s;
     if (step.isFault())
-        return fault == Duplicate ? u"07-effect-only"_s : u"04b-told-to-ask-again"_s;
+        return u"80-where-did-it-crash"_s;
     if (std::ranges::any_of(steps, [](const ExecutedStep &one) { return one.step.kind == Kind::Wait; }))
-        return u"12-retention"_s;
+        return {}; // Retention is taught after the handler's stages.
     if (violation.expected == Violation::Expected::Conflict || check == ProgramCheck::OtherPayload)
         return u"02-other-payload"_s;
-    return isUncommitted() ? u"05-killed-before-commit"_s : u"01-first-request"_s;
+    return u"01-first-request"_s;
 }
 
 bool ProgramFailure::isUncommitted() const
@@ -126,6 +110,14 @@ QList<ProgramFailure> ProgramReport::failures() const
     QList<ProgramFailure> all;
     for (const CheckResult &one : checks)
         all += one.failures;
+    return all;
+}
+
+QList<ProgramWarning> ProgramReport::warnings() const
+{
+    QList<ProgramWarning> all;
+    for (const CheckResult &one : checks)
+        all += one.warnings;
     return all;
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "course/progress/programwarning.h"
 #include "handlers/checks/assignment.h"
 #include "handlers/tracing/skippedstatement.h"
 
@@ -16,7 +17,8 @@ struct ProgramFailure
 
     /// The last step with a fault, or else the last step.
     const ExecutedStep &cause() const;
-    QString lesson() const; ///< The ID of the built-in lesson that explains it. Empty if none fits.
+    /// The ID of the lesson that explains it, which the core path has before the failing stage. Empty if none fits.
+    QString lesson() const;
     /// Whether a request without any fault was acknowledged, but left no job at all.
     bool isUncommitted() const;
     /// The mistake in Python or SQL that kept the last run from replying. Null if there is none.
@@ -26,9 +28,6 @@ struct ProgramFailure
     /// In a race, that of the second process.
     const ProgramRun &lastRun() const { return steps.constLast().result.runs.constFirst(); }
 };
-
-/// Something that a program may do, although there is a better way.
-enum class ServiceAdvice { CallHoldsWriteLock, CallHoldsReadLock, KeyJoinsScopeAndId };
 
 struct CheckResult
 {
@@ -59,10 +58,9 @@ struct CheckResult
     QList<QList<ExecutedStep>> survived = {};    ///< The histories that passed, if ProgramAttackOptions::keepsHistories.
     bool isStrict = false;                       ///< For the power cut; see ProgramAttackOptions::requiresStrictDurability.
     QList<ProgramCheck> limitedBy = {};          ///< Its histories leave out what these checks test, because they did not pass.
-    QList<Request> refused = {};                 ///< See ProgramStep::mayBeRefused.
     std::optional<CommitSettings> settings = {}; ///< For the power cut: those of the last commit that was tested.
-    QList<ServiceAdvice> advice = {};
-    bool isUndoUndecided = false; ///< For the power cut; see ProgramPower.
+    QList<ProgramWarning> warnings = {};         ///< Only if it passed, and only those that no check before it has found.
+    bool isUndoUndecided = false;                ///< For the power cut; see ProgramPower.
 
     /// It was requested and could apply, but a limit of the tracer prevents a verdict.
     bool isUndecided() const
@@ -123,6 +121,7 @@ struct ProgramReport
     const CheckResult &resultOf(ProgramCheck check) const;
     void setResult(const CheckResult &result);
     QList<ProgramFailure> failures() const;
+    QList<ProgramWarning> warnings() const;
     int count(CheckResult::Status status) const;
 };
 

@@ -74,6 +74,17 @@ CheckResult::Status stageStatus(const ProgramReport &report, ProgramStage stage)
     return status;
 }
 
+StageWarnings warningsByStage(const ProgramReport &report)
+{
+    StageWarnings all;
+    for (const CheckResult &result : report.checks) {
+        const ProgramStage stage = report.assignment->stageOf(result.check);
+        if (!result.warnings.isEmpty() && stageStatus(report, stage) == CheckResult::Status::Passed)
+            all[programStageId(stage)] += result.warnings;
+    }
+    return all;
+}
+
 int stagesPassed(const ProgramReport &report)
 {
     return int(std::ranges::count_if(report.assignment->stages(), [&report](ProgramStage stage) {
@@ -81,9 +92,17 @@ int stagesPassed(const ProgramReport &report)
     }));
 }
 
-QString ruleTitle(const TaskRule &rule)
+QString numberedRuleTitle(const Assignment &assignment, qsizetype rule)
 {
-    return ProgramText::tr(rule.title);
+    return QStringLiteral("%1. %2").arg(rule + 1).arg(ProgramText::tr(assignment.rules[rule].title));
+}
+
+QString rulePosition(const Assignment &assignment, qsizetype rule)
+{
+    return ProgramText::tr("Rule %1 of %2: %3")
+        .arg(rule + 1)
+        .arg(assignment.rules.size())
+        .arg(ProgramText::tr(assignment.rules[rule].title));
 }
 
 CheckResult::Status ruleStatus(const QList<CheckResult> &results, const TaskRule &rule)
@@ -96,6 +115,12 @@ CheckResult::Status ruleStatus(const QList<CheckResult> &results, const TaskRule
     return count(Status::Failed) > 0                     ? Status::Failed
            : count(Status::Passed) == rule.checks.size() ? Status::Passed
                                                          : Status::NotRun;
+}
+
+qsizetype firstOpenRule(const Assignment &assignment, const QList<CheckResult> &results)
+{
+    const auto isOpen = [&results](const TaskRule &rule) { return ruleStatus(results, rule) != CheckResult::Status::Passed; };
+    return std::ranges::find_if(assignment.rules, isOpen) - assignment.rules.begin();
 }
 
 } // namespace retrylab

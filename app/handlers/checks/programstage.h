@@ -15,9 +15,16 @@ int programStageNumber(ProgramStage stage);
 /// that cannot be moved, and the race of two payloads in a program that detects no conflicts.
 CheckResult::Status stageStatus(const ProgramReport &report, ProgramStage stage);
 int stagesPassed(const ProgramReport &report);
+/// Those of the stages that passed.
+StageWarnings warningsByStage(const ProgramReport &report);
 
-QString ruleTitle(const TaskRule &rule); ///< Translated.
+/// For example "2. Survive a timeout". Translated.
+QString numberedRuleTitle(const Assignment &assignment, qsizetype rule);
+/// For example "Rule 2 of 5: Survive a timeout". Translated.
+QString rulePosition(const Assignment &assignment, qsizetype rule);
 /// A rule fails if one of its checks fails, and passes if all of them pass.
 CheckResult::Status ruleStatus(const QList<CheckResult> &results, const TaskRule &rule);
+/// The index of the first rule that has not passed. The number of rules if all have.
+qsizetype firstOpenRule(const Assignment &assignment, const QList<CheckResult> &results);
 
 } // namespace retrylab

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "handlers/checks/assignment.h"
-#include "handlers/checks/crashstateclass.h"
+#include "handlers/files/crashstateclass.h"
 #include "handlers/checks/programhistory.h"
 #include "handlers/checks/replyreader.h"
 #include "handlers/tracing/programlaunch.h"

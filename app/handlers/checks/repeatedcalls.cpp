@@ -1,6 +1,5 @@
 #include "handlers/checks/repeatedcalls.h"
 
-#include <algorithm>
 #include <utility>
 
 namespace retrylab {
@@ -32,14 +31,6 @@ QList<StepResult> splitRepeatedCalls(const StepResult &whole, FolderState files,
         finishPart(end);
     }
     return parts;
-}
-
-void keepCallsWithLastKey(QList<ExecutedStep> &steps, qsizetype first)
-{
-    const auto keyOf = [](const ExecutedStep &step) { return step.result.runs.constFirst().exchange.calls.value(0).key; };
-    const auto key = keyOf(steps.constLast());
-    const auto last = steps.end() - 1;
-    steps.erase(std::remove_if(steps.begin() + first, last, [&](const ExecutedStep &one) { return keyOf(one) != key; }), last);
 }
 
 } // namespace retrylab

@@ -8,7 +8,4 @@ namespace retrylab {
 /// `files` and `effects` are the state and the number of effects before the run.
 QList<StepResult> splitRepeatedCalls(const StepResult &whole, FolderState files, qsizetype effects);
 
-/// Of the steps from `first` on, keeps the last and those that used the same key.
-void keepCallsWithLastKey(QList<ExecutedStep> &steps, qsizetype first);
-
 } // namespace retrylab

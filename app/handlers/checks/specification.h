@@ -1,7 +1,7 @@
 #pragma once
 
 #include "handlers/checks/exchange.h"
-#include "handlers/checks/requestfile.h"
+#include "handlers/files/requestfile.h"
 
 #include <optional>
 

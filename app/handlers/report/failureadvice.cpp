@@ -47,7 +47,7 @@ QString pragmaAdvice(const ProgramFailure &failure)
     const bool isInCommit = cause.step.kind == ProgramStep::Kind::Kill && isKilledDuringLine(cause.result);
     if (const int line = lineOfLastStatement(trace, uR"(PRAGMA\s+journal_mode\W+(OFF|MEMORY))"_s); line > 0 && isInCommit)
         return ProgramText::tr("Line %1 turns off the journal file, so SQLite cannot roll back a partial commit.").arg(line);
-    if (!cause.step.cut || !cause.step.cut->lostFiles.isEmpty())
+    if (!cause.step.cut || !cause.step.cut->lostFiles.isEmpty() || !ineffectiveLevelText(*cause.step.cut).isEmpty())
         return {};
     const QString setsLevel = uR"(PRAGMA\s+(\w+\.)?synchronous\s*[=(])"_s;
     const int line = lineOfLastStatement(trace, setsLevel);
@@ -187,6 +187,29 @@ QString misspeltReply(const ProgramFailure &failure)
     return !failure.cause().step.isFault() && !run.exchange.hasResult() && hasEndedNormally && !line.contains(errorMessage)
                ? line
                : QString();
+}
+
+QString ineffectiveLevelText(const PowerCutFinding &cut)
+{
+    static const QRegularExpression pragma(uR"(^\s*PRAGMA\s+(?:\w+\.)?synchronous\s*[=(]\W*(OFF|NORMAL|FULL|EXTRA|[0-3])\b)"_s,
+                                           QRegularExpression::CaseInsensitiveOption);
+    static const QStringList levels = u"OFF NORMAL FULL EXTRA"_s.split(u' ');
+    const auto setting = std::find_if(cut.trace.crbegin(), cut.trace.crend(), [](const TraceEntry &one) {
+        return one.kind == TraceEntry::Kind::Statement && one.source && one.text.contains(pragma);
+    });
+    if (!cut.settings || setting == cut.trace.crend())
+        return {};
+    const QString value = pragma.match(setting->text).captured(1).toUpper();
+    const QString level = value.front().isDigit() ? levels[value.toInt()] : value;
+    if (std::ranges::any_of(cut.settings->levels, [&level](Synchronous one) { return synchronousWord(one) == level; }))
+        return {};
+    const auto isCommit = [](const TraceEntry &one) { return one.kind == TraceEntry::Kind::Unlock; };
+    const bool isTooLate = std::none_of(cut.trace.crbegin(), setting, isCommit) &&
+                           std::any_of(setting, cut.trace.crend(), isCommit) && cut.reply;
+    return (isTooLate ? ProgramText::tr("Line %1 sets synchronous=%2 only after the commit. Set it before BEGIN.")
+                      : ProgramText::tr("Line %1 sets synchronous=%2, but not on the connection that commits. The setting "
+                                        "belongs to one connection, and is not stored in the file."))
+        .arg(QString::number(setting->source.value_or(SourceLine()).line), level);
 }
 
 QString adviceForError(const QString &message)

@@ -16,5 +16,7 @@ QString lookupText(const ProgramFailure &failure);
 QString instantLockErrorAdvice(const QList<TraceEntry> &trace);
 /// What to do about an error message of SQLite that does not explain itself. Empty for any other.
 QString adviceForError(const QString &message);
+/// Names the line that sets a synchronous level which was not in effect for the commit. Empty if there is none.
+QString ineffectiveLevelText(const PowerCutFinding &cut);
 
 } // namespace retrylab

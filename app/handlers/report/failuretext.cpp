@@ -68,12 +68,15 @@ QStringList powerCutLines(const PowerCutFinding &cut, bool withholdsFix)
     if (cut.hasIdleConnection)
         lines.prepend(
             ProgramText::tr("Another connection is open, as on any busy server, so closing the database does not sync it."));
-    if (withholdsFix) {
+    const QString ineffective = ineffectiveLevelText(cut); // The program has tried the usual fix already.
+    if (withholdsFix || !ineffective.isEmpty()) {
         lines << (cut.restoresJournal ? ProgramText::tr("The deleted journal reappears and rolls back the last commit.")
                                       : ProgramText::tr("They were only in the page cache."));
     }
     if (cut.settings)
         lines << commitSettingsText(cut.settings);
+    if (!ineffective.isEmpty())
+        return lines << ineffective;
     if (withholdsFix)
         return lines;
     if (cut.restoresJournal) {
@@ -328,7 +331,7 @@ QStringList faultLines(const ExecutedStep &executed)
     const StepResult &result = executed.result;
     switch (executed.step.kind) {
     case ProgramStep::Kind::Send:
-        if (executed.step.repeats > 1)
+        if (executed.step.repeats > 1 && executed.step.point > 0)
             return {ProgramText::tr("This is order %1 of one process.").arg(ordinal(executed.step.point))};
         break;
     case ProgramStep::Kind::Wait:
@@ -359,7 +362,11 @@ QStringList faultLines(const ExecutedStep &executed)
                                 .arg(shortFileOpLabel(*result.op))
                           : ProgramText::tr("The process stalls for an hour just before it requests a lock.")};
     case ProgramStep::Kind::PowerCut: return powerCutLines(*executed.step.cut, executed.step.withholdsFix);
-    case ProgramStep::Kind::ServiceFault: return serviceFaultLines(executed.step.service);
+    case ProgramStep::Kind::ServiceFault:
+        if (const int hours = executed.step.idleHours; hours > 0)
+            return QStringList{ProgramText::tr("The process placed its previous order %1 hours ago.").arg(hours)} +
+                   serviceFaultLines(executed.step.service);
+        return serviceFaultLines(executed.step.service);
     }
     return {};
 }

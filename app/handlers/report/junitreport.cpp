@@ -94,6 +94,8 @@ QByteArray junitReport(const ProgramReport &report, const QString &suiteName)
             xml.writeCharacters(xmlText(result->failures.isEmpty() ? message : checkDetails(*result).join(u'\n')));
             xml.writeEndElement();
         }
+        if (!result->warnings.isEmpty())
+            xml.writeTextElement(u"system-out"_s, warningLines(result->warnings).join(u'\n'));
         xml.writeEndElement();
     }
     if (!report.skipped.isEmpty())

@@ -1,5 +1,6 @@
 #include "handlers/report/playback.h"
 
+#include "handlers/report/blamedwrite.h"
 #include "handlers/report/failuretext.h"
 #include "handlers/report/traceevents.h"
 #include "handlers/tracing/tracerecorder.h"
@@ -173,10 +174,16 @@ public:
         if (steps.isEmpty())
             return m_playback;
         showTables(steps.constFirst().before.files);
+        const auto write = violation ? blamedWrite(steps, *violation) : std::nullopt;
+        qsizetype writeEvent = -1;
         for (const ExecutedStep &step : steps) {
             m_lastStepStart = m_playback.events.size();
-            for (const auto &[key, pending] : eventsOf(step, *m_playback.assignment))
+            for (const auto &[key, pending] : eventsOf(step, *m_playback.assignment)) {
+                if (write && &step == &steps[write->step] && key >= write->statement.order && writeEvent < 0 &&
+                    pending.event.kind == PlaybackKind::Statement && pending.event.source == write->statement.source)
+                    writeEvent = m_playback.events.size();
                 add(pending);
+            }
             if (step.step.runsProgram() && showTables(step.result.files))
                 add({{PlaybackKind::State,
                       0,
@@ -186,6 +193,8 @@ public:
         }
         if (violation && !m_error)
             m_playback.blame(*violation, steps.constLast().result.contents.jobs, exchangesOf(steps), m_lastStepStart);
+        if (writeEvent >= 0)
+            m_playback.events[writeEvent].isWrong = true;
         return m_error ? Result<Playback>(*m_error) : m_playback;
     }
 

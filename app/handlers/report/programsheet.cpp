@@ -91,11 +91,15 @@ Sheet checkSheet(const ProgramReport &report)
     sheet.name = u"attack program"_s;
     sheet.columns = {
         {u"status"_s, ProgramText::tr("result")}, {u"id"_s, ProgramText::tr("check")}, {u"title"_s, ProgramText::tr("property")}};
+    if (!report.assignment->rules.isEmpty())
+        sheet.columns.append({u"rule"_s, ProgramText::tr("rule")});
     QStringList reasons;
     QHash<QString, QStringList> checksByReason;
     for (const CheckResult &result : report.checks) {
         const QString id = programCheckId(result.check), title = checkResultTitle(result);
-        sheet.rows.append({checkStatusText(result.status), id, title});
+        sheet.rows.append({checkStatusText(result), id, title});
+        if (const qsizetype rule = report.assignment->ruleOf(result.check); rule >= 0)
+            sheet.rows.last() << rule + 1;
         const QString details = checkDetails(result).join(u'\n');
         if (result.status == CheckResult::Status::Failed)
             sheet.notes << u"✗ %1: %2\n%3"_s.arg(id, title, details);
@@ -107,7 +111,7 @@ Sheet checkSheet(const ProgramReport &report)
     reasons.removeDuplicates();
     for (const QString &reason : std::as_const(reasons))
         sheet.notes << ProgramText::tr("Not run: %1. %2").arg(checksByReason[reason].join(u", "_s), reason);
-    sheet.notes << programSummary(report);
+    sheet.notes << warningLines(report.warnings()) << programSummary(report);
     return sheet;
 }
 
@@ -127,6 +131,13 @@ Sheet failureSheet(const ProgramReport &report, const ProgramCommand &command)
                                                                       : u"none"_s;
     if (const auto isStrict = usesStrictDurability(report))
         sheet.facts[u"durability"_s] = durabilityRuleId(*isStrict);
+    QVariantList warnings;
+    for (const CheckResult &result : report.checks) {
+        for (const ProgramWarning one : result.warnings)
+            warnings << QVariantMap{
+                {u"id"_s, warningId(one)}, {u"check"_s, programCheckId(result.check)}, {u"text"_s, warningText(one)}};
+    }
+    sheet.facts[u"warnings"_s] = warnings;
     if (!report.skipped.isEmpty())
         sheet.facts[u"skipped"_s] = skippedStatementsText(report);
     if (report.trouble)

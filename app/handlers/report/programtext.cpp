@@ -1,9 +1,7 @@
 #include "handlers/report/programtext.h"
 
-#include "handlers/checks/textvariants.h"
 #include "handlers/report/failureadvice.h"
 #include "handlers/report/failuretext.h"
-#include "handlers/report/servicetext.h"
 #include "handlers/tracing/tracerecorder.h"
 #include "model/design/request.h"
 #include "support/i18n/contexts.h"
@@ -60,34 +58,12 @@ QString reasonText(const CheckResult &result)
     return {};
 }
 
-/// Empty if nothing was refused.
-QStringList refusalAdvice(const QList<Request> &refused)
-{
-    QStringList lines;
-    for (const Request &request : refused) {
-        lines << (hasVeryLongKey(request)
-                      ? ProgramText::tr(
-                            "Advice: the program refuses very long keys. That is safe, but clients need to know the limit.")
-                  : hasEmptyKey(request)
-                      ? ProgramText::tr("Advice: the program refuses an empty scope or request ID. That is safe, because it "
-                                        "changes nothing.")
-                  : request.payload.trimmed().isEmpty()
-                      ? ProgramText::tr("Advice: the program refuses an empty payload. That is safe, because it changes nothing.")
-                      : ProgramText::tr("Advice: the program takes the value “-n” for an option and refuses the request. That is "
-                                        "safe, but such a value is data here."));
-    }
-    lines.removeDuplicates();
-    return lines;
-}
-
 QStringList passedLines(const CheckResult &result)
 {
     QStringList lines{ProgramText::tr("No failure. Histories tested: %1.").arg(result.histories)};
     for (const ProgramCheck broken : result.limitedBy)
         lines << ProgramText::tr("Some histories are left out until “%1” passes.").arg(programCheckTitle(broken));
-    for (const ServiceAdvice advice : result.advice)
-        lines << serviceAdviceText(advice);
-    return lines + refusalAdvice(result.refused);
+    return lines + warningLines(result.warnings);
 }
 
 /// Why a program that ended by itself gave no reply to its first request.
@@ -181,16 +157,17 @@ QStringList checkDetails(const CheckResult &result)
     return lines;
 }
 
-QStringList serviceRemarks(const ProgramReport &report)
+QString checkStatusText(const CheckResult &result)
+{
+    return result.status == CheckResult::Status::Passed && !result.warnings.isEmpty()
+               ? QStringLiteral("△ ") + passedText(result.warnings.size())
+               : checkStatusText(result.status);
+}
+
+QString serviceCaveat(const ProgramReport &report)
 {
     const auto &service = report.assignment->service;
-    QStringList lines = service && report.complete ? QStringList{ProgramText::tr(service->caveat)} : QStringList();
-    for (const CheckResult &result : report.checks) {
-        for (const ServiceAdvice advice : result.advice)
-            lines << serviceAdviceText(advice);
-    }
-    lines.removeDuplicates();
-    return lines;
+    return service && report.complete ? ProgramText::tr(service->caveat) : QString();
 }
 
 QString durabilityRuleId(bool isStrict)
@@ -236,6 +213,8 @@ QStringList programSummary(const ProgramReport &report, bool showsCoverage)
                           .arg(report.count(Status::Passed))
                           .arg(report.count(Status::Failed))
                           .arg(report.count(Status::NotRun))};
+    if (const qsizetype warnings = report.warnings().size(); warnings > 0)
+        lines.first() += u' ' + ProgramText::tr("Warnings: %1.").arg(warnings);
     if (!report.fallbackReason.isEmpty() && report.tracer == TracerKind::Seccomp)
         lines << report.fallbackReason + u' ' +
                      ProgramText::tr("It was traced with seccomp instead, which works only on Linux and shows no source lines.");
@@ -247,10 +226,8 @@ QStringList programSummary(const ProgramReport &report, bool showsCoverage)
         lines << durabilityRuleText(*isStrict);
     if (const auto first = std::ranges::find(report.checks, Status::Failed, &CheckResult::status); first != report.checks.end())
         return lines << ProgramText::tr("Start with “%1”.").arg(checkResultTitle(*first));
-    QList<Request> refused;
-    for (const CheckResult &result : report.checks)
-        refused += result.refused;
-    lines += refusalAdvice(refused) + serviceRemarks(report);
+    if (const QString caveat = serviceCaveat(report); !caveat.isEmpty())
+        lines << caveat;
     if (showsCoverage && report.power && report.power->isSupported) {
         lines << ProgramText::tr("Power cuts were simulated with a disk model (cut points: %1, disk states: %2).")
                      .arg(locale.toString(report.power->cutPoints), locale.toString(report.power->states));

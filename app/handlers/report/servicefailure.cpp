@@ -1,5 +1,6 @@
 #include "handlers/report/servicefailure.h"
 
+#include "handlers/report/blamedwrite.h"
 #include "handlers/report/failuretext.h"
 #include "handlers/report/playback.h"
 #include "handlers/report/programtext.h"
@@ -48,7 +49,7 @@ public:
         case ProgramFault::CallHoldsLock: return heldLock();
         case ProgramFault::WrongResult: return wrongResult();
         case ProgramFault::GaveUpEarly: return gaveUp();
-        case ProgramFault::NoBackoff: return noBackoff();
+        case ProgramFault::NoBackoff: return m_run.callsInBusiestLaterMinute() > kMaxCallsPerMinute ? overload() : noBackoff();
         default: return noReturn();
         }
     }
@@ -89,15 +90,21 @@ private:
 
     QString whyMissing() const
     {
-        const auto last = std::find_if(m_calls.crbegin(), m_calls.crend(), [this](const ServiceCall &one) {
+        const auto isOwn = [this](const ServiceCall &one) {
             return one.scope == m_run.request.scope && one.payload == m_run.request.payload;
-        });
+        };
+        const auto last = std::find_if(m_calls.crbegin(), m_calls.crend(), isOwn);
         if (last == m_calls.crend())
             return ProgramText::tr("The job %1 is committed, but no call to %2() was made for it.")
                 .arg(quotedText(m_run.request.payload), m_function);
+        const auto attempts = std::ranges::count_if(m_calls, isOwn);
+        if (last->outcome == ServiceCall::Outcome::Dropped && attempts > 1)
+            return ProgramText::tr("All %1 calls for it timed out without arriving, and then the program gave up. An outage can "
+                                   "outlast any number of attempts.")
+                .arg(attempts);
         if (last->outcome == ServiceCall::Outcome::Dropped)
-            return ProgramText::tr(
-                "Its last call timed out without arriving, and was never repeated. A timeout is not a success.");
+            return ProgramText::tr("Its only call timed out without arriving, and was never repeated. After a timeout, it is "
+                                   "unknown whether a call took effect.");
         return ProgramText::tr("The last call had %1, which another request had already used, so the service did nothing.")
             .arg(serviceKeyText(last->key));
     }
@@ -222,6 +229,20 @@ private:
                 ProgramText::tr("A short outage should not lose an order. Keep retrying for about five minutes.")};
     }
 
+    ServiceFailureText overload() const
+    {
+        const int calls = m_run.callsInBusiestLaterMinute();
+        return {u"no-backoff"_s,
+                ProgramText::tr("no backoff"),
+                ProgramText::tr("The client overloads a server that is down."),
+                ProgramText::tr("at most %1 calls a minute, after the first minute").arg(kMaxCallsPerMinute),
+                ProgramText::tr("%1 calls in one minute").arg(calls),
+                ProgramText::tr("After the first minute of the outage, it still makes %1 calls in a minute; the limit is %2. "
+                                "Every retry needs a wait that has grown.")
+                    .arg(calls)
+                    .arg(kMaxCallsPerMinute)};
+    }
+
     ServiceFailureText noBackoff() const
     {
         const QList<qint64> waits = m_run.waitsUs();
@@ -233,7 +254,7 @@ private:
                 ProgramText::tr("The waits between attempts do not grow enough."),
                 ProgramText::tr("waits that grow to twice the first, and to at least a second"),
                 actual,
-                ProgramText::tr("Attempts: %1, %2. Without backoff, clients overload a server that is trying to recover.")
+                ProgramText::tr("Attempts: %1, %2. The load on the server does not fall while it is trying to recover.")
                     .arg(QString::number(m_run.calls.size()), actual)};
     }
 
@@ -267,6 +288,33 @@ bool isFreedRowId(const ServiceCall &conflict, const QList<Exchange> &exchanges)
            });
 }
 
+/// Improves on an explanation that knows only the calls.
+QString explanationFromHistory(const ProgramFailure &failure, const QString &explanation)
+{
+    const ProgramFault fault = failure.violation.fault;
+    const ExecutedStep &last = failure.steps.constLast();
+    if (fault == ProgramFault::NeedlessCall && endsInTransaction(failure.lastRun()))
+        return ProgramText::tr("Is COMMIT missing? SQLite rolls back a transaction that is still open when the program exits.");
+    if (last.step.idleHours > 0)
+        return ProgramText::tr("The same order works in a new process, but this one is %1 hours old. Each call of send() needs "
+                               "its own deadline and waits.")
+            .arg(last.step.idleHours);
+    if (fault == ProgramFault::SharedKey && last.step.repeats > 2 && last.step.point > 0)
+        return explanation + u' ' +
+               ProgramText::tr("It took only %L1 orders for a key to repeat. A whole random UUID does not.").arg(last.step.point);
+    const auto write = blamedWrite(failure.steps, failure.violation);
+    if (!write)
+        return explanation;
+    constexpr qsizetype kLongestSql = 140;
+    const QString line = QString::number(write->statement.source.value_or(SourceLine()).line),
+                  sql = inOneLine(write->statement.text.simplified(), kLongestSql);
+    return fault == ProgramFault::MissingEffect
+               ? explanation + u' ' +
+                     ProgramText::tr("The write at line %1 was committed, and later passes skip the email: %2").arg(line, sql)
+               : ProgramText::tr("The write at line %1 was committed, but later passes still select the email: %2")
+                     .arg(line, sql);
+}
+
 } // namespace
 
 ServiceFailureText serviceFailureText(const Violation &violation, const Assignment &assignment, const QList<Exchange> &exchanges,
@@ -278,10 +326,7 @@ ServiceFailureText serviceFailureText(const Violation &violation, const Assignme
 ServiceFailureText serviceFailureText(const ProgramFailure &failure, const QString &cause)
 {
     ServiceFailureText text = serviceFailureText(failure.violation, *failure.assignment, exchangesOf(failure.steps), cause);
-    if (failure.violation.fault == ProgramFault::NeedlessCall && endsInTransaction(failure.lastRun())) {
-        text.explanation = ProgramText::tr(
-            "Is COMMIT missing? SQLite rolls back a transaction that is still open when the program exits.");
-    }
+    text.explanation = explanationFromHistory(failure, text.explanation);
     if (failure.violation.fault != ProgramFault::NoReturn)
         return text;
     const ProgramEnd &end = failure.lastRun().end;

@@ -107,18 +107,4 @@ QString serviceFaultPhrase(const ServiceFault &fault)
                                  : ProgramText::tr("A lost reply");
 }
 
-QString serviceAdviceText(ServiceAdvice advice)
-{
-    switch (advice) {
-    case ServiceAdvice::CallHoldsWriteLock:
-        return ProgramText::tr("Advice: a call holds the write lock, so a slow service delays every other request.");
-    case ServiceAdvice::CallHoldsReadLock:
-        return ProgramText::tr("Advice: a call runs while a read lock is held, which blocks writers. Read the rows with "
-                               "fetchall() first, outside any transaction.");
-    case ServiceAdvice::KeyJoinsScopeAndId: break;
-    }
-    return ProgramText::tr("Advice: joined keys can collide, as “ab” + “c” and “a” + “bc” do. So can keys with a separator that "
-                           "an ID may contain. repr((scope, rid)) cannot.");
-}
-
 } // namespace retrylab

@@ -29,6 +29,5 @@ QString effectListText(const QList<Effect> &effects, const Assignment &assignmen
 QStringList serviceFaultLines(const ServiceFault &fault);
 /// "A lost reply", "An outage", …
 QString serviceFaultPhrase(const ServiceFault &fault);
-QString serviceAdviceText(ServiceAdvice advice);
 
 } // namespace retrylab

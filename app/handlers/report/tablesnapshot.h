@@ -1,6 +1,6 @@
 #pragma once
 
-#include "handlers/checks/requestfile.h"
+#include "handlers/files/requestfile.h"
 #include "handlers/tracing/folderstate.h"
 
 #include <QStringList>

@@ -20,7 +20,8 @@ StageText outboxStageText()
             {ServiceStages::tr(
                  "The starter sends an email after COMMIT, so a crash in between loses it. Replace this dual write with a "
                  "transactional outbox: `submit()` stores what must be sent, and `relay(path)`, which runs in another process, "
-                 "sends it in one pass and returns. You may use the table `outbox` (see Schema); the test never reads it."),
+                 "sends it in one pass and returns. You may use the table `outbox` (see Schema) or your own; the test reads "
+                 "neither."),
              ServiceStages::tr(
                  "The test kills either function, loses calls and replies, and takes the service down for 12 hours. Two "
                  "relays, or a relay and a request, may run at once. The relay runs hourly, in simulated time, during the "
@@ -103,13 +104,14 @@ StageText clientStageText()
          ServiceStages::tr(
              "The test loses calls and replies, rejects an order, and takes the server down for a minute or for longer. "
              "Time is simulated: `time.sleep()` returns at once, and sleeps and timeouts advance the clocks of `time` and "
-             "`datetime`. The client is never killed.")},
+             "`datetime`. The client is never killed, but its process may run for hours and place thousands of orders.")},
         {ServiceStages::tr("A timeout does not say whether the job was created. A retry is safe only with the same key, and only "
                            "while the server remembers that key."),
          ServiceStages::tr(
              "Before the loop, create one key with `uuid.uuid4()`, and a deadline from `time.monotonic()`. Check the "
-             "clock before each attempt: counting attempts ignores slow timeouts. Double the wait up to a limit."),
-         ServiceStages::tr("With `import time`, the loop looks like this:")},
+             "clock before each attempt: counting attempts ignores slow timeouts. Double the wait up to a limit, and sleep for a "
+             "random part of it."),
+         ServiceStages::tr("With `import random` and `import time`, the loop looks like this:")},
         QStringLiteral(R"py(    key = uuid.uuid4()
     deadline = time.monotonic() + 300
     wait = 1
@@ -119,19 +121,20 @@ StageText clientStageText()
         except services.Rejected:
             return "FAILED"
         except services.Timeout:
-            time.sleep(wait)
+            time.sleep(random.uniform(0, wait))
             wait = min(2 * wait, 30)
     return "UNKNOWN")py"),
         {ServiceStages::tr(
              "Each call of `send()` is a new order, even with the same arguments, in the same process or another. It "
              "creates at most one job, with its scope and payload unchanged, and returns that job’s ID even if one call or "
              "reply is lost."),
-         ServiceStages::tr("Return `\"FAILED\"` only after `Rejected`, and at once."),
+         ServiceStages::tr("After `Rejected`, return `\"FAILED\"` at once."),
          ServiceStages::tr(
              "After timeouts, retry for about five minutes, then return `\"UNKNOWN\"`. The server forgets a key after "
              "ten minutes, and one timeout can take any time."),
-         ServiceStages::tr(
-             "Back off: the longest wait between attempts is at least a second, and at least twice the first wait.")}};
+         ServiceStages::tr("Backoff is judged by the load on a server that is down, with timeouts of one second. After the first "
+                           "minute, make at most 50 calls in any minute; a client that never waits makes 60. The load must also "
+                           "fall: the longest wait is at least a second, and at least twice the first.")}};
 }
 
 InterfaceText serviceInterfaceText(const Assignment::Service &service)
@@ -141,7 +144,7 @@ InterfaceText serviceInterfaceText(const Assignment::Service &service)
              service.forgetsKeys ? ServiceStages::tr("All scopes share one set of keys.")
                                  : ServiceStages::tr("All scopes share one set of keys, which never expire."),
              ServiceStages::tr("`services.Timeout`: the call may or may not have taken effect"),
-             ServiceStages::tr("`services.Rejected`: the call can never succeed; the scope `nobody` causes this"),
+             ServiceStages::tr("`services.Rejected`: the call can never succeed; the scope `\"nobody\"` causes this"),
              ServiceStages::tr("`services.KeyConflict`: the key was used with another scope or payload"),
              ServiceStages::tr("Retry Lab imports your file. Put your own experiments under `if __name__ == \"__main__\":`.")}};
 }

@@ -94,9 +94,10 @@ ServiceCall serviceCallIn(const RunnerMessage &message)
             .isReplyLost = fields.value(3) == u"1",
             .holdsWriteLock = fields.value(4).toInt() == int(LockKind::Write),
             .holdsReadLock = fields.value(4).toInt() == int(LockKind::Shared),
-            .scope = fields.value(5),
-            .payload = fields.value(6),
-            .key = fields.size() > 7 ? std::optional(fields[7]) : std::nullopt,
+            .order = fields.value(5).toInt(),
+            .scope = fields.value(6),
+            .payload = fields.value(7),
+            .key = fields.size() > 8 ? std::optional(fields[8]) : std::nullopt,
             .startUs = message.first,
             .endUs = message.second};
 }

@@ -29,6 +29,7 @@ struct ServiceCall
     bool isReplyLost = false;
     bool holdsWriteLock = false;
     bool holdsReadLock = false; ///< In a rollback journal mode, where it blocks writers.
+    int order = 1;              ///< Which call of the entry point in its process made it.
     QString scope = {}, payload = {};
     std::optional<QString> key = {};
     qint64 startUs = 0, endUs = 0; ///< In simulated time.

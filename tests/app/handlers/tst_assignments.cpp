@@ -1,13 +1,10 @@
 #include "handlers/report/failureheadline.h"
 #include "handlers/report/playback.h"
 #include "handlers/report/servicefailure.h"
-#include "handlers/stages/handlertest.h"
-#include "support/files/atomicwrite.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
-#include "support/programtest.h"
 #include "support/sample.h"
-#include "support/stagesolution.h"
+#include "support/solutiontest.h"
 
 #include <QDir>
 #include <QFile>
@@ -19,22 +16,10 @@ class TestAssignments : public QObject
 {
     Q_OBJECT
 
-    /// Alternately a text of the solution and its replacement.
-    static QString edited(ProgramStage stage, const QStringList &edits)
-    {
-        QString code = solutionOf(stage);
-        for (qsizetype i = 0; i < edits.size(); i += 2) {
-            if (!code.contains(edits[i]))
-                qFatal("the solution lacks %s", qPrintable(edits[i]));
-            code.replace(edits[i], edits[i + 1]);
-        }
-        return code;
-    }
-
     static void addMistake(ProgramStage stage, const char *name, const char *verdict, const QStringList &edits)
     {
         QTest::addRow("%s: %s", qPrintable(programStageId(stage)), name)
-            << int(stage) << edited(stage, edits) << QString(verdict);
+            << int(stage) << editedSolution(stage, edits) << QString(verdict);
     }
 
     static void addOutboxMistakes()
@@ -86,6 +71,8 @@ class TestAssignments : public QObject
         add("a new key", "kill duplicate-effect", {key, "__import__('os').urandom(8).hex()"});
         add("the hour in the key", "kill duplicate-effect", {key, "(scope, rid, __import__('time').time() // 3600)"});
         add("no scope in the key", "other-keys nothing", {key, "rid"});
+        add("the scope and the ID run together", "other-keys nothing", {key, "scope + rid"});
+        add("the ID and the scope run together", "other-keys nothing", {key, "rid + scope"});
         add("a row ID as the key", "kill-sequences nothing", {key, "job"});
         add("the payload in the key", "kill-conflict duplicate-effect", {key, "(scope, rid, payload)"});
         add("charges after COMMIT", "kill missing-effect", {call + commit, commit + call});
@@ -104,12 +91,20 @@ class TestAssignments : public QObject
         add("the arguments as the key", "other-orders shared-key", {key, "    key = (scope, payload)\n"});
         add("one key for a process", "other-orders shared-key", {key, "", "def send", "key = uuid.uuid4()\ndef send"});
         add("a hundred keys", "other-orders shared-key", {"uuid.uuid4()", "uuid.uuid4().int % 100"});
-        add("no waits", "backoff no-backoff", {"time.sleep(wait)", "pass"});
-        add("a constant wait", "backoff no-backoff", {"min(2 * wait, 30)", "1"});
+        add("no waits", "backoff no-backoff", {"time.sleep(random.uniform(0, wait))", "pass"});
+        add("a constant wait", "backoff no-backoff", {"random.uniform(0, wait)", "1"});
         add("retries a rejection", "rejection needless-call", {"return \"FAILED\"", "time.sleep(9)"});
         add("retries for ever", "deadline duplicate-effect", {loop, "while True:"});
         add("counts attempts", "deadline duplicate-effect", {loop, "for _ in range(14):"});
         add("gives up at once", "outage gave-up-early", {"+ 300", "+ 20"});
+        add("gives up after 90 s", "outage gave-up-early", {"+ 300", "+ 90"});
+        add("gives up after a slow timeout", "outage gave-up-early",
+            {"            time.sleep(",
+             "            if time.monotonic() > deadline - 250 and wait == 1:\n                break\n            time.sleep("});
+        const QString deadline = "    deadline = time.monotonic() + 300\n";
+        add("a deadline from the import", "outage missing-effect", {deadline, "", "def send", deadline.trimmed() + "\ndef send"});
+        add("a deadline from the first order", "outage missing-effect",
+            {deadline, "    deadline = vars(send).setdefault('end', time.monotonic() + 300)\n"});
         add("FAILED after timeouts", "deadline wrong-result", {"UNKNOWN", "FAILED"});
         add("forgets the ID", "first wrong-result",
             {"return services.post(scope, payload, key)", "services.post(scope, payload, key); return"});
@@ -118,7 +113,7 @@ class TestAssignments : public QObject
 
     static ProgramFailure failureOf(ProgramStage stage, const QStringList &edits)
     {
-        return testStage(edited(stage, edits), stage).firstFailure().value_or(ProgramFailure());
+        return testStage(editedSolution(stage, edits), stage).firstFailure().value_or(ProgramFailure());
     }
 
     static QList<Playback::Event> eventsOf(const ProgramFailure &failure, Playback::Event::Kind kind)
@@ -134,16 +129,6 @@ class TestAssignments : public QObject
         if (!m_starterFailures.contains(stage))
             m_starterFailures[stage] = testStage(starterCode(assignmentOf(stage)), stage).firstFailure();
         return m_starterFailures[stage];
-    }
-
-    static ProgramReport testOneCheck(const QString &code, ProgramStage stage, const QString &check)
-    {
-        const Assignment &assignment = assignmentOf(stage);
-        const QTemporaryDir folder;
-        const QString path = folder.filePath(assignment.fileName);
-        if (!writeWhole(path, code.toUtf8()))
-            qFatal("cannot write %s", qPrintable(path));
-        return testOnly("python3 -S " + path, checksNamed(check, assignment), courseOptions(assignment, path));
     }
 
     QMap<ProgramStage, std::optional<ProgramFailure>> m_starterFailures;
@@ -238,7 +223,7 @@ private Q_SLOTS:
     void aConstantWaitIsBlamedOnTheSleep()
     {
         using enum Playback::Event::Kind;
-        const ProgramFailure failure = failureOf(ProgramStage::Client, {"wait = 1", "wait = 5", "min(2 * wait, 30)", "5"});
+        const ProgramFailure failure = failureOf(ProgramStage::Client, {"random.uniform(0, wait)", "5"});
         const QList<Playback::Event> waits = eventsOf(failure, Wait);
         QCOMPARE(waits.value(0).label, "sleeps 5 s");
         QVERIFY(waits.value(0).isWrong && !eventsOf(failure, Reply).value(0).isWrong);
@@ -256,8 +241,9 @@ private Q_SLOTS:
         QVERIFY(failureExplanation(rowId).contains("rollback"));
         QCOMPARE(failureHeadline(failureOf(ProgramStage::Payment, {"except services.KeyConflict", "except KeyError"})),
                  "A different payload does not get PAYLOAD_CONFLICT.");
-        const ProgramFailure counting = failureOf(ProgramStage::Client,
-                                                  {"while time.monotonic() < deadline:", "for _ in range(14):"});
+        const ProgramFailure counting = failureOf(
+            ProgramStage::Client,
+            {"while time.monotonic() < deadline:", "for _ in range(14):", "random.uniform(0, wait)", "wait"});
         QVERIFY2(failureExplanation(counting).endsWith("Each timeout took 30 s."), qPrintable(failureExplanation(counting)));
         const auto calls = eventsOf(failureOf(ProgramStage::Outbox, {"            pass\n", "            continue\n"}),
                                     Playback::Event::Kind::Call);
@@ -265,6 +251,65 @@ private Q_SLOTS:
         QVERIFY(!calls[0].isWrong && calls[1].isWrong);
         QVERIFY(failureExplanation(failureOf(ProgramStage::Outbox, {"(path, isolation_level=None)", "(path)"}))
                     .startsWith("Is COMMIT missing?"));
+    }
+
+    void aFailureShowsTheWriteThatCausedIt_data()
+    {
+        QTest::addColumn<QString>("check");
+        QTest::addColumn<QStringList>("edits");
+        QTest::addColumn<QString>("cause");
+        QTest::addColumn<QString>("write");
+        const QString loop = "    for row_id, scope, payload in rows:\n",
+                      count = "db.execute('UPDATE outbox SET sent=sent-1 WHERE id=?', (row_id,))";
+        const QString
+            mark = "        db.execute(\n            \"UPDATE outbox SET sent=1 WHERE id=?\",\n            (row_id,))\n";
+        QTest::newRow("counts failures") << "relay-outage"
+                                         << QStringList{"sent=0", "sent BETWEEN -4 AND 0", "continue", count + "; continue"}
+                                         << "All 5 calls"
+                                         << "sent=sent-1";
+        QTest::newRow("counts before calling")
+            << "relay-outage" << QStringList{"sent=0", "sent BETWEEN -4 AND 0", loop, loop + "        " + count + u'\n'}
+            << "gave up"
+            << "sent=sent-1";
+        QTest::newRow("marks after a timeout") << "relay-timeout" << QStringList{"continue", "pass"} << "never repeated"
+                                               << "sent=1";
+        QTest::newRow("marks before sending") << "relay-kill" << QStringList{mark, "", loop, loop + mark} << "no call"
+                                              << "sent=1";
+        QTest::newRow("a blanket UPDATE") << "relay-request"
+                                          << QStringList{"continue", "return", mark,
+                                                         "    db.execute('UPDATE outbox SET sent=1')\n"}
+                                          << "no call"
+                                          << "sent=1";
+        QTest::newRow("selects sent rows") << "first" << QStringList{"sent=0", "sent<2"} << "still select"
+                                           << "sent=1";
+    }
+    SLOW void aFailureShowsTheWriteThatCausedIt()
+    {
+        QFETCH(QString, check);
+        QFETCH(QStringList, edits);
+        QFETCH(QString, cause);
+        QFETCH(QString, write);
+        const ProgramFailure
+            failure = testOneCheck(editedSolution(ProgramStage::Outbox, edits), ProgramStage::Outbox, check).failures().value(0);
+        QVERIFY(!failure.steps.isEmpty());
+        const QString explanation = failureExplanation(failure);
+        QVERIFY2(explanation.contains(cause) && explanation.contains("UPDATE outbox SET " + write), qPrintable(explanation));
+        QList<Playback::Event> marked = eventsOf(failure, Playback::Event::Kind::Statement);
+        marked.removeIf([](const Playback::Event &one) { return !one.isWrong; });
+        QVERIFY(std::ranges::any_of(marked, [&write](const Playback::Event &one) { return one.detail.contains(write); }));
+    }
+
+    SLOW void aSettingThatIsNotInEffectIsNamed()
+    {
+        const QString setting = "    db.execute(\"PRAGMA synchronous=EXTRA\")\n", commit = "db.execute(\"COMMIT\")";
+        const QString solution = codeAfterHints(5).replace(setting, "    # Here.\n");
+        const QList<std::pair<QString, QString>> programs{
+            {QString(solution).replace("# Here.", "sqlite3.connect(path).execute('PRAGMA synchronous=EXTRA')"), "one connection"},
+            {QString(solution).replace(commit, commit + "; db.execute('PRAGMA synchronous=3')"), "only after the commit"}};
+        for (const auto &[code, cause] : programs) {
+            const QString story = problemsOf(testOneCheck(code, ProgramStage::PowerCut, "power-cut"));
+            QVERIFY2(story.contains(cause) && !story.contains("Use PRAGMA"), qPrintable(story));
+        }
     }
 
     void anExplanationIsAboutTheFailingRequest()
@@ -310,15 +355,16 @@ private Q_SLOTS:
             QCOMPARE(reply.isWrong, reply.label == "NEW 2");
     }
 
-    SLOW EXHAUSTIVE void aPassComesWithItsLimitsAndAdvice()
+    SLOW EXHAUSTIVE void aPassComesWithItsLimitsAndWarnings()
     {
         const HistorySample histories;
         const auto summaryOf = [](ProgramStage stage, const QStringList &edits) {
-            const HandlerTest test = testStage(edited(stage, edits), stage);
-            return test.firstFailure() ? problemsOf(test.report) : programSummary(test.report).join(u'\n');
+            const HandlerTest test = testStage(editedSolution(stage, edits), stage);
+            return test.firstFailure() ? problemsOf(test.report)
+                                       : (programSummary(test.report) + warningLines(test.report.warnings())).join(u'\n');
         };
         const QString payment = summaryOf(ProgramStage::Payment, {"repr((scope, rid))", "f'{scope}:{rid}'"});
-        for (const char *text : {"reconciliation", "holds the write lock", "joined keys"})
+        for (const char *text : {"reconciliation", "holds the write lock", "with a separator"})
             QVERIFY2(payment.contains(text), qPrintable(payment));
         const QString outbox = summaryOf(ProgramStage::Outbox, {".fetchall()", ""});
         QVERIFY2(outbox.contains("0 failed") && outbox.contains("fetchall()"), qPrintable(outbox));
@@ -335,7 +381,7 @@ private Q_SLOTS:
         QVERIFY(problemOf(ProgramStage::Client, client + "send('a', 'b')\n").contains("__main__"));
         QVERIFY(problemOf(ProgramStage::Client, QString(client).replace(".post(", ".mail(")).contains("uses post()"));
         QVERIFY(problemOf(ProgramStage::Client, "import os\nos.system('')\n" + client).contains("starts another process"));
-        QVERIFY(problemOf(ProgramStage::Outbox, edited(ProgramStage::Outbox, {"def relay", "def send"}))
+        QVERIFY(problemOf(ProgramStage::Outbox, editedSolution(ProgramStage::Outbox, {"def relay", "def send"}))
                     .contains("does not define relay()"));
     }
 

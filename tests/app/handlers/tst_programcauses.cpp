@@ -328,7 +328,7 @@ private Q_SLOTS:
                                                handlerAssignment().stage(ProgramStage::Conflict).checks);
         QCOMPARE(stageLetters(report), advice.isEmpty() ? "FP---" : "PP---");
         QCOMPARE(report.resultOf(SpecialText).status == Status::Failed, advice.isEmpty());
-        QVERIFY(programSummary(report).join(' ').contains(advice));
+        QVERIFY(warningLines(report.warnings()).join(' ').contains(advice));
     }
 
     /// The histories of other-id never store this payload as the second job, but those of later checks do.

@@ -1,4 +1,4 @@
-#include "handlers/checks/disktrace.h"
+#include "handlers/files/disktrace.h"
 #include "support/labtest.h"
 #include "support/programtest.h"
 #include "support/terminal.h"

@@ -35,17 +35,21 @@ void ChipButton::paintEvent(QPaintEvent *)
     initStyleOption(&option);
     const bool isLink = m_look == Look::Link;
     const bool showsFocus = hasFocus() && option.state.testFlag(QStyle::State_KeyboardFocusChange);
-    const QColor ink = !isEnabled()             ? colors.dim
-                       : m_look == Look::Good   ? colors.good
-                       : m_look == Look::Bad    ? colors.bad
-                       : isLink && !isChecked() ? colors.transaction
-                                                : colors.text;
+    const QColor ink = !isEnabled()              ? colors.dim
+                       : m_look == Look::Good    ? colors.good
+                       : m_look == Look::Warning ? colors.warn
+                       : m_look == Look::Bad     ? colors.bad
+                       : isLink && !isChecked()  ? colors.transaction
+                                                 : colors.text;
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     if (!isLink || showsFocus) {
         const qreal width = showsFocus ? 2 : 1;
         painter.setPen(QPen(showsFocus ? palette().color(QPalette::Highlight) : isChecked() ? ink : colors.line, width));
-        painter.setBrush(m_look == Look::Good ? colors.goodFill : m_look == Look::Bad ? colors.badFill : colors.base);
+        painter.setBrush(m_look == Look::Good      ? colors.goodFill
+                         : m_look == Look::Warning ? colors.warnFill
+                         : m_look == Look::Bad     ? colors.badFill
+                                                   : colors.base);
         painter.drawRoundedRect(QRectF(rect()).adjusted(width / 2, width / 2, -width / 2, -width / 2), 4, 4);
     }
     QFont face = font();

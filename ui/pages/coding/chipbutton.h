@@ -8,7 +8,7 @@ namespace retrylab {
 class ChipButton : public QPushButton
 {
 public:
-    enum class Look { Plain, Good, Bad, Link };
+    enum class Look { Plain, Good, Warning, Bad, Link };
 
     ChipButton(const char *name, Look look);
 

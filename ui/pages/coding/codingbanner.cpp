@@ -74,10 +74,10 @@ void CodingBanner::applyColors()
     using enum CodingHeadline::Tone;
     const Colors &colors = colorsOf(palette());
     QPalette ink;
-    ink.setColor(QPalette::WindowText, m_tone == Bad       ? colors.bad
-                                       : m_tone == Warning ? colors.warn
-                                       : m_tone == Good    ? colors.good
-                                                           : colors.text);
+    ink.setColor(QPalette::WindowText, m_tone == Bad                                       ? colors.bad
+                                       : m_tone == Warning || m_tone == PassedWithWarnings ? colors.warn
+                                       : m_tone == Good                                    ? colors.good
+                                                                                           : colors.text);
     m_title->setPalette(ink);
 }
 

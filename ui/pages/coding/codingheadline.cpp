@@ -58,40 +58,28 @@ QString undecidedReason(const ProgramReport &report, ProgramStage stage)
     return {};
 }
 
-/// Whether this error, caught or not, keeps the loser of a race from replying.
-bool losesRaceWith(const ProgramReport &report, const char *error)
+/// Turns the headline of a pass into that of a pass with warnings, if there are any. The result lists them.
+CodingHeadline withWarnings(const CodingHeadline &passed, const ProgramReport &report)
 {
-    const auto isCaught = [error](const TraceEntry &entry) {
-        return entry.kind == TraceEntry::Kind::CaughtError && entry.text.contains(QLatin1StringView(error));
-    };
-    const auto hasLost = [&](const ProgramRun &run) {
-        return !run.exchange.reply && (run.end.errorOutput.contains(error) || std::ranges::any_of(run.end.trace, isCaught));
-    };
-    return std::ranges::any_of(report.resultOf(ProgramCheck::Race).survived, [&hasLost](const QList<ExecutedStep> &steps) {
-        return !steps.isEmpty() && std::ranges::any_of(steps.constFirst().result.runs, hasLost);
-    });
+    const QList<ProgramWarning> warnings = report.warnings();
+    if (warnings.isEmpty())
+        return passed;
+    return {warnings.size() == 1 ? CodingHeadlineText::tr("Passed, with 1 warning.")
+                                 : CodingHeadlineText::tr("Passed, with %1 warnings.").arg(warnings.size()),
+            passed.title + u' ' + passed.detail, CodingHeadline::Tone::PassedWithWarnings, warningLines(warnings).join(u' ')};
 }
 
-/// Explains an error in a race that passed. Empty if there is none.
-QString raceErrorAdvice(const ProgramReport &report)
+QString passDetail(const ProgramReport &report, ProgramStage stage)
 {
-    for (const QList<ExecutedStep> &steps : report.resultOf(ProgramCheck::Race).survived) {
-        for (const ProgramRun &run : steps.constFirst().result.runs) {
-            if (const QString why = run.exchange.reply ? QString() : instantLockErrorAdvice(run.end.trace); !why.isEmpty())
-                return CodingHeadlineText::tr(
-                           "One client gets “database is locked” and must retry, which is safe. %1 BEGIN IMMEDIATE would wait.")
-                    .arg(why);
-        }
-    }
-    if (losesRaceWith(report, "database is locked")) {
-        return CodingHeadlineText::tr("One client gets “database is locked” and must retry, which is safe. To make it wait "
-                                      "instead, use BEGIN IMMEDIATE before the lookup, on a connection with a timeout.");
-    }
-    if (losesRaceWith(report, "IntegrityError")) {
-        return CodingHeadlineText::tr("A constraint stops the second INSERT, so one client gets an error and must retry. That "
-                                      "is safe, but BEGIN IMMEDIATE before the lookup would make it wait instead.");
-    }
-    return {};
+    if (!report.skipped.isEmpty())
+        return skippedStatementsText(report);
+    if (QString caveat = serviceCaveat(report); !caveat.isEmpty())
+        return caveat;
+    const QStringList parts{stagePosition(stage), commitSettingsText(report.resultOf(ProgramCheck::PowerCut).settings),
+                            CodingHeadlineText::tr("Checks passed: %1. Runs of your program: %L2.")
+                                .arg(report.count(CheckResult::Status::Passed))
+                                .arg(report.runs)};
+    return parts.join(u' ').simplified();
 }
 
 } // namespace
@@ -103,6 +91,8 @@ CodingHeadline stageHeadline(const HandlerTest &test, ProgramStage stage, const 
             const ProgramStage failed = test.report.assignment->stageOf(failure->check);
             const QString earlier = passedBefore.contains(failed) ? CodingHeadlineText::tr("Stage %1 (%2) no longer passes.")
                                                                   : CodingHeadlineText::tr("Stage %1 (%2) must pass first.");
+            if (const qsizetype rule = test.report.assignment->ruleOf(failure->check); rule >= 0)
+                problem->detail.prepend(rulePosition(*test.report.assignment, rule) + QStringLiteral(". "));
             if (test.report.assignment->stageList.size() > 1)
                 problem->detail.prepend((failed == stage
                                              ? stagePosition(stage)
@@ -114,19 +104,7 @@ CodingHeadline stageHeadline(const HandlerTest &test, ProgramStage stage, const 
     if (const auto open = test.firstOpenStage(stage))
         return {CodingHeadlineText::tr("“%1” could not be decided.").arg(programStageTitle(*open)),
                 undecidedReason(test.report, *open), CodingHeadline::Tone::Warning};
-    if (!test.report.skipped.isEmpty())
-        return {stageText(stage).success, skippedStatementsText(test.report), CodingHeadline::Tone::Good};
-    const bool isAboutRaces = test.report.assignment->stage(stage).mainCheck == ProgramCheck::Race;
-    QStringList remarks = serviceRemarks(test.report);
-    if (remarks.size() > 2) // The limit of the verdict and one piece of advice. All checks lists the rest.
-        remarks.remove(1, remarks.size() - 2);
-    if (const QString advice = isAboutRaces ? raceErrorAdvice(test.report) : remarks.join(u' '); !advice.isEmpty())
-        return {stageText(stage).success, advice, CodingHeadline::Tone::Good};
-    const QStringList detail{stagePosition(stage), commitSettingsText(test.report.resultOf(ProgramCheck::PowerCut).settings),
-                             CodingHeadlineText::tr("Checks passed: %1. Runs of your program: %L2.")
-                                 .arg(test.report.count(CheckResult::Status::Passed))
-                                 .arg(test.report.runs)};
-    return {stageText(stage).success, detail.join(u' ').simplified(), CodingHeadline::Tone::Good};
+    return withWarnings({stageText(stage).success, passDetail(test.report, stage), CodingHeadline::Tone::Good}, test.report);
 }
 
 CodingHeadline ownProgramHeadline(const HandlerTest &test)
@@ -138,7 +116,8 @@ CodingHeadline ownProgramHeadline(const HandlerTest &test)
         return {CodingHeadlineText::tr("Some checks could not be decided."), totals, CodingHeadline::Tone::Warning};
     const QStringList detail{totals, test.report.cutsPower ? durabilityRuleText(true) : QString(),
                              skippedStatementsText(test.report)};
-    return {CodingHeadlineText::tr("No check failed."), detail.join(u' ').simplified(), CodingHeadline::Tone::Good};
+    return withWarnings({CodingHeadlineText::tr("No check failed."), detail.join(u' ').simplified(), CodingHeadline::Tone::Good},
+                        test.report);
 }
 
 QString stagePosition(ProgramStage stage)

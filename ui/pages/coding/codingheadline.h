@@ -7,12 +7,12 @@ namespace retrylab {
 /// The banner's text on the coding page.
 struct CodingHeadline
 {
-    enum class Tone { Neutral, Good, Warning, Bad };
+    enum class Tone { Neutral, Good, PassedWithWarnings, Warning, Bad };
 
     QString title;
     QString detail = {};
     Tone tone = Tone::Neutral;
-    QString spoken = {}; ///< What a screen reader says in addition, because others see it in the editor.
+    QString spoken = {}; ///< What a screen reader says in addition, because others see it elsewhere on the page.
 };
 
 /// `passedBefore` distinguishes a regression from an earlier stage that was skipped.

@@ -39,6 +39,7 @@ struct CodingPage::State
     QList<ProgramStage> passed, failed;
     StageHistory history;                            ///< `passed` covers every version of the code.
     std::optional<Result<PythonInterpreter>> python; ///< Empty until the first search ends.
+    QHash<const Assignment *, QString> storedCode;   ///< The version in the stored progress.
     Result<ProgramCommand> command = ProgramCommand{};
     QString ownPath; ///< The command's source file, if it has one.
 
@@ -237,11 +238,13 @@ bool CodingPage::isTrying() const
     return m_report->currentTab() == ReportTabs::Tab::Try;
 }
 
-void CodingPage::setPassedStages(const QList<ProgramStage> &passed, const QString &code, const Assignment &assignment)
+void CodingPage::setPassedStages(const QList<ProgramStage> &passed, const QString &code, const Assignment &assignment,
+                                 const StageWarnings &warnings)
 {
     m_state->passed.removeIf([&assignment](ProgramStage stage) { return assignment.stages().contains(stage); });
     m_state->passed += passed;
-    m_state->history.addStoredPasses(code, passed);
+    m_state->storedCode[&assignment] = code;
+    m_state->history.addStoredPasses(code, passed, warnings);
     refresh();
 }
 
@@ -274,7 +277,7 @@ void CodingPage::clearResult()
     m_state->error.reset();
     m_state->message.clear();
     m_runner->stop();
-    m_report->reset(checks());
+    m_report->reset(assignment(), checks());
     if (m_report->currentTab() != ReportTabs::Tab::Checks)
         m_report->showTab(ReportTabs::Tab::Task);
     courseSource().editor().setMarks({});
@@ -396,7 +399,8 @@ void CodingPage::finishTest(const HandlerTest &outcome)
             if (!m_state->passed.contains(one))
                 m_state->passed << one;
         }
-        m_state->history.record(m_state->testedCode.value_or(QString()), passed, m_state->failed);
+        m_state->history.record(m_state->testedCode.value_or(QString()), passed, m_state->failed,
+                                warningsByStage(outcome.report));
     }
     refresh();
     if (!source() || outcome.report.error)
@@ -410,7 +414,7 @@ void CodingPage::finishTest(const HandlerTest &outcome)
     else if (open != assignment().stages().constFirst()) // A stage that could not be decided has neither passed nor failed.
         source()->file().addVersion({SourceVersion::Kind::Passed, code.toUtf8(), open ? ProgramStage(int(*open) - 1) : stage});
     if (stage)
-        Q_EMIT tested(code, passed, assignment().id);
+        Q_EMIT tested(code, passed, assignment().id, warningsByStage(outcome.report));
 }
 
 /// Line numbers refer to the tested code, so nothing is marked once it has been edited.
@@ -460,9 +464,10 @@ CodingHeadline CodingPage::headline() const
         if (!state.isEdited)
             return result;
         const QString edited = tr("The code has changed. Press F5 to test it.");
-        return {edited, result.tone == CodingHeadline::Tone::Good
-                            ? tr("The previous version passed.")
-                            : tr("Previous version: %1 %2").arg(result.title, result.detail)};
+        if (result.tone == CodingHeadline::Tone::Good)
+            return {edited, tr("The previous version passed.")};
+        const bool hasWarnings = result.tone == CodingHeadline::Tone::PassedWithWarnings;
+        return {edited, tr("Previous version: %1 %2").arg(result.title, hasWarnings ? QString() : result.detail).trimmed()};
     }
     if (state.testedCode)
         return {tr("The test was cancelled."),
@@ -488,6 +493,7 @@ void CodingPage::refresh()
     m_course->setText(QStringLiteral("☰ ") + tr("Course"));
     refreshStages();
     m_report->setOutdated(state.isEdited);
+    m_report->task().setPassed(state.stage && state.passed.contains(*state.stage));
     m_report->task().setWarning(state.python && !*state.python ? state.python->error().text() : QString());
     refreshStatus();
 }
@@ -501,6 +507,8 @@ void CodingPage::refreshStages()
     for (CoursePane *pane : std::as_const(m_courseSources)) {
         const QString code = pane->editor().code();
         results.failed += state.history.failedBy(code);
+        results.warnings.insert(
+            state.history.warningsOf(pane->file().path().isEmpty() ? state.storedCode.value(&pane->assignment()) : code));
         for (const ProgramStage stage : pane->assignment().stages()) { // A file that has not been opened is taken on trust.
             if ((pane->file().path().isEmpty() ? state.passed : state.history.passedBy(code)).contains(stage))
                 results.passedByShownCode << stage;

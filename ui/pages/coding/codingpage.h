@@ -40,7 +40,7 @@ public:
     void showOwnProgram();
     /// The stored progress, and the version of the code that achieved it.
     void setPassedStages(const QList<ProgramStage> &passed, const QString &code,
-                         const Assignment &assignment = handlerAssignment());
+                         const Assignment &assignment = handlerAssignment(), const StageWarnings &warnings = {});
     /// Code from stored or imported progress. It is used if the student has no file yet.
     void offerCode(const QString &code, const Assignment &assignment = handlerAssignment());
     /// Starts a test, or cancels the running one. An edit also cancels it.
@@ -55,7 +55,8 @@ Q_SIGNALS:
     /// Also emitted to skip a stage that cannot be tested without Python, so only tested() says what has passed.
     void nextRequested(retrylab::ProgramStage passed);
     /// Emitted after each finished test of a course file. Stages after the current one were not tested.
-    void tested(const QString &code, const QList<retrylab::ProgramStage> &passed, const QString &assignment);
+    void tested(const QString &code, const QList<retrylab::ProgramStage> &passed, const QString &assignment,
+                const retrylab::StageWarnings &warnings);
     void testingChanged(bool isTesting);
 
 protected:

@@ -4,6 +4,7 @@
 #include "handlers/report/programtext.h"
 #include "pages/coding/playback/playbackmarks.h"
 #include "pages/coding/playback/playbackrun.h"
+#include "pages/coding/warninglist.h"
 
 #include <QEvent>
 #include <QFileInfo>
@@ -31,7 +32,7 @@ QString resultPaneText(const ProgramReport &report)
 
 } // namespace
 
-ResultPane::ResultPane() : m_text(new QPlainTextEdit), m_run(new QWidget), m_caption(new QLabel)
+ResultPane::ResultPane() : m_warnings(new WarningList), m_text(new QPlainTextEdit), m_run(new QWidget), m_caption(new QLabel)
 {
     m_text->setObjectName(QStringLiteral("codingResult"));
     m_text->setReadOnly(true);
@@ -51,6 +52,7 @@ ResultPane::ResultPane() : m_text(new QPlainTextEdit), m_run(new QWidget), m_cap
     run->addWidget(m_viewer.tables());
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
+    layout->addWidget(m_warnings);
     layout->addWidget(m_text);
     layout->addWidget(m_run);
     connect(&m_viewer, &RunViewer::positionPicked, this, &ResultPane::showPosition);
@@ -62,6 +64,7 @@ void ResultPane::showTest(const std::optional<HandlerTest> &test, const QList<Ex
     const auto failure = test ? test->firstFailure() : std::nullopt;
     m_test = test;
     m_steps = failure ? failure->steps : survived;
+    m_warnings->showWarnings(test && !failure ? test->report.warnings() : QList<ProgramWarning>());
     m_playback.reset();
     m_run->hide();
     load(kEndOfPlayback);

@@ -16,6 +16,7 @@ class QPlainTextEdit;
 namespace retrylab {
 
 struct Playback;
+class WarningList;
 
 /// The result of a test as a run to step through: the first failure, or a history that the program survived. Without a run, it
 /// says why the program could not be tested.
@@ -41,6 +42,7 @@ private:
     void load(qsizetype position);
     void showPosition(qsizetype position);
 
+    WarningList *m_warnings;
     QPlainTextEdit *m_text;
     QWidget *m_run;
     RunViewer m_viewer{"playbackPosition"};

@@ -43,6 +43,14 @@ void StageBar::showStages(ProgramStage current, const Results &results)
         chip.setLook(hasFailed ? ChipButton::Look::Bad : hasPassed ? ChipButton::Look::Good : ChipButton::Look::Plain);
         chip.setChecked(stage == current);
         chip.setToolTip({});
+        if (const auto warnings = results.warnings.value(programStageId(stage)); hasPassed && !warnings.isEmpty()) {
+            chip.setText(QStringLiteral("△ ") + name);
+            chip.setAccessibleName(name + QStringLiteral(": ") + passedText(warnings.size()));
+            chip.setLook(ChipButton::Look::Warning);
+            chip.setToolTip(QStringLiteral("<p>%1</p>")
+                                .arg(warningLines(warnings).join(u'\n').toHtmlEscaped().replace(u'\n', QStringLiteral("<br>"))));
+            legend = legend.isEmpty() ? tr("△ passed, with warnings") : legend;
+        }
         if (!hasFailed && !hasPassed && results.passedEarlier.contains(stage)) {
             chip.setText(QStringLiteral("○ ") + name);
             chip.setAccessibleName(tr("%1: passed by earlier code").arg(name));

@@ -20,6 +20,7 @@ public:
     struct Results
     {
         QList<ProgramStage> passedByShownCode, failed, passedEarlier;
+        StageWarnings warnings = {}; ///< Of the shown code.
     };
     void showStages(ProgramStage current, const Results &results);
 

@@ -2,15 +2,17 @@
 
 namespace retrylab {
 
-void StageHistory::record(const QString &code, const QList<ProgramStage> &passed, const QList<ProgramStage> &failed)
+void StageHistory::record(const QString &code, const QList<ProgramStage> &passed, const QList<ProgramStage> &failed,
+                          const StageWarnings &warnings)
 {
     for (const ProgramStage stage : passed + failed)
         m_hasPassed[code][stage] = !failed.contains(stage);
+    m_warnings[code].insert(warnings);
 }
 
-void StageHistory::addStoredPasses(const QString &code, const QList<ProgramStage> &passed)
+void StageHistory::addStoredPasses(const QString &code, const QList<ProgramStage> &passed, const StageWarnings &warnings)
 {
-    record(code, passed, failedBy(code));
+    record(code, passed, failedBy(code), warnings);
 }
 
 void StageHistory::addStoredFailures(const QList<SourceVersion> &versions)

@@ -43,9 +43,8 @@ CodingPanel::CodingPanel(ProgressStore &store, QWidget *parent) : QWidget(parent
     connect(m_page, &CodingPage::nextRequested, this,
             [this](ProgramStage stage) { Q_EMIT nextRequested(programStageId(stage)); });
     connect(m_page, &CodingPage::tested, this,
-            [this](const QString &code, const QList<ProgramStage> &passed, const QString &assignment) {
-                recordTest(assignment, code, courseIdsOf(passed));
-            });
+            [this](const QString &code, const QList<ProgramStage> &passed, const QString &assignment,
+                   const StageWarnings &warnings) { recordTest(assignment, code, courseIdsOf(passed), warnings); });
 }
 
 void CodingPanel::showStage(const QString &id)
@@ -66,7 +65,7 @@ void CodingPanel::showProgress()
 {
     for (const Assignment *assignment : assignments()) {
         const SavedHandler saved = m_store.progress().handlers.value(assignment->id);
-        m_page->setPassedStages(programStagesWith(saved.stages), saved.code, *assignment);
+        m_page->setPassedStages(programStagesWith(saved.stages), saved.code, *assignment, saved.warnings);
     }
 }
 
@@ -85,7 +84,8 @@ bool CodingPanel::isTesting() const
     return m_page->isTesting();
 }
 
-void CodingPanel::recordTest(const QString &assignment, const QString &code, const QStringList &stages)
+void CodingPanel::recordTest(const QString &assignment, const QString &code, const QStringList &stages,
+                             const StageWarnings &warnings)
 {
     if (code.isEmpty())
         return;
@@ -93,7 +93,7 @@ void CodingPanel::recordTest(const QString &assignment, const QString &code, con
         const QString text = tr("This test does not count towards your progress, because the code is longer than %1 characters.");
         return Q_EMIT failed({ErrorCode::BadArgument, text.arg(QLocale().toString(kMaxHandlerLength)), {}});
     }
-    const SavedHandler handler{code, stages, QDateTime::fromSecsSinceEpoch(QDateTime::currentSecsSinceEpoch()).toUTC()};
+    const SavedHandler handler{code, stages, QDateTime::fromSecsSinceEpoch(QDateTime::currentSecsSinceEpoch()).toUTC(), warnings};
     m_store.edit({[assignment, handler](Progress &saved) {
                       keepBestHandlers(saved.handlers, {{assignment, handler}});
                   },

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "course/progress/programwarning.h"
 #include "support/base/error.h"
 
 #include <QWidget>
@@ -36,7 +37,7 @@ Q_SIGNALS:
     void failed(const retrylab::Error &error);
 
 private:
-    void recordTest(const QString &assignment, const QString &code, const QStringList &stages);
+    void recordTest(const QString &assignment, const QString &code, const QStringList &stages, const StageWarnings &warnings);
 
     ProgressStore &m_store;
     CodingPage *m_page;

@@ -559,11 +559,22 @@ private Q_SLOTS:
     SLOW EXHAUSTIVE void explainsTheErrorInARaceThatPasses()
     {
         const HistorySample histories({ProgramCheck::Race});
+        const QSignalSpy tested(m_page.get(), &CodingPage::tested);
         openStage(ProgramStage::Race);
         testCode(codeAfterHints(4).replace("BEGIN IMMEDIATE", "BEGIN"));
-        QCOMPARE(title(), stageText(ProgramStage::Race).success);
-        QVERIFY2(detail().contains("database is locked") && detail().contains("BEGIN IMMEDIATE"), qPrintable(detail()));
+        QCOMPARE(title(), "Passed, with 1 warning.");
+        QVERIFY(detail().startsWith(stageText(ProgramStage::Race).success));
+        QCOMPARE(find<QLabel>("codingTitle")->palette().color(QPalette::WindowText), colorsOf(m_page->palette()).warn);
+        const auto *warnings = find<QTextEdit>("codingWarnings");
+        QVERIFY(warnings->isVisible() && warnings->toPlainText().contains("database is locked") &&
+                warnings->toPlainText().contains("BEGIN IMMEDIATE"));
+        QCOMPARE(find<QPushButton>("stage4")->text(), "△ 4 Race");
+        QVERIFY(find<QPushButton>("codingNext")->isVisible());
+        QCOMPARE(tested.constLast()[3].value<StageWarnings>(), StageWarnings({{"race", {ProgramWarning::RaceLockError}}}));
+        keepPicture("warning");
         testCode(codeAfterHints(4));
+        QVERIFY(!warnings->isVisible());
+        QCOMPARE(find<QPushButton>("stage4")->text(), "✓ 4 Race");
         QVERIFY2(detail().contains("Checks passed"), qPrintable(detail()));
     }
 
@@ -718,6 +729,33 @@ private Q_SLOTS:
         QVERIFY(stored(source).endsWith("# mine\n"));
         m_page->test();
         QTRY_COMPARE(title(), "A retry creates a duplicate job.");
+    }
+
+    SLOW EXHAUSTIVE void anAssignmentIsPresentedOneRuleAtATime()
+    {
+        const auto expandedRules = [this] {
+            QString rules;
+            for (int row = 0; row < checks()->topLevelItemCount(); ++row)
+                rules += checks()->topLevelItem(row)->isExpanded() ? u'+' : u'-';
+            return rules;
+        };
+        openStage(ProgramStage::Outbox);
+        QCOMPARE(expandedRules(), "+----");
+        QVERIFY(task().contains("Rule 1 of 5: Commit the email with the job") && task().contains("Each committed job gets"));
+        QVERIFY(task().contains("4. Drop a rejected email") && !task().contains("blocks no other"));
+        Q_EMIT find<QTextBrowser>("codingTask")->anchorClicked({});
+        for (QString rule : stageText(ProgramStage::Outbox).rules)
+            QVERIFY2(task().contains(rule.remove(u'`')), qPrintable(rule));
+
+        const HistorySample histories;
+        openStage(ProgramStage::Client);
+        editor("clientSource").replaceCode(solutionOf(ProgramStage::Client).replace("return \"FAILED\"", "break"));
+        m_page->test();
+        QTRY_VERIFY(!m_page->isTesting());
+        QVERIFY2(detail().startsWith("Rule 2 of 4: Stop after a rejection."), qPrintable(detail()));
+        QCOMPARE(expandedRules(), "-+--");
+        QCOMPARE(checks()->currentItem()->text(2), "rejection");
+        QVERIFY(task().contains("1. Use one key for each order ✓") && task().contains("Rule 2 of 4"));
     }
 
     void destroyingThePageEndsTheProgram()

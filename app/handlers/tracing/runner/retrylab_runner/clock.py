@@ -32,6 +32,8 @@ class Clock:
         self._channel = channel
         self._epoch_ns = epoch_us * 1000
         self._unhooked_waits = dict(_TIMED_WAITS)
+        self.extra_us = 0  # Time that has passed only for the program.
+        self.skips_sleeps = False
 
     def now_ns(self) -> int:
         return self._epoch_ns + self._read_ns()
@@ -58,7 +60,7 @@ class Clock:
             cls = getattr(sys.modules.get(module), name, None)
             if cls and self._unhooked_waits.pop(module, None):
                 setattr(cls, method, self._timed_wait(getattr(cls, method)))
-        return self._channel.advance_clock(_TICK_US) * 1000
+        return (self._channel.advance_clock(_TICK_US) + self.extra_us) * 1000
 
     def _utcnow(self, cls: type[datetime.datetime]) -> datetime.datetime:
         _utcnow()  # For its deprecation warning.
@@ -80,7 +82,7 @@ class Clock:
         is_waiting_for_thread = _has_other_threads() and self._channel.last_call not in ("lock", "unlock", "path", "sleep")
         if is_waiting_for_thread or not seconds >= 0:
             self._wait_in_real_time(_sleep, seconds)
-        else:
+        elif not self.skips_sleeps:
             self._channel.call("sleep", first=int(min(seconds, 1e6) * 1e6), second=OWN_SLEEP)
 
     def _wait_in_real_time(self, wait: Callable[[float], Any], seconds: float) -> Any:

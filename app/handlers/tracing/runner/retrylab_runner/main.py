@@ -93,7 +93,7 @@ def main() -> None:
     try:
         if mode == "assignment":
             from .assignment import call_entry_point
-            call_entry_point(channel, vfs, probes, folder_path)
+            call_entry_point(channel, vfs, probes, clock, folder_path, is_interactive=bool(pace))
         else:
             _run(channel, mode, sys.argv[0])
     except BaseException as error:

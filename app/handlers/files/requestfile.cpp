@@ -1,4 +1,4 @@
-#include "handlers/checks/requestfile.h"
+#include "handlers/files/requestfile.h"
 
 #include "handlers/tracing/servicecall.h"
 #include "support/files/writeerror.h"

@@ -1,4 +1,4 @@
-#include "handlers/checks/crashstateclass.h"
+#include "handlers/files/crashstateclass.h"
 
 #include <QRegularExpression>
 

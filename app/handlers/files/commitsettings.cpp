@@ -1,6 +1,6 @@
-#include "handlers/checks/commitsettings.h"
+#include "handlers/files/commitsettings.h"
 
-#include "handlers/checks/requestfile.h"
+#include "handlers/files/requestfile.h"
 
 namespace retrylab {
 

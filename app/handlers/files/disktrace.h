@@ -1,6 +1,6 @@
 #pragma once
 
-#include "handlers/checks/observedrun.h"
+#include "handlers/files/observedrun.h"
 #include "storage/durability/trace.h"
 
 namespace retrylab {

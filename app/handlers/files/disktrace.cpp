@@ -1,6 +1,6 @@
-#include "handlers/checks/disktrace.h"
+#include "handlers/files/disktrace.h"
 
-#include "handlers/checks/requestfile.h"
+#include "handlers/files/requestfile.h"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
-#include "handlers/checks/observedrun.h"
+#include "handlers/files/observedrun.h"
 
-#include "handlers/checks/requestfile.h"
+#include "handlers/files/requestfile.h"
 
 #include <utility>
 

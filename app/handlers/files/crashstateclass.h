@@ -1,7 +1,7 @@
 #pragma once
 
-#include "handlers/checks/observedrun.h"
-#include "handlers/checks/requestfile.h"
+#include "handlers/files/observedrun.h"
+#include "handlers/files/requestfile.h"
 
 #include <vector>
 

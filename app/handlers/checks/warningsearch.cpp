@@ -1,0 +1,176 @@
+#include "handlers/checks/warningsearch.h"
+
+#include "handlers/checks/textvariants.h"
+
+#include <QDateTime>
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+
+namespace retrylab {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using WarningSet = std::set<ProgramWarning>;
+
+ProgramWarning refusalWarning(const Request &request)
+{
+    return hasVeryLongKey(request)               ? ProgramWarning::RefusesLongKey
+           : hasEmptyKey(request)                ? ProgramWarning::RefusesEmptyKey
+           : request.payload.trimmed().isEmpty() ? ProgramWarning::RefusesEmptyPayload
+                                                 : ProgramWarning::RefusesOptionLikeText;
+}
+
+/// The error that kept one of two concurrent requests from replying, whether or not the program caught it.
+void addRaceError(const ProgramRun &run, WarningSet &warnings)
+{
+    static const QRegularExpression locksFirst(uR"(^\s*BEGIN\s+(IMMEDIATE|EXCLUSIVE))"_s,
+                                               QRegularExpression::CaseInsensitiveOption);
+    if (run.exchange.hasResult())
+        return;
+    QString errors = QString::fromUtf8(run.end.errorOutput);
+    bool triesToWait = false;
+    for (const TraceEntry &entry : run.end.trace) {
+        errors += entry.kind == TraceEntry::Kind::CaughtError ? entry.text : QString();
+        triesToWait = triesToWait || (entry.kind == TraceEntry::Kind::Statement && entry.text.contains(locksFirst));
+    }
+    if (errors.contains(u"database is locked"))
+        warnings.insert(triesToWait ? ProgramWarning::RaceShortTimeout : ProgramWarning::RaceLockError);
+    else if (errors.contains(u"constraint failed"))
+        warnings.insert(ProgramWarning::RaceConstraintError);
+}
+
+/// Whether the key has the scope and the request ID side by side, without quotes, escapes or lengths. Only a scope that
+/// contains the usual separators can show that.
+bool isJoinedKey(const QString &key, const Request &request)
+{
+    const QString scope = QRegularExpression::escape(request.scope), rid = QRegularExpression::escape(request.rid);
+    const QRegularExpression joined(uR"(^\D*(%1[^'"\x00-\x1f]{1,3}%2|%2[^'"\x00-\x1f]{1,3}%1))"_s.arg(scope, rid));
+    return !request.rid.isEmpty() && request.scope.contains(u':') && key.contains(joined);
+}
+
+/// Whether the key's only number is the current Unix time, in any unit.
+bool isTimestampKey(QString key, const ServiceCall &call)
+{
+    constexpr qint64 kSlackSeconds = 7LL * 24 * 3600;
+    static const QRegularExpression timestamp(uR"(^\D*(\d{10})\d*(\.\d+)?\D*$)"_s);
+    const auto match = timestamp.match(key.remove(call.scope).remove(call.payload));
+    return match.hasMatch() && std::abs(match.captured(1).toLongLong() - QDateTime::currentSecsSinceEpoch()) < kSlackSeconds;
+}
+
+void addCallWarnings(const QList<Exchange> &exchanges, WarningSet &warnings)
+{
+    for (const Exchange &exchange : exchanges) {
+        for (const ServiceCall &call : exchange.calls) {
+            const QString key = call.key.value_or(QString());
+            if (call.holdsWriteLock)
+                warnings.insert(ProgramWarning::CallHoldsWriteLock);
+            if (call.holdsReadLock)
+                warnings.insert(ProgramWarning::CallHoldsReadLock);
+            if (std::ranges::any_of(exchanges, [&key](const Exchange &one) { return isJoinedKey(key, one.request); }))
+                warnings.insert(ProgramWarning::JoinedKey);
+            if (isTimestampKey(key, call))
+                warnings.insert(ProgramWarning::ClockKey);
+        }
+    }
+}
+
+/// Whether two passes in a row, with no request between them, both had to deliver emails.
+bool relayFallsBehind(const QList<Exchange> &exchanges)
+{
+    const auto delivers = [](const Exchange &one) {
+        return one.entry == EntryPoint::Relay &&
+               std::ranges::count(one.calls, ServiceCall::Outcome::New, &ServiceCall::outcome) > 0;
+    };
+    return std::ranges::adjacent_find(
+               exchanges, [&](const Exchange &a, const Exchange &b) { return delivers(a) && delivers(b); }) != exchanges.end();
+}
+
+/// An estimate from the part in which the keys differ, and the characters that they use there.
+double possibleValuesOf(QStringList keys)
+{
+    const auto allShare = [&keys](const auto &characterOf) {
+        return std::ranges::all_of(
+            keys, [&](const QString &key) { return !key.isEmpty() && characterOf(key) == characterOf(keys[0]); });
+    };
+    while (allShare([](const QString &key) { return key.front(); }))
+        std::ranges::for_each(keys, [](QString &key) { key.remove(0, 1); });
+    while (allShare([](const QString &key) { return key.back(); }))
+        std::ranges::for_each(keys, [](QString &key) { key.chop(1); });
+    static const QRegularExpression decimal(uR"(^[\d\W]*$)"_s), hexadecimal(uR"(^[\da-fA-F\W]*$)"_s);
+    const QString all = keys.join(QString());
+    const double characters = all.contains(decimal) ? 10 : all.contains(hexadecimal) ? 16 : 64;
+    return std::pow(characters, double(std::ranges::max(keys, {}, &QString::size).size()));
+}
+
+/// Every history starts at the same time, but with other random numbers. Within a history that passed, the keys differ.
+void addOrderKeyWarnings(const std::vector<HistoryResult> &histories, WarningSet &warnings)
+{
+    constexpr double kEnoughValues = 1e12;
+    QStringList keys;
+    for (const HistoryResult &history : histories) {
+        for (const Exchange &order : exchangesOf(history.steps))
+            keys << order.calls.value(0).key.value_or(QString());
+    }
+    const auto firstKeyOf = [](const HistoryResult &one) { return exchangesOf(one.steps).value(0).calls.value(0).key; };
+    if (histories.size() < 2 || keys.contains(QString()))
+        return;
+    if (firstKeyOf(histories[0]) == firstKeyOf(histories[1]))
+        warnings.insert(ProgramWarning::ClockKey);
+    else if (possibleValuesOf(keys) < kEnoughValues)
+        warnings.insert(ProgramWarning::ShortKey);
+}
+
+/// Each history is one order during an outage.
+void addBackoffWarnings(const std::vector<HistoryResult> &histories, WarningSet &warnings)
+{
+    QList<QList<qint64>> runs;
+    for (const HistoryResult &history : histories)
+        runs << exchangesOf(history.steps).value(0).waitsUs();
+    if (runs.size() < 2)
+        return;
+    const bool hasJitter = runs.count(runs.constFirst()) < runs.size();
+    if (!hasJitter)
+        warnings.insert(ProgramWarning::NoJitter);
+    // With jitter, any one wait can be short, so compare the longest at each position. The deadline may shorten the last wait.
+    const qsizetype positions = std::ranges::min(runs, {}, &QList<qint64>::size).size() - 1;
+    const qint64 factor = hasJitter ? 12 : 2;
+    qint64 peak = 0;
+    for (qsizetype i = 0; i < positions; ++i) {
+        const qint64 longest = std::ranges::max(runs, {}, [i](const QList<qint64> &waits) { return waits[i]; }).at(i);
+        if (longest * factor < peak + peak / 10)
+            warnings.insert(ProgramWarning::WaitsShrink);
+        peak = std::max(peak, longest);
+    }
+}
+
+} // namespace
+
+QList<ProgramWarning> findWarnings(ProgramCheck check, const std::vector<HistoryResult> &histories)
+{
+    using enum ProgramCheck;
+    WarningSet warnings;
+    for (const HistoryResult &history : histories) {
+        const QList<Exchange> exchanges = exchangesOf(history.steps);
+        for (const Request &request : history.refused)
+            warnings.insert(refusalWarning(request));
+        if ((check == Race || check == EmailRace || check == ChargeRace) && !history.steps.isEmpty()) {
+            for (const ProgramRun &run : history.steps.constFirst().result.runs)
+                addRaceError(run, warnings);
+        }
+        if (check == EmailPerRequest && relayFallsBehind(exchanges))
+            warnings.insert(ProgramWarning::RelayFallsBehind);
+        addCallWarnings(exchanges, warnings);
+    }
+    if (check == OrderKeys)
+        addOrderKeyWarnings(histories, warnings);
+    if (check == OrderBackoff)
+        addBackoffWarnings(histories, warnings);
+    return {warnings.begin(), warnings.end()};
+}
+
+} // namespace retrylab

@@ -1,0 +1,191 @@
+#include "classroom/grading/feedbackpage.h"
+#include "classroom/grading/gradestore.h"
+#include "course/progress/report.h"
+#include "handlers/report/junitreport.h"
+#include "handlers/report/programsheet.h"
+#include "support/labtest.h"
+#include "support/solutiontest.h"
+
+#include <QJsonDocument>
+#include <QJsonObject>
+
+using namespace retrylab;
+
+/// Programs that keep every rule, but have a defect; and their correct counterparts, which must get no warning.
+class TestProgramWarnings : public QObject
+{
+    Q_OBJECT
+
+    static QString idsOf(const QList<ProgramWarning> &warnings)
+    {
+        QStringList ids;
+        for (const ProgramWarning warning : warnings)
+            ids << warningId(warning);
+        return ids.join(u' ');
+    }
+
+    static void addProgram(const char *name, ProgramStage stage, const char *check, const char *warnings,
+                           const QStringList &edits)
+    {
+        QTest::addRow("%s: %s", qPrintable(programStageId(stage)), name)
+            << int(stage) << editedSolution(stage, edits) << QString(check) << QString(warnings);
+    }
+
+    static void addClients()
+    {
+        const QString key = "uuid.uuid4()", sleep = "time.sleep(random.uniform(0, wait))", growth = "min(2 * wait, 30)";
+        const auto add = [](const char *name, const char *check, const char *warnings, const QStringList &edits) {
+            addProgram(name, ProgramStage::Client, check, warnings, edits);
+        };
+        add("the hints' key", "other-orders", "", {});
+        add("a prefix and a counter", "other-orders", "",
+            {key, "(name, next(n))", "def send", "import itertools\nname, n = uuid.uuid4(), itertools.count()\ndef send"});
+        add("the time and a UUID", "other-orders", "", {key, "f'{time.time()}-{uuid.uuid4()}'"});
+        add("the time", "other-orders", "clock-key", {key, "time.time_ns()"});
+        add("a hash of the time", "other-orders", "clock-key",
+            {key, "__import__('hashlib').md5(str(time.time()).encode()).hexdigest()"});
+        add("eight digits of a UUID", "other-orders", "short-key", {key, "uuid.uuid4().hex[:8]"});
+        add("the hints' waits", "backoff", "", {});
+        add("jitter from the key", "backoff", "", {sleep, "time.sleep(wait + key.int % 1000 / 1000)"});
+        add("no jitter", "backoff", "no-jitter", {sleep, "time.sleep(wait)"});
+        add("the last wait ends at the deadline", "backoff", "no-jitter",
+            {sleep, "time.sleep(max(0, min(wait, deadline - time.monotonic())))"});
+        add("starts over", "backoff", "no-jitter waits-shrink",
+            {sleep, "time.sleep(wait)", growth, "2 * wait if wait < 8 else 1"});
+        add("starts over, with jitter", "backoff", "waits-shrink", {growth, "2 * wait if wait < 30 else 1"});
+    }
+
+    static void addServers()
+    {
+        using enum ProgramStage;
+        const QString key = "repr((scope, rid))", query = "WHERE sent=0\"";
+        addProgram("the hints' key", Payment, "other-keys", "call-holds-write-lock", {});
+        addProgram("a separator", Payment, "other-keys", "call-holds-write-lock joined-key", {key, "f'pay/{rid}/{scope}'"});
+        addProgram("a separator and a length", Payment, "other-keys", "call-holds-write-lock",
+                   {key, "f'{len(scope)}:{scope}:{rid}'"});
+        addProgram("one email in a pass", Outbox, "other-keys", "relay-falls-behind", {query, "WHERE sent=0 LIMIT 1\""});
+        addProgram("one batch in a pass", Outbox, "other-keys", "relay-falls-behind", {query, "WHERE sent=0 LIMIT 10\""});
+        addProgram("the whole queue", Outbox, "other-keys", "", {});
+        addProgram("an open cursor", Outbox, "other-keys", "call-holds-read-lock", {".fetchall()", ""});
+    }
+
+    static ProgramReport reportWithTwoWarnings()
+    {
+        ProgramReport report(paymentAssignment());
+        for (CheckResult &result : report.checks)
+            result.status = CheckResult::Status::Passed;
+        report.checks.first().warnings = {ProgramWarning::CallHoldsWriteLock};
+        report.checks.last().warnings = {ProgramWarning::JoinedKey};
+        report.complete = true;
+        return report;
+    }
+
+    static bool hasEveryWarning(const QString &text, const ProgramReport &report)
+    {
+        return std::ranges::all_of(report.warnings(), [&text](ProgramWarning one) { return text.contains(warningText(one)); });
+    }
+
+private Q_SLOTS:
+    void defectsGetTheirWarnings_data()
+    {
+        QTest::addColumn<int>("stage");
+        QTest::addColumn<QString>("code");
+        QTest::addColumn<QString>("check");
+        QTest::addColumn<QString>("warnings");
+        addClients();
+        addServers();
+    }
+    SLOW void defectsGetTheirWarnings()
+    {
+        QFETCH(int, stage);
+        QFETCH(QString, code);
+        QFETCH(QString, check);
+        QFETCH(QString, warnings);
+        const ProgramReport report = testOneCheck(code, ProgramStage(stage), check);
+        QVERIFY2(report.resultOf(checksNamed(check, *report.assignment).constFirst()).status == CheckResult::Status::Passed,
+                 qPrintable(problemsOf(report)));
+        QCOMPARE(idsOf(report.warnings()), warnings);
+    }
+
+    void theLoserOfARaceGetsAWarning_data()
+    {
+        QTest::addColumn<QString>("code");
+        QTest::addColumn<QString>("warnings");
+        QTest::newRow("waits") << codeAfterHints(4) << "";
+        QTest::newRow("the primary key") << codeAfterHints(3) << "race-constraint-error";
+        QTest::newRow("a deferred BEGIN") << codeAfterHints(4).replace("BEGIN IMMEDIATE", "BEGIN") << "race-lock-error";
+        QTest::newRow("no timeout") << codeAfterHints(4).replace("timeout=10", "timeout=0") << "race-short-timeout";
+    }
+    SLOW void theLoserOfARaceGetsAWarning()
+    {
+        QFETCH(QString, code);
+        QFETCH(QString, warnings);
+        const ProgramReport report = testOneCheck(code, ProgramStage::Race, "race");
+        QCOMPARE(report.resultOf(ProgramCheck::Race).status, CheckResult::Status::Passed);
+        QCOMPARE(idsOf(report.warnings()), warnings);
+    }
+
+    void theTerminalHasEveryWarning()
+    {
+        const ProgramReport report = reportWithTwoWarnings();
+        const Sheet sheet = checkSheet(report);
+        QCOMPARE(sheet.rows.constFirst().constFirst().toString(), "△ passed, with 1 warning");
+        QVERIFY(hasEveryWarning(sheet.notes.join(u'\n'), report));
+        QVERIFY(hasEveryWarning(QString::fromUtf8(junitReport(report, "payment")), report));
+        const QVariantList facts = failureSheet(report, {}).facts.value("warnings").toList();
+        QCOMPARE(facts.size(), 2);
+        QCOMPARE(facts.constLast().toMap().value("id"), "joined-key");
+    }
+
+    void theHandInHasEveryWarning()
+    {
+        const ProgramReport report = reportWithTwoWarnings();
+        const QDateTime time = QDateTime::fromSecsSinceEpoch(1'800'000'000).toUTC();
+        Progress progress;
+        progress.handlers["payment"] = {"# code", {"payment"}, time};
+        const auto versions = [&] {
+            return QList{QJsonDocument::fromJson(progress.toJson()).object().value("format").toInt(),
+                         QJsonDocument::fromJson(handInOf({}, progress, "A", time).toJson()).object().value("version").toInt()};
+        };
+        QCOMPARE(versions(), QList({6, 5})); // Release 1.1 can still read these.
+        progress.handlers["payment"].warnings = warningsByStage(report);
+        QCOMPARE(versions(), QList({7, 6}));
+
+        const HandIn handIn = handInOf({}, progress, "A", time);
+        const QString html = reportHtml({}, handIn);
+        QVERIFY(html.contains("passed, with 2 warnings") && hasEveryWarning(html, report));
+        QCOMPARE(readHandIn(html.toUtf8(), {})->progress.handlers, progress.handlers);
+        for (const char *damage : {"no-such-warning", "call-holds-write-lock"})
+            QVERIFY(!HandIn::fromJson(handIn.toJson().replace("joined-key", damage), {}));
+    }
+
+    void aShorterTestAddsItsWarningsToTheSameCode()
+    {
+        SavedHandlers kept{{"handler", {"# code", {"replay", "conflict"}, {}}}};
+        const StageWarnings warnings{{"replay", {ProgramWarning::RefusesEmptyKey}}};
+        keepBestHandlers(kept, {{"handler", {"# other code", {"replay"}, {}, warnings}}});
+        QVERIFY(kept["handler"].warnings.isEmpty());
+        keepBestHandlers(kept, {{"handler", {"# code", {"replay"}, {}, warnings}}});
+        QCOMPARE(kept["handler"].stages.size(), 2);
+        QCOMPARE(kept["handler"].warnings, warnings);
+    }
+
+    void theFeedbackPageHasEveryWarning()
+    {
+        const Submission submission{"A", {{"payment.py", "# code"}}};
+        Grade grade;
+        grade.report = reportWithTwoWarnings();
+        grade.mainFile = "payment.py";
+        const QTemporaryDir folder;
+        const GradeStore store(paymentAssignment(), folder.path());
+        QVERIFY(store.writeResult(submission, recordOf(submission, grade, true), {}));
+        const GradeRecord record = store.readResult(submission).value_or(GradeStore::TestResult()).record;
+        const QString page = QString::fromUtf8(feedbackPage(record));
+        QCOMPARE(record.score(), 1);
+        QCOMPARE(page.count("<td class=\"warned\">△ passed, with 1 warning"), 2);
+        QVERIFY(hasEveryWarning(page, grade.report));
+    }
+};
+
+RETRYLAB_TEST(TestProgramWarnings)
+#include "tst_programwarnings.moc"

@@ -1,0 +1,33 @@
+#pragma once
+
+#include "handlers/stages/handlertest.h"
+#include "support/files/atomicwrite.h"
+#include "support/programtest.h"
+#include "support/stagesolution.h"
+
+namespace retrylab {
+
+/// The edits are alternately a text of the hints' solution and its replacement.
+inline QString editedSolution(ProgramStage stage, const QStringList &edits)
+{
+    QString code = solutionOf(stage);
+    for (qsizetype i = 0; i < edits.size(); i += 2) {
+        if (!code.contains(edits[i]))
+            qFatal("the solution lacks %s", qPrintable(edits[i]));
+        code.replace(edits[i], edits[i + 1]);
+    }
+    return code;
+}
+
+/// Runs the check with this ID, and one history of each of its prerequisites.
+inline ProgramReport testOneCheck(const QString &code, ProgramStage stage, const QString &check)
+{
+    const Assignment &assignment = assignmentOf(stage);
+    const QTemporaryDir folder;
+    const QString path = folder.filePath(assignment.fileName);
+    if (!writeWhole(path, code.toUtf8()))
+        qFatal("cannot write %s", qPrintable(path));
+    return testOnly("python3 -S " + path, checksNamed(check, assignment), courseOptions(assignment, path));
+}
+
+} // namespace retrylab
