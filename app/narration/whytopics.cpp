@@ -27,19 +27,19 @@ WhyTopic topicOfVerdict(Verdict verdict)
             TopicText::tr("No effect was duplicated or lost"),
             TopicText::tr("A request may be delivered several times and still take effect exactly once. One run tests only the "
                           "faults and the interleaving that occurred in it, so try other kill points and interleavings too."),
-            u"06-killed-after-commit"_s};
+            u"80-where-did-it-crash"_s};
     case Verdict::OnceNoRecord:
         return {
             TopicText::tr("Done once, with no record"),
             TopicText::tr(
                 "Without a durable record, the server cannot reliably detect a retry. A request is then done once only as long "
                 "as no further attempt is processed."),
-            u"07-effect-only"_s};
+            u"80-where-did-it-crash"_s};
     case Verdict::Nothing:
         return {TopicText::tr("Not done"),
                 TopicText::tr("A request that leaves no effect and gets no success reply is not done, but it is not lost either: "
                               "nothing was promised, and the client can send it again."),
-                u"05-killed-before-commit"_s};
+                u"80-where-did-it-crash"_s};
     case Verdict::Corrupt:
         return {
             TopicText::tr("The database is corrupt"),
@@ -75,13 +75,13 @@ WhyTopic topicOfCause(const Cause &cause)
             TopicText::tr("A server that does not look up the request ID before it acts treats every attempt as new work, "
                           "whatever the reason for the retry. To make the request idempotent, look up its ID first, and commit "
                           "the effect and its record in one transaction."),
-            u"07-effect-only"_s};
+            u"80-where-did-it-crash"_s};
     case CauseKind::NoRecordStored:
         return {TopicText::tr("Work without a record"),
                 TopicText::tr("A lookup can find only the requests that left a record. Work that was committed without one, "
                               "for example by an older version of the server, looks as if it had never been done. Every version "
                               "that handles requests must store the record together with the effect."),
-                u"07-effect-only"_s};
+                u"80-where-did-it-crash"_s};
     case CauseKind::RecordElsewhere:
         return {TopicText::tr("The key is stored in another place"),
                 TopicText::tr("Deduplication works only if every attempt looks for the idempotency key where the others store "
@@ -137,13 +137,13 @@ WhyTopic topicOfCause(const Cause &cause)
                     "If an effect becomes permanent before its record, a crash between them leaves work that nothing remembers, "
                     "and a retry repeats it: at-least-once. Two rows of one database can be committed atomically in one "
                     "transaction. An email or a charge cannot join that transaction, so its receiver must deduplicate."),
-                lessonOfGap(cause, u"07-effect-only"_s)};
+                lessonOfGap(cause, u"80-where-did-it-crash"_s)};
     case CauseKind::FailureBeforeRecord:
         return {TopicText::tr("An error between an effect and its record"),
                 TopicText::tr("An error does not mean that nothing happened. A service can act and then fail to answer, and a "
                               "statement can fail after an earlier one was committed. The effect then has no record, and a retry "
                               "repeats it. Commit both in one transaction, and send an idempotency key with each external call."),
-                lessonOfGap(cause, u"07-effect-only"_s)};
+                lessonOfGap(cause, u"80-where-did-it-crash"_s)};
     case CauseKind::CrashAfterRecord:
         return {TopicText::tr("A crash between the record and its effect"),
                 TopicText::tr(
@@ -258,7 +258,7 @@ WhyTopic topicOfOutcome(const Judgement &judgement)
         return {TopicText::tr("No fault was tested"),
                 TopicText::tr("Without a crash, a retry or a race, even an unsafe design does the work once. Choose a kill point "
                               "and run again."),
-                u"05-killed-before-commit"_s};
+                u"80-where-did-it-crash"_s};
     case Qualifier::None: break;
     }
     return topicOfVerdict(judgement.verdict);

@@ -352,7 +352,7 @@ void MainWindow::makeMenus()
         m_router.lessons().makeOwnLesson(folder);
     });
     connect(m_lessonsMenu, &LessonsMenu::ownProgramRequested, &m_router, &PageRouter::showOwnProgram);
-    connect(m_lessonsMenu, &LessonsMenu::handInRequested, this, [this] { m_router.lessons().handIn(); });
+    connect(m_lessonsMenu, &LessonsMenu::handInRequested, this, [this] { m_router.lessons().handIn().start(); });
     connect(m_lessonsMenu, &LessonsMenu::classRequested, this, &MainWindow::showClass);
     connect(m_lessonsMenu, &LessonsMenu::forgetRequested, this, [this] { m_router.lessons().forgetProgress(); });
     m_helpMenu = new HelpMenu(this);

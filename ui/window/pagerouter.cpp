@@ -170,7 +170,8 @@ PageView *PageRouter::makeLessons()
                        tr("Not included, because these answers have not been run or solved yet: %1.").arg(unfinished.join(u"; "));
         m_messages.hint(notice.isEmpty() ? message : message + u'\n' + notice);
     };
-    connect(m_lessons, &LessonsView::handedIn, this, report);
+    connect(&m_lessons->handIn(), &HandInWriter::saved, this, report);
+    connect(m_lessons, &LessonsView::manualRequested, this, &PageRouter::manualWanted);
     return m_lessons;
 }
 

@@ -197,6 +197,8 @@ QStringList addMissingLessons(HandIn &handIn, const HandIn &other)
         copy(handIn.progress.written, other.progress.written);
         copy(handIn.progress.activity, other.progress.activity);
         copy(handIn.sums, other.sums);
+        if (other.promotedLessons.contains(id))
+            handIn.promotedLessons.insert(id);
     }
     return ids;
 }

@@ -1,6 +1,7 @@
 #include "classroom/results/classsheets.h"
 
 #include "course/lessons/course.h"
+#include "course/progress/coursestatus.h"
 #include "course/progress/score.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
@@ -85,9 +86,11 @@ Sheet learnersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
                            {QStringLiteral("core_right"), LessonText::tr("correct without practice")}});
     const QList<Lesson> started = startedByHalfTheClass(classroom, lessons);
     for (const Classroom::Learner &learner : classroom.learners) {
-        const Score score = totalScore(lessons, learner.handIn.progress), core = coreScore(lessons, learner.handIn.progress);
+        const Score score = totalScore(lessons, learner.handIn.progress), core = coreScore(lessons, learner.handIn);
         QStringList unfinished;
         for (const Lesson &lesson : started) {
+            if (hasFinishedPredecessors(lesson.id, lessons, learner.handIn.progress))
+                continue;
             const auto answers = learner.handIn.progress.lessons.value(lesson.id);
             if (std::any_of(lesson.questions.cbegin(), lesson.questions.cend(), [&answers](const Question &one) {
                     return one.isTask() ? !answers.value(one.id).right : one.isGraded() && !answers.contains(one.id);

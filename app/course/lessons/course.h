@@ -8,6 +8,8 @@ namespace retrylab {
 
 /// The ID of the summary, which is the last item of the core path.
 inline constexpr QStringView kCourseSummaryId = u"summary";
+/// The ID of the item between the two sittings.
+inline constexpr QStringView kSittingRecapId = u"end-of-first-sitting";
 
 /// A title and a Markdown text, in each language.
 struct CourseText
@@ -23,6 +25,9 @@ struct CourseItem
 {
     QString id;
     int minutes = 0; ///< An estimate.
+    /// The lessons that were in its place in version 1.1. They are optional now, and finishing them all finishes this item.
+    QStringList replaces = {};
+    bool wasOptional = false; ///< In version 1.1.
 };
 
 /// A part of the core path. Its text states what the part shows.
@@ -59,8 +64,9 @@ struct Course
     QList<CourseStage> stages;
     QList<CourseUnit> units;
     QStringList chapterExercises; ///< The IDs of the textbook chapter's exercises, in its order.
+    CourseText sittingRecap;      ///< Ends the first sitting, as the summary ends the second.
 
-    /// Without the summary.
+    /// Without the recap and the summary.
     QList<CourseItem> coreItems() const;
     /// The estimate for the first or the second sitting.
     int minutesOf(int sitting) const;

@@ -18,6 +18,17 @@ bool isLessonFinished(const Lesson &lesson, const Progress &progress)
     });
 }
 
+bool hasFinishedPredecessors(const QString &id, const QList<Lesson> &lessons, const Progress &progress)
+{
+    const auto isFinished = [&](const QString &replaced) {
+        const auto lesson = std::ranges::find(lessons, replaced, &Lesson::id);
+        return lesson != lessons.end() && isLessonFinished(*lesson, progress);
+    };
+    return std::ranges::any_of(builtInCourse().coreItems(), [&](const CourseItem &item) {
+        return item.id == id && !item.replaces.isEmpty() && std::ranges::all_of(item.replaces, isFinished);
+    });
+}
+
 bool CourseStatus::isLeft(const QString &id) const
 {
     return std::ranges::find(left, id, &Item::id) != left.end();
@@ -45,7 +56,8 @@ CourseStatus courseStatusOf(const QList<Lesson> &lessons, const Progress &progre
         ++status.coreItems;
         const CourseStage *stage = course.stage(item.id);
         const Lesson *lesson = lessonWith(item.id);
-        if (progress.passedStages().contains(item.id) || (lesson && isLessonFinished(*lesson, progress)))
+        if (progress.passedStages().contains(item.id) || (lesson && isLessonFinished(*lesson, progress)) ||
+            hasFinishedPredecessors(item.id, lessons, progress))
             continue;
         const QString title = lesson ? lesson->proseIn(Language::current()).title : item.id;
         status.left.append({item.id, stage ? course.stageTitle(*stage) : title});

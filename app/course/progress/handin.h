@@ -2,6 +2,8 @@
 
 #include "course/progress/progress.h"
 
+#include <QSet>
+
 namespace retrylab {
 
 /// A learner's submission. The readable report embeds it as JSON, so that a class's results can be collected.
@@ -14,6 +16,8 @@ struct HandIn
     Progress progress;           ///< Only the submitted lessons, and the code.
     QMap<QString, QString> sums; ///< Each lesson's checksum (Lesson::sum) at that time, by lesson ID.
     bool isAsWritten = true;     ///< The SHA-256 checksum matched on reading. Not a signature: anyone can recompute it.
+    /// The submitted lessons that were on the core path at that time, but not in version 1.1.
+    QSet<QString> promotedLessons = {};
 
     /// Escapes angle brackets and non-ASCII characters, so that the JSON survives embedding in HTML and re-encoding.
     QByteArray toJson() const;

@@ -6,9 +6,22 @@
 #include <QSet>
 
 #include <algorithm>
+#include <functional>
+#include <optional>
 #include <utility>
 
 namespace retrylab {
+
+namespace {
+
+std::optional<QDateTime> firstAnswerTime(const Progress &progress, const QString &lesson)
+{
+    const QList<AnswerRecord> answers = progress.firstAnswers(lesson).values();
+    const auto first = std::ranges::min_element(answers, std::less(), &AnswerRecord::at);
+    return first == answers.end() ? std::nullopt : std::optional(first->at);
+}
+
+} // namespace
 
 QString Score::text() const
 {
@@ -46,13 +59,27 @@ Score totalScore(const QList<Lesson> &lessons, const Progress &progress)
     return score;
 }
 
-Score coreScore(const QList<Lesson> &lessons, const Progress &progress)
+QStringList optionalLessonsOf(const HandIn &handIn)
 {
-    Progress core = progress;
-    for (const CourseUnit &unit : builtInCourse().units) {
-        for (const QString &id : builtInCourse().practiceOf(unit))
-            core.lessons.remove(id);
+    const QList<CourseItem> core = builtInCourse().coreItems();
+    QStringList ids = builtInCourse().order().mid(core.size());
+    for (const CourseItem &item : core) {
+        if (item.wasOptional && !handIn.promotedLessons.contains(item.id))
+            ids << item.id;
+        const auto successor = firstAnswerTime(handIn.progress, item.id);
+        for (const QString &replaced : item.replaces) {
+            if (const auto time = firstAnswerTime(handIn.progress, replaced); time && (!successor || *time < *successor))
+                ids.removeOne(replaced);
+        }
     }
+    return ids;
+}
+
+Score coreScore(const QList<Lesson> &lessons, const HandIn &handIn)
+{
+    Progress core = handIn.progress;
+    for (const QString &id : optionalLessonsOf(handIn))
+        core.lessons.remove(id);
     return totalScore(lessons, core);
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "course/progress/progress.h"
+#include "course/progress/handin.h"
 
 namespace retrylab {
 
@@ -23,8 +23,11 @@ struct Score
 /// Counts every lesson in `progress`. `lessons` only distinguishes tasks from predictions, so right() and answered()
 /// are the same on a computer that lacks some of them.
 Score totalScore(const QList<Lesson> &lessons, const Progress &progress);
+/// The IDs of the lessons that are optional practice for this learner. An update changes no total: a lesson that has joined the
+/// core path stays optional in an older hand-in, and one that has left it still counts if it was answered before its successor.
+QStringList optionalLessonsOf(const HandIn &handIn);
 /// Leaves out the optional practice, so that trying it never lowers what the learner sees.
-Score coreScore(const QList<Lesson> &lessons, const Progress &progress);
+Score coreScore(const QList<Lesson> &lessons, const HandIn &handIn);
 
 /// "Coding stages passed: 3 of 9"
 QString passedStagesText(const Progress &progress);

@@ -48,10 +48,12 @@ private Q_SLOTS:
             ids << item.id;
             minutes += item.minutes;
         }
-        QVERIFY(ids.size() + 1 <= 25); // With the summary.
-        QVERIFY(minutes <= 160 && course.minutesOf(1) <= 90 && course.minutesOf(2) <= 90);
+        QVERIFY(ids.size() + 2 <= 25); // With the recap and the summary.
+        QVERIFY(minutes <= 170 && course.minutesOf(1) <= 90 && course.minutesOf(2) <= 90);
         QCOMPARE(course.minutesOf(1) + course.minutesOf(2), minutes);
-        QVERIFY(!ids.contains("14-outbox") && !ids.contains("47-too-late-to-ask"));
+        QVERIFY(!ids.contains("47-too-late-to-ask"));
+        QCOMPARE(ids.value(ids.indexOf("client") - 1), "20b-backoff-and-jitter");
+        QCOMPARE(ids.value(ids.indexOf("outbox") - 1), "14-outbox");
         for (const ProgramStage stage : programStages())
             stages << programStageId(stage);
         for (const QStringList &required : {stages, course.chapterExercises}) {
@@ -82,7 +84,8 @@ private Q_SLOTS:
             text += stage ? stage->text.body() : lessonWith(item.id).proseIn("en").parts().join(u' ');
         }
         for (const char *term : {"idempotency key", "timeout", "atomicity", "write lock", "interleaving", "race condition",
-                                 "check-then-act", "durability", "dual write", "transactional outbox", "deduplication"})
+                                 "check-then-act", "durability", "dual write", "transactional outbox", "deduplication",
+                                 "autocommit", "load", "exponential backoff", "cap", "jitter", "relay", "at-least-once delivery"})
             QVERIFY2(text.contains(QString("**%1**").arg(term), Qt::CaseInsensitive), term);
     }
 
@@ -108,6 +111,7 @@ private Q_SLOTS:
             }
             for (const CoursePart &part : builtInCourse().core)
                 QVERIFY(!part.text.title().isEmpty() && !part.text.body().trimmed().isEmpty());
+            QCOMPARE(builtInCourse().sittingRecap.body().count("\n### "), 3);
         }
     }
 
@@ -223,15 +227,24 @@ private Q_SLOTS:
             qsizetype at = 0;
             for (const char *text : {"Core path: 3 of 23 done", "Not done: A request and its retry;", "Stage 1: Replay (passed)",
                                      "Stage 2: Conflict (not passed)", "Three jobs, one kill", "Optional practice: 2 of",
-                                     "One kill, two jobs", "kill a process", "A fast COMMIT", "cut the power"}) {
+                                     "One kill, two jobs", "Killed a process once.", "A fast COMMIT", "Cut the power."}) {
                 at = report.indexOf(text, at);
                 QVERIFY2(at >= 0, text);
             }
-            QVERIFY(!report.sliced(at).contains("kill a process"));
+            QVERIFY(!report.sliced(at).contains("Killed a process"));
             const auto read = readHandIn(report.toUtf8(), {});
             QVERIFY(read && read->isAsWritten);
             QCOMPARE(read->progress.handlers, progress.handlers);
         }
+    }
+
+    void aKoreanHandInHasNoItalics()
+    {
+        Language::use("ko");
+        Progress progress;
+        progress.note("21-commit-then-cleared", "why", {"기록이 삭제됨", {}, false, 1, m_at});
+        const QString html = reportHtml(m_lessons, handIn(progress));
+        QVERIFY(html.contains("기록이 삭제됨") && !html.contains("<i>") && !html.contains("italic"));
     }
 
     void classTableShowsClaimedStages()

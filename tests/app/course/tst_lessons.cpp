@@ -471,7 +471,7 @@ private Q_SLOTS:
             const auto read = Progress::fromJson(json, "p.json");
             return read ? QString() : read.error().text();
         };
-        QVERIFY(errorOf("{\"format\": 7}").contains("newer"));
+        QVERIFY(errorOf("{\"format\": 8}").contains("newer"));
         QVERIFY(errorOf("{\"format\": 1, \"lessons\": 3}").contains("p.json, lessons: "));
         QVERIFY(errorOf("{\"format\": 1, \"lessons\": [{\"lesson\": \"x\", \"answers\": [{\"question\": \"a\"}]}]}").contains("lessons[1].answers[1].at"));
         QVERIFY(errorOf("").contains("empty"));

@@ -212,7 +212,7 @@ private Q_SLOTS:
         openWindow({1366, 768});
         fullSpeed();
         // The first link builds the lessons page, and the second finds it with another lesson.
-        for (const auto &[design, point, lesson] : {std::tuple(u"effect-first", "before-insert-record", "07-effect-only"),
+        for (const auto &[design, point, lesson] : {std::tuple(u"effect-first", "before-insert-record", "80-where-did-it-crash"),
                                                     std::tuple(u"record-first", "before-insert-job", "08-record-first")}) {
             turnTo(MainWindow::Page::Lab);
             m_window->view().setExperiment(LabTest::experiment(design, point));

@@ -2,7 +2,6 @@
 
 #include "course/lessons/course.h"
 #include "course/lessons/tasks.h"
-#include "course/progress/coursestatus.h"
 #include "support/i18n/language.h"
 #include "widgets/theme.h"
 
@@ -110,6 +109,13 @@ QTreeWidgetItem *CourseList::addItem(QTreeWidgetItem *group, const QString &id)
     return item;
 }
 
+void CourseList::addMilestone(Section section, QStringView id)
+{
+    QTreeWidgetItem *item = addGroup(section);
+    item->setData(0, kIdRole, id.toString());
+    item->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable);
+}
+
 void CourseList::addLesson(QTreeWidgetItem *group, const Lesson &lesson)
 {
     addItem(group, lesson.id);
@@ -122,15 +128,16 @@ void CourseList::addCourse(const QList<Lesson> &lessons)
     for (const Lesson &lesson : lessons)
         m_lessons.insert(lesson.id, std::make_shared<const Lesson>(lesson));
     for (int part = 0; part < course.core.size(); ++part) {
-        if (part == 0 || course.core[part].sitting != course.core[part - 1].sitting)
+        if (part == 0 || course.core[part].sitting != course.core[part - 1].sitting) {
+            if (part > 0)
+                addMilestone(Section::SittingRecap, kSittingRecapId);
             addGroup(Section::Sitting, course.core[part].sitting);
+        }
         QTreeWidgetItem *group = addGroup(Section::Core, part);
         for (const CourseItem &item : course.core[part].items)
             addItem(group, item.id)->setData(0, kMinutesRole, item.minutes);
     }
-    QTreeWidgetItem *summary = addGroup(Section::Summary);
-    summary->setData(0, kIdRole, kCourseSummaryId.toString());
-    summary->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable);
+    addMilestone(Section::Summary, kCourseSummaryId);
     addGroup(Section::PracticeHeading);
     for (int unit = 0; unit < course.units.size(); ++unit) {
         QTreeWidgetItem *group = addGroup(Section::Practice, unit);
@@ -232,6 +239,7 @@ QString CourseList::groupTitle(const QTreeWidgetItem &group) const
     case Section::Core: return QStringLiteral("%1. %2").arg(QString::number(index + 1), builtInCourse().core[index].text.title());
     case Section::Sitting:
         return (index == 1 ? tr("First sitting · %1 min") : tr("Second sitting · %1 min")).arg(builtInCourse().minutesOf(index));
+    case Section::SittingRecap: return tr("Recap and break");
     case Section::Summary: return tr("Summary and hand-in");
     case Section::PracticeHeading: return tr("Optional practice");
     case Section::Practice: return builtInCourse().units[index].recap.proseIn(Language::current()).title;
@@ -239,7 +247,7 @@ QString CourseList::groupTitle(const QTreeWidgetItem &group) const
     return {};
 }
 
-void CourseList::showProgress(const Progress &progress)
+void CourseList::showProgress(const Progress &progress, const CourseStatus &status)
 {
     const Colors &c = colors();
     for (int i = 0; i < topLevelItemCount(); ++i) {
@@ -255,7 +263,7 @@ void CourseList::showProgress(const Progress &progress)
             continue;
         int finished = 0, total = 0;
         for (int row = 0; row < group.childCount(); ++row) {
-            const std::optional<bool> isFinished = showItem(*group.child(row), progress);
+            const std::optional<bool> isFinished = showItem(*group.child(row), progress, status);
             total += isFinished.has_value() ? 1 : 0;
             finished += isFinished.value_or(false) ? 1 : 0;
         }
@@ -267,7 +275,7 @@ void CourseList::showProgress(const Progress &progress)
 }
 
 /// Returns whether the item is finished; nothing if there is nothing to do in it.
-std::optional<bool> CourseList::showItem(QTreeWidgetItem &item, const Progress &progress)
+std::optional<bool> CourseList::showItem(QTreeWidgetItem &item, const Progress &progress, const CourseStatus &status)
 {
     const Colors &c = colors();
     std::optional<bool> isFinished;
@@ -277,6 +285,12 @@ std::optional<bool> CourseList::showItem(QTreeWidgetItem &item, const Progress &
         showResult(item, *one, progress);
         if (!one->questions.isEmpty())
             isFinished = isLessonFinished(*one, progress);
+        if (isFinished == false && item.data(0, kMinutesRole).isValid() && !status.isLeft(one->id)) {
+            item.setText(1, QStringLiteral("✓"));
+            item.setToolTip(1, tr("You have finished the lessons that this one replaces"));
+            item.setForeground(1, c.good);
+            isFinished = true;
+        }
     } else if (const CourseStage *stage = builtInCourse().stage(idOf(&item))) {
         const bool isPassed = progress.passedStages().contains(stage->id);
         item.setText(0, tr("Write it: %1").arg(stage->text.title()));

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "course/lessons/lessonreader.h"
-#include "course/progress/progress.h"
+#include "course/progress/coursestatus.h"
 #include "widgets/quietview.h"
 #include "widgets/theme.h"
 
@@ -25,29 +25,30 @@ public:
     /// Nothing is current afterwards. `ownName` is the title of the teacher's lessons.
     void fill(const QString &ownName, const LessonShelf &own, const LessonShelf &builtIn);
     /// Also updates the titles to the current language.
-    void showProgress(const Progress &progress);
+    void showProgress(const Progress &progress, const CourseStatus &status);
     /// Makes the item current, or the first one if the ID is unknown.
     void open(const QString &wanted);
     /// After the last practice item, returns to the summary.
     void openNext();
     /// Opens the first optional lesson that is not finished, or else the first one.
     void openPractice(const Progress &progress);
-    /// Includes the units' recaps. Null for a coding stage, the summary or an unknown ID.
+    /// Includes the units' recaps. Null for a coding stage, the end of a sitting or an unknown ID.
     std::shared_ptr<const Lesson> lesson(const QString &id) const { return m_lessons.value(id); }
     /// Empty for a group or an error.
     static QString idOf(const QTreeWidgetItem *item);
 
 private:
-    enum class Section { Own, Core, Summary, PracticeHeading, Practice, Sitting };
+    enum class Section { Own, Core, Summary, PracticeHeading, Practice, Sitting, SittingRecap };
 
     QTreeWidgetItem *addGroup(Section section, int index = 0);
     static QTreeWidgetItem *addItem(QTreeWidgetItem *group, const QString &id);
+    void addMilestone(Section section, QStringView id);
     void addLesson(QTreeWidgetItem *group, const Lesson &lesson);
     void addCourse(const QList<Lesson> &lessons);
     void moveTo(QTreeWidgetItem *item);
     static QString titleOf(const Lesson &lesson);
     QString groupTitle(const QTreeWidgetItem &group) const;
-    std::optional<bool> showItem(QTreeWidgetItem &item, const Progress &progress);
+    std::optional<bool> showItem(QTreeWidgetItem &item, const Progress &progress, const CourseStatus &status);
     void showResult(QTreeWidgetItem &item, const Lesson &lesson, const Progress &progress);
     void fitRows(int width);
     const Colors &colors() const;

@@ -19,10 +19,8 @@
 #include <QAction>
 #include <QDir>
 #include <QEvent>
-#include <QFileDialog>
 #include <QGuiApplication>
 #include <QInputMethod>
-#include <QInputDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -38,7 +36,6 @@
 namespace retrylab {
 
 namespace {
-const QString kNameSetting = QStringLiteral("learner");
 const QString kLastLessonSetting = QStringLiteral("lastLesson"), kLastFolderSetting = QStringLiteral("lastLessonFolder");
 constexpr QSizeF kUnzoomedLines(76, 38); ///< The size of a page, in lines of text, from which the lesson's font grows.
 constexpr qreal kMaxZoom = 1.2;
@@ -61,25 +58,22 @@ bool mentionsSql(const Prose &prose)
 
 LessonsView::LessonsView(const QString &workerProgram, const QString &progressFile, QWidget *parent)
     : PageView(parent), m_workerProgram(workerProgram), m_store(progressFile), m_path(new QLabel), m_score(new QLabel),
-      m_name(new QLineEdit), m_list(new CourseList), m_page(new LessonPage), m_stage(new LessonStage),
-      m_milestone(new MilestonePage(workerProgram)), m_columns(new PageSplitter(Qt::Horizontal)),
-      m_reading(new QSplitter(Qt::Horizontal)), m_content(new QWidget), m_session(workerProgram)
+      m_list(new CourseList), m_page(new LessonPage), m_stage(new LessonStage), m_milestone(new MilestonePage(workerProgram)),
+      m_columns(new PageSplitter(Qt::Horizontal)), m_reading(new QSplitter(Qt::Horizontal)), m_content(new QWidget),
+      m_session(workerProgram), m_handIn(*this, m_store, m_session)
 {
     m_path->setObjectName(QStringLiteral("corePath"));
     m_path->setWordWrap(true);
     m_milestone->hide();
     m_score->setObjectName(QStringLiteral("score"));
     m_score->setWordWrap(true);
-    m_name->setObjectName(QStringLiteral("learner"));
-    m_name->setMaxLength(100);
-    m_name->setText(QSettings().value(kNameSetting).toString());
     auto *left = new QWidget;
     auto *leftLayout = new QVBoxLayout(left);
     leftLayout->setContentsMargins(0, 0, 0, 0);
     leftLayout->setSpacing(4);
     leftLayout->addWidget(m_path);
     leftLayout->addWidget(m_list, 1);
-    m_milestone->addToSummary({m_score}, m_name);
+    m_milestone->addToSummary({m_score}, m_handIn.nameField());
     m_columns->addWidget(left);
     m_reading->addWidget(m_page);
     m_reading->addWidget(m_stage);
@@ -107,7 +101,8 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     connect(m_list, &QTreeWidget::itemClicked, this, &LessonsView::enterStage);
     connect(m_milestone, &MilestonePage::editorRequested, this, &LessonsView::showStage);
     connect(m_milestone, &MilestonePage::nextRequested, this, &LessonsView::openNext);
-    connect(m_milestone, &MilestonePage::handInRequested, this, &LessonsView::handIn);
+    connect(m_milestone, &MilestonePage::handInRequested, &m_handIn, &HandInWriter::start);
+    connect(m_milestone, &MilestonePage::manualRequested, this, &LessonsView::manualRequested);
     connect(m_milestone, &MilestonePage::counterexampleChosen, this, &PageView::counterexampleRequested);
     connect(m_milestone, &MilestonePage::itemRequested, this, &LessonsView::openItem);
     connect(m_milestone, &MilestonePage::practiceRequested, this, [this] {
@@ -149,30 +144,8 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
         m_content->layout()->activate();
         m_reading->setSizes({text, m_reading->width() - m_reading->handleWidth() - text});
     });
-    connect(m_name, &QLineEdit::textChanged, this, [this] { QSettings().setValue(kNameSetting, m_name->text()); });
     connect(&m_session, &LessonSession::failed, this, &LessonsView::failed);
     connect(&m_session, &LessonSession::made, this, &LessonsView::lessonMade);
-    connect(&m_session, &LessonSession::wrote, this, [this](const QString &path, const QString &notice) {
-        QStringList unfinished, unexplained;
-        for (const Lesson &lesson : allLessons()) {
-            const auto isOnlyDraft = [&](const Question &question) {
-                return !progress().drafts.value(lesson.id).value(question.id).text.isEmpty() &&
-                       !progress().firstAnswers(lesson.id).contains(question.id);
-            };
-            if (std::ranges::any_of(lesson.questions, isOnlyDraft))
-                unfinished << lesson.proseIn(Language::current()).title;
-            const auto isBlankText = [&](const Question &question) {
-                return question.kind == Question::Kind::Explain &&
-                       progress().entered(lesson.id, question).text.trimmed().isEmpty();
-            };
-            if (!progress().firstAnswers(lesson.id).isEmpty() && std::ranges::any_of(lesson.questions, isBlankText))
-                unexplained << lesson.proseIn(Language::current()).title;
-        }
-        const QString blank = unexplained.isEmpty() ? QString()
-                                                    : tr("A written answer is empty in: %1. You can write it and hand in again.")
-                                                          .arg(unexplained.join(u"; "));
-        Q_EMIT handedIn(path, unfinished, QStringList{blank, notice}.join(u'\n').trimmed());
-    });
     connect(&m_session, &LessonSession::progressed, this, [this](int done, int total) {
         if (!m_isPreview)
             m_page->setRunning(true, done, total);
@@ -239,20 +212,21 @@ QList<Lesson> LessonsView::allLessons() const
 void LessonsView::fillList()
 {
     m_list->fill(QDir(m_own.directory).dirName(), m_own.content, m_builtIn.content);
+    m_handIn.setLessons(allLessons());
     updateScores();
     m_list->open(m_lastLesson);
 }
 
 void LessonsView::updateScores()
 {
-    m_list->showProgress(progress());
     const QList<Lesson> lessons = allLessons();
     const CourseStatus status = courseStatusOf(lessons, progress());
+    m_list->showProgress(progress(), status);
     m_path->setText(status.coreText() +
                     (status.left.isEmpty() ? QString() : u'\n' + tr("About %1 min left").arg(status.minutesLeft)));
     m_milestone->setStatus(status);
-    const Progress handedIn = handInOf(lessons, progress(), {}, {}).progress;
-    m_score->setText(passedStagesText(handedIn) + u'\n' + coreScore(lessons, handedIn).text());
+    const HandIn handedIn = handInOf(lessons, progress(), {}, {});
+    m_score->setText(passedStagesText(handedIn.progress) + u'\n' + coreScore(lessons, handedIn).text());
 }
 
 void LessonsView::openLesson(QTreeWidgetItem *item)
@@ -606,46 +580,6 @@ void LessonsView::restoreAnswers(const Progress &answers)
     takeExternalChanges(before);
 }
 
-void LessonsView::handIn()
-{
-    if (!m_name->text().trimmed().isEmpty())
-        return chooseReportFile();
-    auto *question = new QInputDialog(window());
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    question->setWindowTitle(tr("Hand in"));
-    question->setLabelText(tr("Your name, so that your teacher knows whose hand-in it is:"));
-    const auto takeName = [this](const QString &name) {
-        m_name->setText(name.trimmed());
-        chooseReportFile();
-    };
-    connect(question, &QInputDialog::textValueSelected, this, takeName, Qt::QueuedConnection); // After the question has closed.
-    question->open();
-}
-
-void LessonsView::chooseReportFile()
-{
-    const QStringList filters{tr("PDF (*.pdf)"), tr("HTML (*.html)"), tr("Markdown (*.md)")}; // In the order of ReportFormat.
-    QString chosen = filters.constFirst();
-    QString name = QStringLiteral("retry-lab ") + m_name->text().left(40); // A whole class saves into one folder.
-    name.removeIf([](QChar c) { return !c.isLetterOrNumber() && c != u' ' && c != u'-'; });
-    const QString path = QFileDialog::getSaveFileName(this, tr("Hand in"),
-                                                      QDir::home().filePath(name.simplified() + QStringLiteral(".pdf")),
-                                                      filters.join(QStringLiteral(";;")), &chosen);
-    if (!path.isEmpty())
-        writeReport(path, ReportFormat(std::max(qsizetype(0), filters.indexOf(chosen))));
-}
-
-void LessonsView::writeReport(const QString &path, ReportFormat chosen)
-{
-    m_store.refresh([this, path, format = reportFormatOf(path).value_or(chosen)] {
-        const QList<Lesson> lessons = allLessons();
-        const HandIn answers = handInOf(lessons, progress(), m_name->text().trimmed(), QDateTime::currentDateTime());
-        QString notice;
-        const QByteArray file = reportFile(lessons, answers, format, &notice);
-        m_session.write(path, format, file, notice);
-    });
-}
-
 bool LessonsView::event(QEvent *event)
 {
     if (event->type() == QEvent::WindowActivate || event->type() == QEvent::Show)
@@ -690,9 +624,7 @@ void LessonsView::retranslate()
     m_reading->setAccessibleName(tr("Lessons"));
     m_list->setAccessibleName(tr("Lessons"));
     m_list->setWhatsThis(tr("The lessons, with the number of questions you answered correctly first time."));
-    m_name->setPlaceholderText(tr("Your name, for the hand-in"));
-    m_name->setAccessibleName(tr("Name"));
-    m_name->setToolTip(tr("Appears on your hand-in"));
+    m_handIn.retranslate();
     updateScores();
 }
 

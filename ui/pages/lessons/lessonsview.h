@@ -1,6 +1,6 @@
 #pragma once
 
-#include "pages/lessons/lessonreport.h"
+#include "pages/lessons/handinwriter.h"
 #include "pages/lessons/lessonsession.h"
 #include "pages/lessons/progressstore.h"
 #include "session/pageview.h"
@@ -8,7 +8,6 @@
 #include <QHash>
 
 class QLabel;
-class QLineEdit;
 class QSplitter;
 class QTreeWidgetItem;
 
@@ -52,13 +51,10 @@ public:
     /// Merges answers from a recovery copy.
     void restoreAnswers(const Progress &answers);
     ProgressStore &store() { return m_store; }
-    /// Asks for a file name and saves the hand-in. Without a name, it first opens the summary, which has the name field.
-    void handIn();
-    void writeReport(const QString &path, ReportFormat chosen = ReportFormat::Pdf);
+    HandInWriter &handIn() { return m_handIn; }
 
 Q_SIGNALS:
-    /// unfinished: the titles of lessons with draft answers, which a hand-in does not include.
-    void handedIn(const QString &path, const QStringList &unfinished, const QString &notice);
+    void manualRequested(const QString &link);
     void lessonMade(const QString &folder);
     /// The coding page and its editors now exist.
     void codingCreated();
@@ -83,7 +79,6 @@ private:
     void takeShelf(const QString &directory, const LessonShelf &shelf);
     void fillList();
     void updateScores();
-    void chooseReportFile();
     void openLesson(QTreeWidgetItem *item);
     void showLesson(const QString &id);
     void showMilestone(const QString &id);
@@ -122,7 +117,6 @@ private:
     bool m_isPreview = false;        ///< m_runs only shows how the design of a repair task fails, or its saved solution.
     qreal m_zoom = 1;                ///< Of the lesson's text; see updateZoom().
     QLabel *m_path, *m_score;
-    QLineEdit *m_name;
     CourseList *m_list;
     LessonPage *m_page;
     LessonStage *m_stage;
@@ -133,6 +127,7 @@ private:
     PuzzleView *m_puzzle = nullptr;  ///< Created on first use.
     CodingPanel *m_coding = nullptr; ///< Created on first use. Shown instead of m_columns.
     LessonSession m_session;
+    HandInWriter m_handIn;
 };
 
 } // namespace retrylab

@@ -39,7 +39,7 @@ QString realSystemsSection()
 MilestonePage::MilestonePage(const QString &workerProgram, QWidget *parent)
     : QWidget(parent), m_title(new QLabel), m_text(proseLabel()), m_tableTitle(proseLabel()),
       m_table(new GuaranteePanel(workerProgram, GuaranteePanel::Fit::Grow)), m_edit(new QPushButton), m_next(new QPushButton),
-      m_continue(new QPushButton), m_handIn(new QPushButton), m_practise(new QPushButton)
+      m_continue(new QPushButton), m_handIn(new QPushButton), m_practise(new QPushButton), m_guide(new QPushButton)
 {
     auto *content = new QWidget;
     content->setBackgroundRole(QPalette::Base);
@@ -56,6 +56,8 @@ MilestonePage::MilestonePage(const QString &workerProgram, QWidget *parent)
     m_continue->setObjectName(QStringLiteral("continueCore"));
     m_handIn->setObjectName(QStringLiteral("summaryHandIn"));
     m_practise->setObjectName(QStringLiteral("startPractice"));
+    m_guide->setObjectName(QStringLiteral("openHttpGuide"));
+    m_guide->setAutoDefault(true);
     auto *buttons = new QHBoxLayout;
     for (QPushButton *button : {m_edit, m_next, m_continue, m_handIn, m_practise}) {
         button->setAutoDefault(true); // Enter presses it while it has the focus.
@@ -67,6 +69,7 @@ MilestonePage::MilestonePage(const QString &workerProgram, QWidget *parent)
     column->setSpacing(12);
     column->addWidget(m_title);
     column->addWidget(m_text);
+    column->addWidget(m_guide, 0, Qt::AlignLeft);
     column->addWidget(m_tableTitle);
     column->addWidget(m_table);
     column->addStretch();
@@ -75,13 +78,14 @@ MilestonePage::MilestonePage(const QString &workerProgram, QWidget *parent)
     layout->addWidget(m_column);
     layout->addLayout(buttons);
 
-    m_table->source().setTable(chapterTable());
+    m_table->source().setTable(courseTable());
     connect(&m_table->view(), &GuaranteeView::counterexampleChosen, this, &MilestonePage::counterexampleChosen);
     connect(m_edit, &QPushButton::clicked, this, [this] { Q_EMIT editorRequested(QString(m_id)); });
     connect(m_next, &QPushButton::clicked, this, &MilestonePage::nextRequested);
     connect(m_continue, &QPushButton::clicked, this, [this] { Q_EMIT itemRequested(m_status.left.value(0).id); });
     connect(m_handIn, &QPushButton::clicked, this, &MilestonePage::handInRequested);
     connect(m_practise, &QPushButton::clicked, this, &MilestonePage::practiceRequested);
+    connect(m_guide, &QPushButton::clicked, this, [this] { Q_EMIT manualRequested(QStringLiteral("http-and-postgresql.md")); });
 }
 
 void MilestonePage::addToSummary(const QList<QWidget *> &results, QWidget *name)
@@ -90,7 +94,7 @@ void MilestonePage::addToSummary(const QList<QWidget *> &results, QWidget *name)
     for (QWidget *part : results)
         column->insertWidget(column->indexOf(m_text), part);
     static_cast<QVBoxLayout *>(layout())->insertWidget(1, name);
-    m_summaryParts = results + QList<QWidget *>{name, m_tableTitle, m_table};
+    m_summaryParts = results + QList<QWidget *>{name, m_guide, m_tableTitle, m_table};
     tabThrough(*layout(), tabThrough(*column));
 }
 
@@ -137,16 +141,32 @@ QString MilestonePage::stageText(const CourseStage &stage) const
     return stage.text.body() + QStringLiteral("\n\n") + note + progressText();
 }
 
+QStringList MilestonePage::titlesLeftIn(const CoursePart &part) const
+{
+    QStringList titles;
+    for (const CourseStatus::Item &item : m_status.left) {
+        if (std::ranges::find(part.items, item.id, &CourseItem::id) != part.items.end())
+            titles << item.title;
+    }
+    return titles;
+}
+
+QString MilestonePage::recapText() const
+{
+    QStringList left;
+    for (const CoursePart &part : builtInCourse().core) {
+        if (const QStringList titles = titlesLeftIn(part); part.sitting == 1 && !titles.isEmpty())
+            left << QStringLiteral("**%1**: %2").arg(part.text.title(), titles.join(QStringLiteral(" · ")));
+    }
+    return builtInCourse().sittingRecap.body() + bulletSection(tr("Left from this sitting"), left);
+}
+
 QString MilestonePage::progressText() const
 {
     const Course &course = builtInCourse();
     QStringList shown, left;
     for (const CoursePart &part : course.core) {
-        QStringList titles;
-        for (const CourseStatus::Item &item : m_status.left) {
-            if (std::ranges::find(part.items, item.id, &CourseItem::id) != part.items.end())
-                titles << item.title;
-        }
+        const QStringList titles = titlesLeftIn(part);
         const QString line = QStringLiteral("**%1**: ").arg(part.text.title());
         if (titles.isEmpty())
             shown << line + part.text.body().trimmed();
@@ -178,6 +198,7 @@ QString MilestonePage::summaryText() const
            bulletSection(tr("What comes next"),
                          {tr("Hand in your work. The file contains your answers, the stages passed and the best tested version "
                              "of each program, so test your latest changes first."),
+                          tr("The guide below takes your handler to a real web service, with HTTP and PostgreSQL."),
                           tr("Optional practice adds leases, reconciliation, queues and harder puzzles (%1 of %2 done).")
                               .arg(m_status.practiceDone)
                               .arg(m_status.practiceItems)}) +
@@ -189,28 +210,35 @@ void MilestonePage::refresh()
     if (m_id.isEmpty())
         return;
     const CourseStage *stage = builtInCourse().stage(m_id);
+    const bool isRecap = m_id == kSittingRecapId, isSummary = !stage && !isRecap;
     QFont large = scaledFont(font(), 1.5);
     large.setBold(true);
     m_title->setFont(large);
     m_title->setText(stage                     ? builtInCourse().stageTitle(*stage)
+                     : isRecap                 ? builtInCourse().sittingRecap.title()
                      : m_status.left.isEmpty() ? tr("You have finished the core path")
                                                : m_status.coreText());
-    m_text->setText(toHtml(stage ? stageText(*stage) : summaryText()));
+    m_text->setText(toHtml(stage ? stageText(*stage) : isRecap ? recapText() : summaryText()));
     m_text->setAccessibleName(m_title->text() + QStringLiteral(". ") + plainProse(m_text->text()));
-    m_tableTitle->setText(toHtml(QStringLiteral("### ") + tr("What each design survives")));
+    m_tableTitle->setText(toHtml(
+        QStringLiteral("### ") + tr("What each design survives") + u'\n' +
+        tr("Your assignments correspond to the rows “%1”, “%2” and “%3”. These fail only once the record has expired, which is "
+           "why your client stops in time.")
+            .arg(findDesign(u"one-commit")->title(), findDesign(u"outbox")->title(), findDesign(u"payment-with-key")->title())));
     m_column->setAccessibleName(m_title->text());
     m_edit->setText(tr("Open the editor"));
-    m_next->setText(m_status.isLeft(m_id) ? tr("Skip this stage") : tr("Next"));
+    m_next->setText(isRecap ? tr("Start the second sitting") : m_status.isLeft(m_id) ? tr("Skip this stage") : tr("Next"));
     m_continue->setText(tr("Continue the core path"));
     m_handIn->setText(tr("Hand in…"));
     m_practise->setText(tr("Optional practice"));
+    m_guide->setText(tr("Open the guide to HTTP and PostgreSQL"));
     for (QWidget *part : std::as_const(m_summaryParts))
-        part->setVisible(!stage);
+        part->setVisible(isSummary);
     m_edit->setVisible(stage);
-    m_next->setVisible(stage);
-    m_continue->setVisible(!stage && !m_status.left.isEmpty());
-    m_handIn->setVisible(!stage);
-    m_practise->setVisible(!stage);
+    m_next->setVisible(!isSummary);
+    m_continue->setVisible(isSummary && !m_status.left.isEmpty());
+    m_handIn->setVisible(isSummary);
+    m_practise->setVisible(isSummary);
     for (QPushButton *button : {m_edit, m_next, m_continue, m_handIn}) {
         button->setProperty(kPrimaryProperty, button == primaryButton());
         button->update();

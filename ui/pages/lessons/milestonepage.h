@@ -12,16 +12,17 @@ namespace retrylab {
 
 class FieldColumn;
 class GuaranteePanel;
+struct CoursePart;
 struct CourseStage;
 
-/// Shows the progress on the core path beside the list: in its summary, or below the task of the selected coding stage.
+/// Shows the progress on the core path beside the list: at the end of a sitting, or below the task of a coding stage.
 class MilestonePage : public QWidget
 {
     Q_OBJECT
 public:
     explicit MilestonePage(const QString &workerProgram, QWidget *parent = nullptr);
 
-    /// `id` is a stage's, or kCourseSummaryId.
+    /// `id` is a stage's, kSittingRecapId or kCourseSummaryId.
     void setItem(const QString &id);
     /// Also updates the texts to the current language.
     void setStatus(const CourseStatus &status);
@@ -36,6 +37,7 @@ Q_SIGNALS:
     void itemRequested(const QString &id);
     void practiceRequested();
     void handInRequested();
+    void manualRequested(const QString &link);
     void counterexampleChosen(const retrylab::Experiment &experiment);
 
 protected:
@@ -45,6 +47,8 @@ private:
     void refresh();
     QString stageText(const CourseStage &stage) const;
     QString progressText() const;
+    QString recapText() const;
+    QStringList titlesLeftIn(const CoursePart &part) const;
     QString summaryText() const;
 
     QString m_id;
@@ -53,7 +57,7 @@ private:
     QList<QWidget *> m_summaryParts;
     QLabel *m_title, *m_text, *m_tableTitle;
     GuaranteePanel *m_table;
-    QPushButton *m_edit, *m_next, *m_continue, *m_handIn, *m_practise;
+    QPushButton *m_edit, *m_next, *m_continue, *m_handIn, *m_practise, *m_guide;
 };
 
 } // namespace retrylab

@@ -109,8 +109,8 @@ private Q_SLOTS:
         LessonsView view(WorkerPool::defaultProgram(), progressFile);
         view.show();
         QTRY_COMPARE(view.findChild<QLabel *>("score")->text().section('\n', 1), score);
-        QSignalSpy saved(&view, &LessonsView::handedIn);
-        view.writeReport(pdf);
+        QSignalSpy saved(&view.handIn(), &HandInWriter::saved);
+        view.handIn().write(pdf);
         QVERIFY(saved.wait(waitLimitMs()));
         const QByteArray bytes = *readWhole(pdf, 1'000'000);
         QVERIFY(reportHtml(readLessons(builtInLessons()).lessons, *readHandIn(bytes, pdf)).contains(score)); // The PDF's pages.

@@ -8,6 +8,7 @@
 #include "support/platform/datafolder.h"
 #include "ui/window/windowtest.h"
 #include "widgets/style.h"
+#include "window/help/helpwindow.h"
 
 #include <QDir>
 #include <QLineEdit>
@@ -57,11 +58,17 @@ private Q_SLOTS:
     void nextFollowsThePathAndAStageCanBeSkipped()
     {
         openItem("01-first-request");
-        QCOMPARE(textOf("corePath"), "Core path: 0 of 23 done\nAbout 160 min left");
+        QCOMPARE(textOf("corePath"), "Core path: 0 of 23 done\nAbout 168 min left");
         QCOMPARE(list().currentItem()->text(1), "4 min");
         QVERIFY(!find<CodingPage>());
         picture("start");
         for (const CourseItem &item : builtInCourse().coreItems()) {
+            if (item.id == u"10-power-cut") {
+                QCOMPARE(textOf("milestoneTitle"), "End of the first sitting");
+                QVERIFY(textOf("milestoneText").contains("Stage 4: Race") && !textOf("milestoneText").contains("Stage 5"));
+                QVERIFY(!find<QPushButton>("summaryHandIn")->isVisible());
+                click<QPushButton>("leaveStage");
+            }
             QCOMPARE(current(), item.id);
             if (builtInCourse().stage(item.id)) {
                 QVERIFY(showsEditor());
@@ -170,9 +177,9 @@ private Q_SLOTS:
         QVERIFY(page && page->isVisible() && !list().isVisible());
         QCOMPARE(find<QAction>("run")->text(), "Test");
         picture("editor");
-        Q_EMIT page->tested("# good\n", {ProgramStage::Conflict, ProgramStage::Replay}, "handler");
-        Q_EMIT page->tested("# relay\n", {ProgramStage::Outbox}, "outbox");
-        Q_EMIT page->tested("# broken\n", {}, "handler");
+        Q_EMIT page->tested("# good\n", {ProgramStage::Conflict, ProgramStage::Replay}, "handler", {});
+        Q_EMIT page->tested("# relay\n", {ProgramStage::Outbox}, "outbox", {});
+        Q_EMIT page->tested("# broken\n", {}, "handler", {});
         Q_EMIT page->stageRequested(ProgramStage::Replay);
         Q_EMIT page->courseRequested();
         QVERIFY(!page->isVisible() && list().isVisible());
@@ -182,16 +189,16 @@ private Q_SLOTS:
         QTest::keyClick(find<QPushButton>("openEditor"), Qt::Key_Return);
         QVERIFY(page->isVisible());
         Q_EMIT page->nextRequested(ProgramStage::Conflict);
-        QCOMPARE(current(), "05-killed-before-commit");
+        QCOMPARE(current(), "80-where-did-it-crash");
         QVERIFY(list().isVisible());
         QCOMPARE(m_window->size(), QSize(1024, 768));
 
         m_window.reset();
         openItem("summary");
         QTRY_COMPARE(textOf("milestoneTitle"), "Core path: 3 of 23 done");
-        QSignalSpy saved(find<LessonsView>(), &LessonsView::handedIn);
+        QSignalSpy saved(&find<LessonsView>()->handIn(), &HandInWriter::saved);
         const QString path = m_folder->filePath("mine.pdf");
-        find<LessonsView>()->writeReport(path);
+        find<LessonsView>()->handIn().write(path);
         QVERIFY(saved.wait(waitLimitMs()));
         const SavedHandlers handlers = readHandIn(*readWhole(path, 1'000'000), {})->progress.handlers;
         QCOMPARE(handlers["handler"].code, "# good\n");
@@ -226,6 +233,34 @@ private Q_SLOTS:
         picture("finished-ko");
         find<LessonsView>()->forgetProgress();
         QVERIFY(find<QPushButton>("continueCore")->isVisible());
+    }
+
+    void aPathFinishedInVersion11StaysFinished()
+    {
+        QVERIFY(QDir().mkpath(dataFolder()));
+        QVERIFY(QFile::copy(RETRYLAB_SOURCE_DIR "/tests/data/core-path-1.1/progress.json", progressPath()));
+        openItem("80-where-did-it-crash");
+        QTRY_COMPARE(textOf("corePath"), "Core path: 23 of 23 done");
+        QCOMPARE(list().currentItem()->text(1), "✓");
+        QCOMPARE(list().currentItem()->parent()->text(1), "4/4");
+        openItem("06-killed-after-commit");
+        QCOMPARE(list().currentItem()->text(1), "2/3");
+    }
+
+    SLOW void theSummaryShowsTheStudentsOutboxAndOpensTheGuide()
+    {
+        openItem("summary");
+        const QAbstractItemModel &table = *find<LessonsView>()->findChild<QTableView *>("guaranteeTable")->model();
+        const auto row = [&table] {
+            const QModelIndex first = table.match(table.index(0, 0), Qt::DisplayRole, "outbox and relay").value(0);
+            QStringList cells;
+            for (int column = 0; column < table.columnCount(); ++column)
+                cells << first.siblingAtColumn(column).data().toString();
+            return cells.join(u'|');
+        };
+        QTRY_COMPARE(row(), "outbox and relay\n(receiver deduplicates by key)|✓ holds|✓ holds|✓ holds|✓ holds|×2 duplicate");
+        click<QPushButton>("openHttpGuide");
+        QCOMPARE(find<HelpWindow>()->page(), "http-and-postgresql.md");
     }
 
     void ownProgramOpensFromTheBreakPageAndTheMenu()

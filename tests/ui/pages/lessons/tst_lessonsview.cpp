@@ -187,7 +187,7 @@ private Q_SLOTS:
         const QString spoken = QAccessible::queryAccessibleInterface(&result("end"))->text(QAccessible::Name);
         QVERIFY2(spoken.startsWith("What is in the database after the retry? ✓"), qPrintable(spoken));
         trigger("startOver");
-        QCOMPARE(scoreOf("05-killed-before-commit"), "4 min");
+        QCOMPARE(scoreOf("05-killed-before-commit"), ""); // Optional practice has no estimate.
         QCOMPARE(field("killed").answer(), "");
     }
 
@@ -313,7 +313,7 @@ private Q_SLOTS:
     {
         openLessons();
         m_window->showPage(MainWindow::Page::Designs);
-        view().handIn();
+        view().handIn().start();
         QInputDialog *question = find<QInputDialog>();
         QVERIFY(question && question->isVisible());
         QTest::keyClicks(question->findChild<QLineEdit *>(), "Ada");
@@ -597,17 +597,17 @@ private Q_SLOTS:
         enterCounts("counts", 1, 1);
         runLesson();
         const QString html = m_folder->filePath("report.html"), pdf = m_folder->filePath("report.pdf");
-        view().writeReport(html);
-        view().writeReport(pdf);
+        view().handIn().write(html);
+        view().handIn().write(pdf);
         QTRY_VERIFY(contentOf(pdf).startsWith("%PDF-"));
         QTRY_VERIFY(find<QWidget>("messageBar")->findChild<QLabel *>()->text().endsWith(pdf));
         const QString plain = m_folder->filePath("Ada, 2nd year"); // The dialog adds no ending.
-        view().writeReport(plain);
+        view().handIn().write(plain);
         QTRY_VERIFY(contentOf(plain + ".pdf").startsWith("%PDF-"));
-        view().writeReport(plain, ReportFormat::Html);
+        view().handIn().write(plain, ReportFormat::Html);
         QTRY_VERIFY(contentOf(plain + ".html").startsWith("<"));
         const QString markdown = m_folder->filePath("report.md");
-        view().writeReport(markdown);
+        view().handIn().write(markdown);
         QTRY_VERIFY(contentOf(markdown).contains("| (1, 1) | ✓ |"));
         for (const QString &path : {html, pdf, QString(plain + ".html"), markdown}) {
             const auto read = readHandIn(contentOf(path), path);

@@ -54,8 +54,8 @@ class TestSavedAnswers : public QObject, WindowTest
     }
     QString handIn(const QString &name = QStringLiteral("report.html"))
     {
-        QSignalSpy saved(find<LessonsView>(), &LessonsView::handedIn);
-        find<LessonsView>()->writeReport(m_folder->filePath(name));
+        QSignalSpy saved(&find<LessonsView>()->handIn(), &HandInWriter::saved);
+        find<LessonsView>()->handIn().write(m_folder->filePath(name));
         return saved.wait(waitLimitMs()) ? saved[0][0].toString() : QString();
     }
     Progress handedIn() { return readHandIn(*readWhole(handIn(), 1'000'000), {})->progress; }
@@ -94,7 +94,7 @@ private Q_SLOTS:
         choose(m_counts);
         QCOMPARE(find<AnswerField>("answer-killed")->draft(), ",0");
         QCOMPARE(onDisk().drafts[m_counts]["killed"].hints, 1);
-        const QSignalSpy saved(find<LessonsView>(), &LessonsView::handedIn);
+        const QSignalSpy saved(&find<LessonsView>()->handIn(), &HandInWriter::saved);
         QCOMPARE(handedIn().lessons.keys(), QStringList{m_essay});
         QCOMPARE(saved[0][1].toStringList().size(), 2); // The learner is warned about both drafts.
     }
@@ -146,7 +146,7 @@ private Q_SLOTS:
     {
         choose(m_essay);
         runAnyway();
-        const QSignalSpy saved(find<LessonsView>(), &LessonsView::handedIn);
+        const QSignalSpy saved(&find<LessonsView>()->handIn(), &HandInWriter::saved);
         handIn();
         QVERIFY(saved[0][2].toString().contains(page().lesson()->proseIn("en").title));
         QTest::keyClicks(essay(), "because");
@@ -166,7 +166,9 @@ private Q_SLOTS:
         const Progress progress = handedIn();
         QCOMPARE(progress.lessons[m_essay]["why"].answer, "first");
         QCOMPARE(progress.lastText(m_essay, "why"), "first, revised");
-        QCOMPARE(label("score"), "Coding stages passed: 0 of 9\n" + coreScore({}, progress).text());
+        HandIn submitted;
+        submitted.progress = progress;
+        QCOMPARE(label("score"), "Coding stages passed: 0 of 9\n" + coreScore({}, submitted).text());
 
         QVERIFY(!find<QLabel>("tooLong")->isVisible());
         essay()->insertPlainText(QString(kMaxAnswerLength, u'x'));
