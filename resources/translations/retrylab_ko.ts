@@ -6172,12 +6172,12 @@ email</source>
         <translation>전원을 차단했습니다.</translation>
     </message>
     <message>
-        <source>expected lists of distinct warning IDs, by passed stage</source>
-        <translation>통과한 단계별로 서로 다른 경고 ID의 목록이 필요합니다</translation>
-    </message>
-    <message>
         <source>journal %1</source>
         <translation>저널 %1</translation>
+    </message>
+    <message>
+        <source>expected distinct warnings about stages that passed</source>
+        <translation>통과한 단계에 대한 서로 다른 경고가 필요합니다</translation>
     </message>
 </context>
 <context>
@@ -6462,6 +6462,14 @@ email</source>
     <message>
         <source>killed before line %1</source>
         <translation>%1번 줄 직전에 강제 종료됨</translation>
+    </message>
+    <message>
+        <source>after this commit, the email is skipped</source>
+        <translation>이 커밋 뒤로 메일을 건너뜀</translation>
+    </message>
+    <message>
+        <source>after this commit, the email is still selected</source>
+        <translation>이 커밋 뒤에도 메일을 조회함</translation>
     </message>
 </context>
 <context>

@@ -152,10 +152,9 @@ class TestStoredFormats : public QObject
         for (const QString &key : raw.keys().filter("handler")) {
             progress.handlers[key.section('-', -1)] = {raw[key]["code"].toString(), raw[key]["stages"].toVariant().toStringList(),
                                                        timeOf(raw[key]["tested"])};
-            const QVariantMap warnings = raw[key]["warnings"].toObject().toVariantMap();
-            for (const auto &[stage, ids] : warnings.asKeyValueRange()) {
-                for (const QString &id : ids.toStringList())
-                    progress.handlers[key.section('-', -1)].warnings[stage] << warningWithId(id).value_or(ProgramWarning());
+            for (const QJsonValue one : raw[key]["warnings"].toArray()) {
+                progress.handlers[key.section('-', -1)].warnings[one["stage"].toString()]
+                    << warningWithId(one["warning"].toString()).value_or(ProgramWarning());
             }
         }
         return progress;

@@ -261,7 +261,8 @@ ScannedProgress scanProgress(const QString &text)
 
 bool isProgressKey(const QString &key)
 {
-    static const QList<QStringView> keys = kProgressKeys.split(u'|') + QList<QStringView>{u"code", u"stages", u"tested"};
+    static const QList<QStringView> keys = kProgressKeys.split(u'|') +
+                                           QList<QStringView>{u"code", u"stages", u"tested", u"warnings", u"stage", u"warning"};
     const auto isItsField = [&key](const QString &assignment) { return handlerFieldName(assignment) == key; };
     return keys.contains(key) || std::ranges::any_of(builtInCourse().assignments(), isItsField);
 }

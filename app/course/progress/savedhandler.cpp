@@ -15,22 +15,16 @@ namespace {
 
 StageWarnings readWarnings(JsonFields &handler, const QStringList &passedStages)
 {
-    if (!handler.has(u"warnings"))
-        return {};
+    constexpr qsizetype kMostWarnings = 100;
     StageWarnings all;
-    const QJsonObject stored = handler.value(u"warnings").toObject();
-    bool isValid = !stored.isEmpty();
-    for (auto stage = stored.begin(); stage != stored.end(); ++stage) {
-        const QJsonArray ids = stage->toArray();
-        QList<ProgramWarning> &warnings = all[stage.key()];
-        for (const QJsonValue id : ids) {
-            if (const auto warning = warningWithId(id.toString()); warning && !warnings.contains(*warning))
-                warnings << *warning;
-        }
-        isValid = isValid && passedStages.contains(stage.key()) && !ids.isEmpty() && warnings.size() == ids.size();
+    for (const auto &[entry, place] : handler.list(u"warnings", kMostWarnings)) {
+        const QString stage = entry[u"stage"].toString();
+        const auto warning = warningWithId(entry[u"warning"].toString());
+        if (warning && passedStages.contains(stage) && !all.value(stage).contains(*warning))
+            all[stage] << *warning;
+        else
+            handler.refuse(u"warnings", LessonText::tr("expected distinct warnings about stages that passed"));
     }
-    if (!isValid)
-        handler.refuse(u"warnings", LessonText::tr("expected lists of distinct warning IDs, by passed stage"));
     return all;
 }
 
@@ -41,15 +35,13 @@ QJsonObject SavedHandler::toJson() const
     QJsonObject object{{QStringLiteral("code"), code},
                        {QStringLiteral("stages"), QJsonArray::fromStringList(stages)},
                        {QStringLiteral("tested"), tested.toString(Qt::ISODate)}};
-    QJsonObject byStage;
+    QJsonArray entries;
     for (const auto &[stage, list] : warnings.asKeyValueRange()) {
-        QJsonArray ids;
         for (const ProgramWarning warning : list)
-            ids << warningId(warning);
-        byStage[stage] = ids;
+            entries << QJsonObject{{QStringLiteral("stage"), stage}, {QStringLiteral("warning"), warningId(warning)}};
     }
-    if (!byStage.isEmpty())
-        object[u"warnings"] = byStage;
+    if (!entries.isEmpty())
+        object[u"warnings"] = entries;
     return object;
 }
 

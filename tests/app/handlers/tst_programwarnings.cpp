@@ -1,5 +1,6 @@
 #include "classroom/grading/feedbackpage.h"
 #include "classroom/grading/gradestore.h"
+#include "course/progress/progressrecovery.h"
 #include "course/progress/report.h"
 #include "handlers/report/junitreport.h"
 #include "handlers/report/programsheet.h"
@@ -155,6 +156,10 @@ private Q_SLOTS:
         const QString html = reportHtml({}, handIn);
         QVERIFY(html.contains("passed, with 2 warnings") && hasEveryWarning(html, report));
         QCOMPARE(readHandIn(html.toUtf8(), {})->progress.handlers, progress.handlers);
+        const QTemporaryDir folder;
+        QVERIFY(progress.save(folder.filePath("progress.json")));
+        const auto loaded = recoverProgress(folder.filePath("progress.json"), {});
+        QVERIFY(loaded && !loaded->damage && loaded->progress == progress);
         for (const char *damage : {"no-such-warning", "call-holds-write-lock"})
             QVERIFY(!HandIn::fromJson(handIn.toJson().replace("joined-key", damage), {}));
     }

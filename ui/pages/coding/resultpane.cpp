@@ -53,8 +53,8 @@ ResultPane::ResultPane() : m_warnings(new WarningList), m_text(new QPlainTextEdi
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->addWidget(m_warnings);
-    layout->addWidget(m_text);
-    layout->addWidget(m_run);
+    layout->addWidget(m_text, 1);
+    layout->addWidget(m_run, 1);
     connect(&m_viewer, &RunViewer::positionPicked, this, &ResultPane::showPosition);
     load(kEndOfPlayback);
 }

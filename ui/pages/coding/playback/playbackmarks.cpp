@@ -34,6 +34,13 @@ const Playback::Event *clueToLastRequest(const Playback &playback)
     return nullptr;
 }
 
+QString relayWriteMarkText(const Playback &playback)
+{
+    return playback.violation.value_or(Violation()).fault == ProgramFault::MissingEffect
+               ? PlaybackMarkText::tr("after this commit, the email is skipped")
+               : PlaybackMarkText::tr("after this commit, the email is still selected");
+}
+
 QString replyMarkText(const Playback::Event &reply)
 {
     return reply.entry == EntryPoint::Submit ? PlaybackMarkText::tr("replied %1").arg(reply.label) : reply.detail;
@@ -91,12 +98,14 @@ QList<LineMark> playbackMarks(const Playback &playback, int position, const QStr
     for (int i = 0; i < position && isAtEnd && faults.isEmpty() && running.isEmpty(); ++i) {
         const Playback::Event &event = playback.events[i];
         const bool isCallOrWait = event.call || event.kind == Kind::Wait;
+        const bool isRelayWrite = event.kind == Kind::Statement && playback.violation && playback.violation->isAboutService();
         if (event.isWrong)
             mark(faults, event, true,
                  event.kind == Kind::Reply     ? replyMarkText(event)
                  : event.kind == Kind::NoReply ? event.label
                  : isCallOrWait && playback.violation && playback.violation->isAboutService()
                      ? serviceFailureText(*playback.violation, *playback.assignment, {}).words
+                 : isRelayWrite              ? relayWriteMarkText(playback)
                  : playback.changesTables(i) ? PlaybackMarkText::tr("committed the duplicate")
                                              : QString());
     }
