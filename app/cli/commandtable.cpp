@@ -678,6 +678,9 @@ CommandSpec gradeRow(const CommonOptions &common)
         flagOption(u"lenient-durability"_s,
                    CommandLineText::tr("Accept SQLite’s defaults, with which a power cut can undo the last commit. This is the "
                                        "default otherwise.")),
+        flagOption(u"partial-credit"_s,
+                   CommandLineText::tr("Score the outbox, payment or client by the fraction of its task’s rules that it meets. "
+                                       "Otherwise, its score is 0 or 1.")),
         flagOption(u"yes"_s, CommandLineText::tr("Do not ask for confirmation in a terminal.")),
         flagOption(u"bom"_s, CommandLineText::tr("Start CSV output with a UTF-8 byte-order mark, for Excel.")),
         integerOption(u"seed"_s, CommandLineText::tr("Seed for the random histories."), {0, kLargestInteger}, 1)};

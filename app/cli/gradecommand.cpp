@@ -185,7 +185,8 @@ private:
         m_reviews << store.readReview(submission);
         m_grades.last().setReview(m_reviews.constLast());
         if (sharesResults(m_call, grading) && grade.testStatus != Grade::Status::Error) {
-            const GradingSettings settings{grading.command.trimmed(), grading.build.trimmed(), grading.mainName, grade.isStrict};
+            const GradingSettings settings{grading.command.trimmed(), grading.build.trimmed(), grading.mainName, grade.isStrict,
+                                           grading.givesPartialCredit};
             if (const auto stored = store.writeResult(submission, grade, settings); !stored && !m_storeError)
                 m_storeError = stored.error();
         }
@@ -304,6 +305,7 @@ int gradeCommand(const Invocation &call, const Options &options)
                                  .journal = options.base.file.journal,
                                  .seed = quint32(call.integer(u"seed")),
                                  .requiresStrictDurability = usesStrictRule(call),
+                                 .givesPartialCredit = call.has(u"partial-credit"),
                                  .assignment = &assignment};
     if (const auto checked = checkGradingOptions(grading); !checked)
         return usageError(checked.error().text());

@@ -25,8 +25,8 @@ constexpr QStringView kFeedbackTemplate = uR"(<html lang="%1">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>%2</title>
 <style>
-:root { color-scheme: light dark; --good: #00694d; --bad: #b03a00; }
-@media (prefers-color-scheme: dark) { :root { --good: #5fd3ac; --bad: #ff9d6b; } }
+:root { color-scheme: light dark; --good: #00694d; --bad: #a3122a; --warn: #8a5a00; }
+@media (prefers-color-scheme: dark) { :root { --good: #5fd3ac; --bad: #ff8578; --warn: #f0c04f; } }
 body { font: 1rem/1.5 system-ui, sans-serif; max-width: 52rem; margin: 2rem auto; padding: 0 1rem; overflow-wrap: anywhere; }
 h2 { font-size: 1.1rem; margin: 1.8rem 0 .4rem; }
 table { border-collapse: collapse; }
@@ -34,6 +34,7 @@ th, td { text-align: left; padding: .3rem 2rem .3rem 0; border-bottom: 1px solid
 pre { white-space: pre-wrap; margin: 0; padding: .7rem; background: #8882; border-radius: .3rem; font-size: .9rem; }
 .comment { white-space: pre-wrap; margin: 0 0 1.5rem; padding-left: .8rem; border-left: .25rem solid #8888; }
 .passed { color: var(--good); }
+.warned, .risk { color: var(--warn); font-weight: bold; }
 .failed { color: var(--bad); font-weight: bold; }
 </style>
 </head>
@@ -63,13 +64,28 @@ QString numberedCode(const QByteArray &bytes)
     return lines.join(u'\n') + (isCut ? u"\n…"_s : QString());
 }
 
-QString stageTable(const GradeRecord &record)
+QString resultRow(const QString &title, const QString &style, const QString &result)
+{
+    return u"<tr><th scope=\"row\">%1</th><td class=\"%2\">%3</td></tr>\n"_s.arg(feedbackText(title), style,
+                                                                                 feedbackText(result));
+}
+
+QString statusRow(const QString &title, CheckResult::Status status, int warnings)
+{
+    return status == CheckResult::Status::Passed && warnings > 0
+               ? resultRow(title, u"warned"_s, u"△ "_s + passedText(warnings))
+               : resultRow(title, checkStatusId(status), checkStatusText(status));
+}
+
+/// The result of each rule, or else of each stage.
+QString resultTable(const GradeRecord &record)
 {
     QString rows;
-    for (const ProgramStage stage : record.assignment->stages()) {
-        rows += u"<tr><th scope=\"row\">%1</th><td class=\"%2\">%3</td></tr>\n"_s.arg(
-            feedbackText(programStageTitle(stage)), record.isAtRiskIn(stage) ? u"risk"_s : checkStatusId(record.statusOf(stage)),
-            feedbackText(stageResultText(record, stage)));
+    for (qsizetype i = 0; i < record.rules.size(); ++i)
+        rows += statusRow(numberedRuleTitle(*record.assignment, i), record.rules[i], record.warningCounts.value(i));
+    for (const ProgramStage stage : record.rules.isEmpty() ? record.assignment->stages() : QList<ProgramStage>()) {
+        rows += record.isAtRiskIn(stage) ? resultRow(programStageTitle(stage), u"risk"_s, stageResultText(record, stage))
+                                         : statusRow(programStageTitle(stage), record.statusOf(stage), record.warningsIn(stage));
     }
     return u"<table>\n%1</table>\n"_s.arg(rows) + (testsDurability(*record.assignment)
                                                        ? u"<p>%1</p>\n"_s.arg(feedbackText(durabilityRuleText(record.isStrict)))
@@ -97,7 +113,7 @@ QByteArray feedbackPage(const GradeRecord &record)
     const QByteArray id = record.id.isEmpty() ? QByteArray() : kIdPrefix + record.id.toUtf8().toHex() + " -->\n";
     return kFeedbackHeader + id +
            kFeedbackTemplate
-               .arg(Language::current(), feedbackText(title), verdict, isTested ? stageTable(record) : QString(), details)
+               .arg(Language::current(), feedbackText(title), verdict, isTested ? resultTable(record) : QString(), details)
                .toUtf8();
 }
 

@@ -2,6 +2,7 @@
 
 #include "classroom/grading/gradestatus.h"
 #include "classroom/grading/mainfile.h"
+#include "classroom/grading/rulecredit.h"
 #include "classroom/grading/safenames.h"
 #include "handlers/checks/programstage.h"
 #include "handlers/tracing/pythonfinder.h"
@@ -107,8 +108,9 @@ SubmittedFile submittedFileAt(const Submission &submission, const QString &path)
     return file == submission.files.end() ? SubmittedFile() : *file;
 }
 
-Grade untestedGrade(const Submission &submission, const QString &mainFile, const Assignment &assignment)
+Grade untestedGrade(const Submission &submission, const QString &mainFile, const GradingOptions &options)
 {
+    const Assignment &assignment = *options.assignment;
     const SubmittedFile file = submittedFileAt(submission, mainFile);
     return {.mainFile = mainFile,
             .code = file.data,
@@ -116,7 +118,8 @@ Grade untestedGrade(const Submission &submission, const QString &mainFile, const
             .unreadable = submission.unreadable,
             .ambiguous = submission.ambiguous,
             .claimedStages = file.claimedStages,
-            .report = ProgramReport(assignment)};
+            .report = ProgramReport(assignment),
+            .givesPartialCredit = options.givesPartialCredit && !assignment.rules.isEmpty()};
 }
 
 /// A build or a program that fails on a full disk or an exhausted quota looks like a student's mistake.
@@ -166,6 +169,7 @@ Result<> buildAndTest(Grade &grade, const Submission &submission, const GradingO
                                   .seed = options.seed,
                                   .assignment = options.assignment,
                                   .timeoutMs = options.timeoutMs,
+                                  .testsEveryRule = true,
                                   .stop = options.stop,
                                   .checked = options.checked});
     return checkFolderIsWritable(checks);
@@ -173,7 +177,7 @@ Result<> buildAndTest(Grade &grade, const Submission &submission, const GradingO
 
 Grade gradeMainFile(const Submission &submission, const QString &mainFile, const GradingOptions &options)
 {
-    Grade grade = untestedGrade(submission, mainFile, *options.assignment);
+    Grade grade = untestedGrade(submission, mainFile, options);
     if (const auto tested = buildAndTest(grade, submission, options); !tested) {
         grade.obstacle = Grade::Obstacle::SetupFailed;
         grade.report.error = tested.error();
@@ -193,7 +197,10 @@ Grade gradeMainFile(const Submission &submission, const QString &mainFile, const
 /// -1 if the program could not be tested.
 int rankOf(const Grade &grade)
 {
-    return grade.report.checks.constFirst().status == CheckResult::Status::NotRun ? -1 : stagesPassed(grade.report);
+    const ProgramReport &report = grade.report;
+    if (report.checks.constFirst().status == CheckResult::Status::NotRun)
+        return -1;
+    return grade.givesPartialCredit ? creditedRules(*report.assignment, ruleStatuses(report)) : stagesPassed(report);
 }
 
 Grade gradeBestCandidate(const Submission &submission, const QStringList &candidates, const GradingOptions &options)
@@ -248,7 +255,7 @@ Grade gradeSubmission(const Submission &submission, const GradingOptions &option
     const MainFileChoice choice = chooseMainFiles(submission, options);
     const bool hasProgram = choice.obstacle == Grade::Obstacle::None;
     Grade grade = hasProgram ? gradeBestCandidate(submission, choice.candidates, options)
-                             : untestedGrade(submission, choice.candidates.value(0), *options.assignment);
+                             : untestedGrade(submission, choice.candidates.value(0), options);
     if (!hasProgram)
         grade.obstacle = choice.obstacle;
     grade.wasMainChosen = choice.isGuessed;

@@ -23,6 +23,7 @@ struct GradingOptions
     Journal journal = Journal::Delete;
     quint32 seed = 1;
     bool requiresStrictDurability = false;
+    bool givesPartialCredit = false; ///< It affects only an assignment with rules.
     int timeoutMs = ProgramAttackOptions().timeoutMs;
     int buildTimeoutMs = 120'000;
     const Assignment *assignment = &handlerAssignment();
@@ -57,8 +58,9 @@ struct Grade
     QStringList claimedStages = {}; ///< See SubmittedFile.
     Obstacle obstacle = Obstacle::None;
     BuildResult build = {};
-    ProgramReport report = {};  ///< For SetupFailed, `error` is set.
-    QString privateFolder = {}; ///< Already deleted. The report's texts can still contain its path.
+    ProgramReport report = {};       ///< For SetupFailed, `error` is set.
+    bool givesPartialCredit = false; ///< It was requested, and the assignment has rules.
+    QString privateFolder = {};      ///< Already deleted. The report's texts can still contain its path.
 };
 
 /// Finds the problems that would affect every submission, such as a command that does not exist. Runs no student's code.

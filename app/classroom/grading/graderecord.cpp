@@ -2,6 +2,7 @@
 
 #include "classroom/grading/gradestatus.h"
 #include "classroom/grading/mainfile.h"
+#include "classroom/grading/rulecredit.h"
 #include "classroom/grading/safenames.h"
 #include "handlers/report/failureadvice.h"
 #include "handlers/report/programtext.h"
@@ -10,6 +11,7 @@
 #include <QDir>
 
 #include <algorithm>
+#include <numeric>
 
 namespace retrylab {
 
@@ -37,6 +39,19 @@ QList<int> failureLinesOf(const Grade &grade)
     return lines;
 }
 
+QList<int> warningCountsOf(const ProgramReport &report)
+{
+    const Assignment &assignment = *report.assignment;
+    const bool hasRules = !assignment.rules.isEmpty();
+    QList<int> counts(hasRules ? assignment.rules.size() : assignment.stageList.size());
+    for (const CheckResult &result : report.checks) {
+        const qsizetype row = hasRules ? assignment.ruleOf(result.check)
+                                       : assignment.stages().indexOf(assignment.stageOf(result.check));
+        counts[row] += int(result.warnings.size());
+    }
+    return counts;
+}
+
 } // namespace
 
 void GradeRecord::setReview(const Review &review)
@@ -45,6 +60,20 @@ void GradeRecord::setReview(const Review &review)
     hasOutdatedEdit = !review.outdatedEdit.isEmpty();
     hasConflictingEdit = !review.conflicts.isEmpty();
     hasDamagedEdit = review.damage.has_value();
+}
+
+int GradeRecord::warningsIn(ProgramStage stage) const
+{
+    if (statusOf(stage) != CheckResult::Status::Passed)
+        return 0;
+    return rules.isEmpty() ? warningCounts.value(assignment->stages().indexOf(stage))
+                           : std::accumulate(warningCounts.begin(), warningCounts.end(), 0);
+}
+
+double GradeRecord::testScore() const
+{
+    return givesPartialCredit ? creditedRules(*assignment, rules) / double(assignment->rules.size())
+                              : double(stages.count(CheckResult::Status::Passed));
 }
 
 Grade::Status GradeRecord::status() const
@@ -74,6 +103,9 @@ GradeRecord recordOf(const Submission &submission, const Grade &grade, bool isSt
     record.testStatus = grade.status;
     for (const ProgramStage stage : record.assignment->stages())
         record.stages << stageStatus(grade.report, stage);
+    record.rules = ruleStatuses(grade.report);
+    record.warningCounts = warningCountsOf(grade.report);
+    record.givesPartialCredit = grade.givesPartialCredit;
     record.isStrict = isStrict;
     record.isAtRisk = isAtRisk(grade.report);
     record.isRiskUndecided = grade.report.resultOf(ProgramCheck::PowerCut).isUndoUndecided;
@@ -100,9 +132,18 @@ QString noteText(const GradeRecord &record)
     return aboutReview.isEmpty() ? record.note : QString(aboutReview + u' ' + record.note).trimmed();
 }
 
+QString rulesMetText(qsizetype met, qsizetype all)
+{
+    return ProgramText::tr("%1 of %2 rules").arg(met).arg(all);
+}
+
 QString stageResultText(const GradeRecord &record, ProgramStage stage)
 {
-    return record.isAtRiskIn(stage) ? ProgramText::tr("△ at risk") : checkStatusText(record.statusOf(stage));
+    if (record.givesPartialCredit && record.statusOf(stage) == CheckResult::Status::Failed)
+        return rulesMetText(record.rules.count(CheckResult::Status::Passed), record.rules.size());
+    return record.isAtRiskIn(stage)       ? ProgramText::tr("△ at risk")
+           : record.warningsIn(stage) > 0 ? QStringLiteral("△ ") + passedText(0) // The column is narrow.
+                                          : checkStatusText(record.statusOf(stage));
 }
 
 QString gradeStatusId(Grade::Status status)
@@ -118,11 +159,24 @@ QString gradeStatusText(const GradeRecord &record)
                                                       : ProgramText::tr("error");
 }
 
+QString testScoreText(const GradeRecord &record)
+{
+    if (!record.givesPartialCredit)
+        return ProgramText::tr("Stages passed: %1 of %2").arg(record.testScore()).arg(record.maxScore());
+    const qsizetype met = record.rules.count(CheckResult::Status::Passed);
+    return (met > 0 && record.testScore() == 0
+                ? ProgramText::tr("Rules met: %1 of %2, none of which earns credit by itself. Score: %3 of 1")
+                : ProgramText::tr("Rules met: %1 of %2. Score: %3 of 1"))
+        .arg(met)
+        .arg(record.rules.size())
+        .arg(record.testScore());
+}
+
 QString scoreText(const GradeRecord &record)
 {
     if (record.isReviewed())
         return ProgramText::tr("Score: %1 of %2, set by the teacher").arg(record.score()).arg(record.maxScore());
-    QString score = ProgramText::tr("Stages passed: %1 of %2").arg(record.testScore()).arg(record.maxScore());
+    QString score = testScoreText(record);
     if (record.isAtRisk)
         score = ProgramText::tr("%1, but Power cut is at risk: it fails the strict rule, which the course uses").arg(score);
     return record.testStatus == Grade::Status::Error ? ProgramText::tr("Not graded")

@@ -15,6 +15,9 @@ struct GradeRecord
     const Assignment *assignment = &handlerAssignment();
     Grade::Status testStatus = Grade::Status::Review;
     QList<CheckResult::Status> stages = {}; ///< In the assignment's order.
+    QList<CheckResult::Status> rules = {};  ///< The same. Empty in a result of version 1.
+    QList<int> warningCounts = {};          ///< For each rule, or else each stage. Empty in a result of version 1.
+    bool givesPartialCredit = false;
     bool isStrict = false;
     bool isAtRisk = false;
     bool isRiskUndecided = false; ///< The strict rule could not be tested.
@@ -32,11 +35,14 @@ struct GradeRecord
     /// Whether the teacher has set the score, and no other edit contradicts it.
     bool isReviewed() const { return edit.score && !hasConflictingEdit; }
     int maxScore() const { return int(assignment->stageList.size()); }
-    int testScore() const { return int(stages.count(CheckResult::Status::Passed)); }
+    /// One point for each stage passed or, with partial credit, the fraction of the rules that earn it.
+    double testScore() const;
     double score() const { return edit.score.value_or(testScore()); }
     /// A reviewed score can always be published. No score can be while it is unclear what the teacher has entered.
     Grade::Status status() const;
     CheckResult::Status statusOf(ProgramStage stage) const;
+    /// 0 unless the stage has passed.
+    int warningsIn(ProgramStage stage) const;
     bool isAtRiskIn(ProgramStage stage) const { return isAtRisk && stage == ProgramStage::PowerCut; }
 };
 
@@ -50,10 +56,13 @@ bool testsDurability(const Assignment &assignment);
 
 /// The note for the teacher.
 QString noteText(const GradeRecord &record);
+QString rulesMetText(qsizetype met, qsizetype all);
 QString stageResultText(const GradeRecord &record, ProgramStage stage);
 QString gradeStatusId(Grade::Status status);        ///< Not translated: "graded", "review" or "error".
 QString gradeStatusText(const GradeRecord &record); ///< Translated. It also shows whether the teacher set the score.
-/// For example "Stages passed: 3 of 5".
+/// For example "Stages passed: 3 of 5", or "Rules met: 4 of 5. Score: 0.8 of 1".
+QString testScoreText(const GradeRecord &record);
+/// The same or the teacher's score, for the student.
 QString scoreText(const GradeRecord &record);
 /// How many of the students have each status, or none yet.
 QString gradingTotalsText(const QList<GradeRecord> &records, qsizetype students);

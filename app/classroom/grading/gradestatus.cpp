@@ -1,5 +1,6 @@
 #include "classroom/grading/gradestatus.h"
 
+#include "classroom/grading/costlyfailure.h"
 #include "handlers/checks/programstage.h"
 #include "handlers/report/failureadvice.h"
 
@@ -16,19 +17,7 @@ bool needsReview(const Grade &grade)
     return grade.obstacle != Grade::Obstacle::None || report.error || report.trouble || grade.hasOtherSolution ||
            grade.isFromEarlierAttempt || (grade.ambiguous && !grade.ambiguous->isLatest) || mayHaveBetterFile ||
            likelySlipIn(report) || unexplainedOmissionIn(report) || grade.supplied == SuppliedProgram::Example ||
-           isMostlyUntested(grade) || std::ranges::any_of(report.skipped, &SkippedStatement::mayMatter);
-}
-
-bool isMostlyUntested(const Grade &grade)
-{
-    const ProgramReport &report = grade.report;
-    const QList<ProgramStage> stages = report.assignment->stages();
-    if (grade.supplied == SuppliedProgram::Starter || report.failures().isEmpty())
-        return false;
-    if (stages.size() == 1)
-        return 2 * qsizetype(report.count(CheckResult::Status::NotRun)) > report.checks.size();
-    const auto isUntested = [&report](ProgramStage stage) { return stageStatus(report, stage) == CheckResult::Status::NotRun; };
-    return 2 * std::ranges::count_if(stages, isUntested) > stages.size();
+           costlyFailureIn(grade) || std::ranges::any_of(report.skipped, &SkippedStatement::mayMatter);
 }
 
 std::optional<ProgramFailure> likelySlipIn(const ProgramReport &report)

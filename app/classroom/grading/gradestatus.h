@@ -7,8 +7,6 @@ namespace retrylab {
 
 /// Whether a teacher should look at the submission before publishing its score.
 bool needsReview(const Grade &grade);
-/// Whether a failure kept most of an edited program from being tested, so that its score says little.
-bool isMostlyUntested(const Grade &grade);
 /// The first failure that looks like a slip in the code, such as a misspelt reply, and not like a mistake in the design.
 std::optional<ProgramFailure> likelySlipIn(const ProgramReport &report);
 /// The first check that leaves its stage undecided although no failure explains that. Null if there is none.

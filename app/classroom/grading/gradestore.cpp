@@ -25,7 +25,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int kGradeFileVersion = 1;
+constexpr int kGradeFileVersion = 2;
+constexpr int kMostWarnings = 100;
 constexpr QLatin1StringView kResultSuffix("-result.json"), kEditSuffix("-edit.json"), kConflictInfix("-conflict-");
 
 QString digestOf(const QByteArrayList &parts)
@@ -56,14 +57,15 @@ bool isSupersededHandIn(const Submission &submission)
     return submission.ambiguous && !submission.ambiguous->isLatest;
 }
 
-/// Empty if the file is missing, damaged or of another version.
+/// Empty if the file is missing, damaged or of a newer version.
 QJsonObject readGradeFile(const QString &path)
 {
     constexpr qint64 kMaxBytes = 10'000'000;
     QFile file(path);
     const bool isOpen = QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly);
     const QJsonObject json = isOpen ? QJsonDocument::fromJson(file.read(kMaxBytes)).object() : QJsonObject();
-    return json[u"version"].toInt() == kGradeFileVersion ? json : QJsonObject();
+    const int version = json[u"version"].toInt();
+    return version >= 1 && version <= kGradeFileVersion ? json : QJsonObject();
 }
 
 Result<> writeGradeFile(const QString &path, QJsonObject json, const Submission &submission)
@@ -112,19 +114,39 @@ bool belongsToAnotherName(const QString &folder, const Submission &submission)
     });
 }
 
+QList<CheckResult::Status> statusesIn(const QJsonArray &ids)
+{
+    using Status = CheckResult::Status;
+    QList<Status> statuses;
+    for (const auto &id : ids) {
+        for (const Status status : std::array{Status::Passed, Status::Failed, Status::NotRun}) {
+            if (id.toString() == checkStatusId(status))
+                statuses << status;
+        }
+    }
+    return statuses;
+}
+
+QJsonArray statusesJson(const QList<CheckResult::Status> &statuses)
+{
+    QJsonArray ids;
+    for (const CheckResult::Status status : statuses)
+        ids << checkStatusId(status);
+    return ids;
+}
+
 std::optional<GradeStore::TestResult> readResultFile(const QString &path, const Submission &submission,
                                                      const Assignment &assignment)
 {
-    using Status = CheckResult::Status;
     const QJsonObject json = readGradeFile(path);
+    const bool isPartialCreditChosen = json[u"partialCredit"].toBool();
     GradeRecord record = emptyRecord(submission, assignment);
-    for (const auto &stage : json[u"stages"].toArray()) {
-        for (const Status status : std::array{Status::Passed, Status::Failed, Status::NotRun}) {
-            if (stage.toString() == checkStatusId(status))
-                record.stages << status;
-        }
-    }
-    if (record.stages.size() != record.maxScore() || json[u"superseded"].toBool() != isSupersededHandIn(submission))
+    record.stages = statusesIn(json[u"stages"].toArray());
+    record.rules = statusesIn(json[u"rules"].toArray());
+    record.givesPartialCredit = isPartialCreditChosen && !assignment.rules.isEmpty();
+    const bool needsRules = record.givesPartialCredit || !record.rules.isEmpty();
+    if (record.stages.size() != record.maxScore() || (needsRules && record.rules.size() != assignment.rules.size()) ||
+        json[u"superseded"].toBool() != isSupersededHandIn(submission))
         return std::nullopt;
     record.testStatus = json[u"status"].toString() == gradeStatusId(Grade::Status::Graded) ? Grade::Status::Graded
                                                                                            : Grade::Status::Review;
@@ -140,10 +162,12 @@ std::optional<GradeStore::TestResult> readResultFile(const QString &path, const 
         record.code = file->data;
     for (const auto &line : json[u"failureLines"].toArray())
         record.failureLines << line.toInt();
-    return GradeStore::TestResult{
-        record,
-        {json[u"command"].toString(), json[u"build"].toString(), json[u"mainName"].toString(), record.isStrict},
-        QDateTime::fromString(json[u"time"].toString(), Qt::ISODateWithMs)};
+    for (const auto &count : json[u"warningCounts"].toArray())
+        record.warningCounts << std::clamp(count.toInt(), 0, kMostWarnings);
+    return GradeStore::TestResult{record,
+                                  {json[u"command"].toString(), json[u"build"].toString(), json[u"mainName"].toString(),
+                                   record.isStrict, isPartialCreditChosen},
+                                  QDateTime::fromString(json[u"time"].toString(), Qt::ISODateWithMs)};
 }
 
 } // namespace
@@ -239,16 +263,19 @@ Review GradeStore::readReview(const Submission &submission) const
 
 Result<> GradeStore::writeResult(const Submission &submission, const GradeRecord &record, const GradingSettings &settings) const
 {
-    QJsonArray stages, sections, lines;
-    for (const CheckResult::Status status : record.stages)
-        stages << checkStatusId(status);
+    QJsonArray sections, lines, warningCounts;
+    for (const int count : record.warningCounts)
+        warningCounts << count;
     for (const GradeSection &section : record.sections)
         sections << QJsonObject{{u"heading"_s, section.heading}, {u"text"_s, section.text}};
     for (const int line : record.failureLines)
         lines << line;
     return writeGradeFile(stemOf(submission) + kResultSuffix,
                           {{u"status"_s, gradeStatusId(record.testStatus)},
-                           {u"stages"_s, stages},
+                           {u"stages"_s, statusesJson(record.stages)},
+                           {u"rules"_s, statusesJson(record.rules)},
+                           {u"warningCounts"_s, warningCounts},
+                           {u"partialCredit"_s, settings.givesPartialCredit},
                            {u"strict"_s, settings.isStrict},
                            {u"atRisk"_s, record.isRiskUndecided ? QJsonValue() : QJsonValue(record.isAtRisk)},
                            {u"superseded"_s, isSupersededHandIn(submission)},

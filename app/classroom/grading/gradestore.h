@@ -13,6 +13,7 @@ struct GradingSettings
     QString build = {};
     QString mainName = {};
     bool isStrict = true;
+    bool givesPartialCredit = true;
 
     bool operator==(const GradingSettings &) const = default;
 };

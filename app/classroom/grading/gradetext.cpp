@@ -1,5 +1,6 @@
 #include "classroom/grading/gradetext.h"
 
+#include "classroom/grading/costlyfailure.h"
 #include "classroom/grading/gradestatus.h"
 #include "course/progress/handinfile.h"
 #include "handlers/checks/programstage.h"
@@ -179,28 +180,33 @@ QString unconfirmedStagesText(const Grade &grade)
     return text;
 }
 
-/// Each failure, and one line for each reason why a stage has no verdict.
+/// Each failure, and one line for each reason why a stage or a rule has no verdict.
 QList<GradeSection> checkSections(const ProgramReport &report)
 {
     QList<GradeSection> sections;
     QStringList reasons;
-    QHash<QString, QStringList> stagesByReason;
+    QHash<QString, QStringList> titlesByReason;
     for (const CheckResult &result : report.checks) {
         const ProgramStage stage = report.assignment->stageOf(result.check);
-        const QString details = checkDetails(result).join(u'\n'), title = programStageTitle(stage);
+        const qsizetype rule = report.assignment->ruleOf(result.check);
+        const QString details = checkDetails(result).join(u'\n');
+        const QString title = rule < 0 ? programStageTitle(stage) : ProgramText::tr("Rule %1").arg(rule + 1);
+        const auto status = rule < 0 ? stageStatus(report, stage) : ruleStatus(report.checks, report.assignment->rules[rule]);
         if (result.status == CheckResult::Status::Failed) {
             sections.append({u"✗ %1 (%2): %3"_s.arg(title, programCheckId(result.check), checkResultTitle(result)), details});
-        } else if (result.status == CheckResult::Status::NotRun && stageStatus(report, stage) != CheckResult::Status::Failed &&
-                   !stagesByReason[details].contains(title)) {
+        } else if (result.status == CheckResult::Status::NotRun && status != CheckResult::Status::Failed &&
+                   !titlesByReason[details].contains(title)) {
             reasons << details;
-            stagesByReason[details] << title;
+            titlesByReason[details] << title;
         }
     }
     reasons.removeDuplicates();
     for (QString &reason : reasons)
-        reason.prepend(stagesByReason[reason].join(u", "_s) + u": "_s);
+        reason.prepend(titlesByReason[reason].join(u", "_s) + u": "_s);
     if (!reasons.isEmpty())
-        sections.append({ProgramText::tr("Stages with checks that were not run"), reasons.join(u'\n')});
+        sections.append({report.assignment->rules.isEmpty() ? ProgramText::tr("Stages with checks that were not run")
+                                                            : ProgramText::tr("Rules with checks that were not run"),
+                         reasons.join(u'\n')});
     return sections;
 }
 
@@ -222,12 +228,14 @@ QString gradeNote(const Grade &grade)
         parts << failedCheckText(failures.constFirst());
     if (const auto slip = likelySlipIn(grade.report))
         parts << slipText(*slip);
-    if (isMostlyUntested(grade))
-        parts << ProgramText::tr("That left most of the program untested.");
+    if (const auto costly = costlyFailureIn(grade))
+        parts << costlyFailureText(*costly, *grade.report.assignment);
     parts << skippedStatementsText(grade.report);
     parts << (untested.isEmpty() ? omissionText(grade.report) : untested);
     if (grade.report.resultOf(ProgramCheck::PowerCut).mayUndo)
         parts << ProgramText::tr("A power cut can undo the last commit, so the program fails the strict durability rule.");
+    if (const qsizetype warnings = grade.report.warnings().size(); warnings > 0)
+        parts << ProgramText::tr("Warnings: %1.").arg(warnings);
     if (grade.wasMainChosen)
         parts << ProgramText::tr("Main file: %1.").arg(grade.mainFile);
     parts += otherFileLines(grade).mid(0, kMaxFileLines);
@@ -265,6 +273,12 @@ QList<GradeSection> gradeDetails(const Grade &grade)
         constexpr qsizetype kShownCharacters = 4000;
         const QString output = withoutLocalPaths(QString::fromUtf8(trouble->end.errorOutput), grade);
         sections.append({ProgramText::tr("Error output"), output.right(kShownCharacters).trimmed()});
+    }
+    if (const QList<ProgramWarning> warnings = grade.report.warnings(); !warnings.isEmpty()) {
+        QStringList texts;
+        for (const ProgramWarning warning : warnings)
+            texts << warningText(warning);
+        sections.append({u"△ "_s + ProgramText::tr("Warnings"), texts.join(u"\n\n"_s)});
     }
     if (hasResults)
         sections += checkSections(grade.report);

@@ -93,10 +93,8 @@ QStringList taskDocstring(const Assignment &assignment, const QString &fileName)
         lines << text.goal << (stage == ProgramStage::PowerCut ? wrappedTaskLines(strictDurabilityText()) : QStringList());
         for (const QString &paragraph : text.rules.isEmpty() ? QStringList() : text.task + QStringList{ruleScoringText()})
             lines << QString() << wrappedTaskLines(paragraph);
-        for (qsizetype i = 0; i < text.rules.size(); ++i) {
-            const QString rule = u"%1. %2"_s.arg(ruleTitle(assignment.rules[i]), text.rules[i]);
-            lines << QStringList(i == 0 ? 1 : 0) << wrappedTaskLines(rule, u"%1. "_s.arg(i + 1));
-        }
+        for (qsizetype i = 0; i < text.rules.size(); ++i)
+            lines << QString() << numberedRuleTitle(assignment, i) << wrappedTaskLines(text.rules[i], u"   "_s);
     }
     for (const InterfaceText &function : interfaceText(assignment)) {
         lines << QString() << function.heading;

@@ -230,7 +230,7 @@ private Q_SLOTS:
         row("empty", {{"a/hw.py", ""}}, "0 review", "hw.py is empty");
         row("commented starter", {{"a/hw.py", "# Ada\n" + starter}}, "0 graded", "the starter, unchanged");
         row("one slip", {{"a/hw.py", with("old[0] == payload", "old[0] is payload")}}, "0 review",
-            "most of the program untested");
+            "Stages left untested: Conflict, Crash, Race, Power cut.");
         row("text file", {{"a/hw.py.txt", starter}}, "0 graded", "duplicate job");
         row("no extension", {{"a/hw", starter}, {"a/README", "import sqlite3"}}, "0 graded", "duplicate job");
         row("notebook", {{"a/hw.ipynb", "{}"}}, "0 review", "hw.ipynb is a notebook");
@@ -463,7 +463,8 @@ private Q_SLOTS:
         const Submission former{"ada_7_1_client", {{"ada_7_1_client.py", "x"}}};
         GradeRecord record = emptyRecord(former, clientAssignment());
         record.stages << CheckResult::Status::Passed;
-        QVERIFY(store.writeResult(former, record, {}) && store.changeReview(former, {{}, {0.5, "Close"}}));
+        QVERIFY(store.writeResult(former, record, {.givesPartialCredit = false}) &&
+                store.changeReview(former, {{}, {0.5, "Close"}}));
         writeClassFolder(path("class"), {{"ada_7_1_client.py", "x"}});
         const Submission ada = readSubmissions(path("class"), {}, clientAssignment())->submissions.value(0);
         record = store.readResult(ada).value_or(GradeStore::TestResult()).record;
@@ -648,7 +649,7 @@ private Q_SLOTS:
         const QByteArray handIn = handInWith(program, "Ada", {"replay", "conflict", "crash", "race", "power_cut"});
         const GradeRecord record = firstRecordOf({{"retry-lab Ada.html", handIn}});
         QCOMPARE(record.statusOf(ProgramStage::PowerCut), CheckResult::Status::Failed);
-        QCOMPARE(record.testScore(), 4);
+        QCOMPARE(record.testScore(), 4.0);
         QVERIFY2(noteText(record).contains("not confirmed: Power cut. Check"), qPrintable(noteText(record)));
     }
 

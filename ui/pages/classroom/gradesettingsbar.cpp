@@ -15,23 +15,26 @@ namespace retrylab {
 namespace {
 
 enum RuleIndex { StrictRuleIndex, LenientRuleIndex };
+enum ScoringIndex { PartialCreditIndex, AllOrNothingIndex };
 
 } // namespace
 
 GradeSettingsBar::GradeSettingsBar(const QList<QWidget *> &actions)
-    : m_assignmentLabel(new QLabel), m_ruleLabel(new QLabel), m_commandLabel(new QLabel), m_buildLabel(new QLabel),
-      m_mainLabel(new QLabel), m_assignment(new QComboBox), m_rule(new QComboBox), m_command(new QLineEdit),
-      m_build(new QLineEdit), m_mainName(new QLineEdit)
+    : m_assignmentLabel(new QLabel), m_ruleLabel(new QLabel), m_scoringLabel(new QLabel), m_commandLabel(new QLabel),
+      m_buildLabel(new QLabel), m_mainLabel(new QLabel), m_assignment(new QComboBox), m_rule(new QComboBox),
+      m_scoring(new QComboBox), m_command(new QLineEdit), m_build(new QLineEdit), m_mainName(new QLineEdit)
 {
     m_assignment->setObjectName(QStringLiteral("gradeAssignment"));
     m_rule->setObjectName(QStringLiteral("gradeDurability"));
+    m_scoring->setObjectName(QStringLiteral("gradeScoring"));
     m_command->setObjectName(QStringLiteral("gradeCommand"));
     m_build->setObjectName(QStringLiteral("gradeBuild"));
     m_mainName->setObjectName(QStringLiteral("gradeMainFile"));
     for (const QString &id : assignmentIds())
         m_assignment->addItem(QString(), id);
     m_rule->addItems({QString(), QString()});
-    for (QComboBox *box : {m_assignment, m_rule})
+    m_scoring->addItems({QString(), QString()});
+    for (QComboBox *box : {m_assignment, m_rule, m_scoring})
         box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     auto *layout = new QVBoxLayout(this);
     auto *choices = new QHBoxLayout, *fields = new QHBoxLayout;
@@ -45,6 +48,7 @@ GradeSettingsBar::GradeSettingsBar(const QList<QWidget *> &actions)
     };
     add(choices, m_assignmentLabel, m_assignment, 0);
     add(choices, m_ruleLabel, m_rule, 0);
+    add(choices, m_scoringLabel, m_scoring, 0);
     for (QWidget *action : actions)
         choices->addWidget(action);
     choices->addStretch();
@@ -53,7 +57,8 @@ GradeSettingsBar::GradeSettingsBar(const QList<QWidget *> &actions)
     add(fields, m_mainLabel, m_mainName, 1);
     connect(m_assignment, &QComboBox::currentIndexChanged, this,
             [this] { Q_EMIT assignmentChosen(m_assignment->currentData().toString()); });
-    connect(m_rule, &QComboBox::currentIndexChanged, this, &GradeSettingsBar::settingsChanged);
+    for (const QComboBox *box : {m_rule, m_scoring})
+        connect(box, &QComboBox::currentIndexChanged, this, &GradeSettingsBar::settingsChanged);
     for (const QLineEdit *field : {m_command, m_build, m_mainName}) {
         connect(field, &QLineEdit::returnPressed, this, &GradeSettingsBar::returnPressed);
         connect(field, &QLineEdit::textChanged, this, &GradeSettingsBar::settingsChanged);
@@ -66,11 +71,14 @@ void GradeSettingsBar::setSettings(const Assignment &assignment, const GradingSe
     const QSignalBlocker blocker(this);
     m_assignment->setCurrentIndex(m_assignment->findData(assignment.id));
     m_rule->setCurrentIndex(settings.isStrict ? StrictRuleIndex : LenientRuleIndex);
+    m_scoring->setCurrentIndex(settings.givesPartialCredit ? PartialCreditIndex : AllOrNothingIndex);
     m_command->setText(settings.command);
     m_build->setText(settings.build);
     m_mainName->setText(settings.mainName);
     m_ruleLabel->setVisible(testsDurability(assignment));
     m_rule->setVisible(testsDurability(assignment));
+    m_scoringLabel->setVisible(!assignment.rules.isEmpty());
+    m_scoring->setVisible(!assignment.rules.isEmpty());
     for (QWidget *part : std::initializer_list<QWidget *>{m_commandLabel, m_command, m_buildLabel, m_build})
         part->setVisible(!assignment.service);
 }
@@ -78,12 +86,12 @@ void GradeSettingsBar::setSettings(const Assignment &assignment, const GradingSe
 GradingSettings GradeSettingsBar::settings() const
 {
     return {m_command->text().trimmed(), m_build->text().trimmed(), m_mainName->text().trimmed(),
-            m_rule->currentIndex() == StrictRuleIndex};
+            m_rule->currentIndex() == StrictRuleIndex, m_scoring->currentIndex() == PartialCreditIndex};
 }
 
 void GradeSettingsBar::setEditable(bool isEditable)
 {
-    for (QWidget *field : std::initializer_list<QWidget *>{m_assignment, m_rule, m_command, m_build, m_mainName})
+    for (QWidget *field : std::initializer_list<QWidget *>{m_assignment, m_rule, m_scoring, m_command, m_build, m_mainName})
         field->setEnabled(isEditable);
 }
 
@@ -105,6 +113,11 @@ void GradeSettingsBar::retranslate()
     m_rule->setItemText(StrictRuleIndex, tr("Strict, as in the course"));
     m_rule->setItemText(LenientRuleIndex, tr("Lenient: accept SQLite’s defaults"));
     m_rule->setToolTip(durabilityRuleText(true) + u'\n' + durabilityRuleText(false));
+    m_scoringLabel->setText(tr("Scoring"));
+    m_scoring->setItemText(PartialCreditIndex, tr("Partial credit"));
+    m_scoring->setItemText(AllOrNothingIndex, tr("All or nothing"));
+    m_scoring->setToolTip(tr("With partial credit, the score is the fraction of the task’s rules that a program meets. Doing no "
+                             "better than the starter earns nothing."));
     m_commandLabel->setText(tr("Command"));
     m_command->setPlaceholderText(tr("Python, or for example: node {}"));
     m_command->setToolTip(tr("Starts a program in another language. It runs in the student’s folder; {} is the main file."));

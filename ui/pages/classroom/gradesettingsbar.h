@@ -10,7 +10,7 @@ class QLineEdit;
 
 namespace retrylab {
 
-/// What to grade, by which durability rule, and how to run it.
+/// What to grade, how to score it, and how to run it.
 class GradeSettingsBar : public QWidget
 {
     Q_OBJECT
@@ -34,8 +34,8 @@ protected:
 private:
     void retranslate();
 
-    QLabel *m_assignmentLabel, *m_ruleLabel, *m_commandLabel, *m_buildLabel, *m_mainLabel;
-    QComboBox *m_assignment, *m_rule;
+    QLabel *m_assignmentLabel, *m_ruleLabel, *m_scoringLabel, *m_commandLabel, *m_buildLabel, *m_mainLabel;
+    QComboBox *m_assignment, *m_rule, *m_scoring;
     QLineEdit *m_command, *m_build, *m_mainName;
 };
 

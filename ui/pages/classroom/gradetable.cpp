@@ -100,10 +100,11 @@ void GradeTable::refreshRow(qsizetype row)
     for (const ProgramStage stage : m_grades.assignment->stages()) {
         const Status status = record->statusOf(stage);
         item.setText(column, stageResultText(*record, stage));
-        item.setForeground(column++, record->isAtRiskIn(stage)  ? colors.warn
-                                     : status == Status::Passed ? colors.good
-                                     : status == Status::Failed ? colors.bad
-                                                                : colors.dim);
+        const bool isPartlyMet = record->givesPartialCredit && status == Status::Failed && record->testScore() > 0;
+        item.setForeground(column++, record->isAtRiskIn(stage) || record->warningsIn(stage) > 0 || isPartlyMet ? colors.warn
+                                     : status == Status::Passed                                                ? colors.good
+                                     : status == Status::Failed                                                ? colors.bad
+                                                                                                               : colors.dim);
     }
     const Grade::Status status = record->status();
     item.setData(column, Qt::ForegroundRole, {});
@@ -125,6 +126,8 @@ void GradeTable::setColumnWidths()
     int statusWidth = 0;
     for (const auto status : {CheckResult::Status::Passed, CheckResult::Status::Failed, CheckResult::Status::NotRun})
         statusWidth = std::max(statusWidth, fontMetrics().horizontalAdvance(checkStatusText(status)) + em);
+    if (const qsizetype rules = m_grades.assignment->rules.size(); rules > 0)
+        statusWidth = std::max(statusWidth, fontMetrics().horizontalAdvance(rulesMetText(rules, rules)) + em);
     resizeColumnToContents(0);
     setColumnWidth(0, std::min(columnWidth(0) + em, 14 * em));
     for (int column = 1; column + 1 < columnCount(); ++column) {

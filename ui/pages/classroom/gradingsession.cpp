@@ -75,6 +75,7 @@ void GradingSession::grade(const GradingSettings &settings)
                                 .mainName = settings.mainName,
                                 .request = Experiment().request,
                                 .requiresStrictDurability = settings.isStrict,
+                                .givesPartialCredit = settings.givesPartialCredit,
                                 .assignment = m_grades.assignment};
     m_task.restart([this, settings, chosen, submissions = m_grades.submissions(),
                     rows = m_grades.rowsToGrade(settings)](const BackgroundTask::Context &context) {

@@ -1,5 +1,7 @@
 #include "pages/classroom/reviewpane.h"
 
+#include "handlers/checks/programstage.h"
+#include "handlers/report/programtext.h"
 #include "export/sheet/sheet.h"
 #include "handlers/stages/sourcetext.h"
 #include "model/design/request.h"
@@ -105,9 +107,10 @@ void ReviewPane::setRow(const std::optional<ClassGrades::Row> &row)
                                                                             : std::nullopt);
     if (m_score->maximum() != record.maxScore() || m_score->value() != record.score()) { // It would reformat a half-typed score.
         m_score->setMaximum(record.maxScore());
-        m_score->setSingleStep(record.maxScore() > 1 ? 1 : 0.25);
         m_score->setValue(record.score());
     }
+    const qsizetype rules = record.assignment->rules.size();
+    m_score->setSingleStep(rules > 0 ? 1 / double(rules) : record.maxScore() > 1 ? 1 : 0.25);
     m_maximum->setText(QStringLiteral("/ %1").arg(record.maxScore()));
     if (m_comment->toPlainText() != record.edit.comment)
         m_comment->setPlainText(record.edit.comment);
@@ -125,9 +128,15 @@ void ReviewPane::showDetails(const ClassGrades::Row &row)
         items.append(
             {student, paths.isEmpty() ? tr("No readable files.") : tr("Files: %1").arg(paths.join(QStringLiteral(", ")))});
     } else {
-        const QString passed = tr("Stages passed: %1 of %2").arg(m_record->testScore()).arg(m_record->maxScore());
+        const QString passed = testScoreText(*m_record);
         items.append({m_record->testStatus == Grade::Status::Error ? student : student + QStringLiteral(" · ") + passed,
                       m_record->note.isEmpty() ? tr("No check failed.") : printableText(m_record->note)});
+        QStringList rules;
+        for (qsizetype i = 0; i < m_record->rules.size(); ++i)
+            rules << QStringLiteral("%1: %2").arg(numberedRuleTitle(*m_record->assignment, i),
+                                                  checkStatusText(m_record->rules[i]));
+        if (!rules.isEmpty() && m_record->testStatus != Grade::Status::Error)
+            items.append({tr("Rules"), rules.join(u'\n')});
         QList<GradeSection> sections = m_record->sections;
         if (!sections.isEmpty())
             sections << sections.takeFirst(); // The failures matter more than the summary.

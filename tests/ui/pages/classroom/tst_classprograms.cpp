@@ -12,6 +12,7 @@
 #include "support/labtest.h"
 #include "support/platform/datafolder.h"
 #include "support/platformsheets.h"
+#include "support/stagesolution.h"
 #include "window/mainwindow.h"
 
 #include <QCheckBox>
@@ -476,7 +477,7 @@ private Q_SLOTS:
         QVERIFY(assignment->currentText() == "Client" && !find<QComboBox>("gradeDurability")->isVisible());
         startGrading();
         waitForGrades();
-        QCOMPARE(cell(0, 1) + cell(0, 3), "✗ failedgraded");
+        QCOMPARE(QStringList({cell(0, 1), cell(0, 2), cell(0, 3)}), QStringList({"1 of 4 rules", "0", "graded"}));
         waitUntilSaved();
         assignment->setCurrentIndex(0);
         waitForGrades();
@@ -484,6 +485,24 @@ private Q_SLOTS:
         assignment->setCurrentText("Client");
         waitForGrades();
         QCOMPARE(status(), "Graded: 1 of 2, to review: 1");
+    }
+
+    SLOW void aNewClassGetsPartialCredit()
+    {
+        open({{"ada/client.py", solutionOf(ProgramStage::Client).replace("return \"FAILED\"", "break").toUtf8()}});
+        QCOMPARE(find<QComboBox>("gradeScoring")->currentText(), "Partial credit");
+        startGrading();
+        waitForGrades();
+        QCOMPARE(QStringList({cell(0, 1), cell(0, 2), cell(0, 3)}), QStringList({"3 of 4 rules", "0.75", "graded"}));
+        QCOMPARE(find<QDoubleSpinBox>("gradeScore")->value(), 0.75);
+
+        find<QComboBox>("gradeScoring")->setCurrentText("All or nothing");
+        startGrading();
+        waitForGrades();
+        waitUntilSaved();
+        open({});
+        QCOMPARE(find<QComboBox>("gradeScoring")->currentText(), "All or nothing");
+        QCOMPARE(QStringList({cell(0, 1), cell(0, 2), cell(0, 3)}), QStringList({"✗ failed", "0", "review"}));
     }
 
     void commandForAnotherLanguage()
