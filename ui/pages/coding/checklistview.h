@@ -6,10 +6,12 @@
 
 class QPlainTextEdit;
 class QTreeWidget;
+class QTreeWidgetItem;
 
 namespace retrylab {
 
-/// The checks of a user's program with their results, above the details of the selected one.
+/// The checks of a user's program with their results, above the details of the selected one. If the task has rules, the checks
+/// are grouped under them, and only the first rule that has not passed is expanded.
 class CheckListView : public QSplitter
 {
     Q_OBJECT
@@ -17,7 +19,7 @@ public:
     explicit CheckListView(QWidget *parent = nullptr);
 
     /// Removes the results, and lists only these checks.
-    void reset(const QList<ProgramCheck> &checks);
+    void reset(const Assignment &assignment, const QList<ProgramCheck> &checks);
     /// The first failure is selected, because it is the one to fix.
     void addResult(const CheckResult &result);
     /// After an edit, no check is shown as passed.
@@ -28,11 +30,16 @@ protected:
 
 private:
     void refresh();
+    void refreshRules();
+    void expandCurrentRule();
+    void showStatus(QTreeWidgetItem &item, const std::optional<CheckResult> &result) const;
     void showDetails();
 
     QTreeWidget *m_list;
     QPlainTextEdit *m_details;
-    QList<ProgramCheck> m_checks; ///< By row.
+    const Assignment *m_assignment = &handlerAssignment();
+    QMap<ProgramCheck, QTreeWidgetItem *> m_items;
+    qsizetype m_currentRule = -1;
     QMap<ProgramCheck, CheckResult> m_results;
     std::optional<ProgramCheck> m_firstFailure;
     bool m_isOutdated = false;

@@ -72,11 +72,11 @@ void ReportTabs::setOutdated(bool isOutdated)
     refresh();
 }
 
-void ReportTabs::reset(const QList<ProgramCheck> &checks)
+void ReportTabs::reset(const Assignment &assignment, const QList<ProgramCheck> &checks)
 {
     m_test.reset();
     m_result->showTest({});
-    m_checks->reset(checks);
+    m_checks->reset(assignment, checks);
     refresh();
 }
 
@@ -92,6 +92,8 @@ void ReportTabs::showTest(const HandlerTest &test, const QList<ExecutedStep> &su
     m_result->showTest(test, survived);
     for (const CheckResult &result : test.report.checks)
         m_checks->addResult(result);
+    if (!test.report.error && !test.report.trouble)
+        m_task->setCurrentRule(firstOpenRule(*test.report.assignment, test.report.checks));
     showTab(Tab::Result);
 }
 

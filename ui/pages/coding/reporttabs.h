@@ -34,7 +34,7 @@ public:
     void showTab(Tab tab);
 
     /// Removes the last result, and lists these checks.
-    void reset(const QList<ProgramCheck> &checks);
+    void reset(const Assignment &assignment, const QList<ProgramCheck> &checks);
     void addResult(const CheckResult &result);
     void showTest(const HandlerTest &test, const QList<ExecutedStep> &survived);
 

@@ -42,7 +42,15 @@ TaskView::TaskView()
 {
     setObjectName(QStringLiteral("codingTask"));
     setFrameShape(QFrame::NoFrame);
-    setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard | Qt::LinksAccessibleByMouse |
+                            Qt::LinksAccessibleByKeyboard);
+    setOpenLinks(false);
+    connect(this, &QTextBrowser::anchorClicked, this, [this] {
+        const int position = verticalScrollBar()->value();
+        m_showsAllRules = !m_showsAllRules;
+        refresh();
+        verticalScrollBar()->setValue(position);
+    });
 }
 
 void TaskView::setStage(std::optional<ProgramStage> stage)
@@ -54,6 +62,20 @@ void TaskView::setStage(std::optional<ProgramStage> stage)
 void TaskView::setWarning(const QString &text)
 {
     if (std::exchange(m_warning, text) != text)
+        refresh();
+}
+
+void TaskView::setCurrentRule(qsizetype rule)
+{
+    if (!m_stage || assignmentOf(*m_stage).rules.isEmpty())
+        return;
+    m_currentRules[*m_stage] = rule;
+    refresh();
+}
+
+void TaskView::setPassed(bool isPassed)
+{
+    if (std::exchange(m_isPassed, isPassed) != isPassed && m_stage && !assignmentOf(*m_stage).rules.isEmpty())
         refresh();
 }
 
@@ -78,6 +100,30 @@ void TaskView::showNextHint()
     announce(*this, hint);
 }
 
+QString TaskView::rulesHtml(ProgramStage stage) const
+{
+    const Assignment &assignment = assignmentOf(stage);
+    const QStringList statements = stageText(stage).rules;
+    const bool isTested = m_currentRules.contains(stage);
+    const qsizetype current = m_currentRules.value(stage, m_isPassed ? statements.size() : 0);
+    QString html;
+    for (qsizetype rule = 0; rule < statements.size(); ++rule) {
+        const QString statement = QStringLiteral("<br>") + taskHtml(statements[rule]);
+        if (rule == current) {
+            html += QStringLiteral("<table class=current width='100%' cellpadding=6><tr><td><b>%1</b>%2</td></tr></table>")
+                        .arg(rulePosition(assignment, rule).toHtmlEscaped(), statement);
+        } else {
+            const QString title = isTested && rule < current ? QStringLiteral("<span class=passed>%1 ✓</span>")
+                                                             : QStringLiteral("<span class=open>%1</span>");
+            html += QStringLiteral("<p class=rule>%1%2</p>")
+                        .arg(title.arg(numberedRuleTitle(assignment, rule).toHtmlEscaped()),
+                             m_showsAllRules ? statement : QString());
+        }
+    }
+    const QString toggle = m_showsAllRules ? tr("Collapse the rules") : tr("Show all rules in full");
+    return html + QStringLiteral("<p class=rule><a href=rules>%1</a></p>").arg(toggle) + taskParagraph(ruleScoringText());
+}
+
 QString TaskView::stageHtml(ProgramStage stage) const
 {
     const StageText text = stageText(stage);
@@ -87,7 +133,7 @@ QString TaskView::stageHtml(ProgramStage stage) const
     for (const QString &paragraph : text.task)
         html += taskParagraph(paragraph);
     if (!text.rules.isEmpty())
-        html += QStringLiteral("<ol>%1</ol>").arg(taskItems(text.rules));
+        html += rulesHtml(stage);
     for (const InterfaceText &function : interfaceText(assignmentOf(stage)))
         html += QStringLiteral("<p><b><code>%1</code></b></p><ul>%2</ul>").arg(function.heading, taskItems(function.items));
 
@@ -108,7 +154,10 @@ void TaskView::refresh()
         QStringLiteral(
             "code, pre { font-family: '%1' } pre { background: %2; white-space: pre-wrap } li { margin-bottom: 3px }"
             "code { background: %2 } .hint { color: %3 } .warning { color: %4; font-weight: bold; white-space: pre-wrap }")
-            .arg(codeFont().families().constFirst(), colors.window.name(), colors.transaction.name(), colors.warn.name()));
+            .arg(codeFont().families().constFirst(), colors.window.name(), colors.transaction.name(), colors.warn.name()) +
+        QStringLiteral(".current { background: %1; margin: 3px 0 } .rule { margin: 3px 7px } .passed { color: %2 } "
+                       ".open { color: %3 } a { color: %4 }")
+            .arg(colors.transactionFill.name(), colors.good.name(), colors.dim.name(), colors.transaction.name()));
     setAccessibleName(tr("Task"));
     if (m_stage)
         return setHtml(stageHtml(*m_stage));

@@ -9,7 +9,8 @@
 
 namespace retrylab {
 
-/// A stage's task and the hints that were asked for, or the instructions for testing any program.
+/// A stage's task and the hints that were asked for, or the instructions for testing any program. Of a task's rules,
+/// it spells out the current one, and the others on request.
 class TaskView : public QTextBrowser
 {
     Q_OBJECT
@@ -20,6 +21,10 @@ public:
     void setStage(std::optional<ProgramStage> stage);
     /// Shown before the task, unless it is empty.
     void setWarning(const QString &text);
+    /// The first rule that the stage's latest test did not pass; see firstOpenRule().
+    void setCurrentRule(qsizetype rule);
+    /// A stage that has been passed has no current rule until it is tested again.
+    void setPassed(bool isPassed);
     bool hasMoreHints() const;
     int shownHints() const;
     void showNextHint();
@@ -28,12 +33,16 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
+    QString rulesHtml(ProgramStage stage) const;
     QString stageHtml(ProgramStage stage) const;
     void refresh();
 
     std::optional<ProgramStage> m_stage;
     QMap<ProgramStage, int> m_shownHints;
+    QMap<ProgramStage, qsizetype> m_currentRules;
     QString m_warning;
+    bool m_isPassed = false;
+    bool m_showsAllRules = false;
 };
 
 } // namespace retrylab
