@@ -63,7 +63,7 @@ private Q_SLOTS:
         const QString story = storyOf(report.failures().constFirst()).join(u'\n');
         for (const char *part : {"1. Request (“reader-1”, “request-7”, “report”)", "is killed before", "3. An hour passes.",
                                  "mine.py:11: open(path", "Expected: NEW or REPLAY", "Actual: The program exited with code 1",
-                                 "FileExistsError", "See the lesson “Reserving the key for a long job”"})
+                                 "FileExistsError", "See the lesson “Where did it crash?”"})
             QVERIFY2(story.contains(QString::fromUtf8(part)), qPrintable(story));
     }
 
@@ -90,8 +90,8 @@ private Q_SLOTS:
             edited(kProgramTemplates + "submit.c", "    run(\"BEGIN", "    run(\"PRAGMA journal_mode=OFF\");\n    run(\"BEGIN"));
         QVERIFY2(failureIds(report).startsWith("kill "), qPrintable(failureIds(report)));
         const QString story = storyOf(report.failures().constFirst()).join(u'\n');
-        QVERIFY2(story.contains("killed before this operation: write") && story.contains("“Killed during COMMIT”") &&
-                     story.count("COMMIT") == 1,
+        QVERIFY2(story.contains("killed before this operation: write") && story.contains("“Where did it crash?”") &&
+                     !story.contains("COMMIT"),
                  qPrintable(story));
     }
 

@@ -1,6 +1,9 @@
+#include "course/lessons/course.h"
 #include "course/lessons/lessonreader.h"
+#include "handlers/assignments/assignments.h"
 #include "handlers/checks/historyshrinker.h"
 #include "handlers/checks/programreport.h"
+#include "handlers/checks/programstage.h"
 #include "handlers/checks/specification.h"
 #include "handlers/checks/textvariants.h"
 #include "handlers/report/failuretext.h"
@@ -8,6 +11,8 @@
 
 #include <QRegularExpression>
 #include <QSet>
+
+#include <algorithm>
 
 using namespace retrylab;
 
@@ -134,6 +139,42 @@ private Q_SLOTS:
         lessons.remove({});
         for (const QString &lesson : std::as_const(lessons))
             QVERIFY2(readLesson(builtInLessons() + u'/' + lesson), qPrintable(lesson));
+    }
+
+    void aCitedLessonComesBeforeTheStage()
+    {
+        using Kind = ProgramStep::Kind;
+        // The steps that each stage adds to those of the stages before it.
+        const QMap<QString, QList<Kind>> added{{"replay", {Kind::Send, Kind::Wait, Kind::TimeZone}},
+                                               {"crash", {Kind::Kill, Kind::WriteError, Kind::FullDisk, Kind::StatementError}},
+                                               {"repair", {Kind::Race, Kind::SlowRace, Kind::LockTimeout, Kind::LockHeld}},
+                                               {"power_cut", {Kind::PowerCut}},
+                                               {"client", {Kind::ServiceFault}}};
+        QStringList taught;
+        QList<Kind> kinds;
+        int citations = 0;
+        for (const CourseItem &item : builtInCourse().coreItems()) {
+            taught << item.id;
+            kinds += added.value(item.id);
+            const QList<ProgramStage> stages = programStages();
+            const auto stage = std::ranges::find(stages, item.id, &programStageId);
+            if (stage == stages.end())
+                continue;
+            const Assignment &assignment = assignmentOf(*stage);
+            for (const ProgramCheck check : assignment.stage(*stage).checks) {
+                for (int fault = 0; fault <= int(ProgramFault::WrongJob); ++fault) {
+                    for (const Kind kind : std::as_const(kinds)) {
+                        const ProgramStep step{.kind = kind};
+                        ProgramFailure failure{check, {ProgramFault(fault)}, {{step, {}, {.runs = {ProgramRun()}}}}};
+                        failure.assignment = &assignment;
+                        const QString lesson = failure.lesson();
+                        QVERIFY2(lesson.isEmpty() || taught.contains(lesson), qPrintable(item.id + ": " + lesson));
+                        citations += lesson.isEmpty() ? 0 : 1;
+                    }
+                }
+            }
+        }
+        QVERIFY(citations > 0);
     }
 };
 
