@@ -5529,7 +5529,7 @@ email</source>
     </message>
     <message>
         <source>%1, line %2, column %3: invalid JSON</source>
-        <translation>%1, %2번 줄 %3번째 글자: 올바른 JSON이 아닙니다</translation>
+        <translation>%1, %2번 줄 %3열: 올바른 JSON이 아닙니다</translation>
     </message>
     <message>
         <source>all interleavings of %1 workers</source>
@@ -12688,11 +12688,11 @@ email</source>
     </message>
     <message>
         <source>Rows above: %1</source>
-        <translation>위에 %1줄</translation>
+        <translation>위에 %1개</translation>
     </message>
     <message>
         <source>Rows below: %1</source>
-        <translation>아래에 %1줄</translation>
+        <translation>아래에 %1개</translation>
     </message>
     <message>
         <source>first difference</source>
@@ -17839,7 +17839,7 @@ any level</source>
     </message>
     <message>
         <source>Click a row to rewind to it.</source>
-        <translation>줄을 클릭하면 그 시점으로 되감습니다.</translation>
+        <translation>항목을 클릭하면 그 시점으로 되감습니다.</translation>
     </message>
 </context>
 <context>
@@ -19662,7 +19662,7 @@ any level</source>
     </message>
     <message>
         <source>%L1 rows above</source>
-        <translation>위에 %L1줄</translation>
+        <translation>위에 %L1개</translation>
     </message>
     <message>
         <source>1 row below</source>
@@ -19670,7 +19670,7 @@ any level</source>
     </message>
     <message>
         <source>%L1 rows below</source>
-        <translation>아래에 %L1줄</translation>
+        <translation>아래에 %L1개</translation>
     </message>
     <message>
         <source>Trace</source>
@@ -19678,7 +19678,7 @@ any level</source>
     </message>
     <message>
         <source>Everything that happened to the request, from top to bottom. Click a row, or use Up and Down, to rewind the tables to it. Enter outlines what that attempt wrote to the tables.</source>
-        <translation>요청에 일어난 모든 일을 위에서 아래로 보여 줍니다. 줄을 클릭하거나 위아래 화살표 키를 누르면 테이블을 그 시점으로 되감습니다. Enter 키를 누르면 그 시도가 쓴 테이블 행을 표시합니다.</translation>
+        <translation>요청에 일어난 모든 일을 위에서 아래로 보여 줍니다. 항목을 클릭하거나 위아래 화살표 키를 누르면 테이블을 그 시점으로 되감습니다. Enter 키를 누르면 그 시도가 쓴 테이블 행을 표시합니다.</translation>
     </message>
 </context>
 <context>

@@ -141,6 +141,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("forbidden");
         QTest::newRow("a test is not an exam") << "(?<!중간|기말)시험(?! 문제)";
         QTest::newRow("particles after a vowel") << "테스트’?(은|을|이|과|으로)(?![가-힣])";
+        QTest::newRow("“before either” is not negative in Korean") << "어느 쪽도 [^.]*기 전에";
         QTest::newRow("ordinals use ordinal()") << "\\d번째";
         QTest::newRow("counts have a counter") << "(작업|기록|요청|결제|메일|프로세스|worker)[이가은는을를도]? (둘|셋|넷)(?! 다)";
     }
