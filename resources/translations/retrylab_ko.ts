@@ -7052,7 +7052,7 @@ email</source>
     </message>
     <message>
         <source>A retry after a crash leaves one job</source>
-        <translation>강제 종료 후 재시도해도 작업은 하나다</translation>
+        <translation>비정상 종료 후 재시도해도 작업은 하나다</translation>
     </message>
     <message>
         <source>A write error loses nothing</source>
@@ -7060,7 +7060,7 @@ email</source>
     </message>
     <message>
         <source>Crashes among other requests are safe</source>
-        <translation>여러 요청 사이에 강제 종료되어도 안전하다</translation>
+        <translation>여러 요청 사이에 비정상 종료되어도 안전하다</translation>
     </message>
     <message>
         <source>Concurrent copies create one job</source>
@@ -7332,15 +7332,15 @@ email</source>
     </message>
     <message>
         <source>A crash during line %1</source>
-        <translation>%1번 줄 실행 중에 강제 종료되면</translation>
+        <translation>%1번 줄 실행 중에 비정상 종료되면</translation>
     </message>
     <message>
         <source>A crash before line %1</source>
-        <translation>%1번 줄 직전에 강제 종료되면</translation>
+        <translation>%1번 줄 직전에 비정상 종료되면</translation>
     </message>
     <message>
         <source>A crash</source>
-        <translation>강제 종료되면</translation>
+        <translation>비정상 종료되면</translation>
     </message>
     <message>
         <source>A lost reply</source>
@@ -7476,7 +7476,7 @@ email</source>
     </message>
     <message>
         <source>The program deletes the -journal or -wal file, which SQLite needs to recover from a crash. Leave them to SQLite.</source>
-        <translation>프로그램이 -journal 또는 -wal 파일을 삭제합니다. 강제 종료 후 복구에 필요한 파일이므로 SQLite에 맡겨 두세요.</translation>
+        <translation>프로그램이 -journal 또는 -wal 파일을 삭제합니다. 비정상 종료 후 복구에 필요한 파일이므로 SQLite에 맡겨 두세요.</translation>
     </message>
     <message>
         <source>If BEGIN fails, do not carry on without a transaction. Exit without a final reply, and the client will retry.</source>
@@ -7632,7 +7632,7 @@ email</source>
     </message>
     <message>
         <source>Crash</source>
-        <translation>강제 종료</translation>
+        <translation>비정상 종료</translation>
     </message>
     <message>
         <source>Race</source>
@@ -8088,7 +8088,7 @@ email</source>
     </message>
     <message>
         <source>A crash in submit() loses no email</source>
-        <translation>submit()이 강제 종료되어도 메일을 잃지 않는다</translation>
+        <translation>submit()이 비정상 종료되어도 메일을 잃지 않는다</translation>
     </message>
     <message>
         <source>A retry or a conflict sends no email</source>
@@ -8108,7 +8108,7 @@ email</source>
     </message>
     <message>
         <source>A crash in the relay leaves one email</source>
-        <translation>전달 프로세스가 강제 종료되어도 메일은 한 통이다</translation>
+        <translation>전달 프로세스가 비정상 종료되어도 메일은 한 통이다</translation>
     </message>
     <message>
         <source>A lost call or reply leaves one email</source>
@@ -8140,7 +8140,7 @@ email</source>
     </message>
     <message>
         <source>A retry after a crash leaves one charge</source>
-        <translation>강제 종료 후 재시도해도 결제는 한 건이다</translation>
+        <translation>비정상 종료 후 재시도해도 결제는 한 건이다</translation>
     </message>
     <message>
         <source>A retry or a conflict adds no charge</source>
@@ -9068,7 +9068,7 @@ email</source>
     </message>
     <message>
         <source>Survive a crash</source>
-        <translation>강제 종료 견디기</translation>
+        <translation>비정상 종료 견디기</translation>
     </message>
     <message>
         <source>Survive a timeout</source>
@@ -10329,11 +10329,11 @@ email</source>
     </message>
     <message>
         <source>Survive a crash at any line.</source>
-        <translation>어느 줄에서 강제 종료되어도 안전하게 만드세요.</translation>
+        <translation>어느 줄에서 비정상 종료되어도 안전하게 만드세요.</translation>
     </message>
     <message>
         <source>Your handler survives a crash at any line.</source>
-        <translation>어느 줄에서 강제 종료되어도 안전합니다.</translation>
+        <translation>어느 줄에서 비정상 종료되어도 안전합니다.</translation>
     </message>
     <message>
         <source>The test now kills your program at every point where it writes, and makes writes fail. Then the client retries.</source>
@@ -10345,7 +10345,7 @@ email</source>
     </message>
     <message>
         <source>In autocommit mode, each INSERT commits separately. What does the retry find after a crash between the two?</source>
-        <translation>자동 커밋 모드에서는 INSERT가 하나씩 따로 커밋됩니다. 두 INSERT 사이에서 강제 종료되면 재시도의 조회 결과는 어떻게 될까요?</translation>
+        <translation>자동 커밋 모드에서는 INSERT가 하나씩 따로 커밋됩니다. 두 INSERT 사이에서 비정상 종료되면 재시도의 조회 결과는 어떻게 될까요?</translation>
     </message>
     <message>
         <source>Swapping the INSERTs only moves the problem. Put both in one transaction, which is atomic: execute `BEGIN` before the first, and `COMMIT` after the second and before `return`.</source>
@@ -10393,7 +10393,7 @@ email</source>
     </message>
     <message>
         <source>A crash leaves the operating system’s page cache intact, but a power cut does not. The test now simulates power cuts, in which writes without an fsync may be lost.</source>
-        <translation>운영체제의 페이지 캐시는 프로세스가 강제 종료되어도 남지만, 전원이 차단되면 사라집니다. 이번 테스트는 fsync하지 않은 쓰기가 사라질 수 있는 전원 차단을 시뮬레이션합니다.</translation>
+        <translation>운영체제의 페이지 캐시는 프로세스가 비정상 종료되어도 남지만, 전원이 차단되면 사라집니다. 이번 테스트는 fsync하지 않은 쓰기가 사라질 수 있는 전원 차단을 시뮬레이션합니다.</translation>
     </message>
     <message>
         <source>Once your program has replied `NEW n`, that job must survive, and the database must never be corrupted. Make each COMMIT durable.</source>
@@ -10473,7 +10473,7 @@ email</source>
     </message>
     <message>
         <source>In `submit()`, INSERT an outbox row before COMMIT, in place of the call. The relay reads the unsent rows, and marks each one only after `mail()` has returned or was rejected. A crash in between repeats the call, so the key must be the same in every pass.</source>
-        <translation>`submit()`에서는 호출하는 대신 COMMIT 전에 아웃박스 행을 INSERT하세요. 전달 프로세스는 보내지 않은 행을 읽고, `mail()`이 반환하거나 거절된 뒤에만 그 행을 표시합니다. 그 사이에 강제 종료되면 다시 호출하므로 키는 매번 같아야 합니다.</translation>
+        <translation>`submit()`에서는 호출하는 대신 COMMIT 전에 아웃박스 행을 INSERT하세요. 전달 프로세스는 보내지 않은 행을 읽고, `mail()`이 반환하거나 거절된 뒤에만 그 행을 표시합니다. 그 사이에 비정상 종료되면 다시 호출하므로 키는 매번 같아야 합니다.</translation>
     </message>
     <message>
         <source>The core of the relay, on a connection with `isolation_level=None`:</source>
@@ -10497,7 +10497,7 @@ email</source>
     </message>
     <message>
         <source>The starter charges inside its transaction. A crash before COMMIT rolls back the job but not the charge, so the retry charges again. Change `submit()` so that this cannot happen.</source>
-        <translation>시작 코드는 트랜잭션 안에서 결제합니다. COMMIT 전에 강제 종료되면 작업은 롤백되지만 결제는 남으므로, 재시도하면 또 결제됩니다. 이런 일이 없도록 `submit()`을 고치세요.</translation>
+        <translation>시작 코드는 트랜잭션 안에서 결제합니다. COMMIT 전에 비정상 종료되면 작업은 롤백되지만 결제는 남으므로, 재시도하면 또 결제됩니다. 이런 일이 없도록 `submit()`을 고치세요.</translation>
     </message>
     <message>
         <source>After a rollback, your database remembers nothing. Only the payment service can recognise the retry.</source>
@@ -10573,7 +10573,7 @@ email</source>
     </message>
     <message>
         <source>This handler deduplicates retries and survives crashes, but it has a race condition. On the tab “Try it”, press Send and step twice, and step the two processes so that both insert a job.</source>
-        <translation>이 핸들러는 재시도의 중복을 제거하고 강제 종료도 견디지만, 경쟁 조건이 있습니다. ‘직접 실행’ 탭에서 ‘보내고 단계 실행’을 두 번 누른 뒤, 두 프로세스가 모두 작업을 넣도록 진행해 보세요.</translation>
+        <translation>이 핸들러는 재시도의 중복을 제거하고 비정상 종료도 견디지만, 경쟁 조건이 있습니다. ‘직접 실행’ 탭에서 ‘보내고 단계 실행’을 두 번 누른 뒤, 두 프로세스가 모두 작업을 넣도록 진행해 보세요.</translation>
     </message>
     <message>
         <source>Step both processes past the SELECT before either commits. `INSERT OR IGNORE` then hides the primary key conflict. To repair it, make the lookup and the INSERTs one write transaction.</source>
@@ -10585,7 +10585,7 @@ email</source>
     </message>
     <message>
         <source>`submit()` returns the reply as a string. After an exception or a crash, the client may retry.</source>
-        <translation>`submit()`은 응답을 문자열로 반환합니다. 예외나 강제 종료 뒤에는 클라이언트가 재시도할 수 있습니다.</translation>
+        <translation>`submit()`은 응답을 문자열로 반환합니다. 예외나 비정상 종료 뒤에는 클라이언트가 재시도할 수 있습니다.</translation>
     </message>
     <message>
         <source>each statement commits</source>
@@ -10613,7 +10613,7 @@ email</source>
     </message>
     <message>
         <source>Then change the code so that every interleaving leaves one job, and press F5. The test pauses the handler at each step, and runs a second process meanwhile. Every reply must be correct, also after a crash. A process that fails without replying is retried.</source>
-        <translation>그런 다음 어떤 실행 순서에서도 작업이 하나만 남도록 코드를 고치고 F5를 누르세요. 테스트는 단계마다 핸들러를 멈추고 그사이에 두 번째 프로세스를 실행합니다. 강제 종료 뒤에도 모든 응답이 올바라야 합니다. 응답 없이 실패한 요청은 재시도됩니다.</translation>
+        <translation>그런 다음 어떤 실행 순서에서도 작업이 하나만 남도록 코드를 고치고 F5를 누르세요. 테스트는 단계마다 핸들러를 멈추고 그사이에 두 번째 프로세스를 실행합니다. 비정상 종료 뒤에도 모든 응답이 올바라야 합니다. 응답 없이 실패한 요청은 재시도됩니다.</translation>
     </message>
     <message>
         <source>This is the strict durability rule. Neither the starter’s settings nor SQLite’s defaults meet it.</source>
@@ -10621,7 +10621,7 @@ email</source>
     </message>
     <message>
         <source>Each committed job gets exactly one email, with its request’s scope and payload unchanged, even if `submit()` crashes and the client never retries. Retries and conflicts get their usual replies. Nothing else is sent, and once everything is delivered, the relay stops calling.</source>
-        <translation>`submit()`이 강제 종료되고 클라이언트가 재시도하지 않더라도, 커밋된 작업마다 요청의 scope와 payload를 그대로 담은 메일이 정확히 한 통 나갑니다. 재시도와 충돌에는 평소대로 응답합니다. 다른 메일은 보내지 않으며, 모두 전달한 뒤에는 더 호출하지 않습니다.</translation>
+        <translation>`submit()`이 비정상 종료되고 클라이언트가 재시도하지 않더라도, 커밋된 작업마다 요청의 scope와 payload를 그대로 담은 메일이 정확히 한 통 나갑니다. 재시도와 충돌에는 평소대로 응답합니다. 다른 메일은 보내지 않으며, 모두 전달한 뒤에는 더 호출하지 않습니다.</translation>
     </message>
     <message>
         <source>`submit()` replies as usual while the email service is down, and the email is sent later.</source>
@@ -10629,11 +10629,11 @@ email</source>
     </message>
     <message>
         <source>No email is lost or sent twice when the relay crashes, a call times out, the service is down, or another relay or a request runs at the same time.</source>
-        <translation>전달 프로세스가 강제 종료되거나, 호출이 타임아웃되거나, 서비스가 중단되거나, 다른 전달 프로세스나 요청이 동시에 실행되어도 메일이 유실되거나 두 번 나가지 않습니다.</translation>
+        <translation>전달 프로세스가 비정상 종료되거나, 호출이 타임아웃되거나, 서비스가 중단되거나, 다른 전달 프로세스나 요청이 동시에 실행되어도 메일이 유실되거나 두 번 나가지 않습니다.</translation>
     </message>
     <message>
         <source>A request that got `NEW` or `REPLAY` has exactly one charge, even if an earlier attempt crashed. One `scope` and `rid` never have more than one, even if no reply was given.</source>
-        <translation>앞선 시도가 강제 종료되었더라도, `NEW`나 `REPLAY` 응답을 받은 요청에는 결제가 정확히 한 건 있습니다. 응답하지 못한 경우에도 같은 `scope`와 `rid`의 결제는 한 건을 넘지 않습니다.</translation>
+        <translation>앞선 시도가 비정상 종료되었더라도, `NEW`나 `REPLAY` 응답을 받은 요청에는 결제가 정확히 한 건 있습니다. 응답하지 못한 경우에도 같은 `scope`와 `rid`의 결제는 한 건을 넘지 않습니다.</translation>
     </message>
     <message>
         <source>The same holds after a timeout. `submit()` may then end without a reply, by raising the exception. Once the service works, a retry must get one.</source>
@@ -10673,7 +10673,7 @@ email</source>
     </message>
     <message>
         <source>The starter sends an email after COMMIT, so a crash in between loses it. Replace this dual write with a transactional outbox: `submit()` stores what must be sent, and `relay(path)`, which runs in another process, sends it in one pass and returns. You may use the table `outbox` (see Schema) or your own; the test reads neither.</source>
-        <translation>시작 코드는 COMMIT 뒤에 메일을 보내므로, 그 사이에 강제 종료되면 메일을 잃습니다. 이 이중 쓰기를 아웃박스로 바꾸세요. `submit()`은 보낼 내용을 저장하고, 다른 프로세스에서 실행되는 `relay(path)`는 이를 한 차례 보낸 뒤 반환합니다. `outbox` 테이블(스키마 참고)이나 직접 만든 테이블을 써도 되며, 테스트는 어느 것도 읽지 않습니다.</translation>
+        <translation>시작 코드는 COMMIT 뒤에 메일을 보내므로, 그 사이에 비정상 종료되면 메일을 잃습니다. 이 이중 쓰기를 아웃박스로 바꾸세요. `submit()`은 보낼 내용을 저장하고, 다른 프로세스에서 실행되는 `relay(path)`는 이를 한 차례 보낸 뒤 반환합니다. `outbox` 테이블(스키마 참고)이나 직접 만든 테이블을 써도 되며, 테스트는 어느 것도 읽지 않습니다.</translation>
     </message>
     <message>
         <source>After `Rejected`, return `&quot;FAILED&quot;` at once.</source>
