@@ -40,7 +40,7 @@ int testAndReport(ProgramAttackOptions attack, const Invocation &call, const Opt
         ProgressLine progress;
         attack.folder = (*folder)->path();
         attack.checked = [&progress](const CheckResult &result) {
-            progress.write(checkStatusText(result.status) + u' ' + programCheckId(result.check));
+            progress.write(checkStatusText(result) + u' ' + programCheckId(result.check));
         };
         report = attackProgram(attack);
     }

@@ -131,7 +131,7 @@ private Q_SLOTS:
     void aCrashIsNotCalledAKill()
     {
         for (const Translated &message : messagesOf(m_ts)) {
-            if (message.source.contains(u"crashed") && !message.source.contains(u"kill", Qt::CaseInsensitive))
+            if (message.source.contains(QRegularExpression("(?i)(?<!To )crash")) && !message.source.contains(u"kill", Qt::CaseInsensitive))
                 QVERIFY2(!message.translation.contains(u"강제 종료"), qPrintable(message.source));
         }
     }

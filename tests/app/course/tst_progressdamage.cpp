@@ -173,7 +173,8 @@ private Q_SLOTS:
 
     void newerFileIsNotDamage()
     {
-        const QByteArray newer = course().toJson().replace("\"format\": 4", "\"format\": 7");
+        const QByteArray newer = course().toJson().replace("\"format\": 4",
+                                                           "\"format\": " + QByteArray::number(kProgressFormat + 1));
         QVERIFY(course().save(backupPathOf(path())));
         for (const QByteArray &bytes : {newer, newer.first(200)}) {
             stored::write(path(), bytes);

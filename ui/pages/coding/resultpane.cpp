@@ -21,6 +21,13 @@ namespace {
 constexpr int kCaptionLines = 3;
 constexpr int kEndOfPlayback = std::numeric_limits<int>::max();
 
+/// A layout would treat the preferred height of a widget with wrapped text as its minimum, and shrink the warnings instead.
+class ShrinkableWidget : public QWidget
+{
+public:
+    bool hasHeightForWidth() const override { return false; }
+};
+
 QString resultPaneText(const ProgramReport &report)
 {
     if (const QList<ProgramFailure> failures = report.failures(); !failures.isEmpty())
@@ -32,7 +39,8 @@ QString resultPaneText(const ProgramReport &report)
 
 } // namespace
 
-ResultPane::ResultPane() : m_warnings(new WarningList), m_text(new QPlainTextEdit), m_run(new QWidget), m_caption(new QLabel)
+ResultPane::ResultPane()
+    : m_warnings(new WarningList), m_text(new QPlainTextEdit), m_run(new ShrinkableWidget), m_caption(new QLabel)
 {
     m_text->setObjectName(QStringLiteral("codingResult"));
     m_text->setReadOnly(true);

@@ -28,7 +28,7 @@ void WarningList::showWarnings(const QList<ProgramWarning> &warnings)
 
 QSize WarningList::sizeHint() const
 {
-    return {0, std::min(qCeil(document()->size().height()), parentWidget() ? parentWidget()->height() / 2 : 0)};
+    return {0, qCeil(document()->size().height())};
 }
 
 QSize WarningList::minimumSizeHint() const

@@ -6,7 +6,7 @@
 
 namespace retrylab {
 
-/// The warnings of a test, on a tinted background. It is as tall as its text, up to half of its parent, and hidden without any.
+/// The warnings of a test, on a tinted background. It is as tall as its text if there is room, and hidden without any.
 class WarningList : public QTextEdit
 {
     Q_OBJECT

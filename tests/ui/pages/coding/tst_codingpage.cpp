@@ -28,6 +28,7 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QScopeGuard>
+#include <QScrollBar>
 #include <QSettings>
 #include <QSignalSpy>
 #include <QSlider>
@@ -571,6 +572,9 @@ private Q_SLOTS:
         QCOMPARE(find<QPushButton>("stage4")->text(), "△ 4 Race");
         QVERIFY(find<QPushButton>("codingNext")->isVisible());
         QCOMPARE(tested.constLast()[3].value<StageWarnings>(), StageWarnings({{"race", {ProgramWarning::RaceLockError}}}));
+        m_page->resize(1024, 640);
+        QTRY_VERIFY(find<QLabel>("playbackCaption")->isVisible());
+        QTRY_COMPARE(warnings->verticalScrollBar()->maximum(), 0);
         keepPicture("warning");
         testCode(codeAfterHints(4));
         QVERIFY(!warnings->isVisible());
