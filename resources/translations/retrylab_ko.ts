@@ -8183,10 +8183,6 @@ email</source>
         <translation>거절되면 곧바로 FAILED를 반환한다</translation>
     </message>
     <message>
-        <source>Retries stop before the key expires</source>
-        <translation>키가 만료되기 전에 재시도를 멈춘다</translation>
-    </message>
-    <message>
         <source>Repair</source>
         <translation>고치기</translation>
     </message>
@@ -8609,10 +8605,6 @@ email</source>
     <message>
         <source>The hand-in contains no code for this assignment, only for: %1.</source>
         <translation>제출 파일에 이 과제의 코드가 없습니다. 들어 있는 과제: %1.</translation>
-    </message>
-    <message>
-        <source>The server forgot the key at %1, and the last attempt started at %2. Each timeout took %3.</source>
-        <translation>키는 %1에 만료됐는데, 마지막 시도는 %2에 시작됐습니다. 타임아웃마다 %3 걸렸습니다.</translation>
     </message>
     <message>
         <source>A different payload does not get PAYLOAD_CONFLICT.</source>
@@ -9119,10 +9111,6 @@ email</source>
         <translation>호출 %1번이 모두 도착하지 못하고 타임아웃되자 프로그램이 포기했습니다. 몇 번을 시도하든 서비스 중단은 그보다 길어질 수 있습니다.</translation>
     </message>
     <message>
-        <source>Its only call timed out without arriving, and was never repeated. After a timeout, it is unknown whether a call took effect.</source>
-        <translation>한 번뿐인 호출이 도착하지 못하고 타임아웃되었는데 다시 호출하지 않았습니다. 타임아웃 뒤에는 호출이 처리되었는지 알 수 없습니다.</translation>
-    </message>
-    <message>
         <source>The client overloads a server that is down.</source>
         <translation>클라이언트가 중단된 서버에 과부하를 줍니다.</translation>
     </message>
@@ -9136,7 +9124,7 @@ email</source>
     </message>
     <message>
         <source>After the first minute of the outage, it still makes %1 calls in a minute; the limit is %2. Every retry needs a wait that has grown.</source>
-        <translation>서버가 중단되고 1분이 지난 뒤에도 1분에 %1번 호출합니다. 한도는 %2번입니다. 재시도할 때마다 늘어난 시간만큼 기다려야 합니다.</translation>
+        <translation>서버가 중단되고 1분이 지난 뒤에도 1분에 %1번 호출합니다. 한도는 %2번입니다. 재시도할 때마다 기다리고, 그 시간을 늘려 가야 합니다.</translation>
     </message>
     <message>
         <source>Attempts: %1, %2. The load on the server does not fall while it is trying to recover.</source>
@@ -9161,6 +9149,46 @@ email</source>
     <message>
         <source>A file named %1 would shadow the Python module “%2”, which can break Flask. Choose another name, such as %3.</source>
         <translation>파일 이름이 %1이면 Python의 ‘%2’ 모듈을 가려 Flask가 동작하지 않을 수 있습니다. %3 같은 다른 이름을 쓰세요.</translation>
+    </message>
+    <message>
+        <source>Retries end with UNKNOWN before the key expires</source>
+        <translation>키가 만료되기 전에 재시도를 멈추고 UNKNOWN을 반환한다</translation>
+    </message>
+    <message>
+        <source>The server forgot the key after %1, and the last attempt started after %2. Each timeout took %3.</source>
+        <translation>서버는 %1 뒤에 키를 잊었는데, 마지막 시도는 %2 뒤에 시작했습니다. 타임아웃 한 번에 %3씩 걸렸습니다.</translation>
+    </message>
+    <message>
+        <source>Make the call before the commit, or repeat it on every REPLAY.</source>
+        <translation>커밋 전에 호출하거나, REPLAY로 응답할 때마다 다시 호출하세요.</translation>
+    </message>
+    <message>
+        <source>Its last call timed out without arriving, and was never repeated. After a timeout, it is unknown whether a call took effect.</source>
+        <translation>마지막 호출이 서비스에 도달하지 못해 타임아웃되었는데 다시 호출하지 않았습니다. 타임아웃 뒤에는 호출이 처리되었는지 알 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>waits after a rejection</source>
+        <translation>거절 뒤에 대기함</translation>
+    </message>
+    <message>
+        <source>send() waits after a rejection.</source>
+        <translation>send()가 거절된 뒤에도 기다립니다.</translation>
+    </message>
+    <message>
+        <source>FAILED at once</source>
+        <translation>즉시 FAILED</translation>
+    </message>
+    <message>
+        <source>FAILED after %1</source>
+        <translation>%1 뒤에 FAILED</translation>
+    </message>
+    <message>
+        <source>It returns %1 after the rejection. Wait only before a retry.</source>
+        <translation>거절되고 %1 뒤에야 반환합니다. 재시도할 때만 기다리세요.</translation>
+    </message>
+    <message>
+        <source>Is COMMIT missing? %1() returns with its transaction open, so SQLite rolls back its writes.</source>
+        <translation>COMMIT을 빠뜨리지 않았나요? %1() 함수가 트랜잭션을 열어 둔 채 반환하므로 SQLite가 그 쓰기를 롤백합니다.</translation>
     </message>
 </context>
 <context>
@@ -10465,7 +10493,7 @@ email</source>
     </message>
     <message>
         <source>The test kills either function, loses calls and replies, and takes the service down for 12 hours. Two relays, or a relay and a request, may run at once. The relay runs hourly, in simulated time, during the outage and for up to a day after the last fault.</source>
-        <translation>테스트는 두 함수를 강제 종료하고, 호출과 응답을 유실시키고, 서비스를 12시간 중단합니다. 전달 프로세스 두 개가, 또는 전달 프로세스와 요청이 동시에 실행될 수 있습니다. 전달 프로세스는 중단된 동안과 마지막 장애 뒤 최대 하루 동안, 시뮬레이션 시간으로 한 시간마다 실행됩니다.</translation>
+        <translation>테스트는 두 함수를 강제 종료하고, 호출과 응답을 유실시키고, 서비스를 12시간 중단합니다. 전달 프로세스 두 개가, 또는 전달 프로세스와 요청이 동시에 실행될 수 있습니다. 전달 프로세스는 시뮬레이션 시간으로 한 시간마다 실행되며, 서비스가 중단된 동안과 마지막 장애 뒤 하루까지 이어집니다.</translation>
     </message>
     <message>
         <source>No transaction covers both the database and the email service. But a row that says “send this email” can be committed atomically with the job.</source>
@@ -10541,11 +10569,11 @@ email</source>
     </message>
     <message>
         <source>All scopes share one set of keys.</source>
-        <translation>키는 모든 scope가 함께 씁니다.</translation>
+        <translation>키는 scope가 달라도 겹치면 안 됩니다.</translation>
     </message>
     <message>
         <source>All scopes share one set of keys, which never expire.</source>
-        <translation>키는 모든 scope가 함께 쓰며, 만료되지 않습니다.</translation>
+        <translation>키는 scope가 달라도 겹치면 안 되며, 만료되지 않습니다.</translation>
     </message>
     <message>
         <source>`services.Timeout`: the call may or may not have taken effect</source>
@@ -10661,7 +10689,7 @@ email</source>
     </message>
     <message>
         <source>Each call of `send()` is a new order, even with the same arguments, in the same process or another. It creates at most one job, with its scope and payload unchanged, and returns that job’s ID even if one call or reply is lost.</source>
-        <translation>인수가 같아도, 같은 프로세스든 다른 프로세스든 `send()` 호출 하나하나가 새 주문입니다. 주문 하나는 scope와 payload를 그대로 담은 작업을 최대 하나 만들고, 호출이나 응답이 한 번 유실되어도 그 작업 번호를 반환합니다.</translation>
+        <translation>인수가 같아도, 어느 프로세스에서 호출해도 `send()` 호출은 매번 새 주문입니다. 주문 하나는 scope와 payload를 그대로 담은 작업을 최대 하나 만들고, 호출이나 응답이 한 번 유실되어도 그 작업 번호를 반환합니다.</translation>
     </message>
     <message>
         <source>Backoff is judged by the load on a server that is down, with timeouts of one second. After the first minute, make at most 50 calls in any minute; a client that never waits makes 60. The load must also fall: the longest wait is at least a second, and at least twice the first.</source>
@@ -10673,7 +10701,7 @@ email</source>
     </message>
     <message>
         <source>The starter sends an email after COMMIT, so a crash in between loses it. Replace this dual write with a transactional outbox: `submit()` stores what must be sent, and `relay(path)`, which runs in another process, sends it in one pass and returns. You may use the table `outbox` (see Schema) or your own; the test reads neither.</source>
-        <translation>시작 코드는 COMMIT 뒤에 메일을 보내므로, 그 사이에 비정상 종료되면 메일을 잃습니다. 이 이중 쓰기를 아웃박스로 바꾸세요. `submit()`은 보낼 내용을 저장하고, 다른 프로세스에서 실행되는 `relay(path)`는 이를 한 차례 보낸 뒤 반환합니다. `outbox` 테이블(스키마 참고)이나 직접 만든 테이블을 써도 되며, 테스트는 어느 것도 읽지 않습니다.</translation>
+        <translation>시작 코드는 COMMIT 뒤에 메일을 보내므로, 그 사이에 비정상 종료되면 메일이 유실됩니다. 이 이중 쓰기를 아웃박스로 바꾸세요. `submit()`은 보낼 내용을 저장하고, 다른 프로세스에서 실행되는 `relay(path)`는 이를 한 차례 보낸 뒤 반환합니다. `outbox` 테이블(스키마 참고)이나 직접 만든 테이블을 써도 되며, 테스트는 이 테이블들의 내용을 검사하지 않습니다.</translation>
     </message>
     <message>
         <source>After `Rejected`, return `&quot;FAILED&quot;` at once.</source>
@@ -10681,7 +10709,7 @@ email</source>
     </message>
     <message>
         <source>`services.Rejected`: the call can never succeed; the scope `&quot;nobody&quot;` causes this</source>
-        <translation>`services.Rejected`: 다시 호출해도 성공할 수 없습니다. scope가 `&quot;nobody&quot;`이면 발생합니다</translation>
+        <translation>`services.Rejected`: 다시 호출해도 성공할 수 없음(scope가 `&quot;nobody&quot;`일 때)</translation>
     </message>
 </context>
 <context>
@@ -12463,32 +12491,20 @@ email</source>
         <translation>경쟁이 일어나면 실제 클라이언트는 “database is locked” 오류를 받고 재시도해야 합니다. 안전하기는 하지만, 연결의 타임아웃을 늘리면 기다렸다가 응답을 받습니다.</translation>
     </message>
     <message>
-        <source>A call to the service holds the write lock, so a slow service delays every other request. Make the call outside the transaction.</source>
-        <translation>쓰기 잠금을 잡은 채 서비스를 호출하므로, 서비스가 느리면 다른 모든 요청이 지연됩니다. 트랜잭션 밖에서 호출하세요.</translation>
-    </message>
-    <message>
         <source>A call to the service holds a read lock, which blocks writers. Finish reading first, for example with fetchall(), and make the call outside any transaction.</source>
         <translation>읽기 잠금을 잡은 채 서비스를 호출하므로 쓰기가 막힙니다. fetchall() 등으로 먼저 끝까지 읽고, 트랜잭션 밖에서 호출하세요.</translation>
     </message>
     <message>
         <source>The key joins the scope and the request ID with a separator. Such keys collide if an ID contains the separator, as “a:b” + “c” and “a” + “b:c” do. repr((scope, rid)) cannot.</source>
-        <translation>scope와 요청 번호를 구분자로 이어 키를 만듭니다. 값에 구분자가 들어 있으면 “a:b” + “c”와 “a” + “b:c”처럼 키가 겹칩니다. repr((scope, rid))는 겹치지 않습니다.</translation>
+        <translation>scope와 요청 번호를 구분자로 이어 키를 만들고 있습니다. 값에 구분자가 들어 있으면 “a:b” + “c”와 “a” + “b:c”처럼 키가 겹칩니다. repr((scope, rid))는 겹치지 않습니다.</translation>
     </message>
     <message>
         <source>The key is made from the clock, so two requests at the same instant get the same key. Use a random UUID, or a unique ID.</source>
-        <translation>시계로 키를 만들므로 같은 순간의 두 요청이 같은 키를 받습니다. 무작위 UUID나 고유한 ID를 쓰세요.</translation>
-    </message>
-    <message>
-        <source>The keys seem to have fewer than a trillion possible values, so a busy server will see two orders with the same key. Use all of uuid.uuid4().</source>
-        <translation>가능한 키가 1조 개보다 적어 보입니다. 주문이 많은 서버에서는 두 주문의 키가 겹칩니다. uuid.uuid4()를 자르지 말고 쓰세요.</translation>
+        <translation>시계로 키를 만들고 있어서 같은 순간의 두 요청이 같은 키를 받습니다. 무작위 UUID나 고유한 ID를 쓰세요.</translation>
     </message>
     <message>
         <source>One pass of the relay leaves queued emails unsent although the service works, so the queue grows whenever requests come faster. Repeat until no email is left.</source>
         <translation>서비스가 정상인데도 전달 프로세스가 한 차례에 밀린 메일을 다 보내지 않으므로, 요청이 그보다 빨리 들어오면 메일이 계속 쌓입니다. 남은 메일이 없을 때까지 반복하세요.</translation>
-    </message>
-    <message>
-        <source>The waits have no jitter, so clients that fail together also retry together. Make each wait random, for example random.uniform(0, wait).</source>
-        <translation>대기 시간에 지터가 없어서, 함께 실패한 클라이언트들이 함께 재시도합니다. random.uniform(0, wait)처럼 대기 시간을 무작위로 정하세요.</translation>
     </message>
     <message>
         <source>The waits get shorter again during an outage, so the load on the server returns. Once they reach their limit, keep them there.</source>
@@ -12509,6 +12525,18 @@ email</source>
     <message>
         <source>passed, with %1 warnings</source>
         <translation>통과, 경고 %1개</translation>
+    </message>
+    <message>
+        <source>A call to the service holds the write lock, so a slow service delays every other request. Make the call before BEGIN instead.</source>
+        <translation>쓰기 잠금을 잡은 채 서비스를 호출하므로, 서비스가 느리면 다른 모든 요청이 지연됩니다. BEGIN 전에 호출하세요.</translation>
+    </message>
+    <message>
+        <source>The keys seem to have fewer than a trillion possible values, so a busy service will see two requests with the same key. Use a whole UUID or hash.</source>
+        <translation>가능한 키가 1조 개보다 적어 보입니다. 요청이 많은 서비스에서는 두 요청의 키가 겹칩니다. UUID나 해시를 자르지 말고 쓰세요.</translation>
+    </message>
+    <message>
+        <source>The waits are the same in every process, so clients that fail together also retry together. They need jitter, such as random.uniform(0, wait) without a fixed seed.</source>
+        <translation>대기 시간이 모든 프로세스에서 같아서, 함께 실패한 클라이언트들이 함께 재시도합니다. 시드를 고정하지 않은 random.uniform(0, wait) 같은 지터가 필요합니다.</translation>
     </message>
 </context>
 <context>
@@ -16527,7 +16555,7 @@ any level</source>
     </message>
     <message>
         <source>Optional practice adds leases, reconciliation, queues and harder puzzles (%1 of %2 done).</source>
-        <translation>선택 연습에서는 임대(lease), 대사(reconciliation), 큐와 더 어려운 퍼즐을 다룹니다(%2개 중 %1개 완료).</translation>
+        <translation>선택 연습에서는 임대(lease), 대사(reconciliation), 큐를 다루고 더 어려운 퍼즐도 풉니다(%2개 중 %1개 완료).</translation>
     </message>
     <message>
         <source>Your handler has not passed any of its five stages yet.</source>
@@ -16542,16 +16570,16 @@ any level</source>
         <translation>아래 안내서에서는 핸들러를 HTTP와 PostgreSQL을 쓰는 실제 웹 서비스로 옮겨 봅니다.</translation>
     </message>
     <message>
-        <source>Your assignments correspond to the rows “%1”, “%2” and “%3”. These fail only once the record has expired, which is why your client stops in time.</source>
-        <translation>직접 작성한 과제는 ‘%1’, ‘%2’, ‘%3’ 행에 해당합니다. 이 설계들은 완료 기록이 만료된 뒤에만 실패합니다. 그래서 클라이언트가 제때 멈춰야 합니다.</translation>
-    </message>
-    <message>
         <source>Start the second sitting</source>
         <translation>2회차 시작하기</translation>
     </message>
     <message>
         <source>Open the guide to HTTP and PostgreSQL</source>
         <translation>HTTP와 PostgreSQL 안내서 열기</translation>
+    </message>
+    <message>
+        <source>The assignments build the designs “%1”, “%2” and “%3”. The table tests the lab’s versions of them, not your code, under the assumptions below it. They fail once the record has expired, which is why a client must stop in time.</source>
+        <translation>과제에서 만드는 설계는 ‘%1’, ‘%2’, ‘%3’입니다. 표는 여러분의 코드가 아니라 실험실의 설계를 표 아래의 가정에서 테스트한 결과입니다. 이 설계들도 완료 기록이 만료되면 실패하므로 클라이언트는 제때 멈춰야 합니다.</translation>
     </message>
 </context>
 <context>
@@ -17286,6 +17314,10 @@ any level</source>
     <message>
         <source>Solved!</source>
         <translation>해결했습니다!</translation>
+    </message>
+    <message>
+        <source>Correct. The result of a kill there: %1</source>
+        <translation>정답입니다. 그 지점에서 종료한 결과: %1</translation>
     </message>
 </context>
 <context>

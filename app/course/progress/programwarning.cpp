@@ -44,7 +44,7 @@ constexpr std::array kWarningRows{
                                              "but with a longer timeout on the connection it would wait for its reply.")},
     WarningRow{"call-holds-write-lock",
                QT_TRANSLATE_NOOP("Warnings", "A call to the service holds the write lock, so a slow service delays every other "
-                                             "request. Make the call outside the transaction.")},
+                                             "request. Make the call before BEGIN instead.")},
     WarningRow{"call-holds-read-lock",
                QT_TRANSLATE_NOOP("Warnings", "A call to the service holds a read lock, which blocks writers. Finish reading "
                                              "first, for example with fetchall(), and make the call outside any transaction.")},
@@ -55,14 +55,14 @@ constexpr std::array kWarningRows{
     WarningRow{"clock-key", QT_TRANSLATE_NOOP("Warnings", "The key is made from the clock, so two requests at the same instant "
                                                           "get the same key. Use a random UUID, or a unique ID.")},
     WarningRow{"short-key",
-               QT_TRANSLATE_NOOP("Warnings", "The keys seem to have fewer than a trillion possible values, so a busy server will "
-                                             "see two orders with the same key. Use all of uuid.uuid4().")},
+               QT_TRANSLATE_NOOP("Warnings", "The keys seem to have fewer than a trillion possible values, so a busy service "
+                                             "will see two requests with the same key. Use a whole UUID or hash.")},
     WarningRow{"relay-falls-behind",
                QT_TRANSLATE_NOOP("Warnings", "One pass of the relay leaves queued emails unsent although the service works, so "
                                              "the queue grows whenever requests come faster. Repeat until no email is left.")},
-    WarningRow{"no-jitter",
-               QT_TRANSLATE_NOOP("Warnings", "The waits have no jitter, so clients that fail together also retry together. Make "
-                                             "each wait random, for example random.uniform(0, wait).")},
+    WarningRow{"no-jitter", QT_TRANSLATE_NOOP(
+                                "Warnings", "The waits are the same in every process, so clients that fail together also retry "
+                                            "together. They need jitter, such as random.uniform(0, wait) without a fixed seed.")},
     WarningRow{"waits-shrink", QT_TRANSLATE_NOOP("Warnings", "The waits get shorter again during an outage, so the load on the "
                                                              "server returns. Once they reach their limit, keep them there.")},
 };

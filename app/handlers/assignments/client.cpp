@@ -34,6 +34,7 @@ std::optional<Violation> jobViolationOf(const Exchange &order, const QList<Effec
 
 std::optional<Violation> resultViolationOf(const Exchange &order)
 {
+    constexpr qint64 kLongestDelayUs = 5'000'000; // The task says at once.
     const QList<ServiceCall> &calls = order.calls;
     const auto rejection = std::ranges::find_if(calls,
                                                 [](const ServiceCall &one) { return one.reported(CallOutcome::Rejected); });
@@ -51,6 +52,8 @@ std::optional<Violation> resultViolationOf(const Exchange &order)
                                                     : QString::number(reply->id);
     if (order.returned != expected)
         return Violation::ofRun(ProgramFault::WrongResult, order, expected);
+    if (rejection != calls.end() && order.returnedUs - rejection->endUs > kLongestDelayUs)
+        return Violation::ofRun(ProgramFault::LateResult, order);
     return std::nullopt;
 }
 

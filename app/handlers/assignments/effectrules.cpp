@@ -46,9 +46,12 @@ std::optional<Violation> atMostOneEffectPerKey(const Specification &requests, co
     return std::nullopt;
 }
 
-QList<Request> requestsWithEqualConcatenation(const QString &payload)
+QList<Request> requestsWithSimilarKeys(const QString &payload)
 {
-    return {{QStringLiteral("7"), QStringLiteral("77"), payload}, {QStringLiteral("77"), QStringLiteral("7"), payload}};
+    const QString scope = QStringLiteral("77"), longId(80, u'x');
+    return {{QStringLiteral("7"), scope, payload},     {scope, QStringLiteral("7"), payload},
+            {scope, QStringLiteral("order"), payload}, {scope, QStringLiteral("Order"), payload},
+            {scope, longId + u'1', payload},           {scope, longId + u'2', payload}};
 }
 
 Request unusualRequest(const QString &rid)

@@ -11,7 +11,7 @@ std::optional<Violation> atMostOneEffectPerKey(const Specification &requests, co
 
 /// A request whose scope and payload break a program that packs them into one text.
 Request unusualRequest(const QString &rid);
-/// Two requests whose scope and request ID give the same text when they are joined, in either order, without a separator.
-QList<Request> requestsWithEqualConcatenation(const QString &payload);
+/// Pairs that get one key if the scope and the request ID are joined without a separator, folded to one case, or truncated.
+QList<Request> requestsWithSimilarKeys(const QString &payload);
 
 } // namespace retrylab

@@ -103,8 +103,11 @@ QList<PlannedHistory> outboxHistories(HistoryPlanner &planner, ProgramCheck chec
     const ServiceFault outage{.downSeconds = ServiceFault::forever};
     // Observing runs the program, so only the checks of the relay pay for it.
     const bool needsTwo = check == RelayCrash || check == RelayTimeout || check == RelayLock;
+    // Equal payloads expose a relay that finds its rows by their contents.
+    const bool hasEqualPayloads = (check == RelayTimeout || check == RelayRejection) && planner.canUse({EmailPerRequest});
+    const ProgramStep second = hasEqualPayloads ? submit(0, 1, 0) : b;
     const ProgramHistory queued = check < RelayCrash ? ProgramHistory()
-                                                     : queuing(planner, needsTwo ? ProgramHistory{a, b} : ProgramHistory{a});
+                                                     : queuing(planner, needsTwo ? ProgramHistory{a, second} : ProgramHistory{a});
     switch (check) {
     case EmailFirst: return {{{a, finish}}};
     case EmailCrash:
@@ -114,7 +117,7 @@ QList<PlannedHistory> outboxHistories(HistoryPlanner &planner, ProgramCheck chec
     case EmailPerRequest: {
         constexpr int kQueueLength = 11; // One more than a small batch.
         ProgramHistory queue{a, submit(0, 1, 0), submit(1, 0, 0), {.request = unusualRequest(a.request.rid)}};
-        for (const Request &request : requestsWithEqualConcatenation(b.request.payload))
+        for (const Request &request : requestsWithSimilarKeys(b.request.payload))
             queue.append({.request = request});
         for (int i = int(queue.size()); i < kQueueLength; ++i)
             queue << submit(0, i, i);
@@ -127,7 +130,7 @@ QList<PlannedHistory> outboxHistories(HistoryPlanner &planner, ProgramCheck chec
     case RelayOutage:
         return historiesAround(queued, {withServiceFault({.entry = EntryPoint::Relay, .hourlyRuns = 12}, outage)}, {finish});
     case RelayRejection: {
-        const ProgramStep rejected{.request = {kRejectedScope, a.request.rid, b.request.payload}};
+        const ProgramStep rejected{.request = {kRejectedScope, a.request.rid, second.request.payload}};
         return {{{rejected, a, finish}}};
     }
     case RelayRequest:

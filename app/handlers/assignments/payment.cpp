@@ -33,9 +33,10 @@ QList<PlannedHistory> paymentHistories(HistoryPlanner &planner, ProgramCheck che
     case ChargeCrash: return historiesAround({}, crashes, {a, a}) + historiesAround({}, crashes, {nextDay, a});
     case ChargeReplies: return {{{a, a, conflicting, a}}};
     case ChargePerRequest: {
-        const QList<Request> alike = requestsWithEqualConcatenation(a.request.payload);
-        return {{{a, samePayload, submit(1, 0, 0), {.request = unusualRequest(a.request.rid)}, a}},
-                {{{.request = alike[0]}, {.request = alike[1]}}}};
+        ProgramHistory similar;
+        for (const Request &request : requestsWithSimilarKeys(a.request.payload))
+            similar.append({.request = request});
+        return {{{a, samePayload, submit(1, 0, 0), {.request = unusualRequest(a.request.rid)}, a}}, {similar}};
     }
     case ChargeTimeout:
         return historiesAround({}, timeouts + QList{withServiceFault(a, {.downSeconds = ServiceFault::forever})}, {a, a});

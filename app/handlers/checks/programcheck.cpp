@@ -72,7 +72,7 @@ const QList<CheckRow> &checkRows()
         {"other-orders", QT_TRANSLATE_NOOP("Program", "Each order has its own key"), {OrderFirst}},
         {"rejection", QT_TRANSLATE_NOOP("Program", "A rejection returns FAILED at once"), {OrderFirst}},
         {"outage", QT_TRANSLATE_NOOP("Program", "Retries continue during an outage"), {OrderTimeout}},
-        {"deadline", QT_TRANSLATE_NOOP("Program", "Retries stop before the key expires"), {OrderTimeout}},
+        {"deadline", QT_TRANSLATE_NOOP("Program", "Retries end with UNKNOWN before the key expires"), {OrderTimeout}},
         {"backoff", QT_TRANSLATE_NOOP("Program", "The load on a server that is down falls"), {OrderOutage, OrderDeadline}},
     };
     return rows;

@@ -31,6 +31,7 @@ enum class ProgramFault {
     WrongResult,
     GaveUpEarly,
     NoBackoff,
+    LateResult, ///< After a rejection.
 };
 
 struct Violation

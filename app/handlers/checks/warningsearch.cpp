@@ -25,23 +25,32 @@ ProgramWarning refusalWarning(const Request &request)
                                                  : ProgramWarning::RefusesOptionLikeText;
 }
 
-/// The error that kept one of two concurrent requests from replying, whether or not the program caught it.
-void addRaceError(const ProgramRun &run, WarningSet &warnings)
+bool hasStatement(const ProgramRun &run, const QRegularExpression &pattern)
 {
-    static const QRegularExpression locksFirst(uR"(^\s*BEGIN\s+(IMMEDIATE|EXCLUSIVE))"_s,
-                                               QRegularExpression::CaseInsensitiveOption);
-    if (run.exchange.hasResult())
-        return;
-    QString errors = QString::fromUtf8(run.end.errorOutput);
-    bool triesToWait = false;
-    for (const TraceEntry &entry : run.end.trace) {
-        errors += entry.kind == TraceEntry::Kind::CaughtError ? entry.text : QString();
-        triesToWait = triesToWait || (entry.kind == TraceEntry::Kind::Statement && entry.text.contains(locksFirst));
+    return std::ranges::any_of(run.end.trace, [&pattern](const TraceEntry &one) {
+        return one.kind == TraceEntry::Kind::Statement && one.text.contains(pattern);
+    });
+}
+
+/// The error that kept one of two concurrent requests from replying, whether or not the program caught it.
+void addRaceErrors(const QList<ProgramRun> &runs, WarningSet &warnings)
+{
+    constexpr auto kAnyCase = QRegularExpression::CaseInsensitiveOption;
+    static const QRegularExpression locksFirst(uR"(^\s*BEGIN\s+(IMMEDIATE|EXCLUSIVE))"_s, kAnyCase),
+        setsJournal(uR"(^\s*PRAGMA\s+(\w+\.)?journal_mode)"_s, kAnyCase), usesTables(uR"(^\s*(BEGIN|SELECT|INSERT))"_s, kAnyCase);
+    const bool triesToWait = std::ranges::any_of(runs, [](const ProgramRun &run) { return hasStatement(run, locksFirst); });
+    for (const ProgramRun &run : runs) {
+        // Switching to WAL can fail at once, but it happens only once in the life of a database.
+        if (run.exchange.hasResult() || (hasStatement(run, setsJournal) && !hasStatement(run, usesTables)))
+            continue;
+        QString errors = QString::fromUtf8(run.end.errorOutput);
+        for (const TraceEntry &entry : run.end.trace)
+            errors += entry.kind == TraceEntry::Kind::CaughtError ? entry.text : QString();
+        if (errors.contains(u"database is locked"))
+            warnings.insert(triesToWait ? ProgramWarning::RaceShortTimeout : ProgramWarning::RaceLockError);
+        else if (errors.contains(u"constraint failed"))
+            warnings.insert(ProgramWarning::RaceConstraintError);
     }
-    if (errors.contains(u"database is locked"))
-        warnings.insert(triesToWait ? ProgramWarning::RaceShortTimeout : ProgramWarning::RaceLockError);
-    else if (errors.contains(u"constraint failed"))
-        warnings.insert(ProgramWarning::RaceConstraintError);
 }
 
 /// Whether the key has the scope and the request ID side by side, without quotes, escapes or lengths. Only a scope that
@@ -90,8 +99,8 @@ bool relayFallsBehind(const QList<Exchange> &exchanges)
                exchanges, [&](const Exchange &a, const Exchange &b) { return delivers(a) && delivers(b); }) != exchanges.end();
 }
 
-/// An estimate from the part in which the keys differ, and the characters that they use there.
-double possibleValuesOf(QStringList keys)
+/// Without the beginning and the end that they all share.
+QStringList differingPartsOf(QStringList keys)
 {
     const auto allShare = [&keys](const auto &characterOf) {
         return std::ranges::all_of(
@@ -101,16 +110,36 @@ double possibleValuesOf(QStringList keys)
         std::ranges::for_each(keys, [](QString &key) { key.remove(0, 1); });
     while (allShare([](const QString &key) { return key.back(); }))
         std::ranges::for_each(keys, [](QString &key) { key.chop(1); });
+    return keys;
+}
+
+/// An estimate from the length of the parts in which the keys differ, and the characters that they use there.
+bool haveFewValues(const QStringList &keys)
+{
+    constexpr double kEnoughValues = 1e12;
     static const QRegularExpression decimal(uR"(^[\d\W]*$)"_s), hexadecimal(uR"(^[\da-fA-F\W]*$)"_s);
     const QString all = keys.join(QString());
     const double characters = all.contains(decimal) ? 10 : all.contains(hexadecimal) ? 16 : 64;
-    return std::pow(characters, double(std::ranges::max(keys, {}, &QString::size).size()));
+    return std::pow(characters, double(std::ranges::max(keys, {}, &QString::size).size())) < kEnoughValues;
+}
+
+/// Whether the keys look like the beginning of a hash or a UUID. Row IDs are short too, but they never repeat.
+bool hasShortHashKeys(const requestfile::Contents &contents)
+{
+    static const QRegularExpression hexadecimal(u"^[0-9a-f]*[a-f][0-9a-f]*$"_s);
+    QStringList keys;
+    for (const Effect &effect : contents.effects)
+        keys << effect.key.value_or(QString());
+    if (keys.size() < 4)
+        return false;
+    keys = differingPartsOf(keys);
+    const bool haveOneLength = std::ranges::count(keys, keys.constFirst().size(), &QString::size) == keys.size();
+    return haveOneLength && keys.join(QString()).contains(hexadecimal) && haveFewValues(keys);
 }
 
 /// Every history starts at the same time, but with other random numbers. Within a history that passed, the keys differ.
 void addOrderKeyWarnings(const std::vector<HistoryResult> &histories, WarningSet &warnings)
 {
-    constexpr double kEnoughValues = 1e12;
     QStringList keys;
     for (const HistoryResult &history : histories) {
         for (const Exchange &order : exchangesOf(history.steps))
@@ -121,7 +150,7 @@ void addOrderKeyWarnings(const std::vector<HistoryResult> &histories, WarningSet
         return;
     if (firstKeyOf(histories[0]) == firstKeyOf(histories[1]))
         warnings.insert(ProgramWarning::ClockKey);
-    else if (possibleValuesOf(keys) < kEnoughValues)
+    else if (haveFewValues(differingPartsOf(keys)))
         warnings.insert(ProgramWarning::ShortKey);
 }
 
@@ -138,11 +167,13 @@ void addBackoffWarnings(const std::vector<HistoryResult> &histories, WarningSet 
         warnings.insert(ProgramWarning::NoJitter);
     // With jitter, any one wait can be short, so compare the longest at each position. The deadline may shorten the last wait.
     const qsizetype positions = std::ranges::min(runs, {}, &QList<qint64>::size).size() - 1;
-    const qint64 factor = hasJitter ? 12 : 2;
+    constexpr qint64 kJitterFactor = 11;
     qint64 peak = 0;
     for (qsizetype i = 0; i < positions; ++i) {
         const qint64 longest = std::ranges::max(runs, {}, [i](const QList<qint64> &waits) { return waits[i]; }).at(i);
-        if (longest * factor < peak + peak / 10)
+        // Waits that are the same in every run may come from a seeded generator. Those do not return to an earlier value.
+        const bool startsOver = !hasJitter && longest * 2 <= peak + peak / 10 && runs.constFirst().first(i).contains(longest);
+        if (hasJitter ? longest * kJitterFactor < peak : startsOver)
             warnings.insert(ProgramWarning::WaitsShrink);
         peak = std::max(peak, longest);
     }
@@ -158,12 +189,13 @@ QList<ProgramWarning> findWarnings(ProgramCheck check, const std::vector<History
         const QList<Exchange> exchanges = exchangesOf(history.steps);
         for (const Request &request : history.refused)
             warnings.insert(refusalWarning(request));
-        if ((check == Race || check == EmailRace || check == ChargeRace) && !history.steps.isEmpty()) {
-            for (const ProgramRun &run : history.steps.constFirst().result.runs)
-                addRaceError(run, warnings);
-        }
+        if ((check == Race || check == EmailRace || check == ChargeRace) && !history.steps.isEmpty())
+            addRaceErrors(history.steps.constFirst().result.runs, warnings);
         if (check == EmailPerRequest && relayFallsBehind(exchanges))
             warnings.insert(ProgramWarning::RelayFallsBehind);
+        if ((check == EmailPerRequest || check == ChargePerRequest) && !history.steps.isEmpty() &&
+            hasShortHashKeys(history.steps.constLast().result.contents))
+            warnings.insert(ProgramWarning::ShortKey);
         addCallWarnings(exchanges, warnings);
     }
     if (check == OrderKeys)

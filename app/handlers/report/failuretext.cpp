@@ -456,6 +456,9 @@ QString expectedText(const ProgramFailure &failure)
     const Violation &violation = failure.violation;
     if (violation.isAboutService())
         return serviceFailureText(failure).expected;
+    if (const auto error = violation.exchange ? serviceErrorText(exchangesOf(failure.steps)) : std::nullopt;
+        error && error->expectsConflict)
+        return replyWord(ReplyKind::PayloadConflict);
     switch (violation.expected) {
     case Violation::Expected::New: return ProgramText::tr("NEW with the ID of a new job");
     case Violation::Expected::Replay: return replyText(Reply{ReplyKind::Replay, violation.job, {}});

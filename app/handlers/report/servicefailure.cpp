@@ -31,7 +31,8 @@ public:
     ServiceFailureWriter(const Violation &violation, const Assignment &assignment, const QList<Exchange> &exchanges,
                          QString cause)
         : m_violation(violation), m_run(violation.exchange.value_or(Exchange())), m_effect(effectName(assignment)),
-          m_function(assignment.service ? assignment.service->function : QString()), m_cause(std::move(cause))
+          m_function(assignment.service ? assignment.service->function : QString()), m_cause(std::move(cause)),
+          m_hasRelay(assignment.hasRelay)
     {
         for (const Exchange &exchange : exchanges)
             m_calls += exchange.calls;
@@ -50,6 +51,7 @@ public:
         case ProgramFault::WrongResult: return wrongResult();
         case ProgramFault::GaveUpEarly: return gaveUp();
         case ProgramFault::NoBackoff: return m_run.callsInBusiestLaterMinute() > kMaxCallsPerMinute ? overload() : noBackoff();
+        case ProgramFault::LateResult: return lateResult();
         default: return noReturn();
         }
     }
@@ -71,8 +73,8 @@ private:
         }
         const auto call = std::ranges::find(m_calls, second.id, &ServiceCall::id);
         const ServiceCall firstCall = m_calls.value(std::ranges::find(m_calls, first.id, &ServiceCall::id) - m_calls.begin());
-        return ProgramText::tr("The server forgot the key at %1, and the last attempt started at %2. Each timeout took %3.")
-            .arg(clockText(first.expiresUs), clockText(call == m_calls.end() ? 0 : call->startUs),
+        return ProgramText::tr("The server forgot the key after %1, and the last attempt started after %2. Each timeout took %3.")
+            .arg(simulatedSecondsText(first.expiresUs), simulatedSecondsText(call == m_calls.end() ? 0 : call->startUs),
                  simulatedSecondsText(firstCall.endUs - firstCall.startUs));
     }
 
@@ -90,23 +92,31 @@ private:
 
     QString whyMissing() const
     {
-        const auto isOwn = [this](const ServiceCall &one) {
-            return one.scope == m_run.request.scope && one.payload == m_run.request.payload;
+        using enum ServiceCall::Outcome;
+        QList<ServiceCall> calls = m_calls; // They may include those for another request with the same contents.
+        calls.removeIf(
+            [this](const ServiceCall &one) { return one.scope != m_run.request.scope || one.payload != m_run.request.payload; });
+        const auto hasArrived = [&calls](const std::optional<QString> &key) {
+            return std::ranges::any_of(calls,
+                                       [&key](const ServiceCall &one) { return one.key == key && one.outcome != Dropped; });
         };
-        const auto last = std::find_if(m_calls.crbegin(), m_calls.crend(), isOwn);
-        if (last == m_calls.crend())
-            return ProgramText::tr("The job %1 is committed, but no call to %2() was made for it.")
-                .arg(quotedText(m_run.request.payload), m_function);
-        const auto attempts = std::ranges::count_if(m_calls, isOwn);
-        if (last->outcome == ServiceCall::Outcome::Dropped && attempts > 1)
+        const auto lost = std::ranges::count_if(
+            calls, [&](const ServiceCall &one) { return one.outcome == Dropped && (!one.key || !hasArrived(one.key)); });
+        if (lost > 1 && lost == calls.size())
             return ProgramText::tr("All %1 calls for it timed out without arriving, and then the program gave up. An outage can "
                                    "outlast any number of attempts.")
-                .arg(attempts);
-        if (last->outcome == ServiceCall::Outcome::Dropped)
-            return ProgramText::tr("Its only call timed out without arriving, and was never repeated. After a timeout, it is "
+                .arg(lost);
+        if (lost > 0)
+            return ProgramText::tr("Its last call timed out without arriving, and was never repeated. After a timeout, it is "
                                    "unknown whether a call took effect.");
-        return ProgramText::tr("The last call had %1, which another request had already used, so the service did nothing.")
-            .arg(serviceKeyText(last->key));
+        if (!calls.isEmpty() && calls.constLast().outcome != New)
+            return ProgramText::tr("The last call had %1, which another request had already used, so the service did nothing.")
+                .arg(serviceKeyText(calls.constLast().key));
+        const QString text = ProgramText::tr("The job %1 is committed, but no call to %2() was made for it.")
+                                 .arg(quotedText(m_run.request.payload), m_function);
+        return m_hasRelay || m_cause.isEmpty()
+                   ? text
+                   : text + u' ' + ProgramText::tr("Make the call before the commit, or repeat it on every REPLAY.");
     }
 
     ServiceFailureText missing() const
@@ -229,6 +239,17 @@ private:
                 ProgramText::tr("A short outage should not lose an order. Keep retrying for about five minutes.")};
     }
 
+    ServiceFailureText lateResult() const
+    {
+        const QString delay = simulatedSecondsText(m_run.returnedUs - m_run.calls.value(m_run.calls.size() - 1).endUs);
+        return {u"late-result"_s,
+                ProgramText::tr("waits after a rejection"),
+                ProgramText::tr("send() waits after a rejection."),
+                ProgramText::tr("FAILED at once"),
+                ProgramText::tr("FAILED after %1").arg(delay),
+                ProgramText::tr("It returns %1 after the rejection. Wait only before a retry.").arg(delay)};
+    }
+
     ServiceFailureText overload() const
     {
         const int calls = m_run.callsInBusiestLaterMinute();
@@ -272,6 +293,7 @@ private:
     const Violation &m_violation;
     Exchange m_run;
     QString m_effect, m_function, m_cause;
+    bool m_hasRelay;
     QList<ServiceCall> m_calls;
 };
 
@@ -294,7 +316,8 @@ QString explanationFromHistory(const ProgramFailure &failure, const QString &exp
     const ProgramFault fault = failure.violation.fault;
     const ExecutedStep &last = failure.steps.constLast();
     if (fault == ProgramFault::NeedlessCall && endsInTransaction(failure.lastRun()))
-        return ProgramText::tr("Is COMMIT missing? SQLite rolls back a transaction that is still open when the program exits.");
+        return ProgramText::tr("Is COMMIT missing? %1() returns with its transaction open, so SQLite rolls back its writes.")
+            .arg(entryPointName(last.step.entry));
     if (last.step.idleHours > 0)
         return ProgramText::tr("The same order works in a new process, but this one is %1 hours old. Each call of send() needs "
                                "its own deadline and waits.")
@@ -353,7 +376,8 @@ std::optional<ServiceErrorText> serviceErrorText(const QList<Exchange> &exchange
         return ServiceErrorText{ProgramText::tr("A different payload does not get PAYLOAD_CONFLICT."),
                                 ProgramText::tr("%1() raised KeyConflict, because an earlier attempt with this request ID had "
                                                 "another payload. Reply PAYLOAD_CONFLICT.")
-                                    .arg(call.function)};
+                                    .arg(call.function),
+                                true};
     }
     return ServiceErrorText{ProgramText::tr("Two requests use the same key."),
                             (isFreedRowId(call, exchanges)

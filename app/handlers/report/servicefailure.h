@@ -25,6 +25,7 @@ struct ServiceErrorText
 {
     QString headline; ///< Empty if the usual one fits.
     QString explanation;
+    bool expectsConflict = false; ///< The service has seen another payload, although the database has not.
 };
 
 /// For a wrong or missing reply of submit() that follows an error of the service.

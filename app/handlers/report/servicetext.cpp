@@ -21,7 +21,8 @@ QString clockText(qint64 microseconds)
 
 QString simulatedSecondsText(qint64 microseconds)
 {
-    return ProgramText::tr("%1 s").arg(QString::number(double(qRound64(double(microseconds) / 100'000)) / 10));
+    const double step = microseconds < 100'000 ? 10'000 : 100'000; // A short sleep is not 0 s.
+    return ProgramText::tr("%1 s").arg(QString::number(double(qRound64(double(microseconds) / step)) * step / 1e6));
 }
 
 QString shortKey(const QString &key)

@@ -127,9 +127,11 @@ Playback::Event TraceEvents::statementEvent(const TraceEntry &entry)
     Playback::Event event = this->event(Playback::Event::Kind::Statement, word, entry.text.simplified(), entry.source);
     event.isInTransaction = m_isInTransaction || word == u"BEGIN";
     if (entry.rows) {
-        event.found = entry.rows->isEmpty() ? ProgramText::tr("found no row")
-                                            : ProgramText::tr("found %1").arg(entry.rows->constFirst());
-        event.detail += u" → "_s + event.found + (entry.rows->size() > 1 ? u", …"_s : QString());
+        event.found = entry.rows->isEmpty()
+                          ? ProgramText::tr("found no row")
+                          : ProgramText::tr("found %1")
+                                .arg(entry.rows->constFirst() + (entry.rows->size() > 1 ? u", …"_s : QString()));
+        event.detail += u" → "_s + event.found;
     }
     const bool isRollback = word == u"ROLLBACK" && !entry.text.contains(u" TO ", Qt::CaseInsensitive);
     m_isInTransaction = event.isInTransaction && word != u"COMMIT" && word != u"END" && !isRollback;

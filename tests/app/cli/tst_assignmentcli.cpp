@@ -42,7 +42,7 @@ private Q_SLOTS:
                 QVERIFY(isStarterCode(read(name), *assignment) && read(name).contains("retrylab test " + name));
             }
         }
-        QVERIFY(read("outboxen.py").contains("5. No call to mail() holds the write lock."));
+        QVERIFY(read("outboxen.py").contains("5. Call without the write lock\n   No call to mail() holds the write lock."));
         QVERIFY(read("services.py").contains("class KeyConflict"));
         write("services.py", "raise SystemExit('mine')\n");
         QCOMPARE(retrylabRun({"new", "client", m_folder.filePath("other.py")}).code, 0);

@@ -43,6 +43,11 @@ class TestAssignments : public QObject
         add("marks after a timeout", "relay-timeout missing-effect", {"continue", "pass"});
         add("a blanket UPDATE", "relay-request missing-effect",
             {"continue", "return", mark, "    db.execute('UPDATE outbox SET sent=1')\n"});
+        add("marks by the contents", "relay-timeout missing-effect",
+            {"WHERE id=?\",\n            (row_id,)", "WHERE scope=? AND payload=?\", (scope, payload)"});
+        add("drops by the payload", "rejection missing-effect",
+            {"            pass\n",
+             "            db.execute('UPDATE outbox SET sent=1 WHERE payload=?', (payload,))\n            return\n"});
         add("a rejection blocks", "rejection missing-effect", {"            pass\n", "            return\n"});
         add("retries a rejection", "rejection needless-call", {"            pass\n", "            continue\n"});
         add("never marks", "first needless-call", {mark, ""});
@@ -73,6 +78,8 @@ class TestAssignments : public QObject
         add("no scope in the key", "other-keys nothing", {key, "rid"});
         add("the scope and the ID run together", "other-keys nothing", {key, "scope + rid"});
         add("the ID and the scope run together", "other-keys nothing", {key, "rid + scope"});
+        add("a key in lower case", "other-keys missing-effect", {key, key + ".lower()"});
+        add("a truncated key", "other-keys missing-effect", {key, key + "[:64]"});
         add("a row ID as the key", "kill-sequences nothing", {key, "job"});
         add("the payload in the key", "kill-conflict duplicate-effect", {key, "(scope, rid, payload)"});
         add("charges after COMMIT", "kill missing-effect", {call + commit, commit + call});
@@ -94,6 +101,7 @@ class TestAssignments : public QObject
         add("no waits", "backoff no-backoff", {"time.sleep(random.uniform(0, wait))", "pass"});
         add("a constant wait", "backoff no-backoff", {"random.uniform(0, wait)", "1"});
         add("retries a rejection", "rejection needless-call", {"return \"FAILED\"", "time.sleep(9)"});
+        add("waits after a rejection", "rejection late-result", {"return \"FAILED\"", "time.sleep(20); return \"FAILED\""});
         add("retries for ever", "deadline duplicate-effect", {loop, "while True:"});
         add("counts attempts", "deadline duplicate-effect", {loop, "for _ in range(14):"});
         add("gives up at once", "outage gave-up-early", {"+ 300", "+ 20"});
@@ -239,8 +247,9 @@ private Q_SLOTS:
         const ProgramFailure rowId = failureOf(ProgramStage::Payment, {"repr((scope, rid))", "job"});
         QCOMPARE(failureHeadline(rowId), "Two requests use the same key.");
         QVERIFY(failureExplanation(rowId).contains("rollback"));
-        QCOMPARE(failureHeadline(failureOf(ProgramStage::Payment, {"except services.KeyConflict", "except KeyError"})),
-                 "A different payload does not get PAYLOAD_CONFLICT.");
+        const ProgramFailure uncaught = failureOf(ProgramStage::Payment, {"except services.KeyConflict", "except KeyError"});
+        QCOMPARE(failureHeadline(uncaught), "A different payload does not get PAYLOAD_CONFLICT.");
+        QCOMPARE(expectedText(uncaught), "PAYLOAD_CONFLICT");
         const ProgramFailure counting = failureOf(
             ProgramStage::Client,
             {"while time.monotonic() < deadline:", "for _ in range(14):", "random.uniform(0, wait)", "wait"});
@@ -273,6 +282,10 @@ private Q_SLOTS:
             << "sent=sent-1";
         QTest::newRow("marks after a timeout") << "relay-timeout" << QStringList{"continue", "pass"} << "never repeated"
                                                << "sent=1";
+        QTest::newRow("marks by the payload")
+            << "relay-timeout" << QStringList{"WHERE id=?\",\n            (row_id,)", "WHERE payload=?\", (payload,)"}
+            << "never repeated"
+            << "sent=1";
         QTest::newRow("marks before sending") << "relay-kill" << QStringList{mark, "", loop, loop + mark} << "no call"
                                               << "sent=1";
         QTest::newRow("a blanket UPDATE") << "relay-request"

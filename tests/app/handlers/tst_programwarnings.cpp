@@ -51,6 +51,7 @@ class TestProgramWarnings : public QObject
         add("no jitter", "backoff", "no-jitter", {sleep, "time.sleep(wait)"});
         add("the last wait ends at the deadline", "backoff", "no-jitter",
             {sleep, "time.sleep(max(0, min(wait, deadline - time.monotonic())))"});
+        add("a fixed seed", "backoff", "no-jitter", {"def send", "random.seed(1)\ndef send"});
         add("starts over", "backoff", "no-jitter waits-shrink",
             {sleep, "time.sleep(wait)", growth, "2 * wait if wait < 8 else 1"});
         add("starts over, with jitter", "backoff", "waits-shrink", {growth, "2 * wait if wait < 30 else 1"});
@@ -64,6 +65,9 @@ class TestProgramWarnings : public QObject
         addProgram("a separator", Payment, "other-keys", "call-holds-write-lock joined-key", {key, "f'pay/{rid}/{scope}'"});
         addProgram("a separator and a length", Payment, "other-keys", "call-holds-write-lock",
                    {key, "f'{len(scope)}:{scope}:{rid}'"});
+        const QString hash = "__import__('hashlib').sha256(repr((scope, rid)).encode()).hexdigest()";
+        addProgram("a hash", Payment, "other-keys", "call-holds-write-lock", {key, hash});
+        addProgram("a short hash", Payment, "other-keys", "call-holds-write-lock short-key", {key, hash + "[:6]"});
         addProgram("one email in a pass", Outbox, "other-keys", "relay-falls-behind", {query, "WHERE sent=0 LIMIT 1\""});
         addProgram("one batch in a pass", Outbox, "other-keys", "relay-falls-behind", {query, "WHERE sent=0 LIMIT 10\""});
         addProgram("the whole queue", Outbox, "other-keys", "", {});
@@ -115,6 +119,7 @@ private Q_SLOTS:
         QTest::newRow("waits") << codeAfterHints(4) << "";
         QTest::newRow("the primary key") << codeAfterHints(3) << "race-constraint-error";
         QTest::newRow("a deferred BEGIN") << codeAfterHints(4).replace("BEGIN IMMEDIATE", "BEGIN") << "race-lock-error";
+        QTest::newRow("switches to WAL") << codeAfterHints(4).replace("synchronous=OFF", "journal_mode=WAL") << "";
         QTest::newRow("no timeout") << codeAfterHints(4).replace("timeout=10", "timeout=0") << "race-short-timeout";
     }
     SLOW void theLoserOfARaceGetsAWarning()

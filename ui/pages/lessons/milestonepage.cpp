@@ -222,8 +222,8 @@ void MilestonePage::refresh()
     m_text->setAccessibleName(m_title->text() + QStringLiteral(". ") + plainProse(m_text->text()));
     m_tableTitle->setText(toHtml(
         QStringLiteral("### ") + tr("What each design survives") + u'\n' +
-        tr("Your assignments correspond to the rows “%1”, “%2” and “%3”. These fail only once the record has expired, which is "
-           "why your client stops in time.")
+        tr("The assignments build the designs “%1”, “%2” and “%3”. The table tests the lab’s versions of them, not your code, "
+           "under the assumptions below it. They fail once the record has expired, which is why a client must stop in time.")
             .arg(findDesign(u"one-commit")->title(), findDesign(u"outbox")->title(), findDesign(u"payment-with-key")->title())));
     m_column->setAccessibleName(m_title->text());
     m_edit->setText(tr("Open the editor"));

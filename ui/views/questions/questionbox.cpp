@@ -354,8 +354,10 @@ void QuestionBox::compare()
         QString result = foundText(m_lesson, m_question, *found);
         if (m_question.kind == Question::Kind::KillPoint && factKind(m_question.wanted.fact.fact) == FactKind::Number)
             result += QStringLiteral(" (%1)").arg(factText(m_question.wanted.fact)); // The answer does not say what is counted.
+        const QString correct = m_question.kind == Question::Kind::KillPoint ? tr("Correct. The result of a kill there: %1")
+                                                                             : tr("Correct: %1");
         if (right)
-            m_result->setText(line(c.good, QStringLiteral("✓ ") + tr("Correct: %1").arg(result)));
+            m_result->setText(line(c.good, QStringLiteral("✓ ") + correct.arg(result)));
         else if (m_compared.isEmpty())
             m_result->setText(line(c.warn, tr("No prediction. Result: %1").arg(result)));
         else
