@@ -191,7 +191,7 @@ QString misspeltReply(const ProgramFailure &failure)
 
 QString ineffectiveLevelText(const PowerCutFinding &cut)
 {
-    static const QRegularExpression pragma(uR"(^\s*PRAGMA\s+(?:\w+\.)?synchronous\s*[=(]\W*(OFF|NORMAL|FULL|EXTRA|[0-3])\b)"_s,
+    static const QRegularExpression pragma(uR"(^\s*PRAGMA\s+(?:\w+\.)?synchronous\s*[=(]\W*(\w+))"_s,
                                            QRegularExpression::CaseInsensitiveOption);
     static const QStringList levels = u"OFF NORMAL FULL EXTRA"_s.split(u' ');
     const auto setting = std::find_if(cut.trace.crbegin(), cut.trace.crend(), [](const TraceEntry &one) {
@@ -200,8 +200,9 @@ QString ineffectiveLevelText(const PowerCutFinding &cut)
     if (!cut.settings || setting == cut.trace.crend())
         return {};
     const QString value = pragma.match(setting->text).captured(1).toUpper();
-    const QString level = value.front().isDigit() ? levels[value.toInt()] : value;
-    if (std::ranges::any_of(cut.settings->levels, [&level](Synchronous one) { return synchronousWord(one) == level; }))
+    const QString level = value.front().isDigit() ? levels.value(value.toInt()) : value;
+    if (!levels.contains(level) ||
+        std::ranges::any_of(cut.settings->levels, [&level](Synchronous one) { return synchronousWord(one) == level; }))
         return {};
     const auto isCommit = [](const TraceEntry &one) { return one.kind == TraceEntry::Kind::Unlock; };
     const bool isTooLate = std::none_of(cut.trace.crbegin(), setting, isCommit) &&

@@ -370,7 +370,7 @@ private Q_SLOTS:
 
     SLOW EXHAUSTIVE void aPassComesWithItsLimitsAndWarnings()
     {
-        const HistorySample histories;
+        const HistorySample histories({ProgramCheck::ChargePerRequest});
         const auto summaryOf = [](ProgramStage stage, const QStringList &edits) {
             const HandlerTest test = testStage(editedSolution(stage, edits), stage);
             return test.firstFailure() ? problemsOf(test.report)
