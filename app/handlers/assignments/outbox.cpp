@@ -104,7 +104,7 @@ QList<PlannedHistory> outboxHistories(HistoryPlanner &planner, ProgramCheck chec
     // Observing runs the program, so only the checks of the relay pay for it.
     const bool needsTwo = check == RelayCrash || check == RelayTimeout || check == RelayLock;
     // Equal payloads expose a relay that finds its rows by their contents.
-    const bool hasEqualPayloads = (check == RelayTimeout || check == RelayRejection) && planner.canUse({EmailPerRequest});
+    const bool hasEqualPayloads = (needsTwo || check == RelayRejection) && planner.canUse({EmailPerRequest});
     const ProgramStep second = hasEqualPayloads ? submit(0, 1, 0) : b;
     const ProgramHistory queued = check < RelayCrash ? ProgramHistory()
                                                      : queuing(planner, needsTwo ? ProgramHistory{a, second} : ProgramHistory{a});
