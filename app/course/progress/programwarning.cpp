@@ -48,10 +48,10 @@ constexpr std::array kWarningRows{
     WarningRow{"call-holds-read-lock",
                QT_TRANSLATE_NOOP("Warnings", "A call to the service holds a read lock, which blocks writers. Finish reading "
                                              "first, for example with fetchall(), and make the call outside any transaction.")},
-    WarningRow{
-        "joined-key",
-        QT_TRANSLATE_NOOP("Warnings", "The key joins the scope and the request ID with a separator. Such keys collide if an ID "
-                                      "contains the separator, as “a:b” + “c” and “a” + “b:c” do. repr((scope, rid)) cannot.")},
+    WarningRow{"joined-key",
+               QT_TRANSLATE_NOOP("Warnings",
+                                 "The key joins the scope and the request ID with a separator. Such keys collide if an ID "
+                                 "contains the separator, as “a:b” + “c” and “a” + “b:c” do. repr((scope, rid)) cannot.")},
     WarningRow{"clock-key", QT_TRANSLATE_NOOP("Warnings", "The key is made from the clock, so two requests at the same instant "
                                                           "get the same key. Use a random UUID, or a unique ID.")},
     WarningRow{"short-key",

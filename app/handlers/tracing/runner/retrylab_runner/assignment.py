@@ -72,7 +72,8 @@ class Network:
     def _send_traced(self, order: int, scope: str, payload: str, key: str | None, line: Line) -> tuple[str, int]:
         start_us = self._channel.offset_us
         action = self._channel.call("service", _LEDGER, location=line)
-        outcome, number = ("dropped", 0) if action == DROP else services._serve(self._service, scope, payload, key, start_us / 1e6)
+        now = start_us / 1e6
+        outcome, number = ("dropped", 0) if action == DROP else services._serve(self._service, scope, payload, key, now)
         fields = [self._service, outcome, str(number), str(int(action == LOSE_REPLY)), str(self._vfs.blocking_lock()), str(order),
                   scope, payload, *([] if key is None else [key])]
         self._channel.note("served", first=start_us, second=self._channel.offset_us, text=" ".join(map(to_hex, fields)),
