@@ -27,18 +27,35 @@ include_python() { # PACKAGE_FOLDER
     say "collecting Python"
     mkdir "$1/python"
     if [ -f "$python_source" ]; then unpack_embeddable_python "$1"; else copy_conda_python "$1"; fi
+    build_runtime_forwarder "$1"
     echo "Licences of the software within Python: https://docs.python.org/3/license.html" >>"$1/share/licences/SOURCES.txt"
 }
 
-# Its licence covers the Visual C++ runtime that comes with it.
+# See vcruntime140.def. The version resource shows an administrator that the file is not Microsoft's.
+build_runtime_forwarder() { # PACKAGE_FOLDER
+    forwarder=resources/packages/windows/vcruntime140
+    x86_64-w64-mingw32-windres "$forwarder.rc" "$1/python/version.o"
+    # Without --image-base, the linker derives the address from the path that it writes to.
+    x86_64-w64-mingw32-ld --shared --entry 0 --image-base 0x180000000 --no-insert-timestamp --strip-all \
+        "$forwarder.def" "$1/python/version.o" -o "$1/python/vcruntime140.dll"
+    rm "$1/python/version.o"
+    cat >>"$1/share/licences/SOURCES.txt" <<EOF
+python/vcruntime140.dll is not Microsoft's file. It is part of Retry Lab, under the MIT licence in the file "retrylab",
+and only forwards to functions of Windows. Source code: $forwarder.def in Retry Lab's repository.
+
+EOF
+}
+
 unpack_embeddable_python() { # PACKAGE_FOLDER
     unzip -q "$python_source" -d "$1/python"
     for file in python.exe _sqlite3.pyd LICENSE.txt; do
         [ -f "$1/python/$file" ] || { say "$python_source has no $file. Use python.org's embeddable zip for amd64."; exit 1; }
     done
     rm -f "$1"/python/*._pth # With this file, a script could not import the modules beside it.
+    rm -f "$1"/python/vcruntime140*.dll "$1/python/_wmi.pyd" # That module is optional, and imports vcruntime140_1.dll.
+    rm -f "$1/python/python3.dll" # No included module uses it, and it forwards to functions that only other builds have.
     cp "$1/python/LICENSE.txt" "$1/share/licences/python"
-    printf '\nThe folder "python" is %s from https://www.python.org/downloads/, without its ._pth file.\n' \
+    printf '\nThe folder "python" is %s from https://www.python.org/downloads/,\nwithout its ._pth file, _wmi.pyd, python3.dll and Visual C++ runtime.\n\n' \
         "$(basename "$python_source")" >>"$1/share/licences/SOURCES.txt"
 }
 

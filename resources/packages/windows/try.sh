@@ -24,7 +24,13 @@ for program in $targets; do
     grep -q asInvoker "$unpacked/$program.exe" || fail "$program.exe has no manifest"
 done
 
+say "checking the imports of every program and library"
+check_imports() { python3 resources/packages/windows/imports.py "$unpacked"; }
+check_imports || fail "the package needs files or functions that Windows 10 does not have"
+
 say "testing the package with Wine"
+# Wine has its own Visual C++ runtime, which a fresh Windows lacks. "n" accepts only a DLL that is not Wine's.
+WINEDLLOVERRIDES="$WINEDLLOVERRIDES;vcruntime140,vcruntime140_1=n"
 start_screen "$folder"
 start_windows
 try_experiment

@@ -47,13 +47,14 @@ library=$(basename "$unpacked"/python/python3[0-9]*.zip .zip)
 printf '%s.zip\n.\n' "$library" >"$unpacked/python/$library._pth"
 try_starters pth-file
 rm "$unpacked/python/$library._pth"
-# Wine has its own Visual C++ runtime, which a fresh Windows lacks.
-if [ ! -f "$unpacked/python/vcruntime140.dll" ]; then
-    (export WINEDLLOVERRIDES="$WINEDLLOVERRIDES;vcruntime140=" && expect_refusal 'Visual C++ Redistributable')
-fi
 mv "$unpacked/python/_sqlite3.pyd" "$folder/"
 expect_refusal 'Extract the whole zip file again'
 mv "$folder/_sqlite3.pyd" "$unpacked/python/"
+# This also shows that Wine's own runtime is disabled, and that the check of the imports can fail.
+mv "$unpacked/python/vcruntime140.dll" "$folder/"
+expect_refusal 'Extract the whole zip file again'
+check_imports 2>&1 | grep -q 'python.exe: vcruntime140.dll' || fail "the check of the imports overlooks a missing DLL"
+mv "$folder/vcruntime140.dll" "$unpacked/python/"
 
 say "testing a Python that only the registry names"
 cp -r "$unpacked/python" "$folder/own-python"
