@@ -7683,10 +7683,6 @@ email</source>
         <translation>프로그램이 Retry Lab에서 추적할 수 없는 방법으로 씁니다(%1).</translation>
     </message>
     <message>
-        <source>The included Python needs the Microsoft Visual C++ Redistributable (x64). Install it from aka.ms/vs/17/release/vc_redist.x64.exe, or install Python from python.org, then try again.</source>
-        <translation>함께 들어 있는 Python을 실행하려면 Microsoft Visual C++ 재배포 가능 패키지(x64)가 필요합니다. aka.ms/vs/17/release/vc_redist.x64.exe 파일을 받아 설치하거나 python.org에서 Python을 설치한 뒤 다시 시도하세요.</translation>
-    </message>
-    <message>
         <source>The included Python does not start. Extract the whole zip file again, or install Python from python.org, then try again.</source>
         <translation>함께 들어 있는 Python이 실행되지 않습니다. zip 파일 전체의 압축을 다시 풀거나 python.org에서 Python을 설치한 뒤 다시 시도하세요.</translation>
     </message>

@@ -7,7 +7,6 @@
 
 #include <QDir>
 #include <QFileInfo>
-#include <QLibrary>
 #include <QOperatingSystemVersion>
 #include <QProcess>
 
@@ -40,20 +39,11 @@ void suppressLoaderDialogs()
 #endif
 }
 
-bool lacksVisualCppRuntime(const QString &executable)
-{
-    const QString library = u"vcruntime140.dll"_s;
-    return kIsWindows && !QFileInfo(executable).dir().exists(library) && !QLibrary(library).load();
-}
-
 QString installationAdvice()
 {
-    if (const QString included = includedPython(); !included.isEmpty()) {
-        return lacksVisualCppRuntime(included)
-                   ? ProgramText::tr("The included Python needs the Microsoft Visual C++ Redistributable (x64). Install it from "
-                                     "aka.ms/vs/17/release/vc_redist.x64.exe, or install Python from python.org, then try again.")
-                   : ProgramText::tr("The included Python does not start. Extract the whole zip file again, or install Python "
-                                     "from python.org, then try again.");
+    if (!includedPython().isEmpty()) {
+        return ProgramText::tr("The included Python does not start. Extract the whole zip file again, or install Python "
+                               "from python.org, then try again.");
     }
     switch (QOperatingSystemVersion::currentType()) {
     case QOperatingSystemVersion::Windows:
