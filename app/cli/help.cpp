@@ -174,57 +174,98 @@ struct Markup
     QString heading, subheading, paragraph, listStart, listItem; ///< Patterns for QString::arg().
 };
 
-/// Removes the definitions that `other` has too, and returns their terms. A few are easier to read in place, and stay.
-QStringList takeCommonOptions(Definitions &definitions, const CommandSpec &other, const Markup &markup)
+QString definitionList(const Definitions &definitions, const Markup &markup)
 {
-    constexpr int kFewest = 4;
-    Definitions remaining = definitions;
-    QStringList terms;
-    for (const auto &definition : optionsOf(other, Option::Listing::Own)) {
-        if (remaining.removeOne(definition))
-            terms << markup.code(definition.first);
-    }
-    if (terms.size() < kFewest)
-        return {};
-    definitions = remaining;
-    return terms;
+    QString text = definitions.isEmpty() ? QString() : markup.listStart;
+    for (const auto &[term, explanation] : definitions)
+        text += markup.listItem.arg(markup.code(term), markup.text(explanation));
+    return text;
 }
 
+QStringList sharedOptionNames(const CommandSpec &command)
+{
+    QStringList names;
+    for (const Option &option : command.options) {
+        if (option.listing == Option::Listing::Shared)
+            names << u"--"_s + option.name;
+    }
+    return names;
+}
+
+QString codeList(QStringList terms, const Markup &markup)
+{
+    std::ranges::transform(terms, terms.begin(), markup.code);
+    return terms.join(u", "_s);
+}
+
+/// Options that an earlier command has described are only named, unless that reference would be about as long.
+QString ownOptionsText(const CommandSpec &command, const QList<CommandSpec> &earlier, const Markup &markup)
+{
+    constexpr int kShortExplanation = 40;
+    Definitions own = optionsOf(command, Option::Listing::Own);
+    QStringList references;
+    for (const CommandSpec &other : earlier) {
+        Definitions remaining = own;
+        QStringList names;
+        qsizetype saved = 0;
+        for (const auto &definition : optionsOf(other, Option::Listing::Own)) {
+            if (remaining.removeOne(definition)) {
+                names << definition.first.section(u' ', 0, 0).remove(u',');
+                saved += definition.second.size();
+            }
+        }
+        if (saved > kShortExplanation) {
+            references << u"As for %1: %2."_s.arg(markup.code(other.name), codeList(names, markup));
+            own = remaining;
+        }
+    }
+    return definitionList(own, markup) + (references.isEmpty() ? QString() : markup.paragraph.arg(references.join(u' ')));
+}
+
+/// Leaves out the options of every command, and abbreviates a long list that an earlier command has given.
+QString sharedOptionsText(const CommandSpec &command, const QList<CommandSpec> &earlier, const QStringList &universal,
+                          const Markup &markup)
+{
+    constexpr int kLongList = 12;
+    QStringList names = sharedOptionNames(command), parts;
+    for (const CommandSpec &other : earlier) {
+        const QStringList known = sharedOptionNames(other);
+        if (known.size() >= kLongList && std::ranges::all_of(known, [&](const QString &name) { return names.contains(name); })) {
+            parts << u"those of "_s + markup.code(other.name);
+            names.removeIf([&](const QString &name) { return known.contains(name); });
+        }
+    }
+    names.removeIf([&](const QString &name) { return universal.contains(name); });
+    if (!names.isEmpty())
+        parts << codeList(names, markup);
+    return parts.isEmpty() ? QString() : markup.paragraph.arg(u"Shared options: %1."_s.arg(parts.join(u", and "_s)));
+}
+
+/// A section for each command, then the shared options.
 QString referenceText(const Markup &markup)
 {
-    const auto list = [&](const Definitions &definitions) {
-        QString text = definitions.isEmpty() ? QString() : markup.listStart;
-        for (const auto &[term, explanation] : definitions)
-            text += markup.listItem.arg(markup.code(term), markup.text(explanation));
-        return text;
-    };
-    QString text = markup.heading.arg(u"Commands"_s) + list(subcommandsOf({})).replace(u"| Option |"_s, u"| Command |"_s);
+    QList<CommandSpec> commands = commandTable(), earlier;
+    commands.removeIf([](const CommandSpec &command) { return command.summary.isEmpty() || command.isGroup(); });
+    QStringList universal = sharedOptionNames(commands.constFirst());
+    for (const CommandSpec &command : std::as_const(commands))
+        universal.removeIf([&](const QString &name) { return !sharedOptionNames(command).contains(name); });
+    QString text;
     Definitions shared;
-    CommandSpec sibling; // The first command with the same first word, such as "figure kill-points".
-    for (const CommandSpec &command : commandTable()) {
-        if (command.summary.isEmpty() || command.isGroup())
-            continue;
-        Definitions own = optionsOf(command, Option::Listing::Own);
-        QString repeated;
-        if (sibling.words().value(0) != command.words().value(0))
-            sibling = command;
-        else if (const QStringList terms = takeCommonOptions(own, sibling, markup); !terms.isEmpty())
-            repeated = markup.paragraph.arg(u"As for %1: %2."_s.arg(markup.code(sibling.name), terms.join(u", "_s)));
-        QStringList sharedNames;
-        for (const Option &option : command.options) {
-            if (option.listing != Option::Listing::Shared)
-                continue;
-            sharedNames << markup.code(u"--"_s + option.name);
-            if (const auto definition = definitionOf(option); !shared.contains(definition))
-                shared << definition;
-        }
+    for (const CommandSpec &command : std::as_const(commands)) {
         text += markup.subheading.arg(markup.text(command.name)) +
                 markup.paragraph.arg(markup.code(u"retrylab "_s + synopsisOf(command))) +
-                markup.paragraph.arg(markup.text(descriptionOf(command))) + list(own) + repeated +
-                markup.paragraph.arg(u"Shared options: "_s + sharedNames.join(u", "_s) + u'.') +
+                markup.paragraph.arg(markup.text(descriptionOf(command))) + ownOptionsText(command, earlier, markup) +
+                sharedOptionsText(command, earlier, universal, markup) +
                 markup.paragraph.arg(u"Example: "_s + markup.code(exampleOf(command)));
+        for (const auto &definition : optionsOf(command, Option::Listing::Shared)) {
+            if (!shared.contains(definition))
+                shared << definition;
+        }
+        earlier << command;
     }
-    return text + markup.heading.arg(u"Shared options"_s) + list(shared);
+    return text + markup.heading.arg(u"Shared options"_s) +
+           markup.paragraph.arg(u"Every command accepts %1."_s.arg(codeList(universal, markup).replace(u", "_s, u" and "_s))) +
+           definitionList(shared, markup);
 }
 
 QString roffText(const QString &plain)
@@ -281,9 +322,9 @@ int helpCommand(const Invocation &call, const Options &)
 int manPageCommand(const Invocation &, const Options &)
 {
     const auto bold = [](const QString &plain) -> QString { return u"\\fB"_s + roffText(plain) + u"\\fR"_s; };
-    QString text = referenceText({roffText, bold, u".SH %1\n"_s, u".SS %1\n"_s, u".PP\n%1\n"_s, {}, u".TP\n%1\n%2\n"_s});
-    QTextStream(stdout)
-        << text.replace(u".SH Commands"_s, u".SH COMMANDS"_s).replace(u".SH Shared options"_s, u".SH SHARED OPTIONS"_s);
+    const Markup markup{roffText, bold, u".SH %1\n"_s, u".SS %1\n"_s, u".PP\n%1\n"_s, {}, u".TP\n%1\n%2\n"_s};
+    QTextStream(stdout) << markup.heading.arg(u"COMMANDS"_s) << definitionList(subcommandsOf({}), markup)
+                        << referenceText(markup).replace(u".SH Shared options"_s, u".SH SHARED OPTIONS"_s);
     return ExitOk;
 }
 
@@ -301,7 +342,7 @@ int referenceCommand(const Invocation &call, const Options &)
     const auto code = [](const QString &plain) -> QString { return u'`' + plain + u'`'; };
     const QString text = referenceText({markdownText, code, u"\n## %1\n"_s, u"\n### %1\n"_s, u"\n%1\n"_s,
                                         u"\n| Option | Meaning |\n|---|---|\n"_s, u"| %1 | %2 |\n"_s});
-    const auto written = writeWhole(file.fileName(), page.replace(start, end - start, text.mid(1) + u'\n').toUtf8());
+    const auto written = writeWhole(file.fileName(), page.replace(start, end - start, u"## Commands\n%1\n"_s.arg(text)).toUtf8());
     return written ? ExitOk : runError(written.error());
 }
 

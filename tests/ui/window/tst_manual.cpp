@@ -109,6 +109,14 @@ private Q_SLOTS:
         }
     }
 
+    void englishPagesAreShort()
+    {
+        qsizetype words = 0;
+        for (const QString &path : pagesIn("."))
+            words += captures(read(path), R"((\S+))").size();
+        QVERIFY2(words <= 33'000, qPrintable(QString::number(words)));
+    }
+
     void linksResolve()
     {
         int links = 0;

@@ -34,8 +34,8 @@ QStringList manualPages()
 {
     return QStringLiteral("first-experiments.md safe-handler.md first-class.md http-and-postgresql.md experiments.md "
                           "self-study.md teaching.md designs.md failure-model.md glossary.md testing-programs.md "
-                          "assignments.md grading.md writing-lessons.md install.md commands.md formats.md architecture.md "
-                          "subsystems.md contributing.md benchmarks.md")
+                          "assignments.md grading.md writing-lessons.md install.md changes.md commands.md formats.md "
+                          "architecture.md subsystems.md contributing.md benchmarks.md")
         .split(u' ');
 }
 
