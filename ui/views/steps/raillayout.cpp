@@ -15,6 +15,7 @@ RailLayout::RailLayout(const Design &design, const QFont &railFont, qreal railWi
       boxTop(pill + em * 0.3)
 {
     fitLabels(design);
+    placeLabels(design);
     qreal captionHeight = 0;
     for (const CommitGroup &group : design.commitGroups()) {
         const qreal room = (group.last - group.first + 1) * pitch - em * 0.8;
@@ -55,6 +56,47 @@ void RailLayout::fitLabels(const Design &design)
         if (!cutLabels)
             return;
     }
+}
+
+/// Each label is centred under its step, but stays inside the rail. It also moves into its commit group's box, and pushes its
+/// neighbours aside, if the row has room for that.
+void RailLayout::placeLabels(const Design &design)
+{
+    const QFontMetricsF metrics(font);
+    QList<qreal> halves, lowest, highest;
+    for (int i = 0; i < stepCount; ++i) {
+        const qreal half = std::min(metrics.size(0, stepLabel(design, design.steps[i])).width(), labelRows * pitch) / 2;
+        halves << half;
+        lowest << half;
+        highest << width - half;
+        labelCentres << std::max(half, std::min(stepX(i), width - half));
+    }
+    for (const CommitGroup &group : design.commitGroups()) {
+        const auto [left, right] = boxEdges(group);
+        for (int i = std::max(0, group.first); i <= group.last; ++i) { // In a draft, a COMMIT may have no BEGIN.
+            if (const qreal reach = halves[i] + em * 0.15; 2 * reach <= right - left) {
+                lowest[i] = left + reach;
+                highest[i] = right - reach;
+            }
+        }
+    }
+    const auto distance = [&](int i) { return halves[i] + halves[i + labelRows] + em * 0.25; };
+    for (int i = stepCount - 1 - labelRows; i >= 0; --i)
+        highest[i] = std::min(highest[i], highest[i + labelRows] - distance(i));
+    QList<qreal> moved;
+    for (int i = 0; i < stepCount; ++i) {
+        const qreal least = i < labelRows ? lowest[i] : std::max(lowest[i], moved[i - labelRows] + distance(i - labelRows));
+        if (least > highest[i])
+            return;
+        moved << std::clamp(stepX(i), least, highest[i]);
+    }
+    labelCentres = moved;
+}
+
+std::pair<qreal, qreal> RailLayout::boxEdges(const CommitGroup &group) const
+{
+    const qreal inset = std::min(em * 0.2, pitch * 0.06);
+    return {gapX(group.first) + inset, gapX(group.last + 1) - inset};
 }
 
 int RailLayout::gapAt(qreal x) const

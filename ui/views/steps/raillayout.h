@@ -6,6 +6,8 @@
 #include <QList>
 #include <QPointF>
 
+#include <utility>
+
 namespace retrylab {
 
 /// The geometry of a rail: where its steps and kill points are, and how their labels fit at the full text size.
@@ -24,6 +26,8 @@ struct RailLayout
 
     qreal gapX(int gap) const { return margin + gap * pitch; }
     qreal stepX(int step) const { return margin + (step + 0.5) * pitch; }
+    /// The left and right edges of a commit group's box.
+    std::pair<qreal, qreal> boxEdges(const CommitGroup &group) const;
     /// The nearest kill point.
     int gapAt(qreal x) const;
     /// `inside` means within the step that follows the kill point.
@@ -35,6 +39,7 @@ struct RailLayout
     qreal width = 0, em = 0, margin = 0, pitch = 0;
     qreal pill = 0, boxTop = 0, line = 0, labels = 0, boxBottom = 0, height = 0; ///< From the top.
     QList<Caption> captions;                                                     ///< One for each commit group.
+    QList<qreal> labelCentres;                                                   ///< One for each step.
     qreal labelHeight = 0;
     int labelRows = 1;
     bool cutLabels = false;
@@ -42,6 +47,7 @@ struct RailLayout
 private:
     Caption fitCaption(const QString &text, qreal room) const;
     void fitLabels(const Design &design);
+    void placeLabels(const Design &design);
 };
 
 } // namespace retrylab

@@ -118,9 +118,8 @@ void RailView::paintGroups(QPainter &p, const Colors &c) const
     const RailLayout &l = m_layout;
     const auto groups = shownDesign().commitGroups();
     for (int i = 0; i < groups.size() && i < l.captions.size(); ++i) {
-        const qreal inset = std::min(l.em * 0.2, l.pitch * 0.06);
-        const QRectF box(QPointF(l.gapX(groups[i].first) + inset, l.boxTop),
-                         QPointF(l.gapX(groups[i].last + 1) - inset, l.boxBottom));
+        const auto [left, right] = l.boxEdges(groups[i]);
+        const QRectF box(QPointF(left, l.boxTop), QPointF(right, l.boxBottom));
         const QColor paper = laidOn(palette().color(backgroundRole()), c.transactionFill, c.dark ? 0.7 : 0.75);
         p.setPen(QPen(laidOn(paper, c.transaction, 0.45), 1));
         p.setBrush(paper);
@@ -214,7 +213,7 @@ void RailView::paintSteps(QPainter &p, const Colors &c) const
             text = lines.join(u'\n');
         }
         const qreal half = metrics.size(0, text).width() / 2;
-        at.setX(std::max(half, std::min(at.x(), l.width - half))); // A label at either end stays inside the rail.
+        at.setX(l.labelCentres.value(i));
         const QRectF area(at.x() - wide / 2, l.labels + (i % l.labelRows) * l.labelHeight, wide, l.labelHeight);
         // Staggered labels may lie across the kill point's line.
         if (m_flag.gap && !m_other && std::abs(m_layout.killX(*m_flag.gap, m_flag.isInside) - at.x()) < half + 2) {
@@ -229,7 +228,13 @@ void RailView::paintSteps(QPainter &p, const Colors &c) const
             p.drawRoundedRect(QRectF(at.x() - half - 2, area.top(), 2 * half + 4, metrics.size(0, text).height()), 3, 3);
             p.restore();
         }
-        p.drawText(area, int(Qt::AlignHCenter | Qt::AlignTop | Qt::TextDontClip), text);
+        const QStringList lines = text.split(u'\n');
+        const qreal lineHeight = metrics.size(0, text).height() / qreal(lines.size());
+        for (int row = 0; row < lines.size(); ++row) { // A shorter line of a moved label stays closer to its step.
+            const qreal slack = std::max(0.0, half - metrics.size(0, lines[row]).width() / 2);
+            p.drawText(area.translated(std::clamp(l.stepX(i) - at.x(), -slack, slack), row * lineHeight),
+                       int(Qt::AlignHCenter | Qt::AlignTop | Qt::TextDontClip), lines[row]);
+        }
     }
     if (m_worker && m_worker->phase == WorkerStatus::Phase::Dead && m_worker->step >= 0) {
         paintCross(p, QPointF(std::clamp(m_layout.killX(std::min(m_worker->step, count), m_worker->op >= 0), l.em * 0.5, width() - l.em * 0.5), l.line),

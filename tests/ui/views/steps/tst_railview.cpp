@@ -1,4 +1,5 @@
 #include "support/labtest.h"
+#include "views/steps/raillayout.h"
 #include "views/steps/railview.h"
 
 #include <QApplication>
@@ -90,6 +91,31 @@ private:
     static Gap lastGap(QSignalSpy &spy) { return spy.takeLast().at(0).value<Gap>(); }
 
 private Q_SLOTS:
+    void labelsStayInTheirBoxAndApart()
+    {
+        const Design shown = design(u"one-commit");
+        const QFontMetricsF metrics(QApplication::font());
+        for (int ems = 16; ems < 60; ++ems) {
+            const RailLayout layout(shown, QApplication::font(), ems * metrics.height(), false);
+            const auto half = [&](int step) { return metrics.size(0, stepLabel(shown, shown.steps[step])).width() / 2; };
+            const CommitGroup group = shown.commitGroups().constFirst();
+            for (int step = group.first; step <= group.last; ++step) {
+                const qreal centre = layout.labelCentres[step];
+                QVERIFY2(centre - half(step) >= layout.gapX(group.first) && centre + half(step) <= layout.gapX(group.last + 1),
+                         qPrintable(QString::number(ems)));
+                if (const int next = step + layout.labelRows; next < layout.stepCount)
+                    QVERIFY(centre + half(step) < layout.labelCentres[next] - half(next));
+            }
+        }
+    }
+
+    void aDraftMayCommitWithoutBegin()
+    {
+        Design draft = design(u"one-commit");
+        draft.steps.removeFirst();
+        QCOMPARE(RailLayout(draft, QApplication::font(), 400, false).labelCentres.size(), draft.steps.size());
+    }
+
     void killInsideAStepThatTheNextDesignLacks()
     {
         const Design shorter = design(u"effect-only");
