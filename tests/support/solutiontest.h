@@ -19,15 +19,24 @@ inline QString editedSolution(ProgramStage stage, const QStringList &edits)
     return code;
 }
 
+/// Edits that move the payment's call back to where the starter has it, followed by `more`.
+inline QStringList chargingUnderLock(const QStringList &more = {})
+{
+    const QString call = stageText(ProgramStage::Payment).code + u'\n', insert = "(scope, rid, payload, job))\n";
+    return QStringList{call, "", insert, insert + call} + more;
+}
+
 /// Runs the check with this ID, and one history of each of its prerequisites.
-inline ProgramReport testOneCheck(const QString &code, ProgramStage stage, const QString &check)
+inline ProgramReport testOneCheck(const QString &code, ProgramStage stage, const QString &check, bool testsEveryRule = false)
 {
     const Assignment &assignment = assignmentOf(stage);
     const QTemporaryDir folder;
     const QString path = folder.filePath(assignment.fileName);
     if (!writeWhole(path, code.toUtf8()))
         qFatal("cannot write %s", qPrintable(path));
-    return testOnly("python3 -S " + path, checksNamed(check, assignment), courseOptions(assignment, path));
+    ProgramAttackOptions options = courseOptions(assignment, path);
+    options.testsEveryRule = testsEveryRule;
+    return testOnly("python3 -S " + path, checksNamed(check, assignment), options);
 }
 
 } // namespace retrylab

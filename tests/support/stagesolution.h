@@ -41,11 +41,11 @@ inline QString codeAfterHints(int stages)
 inline QString solutionOf(ProgramStage stage)
 {
     QString code = starterCode(assignmentOf(stage));
-    const QString hint = stageText(stage).code + u'\n';
+    const QString hint = stageText(stage).code + u'\n', begin = "        db.execute(\"BEGIN IMMEDIATE\")\n";
     if (stage == ProgramStage::Repair)
         return code.remove(hint).replace("    old = ", hint + "    old = ");
     if (stage == ProgramStage::Payment)
-        return code.replace("        services.charge(scope, payload)\n", hint);
+        return code.remove("        services.charge(scope, payload)\n").replace(begin, hint + begin);
     if (stage == ProgramStage::Client)
         return "import random\nimport time\n" + code.left(code.indexOf("    for _ in")) + hint;
     return code

@@ -234,8 +234,13 @@ QString gradeNote(const Grade &grade)
     parts << (untested.isEmpty() ? omissionText(grade.report) : untested);
     if (grade.report.resultOf(ProgramCheck::PowerCut).mayUndo)
         parts << ProgramText::tr("A power cut can undo the last commit, so the program fails the strict durability rule.");
-    if (const qsizetype warnings = grade.report.warnings().size(); warnings > 0)
-        parts << ProgramText::tr("Warnings: %1.").arg(warnings);
+    QStringList warnings;
+    for (const ProgramWarning warning : grade.report.warnings())
+        warnings << warningName(warning);
+    if (!warnings.isEmpty())
+        parts << (warnings.size() == 1 ? ProgramText::tr("Warning: %1.")
+                                       : ProgramText::tr("%1 warnings: %2.").arg(warnings.size()))
+                     .arg(warnings.join(u"; "_s));
     if (grade.wasMainChosen)
         parts << ProgramText::tr("Main file: %1.").arg(grade.mainFile);
     parts += otherFileLines(grade).mid(0, kMaxFileLines);

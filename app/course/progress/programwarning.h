@@ -32,6 +32,8 @@ using StageWarnings = QMap<QString, QList<ProgramWarning>>;
 /// Not translated. It appears in JSON output, progress files and hand-ins.
 QString warningId(ProgramWarning warning);
 std::optional<ProgramWarning> warningWithId(const QString &id);
+/// A few words, in the current language.
+QString warningName(ProgramWarning warning);
 /// What was seen, why it matters and what to do, in the current language.
 QString warningText(ProgramWarning warning);
 /// One line for each, beginning with "Warning:".

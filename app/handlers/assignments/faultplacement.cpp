@@ -47,6 +47,12 @@ QList<ProgramStep> racesOf(HistoryPlanner &planner, const ProgramHistory &prefix
     return all;
 }
 
+bool readsClock(HistoryPlanner &planner, const ProgramHistory &prefix, const ProgramStep &step)
+{
+    const auto seen = planner.observeStep(prefix, step);
+    return seen && seen->result.runs.constFirst().end.lastReadingUs.has_value();
+}
+
 ProgramStep withServiceFault(ProgramStep step, const ServiceFault &fault)
 {
     step.kind = ProgramStep::Kind::ServiceFault;

@@ -19,4 +19,7 @@ ProgramStep withServiceFault(ProgramStep step, const ServiceFault &fault);
 QList<PlannedHistory> historiesAround(const ProgramHistory &prefix, const QList<ProgramStep> &faults,
                                       const ProgramHistory &suffix);
 
+/// Whether the program reads the clock in this step.
+bool readsClock(HistoryPlanner &planner, const ProgramHistory &prefix, const ProgramStep &step);
+
 } // namespace retrylab

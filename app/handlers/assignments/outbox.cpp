@@ -81,8 +81,8 @@ ProgramHistory queuing(HistoryPlanner &planner, ProgramHistory steps)
 /// The passes after a fault. If the relay reads the clock, they start an hour later, when a key made from the time has changed.
 ProgramHistory recovery(HistoryPlanner &planner, const ProgramHistory &prefix, const ProgramStep &finish)
 {
-    const bool readsClock = observedRun(planner, prefix, finish.withoutFault()).end.lastReadingUs.has_value();
-    return readsClock ? ProgramHistory{{ProgramStep::Kind::Wait, {}, 1}, finish} : ProgramHistory{finish};
+    return readsClock(planner, prefix, finish.withoutFault()) ? ProgramHistory{{ProgramStep::Kind::Wait, {}, 1}, finish}
+                                                              : ProgramHistory{finish};
 }
 
 ProgramHistory withoutWriteLock(ProgramHistory steps)

@@ -4,6 +4,8 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
+
 namespace retrylab {
 
 namespace {
@@ -17,6 +19,14 @@ std::optional<Violation> oneChargePerRequest(const Specification &requests, cons
     return uncharged ? std::optional(Violation::ofMissingEffect(*uncharged)) : std::nullopt;
 }
 
+/// For the checks that retry at once. They can still use timeouts if only a late retry failed the timeout check.
+bool canReuseTimeouts(HistoryPlanner &planner, const ProgramStep &step)
+{
+    const auto survives = [&](const ProgramStep &timeout) { return planner.passes({timeout, step, step}); };
+    return (readsClock(planner, {}, step) && std::ranges::all_of(timeoutsOf(planner, {}, step), survives)) ||
+           planner.canUse({ProgramCheck::ChargeTimeout});
+}
+
 QList<PlannedHistory> paymentHistories(HistoryPlanner &planner, ProgramCheck check)
 {
     using enum ProgramCheck;
@@ -27,7 +37,7 @@ QList<PlannedHistory> paymentHistories(HistoryPlanner &planner, ProgramCheck che
     const ProgramStep nextDay{ProgramStep::Kind::Wait, {}, 23};
     const bool reusesFaults = check == ChargeSequences || check == ChargeConflict;
     const auto crashes = reusesFaults && !planner.canUse({ChargeCrash}) ? QList<ProgramStep>() : crashesOf(planner, {}, a);
-    const auto timeouts = reusesFaults && !planner.canUse({ChargeTimeout}) ? QList<ProgramStep>() : timeoutsOf(planner, {}, a);
+    const auto timeouts = reusesFaults && !canReuseTimeouts(planner, a) ? QList<ProgramStep>() : timeoutsOf(planner, {}, a);
     switch (check) {
     case ChargeFirst: return {{{a}}};
     case ChargeCrash: return historiesAround({}, crashes, {a, a}) + historiesAround({}, crashes, {nextDay, a});
@@ -38,8 +48,12 @@ QList<PlannedHistory> paymentHistories(HistoryPlanner &planner, ProgramCheck che
             similar.append({.request = request});
         return {{{a, samePayload, submit(1, 0, 0), {.request = unusualRequest(a.request.rid)}, a}}, {similar}};
     }
-    case ChargeTimeout:
-        return historiesAround({}, timeouts + QList{withServiceFault(a, {.downSeconds = ServiceFault::forever})}, {a, a});
+    case ChargeTimeout: {
+        const ProgramStep outage = withServiceFault(a, {.downSeconds = ServiceFault::forever});
+        // A late retry can differ from an immediate one only if the program reads the clock.
+        return historiesAround({}, timeouts + QList{outage}, {a, a}) +
+               historiesAround({}, readsClock(planner, {}, a) ? timeouts : QList<ProgramStep>(), {nextDay, a});
+    }
     case ChargeSequences: return historiesAround({}, crashes + timeouts, {b, a}) + historiesAround({}, crashes, {samePayload, a});
     case ChargeConflict: return historiesAround({}, crashes + timeouts, {conflicting, a, conflicting});
     default: break;

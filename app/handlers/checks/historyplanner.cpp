@@ -92,12 +92,17 @@ bool HistoryPlanner::canUse(const QList<ProgramCheck> &checks)
     return broken == checks.end();
 }
 
-bool HistoryPlanner::worksAlone(const Request &sent)
+bool HistoryPlanner::passes(const ProgramHistory &history)
 {
-    const auto result = m_runner.run(offering({sent, sent}));
+    const auto result = m_runner.run(history);
     if (!result)
         m_error = result.error();
     return result && !result->violation;
+}
+
+bool HistoryPlanner::worksAlone(const Request &sent)
+{
+    return passes(offering({sent, sent}));
 }
 
 Request HistoryPlanner::request(int scope, int rid, int payload) const

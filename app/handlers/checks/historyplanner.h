@@ -34,6 +34,8 @@ public:
     std::shared_ptr<const Observation> observeStep(const ProgramHistory &prefix, const ProgramStep &step);
     /// Whether none of the checks is broken. Records the first that is.
     bool canUse(const QList<ProgramCheck> &checks);
+    /// Whether the history runs without a violation.
+    bool passes(const ProgramHistory &history);
     QList<PlannedHistory> handlerHistories(ProgramCheck check);
 
 private:

@@ -7,7 +7,10 @@
 #include "handlers/report/servicetext.h"
 #include "support/i18n/contexts.h"
 
+#include <QMap>
+
 #include <algorithm>
+#include <utility>
 
 namespace retrylab {
 
@@ -29,13 +32,19 @@ class ServiceFailureWriter
 {
 public:
     ServiceFailureWriter(const Violation &violation, const Assignment &assignment, const QList<Exchange> &exchanges,
-                         QString cause)
+                         QString cause, QList<Effect> effects = {})
         : m_violation(violation), m_run(violation.exchange.value_or(Exchange())), m_effect(effectName(assignment)),
           m_function(assignment.service ? assignment.service->function : QString()), m_cause(std::move(cause)),
-          m_hasRelay(assignment.hasRelay)
+          m_hasRelay(assignment.hasRelay), m_ownEffects(std::move(effects))
     {
-        for (const Exchange &exchange : exchanges)
+        for (const Exchange &exchange : exchanges) {
             m_calls += exchange.calls;
+            const bool isAlike = exchange.request.scope == m_run.request.scope &&
+                                 exchange.request.payload == m_run.request.payload;
+            if (isAlike && exchange.reply && exchange.reply->acknowledges())
+                m_jobs.insert(exchange.reply->result.value_or(0), exchange.request);
+        }
+        m_ownEffects.removeIf([this](const Effect &one) { return !one.belongsTo(m_run.request); });
     }
 
     ServiceFailureText text() const
@@ -90,6 +99,19 @@ private:
                 whyDuplicate(first, second)};
     }
 
+    /// Whether jobs with equal contents have too few effects between them. Only the program knows which job a key stands for.
+    bool isAmbiguous() const { return !m_ownEffects.isEmpty() && m_ownEffects.size() < m_jobs.size(); }
+
+    QString noCallText() const
+    {
+        if (isAmbiguous())
+            return ProgramText::tr("For the missing %1, no call to %2() was made.").arg(m_effect, m_function);
+        const qint64 job = m_jobs.key(m_run.request);
+        return ProgramText::tr("The job %1 is committed, but no call to %2() was made for it.")
+            .arg(job > 0 ? u"%1 (%2)"_s.arg(job).arg(quotedText(m_run.request.payload)) : quotedText(m_run.request.payload),
+                 m_function);
+    }
+
     QString whyMissing() const
     {
         using enum ServiceCall::Outcome;
@@ -100,8 +122,11 @@ private:
             return std::ranges::any_of(calls,
                                        [&key](const ServiceCall &one) { return one.key == key && one.outcome != Dropped; });
         };
-        const auto lost = std::ranges::count_if(
-            calls, [&](const ServiceCall &one) { return one.outcome == Dropped && (!one.key || !hasArrived(one.key)); });
+        const auto isLost = [&](const ServiceCall &one) { return one.outcome == Dropped && (!one.key || !hasArrived(one.key)); };
+        const auto lost = std::ranges::count_if(calls, isLost);
+        if (lost > 0 && isAmbiguous())
+            return ProgramText::tr("The last call with %1 timed out without arriving, and was never repeated.")
+                .arg(serviceKeyText(std::ranges::find_if(calls, isLost)->key));
         if (lost > 1 && lost == calls.size())
             return ProgramText::tr("All %1 calls for it timed out without arriving, and then the program gave up. An outage can "
                                    "outlast any number of attempts.")
@@ -109,11 +134,11 @@ private:
         if (lost > 0)
             return ProgramText::tr("Its last call timed out without arriving, and was never repeated. After a timeout, it is "
                                    "unknown whether a call took effect.");
-        if (!calls.isEmpty() && calls.constLast().outcome != New)
+        // After a fault, a known key may only be the repeat of the other job's call.
+        if (!calls.isEmpty() && calls.constLast().outcome != New && (!isAmbiguous() || m_cause.isEmpty()))
             return ProgramText::tr("The last call had %1, which another request had already used, so the service did nothing.")
                 .arg(serviceKeyText(calls.constLast().key));
-        const QString text = ProgramText::tr("The job %1 is committed, but no call to %2() was made for it.")
-                                 .arg(quotedText(m_run.request.payload), m_function);
+        const QString text = noCallText();
         return m_hasRelay || m_cause.isEmpty()
                    ? text
                    : text + u' ' + ProgramText::tr("Make the call before the commit, or repeat it on every REPLAY.");
@@ -121,13 +146,26 @@ private:
 
     ServiceFailureText missing() const
     {
-        return {u"missing-effect"_s,
-                ProgramText::tr("missing %1").arg(m_effect),
-                m_cause.isEmpty() ? ProgramText::tr("A job is left without its %1.").arg(m_effect)
-                                  : ProgramText::tr("%1 leaves a job without its %2.").arg(m_cause, m_effect),
-                ProgramText::tr("one %1 for the request %2").arg(m_effect, requestText(m_run.request)),
-                ProgramText::tr("nothing"),
-                whyMissing()};
+        ServiceFailureText text{u"missing-effect"_s,
+                                ProgramText::tr("missing %1").arg(m_effect),
+                                m_cause.isEmpty() ? ProgramText::tr("A job is left without its %1.").arg(m_effect)
+                                                  : ProgramText::tr("%1 leaves a job without its %2.").arg(m_cause, m_effect),
+                                ProgramText::tr("one %1 for the request %2").arg(m_effect, requestText(m_run.request)),
+                                ProgramText::tr("nothing"),
+                                whyMissing()};
+        if (!isAmbiguous())
+            return text;
+        QStringList jobs, arrived;
+        for (const qint64 job : m_jobs.keys())
+            jobs << QString::number(job);
+        for (const Effect &effect : m_ownEffects)
+            arrived << u"%1 %2 (%3)"_s.arg(m_effect, QString::number(effect.id), serviceKeyText(effect.key));
+        text.expected = ProgramText::tr("one %1 for each of the jobs %2").arg(m_effect, jobs.join(u", "_s));
+        text.actual = arrived.join(u", "_s);
+        text.explanation = ProgramText::tr("The jobs %1 have the same scope and payload, but the service has only %2.")
+                               .arg(jobs.join(u", "_s), text.actual) +
+                           u' ' + text.explanation;
+        return text;
     }
 
     ServiceFailureText noCall() const
@@ -295,6 +333,8 @@ private:
     QString m_effect, m_function, m_cause;
     bool m_hasRelay;
     QList<ServiceCall> m_calls;
+    QList<Effect> m_ownEffects;   ///< Those with the scope and payload of m_run's request, if the caller knows them.
+    QMap<qint64, Request> m_jobs; ///< The acknowledged jobs with that scope and payload, by ID.
 };
 
 /// Whether the conflicting key looks like the ID of a row that was rolled back: it is no higher than the number of requests,
@@ -348,7 +388,9 @@ ServiceFailureText serviceFailureText(const Violation &violation, const Assignme
 
 ServiceFailureText serviceFailureText(const ProgramFailure &failure, const QString &cause)
 {
-    ServiceFailureText text = serviceFailureText(failure.violation, *failure.assignment, exchangesOf(failure.steps), cause);
+    ServiceFailureText text = ServiceFailureWriter(failure.violation, *failure.assignment, exchangesOf(failure.steps), cause,
+                                                   failure.steps.constLast().result.contents.effects)
+                                  .text();
     text.explanation = explanationFromHistory(failure, text.explanation);
     if (failure.violation.fault != ProgramFault::NoReturn)
         return text;

@@ -74,7 +74,8 @@ StageText paymentStageText()
          ServiceStages::tr(
              "Derive the key from `scope` and `rid` alone. A random key or the job’s ID can differ in the retry. Let a "
              "`Timeout` end the request without a reply, and turn a `KeyConflict` into `PAYLOAD_CONFLICT`."),
-         ServiceStages::tr("Replace the call with this. Closing the connection rolls back the open transaction:")},
+         ServiceStages::tr("Remove the call, and put this before `BEGIN IMMEDIATE`, where it holds no lock. A replay then "
+                           "repeats the call, which is safe because this service never forgets a key:")},
         QStringLiteral(R"py(        try:
             services.charge(
                 scope, payload, key=repr((scope, rid)))

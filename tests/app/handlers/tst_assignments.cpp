@@ -69,7 +69,7 @@ class TestAssignments : public QObject
     static void addPaymentMistakes()
     {
         const auto add = [](const char *name, const char *verdict, const QStringList &edits) {
-            addMistake(ProgramStage::Payment, name, verdict, edits);
+            addMistake(ProgramStage::Payment, name, verdict, chargingUnderLock(edits));
         };
         const QString key = "repr((scope, rid))", call = stageText(ProgramStage::Payment).code + u'\n';
         const QString commit = "        db.execute(\"COMMIT\")\n";
@@ -202,6 +202,34 @@ private Q_SLOTS:
         const ProgramReport report = testStage(code, ProgramStage(stage)).report;
         QVERIFY2(report.count(CheckResult::Status::Passed) == report.checks.size() && report.complete,
                  qPrintable(problemsOf(report)));
+        if (code == solutionOf(ProgramStage(stage))) // The hints lead to a pass without warnings.
+            QCOMPARE(warningLines(report.warnings()), QStringList());
+    }
+
+    SLOW void aRetryMayComeADayAfterATimeout()
+    {
+        const auto statusWithKey = [](const QString &key) {
+            const QString code = editedSolution(ProgramStage::Payment, {"repr((scope, rid))", key});
+            return testOneCheck(code, ProgramStage::Payment, "timeout", true).resultOf(ProgramCheck::ChargeTimeout).status;
+        };
+        QCOMPARE(statusWithKey("(scope, rid, __import__('time').time() // 43200)"), CheckResult::Status::Failed);
+        QCOMPARE(statusWithKey("__import__('time').time() and (scope, rid)"), CheckResult::Status::Passed);
+    }
+
+    SLOW void jobsWithEqualPayloadsAreToldApartByTheirKeys()
+    {
+        const QString code = editedSolution(ProgramStage::Outbox,
+                                            {"WHERE id=?\",\n            (row_id,)", "WHERE payload=?\", (payload,)"});
+        const ProgramFailure failure = testOneCheck(code, ProgramStage::Outbox, "relay-timeout").failures().value(0);
+        QVERIFY(!failure.steps.isEmpty());
+        const QList<Effect> emails = failure.steps.constLast().result.contents.effects;
+        QCOMPARE(emails.size(), 1);
+        const QString arrived = emails[0].key.value_or(QString()), lost = arrived == u"1" ? "2" : "1";
+        const QString explanation = failureExplanation(failure);
+        QCOMPARE(expectedText(failure), "one email for each of the jobs 1, 2");
+        QVERIFY2(explanation.contains("only email 1 (key “" + arrived + "”)") &&
+                     explanation.contains("key “" + lost + "” timed out"),
+                 qPrintable(explanation));
     }
 
     void mistakesAreCaught_data()
@@ -244,7 +272,7 @@ private Q_SLOTS:
     {
         const HistorySample histories({ProgramCheck::ChargeSequences, ProgramCheck::ChargeConflict, ProgramCheck::OrderDeadline,
                                        ProgramCheck::RelayRejection});
-        const ProgramFailure rowId = failureOf(ProgramStage::Payment, {"repr((scope, rid))", "job"});
+        const ProgramFailure rowId = failureOf(ProgramStage::Payment, chargingUnderLock({"repr((scope, rid))", "job"}));
         QCOMPARE(failureHeadline(rowId), "Two requests use the same key.");
         QVERIFY(failureExplanation(rowId).contains("rollback"));
         const ProgramFailure uncaught = failureOf(ProgramStage::Payment, {"except services.KeyConflict", "except KeyError"});
@@ -376,7 +404,7 @@ private Q_SLOTS:
             return test.firstFailure() ? problemsOf(test.report)
                                        : (programSummary(test.report) + warningLines(test.report.warnings())).join(u'\n');
         };
-        const QString payment = summaryOf(ProgramStage::Payment, {"repr((scope, rid))", "f'{scope}:{rid}'"});
+        const QString payment = summaryOf(ProgramStage::Payment, chargingUnderLock({"repr((scope, rid))", "f'{scope}:{rid}'"}));
         for (const char *text : {"reconciliation", "holds the write lock", "with a separator"})
             QVERIFY2(payment.contains(text), qPrintable(payment));
         const QString outbox = summaryOf(ProgramStage::Outbox, {".fetchall()", ""});

@@ -61,13 +61,13 @@ class TestProgramWarnings : public QObject
     {
         using enum ProgramStage;
         const QString key = "repr((scope, rid))", query = "WHERE sent=0\"";
-        addProgram("the hints' key", Payment, "other-keys", "call-holds-write-lock", {});
-        addProgram("a separator", Payment, "other-keys", "call-holds-write-lock joined-key", {key, "f'pay/{rid}/{scope}'"});
-        addProgram("a separator and a length", Payment, "other-keys", "call-holds-write-lock",
-                   {key, "f'{len(scope)}:{scope}:{rid}'"});
+        addProgram("the hints' key", Payment, "other-keys", "", {});
+        addProgram("a separator", Payment, "other-keys", "joined-key", {key, "f'pay/{rid}/{scope}'"});
+        addProgram("a separator and a length", Payment, "other-keys", "", {key, "f'{len(scope)}:{scope}:{rid}'"});
         const QString hash = "__import__('hashlib').sha256(repr((scope, rid)).encode()).hexdigest()";
-        addProgram("a hash", Payment, "other-keys", "call-holds-write-lock", {key, hash});
-        addProgram("a short hash", Payment, "other-keys", "call-holds-write-lock short-key", {key, hash + "[:6]"});
+        addProgram("a hash", Payment, "other-keys", "", {key, hash});
+        addProgram("a short hash", Payment, "other-keys", "short-key", {key, hash + "[:6]"});
+        addProgram("a call in the transaction", Payment, "other-keys", "call-holds-write-lock", chargingUnderLock());
         addProgram("one email in a pass", Outbox, "other-keys", "relay-falls-behind", {query, "WHERE sent=0 LIMIT 1\""});
         addProgram("one batch in a pass", Outbox, "other-keys", "relay-falls-behind", {query, "WHERE sent=0 LIMIT 10\""});
         addProgram("the whole queue", Outbox, "other-keys", "", {});
@@ -192,6 +192,8 @@ private Q_SLOTS:
         const GradeRecord record = store.readResult(submission).value_or(GradeStore::TestResult()).record;
         const QString page = QString::fromUtf8(feedbackPage(record));
         QCOMPARE(record.score(), 1);
+        QVERIFY2(record.note.contains("2 warnings: call holds the write lock; key joined with a separator."),
+                 qPrintable(record.note));
         QCOMPARE(page.count("<td class=\"warned\">△ passed, with 1 warning"), 2);
         QVERIFY(hasEveryWarning(page, grade.report));
     }
