@@ -16,6 +16,15 @@ FactName ofRun(FactName name, const QString &run)
     return name;
 }
 
+QStringList offeredKillPoints(const Lesson &lesson, const Question &question)
+{
+    QStringList ids;
+    const LessonRun *base = question.kind == Question::Kind::KillPoint ? lesson.run(question.wanted.fact.run) : nullptr;
+    for (int point = 0; base && point < base->experiment.design.killPointCount(); ++point)
+        ids << killPointId(base->experiment.design, point);
+    return ids;
+}
+
 /// The repair survived every fault, but only by holding the write lock for a long job.
 bool locksForLongJob(const Question &question, const Finding &finding)
 {
@@ -39,6 +48,32 @@ std::optional<LessonRun> runForAnswer(const Lesson &lesson, const Question &ques
     FaultPlace &place = run.experiment.fault.place;
     place = FaultPlace::beforeStep(killPointFromId(run.experiment.design, answer)).withRelayStep(place.relayStep());
     return place.step() ? std::optional(run) : std::nullopt;
+}
+
+QString killPointRunId(const Question &question, const QString &killPoint)
+{
+    return question.id + u'@' + killPoint;
+}
+
+QList<LessonRun> killPointRuns(const Lesson &lesson, const Question &question)
+{
+    QList<LessonRun> runs;
+    for (const QString &killPoint : offeredKillPoints(lesson, question)) {
+        if (auto run = runForAnswer(lesson, question, killPoint)) {
+            run->id = killPointRunId(question, killPoint);
+            runs << *run;
+        }
+    }
+    return runs;
+}
+
+QStringList correctKillPoints(const Lesson &lesson, const Question &question, const Findings &findings)
+{
+    QStringList ids = offeredKillPoints(lesson, question);
+    ids.removeIf([&](const QString &killPoint) {
+        return factValue(findings, ofRun(question.wanted.fact, killPointRunId(question, killPoint))) != question.wanted.value;
+    });
+    return ids;
 }
 
 std::optional<QString> foundFor(const Question &question, const Findings &findings)

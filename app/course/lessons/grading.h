@@ -10,6 +10,12 @@ namespace retrylab {
 /// The run that tells whether a kill point is right, under the question's name; the others are graded by the lesson's.
 std::optional<LessonRun> runForAnswer(const Lesson &lesson, const Question &question, const QString &answer);
 
+/// One run for each kill point that the question offers. Empty for other kinds of question.
+QList<LessonRun> killPointRuns(const Lesson &lesson, const Question &question);
+QString killPointRunId(const Question &question, const QString &killPoint);
+/// The IDs of the correct answers, as far as `findings` has the results of killPointRuns().
+QStringList correctKillPoints(const Lesson &lesson, const Question &question, const Findings &findings);
+
 /// What the runs showed, in the form of an answer; for a kill point, what came of it. Nothing while they have not shown it.
 std::optional<QString> foundFor(const Question &question, const Findings &findings);
 bool isRight(const Question &question, const QString &answer, const QString &found);

@@ -8,30 +8,12 @@ namespace retrylab {
 
 namespace {
 
-QString killPointRun(const Question &question, const QString &killPoint)
-{
-    return question.id + u'@' + killPoint;
-}
-
-/// One run for each kill point, by names of their own.
-QList<LessonRun> killPointRuns(const Lesson &lesson, const Question &question)
-{
-    QList<LessonRun> runs;
-    const LessonRun *base = lesson.run(question.wanted.fact.run);
-    for (int gap = 0; question.kind == Question::Kind::KillPoint && gap < base->experiment.design.killPointCount(); ++gap) {
-        auto run = runForAnswer(lesson, question, killPointId(base->experiment.design, gap));
-        run->id = killPointRun(question, killPointId(base->experiment.design, gap));
-        runs.append(*run);
-    }
-    return runs;
-}
-
 /// Each known mistake is one, and the runs bear out what the text answers to it.
 QString problemOf(const Question &question, const Mistake &mistake, Findings findings)
 {
     QString answer = mistake.answer;
     if (question.kind == Question::Kind::KillPoint) {
-        findings.insert(question.id, findings.value(killPointRun(question, mistake.answer)));
+        findings.insert(question.id, findings.value(killPointRunId(question, mistake.answer)));
     } else if (question.kind == Question::Kind::Choose) { // All that is right, and this.
         const QString run = answer.startsWith(u'-') ? answer.mid(1) : answer;
         QStringList picked = foundFor(question, findings).value_or(QString()).split(u',', Qt::SkipEmptyParts);
@@ -79,12 +61,8 @@ QString problemOf(const Lesson &lesson, const Question &question, const Findings
         return problemOfTask(lesson, question, findings);
     int right = 0, all = 0;
     if (question.kind == Question::Kind::KillPoint) {
-        for (const LessonRun &run : killPointRuns(lesson, question)) {
-            FactName fact = question.wanted.fact;
-            fact.run = run.id;
-            right += factValue(findings, fact) == question.wanted.value;
-            ++all;
-        }
+        right = int(correctKillPoints(lesson, question, findings).size());
+        all = int(killPointRuns(lesson, question).size());
     } else if (question.isGraded()) {
         const auto found = foundFor(question, findings);
         if (!found)

@@ -214,6 +214,16 @@ QList<LessonRun> LessonPage::runs() const
     return all;
 }
 
+QList<LessonRun> LessonPage::runsForFeedback() const
+{
+    QList<LessonRun> all = runs();
+    for (const QuestionBox *box : m_boxes) {
+        if (!box->answer().isEmpty())
+            all += killPointRuns(*m_lesson, box->question());
+    }
+    return all;
+}
+
 bool LessonPage::wasGraded(const Progress &progress) const
 {
     const auto recorded = progress.lessons.value(m_lesson->id);

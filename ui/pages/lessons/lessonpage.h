@@ -38,6 +38,8 @@ public:
     const QList<QuestionBox *> &boxes() const { return m_boxes; }
     /// The lesson's runs, and those that tell whether the picked kill points are right.
     QList<LessonRun> runs() const;
+    /// Also every kill point of each question in which one was picked, so that the feedback can name the correct ones.
+    QList<LessonRun> runsForFeedback() const;
     /// Whether running the lesson would only repeat feedback on answers that are already recorded.
     bool wasGraded(const Progress &progress) const;
     /// Empty before a run.

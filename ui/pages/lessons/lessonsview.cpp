@@ -113,8 +113,9 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
         m_page->confirmRun(progress(), [this] {
             m_runs = m_page->runs();
             m_isPreview = false;
-            m_page->setRunning(true, 0, int(m_runs.size()));
-            m_session.run(m_runs);
+            const QList<LessonRun> runs = m_page->runsForFeedback();
+            m_page->setRunning(true, 0, int(runs.size()));
+            m_session.run(runs);
         });
     });
     connect(m_page, &LessonPage::entered, this, &LessonsView::saveDraft);
@@ -282,7 +283,7 @@ void LessonsView::showLesson(const QString &id)
     if (results.findings.isEmpty() && m_page->wasGraded(progress())) { // Results are not saved, so run it for the feedback.
         m_isPreview = true;
         m_runs = m_page->runs();
-        m_session.run(m_runs);
+        m_session.run(m_page->runsForFeedback());
     }
 }
 

@@ -364,6 +364,14 @@ void QuestionBox::compare()
             m_result->setText(
                 line(c.bad, QStringLiteral("✗ ") +
                                 tr("You predicted: %1. Result: %2").arg(answerText(m_lesson, m_question, m_compared), result)));
+        QStringList killPoints;
+        for (const QString &id : right ? QStringList() : correctKillPoints(m_lesson, m_question, m_findings))
+            killPoints << answerText(m_lesson, m_question, id);
+        if (!killPoints.isEmpty()) {
+            const QString text = killPoints.size() == 1 ? tr("Correct kill point: %1") : tr("Correct kill points: %1");
+            m_result->setText(m_result->text() + QStringLiteral("<br>") +
+                              line(c.text, text.arg(killPoints.join(QStringLiteral("; ")))));
+        }
         if (made)
             why += answerTo(*made);
         // A correct answer needs no explanation here; it is also beside the text.

@@ -420,6 +420,11 @@ private Q_SLOTS:
         runLesson();
         const QString feedback = page().boxes()[0]->resultText();
         QVERIFY2(feedback.contains("Result: 1 (emails"), qPrintable(feedback));
+        // Two emails need a kill after sending and before the commit.
+        const Design &design = rail->shownDesign();
+        const QString correct = killPointLabel(design, int(design.steps.indexOf(Step::Commit)));
+        QVERIFY2(feedback.endsWith("Correct kill point: " + correct), qPrintable(feedback));
+        QVERIFY(!page().boxes()[1]->resultText().contains("Correct")); // It can still be answered.
         choose("01-first-request");
         choose("26-where-to-send-the-mail");
         QVERIFY(find<LessonStage>()->timeline().latest().kill());
