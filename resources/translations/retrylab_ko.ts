@@ -3754,6 +3754,10 @@ email</source>
         <source>Relay (a separate process)</source>
         <translation>별도의 전달 프로세스</translation>
     </message>
+    <message>
+        <source>The outcomes at each kill point come from separate runs with one client and one request.</source>
+        <translation>종료 지점별 결과는 클라이언트 하나가 요청 하나를 보내는 별도 실행에서 얻은 것입니다.</translation>
+    </message>
 </context>
 <context>
     <name>FileOp</name>
@@ -4810,7 +4814,7 @@ email</source>
     </message>
     <message>
         <source>Requests so far: %1.</source>
-        <translation>지금까지의 요청: %1.</translation>
+        <translation>현재까지의 처리 결과: %1.</translation>
     </message>
     <message>
         <source>Other requests at risk: %L1.</source>
@@ -9186,6 +9190,30 @@ email</source>
         <source>Is COMMIT missing? %1() returns with its transaction open, so SQLite rolls back its writes.</source>
         <translation>COMMIT을 빠뜨리지 않았나요? %1() 함수가 트랜잭션을 열어 둔 채 반환하므로 SQLite가 그 쓰기를 롤백합니다.</translation>
     </message>
+    <message>
+        <source>Warning: %1.</source>
+        <translation>경고: %1.</translation>
+    </message>
+    <message>
+        <source>%1 warnings: %2.</source>
+        <translation>경고 %1개: %2.</translation>
+    </message>
+    <message>
+        <source>For the missing %1, no call to %2() was made.</source>
+        <translation>누락된 %1에 대한 %2() 호출은 없었습니다.</translation>
+    </message>
+    <message>
+        <source>The last call with %1 timed out without arriving, and was never repeated.</source>
+        <translation>마지막 호출(%1)이 서비스에 도달하지 못해 타임아웃되었는데 다시 호출하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>one %1 for each of the jobs %2</source>
+        <translation>작업 %2에 각각 %1 한 건</translation>
+    </message>
+    <message>
+        <source>The jobs %1 have the same scope and payload, but the service has only %2.</source>
+        <translation>작업 %1의 scope와 payload는 같은데, 서비스에는 %2만 있습니다.</translation>
+    </message>
 </context>
 <context>
     <name>Queue</name>
@@ -9949,10 +9977,6 @@ email</source>
         <translation>재시도를 처리하는 설계</translation>
     </message>
     <message>
-        <source>Workers</source>
-        <translation>worker 수</translation>
-    </message>
-    <message>
         <source>Requests</source>
         <translation>요청 수</translation>
     </message>
@@ -10003,10 +10027,6 @@ email</source>
     <message>
         <source>Jitter</source>
         <translation>지터</translation>
-    </message>
-    <message>
-        <source>The first reply is lost</source>
-        <translation>첫 응답 유실</translation>
     </message>
     <message>
         <source>Afterwards</source>
@@ -10100,6 +10120,22 @@ email</source>
         <source>workers take turns in a recorded order</source>
         <translation>worker가 기록된 순서대로 실행</translation>
     </message>
+    <message>
+        <source>Concurrent workers</source>
+        <translation>동시 실행 worker 수</translation>
+    </message>
+    <message>
+        <source>First reply</source>
+        <translation>첫 응답</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>유실</translation>
+    </message>
+    <message>
+        <source>not dropped</source>
+        <translation>유실시키지 않음</translation>
+    </message>
 </context>
 <context>
     <name>Slide</name>
@@ -10109,7 +10145,7 @@ email</source>
     </message>
     <message>
         <source>%1 (optional)</source>
-        <translation>%1 (선택)</translation>
+        <translation>%1 (생략 가능)</translation>
     </message>
     <message>
         <source>When is it safe to retry?</source>
@@ -10532,10 +10568,6 @@ email</source>
         <translation>키는 `scope`와 `rid`만으로 만드세요. 무작위 키나 작업 번호는 재시도에서 달라질 수 있습니다. `Timeout`이 나면 응답 없이 끝내고, `KeyConflict`는 `PAYLOAD_CONFLICT`로 바꾸세요.</translation>
     </message>
     <message>
-        <source>Replace the call with this. Closing the connection rolls back the open transaction:</source>
-        <translation>호출을 다음과 같이 바꾸세요. 연결을 닫으면 열려 있던 트랜잭션은 롤백됩니다.</translation>
-    </message>
-    <message>
         <source>The usual replies hold. If a failed attempt has already charged, the same `scope` and `rid` with another payload get `PAYLOAD_CONFLICT`.</source>
         <translation>응답 규칙은 그대로입니다. 실패한 시도가 이미 결제했다면, 같은 `scope`와 `rid`에 다른 payload가 올 때 `PAYLOAD_CONFLICT`로 응답합니다.</translation>
     </message>
@@ -10706,6 +10738,10 @@ email</source>
     <message>
         <source>`services.Rejected`: the call can never succeed; the scope `&quot;nobody&quot;` causes this</source>
         <translation>`services.Rejected`: 다시 호출해도 성공할 수 없음(scope가 `&quot;nobody&quot;`일 때)</translation>
+    </message>
+    <message>
+        <source>Remove the call, and put this before `BEGIN IMMEDIATE`, where it holds no lock. A replay then repeats the call, which is safe because this service never forgets a key:</source>
+        <translation>기존 호출을 지우고, 잠금을 잡기 전인 `BEGIN IMMEDIATE` 앞에 다음 코드를 넣으세요. 이미 처리한 요청의 재시도에서도 호출하게 되지만, 이 서비스는 키를 잊지 않으므로 안전합니다.</translation>
     </message>
 </context>
 <context>
@@ -11073,10 +11109,6 @@ email</source>
     <message>
         <source>request lost</source>
         <translation>요청 유실</translation>
-    </message>
-    <message>
-        <source>lost</source>
-        <translation>유실</translation>
     </message>
     <message>
         <source>cache</source>
@@ -11612,11 +11644,11 @@ email</source>
     </message>
     <message>
         <source>delayed in the network</source>
-        <translation>네트워크에서 지연</translation>
+        <translation>네트워크에서 메시지 지연</translation>
     </message>
     <message>
         <source>duplicated in the network</source>
-        <translation>네트워크에서 복제</translation>
+        <translation>네트워크에서 메시지 복제</translation>
     </message>
     <message>
         <source>reaches %1</source>
@@ -11636,7 +11668,7 @@ email</source>
     </message>
     <message>
         <source>too late, ignored</source>
-        <translation>늦어서 무시</translation>
+        <translation>응답이 늦어 무시됨</translation>
     </message>
     <message>
         <source>arrives</source>
@@ -11913,6 +11945,10 @@ email</source>
     <message>
         <source>%1, counted in whole seconds</source>
         <translation>%1, 초 단위로 계산</translation>
+    </message>
+    <message>
+        <source>lost in the network</source>
+        <translation>네트워크에서 메시지 유실</translation>
     </message>
 </context>
 <context>
@@ -12533,6 +12569,66 @@ email</source>
     <message>
         <source>The waits are the same in every process, so clients that fail together also retry together. They need jitter, such as random.uniform(0, wait) without a fixed seed.</source>
         <translation>대기 시간이 모든 프로세스에서 같아서, 함께 실패한 클라이언트들이 함께 재시도합니다. 시드를 고정하지 않은 random.uniform(0, wait) 같은 지터가 필요합니다.</translation>
+    </message>
+    <message>
+        <source>refuses long keys</source>
+        <translation>긴 키 거부</translation>
+    </message>
+    <message>
+        <source>refuses empty keys</source>
+        <translation>빈 키 거부</translation>
+    </message>
+    <message>
+        <source>refuses empty payloads</source>
+        <translation>빈 payload 거부</translation>
+    </message>
+    <message>
+        <source>takes a value for an option</source>
+        <translation>값을 옵션으로 해석</translation>
+    </message>
+    <message>
+        <source>constraint error in a race</source>
+        <translation>경쟁 시 제약 조건 오류</translation>
+    </message>
+    <message>
+        <source>lock error in a race</source>
+        <translation>경쟁 시 잠금 오류</translation>
+    </message>
+    <message>
+        <source>short lock timeout</source>
+        <translation>짧은 잠금 타임아웃</translation>
+    </message>
+    <message>
+        <source>call holds the write lock</source>
+        <translation>쓰기 잠금을 잡은 채 호출</translation>
+    </message>
+    <message>
+        <source>call holds a read lock</source>
+        <translation>읽기 잠금을 잡은 채 호출</translation>
+    </message>
+    <message>
+        <source>key joined with a separator</source>
+        <translation>구분자로 이은 키</translation>
+    </message>
+    <message>
+        <source>key made from the clock</source>
+        <translation>시각으로 만든 키</translation>
+    </message>
+    <message>
+        <source>short key</source>
+        <translation>짧은 키</translation>
+    </message>
+    <message>
+        <source>relay falls behind</source>
+        <translation>전달 프로세스의 처리 지연</translation>
+    </message>
+    <message>
+        <source>no jitter</source>
+        <translation>지터 없음</translation>
+    </message>
+    <message>
+        <source>waits shrink</source>
+        <translation>다시 짧아지는 대기 시간</translation>
     </message>
 </context>
 <context>
@@ -13525,7 +13621,7 @@ email</source>
     </message>
     <message>
         <source>Skip the optional steps</source>
-        <translation>선택 항목 건너뛰기</translation>
+        <translation>생략 가능한 항목 건너뛰기</translation>
     </message>
     <message>
         <source>Jump to another step of the lecture</source>
@@ -13961,6 +14057,10 @@ email</source>
         <source>Press F5 to see the failure again.</source>
         <translation>실패를 다시 보려면 F5를 누르세요.</translation>
     </message>
+    <message>
+        <source>Press F5 to see its warnings.</source>
+        <translation>경고를 보려면 F5를 누르세요.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::CodingPanel</name>
@@ -14178,14 +14278,6 @@ email</source>
     <message>
         <source>Optional practice</source>
         <translation>선택 연습</translation>
-    </message>
-    <message>
-        <source>Write it: %1</source>
-        <translation>코딩: %1</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <translation>통과</translation>
     </message>
     <message>
         <source>%1 min</source>
@@ -15532,7 +15624,7 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     </message>
     <message>
         <source>Lab files, lectures and runs (*.sqlite *.retrylab *.html)</source>
-        <translation>실험 파일, 강의, 실행 (*.sqlite *.retrylab *.html)</translation>
+        <translation>실험 파일, 강의, 실행 기록 (*.sqlite *.retrylab *.html)</translation>
     </message>
     <message>
         <source>Open</source>
@@ -15662,7 +15754,7 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     </message>
     <message>
         <source>The lecture was not saved: %1 has changed since you opened it. Use “Save as…” to replace that file or choose another name.</source>
-        <translation>강의를 저장하지 않았습니다. %1 파일을 연 뒤에 파일 내용이 변경되었습니다. “새로 저장…”에서 덮어쓰거나 다른 이름을 고르세요.</translation>
+        <translation>강의를 저장하지 않았습니다. %1 파일을 연 뒤에 파일 내용이 변경되었습니다. “다른 이름으로 저장…”에서 덮어쓰거나 다른 이름을 고르세요.</translation>
     </message>
     <message>
         <source>Save lecture</source>
@@ -15674,14 +15766,18 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     </message>
     <message>
         <source>Save as…</source>
-        <translation>새로 저장…</translation>
+        <translation>다른 이름으로 저장…</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>저장 안 함</translation>
     </message>
 </context>
 <context>
     <name>retrylab::LectureMenu</name>
     <message>
         <source>Present the chapter</source>
-        <translation>본문 강의 시작</translation>
+        <translation>기본 강의 시작</translation>
     </message>
     <message>
         <source>Start the supplied lecture: a question, a prediction and a live run for each topic</source>
@@ -15689,7 +15785,7 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     </message>
     <message>
         <source>Edit a copy of the chapter</source>
-        <translation>본문 강의 복사해 편집</translation>
+        <translation>기본 강의 복사해 편집</translation>
     </message>
     <message>
         <source>Open the supplied lecture as a new document</source>
@@ -15821,7 +15917,7 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     </message>
     <message>
         <source>The chapter’s lecture</source>
-        <translation>본문 강의</translation>
+        <translation>기본 강의</translation>
     </message>
 </context>
 <context>
@@ -16546,10 +16642,6 @@ any level</source>
         <translation>Python 3이 필요합니다. 없다면 이 단계를 건너뛰고 나중에 돌아오세요.</translation>
     </message>
     <message>
-        <source>Also passed: %1.</source>
-        <translation>그 밖에 통과한 과제: %1.</translation>
-    </message>
-    <message>
         <source>Optional practice adds leases, reconciliation, queues and harder puzzles (%1 of %2 done).</source>
         <translation>선택 연습에서는 임대(lease), 대사(reconciliation), 큐를 다루고 더 어려운 퍼즐도 풉니다(%2개 중 %1개 완료).</translation>
     </message>
@@ -16576,6 +16668,22 @@ any level</source>
     <message>
         <source>The assignments build the designs “%1”, “%2” and “%3”. The table tests the lab’s versions of them, not your code, under the assumptions below it. They fail once the record has expired, which is why a client must stop in time.</source>
         <translation>과제에서 만드는 설계는 ‘%1’, ‘%2’, ‘%3’입니다. 표는 여러분의 코드가 아니라 실험실의 설계를 표 아래의 가정에서 테스트한 결과입니다. 이 설계들도 완료 기록이 만료되면 실패하므로 클라이언트는 제때 멈춰야 합니다.</translation>
+    </message>
+    <message>
+        <source>△ You have passed this stage with warnings. Your hand-in includes the code and the warnings.</source>
+        <translation>△ 이 단계를 통과했지만 경고가 있습니다. 코드와 경고는 제출용 문서에 들어갑니다.</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>경고</translation>
+    </message>
+    <message>
+        <source>Other programs that have passed: %1.</source>
+        <translation>통과한 다른 프로그램: %1.</translation>
+    </message>
+    <message>
+        <source>Passed with warnings</source>
+        <translation>통과했지만 경고 있음</translation>
     </message>
 </context>
 <context>
@@ -17314,6 +17422,14 @@ any level</source>
     <message>
         <source>Correct. The result of a kill there: %1</source>
         <translation>정답입니다. 그 지점에서 종료한 결과: %1</translation>
+    </message>
+    <message>
+        <source>Correct kill point: %1</source>
+        <translation>올바른 종료 지점: %1</translation>
+    </message>
+    <message>
+        <source>Correct kill points: %1</source>
+        <translation>올바른 종료 지점: %1</translation>
     </message>
 </context>
 <context>
@@ -18527,7 +18643,7 @@ any level</source>
     <name>retrylab::RunFiles</name>
     <message>
         <source>Runs (*.retrylab)</source>
-        <translation>실행 (*.retrylab)</translation>
+        <translation>실행 기록 (*.retrylab)</translation>
     </message>
     <message>
         <source>Save run…</source>
@@ -18610,7 +18726,7 @@ any level</source>
     </message>
     <message>
         <source>Save as…</source>
-        <translation>새로 저장…</translation>
+        <translation>다른 이름으로 저장…</translation>
     </message>
     <message>
         <source>Save the lecture under another name</source>
@@ -18742,7 +18858,7 @@ any level</source>
     <name>retrylab::ScenarioMenu</name>
     <message>
         <source>Present the chapter</source>
-        <translation>본문 강의 시작</translation>
+        <translation>기본 강의 시작</translation>
     </message>
     <message>
         <source>Restore my settings</source>
@@ -19112,7 +19228,7 @@ any level</source>
     </message>
     <message>
         <source>Optional: it can be skipped when time is short</source>
-        <translation>선택 항목: 시간이 부족하면 건너뛸 수 있음</translation>
+        <translation>생략 가능: 시간이 부족하면 건너뛸 수 있음</translation>
     </message>
     <message>
         <source>Question and panels</source>
@@ -19614,6 +19730,10 @@ any level</source>
     <message>
         <source>Show all rules in full</source>
         <translation>모든 규칙 펼치기</translation>
+    </message>
+    <message>
+        <source>Press F5 to see which rule to work on next.</source>
+        <translation>다음에 해결할 규칙을 보려면 F5를 누르세요.</translation>
     </message>
 </context>
 <context>

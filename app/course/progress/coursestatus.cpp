@@ -68,6 +68,8 @@ CourseStatus courseStatusOf(const QList<Lesson> &lessons, const Progress &progre
         const Lesson *lesson = lessonWith(id);
         status.practiceDone += lesson && isLessonFinished(*lesson, progress) ? 1 : 0;
     }
+    for (const SavedHandler &handler : progress.handlers)
+        status.warnings.insert(handler.warnings);
     return status;
 }
 

@@ -24,6 +24,7 @@ struct CourseStatus
     int coreItems = 0;
     int minutesLeft = 0;
     int practiceDone = 0, practiceItems = 0;
+    StageWarnings warnings; ///< Of the stages that have passed.
 
     int coreDone() const { return coreItems - int(left.size()); }
     bool isLeft(const QString &id) const;

@@ -59,7 +59,7 @@ struct CodingPage::State
             return std::nullopt;
         if (const auto failures = history.failedBy(code); !failures.isEmpty() && failures.constFirst() <= *stage)
             return false;
-        return testedCode && history.passedBy(code).contains(*stage) ? std::optional(true) : std::nullopt;
+        return history.passedBy(code).contains(*stage) ? std::optional(true) : std::nullopt;
     }
     bool lacksPython() const { return stage && python && !*python; }
 };
@@ -181,6 +181,10 @@ void CodingPage::loadFailures()
 {
     courseSource().file().listVersions([this](const QList<SourceVersion> &versions) {
         m_state->history.addStoredFailures(versions);
+        for (const SourceVersion &version : versions) {
+            if (version.kind == SourceVersion::Kind::Failed && version.stage)
+                m_report->task().setFailedEarlier(*version.stage);
+        }
         refresh();
     });
 }
@@ -454,8 +458,12 @@ CodingHeadline CodingPage::headline() const
     if (state.lacksPython())
         return {tr("Install Python to test your code."), tr("Until then, you can edit your code and go on with the course."),
                 CodingHeadline::Tone::Warning};
-    if (state.earlierPass == true)
-        return {tr("This version has already passed the stage."), tr("Press F5 to test it again.")};
+    if (state.stage && state.earlierPass == true) {
+        const bool hasWarnings = state.history.warningsOf(courseSource().editor().code()).contains(programStageId(*state.stage));
+        return {tr("This version has already passed the stage."),
+                stagePosition(*state.stage) + u' ' +
+                    (hasWarnings ? tr("Press F5 to see its warnings.") : tr("Press F5 to test it again."))};
+    }
     if (state.earlierPass == false)
         return {tr("This version failed an earlier test."), tr("Press F5 to see the failure again.")};
     if (state.test) {

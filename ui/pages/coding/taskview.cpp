@@ -79,6 +79,14 @@ void TaskView::setPassed(bool isPassed)
         refresh();
 }
 
+void TaskView::setFailedEarlier(ProgramStage stage)
+{
+    if (m_failedEarlier.contains(stage) || assignmentOf(stage).rules.isEmpty())
+        return;
+    m_failedEarlier << stage;
+    refresh();
+}
+
 int TaskView::shownHints() const
 {
     return m_stage ? m_shownHints.value(*m_stage) : 0;
@@ -105,7 +113,8 @@ QString TaskView::rulesHtml(ProgramStage stage) const
     const Assignment &assignment = assignmentOf(stage);
     const QStringList statements = stageText(stage).rules;
     const bool isTested = m_currentRules.contains(stage);
-    const qsizetype current = m_currentRules.value(stage, m_isPassed ? statements.size() : 0);
+    const bool isUnknown = !isTested && !m_isPassed && m_failedEarlier.contains(stage);
+    const qsizetype current = m_currentRules.value(stage, m_isPassed || isUnknown ? statements.size() : 0);
     QString html;
     for (qsizetype rule = 0; rule < statements.size(); ++rule) {
         const QString statement = QStringLiteral("<br>") + taskHtml(statements[rule]);
@@ -117,11 +126,13 @@ QString TaskView::rulesHtml(ProgramStage stage) const
                                                              : QStringLiteral("<span class=open>%1</span>");
             html += QStringLiteral("<p class=rule>%1%2</p>")
                         .arg(title.arg(numberedRuleTitle(assignment, rule).toHtmlEscaped()),
-                             m_showsAllRules ? statement : QString());
+                             m_showsAllRules || isUnknown ? statement : QString());
         }
     }
     const QString toggle = m_showsAllRules ? tr("Collapse the rules") : tr("Show all rules in full");
-    return html + QStringLiteral("<p class=rule><a href=rules>%1</a></p>").arg(toggle) + taskParagraph(ruleScoringText());
+    html += isUnknown ? taskParagraph(tr("Press F5 to see which rule to work on next."))
+                      : QStringLiteral("<p class=rule><a href=rules>%1</a></p>").arg(toggle);
+    return html + taskParagraph(ruleScoringText());
 }
 
 QString TaskView::stageHtml(ProgramStage stage) const

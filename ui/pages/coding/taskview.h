@@ -25,6 +25,8 @@ public:
     void setCurrentRule(qsizetype rule);
     /// A stage that has been passed has no current rule until it is tested again.
     void setPassed(bool isPassed);
+    /// Which rule failed is not stored, so the stage has no current rule until it is tested again.
+    void setFailedEarlier(ProgramStage stage);
     bool hasMoreHints() const;
     int shownHints() const;
     void showNextHint();
@@ -40,6 +42,7 @@ private:
     std::optional<ProgramStage> m_stage;
     QMap<ProgramStage, int> m_shownHints;
     QMap<ProgramStage, qsizetype> m_currentRules;
+    QList<ProgramStage> m_failedEarlier;
     QString m_warning;
     bool m_isPassed = false;
     bool m_showsAllRules = false;

@@ -94,7 +94,7 @@ QTreeWidgetItem *CourseList::addGroup(Section section, int index)
     group->setData(0, kSectionRole, int(section));
     group->setData(0, kGroupIndexRole, index);
     group->setFlags(Qt::ItemIsEnabled);
-    group->setTextAlignment(1, Qt::AlignRight | Qt::AlignTop);
+    group->setTextAlignment(1, Qt::AlignRight | Qt::AlignVCenter);
     QFont font;
     font.setBold(section != Section::Practice && section != Section::Sitting);
     group->setFont(0, font);
@@ -105,7 +105,7 @@ QTreeWidgetItem *CourseList::addItem(QTreeWidgetItem *group, const QString &id)
 {
     auto *item = new QTreeWidgetItem(group);
     item->setData(0, kIdRole, id);
-    item->setTextAlignment(1, Qt::AlignRight | Qt::AlignTop);
+    item->setTextAlignment(1, Qt::AlignRight | Qt::AlignVCenter);
     return item;
 }
 
@@ -293,11 +293,12 @@ std::optional<bool> CourseList::showItem(QTreeWidgetItem &item, const Progress &
         }
     } else if (const CourseStage *stage = builtInCourse().stage(idOf(&item))) {
         const bool isPassed = progress.passedStages().contains(stage->id);
-        item.setText(0, tr("Write it: %1").arg(stage->text.title()));
-        item.setToolTip(0, builtInCourse().stageTitle(*stage));
-        item.setText(1, isPassed ? QStringLiteral("✓") : QString());
-        item.setToolTip(1, tr("passed"));
-        item.setForeground(1, c.good);
+        const qsizetype warnings = status.warnings.value(stage->id).size();
+        item.setText(0, builtInCourse().stageTitle(*stage));
+        item.setToolTip(0, item.text(0));
+        item.setText(1, !isPassed ? QString() : warnings > 0 ? QStringLiteral("△") : QStringLiteral("✓"));
+        item.setToolTip(1, passedText(warnings));
+        item.setForeground(1, warnings > 0 ? c.warn : c.good);
         isFinished = isPassed;
     }
     if (const int minutes = item.data(0, kMinutesRole).toInt(); minutes > 0 && item.text(1).isEmpty()) {

@@ -135,10 +135,15 @@ QString MilestonePage::stageText(const CourseStage &stage) const
     const QString file = builtInCourse().stagesOf(stage.assignment).size() > 1
                              ? tr("Each test also reruns the earlier stages.")
                              : tr("It has a file of its own, so you can start without the earlier stages.");
+    QStringList warnings;
+    for (const ProgramWarning warning : m_status.warnings.value(stage.id))
+        warnings << warningText(warning);
     const QString note = m_status.isLeft(m_id)
                              ? file + u' ' + tr("You need Python 3; without it, skip the stage and come back later.")
-                             : tr("✓ You have passed this stage. Your hand-in includes the code that passed it.");
-    return stage.text.body() + QStringLiteral("\n\n") + note + progressText();
+                         : warnings.isEmpty()
+                             ? tr("✓ You have passed this stage. Your hand-in includes the code that passed it.")
+                             : tr("△ You have passed this stage with warnings. Your hand-in includes the code and the warnings.");
+    return stage.text.body() + QStringLiteral("\n\n") + note + bulletSection(tr("Warnings"), warnings);
 }
 
 QStringList MilestonePage::titlesLeftIn(const CoursePart &part) const
@@ -180,10 +185,12 @@ QString MilestonePage::progressText() const
 QString MilestonePage::summaryText() const
 {
     const QList<CourseStage> stages = builtInCourse().stagesOf(kHandlerAssignmentId);
-    QStringList others;
+    QStringList others, warnings;
     for (const CourseStage &stage : builtInCourse().stages) {
         if (stage.assignment != kHandlerAssignmentId && !m_status.isLeft(stage.id))
             others << stage.text.title();
+        for (const ProgramWarning warning : m_status.warnings.value(stage.id))
+            warnings << QStringLiteral("**%1**: %2").arg(builtInCourse().stageTitle(stage), warningText(warning));
     }
     const auto passed = std::ranges::count_if(stages, [this](const CourseStage &one) { return !m_status.isLeft(one.id); });
     return (passed == stages.size()
@@ -193,8 +200,9 @@ QString MilestonePage::summaryText() const
             : passed == 0 ? tr("Your handler has not passed any of its five stages yet.")
                           : tr("The best version of your handler passed %1 of %2 stages.").arg(passed).arg(stages.size())) +
            (passed > 0 ? u' ' + tr("That version is handed in, even if you have changed the code since.") : QString()) +
-           (others.isEmpty() ? QString() : u' ' + tr("Also passed: %1.").arg(others.join(QStringLiteral(", ")))) +
-           progressText() +
+           (others.isEmpty() ? QString()
+                             : u' ' + tr("Other programs that have passed: %1.").arg(others.join(QStringLiteral(", ")))) +
+           bulletSection(QStringLiteral("△ ") + tr("Passed with warnings"), warnings) + progressText() +
            bulletSection(tr("What comes next"),
                          {tr("Hand in your work. The file contains your answers, the stages passed and the best tested version "
                              "of each program, so test your latest changes first."),

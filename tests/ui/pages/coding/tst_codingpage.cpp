@@ -479,6 +479,16 @@ private Q_SLOTS:
         QCOMPARE(find<QPushButton>("stage1")->text(), "✓ 1 Replay");
     }
 
+    void afterARestartNoRuleIsSaidToBeTheCurrentOne()
+    {
+        QVERIFY(SourceFile::ofCourse(paymentAssignment())
+                    .versions.add({SourceVersion::Kind::Failed, "mine\n", ProgramStage::Payment}));
+        m_page->showStage(ProgramStage::Payment);
+        QTRY_VERIFY(!task().contains("Rule 1 of 5"));
+        for (QString rule : stageText(ProgramStage::Payment).rules)
+            QVERIFY2(task().contains(rule.remove(u'`')), qPrintable(rule));
+    }
+
     void aFailedVersionIsRecognised()
     {
         m_page->offerCode("racy\n");

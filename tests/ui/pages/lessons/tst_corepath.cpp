@@ -75,6 +75,8 @@ private Q_SLOTS:
                 click<QPushButton>("backToCourse");
                 QVERIFY(list().isVisible() && find<QPushButton>("leaveStage")->isVisible());
                 QCOMPARE(find<QPushButton>("leaveStage")->text(), "Skip this stage");
+                QCOMPARE(list().currentItem()->text(0), textOf("milestoneTitle"));
+                QVERIFY(!textOf("milestoneText").contains("Still to do"));
                 picture(item.id);
                 click<QPushButton>("leaveStage");
             } else if (find<QPushButton>("lessonPrimary")->isVisible()) {
@@ -233,6 +235,25 @@ private Q_SLOTS:
         picture("finished-ko");
         find<LessonsView>()->forgetProgress();
         QVERIFY(find<QPushButton>("continueCore")->isVisible());
+    }
+
+    void aPassWithWarningsIsMarkedAfterARestart()
+    {
+        Progress progress;
+        const QDateTime at = QDateTime::fromSecsSinceEpoch(1'800'000'000).toUTC();
+        progress.handlers["payment"] = SavedHandler{"pass\n", {"payment"}, at, {{"payment", {ProgramWarning::ShortKey}}}};
+        QVERIFY(progress.save(progressPath()));
+        const QString warning = warningText(ProgramWarning::ShortKey);
+        openItem("summary");
+        QTRY_VERIFY(textOf("milestoneText").contains(warning));
+        QVERIFY(!textOf("milestoneText").contains("Also passed"));
+        openItem("payment");
+        QCOMPARE(list().currentItem()->text(1), "△");
+        QCOMPARE(list().currentItem()->toolTip(1), "passed, with 1 warning");
+        QVERIFY(textOf("milestoneText").contains(warning));
+        click<QPushButton>("openEditor");
+        QTRY_COMPARE(textOf("codingTitle"), "This version has already passed the stage.");
+        QCOMPARE(textOf("codingDetail"), "Assignment: Payment. Press F5 to see its warnings.");
     }
 
     void aPathFinishedInVersion11StaysFinished()
