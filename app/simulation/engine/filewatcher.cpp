@@ -16,15 +16,16 @@ bool isGone(const Result<> &there)
     return !there && (there.error().code == ErrorCode::FileMissing || there.error().code == ErrorCode::FileReplaced);
 }
 
-/// Reduces rows, which are the last ones of a table, to those that differ from before, and lists the keys that are gone.
+/// Reduces rows, which are the last ones of a table unless isComplete, to those that differ from before, and lists the keys
+/// that are gone.
 template<typename Entry, typename Row>
-void keepDifferences(const QList<Entry> &before, QList<Row> &rows, QList<qint64> &removed)
+void keepDifferences(const QList<Entry> &before, QList<Row> &rows, QList<qint64> &removed, bool isComplete)
 {
     const auto key = [](const Row &row) { return keyOf(row); };
     QSet<qint64> unchanged;
     for (const Entry &entry : before) {
         const auto found = std::ranges::lower_bound(std::as_const(rows), key(entry.row), {}, key);
-        const bool wasNotRead = rows.size() == Observer::rowLimit && key(entry.row) < key(rows.constFirst());
+        const bool wasNotRead = !isComplete && rows.size() == Observer::rowLimit && key(entry.row) < key(rows.constFirst());
         if (found != rows.cend() && *found == entry.row)
             unchanged.insert(key(entry.row));
         else if (!wasNotRead)
@@ -177,6 +178,11 @@ Result<> FileWatcher::restart(const DiskState &files, const Timeline &before, Ev
     const QList<FileOp> recovery = file ? (*file)->recorder().ops() : QList<FileOp>();
     if (file)
         m_observer = std::make_unique<Observer>(std::move(*file));
+    // A long run has seen every row, and the cut can undo any of them. The relay also updates old messages afterwards.
+    const Moment &last = before.latest();
+    const bool isComplete = last.counts() == Counts{last.jobs().size(), last.records().size()};
+    if (m_observer && isComplete)
+        m_observer->carryAllRows();
     const auto read = m_observer ? m_observer->look() : file.error();
     if (!read && event.intact)
         return read.error();
@@ -184,10 +190,10 @@ Result<> FileWatcher::restart(const DiskState &files, const Timeline &before, Ev
     rows.damage = {true, true, true};
     if (read)
         rows = *read;
-    keepDifferences(before.latest().jobs(), rows.jobsAdded, rows.jobsRemoved);
-    keepDifferences(before.latest().records(), rows.recordsAdded, rows.recordsRemoved);
-    keepDifferences(before.latest().outbox(), rows.outboxAdded, rows.outboxRemoved);
-    rows.recounted = rows.counts != before.latest().counts();
+    keepDifferences(last.jobs(), rows.jobsAdded, rows.jobsRemoved, isComplete);
+    keepDifferences(last.records(), rows.recordsAdded, rows.recordsRemoved, isComplete);
+    keepDifferences(last.outbox(), rows.outboxAdded, rows.outboxRemoved, isComplete);
+    rows.recounted = rows.counts != last.counts();
     for (const Event &earlier : before.events()) {
         if (const auto &changes = earlier.changes) {
             restoreOrigins(rows.jobsAdded, changes->rows.jobsAdded, changes->jobOrigins, m_jobOrigins);

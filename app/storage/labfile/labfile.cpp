@@ -44,18 +44,13 @@ std::optional<qint64> numberOrNull(const QSqlQuery &row, int column)
     return row.isNull(column) ? std::nullopt : std::optional(row.value(column).toLongLong());
 }
 
-/// The first rows beyond a key.
-struct Beyond
-{
-    qint64 key = 0;
-    int limit = 0;
-};
-
 /// The first of the columns is the key.
-QString selection(const QString &table, const QString &columns, const Beyond &beyond, qint64 /*rowCount*/)
+QString selection(const QString &table, const QString &columns, const LabFile::After &after, qint64 /*rowCount*/)
 {
-    return QStringLiteral("SELECT %1 FROM %2 WHERE %3 > %4 ORDER BY %3 LIMIT %5")
-        .arg(columns, table, columns.section(u',', 0, 0)).arg(beyond.key).arg(beyond.limit);
+    const QString isNewOrSent = QStringLiteral(" AND (id > %1 OR sent_at IS NOT NULL)").arg(after.key);
+    return QStringLiteral("SELECT %1 FROM %2 WHERE %3 > %4%5 ORDER BY %3 LIMIT %6")
+        .arg(columns, table, columns.section(u',', 0, 0), QString::number(after.sentAfter.value_or(after.key)),
+             after.sentAfter ? isNewOrSent : QString(), QString::number(after.limit));
 }
 
 QString selection(const QString &table, const QString &columns, const LabFile::Wanted &wanted, qint64 rowCount)
@@ -224,9 +219,9 @@ Result<Tables> LabFile::read(const Wanted &jobs, const Wanted &records, const Wa
     return readRows(jobs, records, messages);
 }
 
-Result<Tables> LabFile::readAfter(qint64 job, qint64 record, qint64 message, int limit) const
+Result<Tables> LabFile::readAfter(const After &jobs, const After &records, const After &messages) const
 {
-    return readRows(Beyond{job, limit}, Beyond{record, limit}, Beyond{message, limit});
+    return readRows(jobs, records, messages);
 }
 
 /// One table's rows and how many there are in all. A damaged one counts as empty: the others may still be read.

@@ -61,8 +61,15 @@ public:
     /// Reads the tables in one read transaction. In the order of their keys.
     Result<Tables> read(const Wanted &jobs, const Wanted &records, const Wanted &messages) const;
     Result<Tables> read(int last) const { return read({last}, {last}, {last}); }
-    /// Only the rows beyond these keys, the first ones, at most limit of each table; in one read transaction too.
-    Result<Tables> readAfter(qint64 job, qint64 record, qint64 message, int limit) const;
+    /// The first `limit` rows after `key`.
+    struct After
+    {
+        qint64 key = 0;
+        qsizetype limit = 0;
+        std::optional<qint64> sentAfter = std::nullopt; ///< For the outbox: also the sent messages after this earlier key.
+    };
+    /// In one read transaction too.
+    Result<Tables> readAfter(const After &jobs, const After &records, const After &messages) const;
     Result<Counts> counts() const;
     /// A number that changes when another connection commits (sqlite.org/pragma.html#pragma_data_version).
     Result<qint64> dataVersion() const;

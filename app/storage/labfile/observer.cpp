@@ -85,6 +85,11 @@ bool Observer::isUpToDate() const
     return version && *version == *m_version && lastWriting(m_file->path()) == m_written;
 }
 
+void Observer::carryAllRows()
+{
+    m_jobs.from = m_records.from = m_outbox.from = std::numeric_limits<qint64>::min();
+}
+
 void Observer::hold(const QList<qint64> &jobs, const QList<qint64> &records)
 {
     const auto carried = [](const QList<qint64> &keys, const auto &rows) {
@@ -171,31 +176,43 @@ Result<TableChanges> Observer::readChanges(Carry carry)
 /// False: all must be read.
 Result<bool> Observer::lookAtNewRows(TableChanges &changes, Carry &carry)
 {
-    // A message changes where it stands when it is marked as sent: those from the first unsent one on are read again.
-    const auto firstUnsent = std::find_if(m_seen.outbox.cbegin(), m_seen.outbox.cend(),
-                                          [](const OutboxRow &row) { return !row.sentAt; });
-    const qsizetype settled = firstUnsent - m_seen.outbox.cbegin();
+    // Marking a message as sent updates its row, so the sent messages after the first unsent one are read again. They do not count
+    // towards the limit, because a slow relay's backlog can be any size.
+    const auto isSent = [](const OutboxRow &row) { return row.sentAt.has_value(); };
+    const qsizetype settled = std::ranges::find_if_not(std::as_const(m_seen.outbox), isSent) - m_seen.outbox.cbegin();
     const auto last = [](const auto &rows, qsizetype count) { return count == 0 ? 0 : keyOf(rows[count - 1]); };
-    const auto fresh = m_file->readAfter(last(m_seen.jobs, m_seen.jobs.size()), last(m_seen.records, m_seen.records.size()),
-                                         last(m_seen.outbox, settled), rowLimit);
+    const qint64 lastMessage = last(m_seen.outbox, m_seen.outbox.size());
+    const auto fresh = m_file->readAfter({last(m_seen.jobs, m_seen.jobs.size()), rowLimit},
+                                         {last(m_seen.records, m_seen.records.size()), rowLimit},
+                                         {lastMessage, m_seen.outbox.size() - settled + rowLimit, last(m_seen.outbox, settled)});
     if (!fresh)
         return fresh.error();
     if (fresh->damage.any())
         return false;
-    if (std::max({fresh->jobs.size(), fresh->records.size(), fresh->outbox.size()}) == rowLimit)
+    const qsizetype reread = std::ranges::upper_bound(fresh->outbox, lastMessage, {}, &OutboxRow::id) - fresh->outbox.cbegin();
+    const QList<OutboxRow> newMessages = fresh->outbox.mid(reread);
+    if (std::max({fresh->jobs.size(), fresh->records.size(), newMessages.size()}) >= rowLimit)
         carry = Carry::Last;
     // Fewer rows than expected: some were deleted, and ids may have been given out again.
-    const QList<OutboxRow> unsettled = m_seen.outbox.mid(settled);
     if (fresh->counts.jobs != m_seen.counts.jobs + fresh->jobs.size()
         || fresh->counts.records != m_seen.counts.records + fresh->records.size()
-        || fresh->messages != m_seen.messages - unsettled.size() + fresh->outbox.size())
+        || fresh->messages != m_seen.messages + newMessages.size() || newMessages.size() > rowLimit)
         return false;
+    const auto seenAt = [this](const OutboxRow &row) { return std::ranges::lower_bound(m_seen.outbox, row.id, {}, &OutboxRow::id); };
+    const QList<OutboxRow> sent = fresh->outbox.first(reread);
+    if (std::ranges::any_of(sent, [&](const OutboxRow &row) { return seenAt(row)->id != row.id; }))
+        return false;
+    for (const OutboxRow &row : sent) {
+        if (std::exchange(*seenAt(row), row) != row) {
+            changes.outboxRemoved += row.id;
+            changes.outboxAdded += row;
+        }
+    }
     changes.jobsAdded = fresh->jobs;
     changes.recordsAdded = fresh->records;
-    compare(unsettled, fresh->outbox, changes.outboxAdded, changes.outboxRemoved);
+    changes.outboxAdded += newMessages;
     changes.counts = fresh->counts;
-    m_seen.outbox.resize(settled);
-    m_seen.outbox += fresh->outbox;
+    m_seen.outbox += newMessages;
     m_seen.messages = fresh->messages;
     m_seen.jobs += fresh->jobs;
     m_seen.records += fresh->records;

@@ -54,6 +54,8 @@ public:
     Result<TableChanges> look(Carry carry = Carry::All);
     /// Whether the file still holds just what the last look saw.
     bool isUpToDate() const;
+    /// Makes the first look read every row, not only the last rowLimit.
+    void carryAllRows();
     /// Somebody looks at these rows: those of them that are carried stay so, however many come, until the next call.
     void hold(const QList<qint64> &jobs, const QList<qint64> &records);
     /// What the last look after a kill changed in the files: a hot journal rolled back.

@@ -455,6 +455,14 @@ private Q_SLOTS:
         change(QStringLiteral("UPDATE outbox SET sent_at=7 WHERE sent_at IS NULL"));
         change(QStringLiteral("INSERT INTO outbox(recipient, text) VALUES('e', '5')"));
         change(QStringLiteral("DELETE FROM outbox WHERE id=2"));
+        for (int batch = 0; batch < 3; ++batch) { // A backlog of more rows than the limit.
+            change(QStringLiteral("WITH RECURSIVE n(i) AS (VALUES(1) UNION ALL SELECT i+1 FROM n WHERE i<%1) "
+                                  "INSERT INTO outbox(recipient, text) SELECT 'r', 't' FROM n").arg(Observer::rowLimit / 2));
+        }
+        change(QStringLiteral("UPDATE outbox SET sent_at=8 WHERE id=6"));
+        change(QStringLiteral("UPDATE outbox SET sent_at=9 WHERE id>6")); // The first unsent message stays unsent.
+        change(QStringLiteral("INSERT INTO outbox(recipient, text) VALUES('f', '6')"));
+        change(QStringLiteral("UPDATE outbox SET sent_at=10 WHERE sent_at IS NULL"));
         change(QStringLiteral("DELETE FROM outbox"));
         change(QStringLiteral("DELETE FROM requests"));
         change(QStringLiteral("DELETE FROM jobs"));

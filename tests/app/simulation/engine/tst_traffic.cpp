@@ -12,6 +12,7 @@
 #include "narration/requeststatetext.h"
 #include "narration/why.h"
 #include "simulation/engine/replayer.h"
+#include "storage/labfile/observer.h"
 #include "support/disktrouble.h"
 #include "support/labtest.h"
 #include "support/sample.h"
@@ -491,6 +492,23 @@ private Q_SLOTS:
         const Recording run = record(lab, experiment);
         const int lost = scoreOf(endOf(run)).lost;
         QVERIFY2(lost > 0 && lost < 450, qPrintable(scoreText(run)));
+        QCOMPARE(scoreText(run), countTraffic(run, lab.file()));
+    }
+
+    /// The relay falls further behind than the number of rows that are read from a large file.
+    FULL_ONLY void aLongBacklogIsSentAfterAPowerCut()
+    {
+        Experiment experiment = traffic(u"outbox", 3500);
+        experiment.file.journal = Journal::Wal;
+        experiment.cutAfterRequests = 3490;
+        LabTest lab;
+        qsizetype backlog = 0;
+        const Recording run = record(lab, experiment, Run::Unlimited, [&backlog](Run &live, const Event &event) {
+            if (event.cut)
+                backlog = live.timeline().latest().unsent().size();
+        });
+        QVERIFY2(backlog > Observer::rowLimit, qPrintable(QString::number(backlog)));
+        QVERIFY(endOf(run).unsent().isEmpty());
         QCOMPARE(scoreText(run), countTraffic(run, lab.file()));
     }
 
