@@ -11,7 +11,7 @@ option(RETRYLAB_TESTS "Build the tests and the bench" ON)
 # it off, so that a small change builds quickly and a file that lacks an include is noticed.
 option(CMAKE_UNITY_BUILD "Compile the files of a target in groups" ON)
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 0) # A target without named groups is one group.
-option(RETRYLAB_WERROR "Treat warnings as errors (CI does)" OFF)
+option(RETRYLAB_WERROR "Enable warnings and treat them as errors (CI does)" OFF)
 string(COMPARE EQUAL "${CMAKE_SYSTEM_NAME}" Linux targets_linux)
 option(RETRYLAB_LINUX_SOURCES "Build the system call tracer and the tests that need Linux" ${targets_linux})
 set(RETRYLAB_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize= (for example address,undefined)")
@@ -37,7 +37,9 @@ include(resources/cmake/dependencies.cmake)
 add_compile_definitions(
     QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_FOREACH QT_NO_KEYWORDS
     QT_DISABLE_DEPRECATED_BEFORE=0x060400)
-add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual)
+if(RETRYLAB_WERROR OR CMAKE_BUILD_TYPE STREQUAL Debug) # They slow down a user's first build.
+    add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual)
+endif()
 # GCC otherwise starts collecting garbage at 128 MB, and frees little. The value is in kB.
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1000000>)
 if(RETRYLAB_WERROR)
