@@ -161,7 +161,7 @@ QHash<int, Judgement> KillPointResults::from(int first, int count) const
 QString reductionCaveat(const Experiment &settings)
 {
     if (settings.isTraffic())
-        return HeadlineText::tr("Tested without traffic: one request from each client, and the fault hits every first attempt.");
+        return HeadlineText::tr("Tested without traffic: one request from each client.");
     if (settings.script != Script() || !settings.schedule.isEmpty() || settings.messages || !settings.askAgain)
         return HeadlineText::tr("Tested without the manual or scripted actions of the live run.");
     return settings.emptyFirst ? QString() : HeadlineText::tr("Tested on empty tables.");

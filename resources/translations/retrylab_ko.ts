@@ -4597,8 +4597,8 @@ email</source>
         <translation>종료 지점 %2개 중 %1개에서 메일이 아웃박스에 남아 있습니다.</translation>
     </message>
     <message>
-        <source>Tested without traffic: one request from each client, and the fault hits every first attempt.</source>
-        <translation>트래픽 없이 테스트했습니다. 클라이언트마다 요청 1건을 보내고, 모든 첫 시도에 장애를 일으켰습니다.</translation>
+        <source>Tested without traffic: one request from each client.</source>
+        <translation>트래픽 없이 테스트했습니다. 클라이언트마다 요청 1건을 보냈습니다.</translation>
     </message>
     <message>
         <source>Tested on empty tables.</source>

@@ -98,7 +98,7 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
         return headline; // Its second line explains why the tables still have their rows.
     if (!m_playback.isAtEnd() && moment.hasLostPower() && !moment.cut() && !hasPendingSettings)
         headline.addNote(tr("Viewing an earlier point. The rows shown are from before the cut."));
-    else if (!m_playback.isAtEnd())
+    else if (!m_playback.isAtEnd() && m_playback.hasHistory())
         headline.addNote(hasPendingSettings ? tr("Viewing an earlier point. The changed settings apply to the next run.")
                                             : tr("Viewing an earlier point in the run."));
     else if (isPaused && m_session.isCatchingUp())

@@ -64,9 +64,13 @@ void LevelController::setGridWanted(const std::optional<Experiment> &base)
         }
         return;
     }
-    Experiment common = *base; // The grid varies these itself.
-    common.fault.kind = Fault::Kind::PowerCut;
-    if (base->fault.target == defaultTarget(*base) && !base->isTraffic()) // Its power cuts need commits to lose.
+    Experiment common = *base;
+    if (base->isTraffic()) {
+        common = withoutTraffic(common);
+        setClients(common, common.clients, ClientMode::DifferentRequests);
+    }
+    common.fault.kind = Fault::Kind::PowerCut;                           // The grid varies the kind and the level itself.
+    if (base->isTraffic() || base->fault.target == defaultTarget(*base)) // Its power cuts need commits to lose.
         common.fault.target = defaultTarget(common);
     common.fault.kind = Fault::Kind::Kill;
     common.file.synchronous = FileSettings().synchronous;

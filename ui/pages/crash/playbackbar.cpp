@@ -65,7 +65,7 @@ void PlaybackBar::showPosition()
     const bool offersLiveRun = !m_playback.isLive() && !m_playback.isPresenting();
     m_forward->setEnabled(position < count);
     m_replay->setEnabled(showsRun && timeline.latest().hasEnded() && m_playback.crashPosition() > 0);
-    m_slider->setVisible(showsRun && (m_playback.isOfRun() || count > 2)); // Opening the file takes two events.
+    m_slider->setVisible(showsRun && m_playback.hasHistory());
     m_resume->setVisible(showsRun && !m_controls->isHidden() && position > 0 && (position < count || offersLiveRun));
     m_backToLive->setVisible(offersLiveRun);
 }

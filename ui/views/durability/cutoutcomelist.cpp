@@ -82,6 +82,10 @@ void CutOutcomeList::fill()
     const int count = int(m_report.outcomes.size()), rowHeight = fontMetrics().height() + 6;
     while (m_list->count() > count)
         delete m_list->item(m_list->count() - 1);
+    QSet<QString> labels;
+    for (const CutOutcome &outcome : std::as_const(m_report.outcomes))
+        labels << cutOutcomeLabel(outcome, m_isQueue);
+    const bool showsJobs = m_hasSeveralRequests || labels.size() < count;
     for (int row = 0; row < count; ++row) {
         if (row == m_list->count())
             m_list->addItem(QString());
@@ -90,9 +94,9 @@ void CutOutcomeList::fill()
         const auto [ink, paper] = verdictColors(
             m_isRunExtended ? Judgement() : outcome.result.judgement().value_or(Verdict::Nothing), colorsOf(palette()));
         const auto &left = outcome.result.afterKill;
-        const QString rows = m_hasSeveralRequests && left ? u' ' + tr("(jobs at restart: %L1)").arg(left->jobs) : QString();
+        const QString rows = showsJobs && left ? u' ' + tr("(jobs at restart: %L1)").arg(left->jobs) : QString();
         const QString label = cutOutcomeLabel(outcome, m_isQueue) + rows, detail = cutOutcomeDetail(outcome);
-        m_list->setTextElideMode(m_hasSeveralRequests ? Qt::ElideMiddle : Qt::ElideRight);
+        m_list->setTextElideMode(showsJobs ? Qt::ElideMiddle : Qt::ElideRight);
         QListWidgetItem *item = m_list->item(row);
         item->setText((isShown ? QStringLiteral("● ") : QStringLiteral("○ ")) + label);
         item->setToolTip(label + u'\n' + detail + (isShown ? QString() : u'\n' + tr("Click to run this outcome.")));

@@ -1,4 +1,5 @@
 #include "export/runfile/runfile.h"
+#include "model/experiment/clientmode.h"
 #include "pages/crash/presentation/sidebyside.h"
 #include "pages/crash/tablecolumn.h"
 #include "ui/views/trace/tracereader.h"
@@ -320,6 +321,42 @@ private Q_SLOTS:
         run();
         QCOMPARE(lab().subject(), PageSubject::LiveRun);
         QVERIFY(!grid->isVisible() && find<QTabBar>("labTabs")->currentIndex() == TraceColumn::Trace);
+    }
+
+    /// In WAL mode, NORMAL syncs no commit, so a power cut at any point can lose the earlier ones.
+    void theGridOfTrafficHasCommitsToLose()
+    {
+        Experiment traffic = powerCut(Journal::Wal, Synchronous::Normal);
+        setClients(traffic, 5, ClientMode::Continuous);
+        openWith(traffic);
+        showGrid();
+        const QList<LevelGrid::Row> &rows = find<LevelGridView>()->grid().rows;
+        const auto normal = std::ranges::find(rows, std::optional(Synchronous::Normal), &LevelGrid::Row::level);
+        QVERIFY(normal->cells.constFirst().verdicts.contains(Verdict::Lost));
+    }
+
+    void racingOutcomesHaveDifferentLabels()
+    {
+        Experiment race = LabTest::experiment(u"effect-only", "after-reply");
+        setClients(race, 2, ClientMode::SameRequest);
+        race.fault.setCutsPower(true);
+        race.file.synchronous = Synchronous::Off;
+        openWith(race);
+        run();
+        const auto *list = find<QListWidget>("cutOutcomes");
+        QSet<QString> labels;
+        for (int row = 0; row < list->count(); ++row)
+            labels << list->item(row)->text().mid(2); // Without the bullet.
+        QVERIFY(list->count() > 1);
+        QCOMPARE(labels.size(), list->count());
+    }
+
+    void thereIsNoEarlierPointBeforeTheFirstRun()
+    {
+        openWindow({1366, 768});
+        QTRY_VERIFY(!lab().playback().timeline().events().isEmpty()); // The lab file has been read.
+        find<QSlider>("rewind")->setValue(0);
+        QVERIFY2(!headlineDetail().contains("earlier point"), qPrintable(headlineDetail()));
     }
 
     SAMPLED void aCellOfARaceRunsAsInTheGrid()

@@ -47,6 +47,8 @@ public:
 
     qsizetype position() const { return m_position; }
     bool isAtEnd() const { return m_isAtEnd; }
+    /// False for a lab file that has only been opened, which takes two events.
+    bool hasHistory() const { return isOfRun() || timeline().events().size() > 2; }
     /// The state at the current position.
     Moment moment() const { return timeline().at(m_position); }
     /// The event just before the position; nullptr at the start.
