@@ -269,7 +269,9 @@ PageView::ToolbarPlace LabView::toolbarPlace() const
 
 QBoxLayout *LabView::runControlsPlace() const
 {
-    return m_playback.isPresenting() || showsTwoRuns() ? nullptr : &m_columns.trace->playbackBar().runControlsPlace();
+    if (m_playback.isPresenting())
+        return nullptr;
+    return showsTwoRuns() ? &m_lecture.comparison()->runControlsPlace() : &m_columns.trace->playbackBar().runControlsPlace();
 }
 
 QWidget *LabView::tools() const

@@ -14,7 +14,7 @@ namespace retrylab {
 
 namespace {
 
-constexpr std::array kRowScales{1.2, 1.1, 1.0};           ///< A column always uses the last.
+constexpr std::array kRowScales{1.2, 1.1, 1.0};           ///< A column and a pair always use the last.
 constexpr int kMaxExpectedRows = 10, kMaxCompactRows = 4; ///< A longer table scrolls, and keeps its text size.
 constexpr int kWidthForAllColumns = 15;                   ///< In lines of text, for each table.
 
@@ -36,7 +36,8 @@ bool belongsTo(const ShownTable::Row &row, const ShownTable::Row &other)
 }
 } // namespace
 
-RunTables::RunTables(Arrangement arrangement) : m_isCompact(arrangement != Arrangement::Column)
+RunTables::RunTables(Arrangement arrangement)
+    : m_isCompact(arrangement != Arrangement::Column), m_isPaired(arrangement == Arrangement::Paired)
 {
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
 }
@@ -207,7 +208,7 @@ void RunTables::arrange()
 
     const qreal scale = *std::find_if(kRowScales.begin(), kRowScales.end() - 1, [this](qreal tried) {
         const auto fitsWidth = [&](const TablePanel *panel) { return panel->widthFor(tried) <= width(); };
-        return m_isCompact && std::ranges::all_of(m_used, fitsWidth) && heightOf(lines(tried), tried) <= height();
+        return m_isCompact && !m_isPaired && std::ranges::all_of(m_used, fitsWidth) && heightOf(lines(tried), tried) <= height();
     });
     place(lines(scale), scale);
     m_minHeight = heightOf(lines(1), 1, true);

@@ -21,6 +21,7 @@ public:
     enum class Arrangement {
         Column,  ///< One above the other, with every column, in one type size.
         Compact, ///< Side by side where they fit, without unused tables, and with larger rows if there is room.
+        Paired,  ///< Like Compact, in one type size, so that two runs match.
     };
     explicit RunTables(Arrangement arrangement);
 
@@ -64,7 +65,7 @@ private:
     void arrange();
     void place(const QList<Line> &lines, qreal scale);
 
-    bool m_isCompact;
+    bool m_isCompact, m_isPaired;
     QMap<int, TablePanel *> m_panels; ///< By ShownTable::Which, then the custom ones. Each is created on first use.
     QList<TablePanel *> m_used;
     std::optional<Counted> m_slideQuestion;

@@ -28,7 +28,7 @@ constexpr int kPairTablesHeight = 7;    ///< Title, header and three rows, so th
 } // namespace
 
 SideBySide::SideBySide(QWidget *parent)
-    : QWidget(parent), m_runs(new QHBoxLayout), m_difference(new FittedLabel),
+    : QWidget(parent), m_runs(new QHBoxLayout), m_runControlsPlace(new QHBoxLayout), m_difference(new FittedLabel),
       m_rewind(new RunSlider("rewindBoth", [this](int moment) { return describeColumn(moment); })), m_add(new QPushButton),
       m_back(new QPushButton), m_escape(new QShortcut(Qt::Key_Escape, this))
 {
@@ -38,6 +38,7 @@ SideBySide::SideBySide(QWidget *parent)
         m_runs->addLayout(makeColumn(run), 1);
     auto *rewind = new QHBoxLayout;
     rewind->addWidget(m_rewind, 1);
+    rewind->addLayout(m_runControlsPlace);
     rewind->addWidget(m_add);
     rewind->addWidget(m_back);
     auto *layout = new QVBoxLayout(this);

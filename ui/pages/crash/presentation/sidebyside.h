@@ -29,6 +29,8 @@ public:
     void setRuns(const SavedRun &a, const SavedRun &b, bool isStep = false);
     bool isStep() const { return m_isStep; }
     void setPresenting(bool presenting);
+    /// Beside the slider.
+    QBoxLayout &runControlsPlace() const { return *m_runControlsPlace; }
     /// Moves one column forward (1) or back (-1), stopping at either end.
     void step(int by);
 
@@ -51,7 +53,7 @@ private:
         QString words; ///< The caption.
         FittedLabel *name = nullptr;
         HeadlineBar *headline = nullptr;
-        RunViewer viewer{nullptr, RunTables::Arrangement::Compact};
+        RunViewer viewer{nullptr, RunTables::Arrangement::Paired};
     };
     QBoxLayout *makeColumn(int run);
     void showMoment(int columns);
@@ -63,7 +65,7 @@ private:
     TraceAlignment m_alignment;
     int m_columns = 0; ///< The number of columns shown.
     std::array<Side, 2> m_sides;
-    QBoxLayout *m_runs;
+    QBoxLayout *m_runs, *m_runControlsPlace;
     FittedLabel *m_difference;
     RunSlider *m_rewind;
     QPushButton *m_add, *m_back;
