@@ -69,6 +69,21 @@ bool hasPageBreaks(const PlacedBlocks &blocks)
     return std::ranges::any_of(blocks, [](const PlacedBlock &one) { return !one.block->pageBreaks().isEmpty(); });
 }
 
+/// The Lab tests the kill points with one request, however many the run has.
+bool outcomesHaveFewerRequests(const FigureContent &content)
+{
+    const auto hasOneRequest = [](const Experiment &e) { return !e.isTraffic() && e.clients <= 1 && e.requestsEach == 1; };
+    return content.run && !hasOneRequest(content.run->experiment) && !content.cases.isEmpty() &&
+           hasOneRequest(content.cases.constFirst().experiment);
+}
+
+std::unique_ptr<FigureBlock> makeOneRequestNote(const FigureLook &look)
+{
+    return std::make_unique<TextBlock>(
+        look, FigureText::tr("The outcomes at each kill point come from separate runs with one client and one request."),
+        TextBlock::Rank::Caption);
+}
+
 qreal halfPageHeight(qreal width)
 {
     return FigureOptions::halfPageMm * std::max(kPixelsPerMm, width / FigureOptions().widthMm);
@@ -180,8 +195,11 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
     const bool showsRun = std::ranges::any_of(parts, isOfRun);
     if (showsRun && options.namesSettings)
         addSettings(content);
-    if (parts.contains(FigurePart::KillPointResults))
+    if (parts.contains(FigurePart::KillPointResults)) {
         addKillPointResults(content.fates);
+        if (outcomesHaveFewerRequests(content))
+            add(makeOneRequestNote(m_look));
+    }
     if (parts.contains(FigurePart::Chaos))
         addChaos(content.chaos);
     if (parts.contains(FigurePart::Periods))
@@ -476,6 +494,8 @@ void Figure::addMatrix(const FigureContent &content)
     m_look.dress(*table);
     const QTableWidget *view = table.get();
     add(std::make_unique<TableBlock>(m_look, std::move(table), view, FigureText::tr("Outcome (jobs · records)")));
+    if (outcomesHaveFewerRequests(content))
+        add(makeOneRequestNote(m_look));
 }
 
 void Figure::addList(std::unique_ptr<QListWidget> list, const QString &title)

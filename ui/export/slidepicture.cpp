@@ -16,7 +16,8 @@ namespace {
 
 // Multiples of the size of a figure's text, which is 12 pixels.
 constexpr qreal kLargestSlideScale = 1.9, kSlideLabelScale = 1.6, kLargestTraceScale = 21.0 / 12, kSmallestTraceScale = 14.0 / 12;
-constexpr qreal kMinTraceWidth = 340; ///< Before it is scaled.
+constexpr qreal kSmallestTableScale = 15.0 / 12; ///< Below this, a table omits rows instead.
+constexpr qreal kMinTraceWidth = 340;            ///< Before it is scaled.
 constexpr qreal kMinSlideTablesShare = 0.33, kMaxSlideTablesShare = 0.42;
 constexpr qreal kSlidePartGap = 10;
 constexpr qreal kStepWidthInFigure = 68;
@@ -72,19 +73,24 @@ void SlidePicture::addEvidence(const SavedRun &run, const Slide &slide, const Mo
     // Beside a trace, there is room for the layers or the tables. Half a slide has none for either.
     const bool isBesideTrace = options.showsTimeline && !isNarrow();
     if (hasTables && (!options.showsTimeline || (isBesideTrace && !options.showsStorage))) {
-        constexpr int maxRows = 4;
         const int request = isTraffic ? options.request : -1;
-        std::vector<std::unique_ptr<FigureBlock>> tables;
-        for (const ShownTable::Which which :
-             ShownTable::askedAbout(slide.prediction ? slide.prediction->of : Counted::Jobs, moment))
-            tables.push_back(
-                makeRunTableBlock(m_look, which, moment, {maxRows, request, momentName, !isNarrow() && !isBesideTrace}));
         const QRectF whole = m_free;
-        const auto block = std::make_shared<RowBlock>(m_look, std::move(tables));
-        if (isBesideTrace)
-            m_free.setLeft(whole.right() - std::clamp(block->preferredWidth() * kSlideLabelScale,
-                                                      whole.width() * kMinSlideTablesShare,
-                                                      whole.width() * kMaxSlideTablesShare));
+        std::shared_ptr<RowBlock> block;
+        for (const int maxRows : {8, 6, 4}) { // As many as fit.
+            std::vector<std::unique_ptr<FigureBlock>> tables;
+            for (const ShownTable::Which which :
+                 ShownTable::askedAbout(slide.prediction ? slide.prediction->of : Counted::Jobs, moment))
+                tables.push_back(
+                    makeRunTableBlock(m_look, which, moment, {maxRows, request, momentName, !isNarrow() && !isBesideTrace}));
+            block = std::make_shared<RowBlock>(m_look, std::move(tables));
+            if (isBesideTrace)
+                m_free.setLeft(whole.right() - std::clamp(block->preferredWidth() * kSlideLabelScale,
+                                                          whole.width() * kMinSlideTablesShare,
+                                                          whole.width() * kMaxSlideTablesShare));
+            const qreal scale = std::min(kSmallestTableScale, m_free.width() / std::max(1.0, block->preferredWidth()));
+            if (block->heightFor(m_free.width() / scale) * scale <= m_free.height())
+                break;
+        }
         addBlock(block, Qt::TopEdge, 1, kSlideLabelScale);
         m_free = whole.adjusted(0, 0, -m_free.width() - 2 * kSlidePartGap, 0);
     }

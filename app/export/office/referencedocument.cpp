@@ -67,9 +67,9 @@ bool restyleSlides(OfficeParts &parts)
     const QList<PlaceholderStyle> styles{
         {u"Title Slide"_s, uR"(type="ctrTitle")"_s, {48, 140, 1184, 180}, 36, true},
         {u"Title Slide"_s, uR"(type="subTitle" idx="1")"_s, {48, 340, 1184, 300}, 17},
-        {u"Title and Content"_s, title, slideTitleArea, 22, true},
+        {u"Title and Content"_s, title, slideTitleArea, 20, true},
         {u"Title and Content"_s, content, slideBodyArea, 20, false, 8},
-        {u"Content with Caption"_s, title, slideTitleArea, 22, true},
+        {u"Content with Caption"_s, title, slideTitleArea, 20, true},
         {u"Content with Caption"_s, uR"(type="body"[^>]*idx="2")"_s, slideCaptionArea, 13, false, 2},
         {u"Content with Caption"_s, content, slidePictureArea, 18},
     };

@@ -10,7 +10,7 @@ namespace retrylab {
 enum class OfficeFormat { PowerPoint, Word };
 
 // The places on a slide, in pixels of 1280 by 720.
-inline constexpr QRect slideTitleArea{48, 2, 1184, 96};
+inline constexpr QRect slideTitleArea{48, 12, 1184, 86};  ///< Two lines.
 inline constexpr QRect slideBodyArea{48, 104, 1184, 604}; ///< For a text or a picture that is alone.
 inline constexpr QRect slideCaptionArea{48, 100, 1184, 152};
 inline constexpr QRect slidePictureArea{48, 254, 1184, 456}; ///< Below the caption.

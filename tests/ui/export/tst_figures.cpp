@@ -380,7 +380,24 @@ private Q_SLOTS:
         experiment.requestsEach = 1;
         experiment.clients = 5;
         words = wordsOf(Figure(contentOf(experiment), slide));
-        QVERIFY2(words.contains("+ 4 more rows (4 duplicated or lost)"), qPrintable(words.join('|')));
+        // Two of them are originals.
+        QVERIFY2(words.contains("+ 4 more rows (2 duplicated or lost)"), qPrintable(words.join('|')));
+    }
+
+    void outcomesOfOneRequestSaySoBesideSeveral()
+    {
+        Experiment experiment = killed(u"effect-first", "before-insert-record");
+        FigureContent content = contentOf(experiment);
+        content.fates = {{content.cases, content.outcomes}};
+        const auto hasNote = [&](FigurePart part) {
+            FigureOptions chosen;
+            chosen.parts = {part};
+            return wordsOf(Figure(content, chosen)).join(' ').simplified().contains("one client and one request");
+        };
+        QVERIFY(!hasNote(FigurePart::Matrix) && !hasNote(FigurePart::KillPointResults));
+        experiment.clients = 3;
+        content.run = contentOf(experiment).run;
+        QVERIFY(hasNote(FigurePart::Matrix) && hasNote(FigurePart::KillPointResults));
     }
 
     void retentionLabelsNeverOverlap()

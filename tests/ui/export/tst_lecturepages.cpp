@@ -215,6 +215,12 @@ private Q_SLOTS:
                      qPrintable(text));
     }
 
+    void tablesShowAllRowsThatFit()
+    {
+        const QString text = textOf(lectureSlides({m_own[4]}, Scheme::Light), 1);
+        QVERIFY2(text.contains("jobsidpayload") && !text.contains("morerow"), qPrintable(text));
+    }
+
     SLOW void pandocKeepsEveryTextPictureAndTable()
     {
         SavedRun pair = m_own[2];

@@ -99,6 +99,9 @@ private Q_SLOTS:
                                                 "(slideLayout\\d+.xml)");
             const QByteArray layout = parts->value("ppt/slideLayouts/" + layoutName);
             textOf(layout);
+            const QByteArray title = captured(layout, "<p:ph type=\"title\"(.*?)</a:lstStyle>").toUtf8();
+            const int twoLines = captured(title, " sz=\"(\\d+)").toInt() * 127 * 12 / 5; // In EMU, at a line height of 1.2.
+            QCOMPARE_GE(captured(title, " y=\"(\\d+)").toInt() + captured(title, " cy=\"(\\d+)").toInt() - twoLines, 6 * 12700);
             const QString box = captured(layout, "<p:ph [^>]*type=\"body\".*?(<a:xfrm>.*?</a:xfrm>)");
             const int textBottom = captured(box, " y=\"(\\d+)").toInt() + captured(box, " cy=\"(\\d+)").toInt();
             QVERIFY(textBottom > 0 && textBottom <= captured(slide, "<p:pic>.*?<a:off [^>]*y=\"(\\d+)").toInt());

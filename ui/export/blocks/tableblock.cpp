@@ -86,8 +86,12 @@ QString TableBlock::omittedText() const
     if (omitted == 0)
         return {};
     int bad = 0;
-    for (int row = 0; qobject_cast<const RowsModel *>(model) && row < model->rowCount(); ++row)
-        bad += !m_rows.contains(model->index(row, 0)) && model->index(row, 0).data(RowsModel::BadRole).toBool();
+    const auto *rows = qobject_cast<const RowsModel *>(model);
+    for (int i = 0; rows && i < rows->rowCount(); ++i) {
+        const ShownTable::Row &row = rows->rowAt(i);
+        const bool isDuplicate = row.ghostOf < 0 && row.copies > 1 && !row.orphan && !row.damaged && !row.isOriginal();
+        bad += (isDuplicate || row.gone == ShownTable::Row::Gone::Lost) && !m_rows.contains(rows->index(i, 0));
+    }
     const QString text = omitted == 1 ? FigureText::tr("+ 1 more row") : FigureText::tr("+ %L1 more rows").arg(omitted);
     return bad == 0 ? text : FigureText::tr("%1 (%L2 duplicated or lost)").arg(text).arg(bad);
 }
