@@ -412,7 +412,7 @@ private:
     {
         const bool isSameRow = continuesMessage(keyOf(event, false));
         TraceRow &row = isSameRow ? extendLastRow() : addForClient(Kind::Request, event, captionOf(event));
-        row.detail = TimelineText::tr("lost");
+        row.detail = TimelineText::tr("lost in the network");
         setArrow(row, Arrow::Lost);
     }
 
@@ -463,7 +463,8 @@ private:
         const bool isSameRow = continuesMessage(keyOf(event, true));
         TraceRow &row = isSameRow ? extendLastRow() : addForClient(Kind::Reply, event, {});
         row.caption = replyCaption(m_experiment, *event.reply);
-        row.detail = event.lost   ? TimelineText::tr("lost")
+        const bool isAck = m_experiment.design.isQueue() && event.reply->acknowledges(); // Its caption names no job.
+        row.detail = event.lost   ? (isAck ? TimelineText::tr("lost in the network") : TimelineText::tr("reply lost"))
                      : event.late ? TimelineText::tr("too late, ignored")
                      : isSameRow  ? QString()
                                   : TimelineText::tr("arrives");

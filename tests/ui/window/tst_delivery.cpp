@@ -67,7 +67,7 @@ private Q_SLOTS:
         trace().verticalScrollBar()->triggerAction(QAbstractSlider::SliderToMaximum);
         QTest::mouseClick(trace().viewport(), Qt::LeftButton, {}, trace().rowRect(trace().itemCount() - 1).center().toPoint());
         click<QPushButton>("loseMessage");
-        QTRY_COMPARE(currentRow(), "worker 2: NEW: job 1, lost");
+        QTRY_COMPARE(currentRow(), "worker 2: NEW: job 1, reply lost");
         press("run");
         settle();
         QCOMPARE(headline(), "1 request, 1 job: done once.");
@@ -89,7 +89,7 @@ private Q_SLOTS:
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
         QVERIFY(lose->hasFocus() && lose->accessibleDescription().contains("Reply"));
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Space);
-        QTRY_COMPARE(currentRow(), "worker 2: NEW: job 1, lost");
+        QTRY_COMPARE(currentRow(), "worker 2: NEW: job 1, reply lost");
     }
 
     /// It comes after the client has its answer.
@@ -137,7 +137,7 @@ private Q_SLOTS:
         run();
         rewindToFirstRequest();
         click<QPushButton>("loseMessage");
-        QTRY_COMPARE(currentRow(), "client: request-7, lost");
+        QTRY_COMPARE(currentRow(), "client: request-7, lost in the network");
         run();
         QCOMPARE(headline(), "Not tested: nothing crashed at the kill point.");
         QCOMPARE(label("whyTitle"), "The fault was not tested");

@@ -52,7 +52,7 @@ QString requestTitle(const TimelineModel &model, int request)
     const Experiment &run = model.experiment();
     const RequestLog::Row &row = model.requests().rows()[request];
     const QString rid = inOneLine(row.request.rid, kMaxRequestId);
-    return run.sharedRequest ? rid : TimelineText::tr("%1: %2").arg(clientName(model.experiment(), row.client), rid);
+    return run.sharedRequest ? rid : TimelineText::tr("%1 from %2").arg(rid, clientName(model.experiment(), row.client));
 }
 
 QString describeRequest(const TimelineModel &model, int request, qsizetype position)

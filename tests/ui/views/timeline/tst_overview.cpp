@@ -294,7 +294,7 @@ private Q_SLOTS:
         const Timeline timeline = m_lab->run(experiment);
         const Scene scene = overviewOf(timeline);
         QCOMPARE(std::ranges::count_if(scene.shapes, [](const SceneShape &shape) { return shape.source.row >= 0; }), 10);
-        QVERIFY(scene.texts().contains("client 2: request-7: ×2 duplicate"));
+        QVERIFY(scene.texts().contains("request-7 from client 2: ×2 duplicate"));
         const QStringList rows = rowsOf(timeline);
         QCOMPARE(rows, rowsOf(timeline, 1));
         QCOMPARE(rows.filter("killed").size(), 1);

@@ -154,7 +154,8 @@ private Q_SLOTS:
         QTest::keyClick(&overview, Qt::Key_Down);
         QTest::keyClick(&overview, Qt::Key_Down);
         const QString spoken = overview.itemText(overview.currentItem());
-        QVERIFY2(spoken.startsWith("client 2: ") && spoken.contains("attempt 1: NEW: job 2"), qPrintable(spoken));
+        QVERIFY2(spoken.section(": ", 0, 0).endsWith(" from client 2") && spoken.contains("attempt 1: NEW: job 2"),
+                 qPrintable(spoken));
         QVERIFY(trace.captions().contains("NEW: job 2"));
         QTest::keyClick(&overview, Qt::Key_Down);
         QVERIFY(trace.captions().contains("NEW: job 3"));
