@@ -124,8 +124,7 @@ QString Prediction::feedback(const Moment &now) const
 {
     if (isMade())
         return QString(beside(now) + votes(now)).trimmed();
-    return u"%1 %2\u00a0✓"_s.arg(answerLabel(question),
-                                 choicesOf(question).value(correctChoice(question, now)).replace(u' ', u'\u00a0'));
+    return answerLabel(question) + u' ' + choicesOf(question).value(correctChoice(question, now)).replace(u' ', u'\u00a0');
 }
 
 QString Prediction::votes(const Moment &now) const

@@ -492,6 +492,8 @@ void MainWindow::setPresenting(bool presenting)
         return;
     m_presenting = presenting;
     m_blank->setEnabled(presenting);
+    for (ExportDialog *dialog : findChildren<ExportDialog *>(Qt::FindDirectChildrenOnly)) // It would cover the slides.
+        dialog->setVisible(!presenting);
     menuBar()->setVisible(!presenting);
     statusBar()->setVisible(!presenting);
     m_router.pages().setPresenting(presenting);

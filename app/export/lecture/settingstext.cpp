@@ -92,6 +92,11 @@ bool cutsPowerLater(const Experiment &e)
     return e.isTraffic() && e.cutAfterRequests > 0;
 }
 
+bool losesPower(const Recording &run)
+{
+    return std::ranges::any_of(run.events, [](const Event &event) { return event.kind == EventKind::Killed && event.powerCut; });
+}
+
 bool hasFailingService(const Experiment &e)
 {
     return e.service != ServiceFate::Up && (e.design.goesOutside() || e.designOfTry(2).goesOutside());
@@ -123,7 +128,7 @@ QList<NamedSetting> otherSettings(const Experiment &e)
     const bool usesKey = e.design.steps.contains(Step::ChargeWithKey);
     return {
         {SettingsText::tr("Design for retries"), e.designOfTry(2).title(), e.designOfTry(2) != e.design},
-        {SettingsText::tr("Workers"), number(e.workers), e.workers < e.clients},
+        {SettingsText::tr("Concurrent workers"), number(e.workers), e.workers < e.clients},
         {SettingsText::tr("Requests"), number(e.plannedRequests()), !e.isTraffic() && e.requestsEach > 1},
         {SettingsText::tr("Request limit"), number(e.trafficRequests),
          e.isTraffic() && e.trafficRequests != usual.trafficRequests},
@@ -142,7 +147,8 @@ QList<NamedSetting> otherSettings(const Experiment &e)
         {SettingsText::tr("Lock timeout"), durationText(e.file.lockWaitMs), e.file.lockWaitMs != usual.file.lockWaitMs},
         {SettingsText::tr("WAL checkpoint after each commit"), yesNo(e.file.checkpointsEachCommit), e.file.checkpointsEachCommit},
         {SettingsText::tr("Jitter"), u"%1%"_s.arg(e.policy.jitter), e.policy.jitter > 0},
-        {SettingsText::tr("The first reply is lost"), yesNo(e.script.dropsFirstReply), e.script.dropsFirstReply},
+        {SettingsText::tr("First reply"), e.script.dropsFirstReply ? SettingsText::tr("lost") : SettingsText::tr("not dropped"),
+         e.script.dropsFirstReply},
         {SettingsText::tr("Afterwards"), followUpsSetting(e.script), !e.script.followUps.isEmpty()},
         {SettingsText::tr("The email service deduplicates"), yesNo(e.receiverRecognises), e.design.sendsMail()},
         {SettingsText::tr("The payment service deduplicates by key"), yesNo(usesKey), usesKey},
@@ -168,10 +174,16 @@ QStringList decidingSettings(const Experiment &experiment)
 
 QStringList runSettings(const Recording &run)
 {
-    const bool hasLostPower = std::ranges::any_of(
-        run.events, [](const Event &event) { return event.kind == EventKind::Killed && event.powerCut; });
-    return settingLines(settingsWithControls(run.experiment, hasLostPower) + otherSettings(run.experiment)) +
+    return settingLines(settingsWithControls(run.experiment, losesPower(run)) + otherSettings(run.experiment)) +
            interventionsIn(run);
+}
+
+QString durabilitySuffix(const Recording &run)
+{
+    const Experiment &e = run.experiment;
+    if (!e.fault.cutsPower() && !cutsPowerLater(e) && e.file.synchronous == Experiment().file.synchronous && !losesPower(run))
+        return {};
+    return u" (%1, %2)"_s.arg(journalWord(e.file.journal), synchronousWord(e.file.synchronous));
 }
 
 QStringList sharedSettings(const Moment &first, const Moment &second)

@@ -14,6 +14,8 @@ struct Recording;
 QStringList decidingSettings(const Experiment &experiment);
 /// The same for a run, in which the power may also have been cut by hand, followed by interventionsIn(). The design is first.
 QStringList runSettings(const Recording &run);
+/// " (WAL, NORMAL)", for the name of a run that has a power cut or an unusual synchronous level. Otherwise empty.
+QString durabilitySuffix(const Recording &run);
 /// The settings that are equal in both runs and have an effect on either, except those that pairTitles() names.
 QStringList sharedSettings(const Moment &first, const Moment &second);
 /// The settings of `own` that `other` does not share, unless they have no effect on either.

@@ -162,10 +162,7 @@ QString slideTitle(const SavedRun &run)
         return scenario->title();
     if (run.isText())
         return SlideText::tr("Untitled slide");
-    const Experiment &experiment = run.recording.experiment;
-    const QString settings = u" (%1, %2)"_s.arg(journalWord(experiment.file.journal),
-                                                synchronousWord(experiment.file.synchronous));
-    return nameOf(run.recording) + (experiment.fault.cutsPower() ? settings : QString());
+    return nameOf(run.recording) + durabilitySuffix(run.recording);
 }
 
 Slide slideOf(const SavedRun &run)
@@ -189,7 +186,7 @@ Slide slideOf(const SavedRun &run)
         question->wording = run.question.simplified();
         question->powerCut = question->powerCut || end.hasLostPower();
         question->powerCut = question->powerCut && run.recording.experiment.cutOutcome == 0; // Another is not the worst.
-        question->mayCorrupt = question->mayCorrupt || end.verdict() == Verdict::Corrupt;
+        question->mayCorrupt = question->mayCorrupt || end.hasLostPower() || end.verdict() == Verdict::Corrupt;
         slide.prediction = question;
         slide.askedAt = positionOfQuestion(run.recording, slide.options, *question);
     }

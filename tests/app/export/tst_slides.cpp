@@ -158,6 +158,30 @@ private Q_SLOTS:
         QCOMPARE(choicesOf(*corrupt.prediction).at(correctChoice(*corrupt.prediction, endOf(m_own[3].recording))), "corrupt");
     }
 
+    void aFailureGetsNoCheckMark()
+    {
+        Prediction skipped;
+        skipped.question = questionAbout(m_own[1].recording.experiment, SlideOptions::Question::Outcome).value();
+        QCOMPARE(skipped.feedback(endOf(m_own[1].recording)), "Worst outcome: duplicate");
+    }
+
+    void everyPowerCutOffersCorruptionAndNamesItsLevel()
+    {
+        SavedRun step{.recording = m_own[1].recording};
+        QVERIFY(!choicesOf(*slideOf(step).prediction).contains("corrupt"));
+        QVERIFY(!slideTitle(step).contains("FULL"));
+        step.recording.experiment.file.synchronous = Synchronous::Normal;
+        QVERIFY(slideTitle(step).endsWith(" (DELETE, NORMAL)"));
+
+        Experiment experiment = LabTest::experiment(u"one-commit", "after-reply");
+        experiment.fault.kind = Fault::Kind::PowerCut;
+        step = recordedStep(experiment, {});
+        step.recording.experiment.fault = {}; // A manual power cut is not in the settings.
+        QVERIFY(endOf(step.recording).verdict() != Verdict::Corrupt);
+        QVERIFY(choicesOf(*slideOf(step).prediction).contains("corrupt"));
+        QVERIFY(slideTitle(step).endsWith(" (DELETE, FULL)"));
+    }
+
     void theQuestionComesAtTheChosenMoment()
     {
         SavedRun step = m_own[1];
@@ -222,6 +246,7 @@ private Q_SLOTS:
         QCOMPARE(decidingSettings(findScenario(u"delete-full")->experiment()).sliced(2),
                  (QStringList{"journal: DELETE", "synchronous: FULL"}));
         QVERIFY(decidingSettings(m_own[4].recording.experiment).contains("Clients: 3, different requests"));
+        QVERIFY(decidingSettings(findScenario(u"traffic-fixed")->experiment()).contains("Concurrent workers: 3"));
         Experiment impatient = race;
         impatient.policy.timeoutMs = 10;
         impatient.policy.backoffMs = 5;

@@ -42,6 +42,21 @@ private Q_SLOTS:
     void init() { prepare(); }
     void cleanup() { tidyUp(); }
 
+    void theFigureDialogDoesNotCoverAPresentation()
+    {
+        runOnce();
+        key(Qt::Key_E, Qt::ControlModifier);
+        const auto *dialog = find<FigureDialog>();
+        QVERIFY(dialog && dialog->isVisible());
+        const QList<QAction *> actions = m_window->findChildren<QAction *>();
+        const auto present = std::ranges::find(actions, QKeySequence(Qt::Key_F11), &QAction::shortcut);
+        QVERIFY(present != actions.end());
+        (*present)->trigger();
+        QVERIFY(!dialog->isVisible());
+        (*present)->trigger();
+        QVERIFY(dialog->isVisible());
+    }
+
     void figureOfThePage()
     {
         runOnce();

@@ -285,8 +285,11 @@ private Q_SLOTS:
         QTimer::singleShot(0, this, [this] { answer("Cancel"); });
         QVERIFY(!m_window->close());
         QCOMPARE(list->count(), 2);
-        QTimer::singleShot(0, this, [this] { answer("Discard"); });
+        Language::use("ko");
+        QCoreApplication::processEvents();
+        QTimer::singleShot(0, this, [this] { answer("저장 안 함"); });
         click<QToolButton>("closeRuns");
+        Language::use("en");
         QCOMPARE(list->count(), 0);
         drop(m_folder->filePath("missing.retrylab"));
         QTRY_VERIFY(find<QFrame>("messageBar")->findChild<QLabel *>()->text().contains("missing.retrylab"));

@@ -109,6 +109,7 @@ LectureFile::Choice LectureFile::askAboutChanges()
     QMessageBox box(m_saveError ? QMessageBox::Warning : QMessageBox::Question, tr("Save lecture"), text,
                     QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, m_window);
     box.setTextFormat(Qt::PlainText);
+    box.button(QMessageBox::Discard)->setText(tr("Discard")); // Qt's Korean label means "Ignore".
     // Without a file, Save asks for a name anyway.
     QPushButton *elsewhere = m_modified.isValid() ? box.addButton(tr("Save as…"), QMessageBox::AcceptRole) : nullptr;
     box.setDefaultButton(QMessageBox::Save);

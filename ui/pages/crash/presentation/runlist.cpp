@@ -1,5 +1,6 @@
 #include "pages/crash/presentation/runlist.h"
 
+#include "export/lecture/settingstext.h"
 #include "export/lecture/slide.h"
 #include "pages/crash/presentation/slideeditor.h"
 #include "pages/crash/presentation/slideoptionsdialog.h"
@@ -151,7 +152,8 @@ QString RunList::uniqueName(const SavedRun &run) const
 {
     const bool hasTitle = run.isText() || !run.scenario.isEmpty() || !run.name.isEmpty();
     const SlideOptions options = slideOptions(run);
-    QString label = markedTitle(hasTitle ? slideTitle(run).left(200) : labelOf(run.recording), options);
+    QString label = markedTitle(hasTitle ? slideTitle(run).left(200) : labelOf(run.recording) + durabilitySuffix(run.recording),
+                                options);
     if (run.comparedRun)
         label = tr("%1 (comparison)").arg(label);
     else if (options.request >= 0)
