@@ -6232,7 +6232,7 @@ email</source>
     </message>
     <message>
         <source>In %1 mode, a power cut is unsafe at %2.</source>
-        <translation>%1 모드의 %2에서는 전원 차단에 안전하지 않습니다.</translation>
+        <translation>%1 모드의 %2 수준은 전원 차단에 안전하지 않습니다.</translation>
     </message>
     <message>
         <source>At %1 in %2 mode, it loses none, and does no more harm than a kill.</source>
@@ -16231,8 +16231,8 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>강제 종료, 모든 수준</translation>
     </message>
     <message>
-        <source>* Disk states were sampled.</source>
-        <translation>* 디스크 상태를 표본으로 검사했습니다.</translation>
+        <source>Disk states were sampled.</source>
+        <translation>디스크 상태를 표본으로 검사했습니다.</translation>
     </message>
     <message>
         <source>fsyncs per commit</source>
@@ -16619,7 +16619,7 @@ any level</source>
     </message>
     <message>
         <source>The best version of your handler passed %1 of %2 stages.</source>
-        <translation>직접 작성한 핸들러가 지금까지 %2개 단계 중 최대 %1개를 통과했습니다.</translation>
+        <translation>직접 작성한 핸들러 중 가장 좋은 버전이 %2개 단계 중 %1개를 통과했습니다.</translation>
     </message>
     <message>
         <source>That version is handed in, even if you have changed the code since.</source>

@@ -142,6 +142,7 @@ MainWindow::~MainWindow() = default;
 void MainWindow::connectLecture()
 {
     connect(&m_runFiles->lecture(), &LectureFile::fileUsed, m_files, &LabFiles::rememberLecture);
+    connect(m_runFiles, &RunFiles::runSaved, m_files, &LabFiles::rememberLecture);
     connect(m_runFiles, &RunFiles::failed, m_messages, &MessageBar::show);
     connect(m_runFiles, &RunFiles::hintWanted, m_messages, &MessageBar::hint);
     connect(m_runFiles, &RunFiles::exportingChanged, m_messages, &MessageBar::setExporting);

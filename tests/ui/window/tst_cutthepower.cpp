@@ -209,6 +209,22 @@ private Q_SLOTS:
         QCOMPARE(now().verdict(), Verdict::Once);
     }
 
+    void theKillPointOfACellStaysVisibleInALowWindow()
+    {
+        chooseCut("DELETE", "FULL");
+        m_window->resize(1280, 690);
+        click<QToolButton>("compareLevels");
+        auto *grid = find<LevelGridView>();
+        QTRY_VERIFY(grid->itemCount() == 35 && grid->grid().isComplete());
+        const quint64 before = now().fold();
+        QTest::mouseClick(grid, Qt::LeftButton, {}, grid->cellRect(2, 6).center().toPoint());
+        waitForNext(before);
+        QVERIFY(find<QToolButton>("ownSettings")->isVisible() && !find<QLabel>("levelNote")->isVisible());
+        QTRY_VERIFY(killPoints().visibleRegion().boundingRect().bottom() == killPoints().rect().bottom());
+        click<QToolButton>("ownSettings");
+        QVERIFY(find<QLabel>("levelNote")->isVisible());
+    }
+
     void theChoiceAndASavedRunSurviveARestart()
     {
         chooseCut("WAL", "NORMAL");

@@ -112,6 +112,14 @@ private Q_SLOTS:
         QCOMPARE(captionsIn(path()), "a12bcd");
     }
 
+    void aSavedRunIsAmongTheRecentFiles()
+    {
+        chooseNext(m_folder->filePath("single"), false);
+        find<QAction>("saveRun")->trigger();
+        QTRY_VERIFY(std::ranges::any_of(find<QMenu>("recentFiles")->actions(),
+                                        [](const QAction *entry) { return entry->text().endsWith("single.retrylab"); }));
+    }
+
     void oneRunNeverReplacesTheLecture()
     {
         openLecture();

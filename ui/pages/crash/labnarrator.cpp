@@ -96,7 +96,7 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
     const bool awaitsUser = kind == Kind::Ask || (kind == Kind::Progress && followsMessageFault(m_playback));
     if (m_playback.isAtEnd() && latest.hasLostPower() && !latest.cut() && !hasPendingSettings)
         return headline; // Its second line explains why the tables still have their rows.
-    if (!m_playback.isAtEnd() && moment.hasLostPower() && !moment.cut() && !hasPendingSettings)
+    if (!m_playback.isAtEnd() && moment.hasLostPower() && !moment.cut() && latest.cut() && !hasPendingSettings)
         headline.addNote(tr("Viewing an earlier point. The rows shown are from before the cut."));
     else if (!m_playback.isAtEnd() && m_playback.hasHistory())
         headline.addNote(hasPendingSettings ? tr("Viewing an earlier point. The changed settings apply to the next run.")

@@ -102,6 +102,7 @@ SetupColumn::SetupColumn(ExperimentModel &settings, KillPointOutcomes &outcomes,
     connect(m_more, &QToolButton::toggled, this, &SetupColumn::moreToggled);
     connect(m_reset, &QToolButton::clicked, this, [this] { m_settings.edit(resetMoreSettings); });
     connect(&settings, &ExperimentModel::changed, this, &SetupColumn::showSettings);
+    connect(&settings, &ExperimentModel::changed, this, &SetupColumn::showNotes);
     retranslate();
 }
 
@@ -141,14 +142,21 @@ void SetupColumn::setPresenting(bool presenting)
 {
     m_isPresenting = presenting;
     m_run->setVisible(!presenting); // The toolbar has it.
-    m_levelNote->setVisible(!presenting);
-    m_notice->setOriginShown(!m_isPresenting && !m_showsExample);
+    showNotes();
 }
 
 void SetupColumn::setShowsExample(bool shows)
 {
     m_showsExample = shows;
-    m_notice->setOriginShown(!m_isPresenting && !m_showsExample);
+    showNotes();
+}
+
+/// The notice of temporary settings takes the place of the level's note, so that the kill points keep their room.
+void SetupColumn::showNotes()
+{
+    const bool showsOrigin = !m_isPresenting && !m_showsExample;
+    m_notice->setOriginShown(showsOrigin);
+    m_levelNote->setVisible(!m_isPresenting && !(showsOrigin && m_settings.isBorrowed()));
 }
 
 void SetupColumn::setLevelsOffered(bool offered)

@@ -57,6 +57,7 @@ protected:
 private:
     void chooseClients(int count, ClientMode mode);
     void showSettings();
+    void showNotes();
     void nameLevelsLink();
     void retranslate();
 

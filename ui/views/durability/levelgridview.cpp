@@ -60,7 +60,7 @@ QString LevelGridView::footnote() const
                 : tr("Cuts inside COMMIT are not included. At OFF and NORMAL they can also corrupt the database.");
     const auto isSampled = [](const LevelGrid::Row &row) { return std::ranges::any_of(row.cells, &LevelGrid::Cell::isSampled); };
     if (std::ranges::any_of(m_grid.rows, isSampled))
-        text += u' ' + tr("* Disk states were sampled.");
+        text += QStringLiteral(" *\u00A0") + tr("Disk states were sampled.");
     return text;
 }
 

@@ -187,7 +187,9 @@ void LabFiles::save(QSettings &settings) const
 void LabFiles::choose(bool make)
 {
     const QString filter = (make ? tr("Lab files (*.sqlite)") : tr("Lab files, lectures and runs (*.sqlite *.retrylab *.html)")) + QStringLiteral(";;") + tr("All files (*)");
-    const QString folder = m_current.isEmpty() ? QDir::homePath() : QFileInfo(m_current).absolutePath();
+    // The standard lab file is in a hidden folder, where users save nothing.
+    const QString neighbour = m_current == standard() ? m_recentLectures.value(0) : m_current;
+    const QString folder = neighbour.isEmpty() ? QDir::homePath() : QFileInfo(neighbour).absolutePath();
     const QString path = make
         ? QFileDialog::getSaveFileName(m_window, tr("New lab file"), folder + QStringLiteral("/lab.sqlite"), filter, nullptr,
                                        QFileDialog::DontConfirmOverwrite)

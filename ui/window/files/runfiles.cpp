@@ -105,7 +105,10 @@ void RunFiles::saveShown(bool asPage)
         return QFileInfo::exists(path) && QFileInfo(path) == QFileInfo(lecturePath);
     };
     BackgroundTask::run(*this, isLectureFile, [this, runs, path, asPage](bool isLecture) {
-        const auto ignore = [](const Result<QDateTime> &) {};
+        const auto announce = [this, path](const Result<QDateTime> &saved) {
+            if (saved)
+                Q_EMIT runSaved(path);
+        };
         if (isLecture)
             Q_EMIT failed(
                 {ErrorCode::BadArgument,
@@ -113,9 +116,9 @@ void RunFiles::saveShown(bool asPage)
                      .arg(QDir::toNativeSeparators(path)),
                  {}});
         else if (asPage)
-            writePage(runs, path, ignore);
+            writePage(runs, path, [](const Result<QDateTime> &) {});
         else
-            write(runs, path, ignore);
+            write(runs, path, announce);
     });
 }
 

@@ -42,6 +42,7 @@ public:
 
 Q_SIGNALS:
     void opened(const QList<retrylab::SavedRun> &runs, const QString &path, const QDateTime &modified);
+    void runSaved(const QString &path);
     void hintWanted(const QString &hint);
     void exportingChanged(bool isExporting);
     void failed(const retrylab::Error &error);

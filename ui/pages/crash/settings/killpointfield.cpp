@@ -12,6 +12,7 @@
 #include <QEvent>
 #include <QMenu>
 #include <QScrollArea>
+#include <QScrollBar>
 
 using namespace Qt::StringLiterals;
 
@@ -68,6 +69,8 @@ KillPointField::KillPointField(ExperimentModel &settings, KillPointOutcomes &out
     connect(m_target, &TargetButton::picked, this, [this](const FaultTarget &target) {
         m_settings.edit([&target](Experiment &experiment) { experiment.fault.target = target; });
     });
+    connect(m_scroll->verticalScrollBar(), &QScrollBar::rangeChanged, this, &KillPointField::revealKillPoint,
+            Qt::QueuedConnection);
     connect(&settings, &ExperimentModel::changed, this, &KillPointField::showSettings);
     connect(&outcomes, &KillPointOutcomes::changed, this, &KillPointField::showOutcomes);
     retranslate();
