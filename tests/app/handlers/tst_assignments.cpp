@@ -43,7 +43,7 @@ class TestAssignments : public QObject
         add("marks after a timeout", "relay-timeout missing-effect", {"continue", "pass"});
         add("a blanket UPDATE", "relay-request missing-effect",
             {"continue", "return", mark, "    db.execute('UPDATE outbox SET sent=1')\n"});
-        add("marks by the contents", "relay-timeout missing-effect",
+        add("marks by the contents", "relay-kill missing-effect",
             {"WHERE id=?\",\n            (row_id,)", "WHERE scope=? AND payload=?\", (scope, payload)"});
         add("drops by the payload", "rejection missing-effect",
             {"            pass\n",
