@@ -25,6 +25,12 @@ std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
     if (std::any_of(now.workers().begin(), now.workers().end(), isBusy))
         return std::nullopt;                                            // A running worker would give the answer away.
     const auto unlessAnswered = [&now](const CrashQuestion &question) { // Only a power cut can remove a duplicate.
+        // The run continues from the worst outcome among all requests, which need not be the worst for this one.
+        if (const Experiment &e = now.experiment(); question.powerCut && e.plannedRequests() > (e.sharedRequest ? e.clients : 1))
+            return std::optional(CrashQuestion{.request = question.request,
+                                               .powerCut = true,
+                                               .topic = CrashQuestion::Topic::Outcome,
+                                               .mayCorrupt = question.mayCorrupt});
         return question.powerCut || answerTo(question, now) < 2 ? std::optional(question) : std::nullopt;
     };
     const Design &design = now.experiment().design;
@@ -74,6 +80,10 @@ std::pair<QString, QString> wordsOf(const CrashQuestion &question)
         if (question.powerCut)
             details << HeadlineText::tr("Assume the worst outcome of the power cut.");
         return {question.wording.isEmpty() ? standardText() : question.wording, details.join(u' ')};
+    }
+    if (question.topic == CrashQuestion::Topic::Outcome) {
+        return {HeadlineText::tr("Simulated power cut. What is the worst outcome for any request?"),
+                HeadlineText::tr("A loss counts as worse than a duplicate.")};
     }
     const auto aboutOne = [&question] {
         if (question.powerCut) {

@@ -3652,7 +3652,7 @@ email</source>
     </message>
     <message>
         <source>Explanation</source>
-        <translation>설명</translation>
+        <translation>해설</translation>
     </message>
     <message>
         <source>Interleaving, step by step</source>
@@ -4887,6 +4887,14 @@ email</source>
     <message>
         <source>The database is corrupt.</source>
         <translation>데이터베이스가 손상됐습니다.</translation>
+    </message>
+    <message>
+        <source>Simulated power cut. What is the worst outcome for any request?</source>
+        <translation>전원 차단(시뮬레이션). 모든 요청 중 최악의 결과는 무엇일까요?</translation>
+    </message>
+    <message>
+        <source>A loss counts as worse than a duplicate.</source>
+        <translation>유실을 중복보다 나쁜 결과로 봅니다.</translation>
     </message>
 </context>
 <context>
@@ -9990,7 +9998,7 @@ email</source>
     </message>
     <message>
         <source>Primary key on requests</source>
-        <translation>requests의 기본 키</translation>
+        <translation>requests의 기본 키 사용</translation>
     </message>
     <message>
         <source>Records are kept for</source>
@@ -13870,16 +13878,16 @@ email</source>
         <translation>제출물에 채점된 답이 없습니다.</translation>
     </message>
     <message>
-        <source>Students: %1</source>
-        <translation>학생 %1명</translation>
-    </message>
-    <message>
         <source>Programs</source>
         <translation>프로그램</translation>
     </message>
     <message>
-        <source>Students: %1 · with answers to lessons: %2</source>
-        <translation>학생 %1명 · 수업 답안을 낸 학생 %2명</translation>
+        <source>Submissions: %1</source>
+        <translation>제출물 %1개</translation>
+    </message>
+    <message>
+        <source>Submissions: %1 · with answers to lessons: %2</source>
+        <translation>제출물 %1개 · 수업 답안이 있는 제출물 %2개</translation>
     </message>
 </context>
 <context>
@@ -14368,6 +14376,10 @@ email</source>
     <message>
         <source>(jobs at restart: %L1)</source>
         <translation>(재시작 시 작업 %L1개)</translation>
+    </message>
+    <message>
+        <source>(at restart: jobs %L1, records %L2)</source>
+        <translation>(재시작 시 작업 %L1개, 완료 기록 %L2개)</translation>
     </message>
 </context>
 <context>
@@ -16701,10 +16713,6 @@ any level</source>
         <translation>테스트 실행에서 이 결과가 나오지 않은 가장 낮은 synchronous 수준입니다</translation>
     </message>
     <message>
-        <source>Power cut under load</source>
-        <translation>부하 중 전원 차단</translation>
-    </message>
-    <message>
         <source>Repeat the fault with the design “%1” and a receiver that deduplicates</source>
         <translation>“%1” 설계에서 받는 쪽의 중복 제거를 켜고 같은 장애를 재현합니다</translation>
     </message>
@@ -18726,7 +18734,7 @@ any level</source>
     </message>
     <message>
         <source>Save as…</source>
-        <translation>다른 이름으로 저장…</translation>
+        <translation>다른 이름 저장…</translation>
     </message>
     <message>
         <source>Save the lecture under another name</source>
@@ -19810,7 +19818,7 @@ any level</source>
     </message>
     <message>
         <source>%L1 rows above</source>
-        <translation>위에 %L1개</translation>
+        <translation>위에 %L1줄</translation>
     </message>
     <message>
         <source>1 row below</source>
@@ -19818,7 +19826,7 @@ any level</source>
     </message>
     <message>
         <source>%L1 rows below</source>
-        <translation>아래에 %L1개</translation>
+        <translation>아래에 %L1줄</translation>
     </message>
     <message>
         <source>Trace</source>

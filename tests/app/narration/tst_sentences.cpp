@@ -175,7 +175,8 @@ private Q_SLOTS:
         experiment.receiverRecognises = true;
         const Timeline run = LabTest().run(experiment);
         const qsizetype seen = std::ranges::find(run.events(), EventKind::FilesSeen, &Event::kind) - run.events().begin();
-        QCOMPARE(questionNow(run.at(seen + 1), run.events().value(seen)).value_or(CrashQuestion()).client, 0);
+        QCOMPARE(questionNow(run.at(seen + 1), run.events().value(seen)).value_or(CrashQuestion()).topic,
+                 CrashQuestion::Topic::Outcome);
         QVERIFY(run.latest().assessment().causeCounts(Verdict::Lost).contains(CauseCount{CauseKind::MessageIdReused, 1}));
     }
 

@@ -76,16 +76,30 @@ void CutOutcomeList::setSteady(bool steady)
     fill();
 }
 
+/// Adds as many row counts as are needed to tell the outcomes apart.
+QStringList CutOutcomeList::distinctLabels() const
+{
+    QStringList plain, withJobs, withRecords;
+    for (const CutOutcome &outcome : m_report.outcomes) {
+        const QString label = cutOutcomeLabel(outcome, m_isQueue);
+        const auto &left = outcome.result.afterKill;
+        plain << label;
+        withJobs << (left ? label + u' ' + tr("(jobs at restart: %L1)").arg(left->jobs) : label);
+        withRecords << (left ? label + u' ' + tr("(at restart: jobs %L1, records %L2)").arg(left->jobs).arg(left->records)
+                             : label);
+    }
+    const auto areDistinct = [](QStringList labels) { return labels.removeDuplicates() == 0; };
+    return !m_hasSeveralRequests && areDistinct(plain) ? plain : areDistinct(withJobs) ? withJobs : withRecords;
+}
+
 void CutOutcomeList::fill()
 {
     constexpr int maxVisibleRows = 5, steadyRows = 3;
     const int count = int(m_report.outcomes.size()), rowHeight = fontMetrics().height() + 6;
     while (m_list->count() > count)
         delete m_list->item(m_list->count() - 1);
-    QSet<QString> labels;
-    for (const CutOutcome &outcome : std::as_const(m_report.outcomes))
-        labels << cutOutcomeLabel(outcome, m_isQueue);
-    const bool showsJobs = m_hasSeveralRequests || labels.size() < count;
+    const QStringList labels = distinctLabels();
+    m_list->setTextElideMode(labels.value(0).endsWith(u')') ? Qt::ElideMiddle : Qt::ElideRight); // The counts stay visible.
     for (int row = 0; row < count; ++row) {
         if (row == m_list->count())
             m_list->addItem(QString());
@@ -93,10 +107,8 @@ void CutOutcomeList::fill()
         const bool isShown = row == m_report.shown;
         const auto [ink, paper] = verdictColors(
             m_isRunExtended ? Judgement() : outcome.result.judgement().value_or(Verdict::Nothing), colorsOf(palette()));
-        const auto &left = outcome.result.afterKill;
-        const QString rows = showsJobs && left ? u' ' + tr("(jobs at restart: %L1)").arg(left->jobs) : QString();
-        const QString label = cutOutcomeLabel(outcome, m_isQueue) + rows, detail = cutOutcomeDetail(outcome);
-        m_list->setTextElideMode(showsJobs ? Qt::ElideMiddle : Qt::ElideRight);
+        const QString &label = labels[row];
+        const QString detail = cutOutcomeDetail(outcome);
         QListWidgetItem *item = m_list->item(row);
         item->setText((isShown ? QStringLiteral("● ") : QStringLiteral("○ ")) + label);
         item->setToolTip(label + u'\n' + detail + (isShown ? QString() : u'\n' + tr("Click to run this outcome.")));

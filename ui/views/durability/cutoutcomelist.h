@@ -30,6 +30,7 @@ protected:
 
 private:
     void pick(int row);
+    QStringList distinctLabels() const;
     void fill();
 
     QLabel *m_title;

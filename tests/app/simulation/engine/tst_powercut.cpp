@@ -1,6 +1,8 @@
 #include "export/runfile/runfile.h"
+#include "model/experiment/clientmode.h"
 #include "narration/commitphases.h"
 #include "narration/headline.h"
+#include "narration/prediction.h"
 #include "narration/storagelayers.h"
 #include "narration/why.h"
 #include "simulation/engine/replayer.h"
@@ -216,6 +218,20 @@ private Q_SLOTS:
             }
         }
         QCOMPARE(asked, 1);
+    }
+
+    /// One outcome duplicates the interrupted request. The worst one loses the earlier requests, and does this one once.
+    void theQuestionAboutSeveralRequestsCoversThemAll()
+    {
+        Experiment experiment = cutAt(u"effect-first", "before-insert-record", {Journal::Wal, Synchronous::Normal});
+        setClients(experiment, 3, ClientMode::DifferentRequests);
+        experiment.fault.target = defaultTarget(experiment);
+        const Timeline timeline = timelineOf(experiment);
+        const auto seen = std::ranges::find(timeline.events(), EventKind::FilesSeen, &Event::kind);
+        QVERIFY(seen != timeline.events().end());
+        const auto question = questionNow(timeline.at(seen - timeline.events().begin() + 1), *seen).value_or(CrashQuestion());
+        QCOMPARE(wordsOf(question).first, "Simulated power cut. What is the worst outcome for any request?");
+        QCOMPARE(choicesOf(question).value(correctChoice(question, timeline.latest())), "lost");
     }
 
     void layers_data()

@@ -335,13 +335,26 @@ private Q_SLOTS:
         QVERIFY(normal->cells.constFirst().verdicts.contains(Verdict::Lost));
     }
 
-    void racingOutcomesHaveDifferentLabels()
+    void outcomesHaveDifferentLabels_data()
     {
-        Experiment race = LabTest::experiment(u"effect-only", "after-reply");
+        QTest::addColumn<Experiment>("experiment");
+        Experiment race = powerCut(Journal::Delete, Synchronous::Off);
+        race.design = *findDesign(u"effect-only");
+        race.fault.place = LabTest::experiment(u"effect-only", "after-reply").fault.place;
         setClients(race, 2, ClientMode::SameRequest);
-        race.fault.setCutsPower(true);
-        race.file.synchronous = Synchronous::Off;
-        openWith(race);
+        QTest::newRow("different jobs") << race;
+        Experiment orders = LabTest::experiment(u"effect-first", "before-insert-record");
+        orders.fault.setCutsPower(true);
+        orders.file.journal = Journal::Wal;
+        orders.file.synchronous = Synchronous::Normal;
+        setClients(orders, 3, ClientMode::DifferentRequests);
+        orders.fault.target = defaultTarget(orders);
+        QTest::newRow("different records") << orders;
+    }
+    void outcomesHaveDifferentLabels()
+    {
+        QFETCH(const Experiment, experiment);
+        openWith(experiment);
         run();
         const auto *list = find<QListWidget>("cutOutcomes");
         QSet<QString> labels;
