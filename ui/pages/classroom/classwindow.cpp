@@ -308,12 +308,12 @@ QString ClassWindow::summary() const
     if (m_error)
         return recordError(*m_error);
     const qsizetype students = m_programs ? m_programs->session().grades().rows.size() : 0;
-    QString text = hasOnlyPrograms() ? tr("Students: %1").arg(students)
+    QString text = hasOnlyPrograms() ? tr("Submissions: %1").arg(students)
                    : m_read.learners.isEmpty()
                        ? tr("No hand-ins found in this folder.")
                        : tr("Learners: %1 · first answers and best task solutions").arg(m_read.learners.size());
     if (!m_read.learners.isEmpty() && students > m_read.learners.size())
-        text = tr("Students: %1 · with answers to lessons: %2").arg(students).arg(m_read.learners.size());
+        text = tr("Submissions: %1 · with answers to lessons: %2").arg(students).arg(m_read.learners.size());
     if (m_read.skipped > 0)
         text += u'\n' + tr("Skipped files: %1").arg(m_read.skipped);
     if (m_read.damage)

@@ -183,7 +183,8 @@ void NextStepController::take()
         raised.fault.place = summarizeTraffic(m_playback.timeline().latest()).experiment.fault.place;
         if (!raised.fault.cutsPower() || !raised.fault.place)
             raised.cutAfterRequests = acknowledgedBeforeCut(m_playback.timeline());
-        m_settings.borrow(raised, [] { return tr("Power cut under load"); });
+        m_settings.borrow(raised,
+                          [level = raised.file.synchronous] { return tr("Run again with %1").arg(synchronousWord(level)); });
         break;
     }
     case Step::StartTraffic: setUpTraffic(); break;

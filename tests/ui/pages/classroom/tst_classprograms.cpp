@@ -115,7 +115,7 @@ private Q_SLOTS:
     void gradesAndExports()
     {
         open({{"ada.py", programTemplate("starter.py")}, {"ben.py", "\nif True print()"}});
-        QCOMPARE(find<QLabel>("classSummary")->text(), "Students: 2");
+        QCOMPARE(find<QLabel>("classSummary")->text(), "Submissions: 2");
         auto *table = find<QTreeWidget>("gradeTable");
         QVERIFY(table->isVisible() && !find<QTabWidget>()->isTabVisible(0) && !find<QPushButton>("exportGrades")->isEnabled());
         startGrading();
@@ -405,7 +405,7 @@ private Q_SLOTS:
             main.showClass(m_folder->filePath(path));
         QCOMPARE(main.findChildren<ClassWindow *>().size(), 1);
         QVERIFY(QTest::qWaitForWindowActive(results));
-        QTRY_COMPARE(results->findChild<QLabel *>("classSummary")->text(), "Students: 2");
+        QTRY_COMPARE(results->findChild<QLabel *>("classSummary")->text(), "Submissions: 2");
         main.showClass(m_folder->filePath("other"));
         QCOMPARE(main.findChildren<ClassWindow *>().size(), 2);
     }
