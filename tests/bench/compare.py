@@ -1,33 +1,51 @@
 #!/usr/bin/env python3
-"""Compares two builds in one run: start-up, processor use at rest, table refresh, searches, traffic, exports and the checker.
-
-usage: compare.py BIN BASELINE_BIN [startup] [rest] [refresh] [attack] [traffic] [page] [guarantees] [lecture] [check]
-
-Both folders need retrylab-window and retrylab-worker; "refresh" also needs retrylab-bench-scale, and the later ones retrylab.
-The builds take turns, so that a drift in the machine's speed affects both.
-"""
+"""Times two builds in turn, and prints the table of resources/docs/benchmarks.md."""
+import argparse
 import contextlib
+import csv
 import functools
-import glob
+import json
 import os
-import re
 import resource
+import shutil
+import sqlite3
 import statistics
 import subprocess
 import sys
 import tempfile
+import threading
 import time
+from pathlib import Path
+from typing import NamedTuple
+
+MAX_RATIO = 1.15
+ROOT = Path(__file__).resolve().parents[2]
+CHAPTER_DESIGNS = ("effect-only", "effect-first", "record-first", "lookup-outside-no-key", "one-commit", "refuse-old",
+                   "mail-before-commit", "mail-after-commit", "outbox", "payment-no-key", "payment-with-key")
+
+
+class Times(NamedTuple):
+    """In milliseconds."""
+    elapsed: float
+    processor: float
+
+
+class Failure(Exception):
+    pass
+
+
+def require(condition, problem):
+    if not condition:
+        raise Failure(problem)
 
 
 @contextlib.contextmanager
-def started(folder, program, *arguments, cache="~/.cache"):
-    """Runs the program with a home of its own, and ends it afterwards."""
+def started(program, *arguments):
+    """Runs the program with default settings and an empty cache, and ends it afterwards."""
     with tempfile.TemporaryDirectory() as home:
-        environment = {name: value for name, value in os.environ.items() if not name.startswith("XDG_")}
-        # By default, the font cache stays warm, as it is for a user.
-        environment.update(HOME=home, XDG_RUNTIME_DIR=home, XDG_CACHE_HOME=os.path.expanduser(cache))
-        environment["QT_QPA_PLATFORM"] = "xcb" if os.environ.get("DISPLAY") else "offscreen"
-        with subprocess.Popen([os.path.join(folder, program), *arguments], cwd=home, env=environment, text=True, errors="replace",
+        environment = {name: value for name, value in os.environ.items() if not name.startswith(("XDG_", "RETRYLAB_"))}
+        environment.update(HOME=home, XDG_RUNTIME_DIR=home, LC_ALL="C.UTF-8", QT_QPA_PLATFORM="offscreen")
+        with subprocess.Popen([program, *arguments], cwd=home, env=environment, text=True, errors="replace",
                               stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as process:
             try:
                 yield process
@@ -35,133 +53,210 @@ def started(folder, program, *arguments, cache="~/.cache"):
                 process.terminate()
 
 
-def startup(folder):
-    with started(folder, "retrylab-window", "--first-paint") as process:
-        start = time.perf_counter()
-        times = {line.strip(): (time.perf_counter() - start) * 1000 for line in process.stdout}
-    return {"start to first paint, ms": times["painted"], "start to every panel painted, ms": times["complete"]}
+def read_clocks():
+    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return Times(time.perf_counter() * 1000, (usage.ru_utime + usage.ru_stime) * 1000)
 
 
-def nanoseconds_run(pid):
-    """By all threads of the process and of its descendants."""
-    total = 0
-    for task in glob.glob(f"/proc/{pid}/task/*"):
-        with contextlib.suppress(FileNotFoundError), open(f"{task}/schedstat") as stat:
-            total += int(stat.read().split()[0])
-            with open(f"{task}/children") as children:
-                total += sum(nanoseconds_run(child) for child in children.read().split())
-    return total
+def run(program, *arguments):
+    """Returns the times and the output. The processor time includes the child processes."""
+    before = read_clocks()
+    with started(program, *arguments) as process:
+        output = process.communicate()[0]
+        after = read_clocks()
+    require(process.returncode == 0, f"{program} exited with code {process.returncode}")
+    return Times(after.elapsed - before.elapsed, after.processor - before.processor), output
 
 
-def rest(folder, seconds=10):
-    with started(folder, "retrylab-window", "lab.sqlite") as process:
-        time.sleep(5)
-        before = nanoseconds_run(process.pid)
-        time.sleep(seconds)
-        if process.poll() is not None or before == 0:
-            sys.exit(f"{folder}: the window could not be measured")
-        return {"at rest, % of a core": (nanoseconds_run(process.pid) - before) / 1e7 / seconds}
+def run_table(build, *arguments):
+    times, output = run(build / "retrylab", *arguments, "--format", "csv")
+    return times, list(csv.DictReader(output.splitlines()))
 
 
-def refresh(folder):
-    with started(folder, "retrylab-bench-scale") as process:
-        for line in process.stdout:
-            if found := re.match(r"a refresh while another program writes +([\d.]+) ms +p99 ([\d.]+) ms", line):
-                return {"table refresh, median ms": float(found[1]), "table refresh, p99 ms": float(found[2])}
-    sys.exit(f"{folder}: retrylab-bench-scale reported no refresh")
+def run_in_window(build, *arguments):
+    lines = map(str.split, run(build / "retrylab-bench-window", *arguments)[1].splitlines())
+    return {name: Times(float(elapsed), float(processor)) for name, elapsed, processor in lines}
 
 
-def time_command(folder, name, *arguments, **options):
-    """The processor time includes the workers."""
-    def clocks():
-        usage = resource.getrusage(resource.RUSAGE_CHILDREN)
-        return time.perf_counter(), usage.ru_utime + usage.ru_stime
-
-    before = clocks()
-    with started(folder, "retrylab", *arguments, **options) as process:
-        if not process.communicate()[0]:
-            sys.exit(f"{folder}: {name} could not run")
-    elapsed, processor = ((end - start) * 1000 for start, end in zip(before, clocks()))
-    return {f"{name}, ms": elapsed, f"{name}, processor ms": processor}
+def start(build):
+    before = read_clocks()
+    with started(build / "retrylab-window", "--first-paint") as process:
+        elapsed = {line.strip(): read_clocks().elapsed - before.elapsed for line in process.stdout}
+    require("complete" in elapsed, "the window was not painted")
+    return {"start": Times(elapsed["complete"], read_clocks().processor - before.processor)}
 
 
-def attack(folder):
-    return {**time_command(folder, "attack one-commit", "attack", "one-commit"),
-            **time_command(folder, "attack outbox", "attack", "outbox")}
+def kill(build):
+    times, rows = run_table(build, "run", "kill-points")
+    require([row["verdict"] for row in rows] == ["once", "once", "duplicate"], "the verdicts are not the chapter's")
+    return {"kill": times}
 
 
-def traffic(folder):
-    size = ("--requests", "1000", "--clients", "5")
-    kills = ("--kill", "anywhere", "--kill-rate", "0.3")
-    return {**time_command(folder, "traffic", "run", "traffic", "one-commit", *size),
-            **time_command(folder, "traffic with kills", "run", "traffic", "effect-first", *size, *kills)}
+def traffic(build):
+    return run_in_window(build, "traffic")
 
 
 @functools.cache
-def recorded_traffic(requests):
-    """One run file for both builds. In WAL mode it is small enough for the web page of release 1.1."""
-    arguments = ("run", "traffic", "effect-first", "--requests", str(requests), "--kill", "anywhere", "--kill-rate", "0.1",
-                 "--journal", "WAL", "--synchronous", "NORMAL")
+def million_jobs(baseline):
     folder = tempfile.TemporaryDirectory()
-    with started(os.path.abspath(sys.argv[2]), "retrylab", *arguments, "--save-run", f"{folder.name}/run.retrylab") as process:
-        process.communicate()
+    run(baseline / "retrylab", "run", "traffic", "--requests", "1", "--journal", "WAL", "--keep-files", folder.name)
+    path = next(Path(folder.name).glob("*.sqlite")).rename(f"{folder.name}/lab.sqlite")
+    with contextlib.closing(sqlite3.connect(path)) as database, database:
+        numbers = "WITH RECURSIVE n(i) AS (SELECT 2 UNION ALL SELECT i + 1 FROM n WHERE i < 1000000)"
+        database.execute(f"{numbers} INSERT INTO jobs SELECT i, 'report' FROM n")
+        database.execute(f"{numbers} INSERT INTO requests SELECT 'reader-1', 'old-' || i, 'report', i, 0 FROM n")
     return folder
 
 
-def page(folder):
-    figures = {}
-    for requests in (1000, 4000):
-        name = f"page of {requests:,} requests"
-        times = time_command(folder, name, "page", f"{recorded_traffic(requests).name}/run.retrylab", "-o", "-")
-        figures[f"{name}, processor ms"] = times[f"{name}, processor ms"]
-    small, large = figures.values()
-    return {**figures, "page, 4,000 relative to 1,000": large / small}
+def add_jobs(path, stop, commits_per_second=2000):
+    with contextlib.closing(sqlite3.connect(path, timeout=60)) as database:
+        database.execute("PRAGMA synchronous=NORMAL")
+        deadline = time.perf_counter()
+        while not stop.wait(deadline - time.perf_counter()):
+            with database:
+                job = database.execute("INSERT INTO jobs(payload) VALUES('report')").lastrowid
+                database.execute("INSERT INTO requests VALUES('writer', ?, 'report', ?, 0)", (f"new-{job}", job))
+            deadline += 1 / commits_per_second
 
 
-def guarantees(folder):
-    designs = ("effect-only", "effect-first", "record-first", "lookup-outside-no-key", "one-commit", "refuse-old",
-               "mail-before-commit", "mail-after-commit", "outbox", "payment-no-key", "payment-with-key")
-    figures = {}
-    for level in ("EXTRA", "FULL"):
-        with tempfile.TemporaryDirectory() as cache:
-            figures |= time_command(folder, f"table at {level}", "guarantees", *designs, "--synchronous", level, cache=cache)
-    return figures
+def million(build):
+    with tempfile.TemporaryDirectory() as folder:
+        path = shutil.copy(f"{million_jobs(options().baseline).name}/lab.sqlite", folder)
+        os.sync()
+        stop = threading.Event()
+        writer = threading.Thread(target=add_jobs, args=(path, stop))
+        writer.start()
+        try:
+            return run_in_window(build, "million", path)
+        finally:
+            stop.set()
+            writer.join()
 
 
-def lecture(folder):
-    with tempfile.TemporaryDirectory() as cache:
-        return {figure: value for name in ("first PDF", "second PDF")
-                for figure, value in time_command(folder, name, "lecture", "-o", "-", cache=cache).items()}
+def attack(build):
+    times, output = run(build / "retrylab", "attack", "outbox", "--format", "json")
+    report = json.loads(output)
+    require(report["complete"] and report["rows"], "the search did not finish with a duplicate email")
+    return {"attack": times}
 
 
-def check(folder):
-    """All checks on a correct program for each assignment."""
-    root = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..")
-    programs = {"handler": "resources/program-template/submit.py", "outbox": "tests/programs/assignments/outbox-cursor.py",
-                "payment": "tests/programs/assignments/payment-charges-first.py",
-                "client": "tests/programs/assignments/client-full-jitter.py"}
-    figures = {}
-    for name, path in programs.items():
-        figures |= time_command(folder, f"check {name}", "test", os.path.join(root, path), "--assignment", name)
-    return figures
+def guarantees(build):
+    times, rows = run_table(build, "guarantees", *CHAPTER_DESIGNS, "--synchronous", "EXTRA")
+    results = [row[fault] for row in rows for fault in ("kill", "race", "reused_id", "power_cut", "expiry")]
+    require(len(rows) == len(CHAPTER_DESIGNS) and set(results) == {"holds", "fails"}, "the table is incomplete")
+    return {"guarantees": times}
+
+
+def check(assignment, path, build):
+    times, output = run(build / "retrylab", "test", ROOT / path, "--assignment", assignment, "--format", "json")
+    require({one["status"] for one in json.loads(output)["checks"]} == {"passed"}, "a check did not pass")
+    return {assignment: times}
+
+
+def lecture(build):
+    times, output = run(build / "retrylab", "lecture", "-o", "-")
+    require(output.startswith("%PDF") and "%%EOF" in output[-20:], "the output is not a PDF")
+    return {"lecture": times}
+
+
+@functools.cache
+def recorded_traffic(baseline):
+    folder = tempfile.TemporaryDirectory()
+    run(baseline / "retrylab", "run", "traffic", "effect-first", "--requests", "1000", "--kill", "anywhere", "--kill-rate", "0.1",
+        "--journal", "WAL", "--synchronous", "NORMAL", "--save-run", f"{folder.name}/run.retrylab")
+    return folder
+
+
+def page(build):
+    times, output = run(build / "retrylab", "page", f"{recorded_traffic(options().baseline).name}/run.retrylab", "-o", "-")
+    require(output.rstrip().endswith("</html>"), "the output is not a web page")
+    return {"page": times}
+
+
+# Each measurement, its number of rounds, and the names and titles of its rows.
+MEASUREMENTS = (
+    (start, 31, {"start": "Start, until every panel is painted"}),
+    (kill, 31, {"kill": "The chapter's kill experiment"}),
+    (traffic, 5, {"traffic": "1,000 requests with kills, in the window", "frame": "Its frame time, 99th percentile"}),
+    (million, 5, {"open": "Opening a million jobs", "refresh": "Refreshing them at 2,000 commits a second"}),
+    (attack, 5, {"attack": "Every kill and race of `outbox`"}),
+    (guarantees, 3, {"guarantees": "The chapter's table of guarantees"}),
+    (functools.partial(check, "handler", "resources/program-template/submit.py"), 3, {"handler": "Checking a correct handler"}),
+    (functools.partial(check, "outbox", "tests/programs/assignments/outbox-cursor.py"), 3,
+     {"outbox": "Checking a correct outbox"}),
+    (lecture, 3, {"lecture": "The chapter as a PDF"}),
+    (page, 3, {"page": "A web page of 1,000 requests"}),
+)
+ROW_NAMES = [name for _, _, titles in MEASUREMENTS for name in titles]
+
+
+@functools.cache
+def options():
+    def folder(text):
+        return Path(text).resolve()
+
+    parser = argparse.ArgumentParser(description=__doc__, epilog=f"The exit code is 1 if a ratio is above {MAX_RATIO}, "
+                                     "and 2 if something could not be measured.")
+    parser.add_argument("build", type=folder, help="the bin folder of this build")
+    parser.add_argument("baseline", type=folder, help="the bin folder of the baseline")
+    parser.add_argument("rows", nargs="*", help=f"any of {', '.join(ROW_NAMES)}; by default all")
+    parser.add_argument("--processor", action="store_true", help="compare processor time, which varies less on a busy machine")
+    parser.add_argument("--rounds", type=int, choices=range(1, 1000), metavar="N", help="the number of rounds for every row")
+    parsed = parser.parse_intermixed_args()
+    if unknown := set(parsed.rows) - set(ROW_NAMES):
+        parser.error(f"unknown row: {', '.join(sorted(unknown))}")
+    return parsed
+
+
+def measure_in_turn(measure, rounds):
+    """The builds alternate in going first, so that a drift in the machine's speed affects both."""
+    sides = (options().build, []), (options().baseline, [])
+    for number in range(rounds):
+        for build, results in reversed(sides) if number % 2 else sides:
+            try:
+                results.append(measure(build))
+            except (Failure, OSError) as error:
+                raise Failure(f"{build}: {error}") from error
+    return [results for _, results in sides]
+
+
+def format_time(milliseconds):
+    value, unit = (milliseconds / 1000, "s") if milliseconds >= 1000 else (milliseconds, "ms")
+    return f"{value:.{1 if value < 20 else 0}f} {unit}"
+
+
+def print_row(name, title, sides):
+    """Returns the ratio."""
+    clock = "processor" if options().processor else "elapsed"
+    ours, baseline = ([getattr(result[name], clock) for result in results] for results in sides)
+    ratios = [a / b for a, b in zip(ours, baseline)]
+    ratio = round(statistics.median(ratios), 2)
+    low, _, high = statistics.quantiles(ratios, method="inclusive") if len(ratios) > 1 else ratios * 3
+    print(f"| `{name}` | {title} | {format_time(statistics.median(ours))} | {format_time(statistics.median(baseline))} "
+          f"| {ratio:.2f} | {low:.2f}–{high:.2f} |", flush=True)
+    return ratio
 
 
 def main():
-    measurements = {"startup": (startup, 21), "rest": (rest, 1), "refresh": (refresh, 3), "attack": (attack, 11),
-                    "traffic": (traffic, 11), "page": (page, 3), "guarantees": (guarantees, 5), "lecture": (lecture, 3),
-                    "check": (check, 5)}
-    names = sys.argv[3:] or list(measurements)
-    if len(sys.argv) < 3 or not set(names) <= set(measurements):
-        sys.exit(__doc__)
-    folders = [os.path.abspath(folder) for folder in sys.argv[1:3]]
-    print(f"{'median':40}{'build':>10}{'baseline':>10}")
-    for name in names:
-        measure, rounds = measurements[name]
-        results = [[measure(folder) for folder in folders] for _ in range(rounds)]
-        for figure in results[0][0]:
-            ours, baseline = (statistics.median(pair[side][figure] for pair in results) for side in (0, 1))
-            print(f"{figure:40}{ours:10.2f}{baseline:10.2f}", flush=True)
+    wanted = options().rows or ROW_NAMES
+    print("| Row | Measures | This build | Baseline | Ratio | Spread |\n|---|---|---|---|---|---|", flush=True)
+    exit_code = 0
+    for measure, rounds, titles in MEASUREMENTS:
+        names = [name for name in titles if name in wanted]
+        if not names:
+            continue
+        try:
+            sides = measure_in_turn(measure, options().rounds or rounds)
+        except Failure as error:
+            print(f"{', '.join(names)}: {error}", file=sys.stderr)
+            exit_code = 2
+            continue
+        for name in names:
+            if print_row(name, titles[name], sides) > MAX_RATIO:
+                print(f"{name}: more than {MAX_RATIO} times the baseline", file=sys.stderr)
+                exit_code = max(exit_code, 1)
+    return exit_code
 
 
 if __name__ == "__main__":
-    main()
+    sys.exit(main())
