@@ -172,6 +172,7 @@ struct Markup
     QString (*text)(const QString &);
     QString (*code)(const QString &);
     QString heading, subheading, paragraph, listStart, listItem; ///< Patterns for QString::arg().
+    bool abbreviatesSharedOptions = false;
 };
 
 QString definitionList(const Definitions &definitions, const Markup &markup)
@@ -228,6 +229,8 @@ QString sharedOptionsText(const CommandSpec &command, const QList<CommandSpec> &
 {
     constexpr int kLongList = 12;
     QStringList names = sharedOptionNames(command), parts;
+    if (!markup.abbreviatesSharedOptions)
+        return markup.paragraph.arg(u"Shared options: %1."_s.arg(codeList(names, markup)));
     for (const CommandSpec &other : earlier) {
         const QStringList known = sharedOptionNames(other);
         if (known.size() >= kLongList && std::ranges::all_of(known, [&](const QString &name) { return names.contains(name); })) {
@@ -341,7 +344,7 @@ int referenceCommand(const Invocation &call, const Options &)
         return usageError(file.fileName() + u" lacks the headings Commands and Schedules"_s);
     const auto code = [](const QString &plain) -> QString { return u'`' + plain + u'`'; };
     const QString text = referenceText({markdownText, code, u"\n## %1\n"_s, u"\n### %1\n"_s, u"\n%1\n"_s,
-                                        u"\n| Option | Meaning |\n|---|---|\n"_s, u"| %1 | %2 |\n"_s});
+                                        u"\n| Option | Meaning |\n|---|---|\n"_s, u"| %1 | %2 |\n"_s, true});
     const auto written = writeWhole(file.fileName(), page.replace(start, end - start, u"## Commands\n%1\n"_s.arg(text)).toUtf8());
     return written ? ExitOk : runError(written.error());
 }
