@@ -211,7 +211,8 @@ QString ownOptionsText(const CommandSpec &command, const QList<CommandSpec> &ear
         qsizetype saved = 0;
         for (const auto &definition : optionsOf(other, Option::Listing::Own)) {
             if (remaining.removeOne(definition)) {
-                names << definition.first.section(u' ', 0, 0).remove(u',');
+                const QString &terms = definition.first; // Such as "DESIGN, --design DESIGN".
+                names << terms.mid(std::max<qsizetype>(0, terms.indexOf(u"--"))).section(u' ', 0, 0).remove(u',');
                 saved += definition.second.size();
             }
         }

@@ -282,6 +282,7 @@ private Q_SLOTS:
         QTRY_VERIFY(nextStep().contains("FULL"));
         QTest::mouseClick(m_window->view().findChild<QAbstractButton *>("nextStep"), Qt::LeftButton);
         QTRY_COMPARE(now().experiment().file.synchronous, Synchronous::Full);
+        QCOMPARE(m_window->view().settings().origin(), "Run again with FULL");
         settle();
         QVERIFY(score().hasLostPower && score().lost == 0 && score().fsyncs >= 5);
         QTRY_VERIFY(sceneText().contains("Before · synchronous: NORMAL") && sceneText().contains("After · synchronous: FULL"));
