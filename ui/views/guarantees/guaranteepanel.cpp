@@ -41,8 +41,10 @@ void GuaranteePanel::refresh()
     fit();
 }
 
-QString GuaranteePanel::legendOf(const GuaranteeTable &table)
+QString GuaranteePanel::legendOf(const GuaranteeTable &table) const
 {
+    if (m_fit == Fit::Scale) // A slide has no room for instructions.
+        return guaranteeLegend(table);
     return guaranteeLegend(table) + u' ' + tr("Click a failure to play its counterexample.");
 }
 
@@ -69,11 +71,11 @@ void GuaranteePanel::fit()
 
 void GuaranteePanel::scaleText()
 {
-    constexpr int smallest = 10;
+    constexpr int smallest = 10, smallestLegend = 12;
     QFont own = font();
     int pixels = std::max(smallest, height() / int(m_source.table().rows.size() + 8) * 3 / 4);
     for (;; pixels -= 1 + pixels / 30) {
-        own.setPixelSize(std::max(smallest, pixels * 4 / 5));
+        own.setPixelSize(std::max(smallestLegend, pixels * 4 / 5));
         m_legend->setFont(own);
         own.setPixelSize(pixels);
         m_view->setFont(own);

@@ -35,7 +35,7 @@ protected:
 
 private:
     void refresh();
-    static QString legendOf(const GuaranteeTable &table);
+    QString legendOf(const GuaranteeTable &table) const;
     int reserveLegend();
     void fit();
     void scaleText();

@@ -122,8 +122,11 @@ void GuaranteeRow::hideEvent(QHideEvent *)
 
 void GuaranteeRow::changeEvent(QEvent *event)
 {
-    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::FontChange || event->type() == QEvent::PaletteChange)
+    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::FontChange ||
+        event->type() == QEvent::PaletteChange) {
         refresh();
+        layout()->activate(); // Qt skips this for a hidden widget, whose reserved place would keep its old height.
+    }
     QWidget::changeEvent(event);
 }
 
