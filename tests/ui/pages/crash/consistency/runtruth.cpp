@@ -210,7 +210,8 @@ void RunTruth::applyServices(const SeenOutside &outside, int index)
     }
     if (outside.rows.all || outside.rows.forgotten) {
         for (const StoredRow &row : m_tables.take("cache")) {
-            if (m_events[index].kind == EventKind::RecordsDeleted && m_requests.contains(row.request) &&
+            const EventKind kind = m_events[index].kind;
+            if ((kind == EventKind::RecordsDeleted || kind == EventKind::RecordsPurged) && m_requests.contains(row.request) &&
                 m_requests[row.request].forgotten < 0)
                 m_requests[row.request].forgotten = index;
         }

@@ -133,7 +133,7 @@ void readTables(const QWidget &view, VisiblePage &page)
 
 void readOverview(const TimelineView &timeline, VisiblePage &page)
 {
-    static const QRegularExpression title(R"(^(?:(?:client|queue)(?: (\d+))?: )?((?:order|request)-[\d/]+)(?:: (.*))?$)");
+    static const QRegularExpression title(R"(^((?:order|request)-[\d/]+)(?: from (?:client|queue)(?: (\d+))?)?(?:: (.*))?$)");
     for (const SceneShape &shape : timeline.overview().scene().shapes) {
         if (shape.toolTip.contains("\nrequests: ")) {
             page.score.clear(); // The baseline comes first.
@@ -143,7 +143,7 @@ void readOverview(const TimelineView &timeline, VisiblePage &page)
         const auto match = title.match(shape.text);
         if (!match.hasMatch() || shape.kind != SceneShape::Kind::Text || !timeline.traceView().isVisible())
             continue;
-        page.openRequest = {clientOf(match.captured(1), page.run, match.captured(2)), match.captured(2)};
+        page.openRequest = {clientOf(match.captured(2), page.run, match.captured(1)), match.captured(1)};
         if (const QString state = match.captured(3); state.startsWith("×") || state == "lost" || state == "done once")
             page.statements.append({Panel::Timeline, state, page.openRequest.client, true, page.openRequest.rid});
     }
