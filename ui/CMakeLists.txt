@@ -14,8 +14,9 @@ target_link_libraries(retrylab-ui PUBLIC retrylab-app Qt6::Widgets PRIVATE retry
 
 add_executable(retrylab-window main.cpp)
 target_link_libraries(retrylab-window PRIVATE retrylab-ui retrylab-translations ${CMAKE_DL_LIBS})
-target_precompile_headers(retrylab-window REUSE_FROM retrylab-ui)
 if(WIN32) # It opens no console beside it.
     set_target_properties(retrylab-window PROPERTIES WIN32_EXECUTABLE ON)
+else() # Qt defines a macro for such an executable, which rules out the library's header.
+    target_precompile_headers(retrylab-window REUSE_FROM retrylab-ui)
 endif()
 target_compile_definitions(retrylab-window PRIVATE RETRYLAB_ID="${RETRYLAB_ID}")
