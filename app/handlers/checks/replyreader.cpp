@@ -8,7 +8,7 @@ namespace retrylab {
 
 namespace {
 
-QList<ProgramAnswer> answersIn(const QByteArray &output)
+QList<ProgramAnswer> parseAnswers(const QByteArray &output)
 {
     // The output is decoded as Latin-1, so match positions are byte offsets.
     static const QRegularExpression line(QStringLiteral("^([^\\w\\n]*(?:[^\\n]*:[^\\w\\n]*)?)(NEW|REPLAY|PAYLOAD_CONFLICT)(?:[^"
@@ -40,7 +40,7 @@ QList<ProgramAnswer> answersIn(const QByteArray &output)
 
 ReplyReader::ReplyReader(const QByteArray &completeOutput, qsizetype bytesBeforeFileUse)
 {
-    QList<ProgramAnswer> answers = answersIn(completeOutput);
+    QList<ProgramAnswer> answers = parseAnswers(completeOutput);
     if (answers.size() < 2)
         return;
     // If a plain line has the final reply, a labelled line after it is a log of that reply.
@@ -63,7 +63,7 @@ ReplyReader::ReplyReader(const QByteArray &completeOutput, qsizetype bytesBefore
 
 std::optional<ProgramAnswer> ReplyReader::read(const QByteArray &output) const
 {
-    QList<ProgramAnswer> answers = answersIn(output);
+    QList<ProgramAnswer> answers = parseAnswers(output);
     answers.removeIf([this](const ProgramAnswer &one) { return m_ignoredForms.contains(one.form); });
     for (const ProgramAnswer &known : m_preamble) {
         if (!answers.isEmpty() && answers.constFirst().form == known.form && answers.constFirst().reply == known.reply)
