@@ -383,8 +383,11 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
     if (parts.contains(FigurePart::Rail))
         addRails(content, moment);
     if (parts.contains(FigurePart::Inside)) {
-        add(std::make_unique<PanelBlock>(
-            m_look, std::make_unique<FileOpTrack>(run.experiment.design, moment.stepOps(), run.experiment.fault.place)));
+        auto track = std::make_unique<FileOpTrack>(run.experiment.design, moment.stepOps(), run.experiment.fault.place);
+        const QString legend = track->legend();
+        add(std::make_unique<PanelBlock>(m_look, std::move(track)));
+        if (!legend.isEmpty())
+            add(std::make_unique<TextBlock>(m_look, legend, TextBlock::Rank::Caption));
     }
     std::vector<std::unique_ptr<FigureBlock>> panels;
     if (parts.contains(FigurePart::Layers) && !content.showsComparison())

@@ -651,6 +651,16 @@ private Q_SLOTS:
                  qPrintable(text));
     }
 
+    void theFileOperationsHaveALegend()
+    {
+        FigureOptions inside = options();
+        inside.parts = {FigurePart::Inside};
+        const QString text = wordsOf(Figure(m_contents["killed before COMMIT"], inside)).join(u' ').simplified();
+        for (const char *entry : {"⊕ create", "■ write", "◆ fsync the file", "⊖ delete"})
+            QVERIFY2(text.contains(entry), qPrintable(text));
+        QVERIFY2(!text.contains("truncate") && !text.contains("✕ kill point"), qPrintable(text)); // The kill is between steps.
+    }
+
     void onlyThePartsAskedFor()
     {
         const FigureContent &content = m_contents["killed before COMMIT"];

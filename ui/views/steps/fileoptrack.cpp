@@ -21,6 +21,25 @@ FileOpTrack::FileOpTrack(Design design, const QList<QList<FileOp>> &ops, const F
         m_kill = Place{*step, *op};
 }
 
+QString FileOpTrack::legend() const
+{
+    const std::pair<FileOpKind, QString> meanings[] = {
+        {FileOpKind::Create, tr("⊕ create")},       {FileOpKind::Write, tr("■ write")},
+        {FileOpKind::Sync, tr("◆ fsync the file")}, {FileOpKind::SyncDirectory, tr("◇ fsync the directory")},
+        {FileOpKind::Truncate, tr("⊖ truncate")},   {FileOpKind::Delete, tr("⊖ delete")}};
+    QStringList entries;
+    for (const auto &[kind, meaning] : meanings) {
+        const auto hasKind = [kind = kind](const QList<FileOp> &ops) { return std::ranges::count(ops, kind, &FileOp::kind) > 0; };
+        if (std::ranges::any_of(m_ops, hasKind))
+            entries << meaning;
+    }
+    if (m_kill && !m_ops.value(m_kill->step).isEmpty())
+        entries << tr("✕ kill point");
+    for (QString &entry : entries)
+        entry.replace(u' ', QChar::Nbsp);
+    return entries.join(u"    ");
+}
+
 void FileOpTrack::gather()
 {
     const auto collect = [this](bool together) {

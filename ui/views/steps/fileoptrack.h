@@ -23,6 +23,9 @@ public:
     /// `ops` has the operations of each step. `kill` is marked if it is inside a step.
     FileOpTrack(Design design, const QList<QList<FileOp>> &ops, const FaultPlace &kill);
 
+    /// Explains the marks that occur. Empty if there are none.
+    QString legend() const;
+
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
