@@ -15096,6 +15096,34 @@ email</source>
         <source>No file operation has been recorded.</source>
         <translation>기록된 파일 연산이 없습니다.</translation>
     </message>
+    <message>
+        <source>⊕ create</source>
+        <translation>⊕ 만들기</translation>
+    </message>
+    <message>
+        <source>■ write</source>
+        <translation>■ 쓰기</translation>
+    </message>
+    <message>
+        <source>◆ fsync the file</source>
+        <translation>◆ 파일 fsync</translation>
+    </message>
+    <message>
+        <source>◇ fsync the directory</source>
+        <translation>◇ 디렉터리 fsync</translation>
+    </message>
+    <message>
+        <source>⊖ truncate</source>
+        <translation>⊖ 자르기</translation>
+    </message>
+    <message>
+        <source>⊖ delete</source>
+        <translation>⊖ 삭제</translation>
+    </message>
+    <message>
+        <source>✕ kill point</source>
+        <translation>✕ 종료 지점</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::FileWatcher</name>
@@ -18819,6 +18847,18 @@ any level</source>
     <message>
         <source>Compare two runs side by side to find the first difference. Ctrl+click to select two. If you select only one, it is compared with the most recent run.</source>
         <translation>두 실행을 나란히 놓고 처음 달라지는 지점을 찾습니다. Ctrl을 누른 채 클릭해 두 개를 선택하세요. 하나만 선택하면 가장 최근 실행과 비교합니다.</translation>
+    </message>
+    <message>
+        <source>Saved run</source>
+        <translation>저장한 실행</translation>
+    </message>
+    <message>
+        <source>Edit as a lecture</source>
+        <translation>강의로 편집</translation>
+    </message>
+    <message>
+        <source>Add a caption or other slides, compare, present or export</source>
+        <translation>설명이나 다른 슬라이드를 추가하고, 비교하거나 발표하거나 내보냅니다</translation>
     </message>
 </context>
 <context>

@@ -12,6 +12,7 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QToolButton>
 
 using namespace retrylab;
 
@@ -118,6 +119,49 @@ private Q_SLOTS:
         find<QAction>("saveRun")->trigger();
         QTRY_VERIFY(std::ranges::any_of(find<QMenu>("recentFiles")->actions(),
                                         [](const QAction *entry) { return entry->text().endsWith("single.retrylab"); }));
+    }
+
+    void aSingleSavedRunLeavesTheRoomToItsTrace()
+    {
+        const Recording run = m_window->view().runs().value(0);
+        const QString single = m_folder->filePath("single.retrylab");
+        QVERIFY(saveRuns({{run}}, single));
+        m_window->openGiven(single);
+        QTRY_VERIFY(find<RunList>() && find<RunList>()->isVisible());
+        QVERIFY(!find<QPlainTextEdit>("wordsForClass")->isVisible());
+        QTRY_VERIFY(find<RunList>()->height() < m_window->height() / 10);
+        const auto *list = find<QListWidget>("runs");
+        QVERIFY(list->viewport()->rect().contains(list->visualItemRect(list->item(0))));
+
+        click<QToolButton>("editAsLecture");
+        QVERIFY(find<QPlainTextEdit>("wordsForClass")->isVisible() && find<QPushButton>("saveLecture")->isVisible());
+        QVERIFY(!find<RunList>()->isChanged());
+
+        click<QToolButton>("closeRuns");
+        m_window->view().lecture().open({{run}});
+        QVERIFY(!find<QPlainTextEdit>("wordsForClass")->isVisible());
+        m_window->view().lecture().open({{run}}); // Two runs are a lecture.
+        QVERIFY(find<QPlainTextEdit>("wordsForClass")->isVisible());
+
+        find<RunList>()->clear();
+        m_window->view().lecture().open({{run, "a"}}); // So is one with a caption.
+        QVERIFY(find<QPlainTextEdit>("wordsForClass")->isVisible());
+    }
+
+    void theButtonsStayWhenATextSlideIsSelected()
+    {
+        m_window->view().lecture().open({{m_window->view().runs().value(0), "a"}, {.recording = {}, .words = "b"}});
+        const auto places = [this] {
+            for (int depth = 0; depth < 8; ++depth) // Each layout passes its request on to the next.
+                QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+            QList<QRect> rects;
+            for (const QPushButton *button : find<RunList>()->findChildren<QPushButton *>(Qt::FindDirectChildrenOnly))
+                rects << QRect(button->mapTo(m_window.get(), QPoint()), button->size());
+            return rects;
+        };
+        const QList<QRect> before = places();
+        QVERIFY(!before.isEmpty() && find<RunList>()->go(1));
+        QCOMPARE(places(), before);
     }
 
     void oneRunNeverReplacesTheLecture()

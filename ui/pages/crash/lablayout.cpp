@@ -156,11 +156,12 @@ void LabLayout::fitColumns()
     m_columns.trace->timeline().setFont(scaled(hasLargeTrace, kLargeTraceScale));
 
     const int sidebarPixels = m_sidebar->fontInfo().pixelSize();
-    const bool isBeside = m_page.width() >= kWidthForSidebar * sidebarPixels;
+    const bool isStrip = m_isRunListCollapsed && m_columns.drawer->isHidden();
+    const bool isBeside = !isStrip && m_page.width() >= kWidthForSidebar * sidebarPixels;
     boxOf(m_middle).setDirection(isBeside ? QBoxLayout::LeftToRight : QBoxLayout::BottomToTop);
     if (m_runList) // Below the trace, there is room for only one of them.
         m_runList->setVisible(m_isRunListOpen && !m_isPresenting && (isBeside || m_columns.drawer->isHidden()));
-    boxOf(m_middle).setStretchFactor(m_sidebar, m_runList && !m_runList->isHidden() ? 5 : 4);
+    boxOf(m_middle).setStretchFactor(m_sidebar, isStrip ? 0 : m_runList && !m_runList->isHidden() ? 5 : 4);
     m_sidebar->setMinimumWidth(isBeside ? kSidebarWidth * sidebarPixels : 0);
     m_sidebar->setMaximumWidth(isBeside ? kSidebarWidth * sidebarPixels : QWIDGETSIZE_MAX);
 
@@ -169,6 +170,10 @@ void LabLayout::fitColumns()
                        : m_chosenShare ? qRound(*m_chosenShare * m_page.width())
                                        : std::max(m_page.width() * kTablesPercent / 100, kLeastTablesWidth * pixels);
     m_splitter->setSizes({std::max(1, total - tables), tables});
+    if (m_runList) { // A text slide has no tables, but the list's buttons must not move when one is selected.
+        const int width = total - std::max(tables, m_columns.tables->minimumSizeHint().width()) - 2 * kPageSpacing;
+        m_runList->setMaximumWidth(!isBeside && m_columns.tables->isHidden() && width > 0 ? width : QWIDGETSIZE_MAX);
+    }
 }
 
 bool LabLayout::presentsLecture() const
@@ -243,6 +248,12 @@ void LabLayout::setRunListOpen(bool open)
     updateVisibility();
 }
 
+void LabLayout::setRunListCollapsed(bool collapsed)
+{
+    m_isRunListCollapsed = collapsed;
+    updateVisibility();
+}
+
 void LabLayout::addTextSlide(QWidget *slide)
 {
     m_textSlide = slide;
@@ -303,7 +314,8 @@ void LabLayout::updateVisibility()
     const bool isOnSlide = presentsLecture(), isWhatIf = m_toggles.isOpen(PanelToggles::WhatIf);
     placeStorage(isOnSlide);
     // A lecture's list below the trace needs the room, so the outcomes of a power cut are then only under Storage.
-    const bool isLow = m_isRunListOpen && !m_isPresenting && m_page.width() < kWidthForSidebar * m_page.fontInfo().pixelSize();
+    const bool isLow = m_isRunListOpen && !m_isRunListCollapsed && !m_isPresenting &&
+                       m_page.width() < kWidthForSidebar * m_page.fontInfo().pixelSize();
     trace->setOnSlide(isOnSlide, isLow ? m_toggles.isOpen(PanelToggles::Storage) : m_header == Header::Full || isWhatIf);
     trace->headline().setReservesRoom(!isLow);
     placeHeader();

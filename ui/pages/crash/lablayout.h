@@ -46,6 +46,7 @@ public:
     void setHeader(Header header) override;
     void addRunList(QWidget *list) override;
     void setRunListOpen(bool open) override;
+    void setRunListCollapsed(bool collapsed) override;
     void addCaption(CaptionBar *caption) override;
     void addTextSlide(QWidget *slide) override;
     void addFullPageView(QWidget *view) override;
@@ -85,7 +86,7 @@ private:
     Header m_header = Header::Full;
     SlideOptions m_slideOptions;
     bool m_isPresenting = false, m_isOnSlide = false;
-    bool m_isRunListOpen = false;
+    bool m_isRunListOpen = false, m_isRunListCollapsed = false;
 };
 
 } // namespace retrylab

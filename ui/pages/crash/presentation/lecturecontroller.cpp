@@ -88,6 +88,7 @@ void LectureController::openList()
         m_stage.addRunList(m_list);
         connect(m_list, &RunList::picked, this, &LectureController::showRun);
         connect(m_list, &RunList::textsChanged, this, &LectureController::readSlide);
+        connect(m_list, &RunList::collapsedChanged, this, [this](bool collapsed) { m_stage.setRunListCollapsed(collapsed); });
         connect(m_list, &RunList::cleared, this, &LectureController::close);
         connect(m_list, &RunList::comparisonWanted, &m_comparisons, &ComparisonController::compare);
     }

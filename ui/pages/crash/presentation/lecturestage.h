@@ -35,6 +35,8 @@ public:
     virtual void setHeader(Header header) = 0;
     virtual void addRunList(QWidget *list) = 0;
     virtual void setRunListOpen(bool open) = 0;
+    /// A collapsed list takes only its own height, below the trace.
+    virtual void setRunListCollapsed(bool collapsed) = 0;
     virtual void addCaption(CaptionBar *caption) = 0;
     virtual void addTextSlide(QWidget *slide) = 0;
     /// Adds a widget that replaces all the panels for as long as it is not hidden.

@@ -18,6 +18,7 @@
 #include <QToolButton>
 
 #include <algorithm>
+#include <utility>
 
 namespace retrylab {
 
@@ -50,17 +51,25 @@ protected:
     }
 };
 
+bool isPlainRun(const SavedRun &run)
+{
+    return !run.isText() && !run.options && !run.comparedRun &&
+           (run.name + run.words + run.question + run.answerTitle + run.conclusion).isEmpty();
+}
+
 } // namespace
 
 RunList::RunList(QWidget *parent)
-    : QWidget(parent), m_title(new QLabel), m_close(new QToolButton), m_list(new PassiveList), m_editor(new SlideEditor),
-      m_addTitle(new QAction(this)), m_addText(new QAction(this)), m_add(new QPushButton), m_options(new QPushButton),
-      m_present(new QPushButton), m_export(new QPushButton), m_compare(new QPushButton), m_remove(new QPushButton),
-      m_undo(new QPushButton), m_save(new QPushButton), m_saveAs(new QPushButton)
+    : QWidget(parent), m_title(new QLabel), m_expand(new QToolButton), m_close(new QToolButton), m_list(new PassiveList),
+      m_editor(new SlideEditor), m_addTitle(new QAction(this)), m_addText(new QAction(this)), m_add(new QPushButton),
+      m_options(new QPushButton), m_present(new QPushButton), m_export(new QPushButton), m_compare(new QPushButton),
+      m_remove(new QPushButton), m_undo(new QPushButton), m_save(new QPushButton), m_saveAs(new QPushButton)
 {
     QFont bold = m_title->font();
     bold.setBold(true);
     m_title->setFont(bold);
+    m_expand->setObjectName(QStringLiteral("editAsLecture"));
+    m_expand->hide();
     m_close->setAutoRaise(true);
     m_close->setText(QStringLiteral("✕"));
     m_close->setObjectName(QStringLiteral("closeRuns"));
@@ -86,6 +95,7 @@ RunList::RunList(QWidget *parent)
 
     auto *title = new QHBoxLayout;
     title->addWidget(m_title, 1);
+    title->addWidget(m_expand);
     title->addWidget(m_close);
     auto *buttons = new QGridLayout;
     auto *layout = new QVBoxLayout(this);
@@ -125,6 +135,10 @@ RunList::RunList(QWidget *parent)
     connect(m_saveAs, &QPushButton::clicked, this, &RunList::saveAsWanted);
     connect(m_undo, &QPushButton::clicked, this, &RunList::undoRemove);
     connect(new QShortcut(QKeySequence::Undo, this), &QShortcut::activated, m_undo, &QPushButton::click);
+    connect(m_expand, &QToolButton::clicked, this, [this] {
+        focusList();
+        setCollapsed(false);
+    });
     connect(m_close, &QToolButton::clicked, this, &RunList::closeWanted);
     retranslate();
 }
@@ -134,9 +148,32 @@ void RunList::add(const QList<SavedRun> &runs, bool areSaved)
     const int first = m_list->count();
     for (const SavedRun &run : runs)
         insert(m_list->count(), run);
-    if (!areSaved)
+    if (areSaved)
+        setCollapsed(runs.size() == 1 && isPlainRun(runs.constFirst()));
+    else
         noteEdit();
     select(first, false);
+}
+
+void RunList::setCollapsed(bool collapsed)
+{
+    if (std::exchange(m_isCollapsed, collapsed) == collapsed)
+        return;
+    m_expand->setVisible(collapsed);
+    m_editor->setHidden(collapsed);
+    for (QPushButton *button : {m_options, m_add, m_compare, m_remove, m_undo, m_save, m_saveAs, m_present, m_export})
+        button->setHidden(collapsed);
+    m_list->setWordWrap(!collapsed);
+    fitListHeight();
+    updateButtons();
+    Q_EMIT collapsedChanged(collapsed);
+}
+
+void RunList::fitListHeight()
+{
+    const int oneRow = m_isCollapsed ? m_list->sizeHintForRow(0) + 2 * m_list->frameWidth() : 0;
+    m_list->setMinimumHeight(oneRow);
+    m_list->setMaximumHeight(m_isCollapsed ? oneRow : QWIDGETSIZE_MAX);
 }
 
 void RunList::insert(int row, const SavedRun &run)
@@ -171,12 +208,14 @@ void RunList::clear()
     m_runs.clear();
     m_removed.clear();
     markSaved(m_revision);
+    setCollapsed(false);
     Q_EMIT cleared();
 }
 
 void RunList::noteEdit()
 {
     ++m_revision;
+    setCollapsed(false);
     QMetaObject::invokeMethod(this, &RunList::edited, Qt::QueuedConnection);
     updateButtons();
 }
@@ -350,7 +389,7 @@ void RunList::updateButtons()
     m_undo->setEnabled(!m_removed.isEmpty());
     for (QPushButton *button : {m_save, m_saveAs, m_present, m_export})
         button->setEnabled(!isEmpty());
-    m_title->setText(tr("Lecture") + (isChanged() ? QStringLiteral(" *") : QString()));
+    m_title->setText(m_isCollapsed ? tr("Saved run") : tr("Lecture") + (isChanged() ? QStringLiteral(" *") : QString()));
 }
 
 /// Reorders the lecture from the keyboard.
@@ -426,12 +465,16 @@ void RunList::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::LanguageChange)
         retranslate();
+    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::FontChange)
+        fitListHeight();
     QWidget::changeEvent(event);
 }
 
 void RunList::retranslate()
 {
     updateButtons();
+    m_expand->setText(tr("Edit as a lecture"));
+    m_expand->setToolTip(tr("Add a caption or other slides, compare, present or export"));
     m_close->setToolTip(tr("Close the list and restore your settings"));
     m_close->setAccessibleName(tr("Close the list of runs"));
     m_list->setAccessibleName(tr("Saved runs"));

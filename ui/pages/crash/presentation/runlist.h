@@ -26,6 +26,7 @@ public:
     explicit RunList(QWidget *parent = nullptr);
 
     /// Appends the runs and shows the first of them. `areSaved` means that they come from a file and the list was empty.
+    /// A file with one run and no texts is not a lecture yet, so the list is then collapsed to that run until it is edited.
     void add(const QList<SavedRun> &runs, bool areSaved);
     void clear();
     bool isEmpty() const { return m_runs.isEmpty(); }
@@ -72,6 +73,7 @@ Q_SIGNALS:
     void saveAsWanted();
     void closeWanted();
     void cleared();
+    void collapsedChanged(bool isCollapsed);
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -79,6 +81,8 @@ protected:
 
 private:
     void arrange(bool isWide);
+    void setCollapsed(bool collapsed);
+    void fitListHeight();
     void retranslate();
     void select(int row, bool isNext);
     void pick(bool isNext);
@@ -97,7 +101,7 @@ private:
     void move(int by);
 
     QLabel *m_title;
-    QToolButton *m_close;
+    QToolButton *m_expand, *m_close;
     QListWidget *m_list;
     SlideEditor *m_editor;
     QAction *m_addTitle, *m_addText;
@@ -108,6 +112,7 @@ private:
     QList<QMap<int, SavedRun>> m_removed; ///< For each Remove, the runs by their former row.
     int m_revision = 0;
     int m_savedRevision = 0;
+    bool m_isCollapsed = false;
 };
 
 } // namespace retrylab
