@@ -42,6 +42,15 @@ if(RETRYLAB_WERROR OR CMAKE_BUILD_TYPE STREQUAL Debug) # They slow down a user's
 endif()
 # GCC otherwise starts collecting garbage at 128 MB, and frees little. The value is in kB.
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1000000>)
+if(CMAKE_UNITY_BUILD AND NOT DEFINED CMAKE_JOB_POOL_COMPILE) # Ninja counts only the cores, but a group can need over 2 GB.
+    cmake_host_system_information(RESULT megabytes QUERY TOTAL_PHYSICAL_MEMORY)
+    math(EXPR jobs "${megabytes} / 2500")
+    if(jobs LESS 1)
+        set(jobs 1)
+    endif()
+    set_property(GLOBAL APPEND PROPERTY JOB_POOLS compile=${jobs})
+    set(CMAKE_JOB_POOL_COMPILE compile)
+endif()
 if(RETRYLAB_WERROR)
     add_compile_options(-Werror)
 endif()

@@ -1,13 +1,18 @@
 # The window's panels are a library, so that tests can drive them.
 add_library(retrylab-ui STATIC)
-retrylab_source_group(retrylab-ui views widgets session pages/crash EXCLUDE ^views/timeline/)
+retrylab_source_group(retrylab-ui views widgets session pages/crash EXCLUDE "^views/timeline/|/(rowsmodel|showntable)\\.cpp$")
 retrylab_source_group(retrylab-ui export views/timeline pages/break pages/commit pages/retention pages/coding)
 retrylab_source_group(retrylab-ui window pages/lessons pages/puzzles pages/classroom)
 retrylab_moc(retrylab-ui window)
-retrylab_hot_sources(views/tables/rowsmodel.cpp views/tables/showntable.cpp)
 target_precompile_headers(retrylab-ui PRIVATE ${RETRYLAB_COMMON_HEADERS} ${RETRYLAB_FEATURE_HEADERS} ${RETRYLAB_WIDGET_HEADERS})
 target_include_directories(retrylab-ui PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(retrylab-ui PUBLIC retrylab-app Qt6::Widgets PRIVATE retrylab-ui-resources)
+target_link_libraries(retrylab-ui PUBLIC retrylab-app Qt6::Widgets PRIVATE retrylab-ui-resources retrylab-ui-hot)
+
+# Unlike retrylab_hot_sources(), a target compiles these as one unity group.
+add_library(retrylab-ui-hot OBJECT views/tables/rowsmodel.cpp views/tables/showntable.cpp)
+target_compile_options(retrylab-ui-hot PRIVATE ${RETRYLAB_HOT_FLAGS})
+target_include_directories(retrylab-ui-hot PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
+target_link_libraries(retrylab-ui-hot PRIVATE retrylab-core Qt6::Gui)
 
 add_executable(retrylab-window main.cpp)
 target_link_libraries(retrylab-window PRIVATE retrylab-ui retrylab-translations ${CMAKE_DL_LIBS})
