@@ -6,6 +6,7 @@
 #include <QAction>
 #include <QEvent>
 #include <QGridLayout>
+#include <QKeyEvent>
 #include <QScrollArea>
 #include <QSignalBlocker>
 #include <QStackedWidget>
@@ -25,6 +26,19 @@ class Toolbar : public QWidget
 {
 protected:
     void paintEvent(QPaintEvent *) override { QPainter(this).fillRect(0, height() - 1, width(), 1, colorsOf(palette()).line); }
+};
+
+/// A scroll area takes the arrow keys that its children ignore. In a presentation, they are meant for the window.
+class PageArea : public QScrollArea
+{
+public:
+    explicit PageArea(const bool &isPresenting) : m_isPresenting(isPresenting) {}
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override { m_isPresenting ? event->ignore() : QScrollArea::keyPressEvent(event); }
+
+private:
+    const bool &m_isPresenting;
 };
 
 } // namespace
@@ -194,7 +208,7 @@ void Pages::need(int page)
         return;
     PageView *content = m_pages[page].make(); // This may need another page.
     connect(content, &PageView::toolbarPlaceChanged, this, &Pages::placeToolbar);
-    auto *area = new QScrollArea;
+    auto *area = new PageArea(m_presenting);
     area->setWidget(content);
     area->setWidgetResizable(true);
     area->setFrameShape(QFrame::NoFrame);

@@ -8,7 +8,9 @@
 #include "views/durability/layersview.h"
 #include "views/durability/levelgridview.h"
 #include "views/explanation/headlinebar.h"
+#include "views/timeline/overviewview.h"
 #include "views/timeline/timelineview.h"
+#include "views/trace/traceview.h"
 #include "widgets/elidedlabel.h"
 #include "window/appearance.h"
 #include "window/files/lectureexporter.h"
@@ -368,6 +370,33 @@ private Q_SLOTS:
         QCOMPARE(find<LayersView>()->layers().layers[StorageLayers::Disk].items.value(0).text, "job 1");
     }
 
+    void theArrowKeysAdvanceAfterAClickOnTheSlide()
+    {
+        openForClass();
+        Experiment several = LabTest::experiment(u"effect-first", "before-insert-record");
+        several.clients = 3;
+        m_window->view().lecture().open({{.recording = {several, {}, LabTest().run(several).events()}, .words = "a"}});
+        key(Qt::Key_F11);
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        QTRY_VERIFY(isAsking());
+        finishLayout();
+        auto *choice = m_window->view().findChild<QPushButton *>("predict1");
+        choice->setFocus(Qt::MouseFocusReason);
+        QTest::mouseClick(choice, Qt::LeftButton);
+        QTRY_VERIFY(!isAsking());
+        QCOMPARE(QApplication::focusWidget(), m_window.get());
+
+        const PlaybackModel &playback = m_window->view().playback();
+        TimelineView *diagram = m_window->view().findChild<TimelineView *>();
+        for (QWidget *clicked : std::initializer_list<QWidget *>{&diagram->overview(), &diagram->traceView()}) {
+            const qsizetype before = playback.position();
+            clicked->setFocus();
+            QTest::keyClick(m_window->windowHandle(), Qt::Key_Right);
+            QVERIFY(playback.position() > before);
+        }
+    }
+
     void recordedTrafficPlaysToItsNextKeyMoment()
     {
         openForClass();
@@ -381,6 +410,7 @@ private Q_SLOTS:
         QVERIFY(moments.size() == 2 && saveRuns({{.recording = run}}, path));
         m_window->openGiven(path);
         QTRY_VERIFY(find<RunList>());
+        click<QToolButton>("editAsLecture");
         click<QPushButton>("presentLecture");
         const PlaybackModel &playback = m_window->view().playback();
         QTRY_VERIFY(m_window->isFullScreen() && playback.hasUnrevealed());

@@ -210,7 +210,7 @@ void HeadlineBar::choose(int place)
     }
     Prediction prediction{*m_question};
     prediction.said = place;
-    Q_EMIT answered(prediction);
+    answer(prediction);
 }
 
 void HeadlineBar::submit()
@@ -218,7 +218,21 @@ void HeadlineBar::submit()
     Prediction prediction{*m_question};
     prediction.hands = m_hands;
     if (m_maySkip || prediction.isMade())
-        Q_EMIT answered(prediction);
+        answer(prediction);
+}
+
+void HeadlineBar::answer(const Prediction &prediction)
+{
+    returnFocus(); // A slide may hide the bar next, and the focus would then move to the trace.
+    Q_EMIT answered(prediction);
+}
+
+void HeadlineBar::returnFocus()
+{
+    if (const QWidget *focus = focusWidget(); !focus || !focus->hasFocus())
+        return;
+    QWidget *before = std::exchange(m_focusBeforeQuestion, nullptr);
+    (before && before->isVisible() ? before : window())->setFocus();
 }
 
 void HeadlineBar::showVotes()
@@ -242,10 +256,8 @@ void HeadlineBar::update()
     const bool asks = m_question.has_value();
     const bool offersNext = !asks && !m_next->text().isEmpty();
     // Otherwise the focus would move from a button that is hidden to the following one, and Space would press it.
-    if (const QWidget *focus = focusWidget(); focus && focus->hasFocus() && !(focus == m_next ? offersNext : asks)) {
-        QWidget *before = std::exchange(m_focusBeforeQuestion, nullptr);
-        (before && before->isVisible() ? before : window())->setFocus();
-    }
+    if (!(focusWidget() == m_next ? offersNext : asks))
+        returnFocus();
     placeChoices();
     m_class->setVisible(asks);
     m_next->setVisible(offersNext);

@@ -57,6 +57,9 @@ protected:
 
 private:
     void choose(int place);
+    void answer(const Prediction &prediction);
+    /// Does nothing unless the focus is in the bar.
+    void returnFocus();
     void update();
     void fitFont();
     void speakText();
