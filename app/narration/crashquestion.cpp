@@ -67,7 +67,9 @@ std::pair<QString, QString> wordsOf(const CrashQuestion &question)
             switch (question.topic) {
             case CrashQuestion::Topic::RowsAfterCrash: return HeadlineText::tr("How many (jobs, records) right after the crash?");
             case CrashQuestion::Topic::LastReply: return HeadlineText::tr("Which reply will the client get last?");
-            case CrashQuestion::Topic::Outcome: return HeadlineText::tr("What is the worst outcome for a request?");
+            case CrashQuestion::Topic::Outcome: // A power cut with a chosen outcome could have ended worse.
+                return question.mayCorrupt && !question.powerCut ? HeadlineText::tr("What happens to the requests in this run?")
+                                                                 : HeadlineText::tr("What is the worst outcome for a request?");
             case CrashQuestion::Topic::Count: break;
             }
             return question.of == Counted::Mails     ? HeadlineText::tr("How many emails will be delivered?")
@@ -79,6 +81,8 @@ std::pair<QString, QString> wordsOf(const CrashQuestion &question)
             details << HeadlineText::tr("Count only the first request of client %1.").arg(question.client + 1);
         if (question.powerCut)
             details << HeadlineText::tr("Assume the worst outcome of the power cut.");
+        else if (question.mayCorrupt && question.topic == CrashQuestion::Topic::Outcome)
+            details << HeadlineText::tr("If their results differ, choose the most serious.");
         return {question.wording.isEmpty() ? standardText() : question.wording, details.join(u' ')};
     }
     if (question.topic == CrashQuestion::Topic::Outcome) {

@@ -60,7 +60,8 @@ QString answerLabel(const CrashQuestion &question)
 {
     if (question.topic == Topic::RowsAfterCrash)
         return PredictionText::tr("(jobs, records) right after the crash:");
-    if (!question.wording.isEmpty() || question.client >= 0)
+    const bool isChosenOutcome = question.topic == Topic::Outcome && question.mayCorrupt && !question.powerCut;
+    if (!question.wording.isEmpty() || question.client >= 0 || isChosenOutcome)
         return PredictionText::tr("Answer:");
     if (question.topic != Topic::Count)
         return question.topic == Topic::LastReply ? PredictionText::tr("Last reply:") : PredictionText::tr("Worst outcome:");

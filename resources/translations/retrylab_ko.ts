@@ -4896,6 +4896,14 @@ email</source>
         <source>A loss counts as worse than a duplicate.</source>
         <translation>유실을 중복보다 나쁜 결과로 봅니다.</translation>
     </message>
+    <message>
+        <source>What happens to the requests in this run?</source>
+        <translation>이 실행에서 요청은 어떻게 될까요?</translation>
+    </message>
+    <message>
+        <source>If their results differ, choose the most serious.</source>
+        <translation>요청마다 결과가 다르면 가장 심각한 것을 고르세요.</translation>
+    </message>
 </context>
 <context>
     <name>InterventionText</name>
@@ -10143,6 +10151,10 @@ email</source>
     <message>
         <source>not dropped</source>
         <translation>유실시키지 않음</translation>
+    </message>
+    <message>
+        <source>Shown: one of several possible outcomes</source>
+        <translation>표시: 가능한 여러 결과 중 하나</translation>
     </message>
 </context>
 <context>
@@ -18898,8 +18910,8 @@ any level</source>
 <context>
     <name>retrylab::ScenarioController</name>
     <message>
-        <source>Lecture</source>
-        <translation>강의</translation>
+        <source>Saved run</source>
+        <translation>저장한 실행</translation>
     </message>
 </context>
 <context>

@@ -169,7 +169,10 @@ QStringList settingLines(const QList<NamedSetting> &settings)
 
 QStringList decidingSettings(const Experiment &experiment)
 {
-    return settingLines(settingsWithControls(experiment) + otherSettings(experiment));
+    QStringList lines = settingLines(settingsWithControls(experiment) + otherSettings(experiment));
+    if (experiment.cutOutcome > 0)
+        lines << SettingsText::tr("Shown: one of several possible outcomes");
+    return lines;
 }
 
 QStringList runSettings(const Recording &run)

@@ -114,7 +114,8 @@ std::optional<CrashQuestion> questionAbout(const Experiment &experiment, Questio
                                : question == Question::Charges ? Counted::Charges
                                                                : Counted::Jobs,
                          .request = experiment.requestOf(0),
-                         .powerCut = experiment.fault.cutsPower() || experiment.cutAfterRequests > 0,
+                         .powerCut = (experiment.fault.cutsPower() || experiment.cutAfterRequests > 0) &&
+                                     experiment.cutOutcome == 0,
                          .client = topic == Topic::Count && !hasOneRequest(experiment) ? 0 : -1,
                          .isBeforeRun = true,
                          .topic = topic,
@@ -184,8 +185,8 @@ Slide slideOf(const SavedRun &run)
     }
     if (auto question = end.hasEnded() ? questionAbout(run.recording.experiment, slide.options.question) : std::nullopt) {
         question->wording = run.question.simplified();
-        question->powerCut = question->powerCut || end.hasLostPower();
-        question->powerCut = question->powerCut && run.recording.experiment.cutOutcome == 0; // Another is not the worst.
+        // Only the first outcome of a power cut is the worst.
+        question->powerCut = question->powerCut || (end.hasLostPower() && run.recording.experiment.cutOutcome == 0);
         question->mayCorrupt = question->mayCorrupt || end.hasLostPower() || end.verdict() == Verdict::Corrupt;
         slide.prediction = question;
         slide.askedAt = positionOfQuestion(run.recording, slide.options, *question);

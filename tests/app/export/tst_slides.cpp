@@ -158,6 +158,23 @@ private Q_SLOTS:
         QCOMPARE(choicesOf(*corrupt.prediction).at(correctChoice(*corrupt.prediction, endOf(m_own[3].recording))), "corrupt");
     }
 
+    void aChosenOutcomeOfAPowerCutIsNotCalledTheWorst()
+    {
+        SavedRun step{.recording = m_own[3].recording};
+        for (const int outcome : {0, 1}) {
+            step.recording.experiment.cutOutcome = outcome;
+            QCOMPARE(stepSettings(step).join(u' ').contains("several possible outcomes"), outcome > 0);
+            for (const auto topic : {SlideOptions::Question::Outcome, SlideOptions::Question::Jobs}) {
+                step.options = SlideOptions{.question = topic};
+                const CrashQuestion live = questionAbout(step.recording.experiment, topic).value();
+                for (const CrashQuestion &question : {slideOf(step).prediction.value(), live}) {
+                    const QString text = wordsOf(question).first + wordsOf(question).second + answerLabel(question);
+                    QVERIFY2(text.contains("worst", Qt::CaseInsensitive) == (outcome == 0), qPrintable(text));
+                }
+            }
+        }
+    }
+
     void aFailureGetsNoCheckMark()
     {
         Prediction skipped;

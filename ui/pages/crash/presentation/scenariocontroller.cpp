@@ -35,7 +35,7 @@ ScenarioController::ScenarioController(LabSession &session, ExperimentModel &set
 void ScenarioController::select(const Experiment &experiment, const Scenario *scenario, SlideOptions::Question question)
 {
     m_settings.borrow(scenario ? scenario->experiment() : experiment,
-                      [scenario] { return scenario ? scenario->title() : tr("Lecture"); });
+                      [scenario] { return scenario ? scenario->title() : tr("Saved run"); });
     m_current = scenario;
     m_question = question;
     showCurrent();
