@@ -88,7 +88,9 @@ void KeyMomentFinder::addEvent(const Event &event, const Experiment &experiment)
     const bool isEnd = event.kind == EventKind::RunEnded;
     // A live run cannot pause before these, so they belong to the moment before.
     const bool isAttached = isEnd || event.kind == EventKind::StepReached || event.kind == EventKind::WorkFinished;
-    const bool hasRoom = m_moments.size() - m_beforeLastEnd < limit - 1;
+    // The replies before a power cut must not use up the stops for the cut and the restart.
+    const int reserved = experiment.fault.cutsPower() && experiment.fault.place && !m_hasCrashed ? 2 : 0;
+    const bool hasRoom = m_moments.size() - m_beforeLastEnd < limit - 1 - reserved;
     const bool isFollowed = follow(event, experiment) && followRace(event, experiment);
     if (isAttached && !m_moments.isEmpty() && m_moments.constLast() == m_seen)
         ++m_moments.last();

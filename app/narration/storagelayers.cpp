@@ -19,9 +19,15 @@ struct LayersText
 using LayerItem = StorageLayers::Item;
 constexpr int kMaxRowsPerTable = 6; ///< In each layer.
 
-QString rowLabel(const JobRow &row, const Moment &)
+QString rowLabel(const JobRow &row, const Moment &state)
 {
-    return LayersText::tr("job %1").arg(row.id);
+    const auto isOtherJobWithSameId = [&row](const LostRow &lost) {
+        const auto *job = std::get_if<JobRow>(&lost.row);
+        return job && job->id == row.id && job->payload != row.payload;
+    };
+    // Otherwise the lost job would seem to have survived.
+    const bool reusesId = state.hasLostPower() && std::ranges::any_of(state.lostRows(), isOtherJobWithSameId);
+    return (reusesId ? LayersText::tr("job %1 (new row, same id)") : LayersText::tr("job %1")).arg(row.id);
 }
 QString rowLabel(const RecordRow &row, const Moment &state)
 {

@@ -10154,7 +10154,7 @@ email</source>
     </message>
     <message>
         <source>Shown: one of several possible outcomes</source>
-        <translation>표시: 가능한 여러 결과 중 하나</translation>
+        <translation>이 실행은 가능한 여러 결과 중 하나</translation>
     </message>
 </context>
 <context>
@@ -10859,7 +10859,7 @@ email</source>
     </message>
     <message>
         <source>lost in a kill or a power cut</source>
-        <translation>강제 종료와 전원 차단 시 사라짐</translation>
+        <translation>강제 종료나 전원 차단 시 사라짐</translation>
     </message>
     <message>
         <source>OS page cache</source>
@@ -10976,6 +10976,10 @@ email</source>
     <message>
         <source>worker %1: key %2</source>
         <translation>worker %1: 키 %2</translation>
+    </message>
+    <message>
+        <source>job %1 (new row, same id)</source>
+        <translation>작업 #%1 (id가 같은 새 행)</translation>
     </message>
 </context>
 <context>
@@ -19343,10 +19347,6 @@ any level</source>
         <translation>마지막 응답</translation>
     </message>
     <message>
-        <source>the worst outcome</source>
-        <translation>가장 나쁜 결과</translation>
-    </message>
-    <message>
         <source>before the run</source>
         <translation>실행 전</translation>
     </message>
@@ -19361,6 +19361,10 @@ any level</source>
     <message>
         <source>Trace</source>
         <translation>트레이스</translation>
+    </message>
+    <message>
+        <source>the outcome of the requests</source>
+        <translation>요청의 결과</translation>
     </message>
 </context>
 <context>

@@ -142,7 +142,8 @@ SlideOptions slideOptions(const SavedRun &run)
     SlideOptions options = scenario ? scenario->options() : SlideOptions();
     if (!scenario && !run.isText()) {
         const Experiment &experiment = run.recording.experiment;
-        options.question = experiment.clients > 0 ? usualQuestion(experiment) : Question::None;
+        // Nobody can predict which outcome of a power cut the teacher chose.
+        options.question = experiment.clients > 0 && experiment.cutOutcome == 0 ? usualQuestion(experiment) : Question::None;
         options.showsTables = !run.recording.baseline; // A pair needs the whole width.
         options.showsStorage = experiment.fault.cutsPower() && !experiment.isTraffic();
     }

@@ -6,6 +6,9 @@
 #include "export/lecture/slideanswer.h"
 #include "export/webpage/webpage.h"
 #include "model/history/timeline.h"
+#include "model/experiment/clientmode.h"
+#include "narration/keymoments.h"
+#include "narration/storagelayers.h"
 #include "narration/prediction.h"
 #include "simulation/engine/run.h"
 #include "model/history/trafficscore.h"
@@ -163,6 +166,8 @@ private Q_SLOTS:
         SavedRun step{.recording = m_own[3].recording};
         for (const int outcome : {0, 1}) {
             step.recording.experiment.cutOutcome = outcome;
+            step.options.reset();
+            QCOMPARE(slideOf(step).prediction.has_value(), outcome == 0);
             QCOMPARE(stepSettings(step).join(u' ').contains("several possible outcomes"), outcome > 0);
             for (const auto topic : {SlideOptions::Question::Outcome, SlideOptions::Question::Jobs}) {
                 step.options = SlideOptions{.question = topic};
@@ -173,6 +178,24 @@ private Q_SLOTS:
                 }
             }
         }
+    }
+
+    void aPowerCutAfterSeveralRepliesIsShownAndItsLossIsClear()
+    {
+        Experiment experiment = LabTest::experiment(u"one-commit", "before-commit");
+        setClients(experiment, 3, ClientMode::DifferentRequests);
+        experiment.fault.kind = Fault::Kind::PowerCut;
+        experiment.fault.target = defaultTarget(experiment);
+        experiment.file.journal = Journal::Wal;
+        experiment.file.synchronous = Synchronous::Normal;
+        const Timeline run = LabTest().run(experiment);
+        const auto layersAt = [&run](qsizetype count) { return storageLayersAt(run, count, run.at(count), FinalLayers::AtEnd); };
+        const QList<qsizetype> stops = keyMomentsOf(experiment, run.events());
+        QVERIFY(stops.size() <= maxKeyMoments);
+        QVERIFY(
+            std::ranges::any_of(stops, [&](qsizetype stop) { return layersAt(stop).description().contains("job 1 (lost)"); }));
+        const QString end = layersAt(stops.constLast()).description();
+        QVERIFY2(end.contains("job 1 (new row, same id)"), qPrintable(end));
     }
 
     void aFailureGetsNoCheckMark()

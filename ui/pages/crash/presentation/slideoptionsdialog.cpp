@@ -81,7 +81,7 @@ void SlideOptionsDialog::fillLists(const SlideOptions &options)
                                                 {Asked::Charges, tr("the number of charges")},
                                                 {Asked::RowsAfterCrash, tr("the rows right after the crash")},
                                                 {Asked::LastReply, tr("the last reply")},
-                                                {Asked::Outcome, tr("the worst outcome")}};
+                                                {Asked::Outcome, tr("the outcome of the requests")}};
     for (const auto &[question, name] : questions) {
         if (question == options.question || canAsk(question, m_step.recording.experiment))
             m_question->addItem(name, int(question));
