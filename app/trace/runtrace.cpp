@@ -8,15 +8,28 @@
 
 namespace retrylab {
 
+namespace {
+
+// The lupdate of Qt 6.8 does not find the context of these texts inside TraceRow::text().
+QString lineText(int line)
+{
+    return TimelineText::tr("line %1").arg(line);
+}
+
+QString withActor(const QString &actor, const QString &text)
+{
+    return actor.isEmpty() ? text : TimelineText::tr("%1: %2").arg(actor, text);
+}
+
+} // namespace
+
 QString TraceRow::text(qsizetype position) const
 {
     QStringList parts{caption, detail, isHighlighted(position) ? proof : QString()};
     if (line > 0)
-        parts.prepend(TimelineText::tr("line %1").arg(line));
+        parts.prepend(lineText(line));
     parts.removeAll(QString());
-    QString whole = parts.join(QStringLiteral(", "));
-    if (!actor.isEmpty())
-        whole = TimelineText::tr("%1: %2").arg(actor, whole);
+    const QString whole = withActor(actor, parts.join(QStringLiteral(", ")));
     return change.isEmpty() ? whole : whole + QStringLiteral(" → ") + change;
 }
 
