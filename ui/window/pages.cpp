@@ -4,9 +4,11 @@
 #include "widgets/card.h"
 
 #include <QAction>
+#include <QCoreApplication>
 #include <QEvent>
 #include <QGridLayout>
 #include <QKeyEvent>
+#include <QScopedValueRollback>
 #include <QScrollArea>
 #include <QSignalBlocker>
 #include <QStackedWidget>
@@ -35,10 +37,19 @@ public:
     explicit PageArea(const bool &isPresenting) : m_isPresenting(isPresenting) {}
 
 protected:
-    void keyPressEvent(QKeyEvent *event) override { m_isPresenting ? event->ignore() : QScrollArea::keyPressEvent(event); }
+    void keyPressEvent(QKeyEvent *event) override
+    {
+        // The window answers with a step, for which a page may send a child a key that arrives here again.
+        if (!m_isPresenting || m_isForwarding)
+            return QScrollArea::keyPressEvent(event);
+        const QScopedValueRollback forwarding(m_isForwarding, true);
+        QCoreApplication::sendEvent(window(), event);
+        event->accept();
+    }
 
 private:
     const bool &m_isPresenting;
+    bool m_isForwarding = false;
 };
 
 } // namespace

@@ -24,6 +24,7 @@
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QSpinBox>
+#include <QTabBar>
 #include <QTableView>
 
 using namespace retrylab;
@@ -395,6 +396,21 @@ private Q_SLOTS:
             QTest::keyClick(m_window->windowHandle(), Qt::Key_Right);
             QVERIFY(playback.position() > before);
         }
+    }
+
+    /// The list of outcomes ignores the key that the step sends it, because it is empty.
+    void steppingThroughAnEmptySearchEnds()
+    {
+        openForClass();
+        auto *pages = find<QTabBar>("pages");
+        for (int page = 0; page < pages->count() && !m_window->findChild<QWidget *>("designTabs"); ++page)
+            pages->setCurrentIndex(page);
+        QVERIFY(find<QWidget>("designTabs")->setProperty("currentIndex", 1));
+        key(Qt::Key_F11);
+        QTRY_VERIFY(m_window->isFullScreen());
+        for (const Qt::Key arrow : {Qt::Key_Left, Qt::Key_Right})
+            key(arrow);
+        QVERIFY(find<QWidget>("designTabs")->isVisible());
     }
 
     void recordedTrafficPlaysToItsNextKeyMoment()
