@@ -39,8 +39,9 @@ public:
 protected:
     void keyPressEvent(QKeyEvent *event) override
     {
+        const bool isArrow = event->key() >= Qt::Key_Left && event->key() <= Qt::Key_Down;
         // The window answers with a step, for which a page may send a child a key that arrives here again.
-        if (!m_isPresenting || m_isForwarding)
+        if (!isArrow || !m_isPresenting || m_isForwarding)
             return QScrollArea::keyPressEvent(event);
         const QScopedValueRollback forwarding(m_isForwarding, true);
         QCoreApplication::sendEvent(window(), event);
