@@ -99,7 +99,8 @@ void CutOutcomeList::fill()
     while (m_list->count() > count)
         delete m_list->item(m_list->count() - 1);
     const QStringList labels = distinctLabels();
-    m_list->setTextElideMode(labels.value(0).endsWith(u')') ? Qt::ElideMiddle : Qt::ElideRight); // The counts stay visible.
+    const bool hasCounts = std::ranges::any_of(labels, [](const QString &label) { return label.endsWith(u')'); });
+    m_list->setTextElideMode(hasCounts ? Qt::ElideMiddle : Qt::ElideRight); // The counts stay visible.
     for (int row = 0; row < count; ++row) {
         if (row == m_list->count())
             m_list->addItem(QString());

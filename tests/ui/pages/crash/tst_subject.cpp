@@ -364,6 +364,23 @@ private Q_SLOTS:
         QCOMPARE(labels.size(), list->count());
     }
 
+    void countsStayVisibleBelowACorruptOutcome()
+    {
+        Experiment orders = powerCut(Journal::Delete, Synchronous::Off, "before-commit");
+        setClients(orders, 3, ClientMode::DifferentRequests);
+        orders.fault.target = defaultTarget(orders);
+        openWith(orders);
+        m_window->resize(1024, 768);
+        run();
+        const auto *list = find<QListWidget>("cutOutcomes");
+        QVERIFY(list->item(0)->text().contains("corrupt"));
+        for (int row = 1; row < list->count(); ++row) {
+            const QString text = list->item(row)->text();
+            QVERIFY(
+                list->fontMetrics().elidedText(text, list->textElideMode(), list->viewport()->width()).endsWith(text.right(10)));
+        }
+    }
+
     void thereIsNoEarlierPointBeforeTheFirstRun()
     {
         openWindow({1366, 768});
