@@ -326,7 +326,9 @@ void HeadlineBar::fitFont()
                   m_isInColumn ? pixels : std::max(10, m_isCompact && m_hasChoicesBelow ? height() / 5 : rowHeight() / 4));
     }
     auto *rows = static_cast<QVBoxLayout *>(layout());
-    static_cast<QBoxLayout *>(rows->itemAt(0)->layout())->setStretch(1, m_isInColumn || m_feedback->isHidden() ? 0 : 2);
+    const int feedbackStretch = m_next->isHidden() ? 2 : 4; // It shares its room with that button.
+    static_cast<QBoxLayout *>(rows->itemAt(0)->layout())
+        ->setStretch(1, m_isInColumn || m_feedback->isHidden() ? 0 : feedbackStretch);
     if (m_isInColumn)
         return fitColumn();
     const int least = std::min(pixels, std::max(8, rowHeight() * 4 / 25)); // Smaller only with very large text.

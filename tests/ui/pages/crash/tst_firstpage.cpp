@@ -151,6 +151,23 @@ private Q_SLOTS:
         m_window->setPresenting(false);
     }
 
+    void theFeedbackHasRoomBesideASuggestion()
+    {
+        HeadlineBar bar;
+        bar.setCompact(true);
+        bar.setFixedSize(1000, 96); // As on a slide at 1024x768.
+        QFont large = bar.font();
+        large.setPixelSize(22);
+        bar.setFont(large);
+        bar.showHeadline({.text = "2 of 3 requests: job lost.", .detail = {}}, "You predicted corrupt; the result is lost.");
+        bar.setNextStep("Run again with EXTRA", {});
+        bar.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&bar));
+        const auto *line = bar.findChild<FittedLabel *>("headlineFeedback");
+        QVERIFY(bar.isWhole());
+        QVERIFY2(line->width() >= bar.width() / 8, qPrintable(QString::number(line->width())));
+    }
+
     void everyKillPointShowsItsOutcome()
     {
         openWindow({1366, 768});
