@@ -8,6 +8,12 @@ namespace {
 
 constexpr int kMaxRacers = 3; ///< In a larger race, only two clients are followed.
 
+/// Only one of these requests is in view. Their waits for the lock and their first, empty lookups decide nothing.
+bool hasManyRequests(const Experiment &experiment)
+{
+    return !experiment.sharedRequest && experiment.clients > 2;
+}
+
 bool isKeyEvent(const Event &event, const Experiment &experiment, bool hasCrashed)
 {
     switch (event.kind) {
@@ -15,14 +21,15 @@ bool isKeyEvent(const Event &event, const Experiment &experiment, bool hasCrashe
         return !hasCrashed && experiment.fault.stepFor(event.relay) == event.step && event.tryNo <= 1 &&
                (event.relay || experiment.isTargeted(event.client, 1));
     case EventKind::StepDone: {
-        const bool mayMeetRecord = event.tryNo > 1 || experiment.clients > 1;
+        const bool mayMeetRecord = event.tryNo > 1 ||
+                                   (hasManyRequests(experiment) ? event.facts->found.value_or(false) : experiment.clients > 1);
         const bool commitsJobInRace = experiment.clients > 1 && experiment.sharedRequest && event.changes &&
                                       !event.changes->rows.jobsAdded.isEmpty();
         return (event.facts->found && mayMeetRecord) || commitsJobInRace || event.facts->called || !event.facts->error.isEmpty();
     }
     case EventKind::FilesSeen: return experiment.fault.cutsPower(); // Before the restart.
+    case EventKind::StepBlocked: return !hasManyRequests(experiment);
     case EventKind::FileRead:
-    case EventKind::StepBlocked:
     case EventKind::Replied:
     case EventKind::RequestLost:
     case EventKind::RecordsDeleted:
@@ -58,7 +65,7 @@ void KeyMomentFinder::addTrafficEvent(const Event &event, const Event *previous)
 /// is followed, through its retry. Returns whether the event concerns that client.
 bool KeyMomentFinder::follow(const Event &event, const Experiment &experiment)
 {
-    if (experiment.sharedRequest || experiment.clients <= 2 || !experiment.fault.place.step() || experiment.fault.cutsPower())
+    if (!hasManyRequests(experiment) || !experiment.fault.place.step() || experiment.fault.cutsPower())
         return true;
     const bool isKill = event.kind == EventKind::Killed;
     const bool isAtKillPoint = event.kind == EventKind::StepReached && isKeyEvent(event, experiment, m_hasCrashed);
@@ -90,15 +97,15 @@ void KeyMomentFinder::addEvent(const Event &event, const Experiment &experiment)
     const bool isAttached = isEnd || event.kind == EventKind::StepReached || event.kind == EventKind::WorkFinished;
     // The replies before a power cut must not use up the stops for the cut and the restart.
     const int reserved = experiment.fault.cutsPower() && experiment.fault.place && !m_hasCrashed ? 2 : 0;
-    const bool hasRoom = m_moments.size() - m_beforeLastEnd < limit - 1 - reserved;
+    const bool hasRoom = m_moments.size() - m_beforeIntervention < limit - 1 - reserved;
     const bool isFollowed = follow(event, experiment) && followRace(event, experiment);
     if (isAttached && !m_moments.isEmpty() && m_moments.constLast() == m_seen)
         ++m_moments.last();
     else if (isEnd || (hasRoom && isFollowed && isKeyEvent(event, experiment, m_hasCrashed)))
         m_moments << m_seen + 1;
     m_hasCrashed = m_hasCrashed || event.kind == EventKind::Killed;
-    if (isEnd)
-        m_beforeLastEnd = m_moments.size();
+    if (isEnd || (event.kind == EventKind::Killed && event.byHand))
+        m_beforeIntervention = m_moments.size();
 }
 
 QList<qsizetype> keyMomentsOf(const Experiment &experiment, const QList<Event> &events)

@@ -27,7 +27,7 @@ private:
 
     QList<qsizetype> m_moments;
     qsizetype m_seen = 0;
-    qsizetype m_beforeLastEnd = 0; ///< The user can continue a run that has ended, and the limit then applies anew.
+    qsizetype m_beforeIntervention = 0; ///< The limit applies anew after a manual crash, and when an ended run is continued.
     int m_followedClient = -1, m_lastKilledClient = -1;
     QList<int> m_racers;
     bool m_hasCrashed = false;

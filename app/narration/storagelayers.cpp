@@ -23,7 +23,7 @@ QString rowLabel(const JobRow &row, const Moment &state)
 {
     const auto isOtherJobWithSameId = [&row](const LostRow &lost) {
         const auto *job = std::get_if<JobRow>(&lost.row);
-        return job && job->id == row.id && job->payload != row.payload;
+        return job && job->id == row.id && (lost.wasCommitted || job->payload != row.payload);
     };
     // Otherwise the lost job would seem to have survived.
     const bool reusesId = state.hasLostPower() && std::ranges::any_of(state.lostRows(), isOtherJobWithSameId);

@@ -194,8 +194,59 @@ private Q_SLOTS:
         QVERIFY(stops.size() <= maxKeyMoments);
         QVERIFY(
             std::ranges::any_of(stops, [&](qsizetype stop) { return layersAt(stop).description().contains("job 1 (lost)"); }));
+        const auto viewAt = [&](qsizetype stop) {
+            return std::pair(std::ranges::count(run.events().first(stop), EventKind::Replied, &Event::kind),
+                             layersAt(stop).description());
+        };
+        for (qsizetype i = 1; i < stops.size(); ++i) // Each key press shows something new.
+            QVERIFY2(viewAt(stops[i - 1]) != viewAt(stops[i]), qPrintable(QString::number(i)));
         const QString end = layersAt(stops.constLast()).description();
         QVERIFY2(end.contains("job 1 (new row, same id)"), qPrintable(end));
+    }
+
+    void aManualPowerCutAfterSeveralRepliesIsShown()
+    {
+        Experiment experiment = LabTest::experiment(u"one-commit");
+        setClients(experiment, maxKeyMoments + 1, ClientMode::DifferentRequests);
+        experiment.fault.setCutsPower(true);
+        experiment.file.journal = Journal::Wal;
+        experiment.file.synchronous = Synchronous::Normal;
+        LabTest lab;
+        Run run(experiment, lab.file(), lab.pool());
+        run.setPace(Run::Paused);
+        run.start();
+        while (countOf(run.timeline(), EventKind::Replied) < maxKeyMoments) { // They use up the stops.
+            run.step();
+            QTRY_VERIFY(!run.isBusy());
+        }
+        run.killWorkers();
+        run.setPace(Run::Unlimited);
+        LabTest::settle(run);
+        const Timeline &timeline = run.timeline();
+        QVERIFY(timeline.latest().kill() && timeline.latest().kill()->byHand && timeline.latest().hasLostPower());
+        QVERIFY(std::ranges::any_of(keyMomentsOf(experiment, timeline.events()), [&timeline](qsizetype stop) {
+            return storageLayersAt(timeline, stop, timeline.at(stop), FinalLayers::AtEnd).description().contains("job 1 (lost)");
+        }));
+    }
+
+    void aJobThatRepeatsALostOneIsStillANewRow()
+    {
+        Experiment experiment = LabTest::experiment(u"effect-only", "before-reply");
+        setClients(experiment, 2, ClientMode::SameRequest);
+        experiment.workers = 1; // The first client has its reply before the cut, and does not retry.
+        experiment.fault.setCutsPower(true);
+        experiment.fault.target = FaultTarget::onlyRequest(2);
+        experiment.file.journal = Journal::Wal;
+        experiment.file.synchronous = Synchronous::Normal;
+        const QList<CutOutcome> outcomes = cutOutcomesOf(LabTest().run(experiment).latest());
+        const auto allLost = std::ranges::find_if(outcomes,
+                                                  [](const CutOutcome &one) { return one.result.afterKill == Counts(); });
+        QVERIFY(allLost != outcomes.end());
+        experiment.cutOutcome = int(allLost - outcomes.begin());
+        const Timeline run = LabTest().run(experiment);
+        const Moment &end = run.latest();
+        const QString layers = storageLayersAt(run, run.events().size(), end, FinalLayers::AtEnd).description();
+        QVERIFY2(layers.contains("job 1 (new row, same id)"), qPrintable(layers));
     }
 
     void aFailureGetsNoCheckMark()
