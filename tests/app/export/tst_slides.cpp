@@ -225,7 +225,7 @@ private Q_SLOTS:
         const Timeline &timeline = run.timeline();
         QVERIFY(timeline.latest().kill() && timeline.latest().kill()->byHand && timeline.latest().hasLostPower());
         QVERIFY(std::ranges::any_of(keyMomentsOf(experiment, timeline.events()), [&timeline](qsizetype stop) {
-            return storageLayersAt(timeline, stop, timeline.at(stop), FinalLayers::AtEnd).description().contains("job 1 (lost)");
+            return storageLayersAt(timeline, stop, timeline.at(stop), FinalLayers::AtEnd).description().contains("job 7 (lost)");
         }));
     }
 
