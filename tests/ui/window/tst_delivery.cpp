@@ -1,4 +1,5 @@
 #include "model/history/safety.h"
+#include "pages/crash/deliverybar.h"
 #include "pages/crash/labview.h"
 #include "ui/window/showntrace.h"
 #include "ui/window/windowtest.h"
@@ -158,6 +159,21 @@ private Q_SLOTS:
         QVERIFY(!label("why").contains("exactly once"));
         run();
         QCOMPARE(now().verdict(), Verdict::Duplicate);
+    }
+
+    /// Otherwise it would take the tables' room in a small window.
+    void theBarShrinksAgainAfterAPresentation()
+    {
+        DeliveryBar presented, fresh;
+        QFont large = fresh.font();
+        large.setPixelSize(30);
+        presented.setFont(large);
+        for (DeliveryBar *bar : {&presented, &fresh}) {
+            bar->setMessages(QList<Moment::OnItsWay>(2), false);
+            QVERIFY(QTest::qWaitForWindowExposed(bar));
+        }
+        presented.setFont(fresh.font());
+        QCOMPARE(presented.minimumSizeHint().width(), fresh.minimumSizeHint().width());
     }
 
     void aRequestIsDoubled()

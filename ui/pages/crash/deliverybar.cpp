@@ -17,6 +17,7 @@ DeliveryBar::DeliveryBar(QWidget *parent)
       m_delay(new QPushButton), m_deliver(new QPushButton)
 {
     m_which->setObjectName(QStringLiteral("whichMessage"));
+    m_which->setMinimumWidth(80); // Qt would keep the width that it measured in a presentation's larger font.
     m_drop->setObjectName(QStringLiteral("loseMessage"));
     m_duplicate->setObjectName(QStringLiteral("doubleMessage"));
     m_delay->setObjectName(QStringLiteral("holdMessage"));
