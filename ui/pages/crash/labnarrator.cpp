@@ -118,9 +118,15 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
 void LabNarrator::showHeadline(const Moment &moment)
 {
     if (const auto question = m_predictions.visibleQuestion()) {
-        const QString note = m_tracker.hasUntriedEdit() ? tr("The changed settings apply to the next run, not to this one.")
-                                                        : QString();
-        return m_headline.ask(*question, !m_predictions.blocksRun(), note);
+        QStringList notes;
+        // The answer depends on these settings, and a presentation hides their controls.
+        if (const Experiment &run = moment.experiment();
+            m_playback.isPresenting() && run.fault.cutsPower() && !question->isBeforeRun)
+            notes << QStringLiteral("journal_mode=%1, synchronous=%2.")
+                         .arg(journalWord(run.file.journal), synchronousWord(run.file.synchronous));
+        if (m_tracker.hasUntriedEdit())
+            notes << tr("The changed settings apply to the next run, not to this one.");
+        return m_headline.ask(*question, !m_predictions.blocksRun(), notes.join(u' '));
     }
     const Headline headline = headlineFor(moment);
     std::optional<Prediction> prediction;

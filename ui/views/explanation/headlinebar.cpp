@@ -244,8 +244,8 @@ void HeadlineBar::showVotes()
         const QString &choice = choices[place];
         m_choices[std::size_t(place)]->setText(isClass ? withVotes.arg(choice).arg(m_hands[std::size_t(place)]) : choice);
         m_choices[std::size_t(place)]->setShortcut(Qt::Key(Qt::Key_0 + place)); // After setText(), which resets the shortcut.
-        m_choices[std::size_t(place)]->setToolTip(isClass ? tr("Add one vote for this answer")
-                                                          : tr("Make this prediction and see the result"));
+        const QString action = isClass ? tr("Add one vote for this answer") : tr("Make this prediction and see the result");
+        m_choices[std::size_t(place)]->setToolTip(QStringLiteral("%1 (%2)").arg(action).arg(place));
     }
     m_continue->setVisible(m_question && (isClass || m_maySkip));
     m_continue->setText(isClass ? tr("See what happens") : tr("Skip"));

@@ -151,6 +151,23 @@ private Q_SLOTS:
         m_window->setPresenting(false);
     }
 
+    void aPresentedQuestionNamesTheDurabilitySettings()
+    {
+        openAsNew();
+        almostFullSpeed();
+        Experiment cut = LabTest::experiment(u"one-commit", "after-reply");
+        cut.fault.setCutsPower(true);
+        cut.file.journal = Journal::Wal;
+        cut.file.synchronous = Synchronous::Normal;
+        m_window->view().setExperiment(cut);
+        runToQuestion();
+        QVERIFY(!headlineDetail().contains("WAL")); // The controls show it.
+        m_window->setPresenting(true);
+        QTRY_VERIFY(headlineDetail().contains("journal_mode=WAL, synchronous=NORMAL"));
+        QVERIFY(find<QPushButton>("predict0")->toolTip().endsWith("(0)"));
+        m_window->setPresenting(false);
+    }
+
     void theFeedbackHasRoomBesideASuggestion()
     {
         HeadlineBar bar;
