@@ -18,6 +18,7 @@
 #include "views/explanation/headlinebar.h"
 #include "views/explanation/whypanel.h"
 #include "views/guarantees/guaranteerow.h"
+#include "views/run/runfigure.h"
 #include "views/timeline/timelineview.h"
 
 #include <QEvent>
@@ -74,7 +75,6 @@ LabView::LabView(LabSession &session, QWidget *parent)
     connect(&m_nextStep, &NextStepController::lessonsWanted, this, &LabView::lessonsWanted);
     connect(&m_traffic, &TrafficController::runWanted, this, &LabView::runWanted);
     connect(&m_durability, &DurabilityController::runWanted, this, &LabView::runWanted);
-    connect(&m_durability, &DurabilityController::failed, this, &LabView::failed);
     m_settings.set(ExperimentModel::defaults());
 }
 
@@ -299,19 +299,18 @@ FigureContent LabView::figureContent() const
     if (const SideBySide *comparison = m_lecture.comparison())
         return comparison->figureContent();
 
-    const Timeline &timeline = m_playback.timeline();
-    const Experiment &used = timeline.experiment();
+    const Experiment &used = m_playback.timeline().experiment();
     const bool hasRun = m_playback.hasRun();
     FigureContent content;
+    content.title = figureTitle(experiment().design);
     content.grid = m_durability.shownGrid();
-    content.title = figureTitle(hasRun && !content.grid ? used.design : experiment().design);
     if (content.grid)
         return content;
 
     if (hasRun)
-        content.run = Recording{used, m_session.file(), timeline.events(), m_playback.baseline()};
-    content.position = m_playback.isAtEnd() && timeline.latest().hasEnded() ? kNoPosition : m_playback.position();
-    content.request = m_viewer.diagram()->openedRequest();
+        content = figureContentOf(*m_viewer.diagram());
+    if (content.run)
+        content.run->baseline = m_playback.baseline();
     content.showsLayers = m_toggles.isOpen(PanelToggles::Storage);
     content.fileName = m_playback.fileName(m_session.file());
     content.showsHistogram = m_traffic.showsHistogram();

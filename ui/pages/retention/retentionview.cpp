@@ -5,6 +5,7 @@
 #include "support/i18n/duration.h"
 #include "views/explanation/headlinebar.h"
 #include "views/explanation/whypanel.h"
+#include "views/run/runfigure.h"
 #include "widgets/card.h"
 #include "widgets/plaincombo.h"
 #include "widgets/screenreader.h"
@@ -175,12 +176,11 @@ void RetentionView::take(const Recording &recording, const Outcome &outcome)
 
 FigureContent RetentionView::figureContent() const
 {
-    FigureContent content;
+    FigureContent content = figureContentOf(*m_viewer.diagram());
     content.title = figureTitle(retentionExperiment({}, m_retention, m_retryAt).design);
+    content.run = m_recording; // The diagram does not know its file.
     content.retention = m_retention;
     content.retryAtSeconds = m_retryAt;
-    if (!m_outcomes.isEmpty())
-        content.run = m_recording;
     for (auto it = m_outcomes.cbegin(); it != m_outcomes.cend(); ++it) {
         content.outcomes.insert(int(content.cases.size()), it.value());
         content.cases.append({QStringLiteral("at-%1s").arg(it.key()), retentionExperiment({}, m_retention, it.key())});

@@ -47,7 +47,7 @@ private Q_SLOTS:
         PlaybackModel playback(live.timeline());
         playback.seek(-5);
         QCOMPARE(playback.position(), 0);
-        QVERIFY(!playback.lastEvent() && !playback.hasRun());
+        QVERIFY(!playback.lastEvent() && playback.hasRun());
         playback.seek(1000);
         QCOMPARE(playback.position(), live.timeline().events().size());
         QVERIFY(playback.isAtEnd() && playback.hasRun());

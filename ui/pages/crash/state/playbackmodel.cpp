@@ -38,7 +38,7 @@ QString PlaybackModel::fileName(const QString &labFile) const
 
 Recording PlaybackModel::recording(const QString &file) const
 {
-    return {timeline().experiment(), file, timeline().events() + m_unrevealed, baseline()};
+    return {timeline().experiment(), isLive() ? file : m_recordedFile, timeline().events() + m_unrevealed, baseline()};
 }
 
 Baseline PlaybackModel::baseline() const

@@ -32,7 +32,7 @@ public:
     const Timeline &live() const { return m_live; }
     /// The run that is shown, without its unrevealed events.
     const Timeline &timeline() const { return isLive() ? m_live : m_recorded; }
-    /// The run that is shown, including its unrevealed events.
+    /// The run that is shown, including its unrevealed events. `file` is the lab file; a saved run keeps its own.
     Recording recording(const QString &file) const;
     /// The earlier run beside the one that is shown.
     Baseline baseline() const;
@@ -55,8 +55,8 @@ public:
     const Event *lastEvent() const;
     /// False before the first timeline, and if the timeline only records that a file was opened or reset.
     bool isOfRun() const { return timeline().experiment().clients > 0 && !timeline().experiment().design.steps.isEmpty(); }
-    /// The same, and false at position 0.
-    bool hasRun() const { return m_position > 0 && isOfRun(); }
+    /// The same, and false until the run's first event. It does not depend on the position.
+    bool hasRun() const { return isOfRun() && !timeline().events().isEmpty(); }
 
     /// Each of these switches the source and moves to its end.
     void showLive();
