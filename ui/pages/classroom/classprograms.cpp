@@ -91,9 +91,9 @@ void ClassProgramsView::connectSession()
 {
     connect(m_settings, &GradeSettingsBar::assignmentChosen, this,
             [this](const QString &id) { m_session.open(assignmentWithId(id)); });
-    connect(m_review, &ReviewPane::edited, this, [this](const TeacherEdit &edit) {
+    connect(m_review, &ReviewPane::edited, this, [this](const TeacherEdit &shown, const TeacherEdit &edit) {
         const QScopedValueRollback isEditing(m_isEditing, true);
-        m_session.setEdit(m_table->currentRow(), edit);
+        m_session.setEdit(m_table->currentRow(), shown, edit);
     });
     connect(m_review, &ReviewPane::conflictResolved, this,
             [this](bool usesOther) { m_session.resolveConflict(m_table->currentRow(), usesOther); });
@@ -106,7 +106,9 @@ void ClassProgramsView::connectSession()
     connect(&m_session, &GradingSession::rowChanged, this, [this](qsizetype row) {
         markExportsOutdated();
         m_table->refreshRow(row);
-        if (row == m_table->currentRow() && (!m_isEditing || m_review->showsProblem())) // An edit may solve that problem.
+        // An edit is already in the pane, but it may solve a problem or cause a conflict.
+        const bool hasProblem = m_review->showsProblem() || !m_session.grades().rows.at(row).review.conflicts.isEmpty();
+        if (row == m_table->currentRow() && (!m_isEditing || hasProblem))
             showCurrentRow();
         updateControls();
     });

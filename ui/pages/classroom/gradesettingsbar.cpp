@@ -10,6 +10,8 @@
 #include <QLineEdit>
 #include <QVBoxLayout>
 
+#include <utility>
+
 namespace retrylab {
 
 namespace {
@@ -68,6 +70,9 @@ GradeSettingsBar::GradeSettingsBar(const QList<QWidget *> &actions)
 
 void GradeSettingsBar::setSettings(const Assignment &assignment, const GradingSettings &settings)
 {
+    const bool isEdited = this->settings() != std::exchange(m_loaded, settings);
+    if (std::exchange(m_loadedAssignment, &assignment) == &assignment && isEdited)
+        return;
     const QSignalBlocker blocker(this);
     m_assignment->setCurrentIndex(m_assignment->findData(assignment.id));
     m_rule->setCurrentIndex(settings.isStrict ? StrictRuleIndex : LenientRuleIndex);

@@ -18,7 +18,7 @@ public:
     /// Takes ownership of `actions`, and places them at the end of the first row.
     explicit GradeSettingsBar(const QList<QWidget *> &actions);
 
-    /// Shows only the fields that apply to the assignment.
+    /// Shows only the fields that apply to the assignment. Keeps what the teacher has entered, unless the assignment changes.
     void setSettings(const Assignment &assignment, const GradingSettings &settings);
     GradingSettings settings() const;
     void setEditable(bool isEditable);
@@ -34,6 +34,8 @@ protected:
 private:
     void retranslate();
 
+    const Assignment *m_loadedAssignment = nullptr;
+    GradingSettings m_loaded;
     QLabel *m_assignmentLabel, *m_ruleLabel, *m_scoringLabel, *m_commandLabel, *m_buildLabel, *m_mainLabel;
     QComboBox *m_assignment, *m_rule, *m_scoring;
     QLineEdit *m_command, *m_build, *m_mainName;

@@ -127,12 +127,11 @@ void GradingSession::addGrade(qsizetype row, const Grade &grade)
     Q_EMIT rowChanged(row);
 }
 
-void GradingSession::setEdit(qsizetype row, const TeacherEdit &edit)
+void GradingSession::setEdit(qsizetype row, const TeacherEdit &shown, const TeacherEdit &edit)
 {
-    const ClassGrades::Row &shown = m_grades.rows.at(row);
-    if (shown.review.edit == edit)
+    if (shown == edit)
         return;
-    m_changes[shown.key].add(shown.review.edit, edit);
+    m_changes[m_grades.rows.at(row).key].add(shown, edit);
     saveChange(row);
 }
 

@@ -35,7 +35,8 @@ public:
     void grade(const GradingSettings &settings);
     /// Keeps the grades that are finished.
     void cancel() { m_task.requestStop(); }
-    void setEdit(qsizetype row, const TeacherEdit &edit);
+    /// The teacher has changed `shown` to `edit`. While they are typing, `shown` may be older than the row's edit.
+    void setEdit(qsizetype row, const TeacherEdit &shown, const TeacherEdit &edit);
     /// Chooses between the row's edit and the first that conflicts with it.
     void resolveConflict(qsizetype row, bool usesOther);
     /// Translates the results that were made by this object. Stored ones keep their language.

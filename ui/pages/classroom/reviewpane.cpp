@@ -13,10 +13,24 @@
 #include <QEvent>
 #include <QGridLayout>
 #include <QLabel>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QSplitter>
 
+#include <utility>
+
 namespace retrylab {
+
+namespace {
+
+double scoreStepOf(const GradeRecord &record)
+{
+    if (const qsizetype rules = record.assignment->rules.size(); rules > 0)
+        return 1 / double(rules);
+    return record.maxScore() > 1 ? 1 : 0.25;
+}
+
+} // namespace
 
 ReviewPane::ReviewPane()
     : m_details(new ClassTextList), m_code(new CodeEditor), m_conflict(new ReviewConflictBar), m_fields(new QWidget),
@@ -35,20 +49,28 @@ ReviewPane::ReviewPane()
     m_comment->setTabChangesFocus(true);
     m_comment->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored); // The two rows of buttons set its height.
     createLayout();
-    connect(m_score, &QDoubleSpinBox::valueChanged, this, [this](double score) { setScore(score); });
-    connect(m_comment, &QPlainTextEdit::textChanged, this, &ReviewPane::emitEdit);
+    m_score->installEventFilter(this);
+    m_comment->installEventFilter(this);
+    // Text that is not a number yet does not change the value.
+    connect(m_score->findChild<QLineEdit *>(), &QLineEdit::textEdited, this, [this] { noteTyping(m_score); });
+    connect(m_score, &QDoubleSpinBox::valueChanged, this, [this](double score) { emitEdit(score); });
+    connect(m_comment, &QPlainTextEdit::textChanged, this, [this] {
+        noteTyping(m_comment);
+        emitEdit(m_shown.score);
+    });
     connect(m_confirm, &QPushButton::clicked, this, [this] {
-        setScore(m_score->value());
+        emitEdit(m_score->value());
         Q_EMIT nextRequested();
     });
     connect(m_reset, &QPushButton::clicked, this, [this] {
-        setScore(std::nullopt);
-        const QSignalBlocker blocker(m_score);
-        m_score->setValue(m_record ? m_record->testScore() : 0);
+        endTyping();
+        emitEdit(std::nullopt);
+        showEdit();
         focusScore();
     });
     connect(m_next, &QPushButton::clicked, this, &ReviewPane::nextRequested);
     connect(m_conflict, &ReviewConflictBar::resolved, this, [this](bool usesOther) {
+        endTyping();
         Q_EMIT conflictResolved(usesOther);
         focusScore();
     });
@@ -94,27 +116,37 @@ void ReviewPane::createLayout()
 
 void ReviewPane::setRow(const std::optional<ClassGrades::Row> &row)
 {
-    const QSignalBlocker scoreBlocker(m_score), commentBlocker(m_comment);
+    if (const QString key = row ? row->key : QString(); std::exchange(m_rowKey, key) != key)
+        m_typingIn = nullptr;
     m_record = row ? row->record() : std::nullopt;
     if (row)
         showDetails(*row);
     else
         m_details->setItems({});
-    const GradeRecord record = m_record.value_or(GradeRecord());
-    showCode(record);
+    showCode(m_record.value_or(GradeRecord()));
     m_fields->setVisible(m_record.has_value());
     m_conflict->setConflict(row && m_record && m_record->hasConflictingEdit ? std::optional(row->review.conflicts.constFirst())
                                                                             : std::nullopt);
-    if (m_score->maximum() != record.maxScore() || m_score->value() != record.score()) { // It would reformat a half-typed score.
+    showEdit();
+    updateButtons();
+}
+
+void ReviewPane::showEdit()
+{
+    const QSignalBlocker scoreBlocker(m_score), commentBlocker(m_comment);
+    const GradeRecord record = m_record.value_or(GradeRecord());
+    if (m_typingIn != m_score) { // Each of these setters reformats the text.
+        m_shown.score = record.edit.score;
         m_score->setMaximum(record.maxScore());
+        m_score->setSingleStep(scoreStepOf(record));
         m_score->setValue(record.score());
     }
-    const qsizetype rules = record.assignment->rules.size();
-    m_score->setSingleStep(rules > 0 ? 1 / double(rules) : record.maxScore() > 1 ? 1 : 0.25);
     m_maximum->setText(QStringLiteral("/ %1").arg(record.maxScore()));
-    if (m_comment->toPlainText() != record.edit.comment)
-        m_comment->setPlainText(record.edit.comment);
-    updateButtons();
+    if (m_typingIn != m_comment) {
+        m_shown.comment = record.edit.comment;
+        if (m_comment->toPlainText() != record.edit.comment)
+            m_comment->setPlainText(record.edit.comment);
+    }
 }
 
 void ReviewPane::showDetails(const ClassGrades::Row &row)
@@ -176,18 +208,26 @@ void ReviewPane::focusScore()
     m_score->selectAll();
 }
 
-void ReviewPane::setScore(std::optional<double> score)
+void ReviewPane::noteTyping(const QWidget *field)
 {
-    if (m_record)
-        m_record->edit.score = score;
-    emitEdit();
-    updateButtons();
+    if (field->hasFocus())
+        m_typingIn = field;
 }
 
-void ReviewPane::emitEdit()
+void ReviewPane::endTyping()
 {
-    if (m_record)
-        Q_EMIT edited({m_record->edit.score, m_comment->toPlainText()});
+    if (std::exchange(m_typingIn, nullptr))
+        showEdit();
+}
+
+void ReviewPane::emitEdit(std::optional<double> score)
+{
+    if (!m_record)
+        return;
+    const TeacherEdit edit{score, m_comment->toPlainText()};
+    m_record->edit = edit;
+    Q_EMIT edited(std::exchange(m_shown, edit), edit);
+    updateButtons();
 }
 
 void ReviewPane::updateButtons()
@@ -204,6 +244,13 @@ void ReviewPane::changeEvent(QEvent *event)
     if (event->type() == QEvent::LanguageChange)
         retranslate();
     QWidget::changeEvent(event);
+}
+
+bool ReviewPane::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::FocusOut && watched == m_typingIn)
+        endTyping();
+    return QWidget::eventFilter(watched, event);
 }
 
 void ReviewPane::retranslate()

@@ -22,6 +22,7 @@ class ReviewPane : public QWidget
 public:
     ReviewPane();
 
+    /// Leaves the field in which the teacher is typing as it is, until it loses the focus or the student changes.
     void setRow(const std::optional<ClassGrades::Row> &row);
     /// Whether another row waits for review.
     void setHasNext(bool hasNext);
@@ -30,24 +31,31 @@ public:
     bool showsProblem() const { return m_record && (m_record->hasDamagedEdit || m_record->hasConflictingEdit); }
 
 Q_SIGNALS:
-    void edited(const retrylab::TeacherEdit &edit);
+    /// `shown` is what the fields had before.
+    void edited(const retrylab::TeacherEdit &shown, const retrylab::TeacherEdit &edit);
     void nextRequested();
     /// See GradingSession::resolveConflict().
     void conflictResolved(bool usesOther);
 
 protected:
     void changeEvent(QEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void createLayout();
     void showDetails(const ClassGrades::Row &row);
     void showCode(const GradeRecord &record);
-    void setScore(std::optional<double> score);
-    void emitEdit();
+    void showEdit();
+    void noteTyping(const QWidget *field);
+    void endTyping();
+    void emitEdit(std::optional<double> score);
     void updateButtons();
     void retranslate();
 
+    QString m_rowKey;
     std::optional<GradeRecord> m_record;
+    TeacherEdit m_shown; ///< In the fields. It differs from the record's edit only in m_typingIn.
+    const QWidget *m_typingIn = nullptr;
     bool m_hasNext = false;
     ClassTextList *m_details;
     CodeEditor *m_code;

@@ -11,12 +11,14 @@
 #include "widgets/taborder.h"
 #include "widgets/theme.h"
 
+#include <QAbstractSpinBox>
 #include <QApplication>
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QMenu>
 #include <QMessageBox>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QVBoxLayout>
@@ -99,6 +101,7 @@ LessonPage::LessonPage(QWidget *parent)
         reveal(m_revealed); // A field is not locked while it has the focus.
     });
     connect(qApp, &QApplication::focusChanged, this, [this](const QWidget *, const QWidget *now) {
+        m_editedBox = nullptr;
         for (const QuestionBox *box : std::as_const(m_boxes)) {
             if (!m_running && box->isAncestorOf(now))
                 setCurrent(*box);
@@ -112,29 +115,56 @@ LessonPage::~LessonPage()
     qApp->disconnect(this); // The focus moves while the children are destroyed.
 }
 
-void LessonPage::setLesson(std::shared_ptr<const Lesson> lesson, const Progress &progress)
+QuestionBox *LessonPage::createBox(const Question &question, const Progress &progress)
 {
+    auto *box = new QuestionBox(*m_lesson, question, *m_column);
+    box->restore(progress);
+    connect(box, &QuestionBox::answerChanged, this, [this, box] {
+        m_hasNewAnswers = true;
+        m_editedBox = box;
+        setCurrent(*box);
+        revealAnswered();
+        Q_EMIT entered(box->question(), {box->field().draft(), box->hintsSeen(), QDateTime::currentDateTimeUtc()});
+    });
+    connect(box, &QuestionBox::shown, this, &LessonPage::shown);
+    connect(box, &QuestionBox::playRequested, this, [this, box] { Q_EMIT playRequested(box->question()); });
+    connect(box, &QuestionBox::worked, this, [this, box](const TaskActivity &more) { Q_EMIT worked(box->question(), more); });
+    return box;
+}
+
+/// The box whose text or number has the focus, unless its saved answer differs and the user has not typed yet.
+QuestionBox *LessonPage::boxToKeep(const Progress &progress) const
+{
+    const QWidget *focus = QApplication::focusWidget();
+    if (!qobject_cast<const QPlainTextEdit *>(focus) && !qobject_cast<const QAbstractSpinBox *>(focus))
+        return nullptr;
+    for (QuestionBox *box : m_boxes) {
+        const bool isUpToDate = box->field().draft() == progress.entered(m_lesson->id, box->question()).text;
+        if (box->isAncestorOf(focus) && (box == m_editedBox || isUpToDate))
+            return box;
+    }
+    return nullptr;
+}
+
+void LessonPage::setLesson(std::shared_ptr<const Lesson> lesson, const Progress &progress, bool keepsFocusedAnswer)
+{
+    QuestionBox *kept = keepsFocusedAnswer && lesson == m_lesson ? boxToKeep(progress) : nullptr;
+    const qsizetype keptIndex = m_boxes.indexOf(kept);
+    m_boxes.removeOne(kept);
     qDeleteAll(std::exchange(m_boxes, {}));
-    m_current = nullptr;
+    if (kept)
+        kept->setFindings({});
+    else
+        m_editedBox = nullptr;
+    m_current = kept ? &kept->question() : nullptr;
     m_findings.clear();
     m_lesson = std::move(lesson);
     for (qsizetype i = 0; m_lesson && i < m_lesson->questions.size(); ++i) {
-        const Question &question = m_lesson->questions[i];
-        auto *box = new QuestionBox(*m_lesson, question, *m_column);
-        box->restore(progress);
-        connect(box, &QuestionBox::answerChanged, this, [this, box] {
-            m_hasNewAnswers = true;
-            setCurrent(*box);
-            revealAnswered();
-            Q_EMIT entered(box->question(), {box->field().draft(), box->hintsSeen(), QDateTime::currentDateTimeUtc()});
-        });
-        connect(box, &QuestionBox::shown, this, &LessonPage::shown);
-        connect(box, &QuestionBox::playRequested, this, [this, box] { Q_EMIT playRequested(box->question()); });
-        connect(box, &QuestionBox::worked, this, [this, box](const TaskActivity &more) { Q_EMIT worked(box->question(), more); });
-        m_questions->addWidget(box);
-        m_boxes << box;
+        m_boxes << (i == keptIndex ? kept : createBox(m_lesson->questions[i], progress));
+        if (i != keptIndex)
+            m_questions->insertWidget(int(i), m_boxes.constLast());
     }
-    m_revealed = 0;
+    m_revealed = keptIndex + 1;
     m_hasNewAnswers = false;
     revealAnswered();
     for (qsizetype i = 0; i < m_boxes.size(); ++i) {
@@ -142,7 +172,8 @@ void LessonPage::setLesson(std::shared_ptr<const Lesson> lesson, const Progress 
             reveal(i + 1);
     }
     tabThrough(*layout(), tabThrough(*m_layout));
-    m_column->verticalScrollBar()->setValue(0);
+    if (!kept)
+        m_column->verticalScrollBar()->setValue(0);
     retranslate();
 }
 

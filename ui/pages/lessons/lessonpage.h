@@ -26,8 +26,8 @@ public:
     explicit LessonPage(QWidget *parent = nullptr);
     ~LessonPage() override;
 
-    /// Null: none.
-    void setLesson(std::shared_ptr<const Lesson> lesson, const Progress &progress);
+    /// `lesson` may be null. With `keepsFocusedAnswer`, it must be the current lesson, and typing in an answer is not interrupted.
+    void setLesson(std::shared_ptr<const Lesson> lesson, const Progress &progress, bool keepsFocusedAnswer = false);
     const Lesson *lesson() const { return m_lesson.get(); }
     const std::shared_ptr<const Lesson> &sharedLesson() const { return m_lesson; }
     QAction *startAction() const { return m_lesson && m_lesson->runs.isEmpty() ? m_next : m_run; }
@@ -72,6 +72,8 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
+    QuestionBox *createBox(const Question &question, const Progress &progress);
+    QuestionBox *boxToKeep(const Progress &progress) const;
     void retranslate();
     void updateRun();
     void updatePrimaryButton();
@@ -92,6 +94,7 @@ private:
     QPushButton *m_primary, *m_more;
     bool m_hasNewAnswers = false; ///< Since the last run.
     QList<QuestionBox *> m_boxes;
+    const QuestionBox *m_editedBox = nullptr; ///< Edited since the focus last moved.
     qsizetype m_revealed = 0; ///< Questions appear one at a time.
     bool m_running = false;
     bool m_mustPredict = false;

@@ -13,6 +13,7 @@
 #include "pages/puzzles/puzzleview.h"
 #include "support/i18n/language.h"
 #include "views/questions/questionbox.h"
+#include "views/run/runfigure.h"
 #include "widgets/pagesplitter.h"
 #include "widgets/scaledfont.h"
 
@@ -251,14 +252,14 @@ void LessonsView::selectLesson(const QString &id)
     m_list->open(id);
 }
 
-void LessonsView::showLesson(const QString &id)
+void LessonsView::showLesson(const QString &id, bool keepsFocusedAnswer)
 {
     const auto lesson = m_list->lesson(id);
     m_session.cancel();
     if (!lesson)
         return showMilestone(id);
     m_milestone->hide();
-    m_page->setLesson(lesson, progress());
+    m_page->setLesson(lesson, progress(), keepsFocusedAnswer);
     m_page->setRunning(false);
     Results results = m_found.value(lesson->id);
     if (results.runs != m_page->runs()) // They belong to another repair or kill point than the one shown.
@@ -465,8 +466,8 @@ void LessonsView::takeExternalChanges(const Progress &before)
     updateScores();
     if (m_coding && before.handlers != progress().handlers)
         m_coding->showProgress();
-    if (m_page->lesson() && hasChanged(m_page->lesson()->id))
-        reloadLesson();
+    if (showsLesson() && hasChanged(m_page->lesson()->id))
+        showLesson(m_page->lesson()->id, true);
 }
 
 void LessonsView::start()
@@ -492,6 +493,16 @@ void LessonsView::step(int by)
         press(m_list, by > 0 ? Qt::Key_Down : Qt::Key_Up);
     else if (by > 0)
         m_coding->step();
+}
+
+/// The run of the lesson or its puzzle. That of a student's program cannot be saved.
+FigureContent LessonsView::figureContent() const
+{
+    for (const QWidget *area : std::initializer_list<const QWidget *>{m_stage, m_puzzle}) {
+        if (area && area->isVisibleTo(this))
+            return figureContentOf(*area->findChild<TimelineView *>());
+    }
+    return {};
 }
 
 bool LessonsView::asksFirst()

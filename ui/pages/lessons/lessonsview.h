@@ -33,6 +33,7 @@ public:
     void start() override;
     StartAction startAction() const override;
     void step(int by) override;
+    FigureContent figureContent() const override;
     QSize minimumSizeHint() const override;
     /// If a prediction is still required, focuses the first question and returns true. Otherwise the lesson may run.
     bool asksFirst();
@@ -80,7 +81,7 @@ private:
     void fillList();
     void updateScores();
     void openLesson(QTreeWidgetItem *item);
-    void showLesson(const QString &id);
+    void showLesson(const QString &id, bool keepsFocusedAnswer = false);
     void showMilestone(const QString &id);
     CodingPanel &coding();
     void showStage(const QString &id);

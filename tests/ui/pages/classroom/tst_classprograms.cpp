@@ -85,6 +85,27 @@ class TestClassPrograms : public QObject
         const GradeStore store(handlerAssignment());
         QVERIFY(store.changeReview(submission, {store.readReview(submission).edit, edit}));
     }
+    Review storedReview() const
+    {
+        return GradeStore(handlerAssignment()).readReview(find<ClassProgramsView>()->session().grades().rows.at(0).submission);
+    }
+    void reloadReviews() const
+    {
+        waitUntilSaved();
+        bool isRead = false;
+        find<ClassProgramsView>()->session().reloadReviews([&isRead] { isRead = true; });
+        QTRY_VERIFY(isRead);
+    }
+    void gradeAndFocus(const char *field)
+    {
+        open({{"ada.py", "if"}});
+        startGrading();
+        waitForGrades();
+        m_window->activateWindow();
+        find<QWidget>(field)->setFocus();
+        QTRY_VERIFY(find<QWidget>(field)->hasFocus());
+        reloadReviews();
+    }
     QString scoresAndStatuses() const
     {
         QStringList rows;
@@ -319,6 +340,74 @@ private Q_SLOTS:
         waitUntilSaved();
         QTRY_COMPARE(shown(), expected);
         QVERIFY(!find<QPlainTextEdit>("otherReview")->isVisible());
+    }
+
+    void aTypedScoreKeepsItsDigits_data()
+    {
+        QTest::addColumn<bool>("hasConflict");
+        QTest::newRow("one review") << false;
+        QTest::newRow("conflicting reviews") << true;
+    }
+    void aTypedScoreKeepsItsDigits()
+    {
+        QFETCH(const bool, hasConflict);
+        gradeAndFocus("gradeScore");
+        if (hasConflict) {
+            reviewElsewhere({4, "Theirs"});
+            type("1", "");
+            reloadReviews();
+        }
+        QCOMPARE(find<QPlainTextEdit>("otherReview")->isVisible(), hasConflict);
+        auto *score = find<QDoubleSpinBox>("gradeScore");
+        score->selectAll();
+        QString typed;
+        for (const char key : QByteArray("0.95")) {
+            QTest::keyClick(score, key);
+            reloadReviews();
+            QCOMPARE(score->text(), typed += QLatin1Char(key));
+        }
+        QCOMPARE(storedReview().edit.score, 0.95);
+    }
+
+    void anotherReviewNeverReplacesWhatIsBeingTyped_data()
+    {
+        QTest::addColumn<QByteArray>("name");
+        QTest::newRow("score") << QByteArray("gradeScore");
+        QTest::newRow("comment") << QByteArray("gradeComment");
+    }
+    void anotherReviewNeverReplacesWhatIsBeingTyped()
+    {
+        QFETCH(const QByteArray, name);
+        gradeAndFocus(name);
+        auto *field = find<QWidget>(name);
+        const auto text = [&] { return field->property(name == "gradeScore" ? "text" : "plainText").toString(); };
+        QTest::keyClick(field, Qt::Key_A, Qt::ControlModifier);
+        QTest::keyClicks(field, "1.");
+        reloadReviews();
+        reviewElsewhere({4, "Theirs"});
+        reloadReviews();
+        QCOMPARE(text(), "1.");
+        QTest::keyClicks(field, "5");
+        reloadReviews();
+        QCOMPARE(text(), "1.5");
+        QVERIFY(find<QPlainTextEdit>("otherReview")->isVisible()); // The teacher has not seen it, so it is not overwritten.
+        QVERIFY(storedReview().conflicts == QList<TeacherEdit>({{4, "Theirs"}}));
+
+        reviewElsewhere({2, "Later"});
+        reloadReviews();
+        find<QTreeWidget>("gradeTable")->setFocus();
+        QCOMPARE(text(), name == "gradeScore" ? "2.00" : "Later");
+    }
+
+    void aChangedDownloadKeepsTypedSettings()
+    {
+        open({{"ada.py", "if"}});
+        auto *command = find<QLineEdit>("gradeCommand");
+        QTest::keyClicks(command, "node");
+        writeClassFolder(m_folder->filePath("class"), {{"ben.py", "if"}});
+        m_window->showAgain();
+        QTRY_COMPARE(find<QLabel>("classSummary")->text(), "Submissions: 2");
+        QCOMPARE(command->text(), "node");
     }
 
     void theTableIsReadAgainWhenItIsSaved()

@@ -224,6 +224,27 @@ private Q_SLOTS:
         QCOMPARE(essay()->toPlainText(), "");
     }
 
+    void anotherWindowNeverInterruptsTyping()
+    {
+        choose(m_essay);
+        m_window->activateWindow();
+        essay()->setFocus();
+        QTRY_VERIFY(essay()->hasFocus());
+        QTest::keyClicks(essay(), "so far");
+        QTest::keyClick(essay(), Qt::Key_Home);
+        QTRY_COMPARE(onDisk().lastText(m_essay, "why"), "so far");
+
+        const QSignalSpy changed(&find<LessonsView>()->store(), &ProgressStore::changedOnDisk);
+        const auto write = [this](Progress &saved) { saved.written[m_essay]["why"].text = "elsewhere"; };
+        QVERIFY(!ProgressFile(QDir(dataFolder()).filePath("progress.json")).sync({{write, {}, false}}).error);
+        find<LessonsView>()->store().refresh();
+        QTRY_VERIFY(!changed.isEmpty());
+        QCOMPARE(essay()->toPlainText(), "so far");
+        QVERIFY(essay()->hasFocus());
+        QTest::keyClicks(essay(), "good ");
+        QTRY_COMPARE(onDisk().lastText(m_essay, "why"), "good so far");
+    }
+
     void addedExtensionReplacesNoFile()
     {
         choose(m_essay);
