@@ -7,7 +7,6 @@
 #include "export/zip/zippacking.h"
 #include "support/files/atomicwrite.h"
 #include "support/files/damagedfile.h"
-#include "support/files/writeerror.h"
 
 #include <QDir>
 #include <QFile>
@@ -74,7 +73,7 @@ QString FeedbackFolder::pageNameFor(const GradeRecord &record) const
 
 Result<> FeedbackFolder::write(const GradeRecord &record)
 {
-    if (const auto created = createFolder(m_path); !created)
+    if (const auto created = createDurableFolder(m_path); !created)
         return created.error();
     const QString name = pageNameFor(record);
     m_usedNames << name.toCaseFolded();

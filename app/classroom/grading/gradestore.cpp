@@ -4,6 +4,7 @@
 #include "handlers/report/programtext.h"
 #include "support/files/atomicwrite.h"
 #include "support/files/damagedfile.h"
+#include "support/files/filelock.h"
 #include "support/files/writeerror.h"
 #include "support/i18n/contexts.h"
 #include "support/platform/datafolder.h"
@@ -72,7 +73,7 @@ Result<> writeGradeFile(const QString &path, QJsonObject json, const Submission 
 {
     json[u"version"] = kGradeFileVersion;
     json[u"student"] = submission.student;
-    if (const auto created = createFolder(QFileInfo(path).path()); !created)
+    if (const auto created = createDurableFolder(QFileInfo(path).path()); !created)
         return created.error();
     return writeWhole(path, QJsonDocument(json).toJson());
 }
@@ -292,13 +293,13 @@ Result<> GradeStore::writeResult(const Submission &submission, const GradeRecord
 
 Result<> GradeStore::changeReview(const Submission &submission, const ReviewChange &change) const
 {
-    constexpr int kStaleLockMs = 2'000, kLockWaitMs = 5'000; // QLockFile does not remove a lock that a running process holds.
+    constexpr int kStaleLockMs = 2'000, kLockWaitMs = 5'000; // A lock that a running process holds is never stale.
     const QString stem = stemOf(submission), path = stem + kEditSuffix;
-    if (const auto created = createFolder(QFileInfo(path).path()); !created)
+    if (const auto created = createDurableFolder(QFileInfo(path).path()); !created)
         return created.error();
     QLockFile lock(path + u".lock"_s);
     lock.setStaleLockTime(kStaleLockMs);
-    if (!lock.tryLock(kLockWaitMs)) {
+    if (!tryLockFile(lock, kLockWaitMs)) {
         const QString cause = causeOfWriteFailure(path, 1'000);
         return writeError(path, cause.isEmpty() ? ProgramText::tr("another Retry Lab has locked it") : cause);
     }
@@ -319,6 +320,7 @@ Result<> GradeStore::changeReview(const Submission &submission, const ReviewChan
         if (const auto other = readEdit(name, *m_assignment); other && !merged.conflicts.contains(*other)) {
             if (QFile file(name); !file.remove())
                 return writeError(name, file.errorString());
+            syncFolderOf(name);
         }
     }
     return Done{};

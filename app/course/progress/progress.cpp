@@ -314,7 +314,7 @@ Result<> Progress::save(const QString &path) const
     }
     if (const auto readBack = fromJson(json, path); !readBack)
         return Error{ErrorCode::CannotCreate, path, readBack.error().text()};
-    QDir().mkpath(QFileInfo(path).absolutePath());
+    static_cast<void>(createDurableFolder(QFileInfo(path).absolutePath())); // The write reports a failure.
     return writeWhole(path, json);
 }
 

@@ -3,6 +3,7 @@
 #include "course/progress/progressrecovery.h"
 #include "support/files/atomicwrite.h"
 #include "support/files/damagedfile.h"
+#include "support/files/filelock.h"
 #include "support/files/writeerror.h"
 #include "support/i18n/contexts.h"
 
@@ -19,7 +20,7 @@ namespace retrylab {
 namespace {
 
 /// A process killed while creating the lock leaves a file with no process ID, which only its age shows to be stale.
-/// QLockFile does not remove a lock that a running process holds.
+/// A lock that a running process holds is never stale.
 constexpr int kStaleProgressLockMs = 2'000;
 
 Error progressLockError(const QLockFile &lock, const QString &path)
@@ -85,10 +86,10 @@ ProgressFile::State ProgressFile::sync(const QList<ProgressEdit> &edits)
 QList<Error> ProgressFile::readAndWrite(std::optional<Error> &damage)
 {
     QList<Error> errors;
-    QDir().mkpath(QFileInfo(m_path).absolutePath());
+    static_cast<void>(createDurableFolder(QFileInfo(m_path).absolutePath())); // Locking reports a failure.
     QLockFile lock(m_path + QStringLiteral(".lock"));
     lock.setStaleLockTime(kStaleProgressLockMs);
-    if (!lock.tryLock(m_lockWaitMs))
+    if (!tryLockFile(lock, m_lockWaitMs))
         errors << progressLockError(lock, m_path);
 
     // A deleted file is rebuilt from memory.

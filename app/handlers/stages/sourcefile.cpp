@@ -6,7 +6,6 @@
 #include "support/platform/datafolder.h"
 
 #include <QCryptographicHash>
-#include <QDir>
 #include <QFileInfo>
 
 namespace retrylab {
@@ -46,7 +45,7 @@ Result<SourceFile::Synced> SourceFile::sync(const QString &base, const QString &
             keepText(SourceVersion::Kind::Replaced);
             return Synced{Change::Missing, text};
         }
-        QDir().mkpath(QFileInfo(path).absolutePath()); // The write reports a failure.
+        static_cast<void>(createDurableFolder(QFileInfo(path).absolutePath())); // The write reports a failure.
         return write({}, Change::Created);
     }
     const auto bytes = readSourceBytes(path);
@@ -79,7 +78,7 @@ Result<> SourceFile::replace(const QString &text) const
         if (auto kept = versions.add({SourceVersion::Kind::Replaced, *previous}); !kept)
             return kept;
     }
-    QDir().mkpath(QFileInfo(path).absolutePath()); // The write reports a failure.
+    static_cast<void>(createDurableFolder(QFileInfo(path).absolutePath())); // The write reports a failure.
     return writeWhole(path, encodeSource(text, *previous));
 }
 

@@ -125,7 +125,7 @@ Result<> VersionStore::add(const SourceVersion &version) const
     QStringList parts{QString::number(number).rightJustified(6, u'0'), versionKindIds().at(int(version.kind))};
     if (version.stage)
         parts << programStageId(*version.stage);
-    QDir().mkpath(m_folder); // The write reports a failure.
+    static_cast<void>(createDurableFolder(m_folder)); // The write reports a failure.
     if (auto written = writeWhole(m_folder + u'/' + parts.join(u'-') + QStringLiteral(".txt"), version.bytes); !written)
         return written;
     removeEvictedVersions(version, earlier);

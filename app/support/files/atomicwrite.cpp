@@ -6,6 +6,7 @@
 #include "support/platform/fileoperations.h"
 
 #include <QCoreApplication>
+#include <QDir>
 #include <QFile>
 #include <QFileInfo>
 #include <QSaveFile>
@@ -65,6 +66,8 @@ Result<> writeWhole(const QString &path, const QByteArray &data)
         return writeError(path, cause);
     if (!file.commit())
         return writeError(path, file.errorString());
+    const QFileInfo written(path);
+    syncFolderOf(written.isSymbolicLink() ? written.canonicalFilePath() : path); // QSaveFile replaces a link's target.
     return Done{};
 }
 
@@ -79,6 +82,16 @@ void syncFolderOf(const QString &path)
 #else
     Q_UNUSED(path)
 #endif
+}
+
+Result<> createDurableFolder(const QString &path)
+{
+    const QStringList missing = missingFoldersOf(QDir(path).absolutePath() + QStringLiteral("/file"));
+    if (auto created = createFolder(path); !created)
+        return created;
+    for (const QString &folder : missing)
+        syncFolderOf(folder);
+    return Done{};
 }
 
 } // namespace retrylab

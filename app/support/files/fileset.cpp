@@ -98,6 +98,7 @@ public:
             if (const QString cause = move(staged.temporary, staged.target); !cause.isEmpty())
                 return writeError(staged.path, cause);
         }
+        syncTargetFolders();
         for (const QString &backup : std::as_const(m_backups))
             QFile::remove(backup);
         return Done{};
@@ -138,7 +139,18 @@ private:
             std::ignore = QFile::setPermissions(staged.temporary, QFile::permissions(staged.target));
         const QStringList missing = missingFoldersOf(staged.target);
         m_folders += missing;
-        return missing.isEmpty() ? Done{} : createFolder(missing.constLast());
+        return missing.isEmpty() ? Done{} : createDurableFolder(missing.constLast());
+    }
+
+    void syncTargetFolders() const
+    {
+        QSet<QString> synced;
+        for (const Staged &staged : m_staged) {
+            if (const QString folder = QFileInfo(staged.target).path(); !synced.contains(folder)) {
+                syncFolderOf(staged.target);
+                synced << folder;
+            }
+        }
     }
 
     /// These two return the system's error message, or nothing.

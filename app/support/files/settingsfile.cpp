@@ -2,6 +2,7 @@
 
 #include "support/files/atomicwrite.h"
 #include "support/files/damagedfile.h"
+#include "support/files/filelock.h"
 #include "support/files/initext.h"
 #include "support/files/writeerror.h"
 #include "support/platform/datafolder.h"
@@ -139,11 +140,12 @@ Result<> repairSettingsFile(const QString &path)
                          .arg(QDir::toNativeSeparators(path), problem),
                      {}};
     }
-    if (!QFileInfo(path).isFile())
-        return Done{};
     // The lock that QSettings uses. While another window holds it, the file and its copy may not match.
+    // Taking it also removes a stale lock, for which QSettings would wait forever on a file system without file locks.
+    constexpr int kLockWaitMs = 1'000;
     QLockFile lock(path + QStringLiteral(".lock"));
-    lock.tryLock(1'000);
+    lock.setStaleLockTime(kLockWaitMs);
+    tryLockFile(lock, kLockWaitMs);
     const auto bytes = settingsBytesOf(path);
     if (!bytes)
         return Done{};
@@ -245,8 +247,10 @@ Result<> flushSettings()
         return repaired;
     QSettings settings;
     settings.sync();
-    if (settings.status() == QSettings::NoError)
+    if (settings.status() == QSettings::NoError) {
+        syncFolderOf(settings.fileName());
         return Done{};
+    }
     if (QSettings::defaultFormat() == QSettings::NativeFormat)
         return settingsWriteError(settings.fileName(), SettingsFileText::tr("access was denied"));
     const qsizetype size = settingsToBytes(currentSettings()).size();

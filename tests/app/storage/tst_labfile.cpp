@@ -1,3 +1,4 @@
+#include "app/support/syncrecorder.h"
 #include "storage/labfile/diskfiles.h"
 #include "storage/labfile/observer.h"
 #include "support/labtest.h"
@@ -8,14 +9,11 @@
 #include <QSqlQuery>
 
 #include <sys/stat.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
 using namespace retrylab;
 
 namespace {
-
-thread_local QStringList *synced = nullptr; ///< While it is there: what this thread syncs.
 
 QByteArray contents(const QString &path)
 {
@@ -38,14 +36,6 @@ void execute(const QString &file, const QString &sql)
 
 } // namespace
 
-/// In the place of the C library's.
-extern "C" int fsync(int file)
-{
-    if (synced)
-        *synced << QFile::symLinkTarget(QStringLiteral("/proc/self/fd/%1").arg(file));
-    return int(syscall(SYS_fsync, file));
-}
-
 /// The lab file: made whole, opened only if it is one, and never harmed by a look.
 class TestLabFile : public QObject
 {
@@ -66,9 +56,9 @@ private Q_SLOTS:
     void newFileOutlivesAPowerCut()
     {
         QStringList all;
-        synced = &all;
+        syncedPaths = &all;
         const auto made = LabFile::create(at("lab.sqlite"));
-        synced = nullptr;
+        syncedPaths = nullptr;
         QVERIFY(made);
         QCOMPARE(all.constLast(), m_folder->path());
     }

@@ -1,5 +1,7 @@
 #include "window/files/labfilelock.h"
 
+#include "support/files/filelock.h"
+
 #include <QCryptographicHash>
 #include <QDir>
 #include <QFileInfo>
@@ -16,8 +18,9 @@ constexpr QLatin1StringView kLabLockPrefix("retrylab-open-");
 std::unique_ptr<QLockFile> tryLabLock(const QString &name)
 {
     auto lock = std::make_unique<QLockFile>(QDir::temp().filePath(name));
-    lock->setStaleLockTime(0); // A window may be open for days.
-    lock->tryLock(0);
+    // A lock that a running process holds is never stale. Only the age shows that an empty one, left by a crash, is.
+    lock->setStaleLockTime(2'000);
+    tryLockFile(*lock, 0);
     return lock;
 }
 

@@ -1,6 +1,8 @@
 #include "window/recovery/recoverycopy.h"
 
 #include "support/base/errorhistory.h"
+#include "support/files/atomicwrite.h"
+#include "support/files/filelock.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -13,10 +15,10 @@ namespace retrylab {
 std::shared_ptr<QLockFile> lockRecoveryFolder(const QString &path)
 {
     auto lock = std::make_shared<QLockFile>(path + QStringLiteral(".lock"));
-    // QLockFile never removes a lock that a running process holds. A process ID alone would not show that a lock is stale once
+    // A lock that a running process holds is never stale. A process ID alone would not show that a lock is stale once
     // a portable drive has moved to another computer.
     lock->setStaleLockTime(1);
-    return lock->tryLock(0) || lock->error() != QLockFile::LockFailedError ? lock : nullptr;
+    return tryLockFile(*lock, 0) || lock->error() != QLockFile::LockFailedError ? lock : nullptr;
 }
 
 RecoveryCopy::RecoveryCopy(std::function<UnsavedWork()> collect) : m_collect(std::move(collect))
@@ -105,7 +107,7 @@ QList<Error> RecoveryCopy::storeIn(const UnsavedWork &work, const QString &path)
         return {};
     }
     if (auto &lock = m_locks[path]; !lock || !lock->isLocked()) { // Before the folder exists, so that no other window offers it.
-        QDir().mkpath(QFileInfo(path).absolutePath());
+        static_cast<void>(createDurableFolder(QFileInfo(path).absolutePath())); // The write reports a failure.
         lock = lockRecoveryFolder(path);
     }
     return writeRecoveryFolder(work, path);

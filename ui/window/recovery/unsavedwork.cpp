@@ -7,7 +7,6 @@
 #include "support/files/atomicwrite.h"
 #include "support/files/initext.h"
 #include "support/files/settingsfile.h"
-#include "support/files/writeerror.h"
 
 #include <QDir>
 #include <QFile>
@@ -105,7 +104,7 @@ Result<> readRecoveryPart(const QFileInfo &part, RecoveryFolder &folder)
 QList<Error> writeRecoveryFolder(const UnsavedWork &work, const QString &path)
 {
     const QDir folder(path);
-    if (const auto created = createFolder(path); !created)
+    if (const auto created = createDurableFolder(path); !created)
         return {created.error()};
     QList<Error> errors;
     QStringList written;
@@ -130,8 +129,7 @@ QList<Error> writeRecoveryFolder(const UnsavedWork &work, const QString &path)
         if (!written.contains(part.fileName()))
             QFile::remove(part.filePath());
     }
-    syncFolderOf(folder.filePath(kLecturePart));
-    syncFolderOf(path);
+    syncFolderOf(folder.filePath(kLecturePart)); // For the removed parts.
     return errors;
 }
 
