@@ -1,12 +1,9 @@
 #include "classroom/grading/buildstep.h"
 
-#include <QDeadlineTimer>
-#include <QProcess>
+#include "support/platform/boundprocess.h"
+#include "support/platform/startfailure.h"
 
-#ifdef Q_OS_UNIX
-#include <csignal>
-#include <unistd.h>
-#endif
+#include <QDeadlineTimer>
 
 namespace retrylab {
 
@@ -14,47 +11,32 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+Result<> launchBuild(BoundProcess &process, const QStringList &argv)
+{
 #ifdef Q_OS_UNIX
-/// Starts the build in its own process group, next to a watchdog that kills the group when our end of standard input closes.
-/// The system closes it however this process ends.
-void startBuildProcess(QProcess &process, const QStringList &argv)
-{
-    const QString script = uR"(exec 3<&0 </dev/null; { read -r line <&3; kill -9 -$$; } >/dev/null 2>&1 & exec "$@" 3<&-)"_s;
-    process.setChildProcessModifier([] { setsid(); });
-    process.start(u"/bin/sh"_s, QStringList{u"-c"_s, script, u"sh"_s} + argv);
-}
-
-void killBuildProcess(QProcess &process)
-{
-    if (const auto pid = pid_t(process.processId()); pid > 0)
-        kill(-pid, SIGKILL);
-}
+    // Unlike execve(), the shell also runs a script that has no #! line.
+    return process.launch(u"/bin/sh"_s, QStringList{u"-c"_s, uR"(exec "$@")"_s, u"sh"_s} + argv);
 #else
-void startBuildProcess(QProcess &process, const QStringList &argv)
-{
-    process.setStandardInputFile(QProcess::nullDevice());
-    process.start(argv.constFirst(), argv.sliced(1));
-}
-
-void killBuildProcess(QProcess &process)
-{
-    process.kill();
-}
+    return process.launch(argv.constFirst(), argv.sliced(1));
 #endif
+}
 
 } // namespace
 
-BuildResult runBuild(const ProgramCommand &command, int timeoutMs, const std::stop_token &stop)
+Result<BuildResult> runBuild(const ProgramCommand &command, int timeoutMs, const std::stop_token &stop)
 {
     using Status = BuildResult::Status;
     constexpr qsizetype kOutputLimit = 1 << 20, kKeptOutput = 8000;
     constexpr int kPollMs = 50;
-    QProcess process;
+    BoundProcess process;
+    process.setStandardInputFile(QProcess::nullDevice());
     process.setWorkingDirectory(command.directory);
     process.setProcessChannelMode(QProcess::MergedChannels);
-    startBuildProcess(process, command.argv);
-    if (!process.waitForStarted())
-        return {Status::Failed, process.errorString()};
+    if (const auto launched = launchBuild(process, command.argv); !launched) {
+        if (isMachineStartFailure(launched.error()))
+            return launched.error();
+        return BuildResult{Status::Failed, launched.error().detail};
+    }
     const QDeadlineTimer deadline(timeoutMs);
     Status status = Status::Succeeded;
     while (status == Status::Succeeded && process.state() != QProcess::NotRunning) {
@@ -66,13 +48,14 @@ BuildResult runBuild(const ProgramCommand &command, int timeoutMs, const std::st
         else if (deadline.hasExpired() && process.state() != QProcess::NotRunning)
             status = Status::TimedOut;
     }
-    if (process.state() != QProcess::NotRunning) {
-        killBuildProcess(process);
-        process.waitForFinished();
-    }
+    process.killAndWait();
     if (status == Status::Succeeded && (process.exitStatus() != QProcess::NormalExit || process.exitCode() != 0))
         status = Status::Failed;
-    return {status, QString::fromLocal8Bit(process.read(kKeptOutput))};
+    const QByteArray output = process.readAll();
+    const QString cause = status == Status::Failed ? machineFailureIn(QString::fromLocal8Bit(output)) : QString();
+    if (!cause.isEmpty())
+        return Error{ErrorCode::CannotStart, command.argv.constFirst(), cause};
+    return BuildResult{status, QString::fromLocal8Bit(output.left(kKeptOutput))};
 }
 
 } // namespace retrylab

@@ -16,7 +16,7 @@ struct BuildResult
 };
 
 /// Runs a build command in its directory, with limits on time and output. On Unix, the processes that it starts end with it, and
-/// also with this process. Blocks; callable from any thread.
-BuildResult runBuild(const ProgramCommand &command, int timeoutMs, const std::stop_token &stop);
+/// everywhere with this process. A failure that the machine caused is an error. Blocks; callable from any thread.
+Result<BuildResult> runBuild(const ProgramCommand &command, int timeoutMs, const std::stop_token &stop);
 
 } // namespace retrylab

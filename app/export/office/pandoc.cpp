@@ -2,20 +2,14 @@
 
 #include "storage/labfile/scratchfolder.h"
 #include "support/files/writeerror.h"
-#include "support/platform/death.h"
+#include "support/platform/boundprocess.h"
 
 #include <QCoreApplication>
 #include <QFile>
 #include <QFileInfo>
-#include <QProcess>
 #include <QRegularExpression>
 #include <QStandardPaths>
 #include <QVersionNumber>
-
-#ifdef Q_OS_LINUX
-#include <csignal>
-#include <sys/prctl.h>
-#endif
 
 using namespace Qt::StringLiterals;
 
@@ -41,25 +35,16 @@ Error pandocError(const QString &reason)
 /// Returns its standard output.
 Result<QByteArray> runPandocIn(const QString &directory, const QString &program, const QStringList &arguments)
 {
-    QProcess process;
+    BoundProcess process;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     if (const QString date = u"SOURCE_DATE_EPOCH"_s; !environment.contains(date))
         environment.insert(date, u"315619200"_s); // So that the same input gives the same bytes. Zip dates start in 1980.
     process.setProcessEnvironment(environment);
     process.setWorkingDirectory(directory);
-    bindToThisProcess(process);
-#ifdef Q_OS_LINUX
-    process.setChildProcessModifier([] { prctl(PR_SET_PDEATHSIG, SIGKILL); });
-#endif
-    process.start(program, arguments, QIODevice::ReadOnly);
-    if (!process.waitForFinished(kPandocMinutes * 60'000)) {
-        const bool isStuck = process.state() != QProcess::NotRunning;
-        const QString reason = isStuck ? PandocText::tr("it did not finish in %1 minutes").arg(kPandocMinutes)
-                                       : process.errorString();
-        process.kill();
-        process.waitForFinished();
-        return pandocError(reason);
-    }
+    if (const auto launched = process.launch(program, arguments); !launched)
+        return launched.error();
+    if (!process.waitForFinished(kPandocMinutes * 60'000))
+        return pandocError(PandocText::tr("it did not finish in %1 minutes").arg(kPandocMinutes));
     const QString complaint = QString::fromUtf8(process.readAllStandardError());
     if (process.exitStatus() != QProcess::NormalExit)
         return pandocError(complaint + u' ' + process.errorString());
@@ -134,7 +119,7 @@ Result<QByteArray> convertWithPandoc(const QString &program, OfficeFormat format
 {
     const ScratchFolder folder;
     if (!folder.isValid())
-        return Error{ErrorCode::CannotCreate, folder.path(), folder.errorString()};
+        return folder.error();
     const QString suffix = format == OfficeFormat::PowerPoint ? u".pptx"_s : u".docx"_s;
     const QString source = u"lecture.md"_s, reference = u"reference"_s + suffix;
     Result<QByteArray> styles = runPandoc(program, folder, u"default"_s + suffix, {u"--print-default-data-file"_s, reference});

@@ -1,8 +1,9 @@
 #include "handlers/stages/externaleditor.h"
 
+#include "support/platform/boundprocess.h"
+
 #include <QDir>
 #include <QFileInfo>
-#include <QProcess>
 #include <QStandardPaths>
 
 #include <algorithm>
@@ -23,9 +24,10 @@ QList<QStringList> textEditorCommands()
 #elif defined(Q_OS_MACOS)
     commands << QStringList{QStringLiteral("code")} << QStringList{QStringLiteral("/usr/bin/open"), QStringLiteral("-t")};
 #else
-    QProcess query;
-    query.start(QStringLiteral("xdg-mime"), {QStringLiteral("query"), QStringLiteral("default"), QStringLiteral("text/plain")});
-    const QString entry = query.waitForFinished(3000) ? QString::fromUtf8(query.readAllStandardOutput()).trimmed() : QString();
+    BoundProcess query;
+    const bool hasAnswered = query.launch(QStringLiteral("xdg-mime"), QStringLiteral("query default text/plain").split(u' ')) &&
+                             query.waitForFinished(3000);
+    const QString entry = hasAnswered ? QString::fromUtf8(query.readAllStandardOutput()).trimmed() : QString();
     if (entry.endsWith(u".desktop"))
         commands << QStringList{QStringLiteral("gtk-launch"), entry};
     for (const QString &name :
@@ -42,7 +44,7 @@ bool openInTextEditor(const QString &path)
     const QString file = QDir::toNativeSeparators(QFileInfo(path).absoluteFilePath());
     return std::ranges::any_of(textEditorCommands(), [&file](const QStringList &command) {
         const QString program = QStandardPaths::findExecutable(command.constFirst());
-        return !program.isEmpty() && QProcess::startDetached(program, command.mid(1) << file);
+        return !program.isEmpty() && startIndependentProcess(program, command.mid(1) << file);
     });
 }
 

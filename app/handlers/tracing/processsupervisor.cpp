@@ -3,6 +3,8 @@
 #include "handlers/tracing/processtree.h"
 #include "handlers/tracing/syscallfilter.h"
 #include "support/i18n/contexts.h"
+#include "support/platform/death.h"
+#include "support/platform/startfailure.h"
 
 #include <QDir>
 #include <QFile>
@@ -101,6 +103,7 @@ constexpr rlim_t kMaxFileBytes = 256 << 20; // A backstop for writes whose size 
 [[noreturn]] void execProgram(const LaunchParameters &launch)
 {
     setsid();
+    prctl(PR_SET_PDEATHSIG, SIGKILL); // In case the supervisor is killed too.
     const int devNull = open("/dev/null", O_RDONLY);
     dup2(devNull, STDIN_FILENO);
     dup2(launch.terminal, STDOUT_FILENO);
@@ -162,7 +165,8 @@ void closeAllBut(int one)
 
 [[noreturn]] void superviseProgram(const LaunchParameters &launch, pid_t parent)
 {
-    setsid(); // Detach from the terminal, so that Ctrl+C reaches only Retry Lab.
+    setsid();                         // Detach from the terminal, so that Ctrl+C reaches only Retry Lab.
+    prctl(PR_SET_NAME, "supervisor"); // It must survive "killall -9 retrylab" to do its work.
     prctl(PR_SET_CHILD_SUBREAPER, 1);
     prctl(PR_SET_PDEATHSIG, SIGTERM);
     sigset_t signals;
@@ -211,8 +215,10 @@ int moveAboveStdio(int fd)
     return other;
 }
 
-Error tracingError(int number)
+Error tracingError(const QStringList &argv, int number)
 {
+    if (isMachineErrno(number))
+        return startErrorFor(argv.constFirst(), number);
     const QString cause = number == EBUSY
                               ? ProgramText::tr("another seccomp listener is active; on WSL 2, turn off mirrored networking")
                               : qt_error_string(number);
@@ -237,21 +243,21 @@ Result<std::unique_ptr<ProcessSupervisor>> ProcessSupervisor::start(const QStrin
     std::array<char, 64> name{};
     if (supervisor->m_terminal < 0 || grantpt(supervisor->m_terminal) != 0 || unlockpt(supervisor->m_terminal) != 0 ||
         ptsname_r(supervisor->m_terminal, name.data(), name.size()) != 0)
-        return tracingError(errno);
+        return tracingError(argv, errno);
     supervisor->m_slave = moveAboveStdio(open(name.data(), O_RDWR | O_NOCTTY | O_CLOEXEC));
     termios mode{};
     if (supervisor->m_slave < 0 || tcgetattr(supervisor->m_slave, &mode) != 0)
-        return tracingError(errno);
+        return tracingError(argv, errno);
     cfmakeraw(&mode); // Pass the output through unchanged.
     tcsetattr(supervisor->m_slave, TCSANOW, &mode);
     std::array<int, 2> errors{-1, -1}, channel{-1, -1};
     if (pipe2(errors.data(), O_CLOEXEC) != 0)
-        return tracingError(errno);
+        return tracingError(argv, errno);
     supervisor->m_errors = moveAboveStdio(errors[0]);
     supervisor->m_errorsWriteEnd = moveAboveStdio(errors[1]);
     fcntl(supervisor->m_errors, F_SETFL, O_NONBLOCK);
     if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, channel.data()) != 0)
-        return tracingError(errno);
+        return tracingError(argv, errno);
     supervisor->m_channel = moveAboveStdio(channel[0]);
     channel[1] = moveAboveStdio(channel[1]);
 
@@ -276,10 +282,14 @@ Result<std::unique_ptr<ProcessSupervisor>> ProcessSupervisor::start(const QStrin
     const int number = errno;
     close(channel[1]);
     if (supervisor->m_pid < 0)
-        return tracingError(number);
+        return tracingError(argv, number);
     Message message;
-    if (!Channel{supervisor->m_channel}.receive(message, supervisor->m_listener) || message.kind != MessageKind::FilterInstalled)
-        return tracingError(message.value);
+    if (!Channel{supervisor->m_channel}.receive(message, supervisor->m_listener))
+        return Error{ErrorCode::CannotStart, argv.constFirst(), deathText(SIGKILL)};
+    if (message.kind != MessageKind::FilterInstalled)
+        return tracingError(argv, message.value);
+    if (supervisor->m_listener < 0) // The kernel drops a passed descriptor if the receiver has too many.
+        return tracingError(argv, EMFILE);
     return supervisor;
 }
 

@@ -1,12 +1,15 @@
 #include "handlers/tracing/programlaunch.h"
 
 #include "handlers/tracing/shiftedclock.h"
+#include "support/files/writeerror.h"
 #include "support/i18n/contexts.h"
+#include "support/platform/boundprocess.h"
+#include "support/platform/death.h"
+#include "support/platform/startfailure.h"
 
 #include <QDateTime>
 #include <QDir>
 #include <QFileInfo>
-#include <QProcess>
 #include <QRegularExpression>
 #include <QStandardPaths>
 
@@ -45,15 +48,28 @@ QStringList withPythonNamed(const QStringList &argv)
     return isNamed || hasNoOtherInterpreter ? QStringList{u"python3"_s} + argv : argv;
 }
 
-QString nodeBehindShim(const QString &program)
+/// The standard output of a short helper command. It is empty if the command fails, unless the machine is at fault.
+Result<QByteArray> helperOutput(const QStringList &argv)
+{
+    BoundProcess process;
+    if (const auto launched = process.launch(argv.constFirst(), argv.sliced(1)); !launched)
+        return isMachineStartFailure(launched.error()) ? Result<QByteArray>(launched.error()) : QByteArray();
+    if (process.waitForFinished() && process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0)
+        return process.readAllStandardOutput();
+    if (const QString cause = machineFailureIn(QString::fromLocal8Bit(process.readAllStandardError())); !cause.isEmpty())
+        return Error{ErrorCode::CannotStart, argv.constFirst(), cause};
+    return QByteArray();
+}
+
+Result<QString> nodeBehindShim(const QString &program)
 {
     if (!program.endsWith(u"/node") || shebangOf(program).isNull())
         return program;
-    QProcess node;
-    node.start(program, {u"-p"_s, u"process.execPath"_s});
-    const bool hasFinished = node.waitForFinished() && node.exitStatus() == QProcess::NormalExit;
-    const QFileInfo real(QFile::decodeName(node.readAllStandardOutput().trimmed()));
-    return hasFinished && real.isAbsolute() && real.isExecutable() ? real.filePath() : program;
+    const Result<QByteArray> output = helperOutput({program, u"-p"_s, u"process.execPath"_s});
+    if (!output)
+        return output.error();
+    const QFileInfo real(QFile::decodeName(output->trimmed()));
+    return real.isAbsolute() && real.isExecutable() ? real.filePath() : program;
 }
 
 /// The position of the script or of "-m" among Python's arguments; -1 if the program is given in another way.
@@ -71,7 +87,8 @@ qsizetype pythonTargetIn(const QStringList &argv)
 
 Result<> writeRunner(const QString &folder)
 {
-    QDir().mkpath(folder);
+    if (auto created = createFolder(folder); !created)
+        return created;
     return FolderState::read(u":/runner"_s).write(folder);
 }
 
@@ -101,10 +118,28 @@ QString brokenHookIn(const ProgramEnd &end)
                                                             : QString();
 }
 
+/// Fails if the machine, and not the build of Python, has made the self-test fail.
+Result<> ruleOutMachine(const TracedCommand &selfTest, const ProgramEnd &end)
+{
+    constexpr qsizetype kProbeBytes = 64 << 10; // More than the self-test writes.
+    const QString python = selfTest.argv.constFirst();
+    if (const QString cause = causeOfWriteFailure(selfTest.folder + u"/probe"_s, kProbeBytes); !cause.isEmpty())
+        return Error{ErrorCode::CannotCreate, selfTest.folder, cause};
+    if (const QString cause = machineFailureIn(QString::fromUtf8(end.errorOutput)); !cause.isEmpty())
+        return Error{ErrorCode::CannotStart, python, cause};
+    if (!end.mayBeHostsFault())
+        return Done{};
+    const bool wasKilled = end.reason == ProgramEnd::Reason::Signal;
+    return Error{ErrorCode::CannotStart, python, wasKilled ? deathText(end.code) : ProgramText::tr("it did not respond")};
+}
+
 } // namespace
 
 Result<ProgramLaunch> ProgramLaunch::prepare(const ProgramCommand &command)
 {
+    // Otherwise a script would be taken for a program without a #! line.
+    if (QFile file(command.argv.constFirst()); !file.open(QIODevice::ReadOnly) && !machineFailureIn(file.errorString()).isEmpty())
+        return Error{ErrorCode::CannotStart, file.fileName(), file.errorString()};
     ProgramLaunch launch;
     // Close to the real time, which files are stamped with, but always at the same point of a minute.
     launch.m_epochUs = QDateTime::currentSecsSinceEpoch() / 60 * 60'000'000 + 123'456;
@@ -125,7 +160,10 @@ Result<ProgramLaunch> ProgramLaunch::prepare(const ProgramCommand &command)
                 "“%1” has Windows line endings (CRLF), which break its #! line. Save it with LF.");
             return Error{ErrorCode::BadArgument, text.arg(QFileInfo(argv.constFirst()).fileName()), {}};
         }
-        argv.first() = nodeBehindShim(argv.constFirst());
+        const Result<QString> program = nodeBehindShim(argv.constFirst());
+        if (!program)
+            return program.error();
+        argv.first() = *program;
         return launch;
     }
     const QString name = QFileInfo(argv.constFirst()).fileName(), onPath = QStandardPaths::findExecutable(name);
@@ -135,6 +173,8 @@ Result<ProgramLaunch> ProgramLaunch::prepare(const ProgramCommand &command)
         interpreter << argv.takeAt(1);
     if (isBareName && isAnyPython(name)) {
         const auto found = findPython(interpreter.constFirst().isEmpty() ? QStringList() : interpreter);
+        if (!found && found.error().code == ErrorCode::CannotStart)
+            return found.error();
         static const QRegularExpression minorVersion(QStringLiteral(R"(\d+\.\d+)"));
         const QString wanted = minorVersion.match(interpreter.value(1)).captured();
         if (!wanted.isEmpty() && (!found || (interpreter.constFirst().isEmpty() && !found->version.startsWith(wanted + u'.')))) {
@@ -146,7 +186,10 @@ Result<ProgramLaunch> ProgramLaunch::prepare(const ProgramCommand &command)
             return found.error();
         launch.m_python = *found;
     } else {
-        launch.m_python = probePython(interpreter);
+        const auto probed = probePython(interpreter);
+        if (!probed)
+            return probed.error();
+        launch.m_python = *probed;
     }
     argv.first() = launch.m_python ? launch.m_python->executable : interpreter.constFirst();
     return launch;
@@ -162,7 +205,8 @@ Result<> ProgramLaunch::installRunner(const QString &folder, const std::stop_tok
     const QString scratch = folder + u"/scratch"_s;
     if (const auto written = writeRunner(folder); !written)
         return written.error();
-    QDir().mkpath(scratch);
+    if (auto created = createFolder(scratch); !created)
+        return created;
     m_runnerArgv = m_argv.first(target) << u"-X"_s << u"utf8"_s << folder + u"/start.py"_s << folder;
     m_runnerRequest = QStringList{u"selftest"_s, {}};
     ShiftedClock clock;
@@ -171,16 +215,22 @@ Result<> ProgramLaunch::installRunner(const QString &folder, const std::stop_tok
     selfTest.clock = &clock;
     selfTest.stop = stop;
     auto end = runTraced(selfTest);
-    if (end && end->mayBeHostsFault() && FolderState().write(scratch))
+    if (end && !brokenHookIn(*end).isEmpty() && !stop.stop_requested()) { // The cause may have been temporary.
+        if (auto emptied = FolderState().write(scratch); !emptied)
+            return emptied;
         end = runTraced(selfTest);
+    }
     if (!end)
         return end.error();
-    if (const QString broken = brokenHookIn(*end); !broken.isEmpty() && !stop.stop_requested())
+    if (const QString broken = brokenHookIn(*end); !broken.isEmpty() && !stop.stop_requested()) {
+        if (auto ruledOut = ruleOutMachine(selfTest, *end); !ruledOut)
+            return ruledOut;
         return cannotFollow(
             ProgramText::tr("Retry Lab’s hooks do not work with this build of Python (%1).").arg(broken) +
             (m_python->isFromStore()
                  ? u' ' + ProgramText::tr("It is from the Microsoft Store. Install Python from python.org instead.")
                  : QString()));
+    }
     const bool isModule = m_argv[target] == u"-m";
     m_runnerRequest = QStringList{isModule ? u"module"_s : u"script"_s} + m_argv.mid(target + isModule);
     return Done{};
@@ -206,13 +256,13 @@ Result<bool> ProgramLaunch::callSubmitFunction(const QString &folder)
     return true;
 }
 
-QList<SkippedStatement> ProgramLaunch::skippedStatements() const
+Result<QList<SkippedStatement>> ProgramLaunch::skippedStatements() const
 {
-    QProcess python;
-    python.start(m_argv.constFirst(), m_argv.sliced(1));
-    python.waitForFinished();
+    const Result<QByteArray> output = helperOutput(m_argv);
+    if (!output)
+        return output.error();
     QList<SkippedStatement> all;
-    for (const QByteArray &line : python.readAllStandardOutput().split('\n')) {
+    for (const QByteArray &line : output->split('\n')) {
         if (const QList<QByteArray> fields = line.trimmed().split(' '); fields.size() == 3)
             all.append({fields[0].toInt(), fields[1].toInt(), fields[2] == "1"});
     }

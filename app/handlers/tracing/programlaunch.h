@@ -17,13 +17,14 @@ public:
 
     /// Set for a Python program.
     const std::optional<PythonInterpreter> &python() const { return m_python; }
-    /// Writes the Python runner into `folder` and tests its hooks. Fails with ErrorCode::CannotHold if it cannot be used.
+    /// Writes the Python runner into `folder` and tests its hooks. Fails with ErrorCode::CannotHold if they do not work
+    /// with this Python, and with another error if the machine is at fault.
     Result<> installRunner(const QString &folder, const std::stop_token &stop);
     /// If the Python script defines submit() and ignores its arguments, makes the launch call that function, and returns true.
     /// `folder` is as for installRunner().
     Result<bool> callSubmitFunction(const QString &folder);
     /// After callSubmitFunction() has returned true: the statements that the call leaves out. Runs none of the script. Blocks.
-    QList<SkippedStatement> skippedStatements() const;
+    Result<QList<SkippedStatement>> skippedStatements() const;
     /// After installRunner(), makes the runner call a function of the script, with this function of the module `services`. The
     /// arguments of commandFor() then begin with the script's function and the number of times to call it.
     void callFunctionsWith(const QString &service);

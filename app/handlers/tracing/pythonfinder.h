@@ -22,11 +22,11 @@ struct PythonInterpreter
     bool isFromStore() const { return executable.contains(u"/WindowsApps/", Qt::CaseInsensitive); }
 };
 
-/// Runs the command once. Blocks.
-std::optional<PythonInterpreter> probePython(const QStringList &command);
+/// Runs the command. Returns nothing if it is not a Python 3, and ErrorCode::CannotStart with the cause if it fails. Blocks.
+Result<std::optional<PythonInterpreter>> probePython(const QStringList &command);
 
 /// Tries pythonLocations() in order. A Python that is too old or from the Microsoft Store is the last resort.
-/// The error says how to install Python. Blocks.
+/// The error is ErrorCode::CannotStart if an installed Python fails, and otherwise says how to install one. Blocks.
 Result<PythonInterpreter> findPython(const QStringList &preferred = {});
 
 /// The interpreter of a virtual environment named .venv or venv in this folder; empty if there is none.

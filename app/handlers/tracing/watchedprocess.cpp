@@ -1,24 +1,31 @@
 #include "handlers/tracing/watchedprocess.h"
 
 #include "handlers/tracing/processtree.h"
-#include "support/platform/death.h"
 
 #include <utility>
 
 #ifdef Q_OS_WIN
 #include <windows.h>
 #else
-#include <csignal>
 #include <sys/resource.h>
-#include <unistd.h>
-#endif
-#ifdef Q_OS_LINUX
-#include <sys/prctl.h>
 #endif
 
 namespace retrylab {
 
-WatchedProcess::WatchedProcess(const TracedCommand &command) : m_command(command) {}
+namespace {
+
+void limitFileSizes()
+{
+#ifndef Q_OS_WIN
+    const rlimit noCore{0, 0}, file{4 * kMaxWrittenBytes, 4 * kMaxWrittenBytes};
+    setrlimit(RLIMIT_CORE, &noCore);
+    setrlimit(RLIMIT_FSIZE, &file);
+#endif
+}
+
+} // namespace
+
+WatchedProcess::WatchedProcess(const TracedCommand &command) : m_command(command), m_process(limitFileSizes) {}
 
 WatchedProcess::~WatchedProcess()
 {
@@ -32,24 +39,8 @@ Result<> WatchedProcess::start()
         environment.insert(entry.section(u'=', 0, 0), entry.section(u'=', 1));
     m_process.setProcessEnvironment(environment);
     m_process.setWorkingDirectory(m_command.workingDirectory);
-    bindToThisProcess(m_process);
-#ifndef Q_OS_WIN
-    m_process.setChildProcessModifier([] {
-        setsid();
-#ifdef Q_OS_LINUX
-        prctl(PR_SET_PDEATHSIG, SIGKILL);
-#endif
-        sigset_t none;
-        sigemptyset(&none);
-        sigprocmask(SIG_SETMASK, &none, nullptr);
-        const rlimit noCore{0, 0}, file{4 * kMaxWrittenBytes, 4 * kMaxWrittenBytes};
-        setrlimit(RLIMIT_CORE, &noCore);
-        setrlimit(RLIMIT_FSIZE, &file);
-    });
-#endif
-    m_process.start(m_command.argv.constFirst(), m_command.argv.mid(1));
-    if (!m_process.waitForStarted(-1))
-        return Error{ErrorCode::CannotStart, m_command.argv.constFirst(), m_process.errorString()};
+    if (auto launched = m_process.launch(m_command.argv.constFirst(), m_command.argv.mid(1)); !launched)
+        return launched;
     confine();
     m_runDeadline.setRemainingTime(m_command.totalMs);
     noteActivity();
@@ -69,25 +60,17 @@ void WatchedProcess::confine()
         AssignProcessToJobObject(job, process);
         CloseHandle(process);
     }
-    m_group = reinterpret_cast<qintptr>(job);
-#else
-    m_group = m_process.processId();
+    m_job = job;
 #endif
 }
 
 void WatchedProcess::killAll()
 {
-    if (const qintptr group = std::exchange(m_group, 0)) {
 #ifdef Q_OS_WIN
-        CloseHandle(reinterpret_cast<HANDLE>(group));
-#else
-        kill(-pid_t(group), SIGKILL);
+    if (m_job)
+        CloseHandle(std::exchange(m_job, nullptr));
 #endif
-    }
-    if (m_process.state() != QProcess::NotRunning) {
-        m_process.kill();
-        m_process.waitForFinished(-1);
-    }
+    m_process.killAndWait();
 }
 
 bool WatchedProcess::exceedsMemoryLimit()

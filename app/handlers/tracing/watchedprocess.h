@@ -1,14 +1,14 @@
 #pragma once
 
 #include "handlers/tracing/tracedcommand.h"
+#include "support/platform/boundprocess.h"
 
 #include <QDeadlineTimer>
-#include <QProcess>
 
 namespace retrylab {
 
-/// A QProcess with the limits of a TracedCommand. It needs no event loop. The process and its children are killed
-/// when the run ends. On Linux and Windows, it is also killed if Retry Lab dies.
+/// A BoundProcess with the limits of a TracedCommand. It needs no event loop. The process and its children are killed
+/// when the run ends.
 class WatchedProcess
 {
 public:
@@ -39,8 +39,8 @@ private:
     void killAll();
 
     const TracedCommand &m_command;
-    QProcess m_process;
-    qintptr m_group = 0; ///< The process group, or the handle of a job object on Windows.
+    BoundProcess m_process;
+    [[maybe_unused]] void *m_job = nullptr; ///< The handle of a job object on Windows.
     QDeadlineTimer m_idleDeadline, m_runDeadline, m_memoryCheck{memoryCheckMs};
     ProgramEnd m_end;
     bool m_isFinished = false;

@@ -14,7 +14,7 @@ int killNumber();
 QString deathText(int number);
 
 /// Makes Windows kill the child when this process ends for any reason. Call before starting it. Does nothing on Linux, where the
-/// worker sets PR_SET_PDEATHSIG itself.
+/// worker sets PR_SET_PDEATHSIG itself. Any other program needs a BoundProcess.
 void bindToThisProcess(QProcess &process);
 
 /// Call at the end of main(). Returns the exit code, or exits at once on Windows, where unloading Qt can hang under Wine.

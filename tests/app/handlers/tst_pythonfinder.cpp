@@ -114,6 +114,54 @@ private Q_SLOTS:
         QCOMPARE(pythonUsed(), "own");
     }
 
+    void aStalePythonHomeIsNamed()
+    {
+        install("path/python3", "exec " + testPython() + " \"$@\"");
+        const QString handler = install("mine.py", "print('NEW 1')"), removed = m_home->filePath("removed");
+        const auto variables = emptyComputer();
+        const auto stale = withVariables({{"PYTHONHOME", removed}});
+        for (const QString &interpreter : {QString("python3"), testPython()}) {
+            const Ended ended = retrylabRun({"attack", "--program", interpreter + ' ' + handler});
+            QVERIFY2(ended.code == 3 && ended.err.contains("PYTHONHOME is set to “" + removed), qPrintable(ended.err));
+        }
+    }
+
+    void aPythonThatFailsSaysWhy_data()
+    {
+        QTest::addColumn<QString>("script");
+        QTest::addColumn<QString>("cause");
+        QTest::newRow("library") << "echo 'error while loading shared libraries: libpython3.so' >&2; exit 127"
+                                 << "libpython3.so";
+        QTest::newRow("module") << "echo Traceback >&2; echo \"ModuleNotFoundError: No module named '_sqlite3'\" >&2; exit 1"
+                                << "No module named '_sqlite3'";
+        QTest::newRow("silent") << "exit 5"
+                                << "exit code 5";
+        QTest::newRow("killed") << "kill -9 $$"
+                                << "signal 9";
+    }
+    void aPythonThatFailsSaysWhy()
+    {
+        QFETCH(QString, script);
+        QFETCH(QString, cause);
+        const QString python = install("python3.12", script);
+        const auto variables = withVariables({{"PYTHONHOME", m_home->path()}}); // Set, but not the cause.
+        const auto launch = ProgramLaunch::prepare({{python, "mine.py"}});
+        QVERIFY(!launch);
+        QVERIFY2(launch.error().text().startsWith(python) && launch.error().text().contains(cause),
+                 qPrintable(launch.error().text()));
+    }
+
+    void aShimThatCannotForkSelectsNoOtherPython()
+    {
+        const auto variables = emptyComputer();
+        install("miniforge3/bin/python3", "exec " + testPython() + " \"$@\"");
+        install("path/python3", "echo 'sh: 1: Cannot fork' >&2; exit 2");
+        const auto python = findPython();
+        QVERIFY(!python && python.error().text().contains("Cannot fork"));
+        install("path/python3", "exit 2");
+        QVERIFY(findPython());
+    }
+
     /// As in python.org's embeddable zip: a ._pth file fixes the module path, the library's bytecode has relative file names,
     /// and the native modules are not in their usual folder.
     void embeddablePythonRunsAnAssignment()

@@ -455,6 +455,8 @@ CodingHeadline CodingPage::headline() const
         return m_report->tryPane().headline();
     if (state.error)
         return {tr("The test could not run."), recordError(*state.error), CodingHeadline::Tone::Warning};
+    if (state.lacksPython() && state.python->error().code == ErrorCode::CannotStart)
+        return {tr("Python could not be started."), state.python->error().text(), CodingHeadline::Tone::Warning};
     if (state.lacksPython())
         return {tr("Install Python to test your code."), tr("Until then, you can edit your code and go on with the course."),
                 CodingHeadline::Tone::Warning};
@@ -565,7 +567,7 @@ void CodingPage::refreshStatus()
 {
     QStringList parts = source() ? source()->status() : QStringList();
     if (m_state->stage && m_state->python)
-        parts.prepend(*m_state->python ? QStringLiteral("Python ") + (*m_state->python)->version : tr("Python not found"));
+        parts.prepend(*m_state->python ? QStringLiteral("Python ") + (*m_state->python)->version : tr("Python unavailable"));
     if (!m_state->stage && (m_state->test || m_state->error || !m_state->message.isEmpty())) // The banner no longer shows it.
         parts << trustWarning();
     m_status->setText(parts.join(QStringLiteral(" · ")));

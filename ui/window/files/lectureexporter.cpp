@@ -27,7 +27,7 @@ namespace {
 
 const QString kExportInput = u"lecture.retrylab"_s, kExportOutput = u"export"_s;
 
-/// The errors that the command printed, without its program name prefix. There is no output if it failed to start.
+/// The errors that the command printed, without its program name prefix.
 Error errorOf(QProcess &exporter, const QString &path)
 {
     static const QRegularExpression prefix(u"(?m)^retrylab: "_s);
@@ -54,7 +54,7 @@ Result<> prepareExport(const LectureExporter::Job &job, const ScratchFolder &fol
     if (const QString problem = job.kind == u"page" ? problemOfSaveRun(job.path) : QString(); !problem.isEmpty())
         return badArgument(problem);
     if (!folder.isValid())
-        return Error{ErrorCode::CannotCreate, QDir::tempPath(), folder.errorString()};
+        return folder.error();
     return job.runs.isEmpty() ? Done{} : saveRuns(job.runs, folder.filePath(kExportInput));
 }
 
@@ -116,24 +116,12 @@ PublishOutcome publishExport(const LectureExporter::Job &job, const QString &out
 LectureExporter::LectureExporter(QObject &owner, QWidget *window, Job job, Written done)
     : QObject(&owner), m_window(window), m_job(std::move(job)), m_done(std::move(done))
 {
-    connect(&m_process, &QProcess::finished, this, [this](int code, QProcess::ExitStatus status) {
-        if (code != 0 || status != QProcess::NormalExit)
-            return finish(errorOf(m_process, m_job.path));
-        publish({});
-    });
-    connect(&m_process, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
-        if (error == QProcess::FailedToStart)
-            finish(errorOf(m_process, m_job.path));
-    });
 }
 
 LectureExporter::~LectureExporter()
 {
     m_process.disconnect(this);
-    if (m_process.state() != QProcess::NotRunning) {
-        m_process.kill();
-        m_process.waitForFinished();
-    }
+    m_process.killAndWait(); // Before its folder is removed.
 }
 
 LectureExporter *LectureExporter::start(QObject &owner, QWidget *window, const Job &job, Written done)
@@ -158,7 +146,21 @@ void LectureExporter::runCommand()
         arguments << u"--preset"_s << m_job.preset;
     if (!m_job.runs.isEmpty())
         arguments << m_folder->filePath(kExportInput);
-    m_process.start(QDir(QCoreApplication::applicationDirPath()).filePath(u"retrylab"_s), arguments);
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(u"TMPDIR"_s, m_folder->path()); // A command that is killed cannot remove its own temporary files.
+    m_process.setProcessEnvironment(environment);
+    const QString program = QDir(QCoreApplication::applicationDirPath()).filePath(u"retrylab"_s);
+    if (const auto launched = m_process.launchAsync(program, arguments); !launched)
+        return finish(launched.error());
+    connect(&m_process, &QProcess::finished, this, [this](int code, QProcess::ExitStatus status) {
+        if (code != 0 || status != QProcess::NormalExit)
+            return finish(errorOf(m_process, m_job.path));
+        publish({});
+    });
+    connect(&m_process, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
+        if (error == QProcess::FailedToStart)
+            finish(m_process.startError());
+    });
 }
 
 void LectureExporter::publish(const Consent &consent)

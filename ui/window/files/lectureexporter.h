@@ -2,9 +2,9 @@
 
 #include "export/runfile/runfile.h"
 #include "storage/labfile/scratchfolder.h"
+#include "support/platform/boundprocess.h"
 
 #include <QDateTime>
-#include <QProcess>
 
 #include <functional>
 #include <memory>
@@ -58,7 +58,7 @@ private:
     QWidget *m_window;
     Job m_job;
     Written m_done;
-    QProcess m_process;
+    BoundProcess m_process;
     std::shared_ptr<ScratchFolder> m_folder = std::make_shared<ScratchFolder>(); ///< Holds the command's input and output.
 };
 

@@ -31,7 +31,7 @@ QString diagnosticsText(const QString &display)
         u"Qt: %1 (built with %2)"_s.arg(QLatin1StringView(qVersion()), QLatin1StringView(QT_VERSION_STR)),
         u"SQLite: "_s + sqliteVersion(),
         u"Python: "_s + (python ? u"%1 with SQLite %2, %3"_s.arg(python->version, python->sqliteVersion, path(python->executable))
-                                : u"not found"_s),
+                                : shareableText(python.error())),
         u"System: %1, kernel %2, %3"_s.arg(QSysInfo::prettyProductName(), QSysInfo::kernelVersion(),
                                            QSysInfo::currentCpuArchitecture()),
         u"Display: "_s + display,
