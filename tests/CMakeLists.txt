@@ -11,7 +11,7 @@ endif()
 
 # A library for what tests share.
 file(GLOB_RECURSE support CONFIGURE_DEPENDS support/*.cpp)
-list(FILTER support EXCLUDE REGEX "/(jumpingclock|slowdisk)\\.cpp$") # Preloaded modules, built below.
+list(FILTER support EXCLUDE REGEX "/support/preload/") # Modules, built below.
 add_library(retrylab-testsupport STATIC ${support})
 target_include_directories(retrylab-testsupport PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(retrylab-testsupport PUBLIC retrylab-core Qt6::Test)
@@ -85,8 +85,9 @@ target_compile_definitions(retrylab-tests PRIVATE
     RETRYLAB_LUPDATE="$<TARGET_FILE:Qt6::lupdate>" RETRYLAB_QT_DIR="${Qt6_DIR}" RETRYLAB_SQLITE_LIBRARY="${SQLite3_LIBRARY}"
     RETRYLAB_MD4C_DIR="${md4c_SOURCE_DIR}"
     RETRYLAB_ID="${RETRYLAB_ID}" RETRYLAB_CMAKE="${CMAKE_COMMAND}" RETRYLAB_BUILD_DIR="${PROJECT_BINARY_DIR}")
-foreach(trouble jumpingclock slowdisk)
-    add_library(retrylab-${trouble} MODULE support/${trouble}.cpp)
+foreach(trouble failingcalls jumpingclock nolocks slowdisk)
+    add_library(retrylab-${trouble} MODULE support/preload/${trouble}.cpp)
+    target_include_directories(retrylab-${trouble} PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
     # Also loaded by programs without a sanitizer, and called while the sanitizer starts.
     target_compile_options(retrylab-${trouble} PRIVATE -fno-sanitize=all)
     target_link_options(retrylab-${trouble} PRIVATE -fno-sanitize=all)

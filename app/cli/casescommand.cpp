@@ -22,18 +22,6 @@ struct Ended
     std::optional<Error> error;
 };
 
-/// What kept a case from coming to its end, if anything did.
-std::optional<Error> troubleOf(const Recording &recording, const Outcome &outcome)
-{
-    if (outcome.verdict)
-        return std::nullopt;
-    for (const Event &event : recording.events) {
-        if (event.error)
-            return event.error;
-    }
-    return std::nullopt;
-}
-
 /// The file operations of one step of base.design, recorded from a run without a kill.
 Result<QList<FileOp>> recordStep(const Experiment &base, int step)
 {
@@ -48,8 +36,7 @@ Result<QList<FileOp>> recordStep(const Experiment &base, int step)
     QList<FileOp> ops;
     std::optional<Error> error;
     QEventLoop loop;
-    QObject::connect(&batch, &Batch::caseEnded, &loop, [&](int, const Recording &recording, const Outcome &outcome) {
-        error = troubleOf(recording, outcome);
+    QObject::connect(&batch, &Batch::caseEnded, &loop, [&](int, const Recording &recording) {
         for (const Event &event : recording.events) {
             if (event.kind == EventKind::StepDone && event.step == step)
                 ops = event.facts->ops;
@@ -85,7 +72,7 @@ int runCases(const QString &name, const QList<Case> &cases, const Options &optio
         int done = 0;
         QObject::connect(&batch, &Batch::caseEnded, &loop, [&](int index, const Recording &r, const Outcome &o) {
             progress.write(CommandLineText::tr("runs: %1 of %2").arg(++done).arg(cases.size()));
-            ended[index] = {r, o, troubleOf(r, o)};
+            ended[index] = {r, o, {}};
         });
         QObject::connect(&batch, &Batch::caseFailed, &loop,
                          [&](int index, const Error &error) { ended[index].error = error; });

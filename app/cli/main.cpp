@@ -7,6 +7,7 @@
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
 #include "support/platform/console.h"
+#include "support/platform/death.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -44,6 +45,8 @@ int openWindow(const QStringList &passed)
             return ExitOk;
     } else { // It may print something, but has no console of its own.
         QProcess window;
+        if (passed.constFirst() != u"window") // An export ends with this process. A window and the user's editor do not.
+            bindToThisProcess(window);
         window.start(program, passed);
         if (window.waitForStarted(-1)) {
             window.waitForFinished(-1);

@@ -16,7 +16,7 @@ Result<std::shared_ptr<WorkFolder>> WorkFolder::make(const QString &keep)
         folder->m_temporary = std::make_unique<ScratchFolder>();
         folder->m_path = folder->m_temporary->path();
         if (!folder->m_temporary->isValid())
-            return Error{ErrorCode::CannotCreate, folder->m_path, folder->m_temporary->errorString()};
+            return folder->m_temporary->error();
     } else {
         folder->m_path = keep;
         const bool isNew = !QFileInfo::exists(keep);

@@ -127,7 +127,7 @@ Result<GuaranteeTable> searchGuarantees(GuaranteeTable table, GuaranteeCache &ca
         return table;
     const ScratchFolder folder;
     if (!folder.isValid())
-        return Error{ErrorCode::CannotCreate, folder.path(), folder.errorString()};
+        return folder.error();
     WorkerPool pool(WorkerPool::defaultProgram(), 0, true);
     pool.forkWorkers();
     for (auto missing = cache.fill(table); !missing.isEmpty(); missing = cache.fill(table)) {

@@ -28,6 +28,8 @@ QString guaranteeWord(const Guarantee &cell)
         return GuaranteeText::tr("accepted");
     if (cell.failure)
         return lacksOnlyResult(*cell.failure) ? GuaranteeText::tr("no result") : verdictWord(cell.failure->harm);
+    if (!cell.problem.isEmpty())
+        return GuaranteeText::tr("not tested");
     return cell.state == Guarantee::State::Holds        ? GuaranteeText::tr("holds")
            : cell.state == Guarantee::State::Incomplete ? GuaranteeText::tr("incomplete")
                                                         : GuaranteeText::tr("searching");

@@ -98,6 +98,9 @@ QString joinedSentences(QStringList sentences)
 
 Headline headlineOf(const Moment &now, int request)
 {
+    if (const auto &error = now.error(); error && error->isMachineProblem() && !now.hasEnded())
+        return {Headline::Kind::Progress, HeadlineText::tr("No verdict: a problem with the computer stopped this run."),
+                error->text()};
     const int count = now.assessment().requestCount();
     if (now.experiment().isTraffic() && (count > 0 || now.hasEnded()))
         return headlineOfTraffic(now);

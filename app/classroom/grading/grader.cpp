@@ -8,6 +8,7 @@
 #include "handlers/tracing/pythonfinder.h"
 #include "storage/labfile/scratchfolder.h"
 #include "support/files/writeerror.h"
+#include "support/platform/startfailure.h"
 
 #include <QDir>
 #include <QFile>
@@ -61,9 +62,11 @@ Result<> writeSubmittedFiles(QList<SubmittedFile> files, const QString &mainFile
     std::stable_partition(files.begin(), files.end(), [&mainFile](const SubmittedFile &file) { return file.path == mainFile; });
     for (const SubmittedFile &submitted : std::as_const(files)) {
         QFile file(submitted.path == mainFile ? mainPath : folder + u'/' + safeRelativePath(runnablePath(submitted.path, false)));
-        QDir().mkpath(QFileInfo(file).absolutePath());
+        const auto folders = createFolder(QFileInfo(file).absolutePath());
+        if (!folders && blamesMachine(folders.error().detail))
+            return folders;
         const bool isOpen = file.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered);
-        if (isOpen ? !writeAll(file, submitted.data) : submitted.path == mainFile)
+        if (isOpen ? !writeAll(file, submitted.data) : submitted.path == mainFile || blamesMachine(file.errorString()))
             return writeError(file.fileName(), file.errorString());
         if (isOpen && submitted.data.startsWith("#!") && !file.fileName().endsWith(u".py", Qt::CaseInsensitive))
             file.setPermissions(file.permissions() | QFile::ExeOwner); // For a command such as ./run.sh.
@@ -135,7 +138,7 @@ Result<> buildAndTest(Grade &grade, const Submission &submission, const GradingO
 {
     const ScratchFolder scratch;
     if (!scratch.isValid())
-        return Error{ErrorCode::CannotCreate, QDir::tempPath(), scratch.errorString()};
+        return scratch.error();
     grade.privateFolder = QFileInfo(scratch.path()).canonicalFilePath();
     const QString sources = grade.privateFolder + u"/submission"_s, checks = grade.privateFolder + u"/checks"_s;
     const QString mainPath = sources + u'/' + safeRelativePath(runnablePath(grade.mainFile, options.command.trimmed().isEmpty()));
@@ -149,9 +152,12 @@ Result<> buildAndTest(Grade &grade, const Submission &submission, const GradingO
         const auto build = commandInFolder(options.build, sources, mainPath);
         if (!build)
             return build.error();
-        grade.build = runBuild(*build, options.buildTimeoutMs, options.stop);
-        if (grade.build.status == BuildResult::Status::TimedOut)
-            grade.build = runBuild(*build, options.buildTimeoutMs, options.stop);
+        auto built = runBuild(*build, options.buildTimeoutMs, options.stop);
+        if (built && built->status == BuildResult::Status::TimedOut)
+            built = runBuild(*build, options.buildTimeoutMs, options.stop);
+        if (!built)
+            return built.error();
+        grade.build = *built;
         if (grade.build.status != BuildResult::Status::Succeeded) {
             grade.obstacle = Grade::Obstacle::BuildFailed;
             return checkFolderIsWritable(checks);
@@ -185,7 +191,7 @@ Grade gradeMainFile(const Submission &submission, const QString &mainFile, const
     if (const auto error = grade.report.error) {
         const bool isAboutSubmission = error->code == ErrorCode::BadArgument ||
                                        (error->code == ErrorCode::CannotStart && error->subject.startsWith(grade.privateFolder));
-        if (!isAboutSubmission || !checkGradingOptions(options)) {
+        if (!isAboutSubmission || isMachineStartFailure(*error) || !checkGradingOptions(options)) {
             grade.status = Grade::Status::Error;
             grade.report.checks = ProgramReport(*options.assignment)
                                       .checks; // Results from before the error may already be affected.

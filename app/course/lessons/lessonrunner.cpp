@@ -27,7 +27,7 @@ void LessonRunner::start(const QList<LessonRun> &runs)
     m_runs = runs;
     m_folder = std::make_unique<ScratchFolder>();
     if (!m_folder->isValid())
-        return end(Error{ErrorCode::CannotCreate, m_folder->path(), m_folder->errorString()});
+        return end(m_folder->error());
     m_executor = std::make_unique<RunExecutor>(m_folder->path(), m_pool);
     m_pool.replenish();
     startNext();

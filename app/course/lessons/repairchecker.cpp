@@ -1,5 +1,6 @@
 #include "course/lessons/repairchecker.h"
 
+#include "support/files/writeerror.h"
 #include "support/i18n/contexts.h"
 
 #include <QDir>
@@ -73,8 +74,8 @@ RepairChecker::~RepairChecker() = default;
 /// Quick checks first: no fault, every kill point and one race. Of equally bad failures, the first in that order is reported.
 void RepairChecker::start()
 {
-    if (!m_folder.isValid() || !QDir(m_folder.path()).mkdir(kAttack))
-        return end({}, Error{ErrorCode::CannotCreate, m_folder.path(), m_folder.errorString()});
+    if (const auto created = m_folder.isValid() ? createFolder(m_folder.filePath(kAttack)) : m_folder.error(); !created)
+        return end({}, created.error());
     QList<Case> cases{{kUndisturbed, m_experiment}};
     cases += killPointCases(m_experiment);
     cases += QList<Case>{{kRace, raceOf(m_experiment, 2)}};
@@ -93,9 +94,9 @@ void RepairChecker::start()
         m_batch.get(), &Batch::finished, this,
         [this] {
             m_batch.reset();
-            if (m_failures.empty())
+            if (m_failures.empty() && !m_ended)
                 attack();
-            else
+            else if (!m_ended)
                 end(m_failures.begin()->second);
         },
         Qt::QueuedConnection);

@@ -152,7 +152,7 @@ PuzzleReport checkPuzzle(const Lesson &lesson, const Question &question, WorkerP
 {
     const ScratchFolder folder;
     if (!folder.isValid())
-        return {{Error{ErrorCode::CannotCreate, folder.path(), folder.errorString()}.text()}};
+        return {{folder.error().text()}};
     const Puzzle puzzle = Puzzle::of(lesson, question);
     PuzzleRun run(puzzle, folder.path(), pool);
     const PuzzleState byDefault = playThrough(run, {}, &PuzzleState::defaultMove);

@@ -3,10 +3,7 @@
 #include "simulation/engine/runexecutor.h"
 
 #include <QDataStream>
-#include <QDir>
-
 #include <algorithm>
-#include <atomic>
 #include <utility>
 
 namespace retrylab {
@@ -74,12 +71,11 @@ Recording PuzzleRun::recording() const
 
 void PuzzleRun::startRun(const Experiment &experiment)
 {
-    static std::atomic<quint64> files = 0; // A name is never reused; see RunExecutor.
     endRun();
     scheduleAdvance();
     m_eventsBeforeMove = 0;
-    m_file = QDir(m_folder).filePath(QStringLiteral("puzzle-%1.sqlite").arg(++files));
-    auto made = makeScratchRun(experiment, m_file, m_pool, {.skipsSyncs = true});
+    m_file = unusedLabFile(m_folder);
+    auto made = makeScratchRun(experiment, m_file, m_pool, {.skipsSyncs = true, .isUnattended = true});
     if (!made) {
         m_state.error = made.error();
         return;

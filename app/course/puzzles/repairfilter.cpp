@@ -50,7 +50,7 @@ void RepairFilter::start(const QList<QList<Step>> &candidates)
         return problemOf(design) || !hasStepsForTheWorkOf(m_given.design, design);
     });
     if (!m_folder.isValid())
-        return finish(Error{ErrorCode::CannotCreate, m_folder.path(), m_folder.errorString()});
+        return finish(m_folder.error());
     m_next = 0;
     for (int i = 0; i < m_executor.concurrency(); ++i)
         testNext();
@@ -72,7 +72,7 @@ void RepairFilter::tryKillPoints(const QList<Step> &essential, QList<Case> untri
     const auto best = std::ranges::max_element(untried, {}, [this](const Case &one) { return m_refutations.value(one.id); });
     const Case next = untried.takeAt(best - untried.begin());
     const auto judge = [this, essential, untried, id = next.id](const RunResult &run) {
-        if (run.recording.events.isEmpty())
+        if (run.isAborted())
             return finish(run.error);
         const Verdict verdict = run.end.verdict();
         const bool isRefuted = verdict == Verdict::Duplicate || verdict == Verdict::Lost;

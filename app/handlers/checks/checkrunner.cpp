@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <system_error>
 #include <thread>
 
 namespace retrylab {
@@ -87,15 +88,21 @@ Result<CheckResult> CheckRunner::run(ProgramCheck check, const QList<PlannedHist
             continue;
         }
         // Parallel runs may compete for something that the checker cannot see, such as a port.
-        if (m_threads > 1 && !hasHung && !isReproducible(histories[i].steps)) {
+        const auto isConfirmed = m_threads > 1 && !hasHung ? isReproducible(histories[i].steps) : true;
+        if (!isConfirmed)
+            return isConfirmed.error();
+        if (!*isConfirmed) {
             m_threads = 1;
             m_cache.clear();
             return run(check, histories);
         }
-        HistoryResult shortest = hasHung ? result : shrink(check, histories[i].steps, result);
-        const Violation violation = shortest.violation.value_or(*result.violation);
-        addSourceLines(shortest.steps, violation);
-        outcome.failures.append({check, violation, shortest.steps, histories[i].faultPoints, &m_workspaces.front().assignment()});
+        auto shortest = hasHung ? result : shrink(check, histories[i].steps, result);
+        if (!shortest)
+            return shortest.error();
+        const Violation violation = shortest->violation.value_or(*result.violation);
+        addSourceLines(shortest->steps, violation);
+        outcome.failures.append(
+            {check, violation, shortest->steps, histories[i].faultPoints, &m_workspaces.front().assignment()});
     }
     if (!outcome.failures.isEmpty())
         outcome.status = CheckResult::Status::Failed;
@@ -134,8 +141,12 @@ Result<std::vector<HistoryResult>> CheckRunner::runAll(const QList<PlannedHistor
     };
     {
         std::vector<std::jthread> threads;
-        for (std::size_t thread = 1; thread < std::min(m_threads, results.size()); ++thread)
-            threads.emplace_back(work, thread);
+        try {
+            for (std::size_t thread = 1; thread < std::min(m_threads, results.size()); ++thread)
+                threads.emplace_back(work, thread);
+        } catch (const std::system_error &) {
+            m_threads = threads.size() + 1; // The system has no more threads to spare.
+        }
         work(0);
     }
     for (const auto &error : errors) {
@@ -145,21 +156,26 @@ Result<std::vector<HistoryResult>> CheckRunner::runAll(const QList<PlannedHistor
     return results;
 }
 
-bool CheckRunner::isReproducible(const ProgramHistory &history)
+Result<bool> CheckRunner::isReproducible(const ProgramHistory &history)
 {
     StepCache fresh;
     const auto result = runnerIn(m_workspaces.front(), fresh).run(history);
+    if (!result && result.error().code != ErrorCode::CannotHold)
+        return result.error();
     return result && result->violation;
 }
 
-HistoryResult CheckRunner::shrink(ProgramCheck check, ProgramHistory history, HistoryResult result)
+Result<HistoryResult> CheckRunner::shrink(ProgramCheck check, ProgramHistory history, HistoryResult result)
 {
     const auto faultOf = [](const HistoryResult &one) {
         return one.violation ? std::optional(one.violation->fault) : std::nullopt;
     };
     const auto fault = faultOf(result);
+    std::optional<Error> error;
     const auto fails = [&](const ProgramHistory &candidate) {
-        auto tried = runnerIn(m_workspaces.front(), m_cache).run(candidate);
+        auto tried = error ? *error : runnerIn(m_workspaces.front(), m_cache).run(candidate);
+        if (!tried && tried.error().code != ErrorCode::CannotHold)
+            error = tried.error();
         if (!tried || faultOf(*tried) != fault)
             return false;
         result = std::move(*tried);
@@ -167,11 +183,12 @@ HistoryResult CheckRunner::shrink(ProgramCheck check, ProgramHistory history, Hi
     };
     while (history.size() > 1 && fails(history.first(history.size() - 1))) // Steps after the violation never ran.
         history.removeLast();
-    if (check == ProgramCheck::PowerCut) // The files that a cut leaves depend on the steps before it.
-        return result;
     // These checks send only the example, which is known to work without their fault.
     const bool keepsFaults = check == ProgramCheck::Kill || check == ProgramCheck::WriteError || check == ProgramCheck::Race;
-    shrinkHistory(history, keepsFaults, fails);
+    if (check != ProgramCheck::PowerCut) // The files that a cut leaves depend on the steps before it.
+        shrinkHistory(history, keepsFaults, fails);
+    if (error)
+        return *error;
     return result;
 }
 

@@ -29,8 +29,8 @@ public:
 private:
     HistoryRunner runnerIn(ProgramWorkspace &workspace, StepCache &cache) const;
     Result<std::vector<HistoryResult>> runAll(const QList<PlannedHistory> &histories);
-    bool isReproducible(const ProgramHistory &history);
-    HistoryResult shrink(ProgramCheck check, ProgramHistory history, HistoryResult result);
+    Result<bool> isReproducible(const ProgramHistory &history);
+    Result<HistoryResult> shrink(ProgramCheck check, ProgramHistory history, HistoryResult result);
 
     std::deque<ProgramWorkspace> &m_workspaces;
     StepCache &m_cache;

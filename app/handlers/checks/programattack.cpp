@@ -2,6 +2,7 @@
 
 #include "handlers/checks/checkrunner.h"
 #include "support/base/logging.h"
+#include "support/platform/startfailure.h"
 
 #include <QElapsedTimer>
 #include <QThread>
@@ -24,9 +25,7 @@ public:
         m_report.setResult({.check = ProgramCheck::PowerCut, .isStrict = options.requiresStrictDurability});
         m_report.cutsPower = options.cutsPower && options.checks.contains(ProgramCheck::PowerCut);
         for (int i = 0; i < std::clamp(QThread::idealThreadCount(), 1, kMaxThreads); ++i) {
-            m_workspaces.emplace_back(
-                QStringLiteral("%1/%2-%3").arg(options.folder, QString::number(int(tracer)), QString::number(i)), launch, tracer,
-                *options.assignment);
+            m_workspaces.emplace_back(launch, tracer, *options.assignment);
             m_workspaces.back().setStopToken(options.stop);
             m_workspaces.back().setLimits({.replyMs = options.timeoutMs, .repeatsTimeouts = options.repeatsTimeouts});
         }
@@ -34,7 +33,9 @@ public:
 
     ProgramReport run()
     {
-        Result<> result = observeFirstRequest();
+        Result<> result = prepareWorkspaces();
+        if (result)
+            result = observeFirstRequest();
         if (result && !m_report.trouble)
             result = runChecks();
         if (!result)
@@ -52,6 +53,7 @@ private:
 
     bool hasPassed(ProgramCheck check) const { return m_report.resultOf(check).status == Status::Passed; }
     const ProgramRun &firstRun() const { return m_first->result.runs.constFirst(); }
+    Result<> prepareWorkspaces();
     Result<> observeFirstRequest();
     void learnReplyForm();
     bool touches(const QString &filePart) const;
@@ -65,7 +67,7 @@ private:
     CheckResult withoutVacuousPass(const CheckResult &result) const;
     Result<QList<PlannedHistory>> planPowerCuts(HistoryRunner &observer, const QList<Request> &requests);
     Result<CheckResult> runPowerCuts(CheckRunner &runner, const QList<PlannedHistory> &histories);
-    void retryWithoutRecords();
+    Result<> retryWithoutRecords();
 
     const ProgramAttackOptions &m_options;
     QString m_untracedReason;
@@ -78,6 +80,16 @@ private:
     bool m_needsSoleConnection = false;
     ProgramReport m_report;
 };
+
+Result<> ProgramChecker::prepareWorkspaces()
+{
+    for (std::size_t i = 0; i < m_workspaces.size(); ++i) {
+        const QString name = QStringLiteral("/%1-%2").arg(int(m_report.tracer)).arg(i);
+        if (auto created = m_workspaces[i].prepare(m_options.folder + name); !created)
+            return created;
+    }
+    return Done{};
+}
 
 /// Runs the example once, to see whether the program can be tested and how long it takes.
 Result<> ProgramChecker::observeFirstRequest()
@@ -190,8 +202,10 @@ Result<> ProgramChecker::runChecks()
     }
     if (m_report.checks.constFirst().status != Status::Passed || m_options.stop.stop_requested() || runner.hangCount() > 0)
         return Done{};
-    if (!m_options.assignment->service)
-        retryWithoutRecords();
+    // It is only for information, and a program need not have records.
+    if (auto retried = m_options.assignment->service ? Done{} : retryWithoutRecords();
+        !retried && (retried.error().isMachineProblem() || isMachineStartFailure(retried.error())))
+        return retried;
     m_report.complete = std::ranges::none_of(m_report.checks, &CheckResult::isUndecided);
     return Done{};
 }
@@ -364,17 +378,17 @@ Result<CheckResult> ProgramChecker::runPowerCuts(CheckRunner &runner, const QLis
     return result;
 }
 
-/// Only for information, so an error is ignored.
-void ProgramChecker::retryWithoutRecords()
+Result<> ProgramChecker::retryWithoutRecords()
 {
-    const auto files = m_workspaces.front().withoutRecords(m_first->result.files);
-    if (!files)
-        return;
-    if (const auto result = m_cache.execute(m_workspaces.front(), {*files}, {.request = m_options.request},
-                                            Patience::MayBeBlocked)) {
-        m_report.withoutRecords = result->runs.constFirst().exchange.reply;
-        m_report.afterRecords = result->contents.counts();
-    }
+    ProgramWorkspace &workspace = m_workspaces.front();
+    const auto files = workspace.withoutRecords(m_first->result.files);
+    const auto result = files ? m_cache.execute(workspace, {*files}, {.request = m_options.request}, Patience::MayBeBlocked)
+                              : files.error();
+    if (!result)
+        return result.error();
+    m_report.withoutRecords = result->runs.constFirst().exchange.reply;
+    m_report.afterRecords = result->contents.counts();
+    return Done{};
 }
 
 ProgramReport testUnderFirstSuitableTracer(const ProgramAttackOptions &options, ProgramLaunch &launch,
@@ -444,7 +458,10 @@ ProgramReport attackProgram(const ProgramAttackOptions &options)
         inNewFolder.folder += QStringLiteral("/function");
         report = testUnderFirstSuitableTracer(inNewFolder, *launch, runnerFolder);
         report.callsFunction = true;
-        report.skipped = launch->skippedStatements();
+        if (const auto skipped = launch->skippedStatements(); skipped)
+            report.skipped = *skipped;
+        else
+            report.error = skipped.error();
         if (report.trouble)
             report.trouble->returnsReply = true;
     }

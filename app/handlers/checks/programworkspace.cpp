@@ -4,12 +4,14 @@
 #include "handlers/tracing/lockcontention.h"
 #include "handlers/tracing/tracerecorder.h"
 #include "handlers/tracing/workingdirectory.h"
+#include "support/files/writeerror.h"
 #include "support/i18n/contexts.h"
+#include "support/platform/startfailure.h"
 
 #include <QDir>
 
 #include <algorithm>
-#include <filesystem>
+#include <cerrno>
 #include <utility>
 
 namespace retrylab {
@@ -17,20 +19,6 @@ namespace retrylab {
 namespace {
 
 using SyscallType = InterceptedSyscall::Kind;
-
-QString createdFolder(const QString &folder)
-{
-    QDir().mkpath(folder);
-    return QDir(folder).canonicalPath();
-}
-
-bool isDiskNearlyFull(const QString &folder)
-{
-    constexpr std::uintmax_t kReserveBytes = 1 << 20;
-    std::error_code error;
-    const auto space = std::filesystem::space(folder.toStdU16String(), error);
-    return !error && space.capacity > 0 && space.available < kReserveBytes;
-}
 
 bool canFail(const InterceptedSyscall &call)
 {
@@ -139,13 +127,28 @@ StepResult Observation::killedAt(const ProgramStep &kill, const ReplyReader &rea
     return killed;
 }
 
-ProgramWorkspace::ProgramWorkspace(const QString &folder, ProgramLaunch launch, TracerKind tracer, const Assignment &assignment)
-    : m_folder(createdFolder(folder)), m_file(m_folder + u'/' + requestfile::name),
-      m_workingDirectory(createWorkingDirectory(folder + QStringLiteral("-cwd"), launch.sourceFolders())),
-      m_launch(std::move(launch)), m_tracer(tracer), m_assignment(assignment)
+ProgramWorkspace::ProgramWorkspace(ProgramLaunch launch, TracerKind tracer, const Assignment &assignment)
+    : m_launch(std::move(launch)), m_tracer(tracer), m_assignment(assignment)
 {
-    if (tracer == TracerKind::Seccomp)
+}
+
+Result<> ProgramWorkspace::prepare(const QString &folder)
+{
+    if (m_tracer == TracerKind::Seccomp) {
+        errno = 0;
         m_preloading = m_clock.preloadEnvironment();
+        if (const int number = errno; m_preloading.isEmpty() && isMachineErrno(number)) // Else some checks would be skipped.
+            return startErrorFor(m_launch.commandFor(m_tracer, {}).argv.constFirst(), number);
+    }
+    const auto created = createFolder(folder);
+    const auto workingDirectory = created ? createWorkingDirectory(folder + QStringLiteral("-cwd"), m_launch.sourceFolders())
+                                          : created.error();
+    if (!workingDirectory)
+        return workingDirectory.error();
+    m_folder = QDir(folder).canonicalPath();
+    m_file = m_folder + u'/' + requestfile::name;
+    m_workingDirectory = *workingDirectory;
+    return Done{};
 }
 
 Result<FolderState> ProgramWorkspace::createDatabase(Journal journal)
@@ -198,10 +201,13 @@ ProgramRun ProgramWorkspace::runOf(const ProgramStep &step, ProgramEnd end) cons
 /// Copies the files before inspecting them, so that recovery is left to the program's next run.
 Result<StepResult> ProgramWorkspace::resultOf(QList<ProgramRun> runs) const
 {
-    if (isDiskNearlyFull(m_folder)) // A real write error would be mistaken for a bug in the program.
+    if (isDiskNearlyFull(m_folder)) // The write errors of some programs cannot be seen.
         return Error{ErrorCode::DiskFull, QDir::tempPath(), {}};
     StepResult result{.runs = std::move(runs), .files = FolderState::read(m_folder)};
-    result.contents = requestfile::inspect(m_file);
+    const auto contents = result.files.readError() ? *result.files.readError() : requestfile::inspect(m_file);
+    if (!contents)
+        return contents.error();
+    result.contents = *contents;
     return result;
 }
 
@@ -253,6 +259,10 @@ Result<Observation> ProgramWorkspace::observeOnce(const ProgramState &state, con
     if (isOverLimit)
         end->reason = ProgramEnd::Reason::WroteTooMuch;
     seen.trace.finish(*end);
+    for (const FolderSnapshot &snapshot : seen.trace.snapshots()) {
+        if (const auto &error = snapshot.files.readError())
+            return *error;
+    }
     if (const QString file = m_tracer == TracerKind::Python ? seen.trace.unannouncedChange() : QString(); !file.isEmpty())
         return Error{ErrorCode::CannotHold,
                      {},

@@ -39,8 +39,9 @@ class ProgramWorkspace
 public:
     enum class Patience { Unlimited, ReplyDue, MayBeBlocked };
 
-    /// Creates the folder, and the program's working directory next to it.
-    ProgramWorkspace(const QString &folder, ProgramLaunch launch, TracerKind tracer, const Assignment &assignment);
+    ProgramWorkspace(ProgramLaunch launch, TracerKind tracer, const Assignment &assignment);
+    /// Creates the folder, the program's working directory next to it, and its clock. Call it first.
+    Result<> prepare(const QString &folder);
 
     void setLimits(RunLimits limits) { m_limits = limits; }
     void setStopToken(std::stop_token stop) { m_stop = std::move(stop); }

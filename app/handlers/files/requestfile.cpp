@@ -1,6 +1,7 @@
 #include "handlers/files/requestfile.h"
 
 #include "handlers/tracing/servicecall.h"
+#include "storage/labfile/recordingvfs.h"
 #include "support/files/writeerror.h"
 
 #include <QDir>
@@ -10,6 +11,8 @@
 
 #include <sqlite3.h>
 
+#include <utility>
+
 namespace retrylab::requestfile {
 
 namespace {
@@ -18,9 +21,10 @@ namespace {
 class Connection
 {
 public:
-    explicit Connection(const QString &path, int flags = SQLITE_OPEN_READWRITE) : m_path(path)
+    explicit Connection(const QString &path, int flags = SQLITE_OPEN_READWRITE)
+        : m_path(path), m_vfs(vfsName(), RecordingVfs::Capture::Kinds)
     {
-        sqlite3_open_v2(path.toUtf8().constData(), &m_handle, flags, nullptr);
+        sqlite3_open_v2(path.toUtf8().constData(), &m_handle, flags, vfsName().toUtf8().constData());
         run("PRAGMA synchronous=OFF");
     }
     ~Connection() { sqlite3_close(m_handle); }
@@ -48,16 +52,25 @@ public:
                         QString::fromUtf8(reinterpret_cast<const char *>(sqlite3_column_text(row, 1))));
         return sqlite3_finalize(row) == SQLITE_OK;
     }
-    Result<> toResult(bool succeeded) const
+    /// Closing can checkpoint, so only then is it known whether the disk has failed.
+    std::optional<Error> close()
     {
-        if (succeeded)
-            return Done{};
-        const bool isFull = sqlite3_errcode(m_handle) == SQLITE_FULL;
-        return Error{isFull ? ErrorCode::DiskFull : ErrorCode::CannotCreate, m_path, QString::fromUtf8(sqlite3_errmsg(m_handle))};
+        sqlite3_close(std::exchange(m_handle, nullptr));
+        return m_vfs.takeFailure(m_path);
+    }
+    Result<> closeWith(bool succeeded)
+    {
+        const QString message = QString::fromUtf8(sqlite3_errmsg(m_handle));
+        if (const auto failure = close())
+            return *failure;
+        return succeeded ? Result<>(Done{}) : Error{ErrorCode::Sql, m_path, message};
     }
 
 private:
+    QString vfsName() const { return QStringLiteral("retrylab-program-%1").arg(quintptr(this)); }
+
     QString m_path;
+    RecordingVfs m_vfs;
     sqlite3 *m_handle = nullptr;
 };
 
@@ -84,19 +97,22 @@ Result<> create(const QString &path, Journal journal, const QString &schema, boo
 {
     if (QFile ledger(ledgerPathOf(path)); hasLedger && !ledger.open(QIODevice::WriteOnly))
         return writeError(ledger.fileName(), ledger.errorString());
-    const Connection file(path, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE);
+    Connection file(path, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE);
     const QByteArray statements = schema.toUtf8().replace("(\n  ", "(").simplified();
-    return file.toResult((journal != Journal::Wal || file.run("PRAGMA journal_mode=WAL")) // Only WAL mode is persistent.
-                         && file.run(QByteArray("BEGIN;" + statements + "COMMIT").constData()));
+    return file.closeWith((journal != Journal::Wal || file.run("PRAGMA journal_mode=WAL")) // Only WAL mode is persistent.
+                          && file.run(QByteArray("BEGIN;" + statements + "COMMIT").constData()));
 }
 
-Contents inspect(const QString &path)
+Result<Contents> inspect(const QString &path)
 {
-    const Connection file(path);
+    Connection file(path);
     Contents contents{.intact = true, .records = file.value("SELECT COUNT(*) FROM requests").toLongLong()};
     const bool isUndamaged = file.value("PRAGMA integrity_check(1)") == "ok";
     if (!isUndamaged || !file.readJobs(contents.jobs))
         contents = {};
+    // The program itself may have changed the permissions, or put a folder in place of the journal.
+    if (const auto failure = file.close(); failure && failure->code != ErrorCode::FileNotWritable)
+        return *failure;
     contents.isDamaged = !isUndamaged;
     contents.effects = readLedger(ledgerPathOf(path));
     return contents;
@@ -104,8 +120,8 @@ Contents inspect(const QString &path)
 
 Result<> deleteRecords(const QString &path)
 {
-    const Connection file(path);
-    return file.toResult(file.run("DELETE FROM requests"));
+    Connection file(path);
+    return file.closeWith(file.run("DELETE FROM requests"));
 }
 
 } // namespace retrylab::requestfile

@@ -44,7 +44,8 @@ struct Contents
     Counts counts() const { return {jobs.size(), records}; }
     bool operator==(const Contents &) const = default;
 };
-Contents inspect(const QString &path);
+/// Fails only because of the machine. Whatever the program has done to the file is part of the contents.
+Result<Contents> inspect(const QString &path);
 
 Result<> deleteRecords(const QString &path);
 

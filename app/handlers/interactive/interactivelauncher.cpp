@@ -24,7 +24,7 @@ Result<> InteractiveLauncher::install(const ProgramCommand &command)
 Result<ProgramLaunch> InteractiveLauncher::launchFor(const InteractiveProgram &program, const Assignment &assignment)
 {
     if (!m_folder.isValid())
-        return Error{ErrorCode::CannotCreate, m_folder.path(), m_folder.errorString()};
+        return m_folder.error();
     const QString folder = m_folder.filePath(u"source"_s), copy = folder + u'/' + assignment.fileName;
     const ProgramCommand command = program.command.value_or(ProgramCommand{{u"python3"_s, copy}, folder});
     if (command.argv == m_argv && program.code == m_code)

@@ -59,13 +59,13 @@ bool InteractiveLog::readTables(const FolderState &files, qsizetype attempt)
 {
     if (files == m_files && !m_run.error)
         return false;
-    const auto tables = m_copy.isValid() ? TableSnapshot::read(files, m_copy.path())
-                                         : Error{ErrorCode::CannotCreate, m_copy.path(), m_copy.errorString()};
-    m_run.error = tables ? std::nullopt : std::optional(tables.error());
-    if (!tables)
+    const auto tables = m_copy.isValid() ? TableSnapshot::read(files, m_copy.path()) : m_copy.error();
+    const auto contents = tables ? requestfile::inspect(m_copy.filePath(requestfile::name)) : tables.error();
+    m_run.error = contents ? std::nullopt : std::optional(contents.error());
+    if (!contents)
         return false;
     m_files = files;
-    const requestfile::Contents before = std::exchange(m_contents, requestfile::inspect(m_copy.filePath(requestfile::name)));
+    const requestfile::Contents before = std::exchange(m_contents, *contents);
     if (attempt >= 0) {
         m_run.attempts[attempt].addedJobs += m_contents.jobs.size() - before.jobs.size();
         m_run.attempts[attempt].addedRecords += m_contents.records - before.records;

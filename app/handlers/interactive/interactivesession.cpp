@@ -1,6 +1,7 @@
 #include "handlers/interactive/interactivesession.h"
 
 #include "handlers/tracing/workingdirectory.h"
+#include "support/files/writeerror.h"
 
 #include <QDeadlineTimer>
 #include <QDir>
@@ -15,8 +16,8 @@ Result<> InteractiveSession::createDatabase()
     m_log.reset();
     m_workingDirectory.clear();
     m_root = std::make_unique<ScratchFolder>();
-    if (!m_root->isValid() || !QDir(m_root->path()).mkdir(u"data"_s))
-        return Error{ErrorCode::CannotCreate, QDir::tempPath(), m_root->errorString()};
+    if (auto created = m_root->isValid() ? createFolder(m_root->filePath(u"data"_s)) : m_root->error(); !created)
+        return created;
     m_folder = QDir(m_root->filePath(u"data"_s)).canonicalPath();
     if (auto created = requestfile::create(m_folder + u'/' + requestfile::name, Journal::Delete, m_assignment.schema,
                                            m_assignment.service.has_value());
@@ -87,8 +88,14 @@ void InteractiveSession::start(const InteractiveProgram &program, const ProgramS
     const int process = m_slots[0].process ? 1 : 0;
     if (!launch || m_slots[process].process)
         return;
-    if (m_workingDirectory.isEmpty())
-        m_workingDirectory = createWorkingDirectory(m_root->filePath(u"cwd"_s), launch->sourceFolders());
+    if (m_workingDirectory.isEmpty()) {
+        const auto created = createWorkingDirectory(m_root->filePath(u"cwd"_s), launch->sourceFolders());
+        if (!created) {
+            m_error = created.error();
+            return;
+        }
+        m_workingDirectory = *created;
+    }
     if (!m_slots[1 - process].process && m_idle.isValid()) // A lease expires between requests, but not during a pause.
         m_clock.advance(m_idle.nsecsElapsed() / 1000);
 

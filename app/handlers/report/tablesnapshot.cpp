@@ -44,8 +44,10 @@ Result<TableSnapshot> TableSnapshot::read(const FolderState &files, const QStrin
     if (const auto written = files.write(scratchFolder); !written)
         return written.error();
     const QString path = scratchFolder + u'/' + requestfile::name;
-    const requestfile::Contents contents = requestfile::inspect(path);
-    TableSnapshot snapshot{!contents.isDamaged, {}, contents.effects};
+    const auto contents = requestfile::inspect(path);
+    if (!contents)
+        return contents.error();
+    TableSnapshot snapshot{!contents->isDamaged, {}, contents->effects};
     if (!snapshot.isIntact)
         return snapshot;
     sqlite3 *handle = nullptr;

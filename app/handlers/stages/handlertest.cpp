@@ -80,7 +80,7 @@ HandlerTest testInScratchFolder(ProgramAttackOptions options)
 {
     const ScratchFolder folder;
     if (!folder.isValid())
-        return testWithError({ErrorCode::CannotCreate, folder.path(), folder.errorString()}, *options.assignment);
+        return testWithError(folder.error(), *options.assignment);
     options.folder = folder.path();
     options.keepsHistories = true;
     options.repeatsTimeouts = false; // The student is waiting, and can test again.
@@ -129,7 +129,7 @@ HandlerTest testStage(const QString &code, ProgramStage stage, const TestObserve
     const Assignment &assignment = assignmentOf(stage);
     const ScratchFolder folder;
     if (!folder.isValid())
-        return testWithError({ErrorCode::CannotCreate, folder.path(), folder.errorString()}, assignment);
+        return testWithError(folder.error(), assignment);
     const QString path = folder.filePath(assignment.fileName);
     if (const auto written = writeWhole(path, code.toUtf8()); !written)
         return testWithError(written.error(), assignment);

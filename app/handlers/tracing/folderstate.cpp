@@ -1,6 +1,7 @@
 #include "handlers/tracing/folderstate.h"
 
 #include "support/files/writeerror.h"
+#include "support/platform/startfailure.h"
 
 #include <QDir>
 #include <QDirIterator>
@@ -23,9 +24,14 @@ FolderState FolderState::read(const QString &folder, const FolderState &before)
             continue;
         }
         QFile file(path);
-        if (name.endsWith(u"-shm") || !file.open(QIODevice::ReadOnly | QIODevice::Unbuffered)) // Deleted since listing.
+        if (name.endsWith(u"-shm"))
             continue;
-        QByteArray bytes = file.readAll();
+        const bool isOpen = file.open(QIODevice::ReadOnly | QIODevice::Unbuffered);
+        const QByteArray bytes = isOpen ? file.readAll() : QByteArray();
+        if (file.error() != QFileDevice::NoError && blamesMachine(file.errorString()))
+            now.m_readError = ioError(path, file.errorString());
+        if (!isOpen) // Deleted since listing.
+            continue;
         const QByteArray known = before.file(name);
         now.m_files.insert(name, !known.isNull() && known == bytes ? known : bytes.isNull() ? QByteArray("") : bytes);
     }
@@ -34,24 +40,27 @@ FolderState FolderState::read(const QString &folder, const FolderState &before)
 
 Result<> FolderState::write(const QString &folder) const
 {
+    if (m_readError)
+        return *m_readError;
+    if (!QDir::isAbsolutePath(folder)) // To QDir, an empty path is the user's current directory.
+        return Error{ErrorCode::CannotCreate, folder, {}};
     for (const QFileInfo &old :
          QDir(folder).entryInfoList(QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot)) {
         if (old.isDir() && !old.isSymLink())
             QDir(old.filePath()).removeRecursively();
-        else
-            QFile::remove(old.filePath());
+        else if (QFile file(old.filePath()); !file.remove() && file.exists()) // A journal would be applied to the new database.
+            return Error{ErrorCode::FileNotWritable, file.fileName(), file.errorString()};
     }
     for (auto one = m_files.cbegin(); one != m_files.cend(); ++one) { // Sorted, so a folder precedes its contents.
         const QString path = folder + u'/' + one.key();
         if (path.endsWith(u'/')) {
-            QDir().mkpath(path);
+            if (const auto created = createFolder(path); !created)
+                return created;
             continue;
         }
         QFile file(path);
-        if (!file.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered) || !writeAll(file, *one)) {
-            const bool isFull = file.error() == QFileDevice::ResourceError;
-            return Error{isFull ? ErrorCode::DiskFull : ErrorCode::CannotCreate, path, file.errorString()};
-        }
+        if (!file.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered) || !writeAll(file, *one))
+            return writeError(path, file.errorString());
     }
     return Done{};
 }

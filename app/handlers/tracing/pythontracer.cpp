@@ -162,7 +162,7 @@ private:
     QMap<QString, bool> m_outsideFiles; ///< Whether the program appends to each.
     qint64 m_written = 0;
     qint64 m_sleptUs = 0;
-    QString m_unfollowed;
+    std::optional<Error> m_error;
     RunProgress m_progress;
     int m_writeStatements = 0;
     int m_serviceCalls = 0;
@@ -204,8 +204,8 @@ Result<ProgramEnd> PythonTracer::runToEnd()
     }
     ProgramEnd end = m_process.takeEnd();
     reportProgress(end.errorOutput);
-    if (!m_unfollowed.isEmpty())
-        return Error{ErrorCode::CannotHold, {}, m_unfollowed};
+    if (m_error)
+        return *m_error;
     end.output = m_output;
     end.writeStatements = m_writeStatements;
     end.lastReadingUs = m_lastReadingUs;
@@ -284,7 +284,13 @@ void PythonTracer::handleNote(const RunnerMessage &message)
         m_lastReadingUs = message.first;
         m_command.clock->advance(std::max<qint64>(message.first - m_command.clock->offsetUs(), 0));
     } else if (message.kind == "unfollowed") {
-        m_unfollowed = unfollowedText(message);
+        m_error = Error{ErrorCode::CannotHold, {}, unfollowedText(message)};
+        m_process.finish(Reason::Stopped);
+    } else if (message.kind == "diskerror") {
+        m_error = diskErrorIn(m_command, message.first != 0, QString::fromUtf8(message.data));
+        m_process.finish(Reason::Stopped);
+    } else if (message.kind == "nothread") {
+        m_error = Error{ErrorCode::CannotStart, m_command.argv.constFirst(), QString::fromUtf8(message.data)};
         m_process.finish(Reason::Stopped);
     } else if (message.kind == "outside" && !isSystemFileOrCache(message.file, m_command)) {
         if (m_outsideFiles.size() < kMaxOutsideFiles)

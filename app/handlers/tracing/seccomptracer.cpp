@@ -1,4 +1,5 @@
 #include "handlers/tracing/lockrequest.h"
+#include "handlers/tracing/preload/diskerrors.h"
 #include "handlers/tracing/processsupervisor.h"
 #include "handlers/tracing/processtree.h"
 #include "handlers/tracing/shiftedclock.h"
@@ -127,6 +128,7 @@ private:
     void handleStatus();
     void readAll(int fd, QByteArray &to);
     void handleSyscall();
+    bool takeDiskError(const seccomp_notif &sync);
     SyscallAction chooseAction(const seccomp_notif &notification, SyscallKind kind);
     InterceptedSyscall describe(const seccomp_notif &notification, SyscallKind kind);
     void respond(const seccomp_notif &notification, int error = 0, bool execute = true);
@@ -141,7 +143,8 @@ private:
     QHash<quint32, SyscallKind> m_lastKindByThread; ///< The last intercepted call of each thread.
     qint64 m_written = 0;
     QDeadlineTimer m_runDeadline;
-    int m_startErrno = 0;
+    int m_startErrno = 0, m_diskErrno = 0;
+    bool m_hasInjectedNoSpace = false;
     bool m_cannotContinueCalls = false;
     bool m_hasCheckedClock = false;
     bool m_isFinished = false;
@@ -197,6 +200,8 @@ Result<ProgramEnd> SyscallTracer::runToEnd()
         return Error{ErrorCode::CannotHold, {}, ProgramText::tr("Tracing its system calls requires Linux 5.5 or later.")};
     if (m_startErrno != 0)
         return Error{ErrorCode::CannotStart, m_command.argv.constFirst(), qt_error_string(m_startErrno)};
+    if (m_diskErrno != 0)
+        return diskErrorIn(m_command, m_diskErrno != EIO, qt_error_string(m_diskErrno));
     m_externalFiles.addTo(m_end);
     m_end.trace = m_recorder.entries();
     return m_end;
@@ -238,8 +243,9 @@ void SyscallTracer::handleSyscall()
         finish(Reason::WrongArchitecture);
     else if (kind == SyscallKind::Listen)
         m_end.listens = true;
-    else
+    else if (kind != SyscallKind::Sync || !takeDiskError(notification))
         action = chooseAction(notification, kind);
+    m_hasInjectedNoSpace |= action == SyscallAction::NoSpace;
     if (m_isFinished) // Leave the call blocked until the process is killed.
         return;
     switch (action) {
@@ -251,6 +257,19 @@ void SyscallTracer::handleSyscall()
     case SyscallAction::Kill: return finish(Reason::Killed);
     case SyscallAction::Busy: return respond(notification, EAGAIN, false);
     }
+}
+
+/// Returns whether the call is a report from the preloaded library.
+bool SyscallTracer::takeDiskError(const seccomp_notif &sync)
+{
+    const qint64 error = qint64(kDiskErrorDescriptor) - descriptorOf(sync.data);
+    if (error != ENOSPC && error != EDQUOT && error != EIO)
+        return false;
+    if (error != ENOSPC || !m_hasInjectedNoSpace) {
+        m_diskErrno = int(error);
+        finish(Reason::Stopped);
+    }
+    return true;
 }
 
 SyscallAction SyscallTracer::chooseAction(const seccomp_notif &notification, SyscallKind kind)

@@ -53,7 +53,7 @@ QStringList ShiftedClock::preloadEnvironment()
     }
     if (m_offset == &m_ownOffset)
         return {};
-    const QString libraries = qEnvironmentVariable("LD_PRELOAD") + u' ' + descriptorPath(m_library);
+    const QString libraries = descriptorPath(m_library) + u' ' + qEnvironmentVariable("LD_PRELOAD");
     return {QStringLiteral("LD_PRELOAD=") + libraries.trimmed(),
             QStringLiteral("RETRYLAB_CLOCK=") + descriptorPath(m_offsetFile)};
 }

@@ -2,6 +2,7 @@
 
 #include "handlers/tracing/tracers.h"
 #include "handlers/tracing/watchedprocess.h"
+#include "support/files/writeerror.h"
 #include "support/i18n/contexts.h"
 
 namespace retrylab {
@@ -34,6 +35,12 @@ bool isSystemFileOrCache(const QString &path, const TracedCommand &command)
         return path.contains(u"/__pycache__/");
     return path.startsWith(u"/dev/") || path.startsWith(u"/proc/") || path.startsWith(u"/sys/") ||
            path.contains(u"/__pycache__/") || path.contains(u"/.cache/");
+}
+
+Error diskErrorIn(const TracedCommand &command, bool isFull, const QString &cause)
+{
+    return isFull || isDiskNearlyFull(command.folder) ? Error{ErrorCode::DiskFull, command.folder, cause}
+                                                      : ioError(command.folder, cause);
 }
 
 Result<ProgramEnd> runTraced(const TracedCommand &command)

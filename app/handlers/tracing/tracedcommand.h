@@ -175,7 +175,8 @@ struct ProgramEnd
 };
 
 /// Runs a program, then kills any processes it left behind. Fails with ErrorCode::CannotHold if this tracer cannot follow the
-/// program on this system; the error's detail is then a sentence that says why. Blocks; callable from any thread.
+/// program on this system; the error's detail is then a sentence that says why. A disk error that was not injected is returned as
+/// an error too, because the program's reaction to it says nothing about the planned faults. Blocks; callable from any thread.
 Result<ProgramEnd> runTraced(const TracedCommand &command);
 
 } // namespace retrylab

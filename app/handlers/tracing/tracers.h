@@ -11,5 +11,7 @@ Result<ProgramEnd> runUnderSeccomp(const TracedCommand &command);
 
 /// Whether changes to this file outside the watched folder say nothing about the program's state.
 bool isSystemFileOrCache(const QString &path, const TracedCommand &command);
+/// The error for a real disk error in the program. `cause` is the system's message.
+Error diskErrorIn(const TracedCommand &command, bool isFull, const QString &cause);
 
 } // namespace retrylab

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "support/base/error.h"
+
 #include <QStringList>
 
 namespace retrylab {
@@ -8,6 +10,6 @@ namespace retrylab {
 /// folders. What the source folders contain stays readable by the same relative paths: through symbolic links, or on Windows as
 /// copies of their small files. Databases are left out, because they would be the state of an earlier run. Returns the canonical
 /// path.
-QString createWorkingDirectory(const QString &path, const QStringList &sourceFolders);
+Result<QString> createWorkingDirectory(const QString &path, const QStringList &sourceFolders);
 
 } // namespace retrylab

@@ -64,6 +64,9 @@ inline constexpr auto enumNames<ErrorCode> = nameTable<ErrorCode>({
     {ErrorCode::UnknownFormat, u"unknown-format"},
     {ErrorCode::LettersMissing, u"letters-missing"},
     {ErrorCode::ScheduleMismatch, u"schedule-mismatch"},
+    // Stored as the nearest released code, so that every version can read them.
+    {ErrorCode::NoFileLocks, u"cannot-create"},
+    {ErrorCode::WorkerDied, u"worker-missing"},
 });
 template<>
 inline constexpr auto enumNames<protocol::TxnState> = nameTable<protocol::TxnState>({

@@ -31,7 +31,7 @@ void Batch::start()
 {
     for (const int index : orderOf(m_cases)) {
         const auto report = [this, index](const RunResult &result) {
-            if (result.recording.events.isEmpty())
+            if (result.isAborted())
                 Q_EMIT caseFailed(index, *result.error);
             else
                 Q_EMIT caseEnded(index, result.recording, outcomeOf(result.end));

@@ -17,7 +17,7 @@ public:
 
 Q_SIGNALS:
     void caseEnded(int index, const retrylab::Recording &recording, const retrylab::Outcome &outcome);
-    /// The file could not be made; no recording.
+    /// The run was aborted, so it has no outcome.
     void caseFailed(int index, const retrylab::Error &error);
     void finished();
 

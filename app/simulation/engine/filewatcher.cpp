@@ -93,14 +93,18 @@ Result<> FileWatcher::open(Event &started)
         ready = (*file)->setKeys(keys);
     if (ready && m_atStart)
         ready = (*file)->fill(*m_atStart);
+    if (ready && m_experiment.isTraffic()) // Checkpoints and fsyncs must not depend on what earlier runs left.
+        (*file)->compact();
+    if (const auto failure = (*file)->recorder().takeFailure(m_path))
+        return *failure;
     if (!ready)
         return ready;
-    if (m_experiment.isTraffic()) // Checkpoints and fsyncs must not depend on what earlier runs left.
-        (*file)->compact();
     m_observer = std::make_unique<Observer>(std::move(*file));
     started = m_clock.event(EventKind::RunStarted);
     started.ops = opening;
     const auto rows = m_observer->look();
+    if (const auto failure = takeDiskError())
+        return *failure;
     if (!rows)
         return rows.error();
     for (const JobRow &job : rows->jobsAdded) {
@@ -128,7 +132,10 @@ Result<> FileWatcher::startTrace(const TableChanges &rows)
 {
     if (const auto fits = checkSizeForPowerCut(m_path, rows.counts); !fits)
         return fits.error();
-    m_trace.emplace(readState(m_path), m_experiment.file);
+    const auto files = readState(m_path);
+    if (!files)
+        return files.error();
+    m_trace.emplace(*files, m_experiment.file);
     m_observer->file().recorder().setKeepsWrites(true);
     return Done{};
 }
@@ -143,10 +150,20 @@ QList<FileOp> FileWatcher::traced(QList<FileOp> ops, qsizetype from)
     return ops;
 }
 
-void FileWatcher::traceUnreportedWrites()
+Result<> FileWatcher::traceUnreportedWrites()
 {
-    if (m_trace)
-        m_trace->catchUpWith(readState(m_path));
+    if (!m_trace)
+        return Done{};
+    const auto files = readState(m_path);
+    if (!files)
+        return files.error();
+    m_trace->catchUpWith(*files);
+    return Done{};
+}
+
+std::optional<Error> FileWatcher::takeDiskError()
+{
+    return m_observer ? m_observer->file().recorder().takeFailure(m_path) : std::nullopt;
 }
 
 QString FileWatcher::cutFolder() const
@@ -184,7 +201,7 @@ Result<> FileWatcher::restart(const DiskState &files, const Timeline &before, Ev
     if (m_observer && isComplete)
         m_observer->carryAllRows();
     const auto read = m_observer ? m_observer->look() : file.error();
-    if (!read && event.intact)
+    if (!read && (event.intact || read.error().isMachineProblem()))
         return read.error();
     TableChanges rows;
     rows.damage = {true, true, true};

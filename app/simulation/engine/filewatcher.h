@@ -80,7 +80,9 @@ public:
     /// Appends the operations starting at from to the trace, and returns all of them without their data.
     QList<FileOp> traced(QList<FileOp> ops, qsizetype from = 0);
     /// Call when a process has died in the middle of a step.
-    void traceUnreportedWrites();
+    Result<> traceUnreportedWrites();
+    /// For the app's own connection; see RecordingVfs::takeFailure().
+    std::optional<Error> takeDiskError();
     /// Where the files after a power cut go. By default, beside the lab file.
     QString cutFolder() const;
     /// Takes over what another run's watcher knows about the origins of rows.

@@ -149,7 +149,7 @@ void PowerCutSimulator::onContinued(qsizetype group, const RunResult &result)
         m_report.outcomes[group].causes = own.constFirst().causes;
         m_report.outcomes[group].otherHarms = own.constFirst().otherHarms;
     }
-    if (!m_report.outcomes[group].result.verdict) {
+    if (result.isAborted() || !m_report.outcomes[group].result.verdict) {
         m_executor.cancel();
         m_finished(result.error.value_or(Error{ErrorCode::Protocol, {}, {}}));
     } else if (m_executor.isIdle()) {

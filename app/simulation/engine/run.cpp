@@ -2,6 +2,7 @@
 
 #include "model/history/reconciliation.h"
 #include "simulation/engine/invariants.h"
+#include "simulation/engine/machineproblem.h"
 #include "simulation/engine/powercutsimulator.h"
 #include "simulation/engine/statekey.h"
 
@@ -17,8 +18,10 @@ int Run::paceDivisor(const Experiment &experiment)
 
 Run::Run(const Experiment &experiment, const QString &file, WorkerPool &pool, const RunOptions &options)
     : m_pool(pool), m_log(experiment,
-                          [this](const Event &event) {
-                              m_traffic.observe(event, m_log.latest(), m_watcher.path());
+                          [this, isUnattended = options.isUnattended](const Event &event) {
+                              if (!m_problem && m_log.experiment().clients > 0) // Otherwise the file is only shown.
+                                  m_problem = machineProblemIn(event, m_log.latest(), isUnattended);
+                              m_traffic.observe(event, m_log.latest());
                               Q_EMIT happened(event);
                           }),
       m_watcher(m_log.experiment(), file, m_log.clock(), options),
@@ -124,6 +127,7 @@ void Run::step()
 void Run::step(const Choice &choice)
 {
     if (m_isSettled && choices().contains(choice)) { // A delayed message.
+        (void)takeProblem();
         m_isSettled = false;
         m_watcher.stopWatching();
     }
@@ -180,8 +184,6 @@ void Run::perform(const TrafficControl::Action &action)
         if (m_workers.alive().contains(action.worker))
             m_workers.kill(action.worker, true);
     } else if (action.kind == Kind::Stop) {
-        if (action.reason)
-            m_log.recordError(*action.reason);
         if (!m_clients.canStartRequest())
             return;
         m_clients.stopTraffic();
@@ -282,6 +284,8 @@ bool Run::isBusy() const
 
 void Run::resume()
 {
+    if (m_isSettled) // What failed while the run was at rest has been reported, and has changed nothing.
+        (void)takeProblem();
     m_isSettled = false;
     m_watcher.stopWatching();
     advance();
@@ -310,6 +314,8 @@ void Run::runTransitions()
             m_watcher.leave();
             return fail(there.error());
         }
+        if (const auto problem = takeProblem())
+            return abort(*problem);
         if (std::exchange(m_isCutRequested, false) && mayCutPower()) {
             const auto &states = m_workers.states();
             const auto busy = std::ranges::find_if(states, [](const WorkerState &worker) { return worker.attempt.has_value(); });
@@ -546,7 +552,10 @@ void Run::restart()
     Event read = m_log.event(EventKind::FileRead);
     read.cut = restart.report;
     read.intact = restart.report.effect() != CutEffect::Corrupt;
-    if (const auto restarted = m_watcher.restart(restart.files, timeline(), read); !restarted)
+    const auto restarted = m_watcher.restart(restart.files, timeline(), read);
+    if (const auto problem = takeProblem())
+        return abort(*problem);
+    if (!restarted)
         return fail(restarted.error());
     m_log.record(read);
     if (!read.intact) { // No server would start on this file.
@@ -586,10 +595,25 @@ void Run::purgeExpiredRecords()
         m_log.record(purged);
 }
 
+std::optional<Error> Run::takeProblem()
+{
+    const std::optional<Error> ofEvent = std::exchange(m_problem, std::nullopt), ofFile = m_watcher.takeDiskError();
+    return ofFile ? ofFile : ofEvent; // The first has the system's own cause.
+}
+
+/// Ends the run without RunEnded, so that it has no verdict. No worker may keep a lock meanwhile.
+void Run::abort(const Error &problem)
+{
+    m_workers.dismissAll();
+    m_services.dismiss();
+    fail(problem);
+}
+
 void Run::fail(const Error &error)
 {
     m_hasFailed = true;
-    m_log.recordError(error);
+    if (m_log.latest().error() != error)
+        m_log.recordError(error);
     m_isSettled = true;
     m_paceTimer.stop();
     m_watcher.stopWatching();
@@ -613,6 +637,10 @@ void Run::settle()
     m_isSettled = true;
     Event ended = m_log.event(EventKind::RunEnded);
     const auto intact = m_watcher.observer()->file().isIntact();
+    if (const auto problem = takeProblem())
+        return abort(*problem);
+    if (!intact && intact.error().isMachineProblem())
+        return abort(intact.error());
     ended.intact = intact ? *intact : intact.error().code != ErrorCode::Corrupt && intact.error().code != ErrorCode::NotADatabase;
     if (!intact)
         m_log.recordError(intact.error());

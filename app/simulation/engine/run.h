@@ -138,6 +138,8 @@ private:
     void onPowerLost();
     void restart();
 
+    std::optional<Error> takeProblem();
+    void abort(const Error &problem);
     void fail(const Error &error);
     void settle();
     void dismissProcesses();
@@ -168,6 +170,7 @@ private:
     bool m_isSimulating = false;
     std::optional<Restart> m_restart; ///< The next transition.
     std::optional<Error> m_copyError;
+    std::optional<Error> m_problem; ///< With the machine. It aborts the run before the next transition.
     std::unique_ptr<PowerCutSimulator> m_simulator;
 };
 

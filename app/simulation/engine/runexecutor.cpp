@@ -12,10 +12,21 @@ namespace retrylab {
 Result<std::unique_ptr<Run>> makeScratchRun(Experiment experiment, const QString &file, WorkerPool &pool,
                                             const RunOptions &options)
 {
-    if (const auto made = LabFile::create(file, tableKeysOf(experiment), LabFile::Care::Scratch); !made)
+    if (const auto made = createLabFiles(file, tableKeysOf(experiment), FileCare::Scratch); !made)
         return made.error();
     experiment.emptyFirst = false;
     return std::make_unique<Run>(experiment, file, pool, options);
+}
+
+QString unusedLabFile(const QString &folder)
+{
+    // A name is never reused: a worker that is still closing the previous file would delete the new file's WAL.
+    static std::atomic<quint64> files = 0;
+    for (;;) { // An interrupted command may have left files in a folder of the user's.
+        const QString path = QDir(folder).filePath(QStringLiteral("run-%1.sqlite").arg(++files));
+        if (!QFileInfo::exists(path) && !QFileInfo::exists(outsidePathOf(path)))
+            return path;
+    }
 }
 
 void removeLabFiles(const QString &labFile)
@@ -76,15 +87,13 @@ void RunExecutor::cancel()
 
 void RunExecutor::startPending()
 {
-    // A name is never reused: a worker that is still closing the previous file would delete the new file's WAL.
-    static std::atomic<quint64> files = 0;
     while (m_running < m_concurrency && m_started < m_entries.size()) {
         const std::shared_ptr<Entry> entry = m_entries[m_started++];
         const Job &job = entry->job;
-        const QString name = job.keepAs.isEmpty() ? QStringLiteral("run-%1").arg(++files) : job.keepAs;
-        entry->file = QDir(m_folder).filePath(name + QStringLiteral(".sqlite"));
+        entry->file = job.keepAs.isEmpty() ? unusedLabFile(m_folder)
+                                           : QDir(m_folder).filePath(job.keepAs + QStringLiteral(".sqlite"));
         auto made = makeScratchRun(job.experiment, entry->file, m_pool,
-                                   {.skipsSyncs = job.keepAs.isEmpty(), .continues = job.continues});
+                                   {.skipsSyncs = job.keepAs.isEmpty(), .isUnattended = true, .continues = job.continues});
         if (!made) {
             entry->result.emplace().error = made.error();
             QMetaObject::invokeMethod(this, &RunExecutor::deliver, Qt::QueuedConnection);

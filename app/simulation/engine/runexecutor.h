@@ -13,6 +13,8 @@ constexpr int runsAtATime = 4;
 /// Creates an empty lab file and a run on it, which is not started yet.
 Result<std::unique_ptr<Run>> makeScratchRun(Experiment experiment, const QString &file, WorkerPool &pool,
                                             const RunOptions &options);
+/// A path for a temporary lab file that no earlier run has used.
+QString unusedLabFile(const QString &folder);
 /// Removes a lab file, its services file and their journals.
 void removeLabFiles(const QString &labFile);
 
@@ -23,6 +25,9 @@ struct RunResult
     QList<Decision> decisions;
     bool isCutShort = false;
     std::optional<Error> error;
+
+    /// The error kept the run from reaching its end, so it must not be judged.
+    bool isAborted() const { return error && !end.hasEnded(); }
 };
 
 /// Executes experiments at full speed, several at a time, each on a new lab file. Results are delivered in the order of

@@ -29,6 +29,8 @@ struct RunOptions
     std::optional<Tables> initialRows = {};
     /// For a file that is discarded: syncs are recorded but not issued. A kill cannot tell the difference.
     bool skipsSyncs = false;
+    /// Nobody watches the run, so a process that dies without being killed is a problem with the machine, and not an experiment.
+    bool isUnattended = false;
     /// Stops traffic while a run file can still hold it.
     bool staysSavable = false;
     /// Where the files after a power cut go. By default, beside the lab file.

@@ -21,6 +21,17 @@ QString outsidePathOf(const QString &labFile)
     return labFile + QStringLiteral("-outside");
 }
 
+Result<> createLabFiles(const QString &labFile, TableKeys keys, FileCare care)
+{
+    if (const QString services = outsidePathOf(labFile); QFileInfo::exists(services) && !QFileInfo::exists(labFile)) {
+        const auto file = OutsideFile::open(services, false);
+        const auto emptied = file ? (*file)->clear() : file.error();
+        if (!emptied && (file || file.error().isMachineProblem())) // A run that needs a foreign file reports it.
+            return emptied;
+    }
+    return LabFile::create(labFile, keys, care);
+}
+
 ServiceDispatcher::ServiceDispatcher(const Experiment &experiment, QString path, WorkerPool &pool, const LabClock &clock,
                                      bool skipsSyncs)
     : m_experiment(experiment), m_path(std::move(path)), m_skipsSyncs(skipsSyncs), m_pool(pool), m_clock(clock)
@@ -197,7 +208,7 @@ void ServiceDispatcher::onMessage(const Message &message)
     } else if (const auto *done = std::get_if<Served>(&message)) {
         answer({done->id, done->known, {}, false});
     } else if (const auto *trouble = std::get_if<Trouble>(&message)) {
-        if (!m_isOpen)
+        if (!m_isOpen || trouble->error.isMachineProblem())
             reportError(trouble->error);
         answer({0, false, trouble->error.detail.isEmpty() ? trouble->error.text() : trouble->error.detail, false});
     }

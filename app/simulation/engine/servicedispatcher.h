@@ -2,6 +2,7 @@
 
 #include "simulation/engine/labclock.h"
 #include "simulation/worker/workerpool.h"
+#include "storage/labfile/labfile.h"
 
 #include <QObject>
 
@@ -11,6 +12,8 @@ namespace retrylab {
 
 /// The database of the external services, next to the lab file.
 QString outsidePathOf(const QString &labFile);
+/// As LabFile::create(). If a deleted lab file of that name has left its services' database, that is emptied first.
+Result<> createLabFiles(const QString &labFile, TableKeys keys = {}, FileCare care = FileCare::Durable);
 
 /// Passes calls to the process that simulates the external services, one at a time, and injects that process's crashes.
 class ServiceDispatcher : public QObject

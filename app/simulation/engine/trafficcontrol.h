@@ -15,7 +15,6 @@ public:
         Kind kind = Kind::Stop;
         bool byUser = true;
         int worker = -1;
-        std::optional<Error> reason = {}; ///< To report before an automatic stop.
     };
 
     /// See RunOptions::staysSavable.
@@ -23,12 +22,12 @@ public:
 
     void request(const Action &action) { m_actions << action; }
     /// `now` already includes the event.
-    void observe(const Event &event, const Moment &now, const QString &file);
+    void observe(const Event &event, const Moment &now);
     bool hasAction() const { return !m_actions.isEmpty(); }
     Action takeAction() { return m_actions.takeFirst(); }
 
 private:
-    void stop(const std::optional<Error> &reason = {});
+    void stop();
 
     QList<Action> m_actions;
     int m_acknowledged = 0;

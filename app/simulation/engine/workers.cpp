@@ -619,8 +619,10 @@ void Workers::onEnded(int index, int signal)
     m_processes[std::size_t(index)]->disconnect(this);
     if (wasKilled)
         m_decisions.setLastFootprint(footprints().ofKill(worker));
-    if (!m_pendingCut && (worker.phase == WorkerPhase::Running || worker.lockDeadline >= 0))
-        m_watcher.traceUnreportedWrites();
+    if (!m_pendingCut && (worker.phase == WorkerPhase::Running || worker.lockDeadline >= 0)) {
+        if (const auto traced = m_watcher.traceUnreportedWrites(); !traced)
+            m_log.recordError(traced.error());
+    }
     markDead(index);
     markLocksReleased(index);
     // In traffic, a kill from a terminal counts like one from the window.

@@ -51,7 +51,7 @@ void Lab::open(const QString &path, bool mayMake)
     else if (const auto created = createFolder(info.absolutePath()); !created)
         usable = created;
     else
-        usable = LabFile::create(path);
+        usable = createLabFiles(path);
     if (!usable)
         return Q_EMIT failed(usable.error()); // What is there stays, with its run.
     m_run.reset();
@@ -144,7 +144,7 @@ void Lab::begin(const Experiment &wanted, int pace)
     m_prompt = kPromptFlushes;
     Q_EMIT runStarted(experiment);
     const Result<QString> file = m_file.isEmpty() ? Result<QString>(Error{ErrorCode::NoLabFile, {}, {}})
-        : m_cutFolder && !m_cutFolder->isValid() ? Error{ErrorCode::CannotCreate, m_cutFolder->path(), m_cutFolder->errorString()}
+        : m_cutFolder && !m_cutFolder->isValid() ? m_cutFolder->error()
         : usesCopy                                ? m_copy.make(m_file, experiment)
                                                   : Result<QString>(m_file);
     Q_EMIT copyChanged(file && usesCopy ? *file : QString());
@@ -320,7 +320,7 @@ void Lab::runCases(int set, const QList<Case> &cases)
     m_batch.reset();
     m_caseFolder = std::make_unique<ScratchFolder>();
     if (!m_caseFolder->isValid()) {
-        Q_EMIT failed({ErrorCode::CannotCreate, m_caseFolder->path(), m_caseFolder->errorString()});
+        Q_EMIT caseFailed(set, 0, m_caseFolder->error());
         Q_EMIT casesEnded(set);
         return;
     }

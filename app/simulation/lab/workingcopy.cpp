@@ -11,7 +11,7 @@ Result<QString> WorkingCopy::make(const QString &labFile, const Experiment &expe
 {
     m_folder = std::make_unique<ScratchFolder>();
     if (!m_folder->isValid())
-        return Error{ErrorCode::CannotCreate, m_folder->path(), m_folder->errorString()};
+        return m_folder->error();
     const QString name = QFileInfo(labFile).fileName();
     const QString copy = m_folder->filePath(name);
     if (experiment.emptyFirst) {
@@ -22,7 +22,8 @@ Result<QString> WorkingCopy::make(const QString &labFile, const Experiment &expe
         return usable.error();
     for (const QString &path : {labFile, outsidePathOf(labFile)}) {
         const auto fits = checkSizeForPowerCut(path);
-        const auto written = fits ? writeState(readState(path), m_folder->path(), QFileInfo(path).fileName()) : fits.error();
+        const auto state = fits ? readState(path) : fits.error();
+        const auto written = state ? writeState(*state, m_folder->path(), QFileInfo(path).fileName()) : state.error();
         if (!written)
             return written.error();
     }

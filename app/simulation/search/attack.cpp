@@ -226,7 +226,9 @@ void Attack::start()
     Q_EMIT progressed(AttackKind::Kill, 0, int(cases.size()));
     if (m_base.service != ServiceFate::Up && m_base.design.goesOutside()) { // A kill must not be blamed for what this causes.
         m_executor.submit({m_base, [this](const RunResult &run) {
-            if (const auto reply = outcomeOf(run.end).lastReply; reply && !reply->acknowledges())
+            if (run.isAborted())
+                m_report.error = run.error;
+            else if (const auto reply = outcomeOf(run.end).lastReply; reply && !reply->acknowledges())
                 m_report.replyWithoutKill = reply->kind;
             if (!run.end.hasEnded() || !isBad(run.end.verdict()))
                 return;

@@ -205,6 +205,7 @@ void Chaos::shrinkNext()
     m_shrinker = std::make_unique<Shrinker>(m_scenarios[m_shrunk], m_report.findings[m_shrunk].verdict, m_folder, m_pool);
     connect(m_shrinker.get(), &Shrinker::finished, this, [this](const Enactment &shortest) {
         m_report.findings[m_shrunk++].story = shortest;
+        m_report.error = m_shrinker->error();
         shrinkNext();
     }, Qt::QueuedConnection);
     m_shrinker->start();

@@ -136,7 +136,8 @@ void Shrinker::tryNext()
     m_tried = *less;
     ++m_runs;
     const auto judge = [this](const RunResult &run) {
-        if (run.recording.events.isEmpty()) { // No file could be created. What was found so far is true as well.
+        if (run.isAborted()) {
+            m_error = run.error;
             Q_EMIT finished(m_shortest);
             return;
         }

@@ -55,6 +55,8 @@ public:
 
     void start();
     int runs() const { return m_runs; }
+    /// Set if a run was aborted. The result is then true, but may not be the shortest.
+    const std::optional<Error> &error() const { return m_error; }
 
 Q_SIGNALS:
     /// The shortest that was found, as it was run; its experiment has the schedule in it. Without turns if the story did
@@ -84,6 +86,7 @@ private:
     ShrinkCandidate m_scenario;
     ShrinkCandidate m_tried;
     Verdict m_verdict;
+    std::optional<Error> m_error;
     RunExecutor m_executor;
     Part m_part = Part::Whole;
     Cut m_cut;

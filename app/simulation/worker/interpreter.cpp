@@ -44,7 +44,11 @@ void Interpreter::open(const Open &command)
     m_memory.clear();
     m_files.setSkipsSyncs(command.skipsSyncs);
     m_files.setKeepsWrites(command.reportsData);
-    const Result<Opened> opened = connect(command);
+    m_path = command.file;
+    (void)m_files.takeFailure(m_path); // It concerns the previous file.
+    Result<Opened> opened = connect(command);
+    if (const auto failure = m_files.takeFailure(m_path))
+        opened = *failure;
     m_hasOpenFailed = !opened;
     if (opened)
         return m_say(*opened);
@@ -113,7 +117,10 @@ void Interpreter::handle(const Handle &command)
             continue;
         if (!awaitStep(handler))
             return;
-        if (!runStep(handler))
+        const QString error = runStep(handler);
+        if (const auto problem = machineProblem(error)) // A reply would make it look like a result of the design.
+            return m_say(Trouble{*problem});
+        if (!error.isEmpty())
             break;
         if (steps[m_step] == Step::Reply && m_step + 1 < steps.size()) {
             m_say(Answer{handler.reply(), true});
@@ -143,8 +150,8 @@ bool Interpreter::awaitStep(RequestHandler &handler)
     return go != nullptr;
 }
 
-/// Returns whether the step succeeded.
-bool Interpreter::runStep(RequestHandler &handler)
+/// Returns the step's error, or an empty string.
+QString Interpreter::runStep(RequestHandler &handler)
 {
     // If the file was locked when it was opened, the first step that uses it waits for that lock.
     const Result<> configured = usesFile(handler.steps()[m_step]) ? m_database->applyPendingSettings() : Done{};
@@ -155,7 +162,15 @@ bool Interpreter::runStep(RequestHandler &handler)
     auto &done = std::get<StepDone>(message);
     done.ops = m_files.ops();
     m_say(message);
-    return done.error.isEmpty();
+    return done.error;
+}
+
+std::optional<Error> Interpreter::machineProblem(const QString &stepError)
+{
+    if (auto failure = m_files.takeFailure(m_path))
+        return failure;
+    const Error error{ErrorCode::Sql, m_path, stepError};
+    return error.isMachineProblem() ? std::optional(error) : std::nullopt;
 }
 
 /// Returns true for Go and false for GiveUp. SQLite is executing a statement, so anything else ends the process.
@@ -182,7 +197,7 @@ CallAnswer Interpreter::callService(const Call &call)
 
 void Interpreter::onFileOp(int index, const FileOp &op)
 {
-    if (!m_go.untilOp || index < *m_go.untilOp)
+    if (!m_go.untilOp || index < *m_go.untilOp || m_files.hasFailure()) // A kill here would hide the failure.
         return;
     m_say(At{m_step, index, op, m_files.ops()});
     awaitInStep();

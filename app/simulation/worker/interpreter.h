@@ -31,7 +31,8 @@ private:
     void close();
     void handle(const protocol::Handle &command);
     bool awaitStep(RequestHandler &handler);
-    bool runStep(RequestHandler &handler);
+    QString runStep(RequestHandler &handler);
+    std::optional<Error> machineProblem(const QString &stepError);
     bool awaitInStep();
     protocol::CallAnswer callService(const protocol::Call &call);
     void onFileOp(int index, const FileOp &op);
@@ -39,6 +40,7 @@ private:
 
     Say m_say;
     Await m_await;
+    QString m_path;       ///< Of the lab file.
     RecordingVfs m_files; ///< Must outlive the database.
     std::unique_ptr<WorkerDatabase> m_database;
     RequestHandler::Memory m_memory;

@@ -172,7 +172,7 @@ struct LineJson
     static QJsonValue write(ErrorCode code) { return int(code); }
     static QJsonValue write(Serve::Stop stop) { return int(stop); }
     static bool read(const QJsonValue &json, TxnState &state) { return readEnum(json, state, {}, TxnState::Write); }
-    static bool read(const QJsonValue &json, ErrorCode &code) { return readEnum(json, code, {}, ErrorCode::ScheduleMismatch); }
+    static bool read(const QJsonValue &json, ErrorCode &code) { return readEnum(json, code, {}, ErrorCode::WorkerDied); }
     static bool read(const QJsonValue &json, Serve::Stop &stop)
     {
         return readEnum(json, stop, Serve::Stop::Never, Serve::Stop::BeforeAnswering);

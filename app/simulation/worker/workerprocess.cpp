@@ -40,10 +40,11 @@ WorkerProcess::WorkerProcess(const QString &program, QObject *parent) : QObject(
     m_process.setStandardErrorFile(QProcess::nullDevice());
     connect(&m_process, &QProcess::readyReadStandardOutput, this, [this] { hear(m_process.readAllStandardOutput()); });
     connect(&m_process, &QProcess::finished, this, [this](int code, QProcess::ExitStatus status) {
-        const bool couldNotBegin = !m_ready && !m_ended && status == QProcess::NormalExit;
+        const bool couldNotBegin = !m_ready && !m_ended && (status == QProcess::NormalExit || !m_wasKilled);
         m_ended = true;
         if (couldNotBegin) { // It lacks a library, or is no worker.
-            Q_EMIT failed({ErrorCode::WorkerMissing, m_process.program(), QStringLiteral("exit code %1").arg(code)});
+            const QString how = status == QProcess::NormalExit ? QStringLiteral("exit code %1").arg(code) : deathText(code);
+            Q_EMIT failed({ErrorCode::WorkerMissing, m_process.program(), how});
             return;
         }
         // Qt gives the signal's number, or on Windows the exit code, as the code of a crash.
@@ -121,6 +122,7 @@ void WorkerProcess::send(const protocol::Command &command)
 void WorkerProcess::kill()
 {
     qCDebug(workerLog) << "killing process" << m_hello.pid;
+    m_wasKilled = true;
     if (m_forked)
         m_forked->kill();
     else

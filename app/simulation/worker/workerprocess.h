@@ -50,6 +50,7 @@ private:
 
     std::unique_ptr<ForkedProcess> m_forked; ///< Instead of m_process.
     QProcess m_process;
+    bool m_wasKilled = false;
     QTimer m_again;   ///< Until it is started once more.
     QString m_limitError; ///< Set if a system limit prevented the last start.
     int m_starts = 0; ///< Of the program.

@@ -66,7 +66,7 @@ Result<Timing> timeCell(const FileSettings &settings, const LevelTableOptions &o
     const QString parent = options.folder.isEmpty() ? QDir::tempPath() : options.folder;
     const ScratchFolder folder(QDir(parent).filePath(QStringLiteral("retrylab-levels-XXXXXX")));
     if (!folder.isValid())
-        return Error{ErrorCode::CannotCreate, parent, folder.errorString()};
+        return folder.error();
     const QString path = folder.filePath(QStringLiteral("lab.sqlite"));
     if (auto made = LabFile::create(path, true, LabFile::Care::Scratch); !made)
         return made.error();
@@ -79,7 +79,8 @@ Result<Timing> timeCell(const FileSettings &settings, const LevelTableOptions &o
     }();
     vfs.stop();
     QSqlDatabase::removeDatabase(name);
-    return timing;
+    const auto failure = vfs.takeFailure(path);
+    return failure ? *failure : timing;
 }
 
 } // namespace

@@ -78,7 +78,7 @@ Result<Trace> record(const Workload &workload)
 {
     const ScratchFolder folder;
     if (!folder.isValid())
-        return Error{ErrorCode::CannotCreate, folder.path(), folder.errorString()};
+        return folder.error();
     const QString path = folder.filePath(QStringLiteral("lab.sqlite"));
     if (auto made = LabFile::create(path, true, LabFile::Care::Scratch); !made)
         return made.error();
@@ -102,6 +102,8 @@ Result<Trace> record(const Workload &workload)
         return all;
     }();
     QSqlDatabase::removeDatabase(name);
+    if (const auto failure = vfs.takeFailure(path))
+        return *failure;
     if (!done)
         return done.error();
     trace.initial = vfs.initial();

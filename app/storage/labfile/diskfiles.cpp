@@ -1,5 +1,6 @@
 #include "storage/labfile/diskfiles.h"
 
+#include <QFile>
 #include <QFileInfo>
 
 namespace retrylab {
@@ -23,6 +24,17 @@ DiskFiles DiskFiles::of(const QString &path)
             files.bytes[std::size_t(i)] = info.size();
     }
     return files;
+}
+
+Result<> removeOrphanedSideFiles(const QString &path)
+{
+    for (int i = 1; i < DiskFiles::count; ++i) {
+        // The database is checked last, in case another process is creating it.
+        QFile side(path + DiskFiles::suffix(i));
+        if (side.exists() && !QFileInfo::exists(path) && !side.remove() && side.exists())
+            return Error{ErrorCode::FileNotWritable, side.fileName(), side.errorString()};
+    }
+    return Done{};
 }
 
 } // namespace retrylab

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <QString>
+#include "support/base/error.h"
 
 #include <array>
 
@@ -20,5 +20,9 @@ struct DiskFiles
     qint64 wal() const { return bytes[2]; }
     bool operator==(const DiskFiles &) const = default;
 };
+
+/// Removes the journal, WAL and shared memory file of a database that no longer exists, because SQLite would apply them to a new
+/// database of that name. Call it before putting a filled database in place. It removes nothing if the database exists.
+Result<> removeOrphanedSideFiles(const QString &path);
 
 } // namespace retrylab

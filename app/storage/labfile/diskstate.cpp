@@ -26,13 +26,14 @@ Result<QString> writeState(const DiskState &state, const QString &folder, const 
     if (const auto created = createFolder(folder); !created)
         return created.error();
     const QString path = QDir(folder).filePath(name);
-    QFile::remove(path + QStringLiteral("-shm"));
+    // Removed, not overwritten, so that a process that still has the old file open does not see it change.
+    if (QFile old(path); old.exists() && !old.remove())
+        return Error{ErrorCode::FileNotWritable, path, old.errorString()};
+    if (const auto removed = removeOrphanedSideFiles(path); !removed)
+        return removed.error();
     QStringList written;
     for (size_t role = 0; role < suffixes().size(); ++role) {
         QFile file(path + suffixes()[role]);
-        // Removed in any case: who still has the old file open is to keep it, and not see it change beneath.
-        if (file.exists() && !file.remove())
-            return Error{ErrorCode::FileNotWritable, file.fileName(), file.errorString()};
         if (!state.files[role])
             continue;
         const bool opened = file.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered);
@@ -40,8 +41,7 @@ Result<QString> writeState(const DiskState &state, const QString &folder, const 
             written << file.fileName();
         if (opened && writeAll(file, *state.files[role]))
             continue;
-        const bool full = file.error() == QFileDevice::ResourceError;
-        const Error why{full ? ErrorCode::DiskFull : ErrorCode::CannotCreate, full ? path : file.fileName(), file.errorString()};
+        const Error why = writeError(file.fileName(), file.errorString());
         file.close();
         for (const QString &part : written) // A part of a state would be another state.
             QFile::remove(part);
@@ -59,15 +59,23 @@ QString freeName(const QString &folder, const QString &base)
     }
 }
 
-DiskState readState(const QString &path)
+Result<DiskState> readState(const QString &path)
 {
     DiskState state;
     for (size_t role = 0; role < suffixes().size(); ++role) {
         QFile file(path + suffixes()[role]);
-        if (FileRole(role) == FileRole::Database && file.exists())
-            state.files[role] = firstBytesOf(path, int(file.size()));
+        if (!file.exists())
+            continue;
+        QByteArray bytes;
+        if (FileRole(role) == FileRole::Database)
+            bytes = firstBytesOf(path, int(file.size()));
         else if (file.open(QIODevice::ReadOnly))
-            state.files[role] = file.readAll();
+            bytes = file.readAll();
+        else if (!file.exists()) // Another process has just deleted it.
+            continue;
+        if (file.error() != QFileDevice::NoError || (bytes.isNull() && file.size() > 0 && !file.isOpen()))
+            return ioError(file.fileName());
+        state.files[role] = bytes;
     }
     return state;
 }

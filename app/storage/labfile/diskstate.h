@@ -29,6 +29,6 @@ Result<QString> writeState(const DiskState &state, const QString &folder,
 /// be somebody's, and nothing is written over. Looks at the disk.
 QString freeName(const QString &folder, const QString &base);
 /// The files of a database as they are now. The database must be smaller than 2 GiB. This process keeps its locks on it.
-DiskState readState(const QString &path);
+Result<DiskState> readState(const QString &path);
 
 } // namespace retrylab

@@ -138,6 +138,8 @@ Result<std::unique_ptr<LabFile>> LabFile::open(const QString &path, const FileSe
     file->recorder().start();
     const auto db = openConnection(name, path, settings, file->m_vfs.uriQuery());
     file->recorder().stop();
+    if (const auto failure = file->recorder().takeFailure(path))
+        return *failure;
     if (!db)
         return db.error();
     // A view in a table's place could go on for ever, and a trigger do anything. A damaged schema is told by who reads it.

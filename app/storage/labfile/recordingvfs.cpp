@@ -1,13 +1,17 @@
 #include "storage/labfile/recordingvfs.h"
 
+#include "support/files/writeerror.h"
+
 #include <sqlite3.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <cstddef>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace retrylab {
@@ -33,7 +37,24 @@ struct RecordingVfs::State
     std::map<std::string, int> identities; // Of the files that exist, by path.
     std::vector<WatchedFile *> open;
     std::set<int> imaged; // Files whose bytes at start() are known, or that did not exist then.
+    int failure = SQLITE_OK, failureErrno = 0;
+    QString unopenedFile; // After SQLITE_CANTOPEN, if it is known.
 
+    /// Call it with the result of a real call, before anything else changes errno.
+    int checked(int rc)
+    {
+        const int primary = rc & 0xff;
+        const bool isExpected = rc == SQLITE_IOERR_SHORT_READ || rc == SQLITE_IOERR_DELETE_NOENT;
+        const bool isOfSystem = primary == SQLITE_FULL || primary == SQLITE_IOERR || primary == SQLITE_CANTOPEN
+            || rc == SQLITE_READONLY_DIRECTORY;
+        if (!failure && isOfSystem && !isExpected) {
+            failure = primary;
+#ifdef Q_OS_UNIX
+            failureErrno = errno;
+#endif
+        }
+        return rc;
+    }
     void keepImage(WatchedFile *file);
     /// Announces an operation; the caller does it and then calls done().
     void before(const FileOp &op)
@@ -113,19 +134,19 @@ int closeFile(sqlite3_file *file)
 
 int readFile(sqlite3_file *file, void *data, int bytes, sqlite3_int64 offset)
 {
-    return realOf(file)->pMethods->xRead(realOf(file), data, bytes, offset);
+    return watched(file)->state->checked(realOf(file)->pMethods->xRead(realOf(file), data, bytes, offset));
 }
 
 int writeFile(sqlite3_file *file, const void *data, int bytes, sqlite3_int64 offset)
 {
     WatchedFile *self = watched(file);
     if (!self->recorded || !self->state->running)
-        return self->real()->pMethods->xWrite(self->real(), data, bytes, offset);
+        return self->state->checked(self->real()->pMethods->xWrite(self->real(), data, bytes, offset));
     FileOp op = self->op(FileOpKind::Write);
     op.offset = offset;
     op.bytes = bytes;
     self->state->before(op);
-    const int rc = self->real()->pMethods->xWrite(self->real(), data, bytes, offset);
+    const int rc = self->state->checked(self->real()->pMethods->xWrite(self->real(), data, bytes, offset));
     if (rc == SQLITE_OK) {
         if (self->state->keepData || self->state->keepsWrites)
             op.data = QByteArray(static_cast<const char *>(data), bytes);
@@ -141,7 +162,7 @@ int truncateFile(sqlite3_file *file, sqlite3_int64 size)
     op.offset = size;
     if (self->recorded)
         self->state->before(op);
-    const int rc = self->real()->pMethods->xTruncate(self->real(), size);
+    const int rc = self->state->checked(self->real()->pMethods->xTruncate(self->real(), size));
     if (rc == SQLITE_OK && self->recorded)
         self->state->done(std::move(op));
     return rc;
@@ -150,7 +171,9 @@ int truncateFile(sqlite3_file *file, sqlite3_int64 size)
 int syncFile(sqlite3_file *file, int flags)
 {
     WatchedFile *self = watched(file);
-    const auto sync = [&] { return self->state->skipsSyncs ? SQLITE_OK : self->real()->pMethods->xSync(self->real(), flags); };
+    const auto sync = [&] {
+        return self->state->skipsSyncs ? SQLITE_OK : self->state->checked(self->real()->pMethods->xSync(self->real(), flags));
+    };
     if (!self->recorded)
         return sync();
     FileOp op = self->op(FileOpKind::Sync);
@@ -190,7 +213,7 @@ int characteristics(sqlite3_file *file)
 }
 int shmMap(sqlite3_file *file, int page, int bytes, int extend, void volatile **memory)
 {
-    return realOf(file)->pMethods->xShmMap(realOf(file), page, bytes, extend, memory);
+    return watched(file)->state->checked(realOf(file)->pMethods->xShmMap(realOf(file), page, bytes, extend, memory));
 }
 int shmLock(sqlite3_file *file, int offset, int n, int flags)
 {
@@ -250,6 +273,9 @@ int openFile(sqlite3_vfs *vfs, sqlite3_filename path, sqlite3_file *file, int fl
             state->before(self->op(FileOpKind::Create));
     }
     const int rc = state->real->xOpen(state->real, path, self->real(), flags, outFlags);
+    // Without the flag, it may be a journal that another process has just deleted.
+    if ((flags & SQLITE_OPEN_CREATE) && !state->failure && state->checked(rc) != SQLITE_OK)
+        state->unopenedFile = QString::fromUtf8(path);
     if (self->real()->pMethods)
         self->base.pMethods = methodsFor(self->real()->pMethods->iVersion);
     if (rc != SQLITE_OK || !self->recorded)
@@ -270,7 +296,7 @@ int deleteFile(sqlite3_vfs *vfs, const char *path, int syncDirectory)
     State *state = stateOf(vfs);
     const auto known = state->identities.find(path);
     if (known == state->identities.end())
-        return state->real->xDelete(state->real, path, syncDirectory && !state->skipsSyncs);
+        return state->checked(state->real->xDelete(state->real, path, syncDirectory && !state->skipsSyncs));
     FileOp op;
     op.kind = FileOpKind::Delete;
     op.file = known->second;
@@ -279,7 +305,7 @@ int deleteFile(sqlite3_vfs *vfs, const char *path, int syncDirectory)
     FileOp directory = op;
     directory.kind = FileOpKind::SyncDirectory;
     state->before(op);
-    const int rc = state->real->xDelete(state->real, path, syncDirectory && !state->skipsSyncs);
+    const int rc = state->checked(state->real->xDelete(state->real, path, syncDirectory && !state->skipsSyncs));
     if (rc != SQLITE_OK)
         return rc;
     state->identities.erase(path);
@@ -383,6 +409,34 @@ const QList<FileOp> &RecordingVfs::ops() const { return m->ops; }
 const QList<FileImage> &RecordingVfs::initial() const { return m->initial; }
 RecordingVfs::Totals RecordingVfs::totals() const { return m->totals; }
 void RecordingVfs::dropSyncAt(int index) { m->dropAt = index; }
+bool RecordingVfs::hasFailure() const { return m->failure != SQLITE_OK; }
+
+std::optional<Error> RecordingVfs::takeFailure(const QString &path)
+{
+    const int code = std::exchange(m->failure, SQLITE_OK), number = m->failureErrno;
+    if (code == SQLITE_OK)
+        return std::nullopt;
+    const QString message = QString::fromLatin1(sqlite3_errstr(code));
+    if (code == SQLITE_FULL || code == SQLITE_READONLY)
+        return Error{code == SQLITE_FULL ? ErrorCode::DiskFull : ErrorCode::FileNotWritable, path, message};
+#ifdef Q_OS_UNIX
+    const QString cause = qt_error_string(number);
+    if (number == ENOSPC || number == EDQUOT)
+        return Error{ErrorCode::DiskFull, path, cause};
+    if (number == EACCES || number == EPERM || number == EROFS || number == EISDIR)
+        return Error{ErrorCode::FileNotWritable, path, cause};
+    if (number == ENOENT && code == SQLITE_CANTOPEN) { // SQLite tried again without creating the file, which hides the cause.
+        const QString found = causeOfWriteFailure(path, 1), file = std::exchange(m->unopenedFile, {});
+        return Error{ErrorCode::CannotCreate, file.isEmpty() ? path : file, found.isEmpty() ? message : found};
+    }
+    if (number == ENOLCK)
+        return Error{ErrorCode::NoFileLocks, path, cause};
+    return Error{ErrorCode::Sql, path, QStringLiteral("%1: %2").arg(message, cause)};
+#else
+    Q_UNUSED(number)
+    return Error{code == SQLITE_CANTOPEN ? ErrorCode::FileNotWritable : ErrorCode::Sql, path, message};
+#endif
+}
 
 void RecordingVfs::start()
 {

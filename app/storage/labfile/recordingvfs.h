@@ -1,11 +1,13 @@
 #pragma once
 
 #include "storage/labfile/fileop.h"
+#include "support/base/error.h"
 
 #include <QList>
 
 #include <functional>
 #include <memory>
+#include <optional>
 
 namespace retrylab {
 
@@ -69,6 +71,11 @@ public:
     Totals totals() const;                   ///< Since start(); cheap.
     /// Leaves out the sync at this index of ops(), counted from start(): SQLite is told that it was done.
     void dropSyncAt(int index);
+
+    /// The first call that the system has failed since the last takeFailure(), also while nothing was being recorded. SQLite hides
+    /// some of these errors, such as those of an automatic checkpoint, and reports a failed read as corruption.
+    std::optional<Error> takeFailure(const QString &path);
+    bool hasFailure() const;
 
     struct State;
 

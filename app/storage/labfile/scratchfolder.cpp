@@ -1,6 +1,7 @@
 #include "storage/labfile/scratchfolder.h"
 
 #include "support/files/fileset.h"
+#include "support/files/writeerror.h"
 #include "support/platform/termination.h"
 
 #include <QDateTime>
@@ -121,16 +122,21 @@ void removeAllBeforeExit()
 } // namespace
 
 ScratchFolder::ScratchFolder(const QString &nameTemplate)
+    : m_template(nameTemplate.isEmpty() ? QDir(QDir::tempPath()).filePath(QStringLiteral("retrylab-work-XXXXXX")) : nameTemplate)
 {
     const std::lock_guard lock(folders().mutex);
     static std::once_flag once;
     std::call_once(once, removeWhatWasLeft);
-    m_folder = std::make_unique<QTemporaryDir>(
-        nameTemplate.isEmpty() ? QDir(QDir::tempPath()).filePath(QStringLiteral("retrylab-work-XXXXXX")) : nameTemplate);
+    m_folder = std::make_unique<QTemporaryDir>(m_template);
     if (!isValid())
         return;
     folders().paths.insert(path());
     m_lock = lockFolder(path());
+}
+
+Error ScratchFolder::error() const
+{
+    return writeError(m_template, m_folder->errorString());
 }
 
 ScratchFolder::~ScratchFolder()

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "support/base/error.h"
+
 #include <QTemporaryDir>
 
 #include <memory>
@@ -19,7 +21,8 @@ public:
 
     bool isValid() const { return m_folder->isValid(); }
     QString path() const { return m_folder->path(); }
-    QString errorString() const { return m_folder->errorString(); }
+    /// Why it is not valid.
+    Error error() const;
     QString filePath(const QString &name) const { return m_folder->filePath(name); }
 
     /// From here on SIGINT, SIGTERM and SIGHUP remove the folders that are there before they end the program. For a
@@ -28,6 +31,7 @@ public:
     static void goWithSignals();
 
 private:
+    QString m_template;
     std::unique_ptr<QTemporaryDir> m_folder;
     int m_lock = -1; ///< Marks the folder as in use. The system releases it however the process ends.
 };

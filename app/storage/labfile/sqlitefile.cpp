@@ -2,6 +2,7 @@
 
 #include "storage/labfile/diskfiles.h"
 #include "support/base/logging.h"
+#include "support/files/filelock.h"
 #include "support/files/sqliteheader.h"
 #include "support/files/writeerror.h"
 #include "support/platform/nativepath.h"
@@ -23,6 +24,11 @@
 namespace retrylab {
 
 namespace {
+
+bool isWritableWithFolder(const QFileInfo &file)
+{
+    return file.isWritable() && QFileInfo(file.absolutePath()).isWritable();
+}
 
 /// Fills a new, private file; the caller renames it into place.
 Result<> fill(const QString &path, FileMark mark, const QStringList &tables, FileCare care)
@@ -66,8 +72,9 @@ public:
     void insert(const QString &schema, const QString &path)
     {
         const QMutexLocker lock(&m_mutex);
-        if (QFile file(path); file.open(QIODevice::ReadOnly))
-            m_images.insert(schema, file.readAll());
+        QFile file(path);
+        if (const QByteArray image = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray(); image.size() == file.size())
+            m_images.insert(schema, image);
     }
 
 private:
@@ -91,11 +98,18 @@ Error errorFromSql(const QSqlError &error, const QString &path)
 {
     const QString detail = error.databaseText().isEmpty() ? error.driverText() : error.databaseText();
     qCDebug(fileLog) << "SQLite error" << error.nativeErrorCode() << "in" << path;
+    if ((sqliteCode(error) == SQLITE_BUSY || sqliteCode(error) == SQLITE_IOERR) && !supportsDatabaseLocks(path))
+        return {ErrorCode::NoFileLocks, path, {}};
+    // SQLite reports only some failed writes as SQLITE_FULL.
+    if ((sqliteCode(error) == SQLITE_CANTOPEN || sqliteCode(error) == SQLITE_IOERR) && isDiskNearlyFull(QFileInfo(path).path()))
+        return {ErrorCode::DiskFull, path, detail};
     switch (sqliteCode(error)) {
     case SQLITE_BUSY:
     case SQLITE_LOCKED: return {ErrorCode::Locked, path, detail};
     case SQLITE_CANTOPEN: // It, or the journal beside it.
-        return {QFileInfo::exists(path) ? ErrorCode::FileNotWritable : ErrorCode::FileMissing, path, detail};
+        if (!QFileInfo::exists(path))
+            return {ErrorCode::FileMissing, path, detail};
+        return {isWritableWithFolder(QFileInfo(path)) ? ErrorCode::Sql : ErrorCode::FileNotWritable, path, detail};
     case SQLITE_FULL: return {ErrorCode::DiskFull, path, detail};
     case SQLITE_READONLY:
     case SQLITE_PERM: return {ErrorCode::FileNotWritable, path, detail};
@@ -198,7 +212,7 @@ Result<> inspectFile(const QString &path, FileMark mark)
         return Error{ErrorCode::NotALabFile, path, {}};
     if (qFromBigEndian<quint32>(header.constData() + 60) > mark.formatVersion)
         return Error{ErrorCode::NewerLabFile, path, {}};
-    if (!info.isWritable() || !QFileInfo(info.absolutePath()).isWritable())
+    if (!isWritableWithFolder(info))
         return Error{ErrorCode::FileNotWritable, path, {}};
     return Done{};
 }
@@ -210,6 +224,8 @@ Result<> createFile(const QString &path, FileMark mark, const QStringList &table
         return Error{ErrorCode::DanglingLink, path, {}};
     if (info.exists())
         return Error{ErrorCode::FileExists, path, {}};
+    if (const auto removed = removeOrphanedSideFiles(path); !removed)
+        return removed;
     static EmptyFileCache cache;
     const QString schema = QStringLiteral("%1 %2 ").arg(mark.applicationId).arg(mark.formatVersion) + tables.join(u';');
     if (const QByteArray image = care == FileCare::Scratch ? cache.find(schema) : QByteArray(); !image.isEmpty()) {
@@ -220,6 +236,8 @@ Result<> createFile(const QString &path, FileMark mark, const QStringList &table
             copy.remove(); // SQLite will report the cause below.
         }
     }
+    if (!supportsDatabaseLocks(path)) // SQLite would wait for its busy timeout first.
+        return Error{ErrorCode::NoFileLocks, path, {}};
     const QString draft = path + QStringLiteral(".new-") + QUuid::createUuid().toString(QUuid::Id128);
     QFile file(draft);
     if (!file.open(QIODevice::WriteOnly | QIODevice::NewOnly))

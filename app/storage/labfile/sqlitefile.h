@@ -24,7 +24,8 @@ Result<> inspectFile(const QString &path, FileMark mark);
 
 /// Scratch is for a private file that need not outlive a power cut: it is not synced, and may be written without a rename.
 enum class FileCare { Durable, Scratch };
-/// Makes a file with these tables in one rename, so that no half-made file is ever seen. Refuses to replace anything.
+/// Makes a file with these tables in one rename, so that no half-made file is ever seen. Refuses to replace anything,
+/// and removes the side files that an earlier database of that name has left.
 /// Its folder must be there: one that a signal has just removed must not come back.
 Result<> createFile(const QString &path, FileMark mark, const QStringList &tables, FileCare care = FileCare::Durable);
 

@@ -1,5 +1,6 @@
 #include "storage/services/outsidefile.h"
 
+#include "storage/labfile/diskfiles.h"
 #include "support/platform/nativepath.h"
 
 #include <QFileInfo>
@@ -67,6 +68,8 @@ Result<std::unique_ptr<OutsideFile>> OutsideFile::open(const QString &path, bool
 
 Result<> OutsideFile::copyTo(const QString &path) const
 {
+    if (const auto removed = removeOrphanedSideFiles(path); !removed)
+        return removed;
     const auto copied = run(QStringLiteral("VACUUM INTO ?"), {nativePath(path)});
     return copied ? Result<>(Done{}) : copied.error();
 }

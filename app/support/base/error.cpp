@@ -7,6 +7,30 @@ namespace retrylab {
 
 namespace {
 struct ErrorText { Q_DECLARE_TR_FUNCTIONS(Error) };
+
+/// SQLite never translates its messages.
+bool isIoError(const QString &sqliteMessage)
+{
+    return sqliteMessage.startsWith(u"disk I/O error");
+}
+}
+
+bool Error::isMachineProblem() const
+{
+    switch (code) {
+    case ErrorCode::CannotCreate:
+    case ErrorCode::DiskFull:
+    case ErrorCode::FileNotReadable:
+    case ErrorCode::FileNotWritable:
+    case ErrorCode::NoFileLocks:
+    case ErrorCode::WorkerDied:
+    case ErrorCode::WorkerMissing:
+    case ErrorCode::WorkerVersion: return true;
+    case ErrorCode::Sql:
+        return isIoError(detail) || detail.startsWith(u"out of memory") || detail.startsWith(u"unable to open database file") ||
+               detail.startsWith(u"attempt to write a readonly database");
+    default: return false;
+    }
 }
 
 QString Error::text() const
@@ -69,7 +93,14 @@ QString Error::text() const
     case ErrorCode::Locked:
         sentence = ErrorText::tr("%1 is locked by another program. Nothing was changed; try again.").arg(what);
         break;
+    case ErrorCode::NoFileLocks:
+        sentence = ErrorText::tr("%1 cannot be locked, because its file system does not support file locks.").arg(what);
+        break;
     case ErrorCode::Sql:
+        if (isIoError(detail)) {
+            sentence = ErrorText::tr("The disk failed to read or write %1.").arg(what);
+            break;
+        }
         // What is registered in one copy of SQLite is not known in another.
         sentence = detail.startsWith(u"no such vfs")
             ? ErrorText::tr("This Qt build bundles its own SQLite. Retry Lab requires a build that uses the system SQLite, "
@@ -93,6 +124,9 @@ QString Error::text() const
         break;
     case ErrorCode::WorkerSilent:
         return ErrorText::tr("A worker did not respond for %n s and was killed.", nullptr, subject.toInt());
+    case ErrorCode::WorkerDied:
+        sentence = ErrorText::tr("Worker %1 ended unexpectedly. The computer may be out of memory.").arg(what);
+        break;
     case ErrorCode::Protocol:
         sentence = ErrorText::tr("Worker %1 sent an invalid message.").arg(what);
         break;

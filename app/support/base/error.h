@@ -36,6 +36,8 @@ enum class ErrorCode {
     UnknownFormat,  ///< detail: the formats that there are.
     LettersMissing, ///< subject: letters that no font has.
     ScheduleMismatch, ///< subject: the schedule; detail: the number of the choice that could not be made, and those that could.
+    NoFileLocks,      ///< subject: a path on a file system without them.
+    WorkerDied,       ///< subject: its process ID; detail: the signal, if any.
 };
 
 /// What went wrong, as a value: the sentence is made when it is shown, in the language of that moment.
@@ -47,6 +49,9 @@ struct Error
 
     /// One sentence or two, in the application's present language.
     QString text() const;
+    /// Whether the computer has failed, as with a full disk or a worker that cannot start. Work that met such an error has no
+    /// result, and may succeed if it is repeated.
+    bool isMachineProblem() const;
     bool operator==(const Error &) const = default;
 };
 

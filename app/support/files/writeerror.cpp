@@ -9,6 +9,7 @@
 #include <QSaveFile>
 
 #include <cerrno>
+#include <filesystem>
 
 namespace retrylab {
 
@@ -48,6 +49,20 @@ Error writeError(const QString &path, const QString &systemMessage)
             explanation.isEmpty() ? systemMessage : QStringLiteral("%1: %2").arg(explanation, systemMessage)};
 }
 
+Error ioError(const QString &path, const QString &systemMessage)
+{
+    const QString message = QStringLiteral("disk I/O error");
+    return {ErrorCode::Sql, path, systemMessage.isEmpty() ? message : QStringLiteral("%1: %2").arg(message, systemMessage)};
+}
+
+bool isDiskNearlyFull(const QString &folder)
+{
+    constexpr std::uintmax_t kReserveBytes = 1 << 20;
+    std::error_code error;
+    const auto space = std::filesystem::space(folder.toStdU16String(), error);
+    return !error && space.capacity > 0 && space.available < kReserveBytes;
+}
+
 bool writeAll(QIODevice &file, const QByteArray &data)
 {
     for (qsizetype done = 0; done < data.size();) {
@@ -78,7 +93,8 @@ Result<> createFolder(const QString &path)
         return Done{};
     // Qt does not report why, so repeat the step that failed.
     const QString absolute = QFileInfo(path).absoluteFilePath();
-    return writeError(path, createDirectory(missingFoldersOf(absolute).value(0, absolute)));
+    const QString cause = createDirectory(missingFoldersOf(absolute).value(0, absolute));
+    return cause.isEmpty() && QDir().mkpath(path) ? Result<>(Done{}) : writeError(path, cause);
 }
 
 QStringList missingFoldersOf(const QString &path)

@@ -19,7 +19,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+#ifdef Q_OS_WIN
 constexpr std::array kMachineErrnos{EAGAIN, ENOMEM, EMFILE, ENFILE, ENOSPC, EIO};
+#else
+constexpr std::array kMachineErrnos{EAGAIN, ENOMEM, EMFILE, ENFILE, ENOSPC, EIO, EDQUOT};
+#endif
 
 /// Matches a message only as a whole clause, because a compiler's output may quote it in a line of source code.
 QRegularExpression machineFailurePattern()
@@ -60,9 +64,14 @@ QString machineFailureIn(const QString &output)
     return {};
 }
 
+bool blamesMachine(const QString &systemMessage)
+{
+    return !machineFailureIn(systemMessage).isEmpty();
+}
+
 bool isMachineStartFailure(const Error &error)
 {
-    return error.code == ErrorCode::CannotStart && !machineFailureIn(error.detail).isEmpty();
+    return error.code == ErrorCode::CannotStart && blamesMachine(error.detail);
 }
 
 } // namespace retrylab

@@ -15,6 +15,9 @@ Error startErrorFor(const QString &program, int number);
 /// The line of a failed program's output that blames the machine, such as "sh: Cannot fork". Empty if there is none.
 QString machineFailureIn(const QString &output);
 
+/// Whether the system's message about a failed call blames the machine, and not one file or program.
+bool blamesMachine(const QString &systemMessage);
+
 /// Whether this is an ErrorCode::CannotStart that blames the machine.
 bool isMachineStartFailure(const Error &error);
 

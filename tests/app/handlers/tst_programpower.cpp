@@ -277,7 +277,7 @@ private Q_SLOTS:
         QVERIFY(end);
         observed.finish(*end);
         const Trace trace = diskTraceOf(observed, ReplyReader().read(end->output)->end, {1, 1});
-        QCOMPARE(replay(trace), readState(file));
+        QCOMPARE(replay(trace), *readState(file));
         QCOMPARE(trace.commits.size(), 1);
         QCOMPARE(trace.commits[0].end, trace.ops.size()); // Nothing comes after its answer.
         const auto isSync = [](const FileOp &op) { return op.kind == FileOpKind::Sync; };

@@ -61,9 +61,9 @@ private Q_SLOTS:
         QVERIFY(launch);
         const auto installed = launch->installRunner(m_folder.filePath("hooks"), {});
         QVERIFY2(installed, installed ? "" : qPrintable(installed.error().text()));
-        m_runner = std::make_unique<ProgramWorkspace>(m_folder.filePath("runner"), *launch, TracerKind::Python,
-                                                      handlerAssignment());
-        m_plain = std::make_unique<ProgramWorkspace>(m_folder.filePath("plain"), *launch, TracerKind::None, handlerAssignment());
+        m_runner = std::make_unique<ProgramWorkspace>(*launch, TracerKind::Python, handlerAssignment());
+        m_plain = std::make_unique<ProgramWorkspace>(*launch, TracerKind::None, handlerAssignment());
+        QVERIFY(m_runner->prepare(m_folder.filePath("runner")) && m_plain->prepare(m_folder.filePath("plain")));
         for (ProgramWorkspace *workspace : {m_runner.get(), m_plain.get()})
             workspace->setLimits({.replyMs = TracedCommand().timeoutMs});
         m_empty = *m_plain->createDatabase(Journal::Delete);

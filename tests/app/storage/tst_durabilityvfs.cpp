@@ -94,7 +94,7 @@ private Q_SLOTS:
         QFETCH(Synchronous, synchronous);
         Workload workload{{journal, synchronous}, 3, journal == Journal::Wal ? 2 : 0, -1, false, {}};
         DiskState real;
-        workload.beforeClose = [&](const QString &path) { real = readState(path); };
+        workload.beforeClose = [&](const QString &path) { real = *readState(path); };
         const auto trace = record(workload);
         QVERIFY(trace);
         QVERIFY(!trace->ops.isEmpty());
@@ -340,7 +340,7 @@ private Q_SLOTS:
                 QVERIFY(submitOnce(*db, 2));
                 trace.initial = vfs.initial();
                 trace.ops = vfs.ops();
-                real = readState(path);
+                real = *readState(path);
             }
             QSqlDatabase::removeDatabase("c");
             QCOMPARE(replay(trace), real);

@@ -3,6 +3,8 @@
 
 #include <QDir>
 
+#include <csignal>
+
 using namespace retrylab;
 
 class TestRunExecutor : public QObject
@@ -47,6 +49,27 @@ private Q_SLOTS:
         QVERIFY(operations[0] == operations[1]);
         const QList<FileOp> commit = operations[0][withRequests(1).design.steps.indexOf(Step::Commit)];
         QCOMPARE(std::ranges::count(commit, FileOpKind::Sync, &FileOp::kind), 3);
+    }
+
+    /// As by the out-of-memory killer. The client's retry would make a duplicate that the experiment did not cause.
+    void aProcessThatDiesUnplannedAbortsTheRun()
+    {
+        for (const EventKind kind : {EventKind::WorkerStarted, EventKind::ServiceStarted}) {
+            const QTemporaryDir folder;
+            LabTest lab;
+            RunExecutor executor(folder.path(), lab.pool());
+            const auto killAtStart = [kind](Run &run) {
+                connect(&run, &Run::happened, &run, [kind](const Event &event) {
+                    if (event.kind == kind)
+                        ::kill(pid_t(event.pid), SIGKILL);
+                });
+            };
+            RunResult result;
+            executor.submit({LabTest::experiment(u"payment-no-key"), [&](const RunResult &own) { result = own; }, killAtStart});
+            QTRY_VERIFY(executor.isIdle());
+            QVERIFY(result.isAborted() && !outcomeOf(result.end).verdict);
+            QCOMPARE(result.error.value_or(Error()).code, ErrorCode::WorkerDied);
+        }
     }
 
     void aFollowUpContinuesTheRun()

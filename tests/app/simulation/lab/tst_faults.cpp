@@ -307,10 +307,9 @@ private Q_SLOTS:
                 user = std::make_unique<OrdinaryUser>();
             });
             end(run);
-            const QList<Reply> replies = repliesOf(run.timeline());
-            QVERIFY(!replies.isEmpty());
-            QCOMPARE(replies.constLast().kind, ReplyKind::Failed);
-            QCOMPARE(run.timeline().latest().verdict(), Verdict::Nothing);
+            QVERIFY(repliesOf(run.timeline()).isEmpty());
+            QVERIFY(!outcomeOf(run.timeline().latest()).verdict);
+            QCOMPARE(run.timeline().latest().error().value_or(Error()).code, ErrorCode::FileNotWritable);
         }
         {
             Run run(LabTest::experiment(), file, pool);

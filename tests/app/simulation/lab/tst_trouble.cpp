@@ -2,6 +2,7 @@
 #include "course/lessons/lessonreader.h"
 #include "course/progress/progress.h"
 #include "model/design/designfile.h"
+#include "narration/headline.h"
 #include "narration/why.h"
 #include "simulation/worker/workerprocess.h"
 #include "storage/labfile/diskstate.h"
@@ -203,7 +204,7 @@ private Q_SLOTS:
         QCOMPARE(timeline.latest().error()->code, ErrorCode::FileMissing);
     }
 
-    /// No room for another page: the worker's step fails, is rolled back, and the client is told why.
+    /// No room for another page: the worker's step fails and is rolled back, and the run stops without a verdict.
     void fullDisk()
     {
         LabTest lab;
@@ -223,8 +224,10 @@ private Q_SLOTS:
         QTRY_VERIFY(countOf(run.timeline(), EventKind::WorkerStarted) > 0);
         setrlimit(RLIMIT_FSIZE, &before);
         LabTest::settle(run);
-        QCOMPARE(repliesOf(run.timeline()).constLast().kind, ReplyKind::Failed);
-        QCOMPARE(run.timeline().latest().verdict(), Verdict::Nothing);
+        const Moment &end = run.timeline().latest();
+        QVERIFY(repliesOf(run.timeline()).isEmpty());
+        QVERIFY(!outcomeOf(end).verdict && !explain(end).verdict && !headlineOf(end).verdict);
+        QVERIFY2(headlineOf(end).detail.contains(qt_error_string(EFBIG)), qPrintable(headlineOf(end).whole()));
         QCOMPARE(countsByShell(lab.file()), QStringLiteral("0,0"));
     }
 };

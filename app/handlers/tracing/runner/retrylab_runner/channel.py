@@ -7,6 +7,7 @@ the clock's offset in microseconds; a note gets no answer.
 from __future__ import annotations
 
 import _thread
+import errno
 import gc
 import os
 import sys
@@ -30,6 +31,7 @@ OWN_SLEEP, BUSY_HANDLER, BLOCKED = range(3)
 
 _read, _write, _exit, _sleep = os.read, os.write, os._exit, time.sleep
 _LIBRARY_FOLDERS = (os.path.dirname(os.__file__) + os.sep, os.path.dirname(os.path.dirname(__file__)) + os.sep)
+_DISK_FULL = (errno.ENOSPC, errno.EDQUOT)
 _NOTES_PER_WRITE = 100
 _SAMPLE_SECONDS = 0.1
 _LONGEST_ERROR = 500
@@ -82,7 +84,11 @@ class Channel:
                     self.flush()
 
         started.acquire()
-        _thread.start_new_thread(sample, ())
+        try:
+            _thread.start_new_thread(sample, ())
+        except RuntimeError as error:
+            self.note("nothread", text=str(error))
+            self.exit(1)
         started.acquire()
 
     def location(self, frame: FrameType | None = None) -> tuple[str, int] | None:
@@ -152,6 +158,12 @@ class Channel:
         """Ends the process before it does something that the runner cannot see."""
         self.note("unfollowed", detail, text=reason)
         self.exit(1)
+
+    def exit_on_disk_error(self, number: int | None) -> None:
+        """Call it with the errno of a real call that has failed. The program must not be judged by how it handles a real fault."""
+        if number in (*_DISK_FULL, errno.EIO):
+            self.note("diskerror", first=int(number in _DISK_FULL), text=os.strerror(number or 0))
+            self.exit(1)
 
     def exit(self, code: int) -> NoReturn:
         self.flush()

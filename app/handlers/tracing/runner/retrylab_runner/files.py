@@ -118,8 +118,15 @@ class FileHooks:
             return descriptor == 1
         return _identity(descriptor) == self._output_identity
 
+    def _call_system(self, function: Callable[..., Any], *args: Any, **keywords: Any) -> Any:
+        try:
+            return function(*args, **keywords)
+        except OSError as error:
+            self._channel.exit_on_disk_error(error.errno)
+            raise
+
     def _open(self, file: Any, mode: str = "r", *args: Any, **keywords: Any) -> Any:
-        stream = _open(file, mode, *args, **keywords)
+        stream = self._call_system(_open, file, mode, *args, **keywords)
         if not keywords.get("opener"):  # An opener may open another file, and uses os.open() anyway.
             self._remember(stream.fileno(), file, "a" in mode)
         if stream.writable():
@@ -130,7 +137,7 @@ class FileHooks:
         return stream
 
     def _os_open(self, path: Any, flags: int, *args: Any, **keywords: Any) -> int:
-        descriptor = _os_open(path, flags, *args, **keywords)
+        descriptor: int = self._call_system(_os_open, path, flags, *args, **keywords)
         self._remember(descriptor, path, bool(flags & os.O_APPEND))
         return descriptor
 
@@ -145,7 +152,7 @@ class FileHooks:
             _fail_if_full(self._channel.call("write", known.name, offset, size))
         elif known:
             self._channel.note("outside", known.name, int(known.appends), size)
-        return _os_write(descriptor, data)
+        return int(self._call_system(_os_write, descriptor, data))
 
     def _truncate(self, descriptor: int, size: int | None) -> int:
         size = os.lseek(descriptor, 0, os.SEEK_CUR) if size is None else size

@@ -5,6 +5,8 @@ See https://www.sqlite.org/c3ref/vfs.html and https://www.sqlite.org/c3ref/io_me
 from __future__ import annotations
 
 import ctypes
+import errno
+import os
 import sqlite3
 import sys
 from ctypes import CFUNCTYPE, c_double, c_int, c_int64, c_void_p
@@ -17,7 +19,7 @@ TYPE_CHECKING = False
 if TYPE_CHECKING:
     from typing import Any, Callable
 
-SQLITE_OK, SQLITE_BUSY, SQLITE_FULL = 0, 5, 13
+SQLITE_OK, SQLITE_BUSY, SQLITE_IOERR, SQLITE_FULL, SQLITE_CANTOPEN = 0, 5, 10, 13, 14
 SQLITE_IOERR_FSYNC, SQLITE_IOERR_DIR_FSYNC, SQLITE_IOERR_TRUNCATE = 1034, 1290, 1546
 OPEN_CREATE, OPEN_DELETEONCLOSE = 0x4, 0x8
 OPEN_JOURNALS = 0x800 | 0x4000 | 0x80000  # Rollback journal, super-journal and write-ahead log.
@@ -26,7 +28,7 @@ SHM_LOCK, SHM_EXCLUSIVE, WAL_WRITE_LOCK = 2, 8, 0
 UNIX_EPOCH_JULIAN_MS = 210866760000000
 
 # Indices into sqlite3_io_methods, and its length in each version.
-CLOSE, WRITE, TRUNCATE, SYNC, LOCK, UNLOCK, SHM_LOCK_METHOD = 1, 3, 4, 5, 7, 8, 14
+CLOSE, WRITE, TRUNCATE, SYNC, LOCK, UNLOCK, SHM_MAP, SHM_LOCK_METHOD = 1, 3, 4, 5, 7, 8, 13, 14
 METHOD_COUNTS = {1: 13, 2: 17, 3: 19}
 
 
@@ -42,7 +44,7 @@ _callbacks: list[object] = []  # SQLite keeps only their addresses.
 
 def _wrap(address: Any, function: Callable[..., int], *argument_types: Any) -> int | None:
     """A C function that calls `function` with the original function and its own arguments."""
-    prototype = CFUNCTYPE(c_int, *argument_types)
+    prototype = CFUNCTYPE(c_int, *argument_types, use_errno=True)
     original = prototype(address)
     callback = prototype(lambda *args: function(original, *args))
     _callbacks.append(callback)
@@ -67,6 +69,15 @@ def default_vfs_by_pointers() -> int | None:
     address = c_void_p.from_address(handle).value if handle else None
     connection.close()
     return address
+
+
+def _could_be_created(path: bytes) -> bool:
+    """Whether the file is missing, and neither its name nor its folder is a reason for that."""
+    try:
+        os.lstat(path)
+    except OSError as error:
+        return error.errno == errno.ENOENT == ctypes.get_errno() and os.access(os.path.dirname(path), os.W_OK)
+    return False
 
 
 class _OpenFile:
@@ -117,16 +128,30 @@ class VfsHooks:
         uses_wal = any(file.name.endswith("-wal") for file in files)
         return SHARED_LOCK if not uses_wal and any(file.has_read_lock for file in files) else OTHER_LOCK
 
+    def _checked(self, real: Callable[..., int], *args: Any) -> int:
+        """Calls one of SQLite's own functions, whose disk errors are real."""
+        ctypes.set_errno(0)
+        result = real(*args)
+        if result == SQLITE_FULL:
+            self._channel.exit_on_disk_error(errno.ENOSPC)
+        elif result & 0xFF == SQLITE_IOERR and sys.platform == "win32":  # There is no errno.
+            self._channel.exit_on_disk_error(errno.EIO)
+        elif result != SQLITE_OK:
+            self._channel.exit_on_disk_error(ctypes.get_errno())
+        return result
+
     def _name_of(self, path: int) -> tuple[bool, str]:
         return self._folder.name_of(ctypes.string_at(path).decode("utf-8", "surrogateescape"))
 
     def _open(self, real: Callable[..., int], vfs: int, path: int | None, file: int, flags: int, out_flags: int | None) -> int:
         if not path or flags & OPEN_DELETEONCLOSE:
-            return real(vfs, path, file, flags, out_flags)
+            return self._checked(real, vfs, path, file, flags, out_flags)
         is_inside, name = self._name_of(path)
         if is_inside and flags & OPEN_CREATE:
             self._channel.call("path", name, data=b"open")
-        result = real(vfs, path, file, flags, out_flags)
+        result = self._checked(real, vfs, path, file, flags, out_flags)
+        if result == SQLITE_CANTOPEN and is_inside and flags & OPEN_CREATE and _could_be_created(ctypes.string_at(path)):
+            self._channel.exit_on_disk_error(errno.EIO)  # SQLite tried again without creating the file, which hides the cause.
         methods = c_void_p.from_address(file)
         if result == SQLITE_OK and methods.value:
             self.open_files[file] = _OpenFile(is_inside, name, bool(flags & OPEN_CREATE and flags & OPEN_JOURNALS))
@@ -140,7 +165,8 @@ class VfsHooks:
             hooks: list[tuple[int, Callable[..., int], tuple[Any, ...]]] = [
                 (CLOSE, self._close, ()), (WRITE, self._write, (c_void_p, c_int, c_int64)),
                 (TRUNCATE, self._truncate, (c_int64,)), (SYNC, self._sync, (c_int,)), (LOCK, self._lock, (c_int,)),
-                (UNLOCK, self._unlock, (c_int,)), (SHM_LOCK_METHOD, self._shm_lock, (c_int, c_int, c_int))]
+                (UNLOCK, self._unlock, (c_int,)), (SHM_MAP, self._checked, (c_int, c_int, c_int, c_void_p)),
+                (SHM_LOCK_METHOD, self._shm_lock, (c_int, c_int, c_int))]
             for index, function, argument_types in hooks:
                 if index < count and table[index]:
                     table[index] = _wrap(table[index], function, c_void_p, *argument_types)
@@ -178,13 +204,13 @@ class VfsHooks:
             self._channel.note("outside", target.name, second=size)
         elif self._channel.call("write", target.name, offset, size) == NO_SPACE:
             return SQLITE_FULL
-        return real(file, data, size, offset)
+        return self._checked(real, file, data, size, offset)
 
     def _truncate(self, real: Callable[..., int], file: int, size: int) -> int:
         target = self.open_files[file]
         if target.is_inside and self._channel.call("resize", target.name) == NO_SPACE:
             return SQLITE_IOERR_TRUNCATE
-        return real(file, size)
+        return self._checked(real, file, size)
 
     def _sync(self, _real: object, file: int, _flags: int) -> int:
         target = self.open_files[file]
