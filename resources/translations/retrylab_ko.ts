@@ -3080,6 +3080,18 @@ email</source>
         <source>The disk that holds %1 is full, so the last write failed.</source>
         <translation>디스크가 가득 차서 마지막 쓰기에 실패했습니다: %1</translation>
     </message>
+    <message>
+        <source>%1 cannot be locked, because its file system does not support file locks.</source>
+        <translation>파일 시스템이 파일 잠금을 지원하지 않아 %1 파일을 잠글 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>The disk failed to read or write %1.</source>
+        <translation>디스크 오류로 읽거나 쓰지 못했습니다: %1</translation>
+    </message>
+    <message>
+        <source>Worker %1 ended unexpectedly. The computer may be out of memory.</source>
+        <translation>워커 %1 프로세스가 예기치 않게 종료되었습니다. 컴퓨터의 메모리가 부족할 수 있습니다.</translation>
+    </message>
 </context>
 <context>
     <name>Event</name>
@@ -4098,6 +4110,10 @@ email</source>
         <source>The receiver does not deduplicate emails.</source>
         <translation>받는 쪽은 메일의 중복을 제거하지 않습니다.</translation>
     </message>
+    <message>
+        <source>not tested</source>
+        <translation>테스트하지 못함</translation>
+    </message>
 </context>
 <context>
     <name>Harm</name>
@@ -4903,6 +4919,10 @@ email</source>
     <message>
         <source>If their results differ, choose the most serious.</source>
         <translation>요청마다 결과가 다르면 가장 심각한 것을 고르세요.</translation>
+    </message>
+    <message>
+        <source>No verdict: a problem with the computer stopped this run.</source>
+        <translation>판정 없음: 컴퓨터에 문제가 생겨 실행이 중단되었습니다.</translation>
     </message>
 </context>
 <context>
@@ -6433,6 +6453,10 @@ email</source>
 <context>
     <name>Platform</name>
     <message>
+        <source>too many processes: %1</source>
+        <translation>프로세스가 너무 많음: %1</translation>
+    </message>
+    <message>
         <source>ended by TerminateProcess</source>
         <translation>TerminateProcess로 종료</translation>
     </message>
@@ -6798,6 +6822,18 @@ email</source>
 </context>
 <context>
     <name>Program</name>
+    <message>
+        <source>exit code %1</source>
+        <translation>종료 코드 %1</translation>
+    </message>
+    <message>
+        <source>it did not respond</source>
+        <translation>응답 없음</translation>
+    </message>
+    <message>
+        <source>The environment variable PYTHONHOME is set to “%1”, which does not contain the library of this Python. Unset it, then start Retry Lab again.</source>
+        <translation>환경 변수 PYTHONHOME이 가리키는 “%1”에 이 Python의 라이브러리가 없습니다. 이 변수를 해제한 뒤 Retry Lab을 다시 시작하세요.</translation>
+    </message>
     <message>
         <source>Program “%1” was not found. Check the name and path.</source>
         <translation>‘%1’: 프로그램을 찾을 수 없습니다. 이름과 경로를 확인하세요.</translation>
@@ -14054,8 +14090,12 @@ email</source>
         <translation>학습 과정</translation>
     </message>
     <message>
-        <source>Python not found</source>
-        <translation>Python 없음</translation>
+        <source>Python unavailable</source>
+        <translation>Python 사용 불가</translation>
+    </message>
+    <message>
+        <source>Python could not be started.</source>
+        <translation>Python을 시작하지 못했습니다.</translation>
     </message>
     <message>
         <source>The test was cancelled.</source>
@@ -16617,6 +16657,18 @@ any level</source>
     <message>
         <source>Close this message</source>
         <translation>이 메시지 닫기</translation>
+    </message>
+    <message>
+        <source>Some results are missing, because their tests could not run. %1</source>
+        <translation>테스트를 실행하지 못해 일부 결과가 빠져 있습니다. %1</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>다시 시도</translation>
+    </message>
+    <message>
+        <source>Repeat the tests that could not run</source>
+        <translation>실행하지 못한 테스트를 다시 실행합니다</translation>
     </message>
 </context>
 <context>

@@ -190,7 +190,7 @@ Result<Drawn> runLevels(const Experiment &experiment)
 {
     const ScratchFolder folder;
     if (!folder.isValid())
-        return Error{ErrorCode::CannotCreate, folder.path(), folder.errorString()};
+        return folder.error();
     WorkerPool pool(WorkerPool::defaultProgram(), 0, true);
     pool.forkWorkers();
     const auto grid = runLevelGrid(levelGridColumns(experiment), folder.path(), pool);

@@ -34,7 +34,7 @@ Result<QList<SavedRun>> runSuppliedLecture()
 {
     const ScratchFolder folder;
     if (!folder.isValid())
-        return Error{ErrorCode::CannotCreate, folder.path(), folder.errorString()};
+        return folder.error();
     WorkerPool pool(WorkerPool::defaultProgram(), 0, true);
     pool.forkWorkers();
     Result<QList<SavedRun>> runs = QList<SavedRun>();

@@ -35,7 +35,8 @@ void markUndecidedCells(GuaranteeTable &table, const Error &error)
 } // namespace
 
 GuaranteeSource::GuaranteeSource(const QString &workerProgram, QObject *parent)
-    : QObject(parent), m_workerProgram(workerProgram), m_runner(workerProgram, [this](const Error &error) { finish(error); })
+    : QObject(parent), m_workerProgram(workerProgram), m_failure([this] { advance(); }),
+      m_runner(workerProgram, [this](const Error &error) { finish(error); })
 {
     allGuaranteeSources() << this;
 }
@@ -52,7 +53,7 @@ void GuaranteeSource::setTable(const GuaranteeTable &pending)
         std::ranges::equal(pending.rows, m_table.rows, {}, &DesignGuarantees::design, &DesignGuarantees::design))
         return;
     m_table = pending;
-    m_error.reset();
+    m_failure.clear();
     m_needsLoading = true;
     advance();
 }
@@ -61,7 +62,7 @@ void GuaranteeSource::setActive(bool active)
 {
     if (std::exchange(m_isActive, active) == active)
         return;
-    m_error.reset();
+    m_failure.clear();
     m_needsLoading = true;
     if (active)
         advance();
@@ -90,9 +91,9 @@ void GuaranteeSource::releaseCheck()
 void GuaranteeSource::advance()
 {
     const QList<GuaranteeCheck> missing = sharedGuaranteeCache().fill(m_table);
-    if (m_error)
-        markUndecidedCells(m_table, *m_error);
-    const bool isNeeded = !missing.isEmpty() && !m_error && m_isActive;
+    if (const auto &error = m_failure.error())
+        markUndecidedCells(m_table, *error);
+    const bool isNeeded = !missing.isEmpty() && !m_failure.error() && m_isActive;
     if (!isNeeded || (m_running && !missing.contains(*m_running)))
         stop();
     m_isSearching = isNeeded;
@@ -146,7 +147,7 @@ void GuaranteeSource::run(const GuaranteeCheck &check)
 void GuaranteeSource::finish(const Result<GuaranteeCheckResult> &result)
 {
     if (!result)
-        m_error = result.error();
+        m_failure.report(result.error());
     else if (m_running)
         sharedGuaranteeCache().insert(*m_running, *result);
     releaseCheck();

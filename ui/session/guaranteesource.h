@@ -1,6 +1,7 @@
 #pragma once
 
 #include "guarantees/guaranteecache.h"
+#include "session/failedwork.h"
 #include "session/scratchrunner.h"
 
 namespace retrylab {
@@ -41,7 +42,7 @@ private:
     QString m_workerProgram;
     GuaranteeTable m_table;
     std::optional<GuaranteeCheck> m_running;
-    std::optional<Error> m_error; ///< Stops the search until the table changes or the source is activated again.
+    FailedWork m_failure; ///< Stops the search until it is retried, the table changes or the source is activated again.
     bool m_isActive = false, m_isSearching = false;
     bool m_needsLoading = true, m_isLoading = false;
     ScratchRunner m_runner;

@@ -16,7 +16,7 @@ public:
         if (!m_pool) {
             m_folder = std::make_unique<ScratchFolder>();
             if (!m_folder->isValid())
-                return Error{ErrorCode::CannotCreate, m_folder->path(), m_folder->errorString()};
+                return m_folder->error();
             m_pool = std::make_unique<WorkerPool>(m_program, 0, true);
             m_pool->forkWorkers();
         }

@@ -9,6 +9,7 @@
 #include "pages/crash/presentation/runlist.h"
 #include "pages/lessons/lessonsview.h"
 #include "session/backgroundtask.h"
+#include "session/failedwork.h"
 #include "support/files/settingsfile.h"
 #include "support/i18n/language.h"
 #include "window/appearance.h"
@@ -122,6 +123,8 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
                             "independently, create a new lab file."));
     });
     connect(&m_session, &LabSession::stateChanged, this, &MainWindow::refresh);
+    connect(
+        &m_session, &LabSession::timelineReset, this, [] { FailedWorkList::instance().retryAll(); }, Qt::QueuedConnection);
     connect(&m_session, &LabSession::timelineGrew, this, [this] {
         // An error within a run appears in its timeline, and also in the message bar.
         const Moment &now = m_session.timeline().latest();

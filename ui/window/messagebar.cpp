@@ -1,5 +1,6 @@
 #include "window/messagebar.h"
 
+#include "session/failedwork.h"
 #include "support/base/errorhistory.h"
 #include "widgets/screenreader.h"
 
@@ -8,6 +9,7 @@
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QPushButton>
 #include <QScrollArea>
 #include <QTimer>
 #include <QToolButton>
@@ -37,7 +39,8 @@ public:
 } // namespace
 
 MessageBar::MessageBar(QWidget *parent)
-    : Banner(parent), m_text(new QLabel), m_area(new MessageArea), m_close(new QToolButton), m_hintTimer(new QTimer(this))
+    : Banner(parent), m_text(new QLabel), m_area(new MessageArea), m_retry(new QPushButton), m_close(new QToolButton),
+      m_hintTimer(new QTimer(this))
 {
     setObjectName(QStringLiteral("messageBar"));
     m_text->setTextFormat(Qt::PlainText); // Paths and SQLite's messages are not markup.
@@ -53,12 +56,21 @@ MessageBar::MessageBar(QWidget *parent)
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(10, 4, 4, 4);
     layout->addWidget(m_area, 1);
+    layout->addWidget(m_retry);
     layout->addWidget(m_close);
+    FailedWorkList &failedWork = FailedWorkList::instance();
+    m_retry->setObjectName(QStringLiteral("retryFailedWork"));
+    connect(m_retry, &QPushButton::clicked, &failedWork, &FailedWorkList::retryAll);
+    connect(&failedWork, &FailedWorkList::cleared, this, &MessageBar::refresh, Qt::QueuedConnection);
+    connect(&failedWork, &FailedWorkList::reported, this, [this] {
+        m_showsBackgroundError = true;
+        refresh();
+    });
     m_close->setText(QStringLiteral("✕"));
     m_close->setAutoRaise(true);
     connect(m_close, &QToolButton::clicked, this, [this] {
         m_lasting.clear();
-        m_isExporting = false;
+        m_isExporting = m_showsBackgroundError = false;
         clear();
     });
     m_hintTimer->setSingleShot(true);
@@ -123,10 +135,15 @@ void MessageBar::refresh()
 {
     const bool concernsLastAction = !m_errors.isEmpty() || !m_hint.isEmpty();
     concernsLastAction ? qApp->installEventFilter(this) : qApp->removeEventFilter(this);
-    if (!concernsLastAction && m_lasting.isEmpty() && !m_isExporting)
+    if (!concernsLastAction && m_lasting.isEmpty() && !m_isExporting && !backgroundError())
         return hide();
     retranslate();
     Banner::show();
+}
+
+std::optional<Error> MessageBar::backgroundError() const
+{
+    return m_showsBackgroundError ? FailedWorkList::instance().latestError() : std::nullopt;
 }
 
 /// Whoever clicks the next button has seen the messages. They go on release, so that the layout does not move under the mouse.
@@ -156,6 +173,13 @@ void MessageBar::retranslate()
     QStringList lines;
     for (const Error &error : m_lasting + m_errors)
         lines.prepend(QStringLiteral("⚠  ") + error.text()); // The latest must be visible without scrolling.
+    const std::optional<Error> ofBackground = backgroundError();
+    if (ofBackground)
+        lines.append(QStringLiteral("⚠  ") +
+                     tr("Some results are missing, because their tests could not run. %1").arg(ofBackground->text()));
+    m_retry->setVisible(ofBackground.has_value());
+    m_retry->setText(tr("Try again"));
+    m_retry->setToolTip(tr("Repeat the tests that could not run"));
     setAlarming(!lines.isEmpty());
     if (!m_hint.isEmpty())
         lines.append(m_hint);

@@ -5,7 +5,10 @@
 
 #include <QList>
 
+#include <optional>
+
 class QLabel;
+class QPushButton;
 class QScrollArea;
 class QTimer;
 class QToolButton;
@@ -13,7 +16,7 @@ class QToolButton;
 namespace retrylab {
 
 /// Shows every current error, and the latest hint, above the page. They stay until the user closes the bar or does something
-/// else.
+/// else. The error of background work (FailedWork) stays until the bar is closed or the work restarts.
 class MessageBar : public Banner
 {
     Q_OBJECT
@@ -40,16 +43,19 @@ protected:
 private:
     void retranslate();
     void refresh();
+    std::optional<Error> backgroundError() const;
 
     QList<Error> m_lasting, m_errors;
     qsizetype m_seenErrors = 0; ///< So many at the start of m_errors.
     QString m_hint;
     QLabel *m_text;
     QScrollArea *m_area;
+    QPushButton *m_retry;
     QToolButton *m_close;
     QTimer *m_hintTimer;
     bool m_hintsExpire = false;
     bool m_isExporting = false;
+    bool m_showsBackgroundError = true;
 };
 
 } // namespace retrylab

@@ -338,7 +338,7 @@ private Q_SLOTS:
         m_window->openFile(notes.fileName(), false);
         QTRY_VERIFY(bar->isVisible() && bar->findChild<QLabel *>()->text() != before);
         // The window goes on: closed, the message is gone, and another file can be opened.
-        QTest::mouseClick(bar->findChild<QAbstractButton *>(), Qt::LeftButton);
+        QTest::mouseClick(bar->findChild<QToolButton *>(), Qt::LeftButton);
         QVERIFY(!bar->isVisible());
         const QString another = m_folder->filePath("new/folder/another.sqlite");
         m_window->openFile(another);

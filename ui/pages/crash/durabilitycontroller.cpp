@@ -22,7 +22,6 @@ DurabilityController::DurabilityController(LabSession &session, ExperimentModel 
     m_layersTimer.callOnTimeout(this, [this] { showLayers(m_playback.moment()); });
     connect(&playback, &PlaybackModel::momentChanged, this, &DurabilityController::showMoment);
     connect(&column.cutOutcomes(), &CutOutcomeList::picked, this, &DurabilityController::runOutcome);
-    connect(&m_levels, &LevelController::failed, this, &DurabilityController::failed);
 
     connect(&m_levels, &LevelController::fixChanged, this, &DurabilityController::fixChanged);
 

@@ -33,7 +33,6 @@ Q_SIGNALS:
     void fixChanged();
     /// Asks to run the current settings.
     void runWanted();
-    void failed(const retrylab::Error &error);
 
 private:
     void showMoment(const Moment &moment);

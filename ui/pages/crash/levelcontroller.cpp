@@ -27,24 +27,17 @@ std::optional<Experiment> harmedExperiment(const Moment &end)
     return experiment;
 }
 
-} // namespace
-
-LevelController::LevelController(const QString &workerProgram)
-    : m_gridRunner(workerProgram, [this](const Error &error) { Q_EMIT failed(error); }),
-      m_fixRunner(workerProgram, [this](const Error &error) { Q_EMIT failed(error); })
+void searchLevels(ScratchRunner &runner, FailedWork &failure, const QList<Case> &columns,
+                  const std::function<void(const LevelGrid &)> &onProgress)
 {
-}
-
-void LevelController::search(ScratchRunner &runner, const QList<Case> &columns,
-                             const std::function<void(const LevelGrid &)> &onProgress)
-{
-    const auto deliver = [this, &runner, onProgress](const Result<LevelGrid> &grid) {
+    failure.clear();
+    const auto deliver = [&runner, &failure, onProgress](const Result<LevelGrid> &grid) {
         if (!grid || grid->isComplete())
             runner.stop();
         if (grid)
             onProgress(*grid);
         else
-            Q_EMIT failed(grid.error());
+            failure.report(grid.error());
     };
     runner.start([columns, deliver](const QString &folder, WorkerPool &pool, const BackgroundTask::Context &context) {
         auto search = std::make_shared<LevelGridSearch>(folder, pool);
@@ -53,10 +46,19 @@ void LevelController::search(ScratchRunner &runner, const QList<Case> &columns,
     });
 }
 
+} // namespace
+
+LevelController::LevelController(const QString &workerProgram)
+    : m_gridRunner(workerProgram, [this](const Error &error) { m_gridFailure.report(error); }),
+      m_fixRunner(workerProgram, [this](const Error &error) { m_fixFailure.report(error); })
+{
+}
+
 void LevelController::setGridWanted(const std::optional<Experiment> &base)
 {
     if (!base || !base->problem().isEmpty()) {
         m_gridRunner.stop();
+        m_gridFailure.clear();
         if (m_gridBase && (base || m_grid.rows.isEmpty() || !m_grid.isComplete())) {
             m_gridBase.reset();
             m_grid = {};
@@ -77,9 +79,15 @@ void LevelController::setGridWanted(const std::optional<Experiment> &base)
     const QList<Case> columns = levelGridColumns(common);
     if (std::exchange(m_gridBase, columns.constFirst().experiment) == columns.constFirst().experiment)
         return;
+    m_gridColumns = columns;
+    searchGrid();
+}
+
+void LevelController::searchGrid()
+{
     m_grid = {};
     Q_EMIT gridChanged(m_grid);
-    search(m_gridRunner, columns, [this](const LevelGrid &grid) {
+    searchLevels(m_gridRunner, m_gridFailure, m_gridColumns, [this](const LevelGrid &grid) {
         m_grid = grid;
         Q_EMIT gridChanged(m_grid);
     });
@@ -91,12 +99,19 @@ void LevelController::setMoment(const Moment &moment)
     if (std::exchange(m_harmed, harmed) == harmed)
         return;
     m_fixRunner.stop();
+    m_fixFailure.clear();
     m_fix.reset();
     m_isLookingForFix = harmed && harmed->file.synchronous != Synchronous::Extra;
     Q_EMIT fixChanged();
-    if (!harmed || !m_isLookingForFix)
+    searchFix();
+}
+
+void LevelController::searchFix()
+{
+    if (!m_harmed || !m_isLookingForFix)
         return;
-    search(m_fixRunner, {{QStringLiteral("fix"), *harmed}}, [this, fixed = *harmed](const LevelGrid &grid) {
+    const Experiment fixed = *m_harmed;
+    searchLevels(m_fixRunner, m_fixFailure, {{QStringLiteral("fix"), fixed}}, [this, fixed](const LevelGrid &grid) {
         if (const auto level = grid.cheapestFix(0, fixed.file.synchronous))
             m_fix.emplace(fixed).file.synchronous = *level;
         m_isLookingForFix = !m_fix && !grid.isComplete();

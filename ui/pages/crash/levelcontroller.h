@@ -1,5 +1,6 @@
 #pragma once
 
+#include "session/failedwork.h"
 #include "session/scratchrunner.h"
 #include "simulation/search/levelgrid.h"
 
@@ -28,16 +29,18 @@ public:
 Q_SIGNALS:
     void gridChanged(const retrylab::LevelGrid &grid);
     void fixChanged();
-    void failed(const retrylab::Error &error);
 
 private:
-    void search(ScratchRunner &runner, const QList<Case> &columns, const std::function<void(const LevelGrid &)> &onProgress);
+    void searchGrid();
+    void searchFix();
 
+    QList<Case> m_gridColumns;
     std::optional<Experiment> m_gridBase;
     LevelGrid m_grid;
     std::optional<Experiment> m_harmed;
     std::optional<Experiment> m_fix;
     bool m_isLookingForFix = false;
+    FailedWork m_gridFailure{[this] { searchGrid(); }}, m_fixFailure{[this] { searchFix(); }};
     ScratchRunner m_gridRunner, m_fixRunner;
 };
 

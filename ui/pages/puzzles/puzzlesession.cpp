@@ -36,7 +36,7 @@ void PuzzleSession::open(const Puzzle &puzzle, const QList<PuzzleMove> &moves)
         if (!own.pool) {
             own.folder = std::make_unique<ScratchFolder>();
             if (!own.folder->isValid()) {
-                const Error error{ErrorCode::CannotCreate, own.folder->path(), own.folder->errorString()};
+                const Error error = own.folder->error();
                 return report({.moment = Moment(puzzle.given), .error = error});
             }
             own.pool = std::make_unique<WorkerPool>(own.program, 0, true);

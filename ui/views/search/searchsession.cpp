@@ -23,7 +23,7 @@ public:
         m_context = context;
         m_folder = std::make_unique<ScratchFolder>();
         if (!m_folder->isValid()) {
-            const Error error{ErrorCode::CannotCreate, m_folder->path(), m_folder->errorString()};
+            const Error error = m_folder->error();
             return m_context.post([this, error] { m_session.end(error); });
         }
         const Experiment &experiment = question.experiment;
@@ -182,6 +182,10 @@ void SearchSession::take(const SearchReport &report)
 void SearchSession::end(const std::optional<Error> &error)
 {
     m_isRunning = false;
+    if (error) { // What it has not found says nothing about the design.
+        m_report.reset();
+        m_outcomes.clear();
+    }
     Q_EMIT changed();
     if (error)
         Q_EMIT failed(*error);

@@ -53,6 +53,10 @@ KillPointOutcomes::KillPointOutcomes(LabSession &session, const ExperimentModel 
         m_recordings.insert(row, run);
         Q_EMIT changed();
     });
+    connect(&session, &LabSession::caseFailed, this, [this](int batch, int, const Error &error) {
+        if (batch == m_batch)
+            m_failure.report(error);
+    });
     connect(&session, &LabSession::casesEnded, this, [this](int batch) {
         if (batch == m_batch) {
             m_batch = 0;
@@ -79,9 +83,15 @@ void KillPointOutcomes::takeSettings()
     if (base == m_base)
         return update();
     m_base = base;
-    m_results = {killPointCases(base)};
-    m_recordings.clear();
     m_predictions.clear();
+    restart();
+}
+
+void KillPointOutcomes::restart()
+{
+    m_results = {killPointCases(m_base)};
+    m_recordings.clear();
+    m_failure.clear();
     m_hasStarted = false;
     if (std::exchange(m_batch, 0) != 0)
         m_session.cancelCases();

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "narration/killpointresults.h"
+#include "session/failedwork.h"
 #include "session/labsession.h"
 
 #include <QObject>
@@ -61,6 +62,7 @@ Q_SIGNALS:
 
 private:
     void takeSettings();
+    void restart();
     bool noteWatchedRun();
     Visibility findVisibility() const;
     void update(bool hasChanged = false);
@@ -76,6 +78,7 @@ private:
     QList<Design> m_watchedDesigns;
     Visibility m_visibility = Visibility::Off;
     int m_batch = 0; ///< The session's number for the cases that are running.
+    FailedWork m_failure{[this] { restart(); }};
     bool m_hasStarted = false;
     bool m_isEnabled = false, m_wantsFileOperations = false;
 };
