@@ -1,4 +1,5 @@
 #include "model/history/moment.h"
+#include "model/history/safety.h"
 #include "model/history/testedcauses.h"
 #include "narration/causetext.h"
 #include "narration/headlineparts.h"
@@ -96,11 +97,16 @@ QString joinedSentences(QStringList sentences)
     return sentences.join(u' ');
 }
 
+Headline headlineOfProblem(const Error &problem)
+{
+    return {Headline::Kind::Progress, HeadlineText::tr("No verdict: a problem with the computer stopped this run."),
+            problem.text()};
+}
+
 Headline headlineOf(const Moment &now, int request)
 {
-    if (const auto &error = now.error(); error && error->isMachineProblem() && !now.hasEnded())
-        return {Headline::Kind::Progress, HeadlineText::tr("No verdict: a problem with the computer stopped this run."),
-                error->text()};
+    if (const auto &error = now.error(); error && isStoppedByMachine(now))
+        return headlineOfProblem(*error);
     const int count = now.assessment().requestCount();
     if (now.experiment().isTraffic() && (count > 0 || now.hasEnded()))
         return headlineOfTraffic(now);

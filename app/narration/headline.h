@@ -65,6 +65,8 @@ struct Headline
 /// The headline of a run in this state. Once it has ended, the second line has the tested cause of the harm to `request`, which
 /// is a number in the assessment, or -1 for keyRequest(). Traffic names the causes of all its requests instead.
 Headline headlineOf(const Moment &now, int request = -1);
+/// For a run that a problem with the machine has stopped.
+Headline headlineOfProblem(const Error &problem);
 /// The text of the question, and its second line.
 std::pair<QString, QString> wordsOf(const CrashQuestion &question);
 /// The current value of the count that the question asks for.

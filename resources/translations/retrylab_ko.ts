@@ -3077,8 +3077,8 @@ email</source>
         <translation>설치된 글꼴로 그릴 수 없는 문자가 있어 내보낼 수 없습니다(%1). 해당 문자를 바꾸거나 글꼴을 설치하세요. Debian에서 한글은 fonts-noto-cjk, 이모지는 fonts-noto-color-emoji에 들어 있습니다.</translation>
     </message>
     <message>
-        <source>The disk that holds %1 is full, so the last write failed.</source>
-        <translation>디스크가 가득 차서 마지막 쓰기에 실패했습니다: %1</translation>
+        <source>The disk that holds %1 is full, so the last write failed. Free some space and try again.</source>
+        <translation>디스크가 가득 차서 %1 파일에 쓰지 못했습니다. 공간을 확보한 뒤 다시 시도하세요.</translation>
     </message>
     <message>
         <source>%1 cannot be locked, because its file system does not support file locks.</source>
@@ -3090,7 +3090,7 @@ email</source>
     </message>
     <message>
         <source>Worker %1 ended unexpectedly. The computer may be out of memory.</source>
-        <translation>워커 %1 프로세스가 예기치 않게 종료되었습니다. 컴퓨터의 메모리가 부족할 수 있습니다.</translation>
+        <translation>worker %1: 예기치 않게 종료되었습니다. 컴퓨터의 메모리가 부족할 수 있습니다.</translation>
     </message>
 </context>
 <context>

@@ -11,6 +11,8 @@ void FailedWork::report(const Error &error)
     FailedWorkList &list = FailedWorkList::instance();
     m_error = error;
     recordError(error);
+    if (!m_isPageVisible)
+        return;
     list.m_failed.removeOne(this);
     list.m_failed << this;
     Q_EMIT list.reported();
@@ -18,11 +20,29 @@ void FailedWork::report(const Error &error)
 
 void FailedWork::clear()
 {
-    if (!std::exchange(m_error, std::nullopt))
-        return;
-    FailedWorkList &list = FailedWorkList::instance();
-    list.m_failed.removeOne(this);
-    Q_EMIT list.cleared();
+    m_error.reset();
+    unlist();
+}
+
+void FailedWork::setPageVisible(bool isVisible)
+{
+    const bool wasVisible = std::exchange(m_isPageVisible, isVisible);
+    if (!isVisible)
+        unlist();
+    else if (m_error && !wasVisible)
+        retry();
+}
+
+void FailedWork::unlist()
+{
+    if (FailedWorkList &list = FailedWorkList::instance(); list.m_failed.removeOne(this))
+        Q_EMIT list.cleared();
+}
+
+void FailedWork::retry()
+{
+    clear();
+    m_retry();
 }
 
 FailedWorkList &FailedWorkList::instance()
@@ -39,10 +59,8 @@ std::optional<Error> FailedWorkList::latestError() const
 void FailedWorkList::retryAll()
 {
     for (FailedWork *work : QList(m_failed)) {
-        if (!m_failed.contains(work)) // An earlier retry has cleared or deleted it.
-            continue;
-        work->clear();
-        work->m_retry();
+        if (m_failed.contains(work)) // An earlier retry may have cleared or deleted it.
+            work->retry();
     }
 }
 

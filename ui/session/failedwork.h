@@ -22,16 +22,22 @@ public:
     void report(const Error &error);
     /// Call it when the work restarts or is no longer needed.
     void clear();
+    /// For work that goes on while its page is hidden. Its error is not shown then, and it is retried when the page returns.
+    void setPageVisible(bool isVisible);
     const std::optional<Error> &error() const { return m_error; }
 
 private:
     friend class FailedWorkList;
 
+    void unlist();
+    void retry();
+
     std::function<void()> m_retry;
     std::optional<Error> m_error;
+    bool m_isPageVisible = true;
 };
 
-/// Every FailedWork that has an error.
+/// Every FailedWork whose error is to be shown.
 class FailedWorkList : public QObject
 {
     Q_OBJECT

@@ -1,5 +1,6 @@
 #include "window/labstatus.h"
 
+#include "model/history/safety.h"
 #include "pages/crash/labview.h"
 
 #include <QCoreApplication>
@@ -54,7 +55,8 @@ QStringList subjectStatus(const LabView &lab)
         return {};
     QStringList fields{settingField(u"journal", journalWord(shown.journal), journalWord(next.journal)),
                        settingField(u"synchronous", synchronousWord(shown.synchronous), synchronousWord(next.synchronous))};
-    if (lab.subject() == PageSubject::LiveRun && isRun && !lab.playback().timeline().latest().hasEnded())
+    const Moment &latest = lab.playback().timeline().latest();
+    if (lab.subject() == PageSubject::LiveRun && isRun && !latest.hasEnded() && !isStoppedByMachine(latest))
         fields << workersField(lab.playback().moment());
     return fields;
 }

@@ -81,7 +81,11 @@ MessageBar::MessageBar(QWidget *parent)
 
 void MessageBar::show(const Error &error)
 {
-    if (const qsizetype known = m_errors.indexOf(error); known >= 0) {
+    // A full disk is one problem, however many files it affects.
+    const auto isSame = [&error](const Error &other) {
+        return other == error || (other.code == ErrorCode::DiskFull && error.code == ErrorCode::DiskFull);
+    };
+    if (const qsizetype known = std::ranges::find_if(m_errors, isSame) - m_errors.begin(); known < m_errors.size()) {
         m_errors.removeAt(known);
         m_seenErrors -= known < m_seenErrors ? 1 : 0;
     }

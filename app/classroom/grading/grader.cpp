@@ -62,7 +62,7 @@ Result<> writeSubmittedFiles(QList<SubmittedFile> files, const QString &mainFile
     std::stable_partition(files.begin(), files.end(), [&mainFile](const SubmittedFile &file) { return file.path == mainFile; });
     for (const SubmittedFile &submitted : std::as_const(files)) {
         QFile file(submitted.path == mainFile ? mainPath : folder + u'/' + safeRelativePath(runnablePath(submitted.path, false)));
-        const auto folders = createFolder(QFileInfo(file).absolutePath());
+        auto folders = createFolder(QFileInfo(file).absolutePath());
         if (!folders && blamesMachine(folders.error().detail))
             return folders;
         const bool isOpen = file.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered);

@@ -54,7 +54,7 @@ Result<> FolderState::write(const QString &folder) const
     for (auto one = m_files.cbegin(); one != m_files.cend(); ++one) { // Sorted, so a folder precedes its contents.
         const QString path = folder + u'/' + one.key();
         if (path.endsWith(u'/')) {
-            if (const auto created = createFolder(path); !created)
+            if (auto created = createFolder(path); !created)
                 return created;
             continue;
         }

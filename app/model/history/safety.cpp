@@ -42,6 +42,12 @@ Qualifier missingEvidence(const Moment &moment, bool hasEnded, bool isUnanswered
 
 } // namespace
 
+bool isStoppedByMachine(const Moment &moment)
+{
+    const std::optional<Error> &error = moment.error();
+    return error && error->isMachineProblem() && !moment.hasEnded();
+}
+
 bool hasMissedKillPoint(const Moment &moment)
 {
     const FaultPlace &place = moment.experiment().fault.place;

@@ -15,6 +15,8 @@ Judgement judgementOf(const Moment &moment);
 Judgement judgementOf(const Moment &end, const RequestAssessment &request);
 /// Applies the rule to the judgement of the run.
 Judgement withSafetyRule(Judgement judgement, const Moment &moment, bool hasEnded);
+/// A problem with the machine has stopped the run, so it will never have a verdict.
+bool isStoppedByMachine(const Moment &moment);
 /// The experiment has a kill point, and no attempt that was doing the work has died there. With kills anywhere, every kill
 /// point counts, even if a power cut has ended the run.
 bool hasMissedKillPoint(const Moment &moment);

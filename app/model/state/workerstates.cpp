@@ -139,6 +139,10 @@ void WorkerStates::apply(const Event &event, const Experiment &experiment, Netwo
     case EventKind::RecordsPurged: worker(number).remembered.clear(); break;
     case EventKind::WorkFinished: endAttempt(worker(number)); break;
     case EventKind::WorkerEnded: endProcess(number, lost); break;
+    case EventKind::Failed:
+        if (event.error && event.error->isMachineProblem()) // The run is aborted, and its workers are killed.
+            endProcess(number, lost);
+        break;
     case EventKind::Killed:
         endProcess(number, lost);
         for (int other = 0; event.powerCut && other < m_workers.size(); ++other)

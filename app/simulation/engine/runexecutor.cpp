@@ -23,7 +23,7 @@ QString unusedLabFile(const QString &folder)
     // A name is never reused: a worker that is still closing the previous file would delete the new file's WAL.
     static std::atomic<quint64> files = 0;
     for (;;) { // An interrupted command may have left files in a folder of the user's.
-        const QString path = QDir(folder).filePath(QStringLiteral("run-%1.sqlite").arg(++files));
+        QString path = QDir(folder).filePath(QStringLiteral("run-%1.sqlite").arg(++files));
         if (!QFileInfo::exists(path) && !QFileInfo::exists(outsidePathOf(path)))
             return path;
     }

@@ -25,7 +25,7 @@ Result<> createLabFiles(const QString &labFile, TableKeys keys, FileCare care)
 {
     if (const QString services = outsidePathOf(labFile); QFileInfo::exists(services) && !QFileInfo::exists(labFile)) {
         const auto file = OutsideFile::open(services, false);
-        const auto emptied = file ? (*file)->clear() : file.error();
+        auto emptied = file ? (*file)->clear() : file.error();
         if (!emptied && (file || file.error().isMachineProblem())) // A run that needs a foreign file reports it.
             return emptied;
     }

@@ -117,8 +117,12 @@ void Interpreter::handle(const Handle &command)
             continue;
         if (!awaitStep(handler))
             return;
-        const QString error = runStep(handler);
-        if (const auto problem = machineProblem(error)) // A reply would make it look like a result of the design.
+        const Message done = runStep(handler);
+        const QString &error = std::get<StepDone>(done).error;
+        const std::optional<Error> problem = machineProblem(error);
+        if (error.isEmpty() || !problem) // To the app, a failed step means that a FAILED reply follows.
+            m_say(done);
+        if (problem)
             return m_say(Trouble{*problem});
         if (!error.isEmpty())
             break;
@@ -150,8 +154,8 @@ bool Interpreter::awaitStep(RequestHandler &handler)
     return go != nullptr;
 }
 
-/// Returns the step's error, or an empty string.
-QString Interpreter::runStep(RequestHandler &handler)
+/// Returns a StepDone.
+Message Interpreter::runStep(RequestHandler &handler)
 {
     // If the file was locked when it was opened, the first step that uses it waits for that lock.
     const Result<> configured = usesFile(handler.steps()[m_step]) ? m_database->applyPendingSettings() : Done{};
@@ -159,10 +163,8 @@ QString Interpreter::runStep(RequestHandler &handler)
     Message message = configured ? handler.perform(m_step) : handler.abort(m_step, configured.error());
     m_files.stop();
     m_go.untilOp.reset(); // It applies to one step.
-    auto &done = std::get<StepDone>(message);
-    done.ops = m_files.ops();
-    m_say(message);
-    return done.error;
+    std::get<StepDone>(message).ops = m_files.ops();
+    return message;
 }
 
 std::optional<Error> Interpreter::machineProblem(const QString &stepError)

@@ -31,7 +31,7 @@ private:
     void close();
     void handle(const protocol::Handle &command);
     bool awaitStep(RequestHandler &handler);
-    QString runStep(RequestHandler &handler);
+    protocol::Message runStep(RequestHandler &handler);
     std::optional<Error> machineProblem(const QString &stepError);
     bool awaitInStep();
     protocol::CallAnswer callService(const protocol::Call &call);

@@ -88,7 +88,7 @@ QString Error::text() const
         sentence = ErrorText::tr("The output could not be written.");
         break;
     case ErrorCode::DiskFull:
-        sentence = ErrorText::tr("The disk that holds %1 is full, so the last write failed.").arg(what);
+        sentence = ErrorText::tr("The disk that holds %1 is full, so the last write failed. Free some space and try again.").arg(what);
         break;
     case ErrorCode::Locked:
         sentence = ErrorText::tr("%1 is locked by another program. Nothing was changed; try again.").arg(what);

@@ -4,6 +4,7 @@
 #include "ui/window/windowtest.h"
 #include "views/durability/levelgridview.h"
 #include "views/guarantees/guaranteepanel.h"
+#include "window/labstatus.h"
 #include "window/messagebar.h"
 
 #include <QPushButton>
@@ -75,6 +76,10 @@ private Q_SLOTS:
         QTRY_COMPARE(visibleHeadline(), "No verdict: a problem with the computer stopped this run.");
         QVERIFY2(headlineDetail().contains(qt_error_string(EFBIG)), qPrintable(headlineDetail()));
         QCOMPARE(nextStep(), "");
+        QVERIFY(now().workers().constLast().ghostJobs.isEmpty());
+        QVERIFY(!subjectStatus(m_window->view()).join(u' ').contains("busy"));
+        QVERIFY(std::ranges::all_of(m_window->session().timeline().events(), // The trace would show a reply for it.
+                                    [](const Event &event) { return event.facts->error.isEmpty(); }));
 
         QTRY_VERIFY(!m_window->view().outcomes().isRunning());
         setFailing(false);
@@ -112,6 +117,23 @@ private Q_SLOTS:
         QTRY_VERIFY(expiry().failure);
         QCOMPARE(expiry().failure->harm.verdict, Verdict::Duplicate);
         QVERIFY(!kill().failure && kill().problem.isEmpty() && !retryButton()->isVisible());
+    }
+
+    void aProblemStaysWithItsPage()
+    {
+        m_showsGuarantees = true;
+        openWithFailingWorkers();
+        waitForProblem();
+        m_window->showPage(MainWindow::Page::Lessons);
+        QTRY_VERIFY(!retryButton()->isVisible());
+        m_window->showPage(MainWindow::Page::PowerCut);
+        waitForProblem();
+        QTRY_COMPARE(visibleHeadline(), "No verdict: a problem with the computer stopped this run.");
+        solveAndRetry();
+        QTRY_VERIFY2(visibleHeadline().contains("the job is lost"), qPrintable(visibleHeadline()));
+        m_window->showPage(MainWindow::Page::Lab);
+        QTRY_VERIFY(m_window->view().outcomes().shown().isWhole());
+        QVERIFY(!retryButton()->isVisible());
     }
 
     void aSearchClaimsNothing()

@@ -55,7 +55,10 @@ CommitView::CommitView(const QString &workerProgram, QWidget *parent)
     layout->addLayout(controls);
     layout->addLayout(body, 1);
 
-    connect(&m_model, &CommitModel::failed, this, &CommitView::failed);
+    connect(&m_model, &CommitModel::failed, this, [this](const Error &error) {
+        m_failure.report(error);
+        showRun();
+    });
     connect(&m_model, &CommitModel::runAdded, this, &CommitView::showRun);
     connect(m_phases, &PhaseTree::cutSelected, this, [this] { selectOutcome(0); });
     connect(m_outcomes, &CutOutcomeList::picked, this, &CommitView::selectOutcome);
@@ -70,6 +73,7 @@ void CommitView::setSettings(const FileSettings &settings)
 {
     m_journal->setCurrentIndex(m_journal->findData(int(settings.journal)));
     m_synchronous->setCurrentIndex(m_synchronous->findData(int(settings.synchronous)));
+    m_failure.clear();
     m_model.record(settings);
     showRun();
 }
@@ -77,7 +81,7 @@ void CommitView::setSettings(const FileSettings &settings)
 void CommitView::runAgain()
 {
     const auto selected = cut();
-    if (!selected)
+    if (!selected || m_failure.error())
         return setSettings(m_model.settings());
     m_model.forget(*selected);
     selectOutcome(m_outcome);
@@ -113,8 +117,12 @@ void CommitView::showRun()
     for (const Event &event : run ? run->events : QList<Event>())
         timeline.append(event);
     const qsizetype count = timeline.events().size();
-    m_headline->showHeadline(run ? headlineOf(timeline.latest())
-                                 : Headline{Headline::Kind::Progress, tr("Simulating the power cut…"), {}});
+    Headline headline{Headline::Kind::Progress, tr("Simulating the power cut…"), {}};
+    if (run)
+        headline = headlineOf(timeline.latest());
+    else if (const auto &error = m_failure.error())
+        headline = headlineOfProblem(*error);
+    m_headline->showHeadline(headline);
     m_layers->setLayers(storageLayersAt(timeline, count, timeline.latest()));
     m_outcomes->setMoment(timeline.latest());
 }
@@ -166,6 +174,16 @@ void CommitView::retranslate()
     m_about->setText(tr("The model"));
     m_about->setToolTip(tr("Read what the simulation assumes about the disk"));
     showRun();
+}
+
+void CommitView::showEvent(QShowEvent *)
+{
+    m_failure.setPageVisible(true);
+}
+
+void CommitView::hideEvent(QHideEvent *)
+{
+    m_failure.setPageVisible(false);
 }
 
 void CommitView::changeEvent(QEvent *event)

@@ -2,6 +2,7 @@
 
 #include "pages/commit/commitmodel.h"
 #include "session/exportable.h"
+#include "session/failedwork.h"
 
 #include <QWidget>
 
@@ -32,13 +33,14 @@ public:
     QList<std::pair<QString, Sheet>> sheets() const override;
 
 Q_SIGNALS:
-    void failed(const retrylab::Error &error);
     void allRequested(const retrylab::FileSettings &current);
     void modelRequested();
     void runRequested(const retrylab::Experiment &experiment);
 
 protected:
     void changeEvent(QEvent *event) override;
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
@@ -47,6 +49,7 @@ private:
     void showRun();
     void retranslate();
 
+    FailedWork m_failure{[this] { setSettings(m_model.settings()); }};
     CommitModel m_model;
     HeadlineBar *m_headline;
     QLabel *m_journalTitle, *m_synchronousTitle;

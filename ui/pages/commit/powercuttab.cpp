@@ -29,7 +29,6 @@ PowerCutTab::PowerCutTab(const QString &workerProgram, const FileSettings &setti
         showOne();
     });
     connect(m_one, &CommitView::runRequested, this, &PowerCutTab::runRequested);
-    connect(m_one, &CommitView::failed, this, &PowerCutTab::failed);
     connect(m_all, &LevelsView::ended, this, &PowerCutTab::startActionChanged);
     connect(m_all, &LevelsView::failed, this, &PowerCutTab::failed);
     connect(m_one, &CommitView::modelRequested, this, &PowerCutTab::modelRequested);

@@ -25,6 +25,7 @@ public:
     /// The grid, if it is shown and complete.
     std::optional<LevelGrid> shownGrid() const;
     const LevelController &levels() const { return m_levels; }
+    LevelController &levels() { return m_levels; }
     /// Repeats the run at the level that prevents its failure, if one has been found.
     void runFix();
 

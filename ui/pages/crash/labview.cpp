@@ -279,6 +279,18 @@ QWidget *LabView::tools() const
     return m_tools;
 }
 
+void LabView::showEvent(QShowEvent *)
+{
+    m_outcomes.setPageVisible(true);
+    m_durability.levels().setPageVisible(true);
+}
+
+void LabView::hideEvent(QHideEvent *)
+{
+    m_outcomes.setPageVisible(false);
+    m_durability.levels().setPageVisible(false);
+}
+
 void LabView::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::LanguageChange || event->type() == QEvent::FontChange)

@@ -83,6 +83,12 @@ void LevelController::setGridWanted(const std::optional<Experiment> &base)
     searchGrid();
 }
 
+void LevelController::setPageVisible(bool isVisible)
+{
+    m_gridFailure.setPageVisible(isVisible);
+    m_fixFailure.setPageVisible(isVisible);
+}
+
 void LevelController::searchGrid()
 {
     m_grid = {};

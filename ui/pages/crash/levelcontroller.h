@@ -25,6 +25,8 @@ public:
     /// That run with the cheapest level that prevents its worst outcome.
     const std::optional<Experiment> &fix() const { return m_fix; }
     bool isLookingForFix() const { return m_isLookingForFix; }
+    /// See FailedWork::setPageVisible().
+    void setPageVisible(bool isVisible);
 
 Q_SIGNALS:
     void gridChanged(const retrylab::LevelGrid &grid);

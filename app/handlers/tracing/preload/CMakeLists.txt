@@ -1,7 +1,6 @@
 # Loaded into users' programs, so it needs only the C library.
 add_library(retrylab-clockshift MODULE clockshift.cpp diskerrors.cpp)
 set_target_properties(retrylab-clockshift PROPERTIES UNITY_BUILD OFF) # The second redefines functions that the first calls.
-target_include_directories(retrylab-clockshift PRIVATE ${PROJECT_SOURCE_DIR}/app)
 target_compile_options(retrylab-clockshift PRIVATE -fno-sanitize=all -fno-exceptions -g0)
 target_link_options(retrylab-clockshift PRIVATE -fno-sanitize=all LINKER:--as-needed)
 # Before glibc 2.34, dlsym() is in this library.

@@ -2,6 +2,7 @@
 #include "pages/commit/levelsmodel.h"
 #include "pages/commit/levelsview.h"
 #include "pages/commit/powercuttab.h"
+#include "session/failedwork.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "views/durability/layersview.h"
@@ -120,8 +121,9 @@ private Q_SLOTS:
     void aMissingWorkerIsReported()
     {
         PowerCutTab broken("/no/such/worker", {});
-        const QSignalSpy failures(&broken, &PageView::failed);
+        const QSignalSpy failures(&FailedWorkList::instance(), &FailedWorkList::reported);
         QTRY_COMPARE(failures.size(), 1);
+        QVERIFY(broken.findChild<QLabel *>("headlineDetail")->text().contains("/no/such/worker"));
     }
 
     /// A measurement goes on while one looks at a single setting, and its cells are there afterwards.

@@ -33,6 +33,7 @@ public:
                       const PredictionController &predictions);
 
     void setEnabled(bool enabled);
+    void setPageVisible(bool isVisible) { m_failure.setPageVisible(isVisible); }
     /// Runs the cases even while their outcomes are hidden, for fileOperations().
     void setFileOperationsWanted(bool wanted);
 

@@ -160,7 +160,7 @@ class Channel:
         self.exit(1)
 
     def exit_on_disk_error(self, number: int | None) -> None:
-        """Call it with the errno of a real call that has failed. The program must not be judged by how it handles a real fault."""
+        """Call it with the errno of a real call that has failed. A program is judged only by the injected faults."""
         if number in (*_DISK_FULL, errno.EIO):
             self.note("diskerror", first=int(number in _DISK_FULL), text=os.strerror(number or 0))
             self.exit(1)
