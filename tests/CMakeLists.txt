@@ -100,12 +100,12 @@ add_test(NAME session-of-1000-runs COMMAND retrylab-tests tst_session)
 set_tests_properties(session-of-1000-runs PROPERTIES LABELS bench ENVIRONMENT RETRYLAB_RUNS=1000)
 
 # The driver, reader and oracle of tst_consistency.
-file(GLOB consistency CONFIGURE_DEPENDS ui/pages/crash/consistency/*.cpp)
+file(GLOB consistency CONFIGURE_DEPENDS ui/pages/lab/consistency/*.cpp)
 list(FILTER consistency EXCLUDE REGEX "/tst_[a-z]+\\.cpp$")
 add_library(retrylab-consistency STATIC ${consistency})
 target_link_libraries(retrylab-consistency PUBLIC retrylab-testsupport retrylab-ui)
 # Its using-directive must not reach other suites.
-set_source_files_properties(ui/pages/crash/consistency/tst_consistency.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(ui/pages/lab/consistency/tst_consistency.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 retrylab_tests(retrylab-ui-tests ui LIBRARIES retrylab-ui retrylab-consistency GROUPS window pages)
 target_precompile_headers(retrylab-ui-tests PRIVATE ${RETRYLAB_WIDGET_HEADERS} <ui/window/windowtest.h>)

@@ -24,9 +24,9 @@ class TestStructure : public QObject
         {"ui", {{"window"}, {"export"}, {"pages"}, {"views"}, {"session"}, {"widgets"}}},
         {"ui/window", {{"files", "help", "recovery"}}},
         {"ui/export", {{"blocks"}}},
-        {"ui/pages", {{"break", "classroom", "commit", "crash", "lessons", "retention"}, {"coding", "puzzles"}}},
+        {"ui/pages", {{"classroom", "course", "designs", "durability", "lab", "retention"}, {"coding", "puzzles"}}},
         {"ui/pages/coding", {{"playback"}, {"editor"}}},
-        {"ui/pages/crash", {{"presentation", "settings"}, {"state"}}},
+        {"ui/pages/lab", {{"presentation", "settings"}, {"state"}}},
         {"ui/views",
          {{"questions", "run"},
           {"code", "durability", "explanation", "guarantees", "search", "steps", "tables", "timeline"},
@@ -58,7 +58,7 @@ class TestStructure : public QObject
     const QList<std::pair<QString, QString>> m_forbidden{{"app/simulation/engine/", "app/narration/"},
                                                          {"app/simulation/worker/", "app/narration/"},
                                                          {"app/model/design/", "app/storage/"},
-                                                         {"ui/pages/crash/state/", "ui/views/"}};
+                                                         {"ui/pages/lab/state/", "ui/views/"}};
     const QDir m_root{RETRYLAB_SOURCE_DIR};
 
     static QString parentOf(const QString &path) { return path.section(u'/', 0, -2); }
@@ -152,7 +152,7 @@ private Q_SLOTS:
         QVERIFY(!mayInclude("app/cli/a.h", "ui/widgets/b.h"));
         QVERIFY(!mayInclude("app/cli/a.h", "tests/support/b.h"));
         QVERIFY(!mayInclude("app/unlisted/a.h", "app/support/base/b.h"));
-        QVERIFY(!mayInclude("ui/pages/break/a.h", "ui/pages/crash/b.h"));
+        QVERIFY(!mayInclude("ui/pages/designs/a.h", "ui/pages/lab/b.h"));
         QVERIFY(!mayInclude("ui/window/help/a.h", "ui/window/b.h"));
     }
 

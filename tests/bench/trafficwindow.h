@@ -1,7 +1,7 @@
 #pragma once
 
 #include "model/experiment/clientmode.h"
-#include "pages/crash/labview.h"
+#include "pages/lab/labview.h"
 #include "window/mainwindow.h"
 
 #include <QApplication>

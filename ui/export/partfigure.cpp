@@ -4,7 +4,7 @@
 #include "export/lecture/settingstext.h"
 #include "export/shownblocks.h"
 #include "export/shownpart.h"
-#include "pages/crash/presentation/sidebyside.h"
+#include "pages/lab/presentation/sidebyside.h"
 #include "session/pageview.h"
 #include "support/i18n/contexts.h"
 #include "views/durability/cutoutcomelist.h"

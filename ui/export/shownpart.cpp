@@ -1,9 +1,9 @@
 #include "export/shownpart.h"
 
-#include "pages/break/chaosplot.h"
-#include "pages/break/coveragelist.h"
+#include "pages/designs/chaosplot.h"
+#include "pages/designs/coveragelist.h"
 #include "views/steps/railrow.h"
-#include "pages/lessons/courselist.h"
+#include "pages/course/courselist.h"
 #include "pages/puzzles/puzzleboard.h"
 #include "pages/retention/retentionband.h"
 #include "views/durability/cutoutcomelist.h"

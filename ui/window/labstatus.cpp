@@ -1,7 +1,7 @@
 #include "window/labstatus.h"
 
 #include "model/history/safety.h"
-#include "pages/crash/labview.h"
+#include "pages/lab/labview.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -1,7 +1,7 @@
 #include "window/lecturemenu.h"
 
 #include "export/lecture/chapterlecture.h"
-#include "pages/crash/presentation/runlist.h"
+#include "pages/lab/presentation/runlist.h"
 #include "window/files/lecturefile.h"
 #include "window/files/runfiles.h"
 

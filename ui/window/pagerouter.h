@@ -1,6 +1,6 @@
 #pragma once
 
-#include "pages/break/designshelf.h"
+#include "pages/designs/designshelf.h"
 #include "session/labsession.h"
 #include "widgets/actions.h"
 

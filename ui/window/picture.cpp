@@ -1,6 +1,6 @@
 #include "window/picture.h"
 
-#include "pages/crash/labview.h"
+#include "pages/lab/labview.h"
 #include "support/files/atomicwrite.h"
 #include "window/mainwindow.h"
 #include "window/runcontrols.h"

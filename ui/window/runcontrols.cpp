@@ -1,6 +1,6 @@
 #include "window/runcontrols.h"
 
-#include "pages/crash/labview.h"
+#include "pages/lab/labview.h"
 #include "widgets/savednumber.h"
 #include "widgets/style.h"
 #include "widgets/theme.h"

@@ -1,8 +1,8 @@
 #include "window/workkeeper.h"
 
 #include "model/design/designfile.h"
-#include "pages/crash/presentation/runlist.h"
-#include "pages/lessons/lessonsview.h"
+#include "pages/course/lessonsview.h"
+#include "pages/lab/presentation/runlist.h"
 #include "session/backgroundtask.h"
 #include "support/files/settingsfile.h"
 #include "support/platform/termination.h"

@@ -1,7 +1,7 @@
 // Every character of an export is either drawn or reported with its place.
 #include "course/lessons/lessonreader.h"
 #include "export/lecturepages.h"
-#include "pages/lessons/lessonreport.h"
+#include "pages/course/lessonreport.h"
 #include "support/labtest.h"
 #include "support/storedfiles.h"
 #include "support/terminal.h"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "export/textprobe.h"
-#include "pages/crash/settings/killpointlist.h"
+#include "pages/lab/settings/killpointlist.h"
 #include "views/durability/layersview.h"
 #include "widgets/fittedlabel.h"
 

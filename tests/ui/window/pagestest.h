@@ -1,6 +1,6 @@
 #pragma once
 
-#include "pages/commit/commitview.h"
+#include "pages/durability/commitview.h"
 #include "ui/window/windowtest.h"
 
 #include <QListWidget>

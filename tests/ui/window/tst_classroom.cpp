@@ -1,6 +1,6 @@
 #include "export/figuredialog.h"
 #include "export/sheetdialog.h"
-#include "pages/crash/labview.h"
+#include "pages/lab/labview.h"
 #include "ui/window/windowtest.h"
 #include "views/timeline/timelineview.h"
 

@@ -1,6 +1,6 @@
 #include "model/history/safety.h"
-#include "pages/crash/deliverybar.h"
-#include "pages/crash/labview.h"
+#include "pages/lab/deliverybar.h"
+#include "pages/lab/labview.h"
 #include "ui/window/showntrace.h"
 #include "ui/window/windowtest.h"
 

@@ -1,6 +1,6 @@
 #include "model/history/timeline.h"
-#include "pages/break/searchoutcomelist.h"
-#include "pages/crash/presentation/runlist.h"
+#include "pages/designs/searchoutcomelist.h"
+#include "pages/lab/presentation/runlist.h"
 #include "ui/window/pagestest.h"
 #include "views/steps/railview.h"
 #include "widgets/elidedlabel.h"

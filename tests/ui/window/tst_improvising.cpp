@@ -1,6 +1,6 @@
 #include "export/runfile/guaranteestore.h"
-#include "pages/crash/presentation/answerrow.h"
-#include "pages/crash/presentation/runlist.h"
+#include "pages/lab/presentation/answerrow.h"
+#include "pages/lab/presentation/runlist.h"
 #include "ui/window/presentingtest.h"
 #include "views/guarantees/guaranteeview.h"
 

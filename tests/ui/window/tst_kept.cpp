@@ -1,5 +1,5 @@
 #include "model/experiment/savedexperiment.h"
-#include "pages/crash/labview.h"
+#include "pages/lab/labview.h"
 #include "ui/window/windowtest.h"
 #include "widgets/theme.h"
 #include "window/appearance.h"

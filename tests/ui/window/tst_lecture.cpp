@@ -1,6 +1,6 @@
 #include "export/runfile/runfile.h"
-#include "pages/break/breakview.h"
-#include "pages/crash/presentation/runlist.h"
+#include "pages/designs/breakview.h"
+#include "pages/lab/presentation/runlist.h"
 #include "ui/window/showntrace.h"
 #include "ui/window/windowtest.h"
 #include "views/explanation/headlinebar.h"

@@ -1,4 +1,4 @@
-#include "pages/crash/state/playbackmodel.h"
+#include "pages/lab/state/playbackmodel.h"
 #include "pages/retention/retentionband.h"
 #include "ui/window/pagestest.h"
 #include "ui/window/showntrace.h"

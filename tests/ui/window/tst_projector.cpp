@@ -1,7 +1,7 @@
 #include "export/lecture/scenario.h"
 #include "export/lecture/slide.h"
 #include "model/experiment/clientmode.h"
-#include "pages/crash/presentation/runlist.h"
+#include "pages/lab/presentation/runlist.h"
 #include "support/samplelecture.h"
 #include "ui/window/legibility.h"
 #include "ui/window/revealcheck.h"

@@ -6,7 +6,7 @@
 // Each step is printed before it is taken. The seed fixes the order of the controls, but not when background work finishes.
 #include "course/lessons/course.h"
 #include "model/experiment/clientmode.h"
-#include "pages/lessons/courselist.h"
+#include "pages/course/courselist.h"
 #include "ui/window/walker.h"
 
 namespace retrylab::walk {

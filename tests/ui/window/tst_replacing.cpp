@@ -1,6 +1,6 @@
 // The window never replaces a file without asking.
 #include "export/runfile/runfile.h"
-#include "pages/crash/presentation/runlist.h"
+#include "pages/lab/presentation/runlist.h"
 #include "session/savedialog.h"
 #include "support/foldercontents.h"
 #include "ui/window/windowtest.h"

@@ -1,5 +1,5 @@
 #include "export/zip/zippacking.h"
-#include "pages/crash/presentation/runlist.h"
+#include "pages/lab/presentation/runlist.h"
 #include "support/tools.h"
 #include "ui/window/windowtest.h"
 #include "window/files/lectureexporter.h"

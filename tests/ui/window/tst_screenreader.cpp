@@ -1,5 +1,5 @@
-#include "pages/break/searchoutcomelist.h"
-#include "pages/lessons/lessonpage.h"
+#include "pages/course/lessonpage.h"
+#include "pages/designs/searchoutcomelist.h"
 #include "pages/retention/retentionband.h"
 #include "ui/window/showntrace.h"
 #include "ui/window/windowtest.h"

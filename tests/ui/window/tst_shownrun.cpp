@@ -1,9 +1,9 @@
 #include "export/figure.h"
 #include "export/runfile/runfile.h"
 #include "model/experiment/clientmode.h"
-#include "pages/crash/presentation/runlist.h"
-#include "pages/lessons/lessonpage.h"
-#include "pages/lessons/lessonsview.h"
+#include "pages/course/lessonpage.h"
+#include "pages/course/lessonsview.h"
+#include "pages/lab/presentation/runlist.h"
 #include "ui/window/windowtest.h"
 #include "window/files/runfiles.h"
 

@@ -1,6 +1,6 @@
 #include "handlers/stages/sourcefile.h"
 #include "model/design/designfile.h"
-#include "pages/break/designstore.h"
+#include "pages/designs/designstore.h"
 #include "support/released/comparison.h"
 #include "support/released/releasedfiles.h"
 #include "support/storedfiles.h"

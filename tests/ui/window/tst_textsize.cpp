@@ -1,5 +1,5 @@
-#include "pages/break/breakview.h"
-#include "pages/lessons/lessonpage.h"
+#include "pages/course/lessonpage.h"
+#include "pages/designs/breakview.h"
 #include "ui/window/pagestest.h"
 #include "views/durability/levelgridview.h"
 

@@ -1,4 +1,4 @@
-#include "pages/crash/labview.h"
+#include "pages/lab/labview.h"
 #include "ui/window/pagestest.h"
 #include "views/timeline/timelineview.h"
 

@@ -1,4 +1,4 @@
-#include "pages/crash/labview.h"
+#include "pages/lab/labview.h"
 #include "ui/window/showntrace.h"
 #include "ui/window/windowtest.h"
 #include "views/explanation/headlinebar.h"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "pages/break/designsview.h"
-#include "pages/crash/labview.h"
+#include "pages/designs/designsview.h"
+#include "pages/lab/labview.h"
 #include "support/labtest.h"
 #include "support/platform/datafolder.h"
 #include "ui/window/walkdialogs.h"

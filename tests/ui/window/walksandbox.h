@@ -1,6 +1,6 @@
 #pragma once
 
-#include "pages/break/designstore.h"
+#include "pages/designs/designstore.h"
 #include "support/files/settingsfile.h"
 #include "support/i18n/language.h"
 

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "pages/break/designsview.h"
-#include "pages/crash/labview.h"
-#include "pages/crash/settings/killpointlist.h"
-#include "pages/crash/tracecolumn.h"
+#include "pages/designs/designsview.h"
+#include "pages/lab/labview.h"
+#include "pages/lab/settings/killpointlist.h"
+#include "pages/lab/tracecolumn.h"
 #include "support/files/settingsfile.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"

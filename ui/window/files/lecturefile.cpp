@@ -1,6 +1,6 @@
 #include "window/files/lecturefile.h"
 
-#include "pages/crash/presentation/runlist.h"
+#include "pages/lab/presentation/runlist.h"
 #include "session/backgroundtask.h"
 #include "support/base/errorhistory.h"
 #include "window/files/runfiles.h"

@@ -1,6 +1,6 @@
 #include "window/files/runfiles.h"
 
-#include "pages/crash/presentation/runlist.h"
+#include "pages/lab/presentation/runlist.h"
 #include "session/backgroundtask.h"
 #include "session/savedialog.h"
 #include "window/files/lecturefile.h"

@@ -1,6 +1,6 @@
 #include "window/recovery/quitprompt.h"
 
-#include "pages/lessons/progressstore.h"
+#include "pages/course/progressstore.h"
 #include "session/backgroundtask.h"
 #include "support/base/errorhistory.h"
 #include "support/files/settingsfile.h"

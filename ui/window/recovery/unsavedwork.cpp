@@ -3,7 +3,7 @@
 #include "course/lessons/jsonfields.h"
 #include "course/progress/progressrecovery.h"
 #include "model/design/designfile.h"
-#include "pages/break/designstore.h"
+#include "pages/designs/designstore.h"
 #include "support/files/atomicwrite.h"
 #include "support/files/initext.h"
 #include "support/files/settingsfile.h"

@@ -1,5 +1,5 @@
 #include "export/textprobe.h"
-#include "pages/crash/settings/experimentpanel.h"
+#include "pages/lab/settings/experimentpanel.h"
 #include "support/labtest.h"
 #include "views/steps/fileoptrack.h"
 #include "widgets/plaincombo.h"

@@ -1,6 +1,6 @@
 #include "export/blocks/outcometable.h"
-#include "pages/crash/settings/killpointlist.h"
-#include "pages/lessons/lessonstage.h"
+#include "pages/course/lessonstage.h"
+#include "pages/lab/settings/killpointlist.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "views/explanation/whypanel.h"

@@ -1,0 +1,230 @@
+#include "ui/pages/lab/consistency/visiblepage.h"
+
+#include "pages/lab/labview.h"
+#include "pages/lab/settings/killpointlist.h"
+#include "pages/lab/tracecolumn.h"
+#include "ui/views/trace/tracereader.h"
+#include "views/durability/levelgridview.h"
+#include "views/explanation/headlinebar.h"
+#include "views/explanation/whypanel.h"
+#include "views/tables/rowsmodel.h"
+#include "widgets/elidedlabel.h"
+#include "window/mainwindow.h"
+
+#include <QCoreApplication>
+#include <QLabel>
+#include <QListWidget>
+#include <QRegularExpression>
+#include <QTabBar>
+#include <QTableView>
+#include <QTextEdit>
+
+#include <algorithm>
+
+namespace retrylab::consistency {
+
+namespace {
+
+using Panel = VisiblePage::Panel;
+
+template<typename T>
+QList<T *> visibleIn(const QWidget &parent, const QString &name = {})
+{
+    QList<T *> found = parent.findChildren<T *>(name);
+    found.removeIf([](const T *widget) { return !widget->isVisible(); });
+    return found;
+}
+
+QString textOf(const QLabel &label)
+{
+    const auto *elided = dynamic_cast<const ElidedLabel *>(&label);
+    return elided ? elided->text() : label.text();
+}
+
+/// From its number in a text, which may be empty, or else the first client that sent this ID.
+int clientOf(const QString &number, const Recording &run, const QString &rid)
+{
+    if (!number.isEmpty())
+        return number.toInt() - 1;
+    const auto sent = std::ranges::find_if(
+        run.events, [&rid](const Event &event) { return event.kind == EventKind::RequestSent && event.request->rid == rid; });
+    return sent == run.events.end() ? -1 : sent->client;
+}
+
+/// The sentence about a cause is a statement of its own, because it may be about one request.
+void readHeadline(const QWidget &view, VisiblePage &page)
+{
+    static const QRegularExpression cause(R"(Causes?(?: for ([^\s:]+)[^:]*?(?: from (?:client|queue) (\d+))?)?: [^.]*\. ?)");
+    for (const HeadlineBar *bar : visibleIn<HeadlineBar>(view)) {
+        page.isAsking |= bar->isAsking();
+        if (bar->isAsking())
+            continue;
+        for (const QLabel *label : visibleIn<QLabel>(*bar)) {
+            page.statements.append({Panel::Headline, label->text().remove(cause), -1, label->objectName() == "headlineSign"});
+            const auto match = cause.match(label->text());
+            if (const QString rid = match.captured(1); !rid.isEmpty())
+                page.explainedRequest = {clientOf(match.captured(2), page.run, rid), rid};
+            if (match.hasMatch())
+                page.statements.append(
+                    {Panel::Headline, match.captured(), page.explainedRequest.client, false, page.explainedRequest.rid});
+        }
+    }
+}
+
+void readExplanation(const QWidget &view, VisiblePage &page)
+{
+    for (const WhyPanel *panel : visibleIn<WhyPanel>(view)) {
+        for (const QLabel *label : visibleIn<QLabel>(*panel, "whyTitle") + visibleIn<QLabel>(*panel, "verdict"))
+            page.statements.append({Panel::Explanation, label->text(), -1, label->objectName() == "verdict"});
+        page.explanation = panel->findChild<QTextEdit *>()->toPlainText();
+    }
+}
+
+void readKillPoints(const QWidget &view, VisiblePage &page)
+{
+    for (const KillPointList *list : visibleIn<KillPointList>(view)) {
+        if (list->currentItem() >= 0 && page.settings.design == page.run.experiment.design)
+            page.flag = list->currentItem();
+        for (int point = 0; point < list->itemCount(); ++point) {
+            if (const QString word = list->resultText(point); !word.isEmpty())
+                page.marks.append({point, word, list->itemText(point).section(": ", -1).section(u'.', 0, 0)});
+        }
+    }
+    for (const QLabel *label : visibleIn<QLabel>(view, "outcomeCaption"))
+        page.marksCaption = label->text();
+}
+
+void readDurability(const QWidget &view, VisiblePage &page)
+{
+    for (const QListWidget *list : visibleIn<QListWidget>(view, "cutOutcomes")) {
+        for (int row = 0; row < list->count(); ++row)
+            page.cutOutcomes << list->item(row)->data(Qt::AccessibleTextRole).toString();
+    }
+    for (const LevelGridView *grid : visibleIn<LevelGridView>(view)) {
+        page.showsGrid = true;
+        int item = 0;
+        for (const LevelGrid::Row &row : grid->grid().rows) {
+            for (const LevelGrid::Cell &cell : row.cells)
+                page.grid.append({cell.experiment, grid->itemText(item++).section(": ", 1)});
+        }
+    }
+}
+
+void readTables(const QWidget &view, VisiblePage &page)
+{
+    static const QRegularExpression copies(R"((\d+) (times|\w+ (for|with) the same))");
+    for (const QLabel *label : visibleIn<QLabel>(view, "tablesFile"))
+        page.tablesFile = textOf(*label);
+    for (const QLabel *label : visibleIn<QLabel>(view, "tablesSource"))
+        page.tablesSource = label->text();
+    for (const QTableView *table : visibleIn<QTableView>(view)) {
+        const auto *model = qobject_cast<const RowsModel *>(table->model());
+        if (!model)
+            continue;
+        QList<VisiblePage::Row> &rows = page.tables[table->objectName()];
+        for (int row = 0; row < model->rowCount(); ++row) {
+            const QModelIndex tag = model->index(row, RowsModel::MarkColumn);
+            if (const QVariant key = tag.data(RowsModel::KeyRole); key.isValid())
+                rows.append({key.toLongLong(), tag.data().toString(), tag.data(RowsModel::BadRole).toBool(),
+                             std::max(1, copies.match(tag.data(Qt::ToolTipRole).toString()).captured(1).toInt())});
+        }
+    }
+}
+
+void readOverview(const TimelineView &timeline, VisiblePage &page)
+{
+    static const QRegularExpression title(R"(^((?:order|request)-[\d/]+)(?: from (?:client|queue)(?: (\d+))?)?(?:: (.*))?$)");
+    for (const SceneShape &shape : timeline.overview().scene().shapes) {
+        if (shape.toolTip.contains("\nrequests: ")) {
+            page.score.clear(); // The baseline comes first.
+            for (const QString &cell : shape.toolTip.section(u'\n', -1).split(", "))
+                page.score[cell.section(": ", 0, 0)] = cell.section(": ", 1).toInt();
+        }
+        const auto match = title.match(shape.text);
+        if (!match.hasMatch() || shape.kind != SceneShape::Kind::Text || !timeline.traceView().isVisible())
+            continue;
+        page.openRequest = {clientOf(match.captured(2), page.run, match.captured(1)), match.captured(1)};
+        if (const QString state = match.captured(3); state.startsWith("×") || state == "lost" || state == "done once")
+            page.statements.append({Panel::Timeline, state, page.openRequest.client, true, page.openRequest.rid});
+    }
+    for (const SceneShape &cell : TraceReader(&timeline).cells())
+        page.cells << cell.text;
+}
+
+void readTrace(const TraceReader &trace, VisiblePage &page)
+{
+    page.countsOwnRows = trace.laneTitles().contains("this request’s rows");
+    for (const TraceRow &row : trace.rows())
+        page.trace.append(
+            {row.text(page.position), row.event, row.lastEvent, row.client, row.attempt, row.isHighlighted(page.position)});
+}
+
+void readOpenTab(const QWidget &view, VisiblePage &page)
+{
+    for (const TimelineView *timeline : visibleIn<TimelineView>(view)) {
+        if (timeline->overview().isVisible())
+            readOverview(*timeline, page);
+        if (timeline->traceView().isVisible())
+            readTrace(TraceReader(timeline), page);
+    }
+    readExplanation(view, page);
+    for (const QWidget *layers : visibleIn<QWidget>(view, "layers"))
+        page.statements.append({Panel::Layers, layers->accessibleName()});
+}
+
+/// Opening a tab updates the page, so it must come after everything else has been read.
+void readOtherTabs(const QWidget &view, VisiblePage &page)
+{
+    for (QTabBar *tabs : visibleIn<QTabBar>(view, "labTabs")) {
+        const int open = tabs->currentIndex();
+        const auto show = [tabs](int tab) {
+            tabs->setCurrentIndex(tab);
+            QCoreApplication::sendPostedEvents();
+        };
+        for (const int tab : {TraceColumn::Trace, TraceColumn::Why, TraceColumn::Storage}) {
+            if (tab != open && tabs->isTabEnabled(tab)) {
+                show(tab);
+                readOpenTab(view, page);
+            }
+        }
+        show(open);
+    }
+}
+
+} // namespace
+
+VisiblePage readPage(QWidget &window)
+{
+    auto &main = dynamic_cast<MainWindow &>(window);
+    const LabView &view = main.view();
+    const auto &playback = *view.findChild<PlaybackModel *>();
+    VisiblePage page;
+    page.settings = view.experiment();
+    page.run = {playback.timeline().experiment(), main.session().file(), playback.timeline().events()};
+    page.position = playback.position();
+    page.isLive = playback.isLive();
+    page.isIdle = main.session().state() == LabSession::State::Idle;
+
+    readHeadline(view, page);
+    readKillPoints(view, page);
+    readDurability(view, page);
+    readTables(view, page);
+    readOpenTab(view, page);
+    for (const QLabel *label : visibleIn<QLabel>(window, "labStatus"))
+        page.status = textOf(*label);
+    for (const QLabel *label : visibleIn<QLabel>(window, "fileStatus"))
+        page.namedFile = label->accessibleName();
+    for (const QLabel *label : visibleIn<QLabel>(window))
+        page.labels << textOf(*label);
+    if (!page.showsGrid)
+        readOtherTabs(view, page);
+    for (VisiblePage::Statement &statement : page.statements) { // Why? is about the selected request, or else about the run.
+        if (statement.panel == Panel::Explanation && playback.selectedRequest() >= 0) {
+            statement.client = page.openRequest.client;
+            statement.order = page.openRequest.rid;
+        }
+    }
+    return page;
+}
+
+} // namespace retrylab::consistency

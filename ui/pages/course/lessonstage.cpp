@@ -1,0 +1,244 @@
+#include "pages/course/lessonstage.h"
+
+#include "model/history/safety.h"
+#include "narration/stepbranch.h"
+#include "views/durability/layersview.h"
+#include "views/explanation/whypanel.h"
+#include "views/questions/stepguide.h"
+#include "views/steps/railview.h"
+#include "widgets/plaincombo.h"
+#include "widgets/taborder.h"
+
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QToolButton>
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+constexpr int kLinesForRailWithRun = 64; ///< The height, in lines of text, at which the step diagram stays above a run.
+
+/// The step diagram shows neither constraints nor a second design.
+bool dependsOnSql(const LessonRun &run)
+{
+    const Design &design = run.experiment.design;
+    return !design.recordKey || design.hasKeyedJobs() || run.experiment.designOfTry(2) != design;
+}
+
+/// The SQL panel lists the later ones too.
+QString firstBranchOf(const Design &design)
+{
+    for (int i = 0; i < design.steps.size(); ++i) {
+        if (QString text = branchText(design, design.steps, i); !text.isEmpty())
+            return text;
+    }
+    return {};
+}
+
+} // namespace
+
+LessonStage::LessonStage(QWidget *parent)
+    : QWidget(parent), m_choice(new PlainCombo), m_showWhy(new QToolButton), m_sql(new QToolButton), m_wider(new QToolButton),
+      m_lab(new QToolButton), m_rail(new RailView), m_relay(new RailView), m_relayTitle(new QLabel), m_branches(new QLabel),
+      m_guide(new StepGuide), m_why(new WhyPanel), m_layers(new LayersView)
+{
+    m_choice->setObjectName(QStringLiteral("lessonRuns"));
+    for (RailView *rail : {m_rail, m_relay}) {
+        rail->setAttribute(Qt::WA_TransparentForMouseEvents); // A question has its own rail to click.
+        rail->setFocusPolicy(Qt::NoFocus);
+    }
+    m_relay->setObjectName(QStringLiteral("lessonRelay"));
+    m_branches->setObjectName(QStringLiteral("lessonBranches"));
+    m_branches->setTextFormat(Qt::PlainText);
+    m_branches->setWordWrap(true);
+    auto *buttons = new QHBoxLayout;
+    buttons->setSpacing(2);
+    for (const auto &[button, name] :
+         {std::pair(m_lab, "toTheLab"), {m_showWhy, "lessonWhy"}, {m_sql, "lessonSql"}, {m_wider, "widerRun"}}) {
+        button->setObjectName(QString::fromLatin1(name));
+        button->setAutoRaise(true);
+        button->setCheckable(button != m_lab);
+        buttons->addWidget(button);
+    }
+    buttons->insertStretch(1);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(4, 0, 0, 0);
+    layout->setSpacing(4);
+    layout->addWidget(m_choice);
+    layout->addLayout(buttons);
+    layout->addWidget(m_rail);
+    layout->addWidget(m_branches);
+    layout->addWidget(m_relayTitle);
+    layout->addWidget(m_relay);
+    layout->addWidget(m_viewer.diagram(), 6);
+    layout->addWidget(m_viewer.slider());
+    layout->addWidget(m_layers, 5);
+    layout->addWidget(m_viewer.tables());
+    layout->addWidget(m_guide, 1);
+    layout->addWidget(m_why, 2);
+    tabThrough(*layout);
+
+    connect(m_choice, &QComboBox::activated, this, [this] { showRun({}); });
+    connect(&m_viewer, &RunViewer::positionPicked, this, [this](qsizetype count) {
+        m_moment.clear();
+        showPosition(count);
+    });
+    connect(&m_viewer, &RunViewer::requestSelected, this, [this] { showPosition(m_viewer.position()); });
+    connect(m_showWhy, &QToolButton::clicked, this, [this](bool isOpen) { m_wantsWhy = isOpen; });
+    for (const QToolButton *toggle : {m_showWhy, m_sql})
+        connect(toggle, &QToolButton::toggled, this, &LessonStage::showPanels);
+    connect(m_wider, &QToolButton::toggled, this, &LessonStage::retranslate);
+    connect(m_wider, &QToolButton::toggled, this, &LessonStage::widened);
+    connect(m_lab, &QToolButton::clicked, this, [this] {
+        Q_EMIT labRequested(currentRun().mends || m_findings.value(currentRun().id).cut ? timeline().experiment()
+                                                                                        : currentRun().illustration());
+    });
+    retranslate();
+}
+
+void LessonStage::setWide(bool isWide)
+{
+    m_wider->setChecked(isWide);
+}
+
+LessonRun LessonStage::currentRun() const
+{
+    return m_runs.value(m_choice->currentIndex());
+}
+
+void LessonStage::setFindings(const QList<LessonRun> &runs, const Findings &findings)
+{
+    m_runs = runs;
+    m_findings = findings;
+    m_choice->clear();
+    for (const LessonRun &run : runs)
+        m_choice->addItem(run.title());
+    m_sql->setChecked(findings.isEmpty() && (m_needsSql || std::ranges::any_of(runs, dependsOnSql)));
+    showRun({});
+}
+
+void LessonStage::show(const QString &run, const QString &moment)
+{
+    if (const auto found = std::ranges::find(m_runs, run, &LessonRun::id); found != m_runs.end()) {
+        m_choice->setCurrentIndex(int(found - m_runs.begin()));
+        m_sql->setChecked(false);
+        showRun(moment);
+    }
+}
+
+void LessonStage::follow(const Question &question)
+{
+    const QStringList asked = question.runs + QStringList{question.fact.run, question.wanted.fact.run};
+    const auto found = std::ranges::find_if(m_runs, [&asked](const LessonRun &run) { return asked.contains(run.id); });
+    if (!m_findings.isEmpty() || found == m_runs.end() || asked.contains(currentRun().id))
+        return;
+    m_choice->setCurrentIndex(int(found - m_runs.begin()));
+    showRun({});
+}
+
+void LessonStage::showRun(const QString &moment)
+{
+    const LessonRun run = currentRun();
+    const Finding found = m_findings.value(run.id);
+    const bool hasRun = !found.recording.events.isEmpty(), isSingle = run.kind == LessonRun::Kind::Processes;
+    m_moment = !moment.isEmpty() || m_runs.isEmpty() ? moment
+               : hasRun && isSingle                  ? run.moments().constLast()
+                                                     : run.moments().constFirst();
+    m_viewer.showRecording(hasRun ? found.recording : Recording{run.experiment, {}, {}});
+    if (!m_runs.isEmpty() && run.kind != LessonRun::Kind::PowerCut) {
+        const FaultPlace &place = (run.mends ? timeline().experiment() : run.experiment).fault.place;
+        m_rail->setDesign(run.experiment.design);
+        m_rail->setKillGap(place.step(), place.fileOp().has_value());
+        m_relay->setRelayOf(run.experiment.design);
+        m_relay->setKillGap(place.relayStep());
+    }
+    m_showWhy->setChecked(m_wantsWhy || !isSingle); // The diagram shows only one example of a search.
+    showPosition(found.events.value(m_moment, m_viewer.eventCount()));
+    retranslate();
+}
+
+void LessonStage::showPosition(qsizetype count)
+{
+    const Moment moment = timeline().at(count);
+    m_viewer.setPosition(count, moment);
+    m_rail->setMoment(moment, count > 0 ? timeline().events()[count - 1].worker : -1);
+    m_layers->setLayers(storageLayersAt(timeline(), count, moment));
+    const Finding found = m_findings.value(currentRun().id);
+    const bool dropsWork = found.mended && found.mended->end == RepairResult::End::DropsWork; // The run itself looks correct.
+    const bool isJudged = !found.cut && !dropsWork && timeline().latest().hasEnded();
+    const bool isSummary = found.cut || dropsWork || (found.schedules && m_moment == u"all");
+    Why why = isSummary ? explainFinding(found, m_moment) : explain(timeline().latest(), m_viewer.diagram()->openedRequest());
+    if (found.cut) {
+        why.paragraphs.prepend(
+            timeline().experiment().fault.place.fileOp()
+                ? tr("This result covers every cut that was tested. The picture shows one: a cut during COMMIT.")
+                : tr("This result covers every cut that was tested. The picture shows one: a cut after the reply."));
+    }
+    why.verdict = isJudged ? std::optional(judgementOf(timeline().latest())) : std::nullopt;
+    m_why->show(why);
+}
+
+void LessonStage::showPanels()
+{
+    const bool showsSql = m_sql->isChecked(), showsResults = m_viewer.eventCount() > 0 && !showsSql;
+    const bool hasSteps = currentRun().kind != LessonRun::Kind::PowerCut;
+    m_lab->setVisible(!m_runs.isEmpty());
+    m_showWhy->setVisible(showsResults);
+    m_rail->setVisible(hasSteps && (!showsResults || height() >= kLinesForRailWithRun * fontMetrics().height()));
+    m_branches->setVisible(hasSteps && !showsResults && !showsSql && !m_branches->text().isEmpty());
+    m_relay->setVisible(hasSteps && !showsResults && !showsSql && !currentRun().experiment.design.relay.isEmpty());
+    m_relayTitle->setVisible(!m_relay->isHidden());
+    // Before a lesson on power cuts has run, the storage layers explain more than an empty diagram.
+    const bool showsLayers = showsResults
+                                 ? !hasSteps
+                                 : !showsSql && std::ranges::count(m_runs, LessonRun::Kind::PowerCut, &LessonRun::kind) > 0;
+    m_viewer.diagram()->setVisible(!showsSql && !showsLayers);
+    m_viewer.slider()->setVisible(showsResults && hasSteps);
+    m_layers->setVisible(showsLayers);
+    m_viewer.tables()->setVisible(!showsSql);
+    m_why->setVisible(showsResults && m_showWhy->isChecked());
+    m_guide->setVisible(showsSql);
+}
+
+void LessonStage::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    showPanels();
+}
+
+void LessonStage::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange ||
+        event->type() == QEvent::FontChange) {
+        retranslate();
+        showPosition(m_viewer.position());
+    }
+    QWidget::changeEvent(event);
+}
+
+void LessonStage::retranslate()
+{
+    for (int i = 0; i < m_runs.size(); ++i)
+        m_choice->setItemText(i, m_runs[i].title());
+    m_choice->setAccessibleName(tr("Lesson experiments"));
+    m_choice->setWhatsThis(tr("The experiments in this lesson. The selected one is shown below."));
+    m_choice->setToolTip(m_choice->currentText());
+    m_relayTitle->setText(tr("The relay, a separate process:"));
+    m_lab->setText(tr("Step through it"));
+    m_lab->setToolTip(tr("Open this experiment in the Lab to run it step by step"));
+    m_showWhy->setText(tr("Why?"));
+    m_showWhy->setToolTip(tr("Explain the result and its cause"));
+    m_wider->setText(m_wider->isChecked() ? tr("Show the list") : tr("Wider"));
+    m_wider->setToolTip(tr("Hide the lesson list to make room for the run. Click again to show it."));
+    m_sql->setText(QStringLiteral("SQL"));
+    m_sql->setToolTip(tr("Show the schema and the SQL of each step instead of the results"));
+    m_branches->setText(firstBranchOf(currentRun().experiment.design));
+    m_guide->setExperiment(currentRun().illustration());
+    showPanels();
+}
+
+} // namespace retrylab

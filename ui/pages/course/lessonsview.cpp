@@ -1,0 +1,643 @@
+#include "pages/course/lessonsview.h"
+
+#include "course/lessons/course.h"
+#include "course/lessons/tasks.h"
+#include "course/progress/coursestatus.h"
+#include "course/progress/progressmerge.h"
+#include "course/progress/score.h"
+#include "pages/course/codingpanel.h"
+#include "pages/course/courselist.h"
+#include "pages/course/lessonpage.h"
+#include "pages/course/lessonstage.h"
+#include "pages/course/milestonepage.h"
+#include "pages/puzzles/puzzleview.h"
+#include "support/i18n/language.h"
+#include "views/questions/questionbox.h"
+#include "views/run/runfigure.h"
+#include "widgets/pagesplitter.h"
+#include "widgets/scaledfont.h"
+
+#include <QAction>
+#include <QDir>
+#include <QEvent>
+#include <QGuiApplication>
+#include <QInputMethod>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QRegularExpression>
+#include <QSettings>
+#include <QSplitter>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+namespace retrylab {
+
+namespace {
+const QString kLastLessonSetting = QStringLiteral("lastLesson"), kLastFolderSetting = QStringLiteral("lastLessonFolder");
+constexpr QSizeF kUnzoomedLines(76, 38); ///< The size of a page, in lines of text, from which the lesson's font grows.
+constexpr qreal kMaxZoom = 1.2;
+constexpr QMargins kCourseMargins(6, 4, 6, 2);
+
+/// If a lesson begins by asking for a kill point, its first run has no kill and would seem to contradict the answer.
+void showPickedKill(const Lesson &lesson, LessonStage &stage)
+{
+    if (!lesson.questions.isEmpty() && lesson.questions.constFirst().kind == Question::Kind::KillPoint)
+        stage.show(lesson.questions.constFirst().id, {});
+}
+
+bool mentionsSql(const Prose &prose)
+{
+    static const QRegularExpression word(QStringLiteral("\\bSQL\\b"));
+    return prose.before.contains(word) ||
+           std::ranges::any_of(prose.questions, [](const auto &asked) { return asked.text.contains(word); });
+}
+}
+
+LessonsView::LessonsView(const QString &workerProgram, const QString &progressFile, QWidget *parent)
+    : PageView(parent), m_workerProgram(workerProgram), m_store(progressFile), m_path(new QLabel), m_score(new QLabel),
+      m_list(new CourseList), m_page(new LessonPage), m_stage(new LessonStage), m_milestone(new MilestonePage(workerProgram)),
+      m_columns(new PageSplitter(Qt::Horizontal)), m_reading(new QSplitter(Qt::Horizontal)), m_content(new QWidget),
+      m_session(workerProgram), m_handIn(*this, m_store, m_session)
+{
+    m_path->setObjectName(QStringLiteral("corePath"));
+    m_path->setWordWrap(true);
+    m_milestone->hide();
+    m_score->setObjectName(QStringLiteral("score"));
+    m_score->setWordWrap(true);
+    auto *left = new QWidget;
+    auto *leftLayout = new QVBoxLayout(left);
+    leftLayout->setContentsMargins(0, 0, 0, 0);
+    leftLayout->setSpacing(4);
+    leftLayout->addWidget(m_path);
+    leftLayout->addWidget(m_list, 1);
+    m_milestone->addToSummary({m_score}, m_handIn.nameField());
+    m_columns->addWidget(left);
+    m_reading->addWidget(m_page);
+    m_reading->addWidget(m_stage);
+    m_reading->setChildrenCollapsible(false);
+    m_reading->setStretchFactor(0, 1);
+    m_reading->setStretchFactor(1, 1);
+    m_reading->setSizes({500, 610});
+    auto *contentLayout = new QVBoxLayout(m_content);
+    contentLayout->setContentsMargins(0, 0, 0, 0);
+    contentLayout->addWidget(m_reading);
+    contentLayout->addWidget(m_milestone);
+    m_columns->addWidget(m_content);
+    m_columns->setChildrenCollapsible(false);
+    m_columns->setMainPanel(1);
+    m_columns->setSizes({240, 1110});
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(kCourseMargins);
+    layout->addWidget(m_columns);
+
+    connect(m_list, &QTreeWidget::currentItemChanged, this, &LessonsView::openLesson);
+    connect(m_list, &QTreeWidget::itemActivated, this, [this](const QTreeWidgetItem *item) {
+        if (!CourseList::idOf(item).isEmpty())
+            enterItem();
+    });
+    connect(m_list, &QTreeWidget::itemClicked, this, &LessonsView::enterStage);
+    connect(m_milestone, &MilestonePage::editorRequested, this, &LessonsView::showStage);
+    connect(m_milestone, &MilestonePage::nextRequested, this, &LessonsView::openNext);
+    connect(m_milestone, &MilestonePage::handInRequested, &m_handIn, &HandInWriter::start);
+    connect(m_milestone, &MilestonePage::manualRequested, this, &LessonsView::manualRequested);
+    connect(m_milestone, &MilestonePage::counterexampleChosen, this, &PageView::counterexampleRequested);
+    connect(m_milestone, &MilestonePage::itemRequested, this, &LessonsView::openItem);
+    connect(m_milestone, &MilestonePage::practiceRequested, this, [this] {
+        m_list->openPractice(progress());
+        enterItem();
+    });
+    connect(m_page, &LessonPage::runRequested, this, [this] {
+        m_page->confirmRun(progress(), [this] {
+            m_runs = m_page->runs();
+            m_isPreview = false;
+            const QList<LessonRun> runs = m_page->runsForFeedback();
+            m_page->setRunning(true, 0, int(runs.size()));
+            m_session.run(runs);
+        });
+    });
+    connect(m_page, &LessonPage::entered, this, &LessonsView::saveDraft);
+    connect(m_page, &LessonPage::worked, this, &LessonsView::addActivity);
+    connect(m_page, &LessonPage::cancelRequested, this, [this] {
+        m_session.cancel();
+        m_page->setRunning(false);
+    });
+    connect(m_page, &LessonPage::shown, m_stage, qOverload<const QString &, const QString &>(&LessonStage::show));
+    connect(m_page, &LessonPage::currentQuestionChanged, m_stage, &LessonStage::follow);
+    connect(m_page, &LessonPage::playRequested, this, [this](const Question &question) {
+        showPuzzle(&question);
+        m_puzzle->setFocus();
+    });
+    connect(m_page, &LessonPage::nextRequested, this, &LessonsView::openNext);
+    connect(m_page, &LessonPage::startOverRequested, this, [this] {
+        m_store.edit({[id = m_page->lesson()->id](Progress &saved) { saved.startOver(id); }, {}, false});
+        m_found.remove(m_page->lesson()->id);
+        updateScores();
+        reloadLesson();
+    });
+    connect(m_stage, &LessonStage::labRequested, this, &LessonsView::replayRequested);
+    connect(m_stage, &LessonStage::widened, this, [this, left](bool isWide) {
+        const int text = m_page->width(); // Keep this width, so the text does not reflow.
+        left->setVisible(!isWide);
+        m_columns->refresh();
+        m_content->layout()->activate();
+        m_reading->setSizes({text, m_reading->width() - m_reading->handleWidth() - text});
+    });
+    connect(&m_session, &LessonSession::failed, this, &LessonsView::failed);
+    connect(&m_session, &LessonSession::made, this, &LessonsView::lessonMade);
+    connect(&m_session, &LessonSession::progressed, this, [this](int done, int total) {
+        if (!m_isPreview)
+            m_page->setRunning(true, done, total);
+    });
+    connect(&m_session, &LessonSession::finished, this, &LessonsView::takeFindings);
+    connect(&m_session, &LessonSession::lessonsRead, this, &LessonsView::takeShelf);
+    connect(&m_store, &ProgressStore::failed, this, &LessonsView::failed);
+    connect(&m_store, &ProgressStore::changedOnDisk, this, &LessonsView::takeExternalChanges);
+    m_lastLesson = QSettings().value(kLastLessonSetting).toString();
+    m_lastFolder = QSettings().value(kLastFolderSetting).toString();
+    m_builtIn.directory = builtInLessons();
+    m_session.read(m_builtIn.directory);
+    retranslate();
+}
+
+LessonsView::~LessonsView()
+{
+    delete m_coding; // It refers to m_store.
+}
+
+void LessonsView::takeShelf(const QString &directory, const LessonShelf &shelf)
+{
+    Shelf &into = directory == builtInLessons() ? m_builtIn : m_own;
+    if (into.directory != directory)
+        return; // Another folder has been chosen since.
+    if (&into == &m_own && directory != m_lastFolder && !shelf.lessons.isEmpty())
+        m_lastLesson = shelf.lessons.constFirst().id;
+    into = {directory, {inCourseOrder(shelf.lessons), shelf.errors}, false};
+    fillList();
+    if (m_puzzle && m_puzzle->isVisibleTo(window())) // A resumed puzzle takes its keys at once.
+        m_puzzle->setFocus();
+    const bool isLoaded = !m_own.isLoading && !m_builtIn.content.lessons.isEmpty();
+    if (isLoaded && !std::exchange(m_hasResumed, true) && m_list->isVisibleTo(window()))
+        enterStage();
+    for (const Error &error : shelf.errors)
+        Q_EMIT failed(error);
+}
+
+void LessonsView::setOwnLessons(const QString &directory)
+{
+    setCoding(false);
+    m_own = {directory, {}, !directory.isEmpty()};
+    if (directory.isEmpty())
+        fillList();
+    else
+        m_session.read(directory);
+}
+
+void LessonsView::makeOwnLesson(const QString &folder)
+{
+    m_session.make(folder);
+}
+
+void LessonsView::setHidesOutcomes(bool hides)
+{
+    m_page->setMustPredict(hides);
+}
+
+QList<Lesson> LessonsView::allLessons() const
+{
+    return m_own.content.lessons + m_builtIn.content.lessons;
+}
+
+void LessonsView::fillList()
+{
+    m_list->fill(QDir(m_own.directory).dirName(), m_own.content, m_builtIn.content);
+    m_handIn.setLessons(allLessons());
+    updateScores();
+    m_list->open(m_lastLesson);
+}
+
+void LessonsView::updateScores()
+{
+    const QList<Lesson> lessons = allLessons();
+    const CourseStatus status = courseStatusOf(lessons, progress());
+    m_list->showProgress(progress(), status);
+    m_path->setText(status.coreText() +
+                    (status.left.isEmpty() ? QString() : u'\n' + tr("About %1 min left").arg(status.minutesLeft)));
+    m_milestone->setStatus(status);
+    const HandIn handedIn = handInOf(lessons, progress(), {}, {});
+    m_score->setText(passedStagesText(handedIn.progress) + u'\n' + coreScore(lessons, handedIn).text());
+}
+
+void LessonsView::openLesson(QTreeWidgetItem *item)
+{
+    const QString id = CourseList::idOf(item);
+    if (id.isEmpty())
+        return;
+    showLesson(id);
+    if (m_own.isLoading) // The lesson to resume may be in that folder.
+        return;
+    m_lastLesson = id;
+    m_lastFolder = m_own.directory;
+    QSettings().setValue(kLastLessonSetting, m_lastLesson);
+    QSettings().setValue(kLastFolderSetting, m_lastFolder);
+}
+
+void LessonsView::selectLesson(const QString &id)
+{
+    setCoding(false);
+    m_lastLesson = id; // In case the list is not filled yet.
+    m_list->open(id);
+}
+
+void LessonsView::showLesson(const QString &id, bool keepsFocusedAnswer)
+{
+    const auto lesson = m_list->lesson(id);
+    m_session.cancel();
+    if (!lesson)
+        return showMilestone(id);
+    m_milestone->hide();
+    m_page->setLesson(lesson, progress(), keepsFocusedAnswer);
+    m_page->setRunning(false);
+    Results results = m_found.value(lesson->id);
+    if (results.runs != m_page->runs()) // They belong to another repair or kill point than the one shown.
+        results = {lesson->runs, {}};
+    m_stage->setNeedsSql(mentionsSql(lesson->proseIn(Language::current())));
+    m_stage->setShowsHistogram(
+        std::ranges::any_of(lesson->questions, [](const Question &one) { return one.fact.fact == u"burst"; }));
+    m_stage->setFindings(results.runs, results.findings);
+    if (const Question *question = m_page->currentQuestion())
+        m_stage->follow(*question);
+    if (!results.findings.isEmpty()) {
+        m_page->setFindings(results.findings);
+        showPickedKill(*lesson, *m_stage);
+        if (lesson->task()) // Otherwise the first run, the original failure, would be shown.
+            m_stage->show(lesson->task()->id, {});
+    }
+    const Question *task = lesson->questions.size() == 1 ? lesson->task() : nullptr;
+    showPuzzle(task && task->kind == Question::Kind::Break ? task : nullptr);
+    m_isPreview = task && task->kind == Question::Kind::Mend && results.findings.isEmpty();
+    if (m_isPreview)
+        startPreview(*lesson, *task);
+    if (results.findings.isEmpty() && m_page->wasGraded(progress())) { // Results are not saved, so run it for the feedback.
+        m_isPreview = true;
+        m_runs = m_page->runs();
+        m_session.run(m_page->runsForFeedback());
+    }
+}
+
+void LessonsView::showMilestone(const QString &id)
+{
+    m_stage->setWide(false);
+    m_reading->hide();
+    if (m_puzzle) {
+        m_puzzle->hide();
+        m_puzzle->leave();
+    }
+    m_milestone->setItem(id);
+    m_milestone->show();
+}
+
+CodingPanel &LessonsView::coding()
+{
+    if (m_coding)
+        return *m_coding;
+    m_coding = new CodingPanel(m_store);
+    layout()->addWidget(m_coding);
+    Q_EMIT codingCreated();
+    connect(m_coding, &CodingPanel::failed, this, &LessonsView::failed);
+    connect(m_coding, &CodingPanel::progressChanged, this, &LessonsView::updateScores);
+    connect(m_coding, &CodingPanel::testingChanged, this, &LessonsView::startActionChanged);
+    connect(m_coding, &CodingPanel::stageRequested, this, &LessonsView::showStage);
+    connect(m_coding, &CodingPanel::courseRequested, this, [this] {
+        setCoding(false);
+        m_list->setFocus();
+    });
+    connect(m_coding, &CodingPanel::nextRequested, this, [this](const QString &stage) {
+        setCoding(false);
+        m_list->open(stage);
+        openNext();
+    });
+    return *m_coding;
+}
+
+void LessonsView::showStage(const QString &id)
+{
+    QGuiApplication::inputMethod()->commit(); // While a written answer may still have the focus.
+    m_list->open(id);
+    CodingPanel &panel = coding();
+    setCoding(true);
+    panel.showStage(id);
+    panel.setFocus();
+}
+
+void LessonsView::showOwnProgram()
+{
+    CodingPanel &panel = coding();
+    setCoding(true);
+    panel.showOwnProgram();
+    panel.setFocus();
+}
+
+void LessonsView::setCoding(bool shows)
+{
+    if (!m_coding)
+        return;
+    layout()->setContentsMargins(shows ? QMargins() : kCourseMargins); // The coding page has its own.
+    // Hide first, so that the window never needs room for both.
+    (shows ? static_cast<QWidget *>(m_columns) : m_coding)->hide();
+    (shows ? static_cast<QWidget *>(m_coding) : m_columns)->show();
+    Q_EMIT startActionChanged();
+}
+
+bool LessonsView::isCoding() const
+{
+    return m_columns->isHidden();
+}
+
+/// Whether the current item is m_page's lesson.
+bool LessonsView::showsLesson() const
+{
+    return m_page->lesson() && m_milestone->isHidden();
+}
+
+void LessonsView::openItem(const QString &id)
+{
+    m_list->open(id);
+    enterItem();
+}
+
+/// Opens the editor if the current item is a coding stage. Merely selecting one does not, so that the arrow keys can pass it and
+/// the coding page can return to the list.
+bool LessonsView::enterStage()
+{
+    const CourseStage *stage = builtInCourse().stage(CourseList::idOf(m_list->currentItem()));
+    if (stage)
+        showStage(stage->id);
+    return stage != nullptr;
+}
+
+void LessonsView::enterItem()
+{
+    if (enterStage())
+        return;
+    if (!m_milestone->isHidden())
+        m_milestone->focusText();
+    else if (m_reading->isHidden())
+        m_puzzle->setFocus();
+    else
+        m_page->focusText();
+}
+
+/// A repair starts with the failure that it has to fix. Once it is solved, it shows the solution under the same fault.
+void LessonsView::startPreview(const Lesson &lesson, const Question &task)
+{
+    m_runs = {originalRun(*lesson.run(task.wanted.fact.run), task)};
+    const auto solution = m_page->boxes().constFirst()->savedSolution();
+    if (auto solved = solution ? runForAnswer(lesson, task, *solution) : std::nullopt) {
+        solved->kind = LessonRun::Kind::Processes; // It has passed the search before.
+        m_runs << *solved;
+    }
+    m_session.run(m_runs);
+}
+
+/// Replaces the lesson's text and runs with a break task, or restores them if `question` is null.
+void LessonsView::showPuzzle(const Question *question)
+{
+    if (question && !m_puzzle)
+        makePuzzle();
+    m_reading->setVisible(!question);
+    m_stage->setVisible(!m_page->lesson()->runs.isEmpty());
+    if (question || m_stage->isHidden())
+        m_stage->setWide(false); // Its button is the only way to bring the list back.
+    if (m_puzzle)
+        m_puzzle->setVisible(question);
+    if (question)
+        m_puzzle->open(m_page->sharedLesson(), *question, progress());
+    else if (m_puzzle)
+        m_puzzle->leave();
+}
+
+void LessonsView::makePuzzle()
+{
+    m_puzzle = new PuzzleView(m_workerProgram);
+    m_content->layout()->addWidget(m_puzzle);
+    connect(m_puzzle, &PuzzleView::worked, this, &LessonsView::addActivity);
+    connect(m_puzzle, &PuzzleView::entered, this, &LessonsView::saveDraft);
+    connect(m_puzzle, &PuzzleView::replayRequested, this, &LessonsView::replayRequested);
+    connect(m_puzzle, &PuzzleView::solved, this, [this](const Question &question, const AnswerRecord &record) {
+        keepBest(*m_page->lesson(), question, record);
+        updateScores();
+    });
+    connect(m_puzzle, &PuzzleView::nextRequested, this, [this] {
+        if (m_page->lesson()->questions.size() == 1)
+            return openNext();
+        reloadLesson();
+        m_page->focusText();
+    });
+}
+
+void LessonsView::saveDraft(const Question &question, const AnswerDraft &draft)
+{
+    const QString id = m_page->lesson()->id;
+    m_store.edit({[id, question, draft](Progress &saved) { saved.enter(id, question, draft); }, id + u'/' + question.id, false});
+}
+
+void LessonsView::addActivity(const Question &question, const TaskActivity &more)
+{
+    const auto add = [id = m_page->lesson()->id, name = question.id, more](Progress &saved) {
+        saved.addActivity(id, name, more);
+    };
+    m_store.edit({add, {}, false});
+}
+
+void LessonsView::reloadLesson()
+{
+    if (showsLesson())
+        showLesson(m_page->lesson()->id);
+}
+
+void LessonsView::takeExternalChanges(const Progress &before)
+{
+    const auto hasChanged = [&](const QString &id) { return before.ofLesson(id) != progress().ofLesson(id); };
+    m_found.removeIf([&](const QHash<QString, Results>::iterator &it) { return hasChanged(it.key()); });
+    updateScores();
+    if (m_coding && before.handlers != progress().handlers)
+        m_coding->showProgress();
+    if (showsLesson() && hasChanged(m_page->lesson()->id))
+        showLesson(m_page->lesson()->id, true);
+}
+
+void LessonsView::start()
+{
+    if (isCoding())
+        m_coding->test();
+    else if (!m_milestone->isHidden())
+        m_milestone->primaryButton()->click();
+    else if (m_reading->isHidden())
+        m_puzzle->continueButton()->click();
+    else
+        m_page->startAction()->trigger();
+}
+
+PageView::StartAction LessonsView::startAction() const
+{
+    return !isCoding() ? StartAction::OnPage : m_coding->isTesting() ? StartAction::Stop : StartAction::Test;
+}
+
+void LessonsView::step(int by)
+{
+    if (!isCoding())
+        press(m_list, by > 0 ? Qt::Key_Down : Qt::Key_Up);
+    else if (by > 0)
+        m_coding->step();
+}
+
+/// The run of the lesson or its puzzle. That of a student's program cannot be saved.
+FigureContent LessonsView::figureContent() const
+{
+    for (const QWidget *area : std::initializer_list<const QWidget *>{m_stage, m_puzzle}) {
+        if (area && area->isVisibleTo(this))
+            return figureContentOf(*area->findChild<TimelineView *>());
+    }
+    return {};
+}
+
+bool LessonsView::asksFirst()
+{
+    return !isCoding() && showsLesson() && m_page->asksFirst();
+}
+
+void LessonsView::openNext()
+{
+    m_list->openNext();
+    enterItem();
+}
+
+void LessonsView::takeFindings(const Findings &findings, const std::optional<Error> &error)
+{
+    m_page->setRunning(false);
+    if (error)
+        return Q_EMIT failed(*error);
+    if (m_isPreview && !m_page->lesson()->task()) {
+        if (m_runs != m_page->runs()) // Another kill point has been picked since.
+            return;
+        return showFindings(findings);
+    }
+    if (m_isPreview) {
+        m_page->setOriginal(findings);
+        m_stage->setFindings(m_runs, findings);
+        return m_stage->show(m_runs.constLast().id, {});
+    }
+    const QString id = m_page->lesson()->id;
+    for (const QuestionBox *box : m_page->boxes()) {
+        const Question &question = box->question();
+        const QString answer = box->answer();
+        const auto found = foundFor(question, findings);
+        if (question.isTask()) {
+            if (found)
+                addActivity(question, {.attempts = 1});
+            if (found && isRight(question, answer, *found))
+                keepBest(*m_page->lesson(), question, {answer, *found, true, box->hintsSeen(), QDateTime::currentDateTimeUtc()});
+            continue;
+        }
+        if (question.isGraded() ? found.has_value() : !answer.isEmpty()) {
+            const AnswerRecord record{answer, found.value_or(QString()), found && isRight(question, answer, *found),
+                                      box->hintsSeen(), QDateTime::currentDateTimeUtc()};
+            m_store.edit({[id, name = question.id, record](Progress &saved) { saved.note(id, name, record); }, {}, false});
+        }
+    }
+    showFindings(findings);
+    for (QuestionBox *box : m_page->boxes()) {
+        if (box->showContradiction())
+            break;
+    }
+    updateScores();
+    m_page->tellResults(m_score->text());
+}
+
+void LessonsView::showFindings(const Findings &findings)
+{
+    m_found[m_page->lesson()->id] = {m_runs, findings};
+    m_page->setFindings(findings);
+    m_stage->setFindings(m_runs, findings);
+    showPickedKill(*m_page->lesson(), *m_stage);
+}
+
+void LessonsView::keepBest(const Lesson &lesson, const Question &question, const AnswerRecord &record)
+{
+    const auto keep = [lesson, question, record](Progress &saved) {
+        if (isBetter(lesson, question, record, saved.lessons.value(lesson.id).value(question.id)))
+            saved.improve(lesson.id, question.id, record);
+    };
+    m_store.edit({keep, {}, false});
+}
+
+void LessonsView::forgetProgress()
+{
+    m_store.edit({[](Progress &saved) { saved = {}; }, {}, true});
+    m_found.clear();
+    if (m_coding)
+        m_coding->showProgress();
+    updateScores();
+    reloadLesson();
+}
+
+void LessonsView::restoreAnswers(const Progress &answers)
+{
+    const Progress before = progress();
+    m_store.edit({[answers](Progress &saved) { mergeProgress(saved, answers); }, {}, false});
+    takeExternalChanges(before);
+}
+
+bool LessonsView::event(QEvent *event)
+{
+    if (event->type() == QEvent::WindowActivate || event->type() == QEvent::Show)
+        m_store.refresh();
+    return PageView::event(event);
+}
+
+void LessonsView::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange)
+        retranslate();
+    if (event->type() == QEvent::FontChange)
+        updateZoom();
+    QWidget::changeEvent(event);
+}
+
+void LessonsView::resizeEvent(QResizeEvent *event)
+{
+    PageView::resizeEvent(event);
+    updateZoom();
+}
+
+/// The text to read is larger than the rest of the page, where there is room.
+void LessonsView::updateZoom()
+{
+    const QSizeF lines = QSizeF(size()) / fontMetrics().height();
+    const qreal room = std::min(lines.width() / kUnzoomedLines.width(), lines.height() / kUnzoomedLines.height());
+    m_zoom = std::clamp(std::floor(room * 10) / 10, 1.0, kMaxZoom);
+    m_page->setFont(m_zoom > 1 ? scaledFont(font(), m_zoom) : QFont());
+    m_milestone->setFont(m_zoom > 1 ? scaledFont(font(), m_zoom) : QFont());
+}
+
+/// The enlarged font must not keep the window from shrinking.
+QSize LessonsView::minimumSizeHint() const
+{
+    return PageView::minimumSizeHint() / (isCoding() ? 1 : m_zoom);
+}
+
+void LessonsView::retranslate()
+{
+    m_columns->setAccessibleName(tr("Lessons"));
+    m_reading->setAccessibleName(tr("Lessons"));
+    m_list->setAccessibleName(tr("Lessons"));
+    m_list->setWhatsThis(tr("The lessons, with the number of questions you answered correctly first time."));
+    m_handIn.retranslate();
+    updateScores();
+}
+
+} // namespace retrylab

@@ -1,0 +1,74 @@
+#include "pages/course/progressstore.h"
+
+#include "course/progress/progressmerge.h"
+
+#include <utility>
+
+namespace retrylab {
+
+ProgressStore::ProgressStore(const QString &path, QObject *parent) : QObject(parent), m_file(path)
+{
+    refresh();
+}
+
+ProgressStore::~ProgressStore()
+{
+    m_task.queueAlways([this](const BackgroundTask::Context &) { m_file.sync(m_pending); });
+}
+
+void ProgressStore::edit(const ProgressEdit &change)
+{
+    change.apply(m_progress);
+    appendEdit(m_pending, change);
+    if (change.field.isEmpty())
+        m_reported.reset();
+    startSync();
+    Q_EMIT unsavedChanged();
+}
+
+Progress ProgressStore::unsavedLessons() const
+{
+    return hasUnsavedEdits() ? changedLessons(m_progress, m_saved) : Progress();
+}
+
+void ProgressStore::refresh(const std::function<void()> &done)
+{
+    m_waiting.append(done);
+    startSync();
+}
+
+void ProgressStore::startSync()
+{
+    if (m_isSyncing || (m_pending.isEmpty() && m_waiting.isEmpty()))
+        return;
+    m_isSyncing = true;
+    m_isSavingEdits = !m_pending.isEmpty();
+    m_task.queueAlways([this, edits = std::exchange(m_pending, {}),
+                        waiting = std::exchange(m_waiting, {})](const BackgroundTask::Context &context) {
+        context.post([this, waiting, state = m_file.sync(edits)] {
+            finishSync(state);
+            for (const auto &done : waiting)
+                done();
+        });
+    });
+}
+
+void ProgressStore::finishSync(const ProgressFile::State &state)
+{
+    const Progress before = std::exchange(m_progress, state.progress);
+    for (const ProgressEdit &change : std::as_const(m_pending))
+        change.apply(m_progress);
+    m_saved = state.saved;
+    m_saveError = state.hasUnsavedEdits ? state.error : std::nullopt;
+    m_isSyncing = m_isSavingEdits = false;
+    startSync();
+    Q_EMIT unsavedChanged();
+    if (std::exchange(m_reportedDamage, state.damage) != state.damage && state.damage)
+        Q_EMIT damaged(*state.damage);
+    if (m_progress != before)
+        Q_EMIT changedOnDisk(before);
+    if (std::exchange(m_reported, state.error) != state.error && state.error)
+        Q_EMIT failed(*state.error);
+}
+
+} // namespace retrylab

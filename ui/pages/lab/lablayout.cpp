@@ -1,0 +1,402 @@
+#include "pages/lab/lablayout.h"
+
+#include "pages/lab/paneltoggles.h"
+#include "pages/lab/playbackbar.h"
+#include "pages/lab/presentation/captionbar.h"
+#include "pages/lab/presentation/questiondiagram.h"
+#include "pages/lab/settings/settingsdrawer.h"
+#include "pages/lab/setupcolumn.h"
+#include "pages/lab/state/experimentmodel.h"
+#include "pages/lab/tablecolumn.h"
+#include "pages/lab/tracecolumn.h"
+#include "views/code/codepanel.h"
+#include "views/durability/cutoutcomelist.h"
+#include "views/explanation/headlinebar.h"
+#include "views/guarantees/guaranteerow.h"
+#include "views/timeline/timelineview.h"
+#include "widgets/card.h"
+#include "widgets/reservedplace.h"
+
+#include <QDataStream>
+#include <QEvent>
+#include <QIODevice>
+#include <QSplitter>
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+// In font sizes, which do not depend on the language as line heights do.
+constexpr int kSidebarWidth = 20, kLeastTablesWidth = 25;
+constexpr int kWidthForSidebar = 104; ///< On a narrower page, the sidebar goes below the trace.
+constexpr int kWidthForLargeTrace = 104;
+
+constexpr int kTablesPercent = 28;
+constexpr int kHeaderPercent = 30; ///< Of a presentation's height.
+constexpr qreal kPresentedSetupScale = 2.0 / 3, kPresentedPanelScale = 0.85, kLargeTraceScale = 7.0 / 6;
+
+/// Draws the line between the middle column and the tables.
+class ColumnSplitter : public QSplitter
+{
+protected:
+    void paintEvent(QPaintEvent *) override
+    {
+        QPainter painter(this);
+        painter.fillRect(rect(), colorsOf(palette()).base);
+        if (handle(1)->isVisible())
+            painter.fillRect(handle(1)->geometry().center().x(), 0, 1, height(), colorsOf(palette()).line);
+    }
+};
+
+QBoxLayout &boxOf(const QWidget *widget)
+{
+    return *static_cast<QBoxLayout *>(widget->layout());
+}
+
+/// Keeps the widget's visibility, which Qt resets when it gets another parent.
+void moveInto(QBoxLayout &layout, int index, QWidget *widget)
+{
+    if (layout.indexOf(widget) == index)
+        return;
+    const bool isHidden = widget->isHidden();
+    layout.removeWidget(widget);
+    layout.insertWidget(std::min(index, layout.count()), widget);
+    widget->setHidden(isHidden);
+}
+
+} // namespace
+
+LabLayout::LabLayout(QWidget &page, const Columns &columns, const ExperimentModel &settings, PanelToggles &toggles)
+    : m_page(page), m_columns(columns), m_settings(settings), m_toggles(toggles), m_presentedHeader(new QWidget),
+      m_middle(new QWidget), m_sidebar(new QWidget), m_content(new QWidget), m_splitter(new ColumnSplitter)
+{
+    makePageLayout(*m_presentedHeader);
+    makeColumnLayout(*m_sidebar)->addWidget(columns.drawer);
+    makeColumnLayout(*m_content)->addWidget(columns.trace, 1);
+    auto *middle = new QBoxLayout(QBoxLayout::LeftToRight, m_middle);
+    middle->setContentsMargins({});
+    middle->setSpacing(0);
+    m_sidebar->setAutoFillBackground(true);
+    m_sidebar->layout()->setContentsMargins(kPageSpacing, kPageSpacing, kPageSpacing, kPageSpacing);
+    m_content->layout()->setContentsMargins(kPageMargin, kPageSpacing, kPageMargin - 3, kPageSpacing);
+    middle->addWidget(m_sidebar);
+    middle->addWidget(m_content, 6);
+    m_splitter->addWidget(m_middle);
+    m_splitter->addWidget(columns.tables);
+    m_splitter->setChildrenCollapsible(false);
+
+    QVBoxLayout *rows = makeColumnLayout(page);
+    rows->setSpacing(0);
+    rows->addWidget(m_presentedHeader);
+    auto *body = new QHBoxLayout;
+    rows->addLayout(body, 1);
+    body->addWidget(columns.setup);
+    body->addWidget(m_splitter, 1);
+
+    page.installEventFilter(this);
+    m_splitter->installEventFilter(this);
+    connect(m_splitter, &QSplitter::splitterMoved, this, [this] {
+        if (!m_isPresenting)
+            m_chosenShare = double(m_columns.tables->width()) / m_page.width();
+    });
+    connect(columns.tables, &TableColumn::needsChanged, this, &LabLayout::fitColumns);
+    connect(columns.setup, &SetupColumn::moreToggled, this, &LabLayout::updateVisibility);
+    connect(columns.trace, &TraceColumn::tabChanged, this, &LabLayout::updateVisibility);
+    LabLayout::updateVisibility();
+}
+
+bool LabLayout::eventFilter(QObject *watched, QEvent *event)
+{
+    if (watched == m_caption) {
+        if (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent)
+            updateVisibility();
+    } else if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange) {
+        watched == &m_page ? updateVisibility() : fitColumns();
+    }
+    return QObject::eventFilter(watched, event);
+}
+
+/// Gives the caption the height that the other parts above the picture leave.
+void LabLayout::fitHeader()
+{
+    HeadlineBar &headline = m_columns.trace->headline();
+    headline.fitToWindow();
+    if (m_caption) // The sentence and the headline take the same room, so that the picture stays in its place.
+        m_caption->setSentenceHeight(m_header == Header::Full       ? std::nullopt
+                                     : m_header == Header::Sentence ? std::optional(headline.height() + kPageSpacing)
+                                     : m_header == Header::WhatIf   ? std::optional(m_caption->fontMetrics().height() * 5 / 4)
+                                                                    : 0);
+    if (!m_caption || !m_isPresenting || m_header != Header::Full)
+        return;
+    const QWidget *window = m_page.window();
+    int room = window->height() * kHeaderPercent / 100 - headline.height() - 3 * kPageSpacing - 2;
+    if (!presentsLecture()) // The toolbar is above the picture too.
+        room -= m_page.parentWidget()->mapTo(window, QPoint()).y();
+    m_caption->setPresentedHeight(headline.isHidden() ? 0 : std::max(1, room));
+}
+
+/// Outside a presentation, the widths depend only on the window.
+void LabLayout::fitColumns()
+{
+    const int pixels = m_page.fontInfo().pixelSize();
+    const auto scaled = [pixels](bool applies, qreal scale) {
+        QFont font;
+        if (applies)
+            font.setPixelSize(qRound(pixels * scale));
+        return font;
+    };
+    for (QWidget *part : std::initializer_list<QWidget *>{m_columns.setup, m_sidebar})
+        part->setFont(scaled(m_isPresenting, kPresentedSetupScale));
+    m_columns.setup->guarantees().setFont(scaled(m_isPresenting, kPresentedPanelScale));
+    m_columns.trace->code().setFont(scaled(m_isPresenting, kPresentedPanelScale));
+    m_columns.trace->cutOutcomes().setFont(scaled(m_isPresenting && !m_columns.setup->isHidden(), kPresentedSetupScale));
+    const bool hasLargeTrace = !m_isPresenting && m_sidebar->isHidden() && m_page.width() >= kWidthForLargeTrace * pixels;
+    m_columns.trace->timeline().setFont(scaled(hasLargeTrace, kLargeTraceScale));
+
+    const int sidebarPixels = m_sidebar->fontInfo().pixelSize();
+    const bool isStrip = m_isRunListCollapsed && m_columns.drawer->isHidden();
+    const bool isBeside = !isStrip && m_page.width() >= kWidthForSidebar * sidebarPixels;
+    boxOf(m_middle).setDirection(isBeside ? QBoxLayout::LeftToRight : QBoxLayout::BottomToTop);
+    if (m_runList) // Below the trace, there is room for only one of them.
+        m_runList->setVisible(m_isRunListOpen && !m_isPresenting && (isBeside || m_columns.drawer->isHidden()));
+    boxOf(m_middle).setStretchFactor(m_sidebar, isStrip ? 0 : m_runList && !m_runList->isHidden() ? 5 : 4);
+    m_sidebar->setMinimumWidth(isBeside ? kSidebarWidth * sidebarPixels : 0);
+    m_sidebar->setMaximumWidth(isBeside ? kSidebarWidth * sidebarPixels : QWIDGETSIZE_MAX);
+
+    const int total = m_splitter->width() - m_splitter->handleWidth();
+    const int tables = m_isPresenting  ? m_columns.tables->presentedWidth(total)
+                       : m_chosenShare ? qRound(*m_chosenShare * m_page.width())
+                                       : std::max(m_page.width() * kTablesPercent / 100, kLeastTablesWidth * pixels);
+    m_splitter->setSizes({std::max(1, total - tables), tables});
+    if (m_runList) { // A text slide has no tables, but the list's buttons must not move when one is selected.
+        const int width = total - std::max(tables, m_columns.tables->minimumSizeHint().width()) - 2 * kPageSpacing;
+        m_runList->setMaximumWidth(!isBeside && m_columns.tables->isHidden() && width > 0 ? width : QWIDGETSIZE_MAX);
+    }
+}
+
+bool LabLayout::presentsLecture() const
+{
+    return m_isPresenting && m_isRunListOpen && m_caption && !m_caption->isHidden();
+}
+
+void LabLayout::setPresenting(bool presenting)
+{
+    m_isPresenting = presenting;
+    m_columns.setup->setPresenting(presenting);
+    m_columns.setup->setMoreShown(m_columns.setup->isMoreShown() && !presenting);
+    m_columns.trace->timeline().setPresented(presenting);
+    m_columns.trace->cutOutcomes().setSteady(presenting);
+    m_columns.trace->headline().setInColumn(!presenting);
+
+    GuaranteeRow &guarantees = m_columns.setup->guarantees();
+    guarantees.setStacked(!presenting);
+    if (presenting)
+        boxOf(m_presentedHeader).addWidget(&guarantees);
+    else
+        m_columns.setup->restoreGuarantees();
+    updateVisibility();
+}
+
+void LabLayout::setLectureView(View view, const SlideOptions &options)
+{
+    if (view == m_lectureView && options == m_slideOptions)
+        return;
+    const bool togglesStorage = options.showsStorage != m_slideOptions.showsStorage;
+    m_lectureView = view;
+    m_slideOptions = options;
+    if (m_isOnSlide && togglesStorage)
+        m_toggles.setOpen(PanelToggles::Storage, options.showsStorage);
+    updateVisibility();
+}
+
+void LabLayout::setHeader(Header header)
+{
+    if (std::exchange(m_header, header) != header)
+        updateVisibility();
+}
+
+void LabLayout::addRunList(QWidget *list)
+{
+    m_runList = list;
+    boxOf(m_sidebar).insertWidget(0, list);
+}
+
+void LabLayout::addCaption(CaptionBar *caption)
+{
+    m_caption = caption;
+    connect(caption, &CaptionBar::gridToggled, this, &LabLayout::gridToggled);
+    connect(caption, &CaptionBar::exitWanted, this, &LabLayout::exitWanted);
+    connect(caption, &CaptionBar::stepEntered, this, [this] {
+        m_toggles.closeLecturePanels();
+        if (m_isOnSlide)
+            m_toggles.setOpen(PanelToggles::Storage, m_slideOptions.showsStorage);
+    });
+    for (QAction *toggle : m_toggles.lectureActions())
+        caption->addToggle(toggle);
+    caption->installEventFilter(this);
+    m_columns.trace->header().addWidget(caption);
+    updateVisibility();
+}
+
+void LabLayout::setRunListOpen(bool open)
+{
+    m_isRunListOpen = open;
+    if (open && boxOf(m_middle).direction() != QBoxLayout::LeftToRight) // The other settings would cover it.
+        m_columns.setup->setMoreShown(false);
+    updateVisibility();
+}
+
+void LabLayout::setRunListCollapsed(bool collapsed)
+{
+    m_isRunListCollapsed = collapsed;
+    updateVisibility();
+}
+
+void LabLayout::addTextSlide(QWidget *slide)
+{
+    m_textSlide = slide;
+    boxOf(m_content).addWidget(slide, 1);
+    updateVisibility();
+}
+
+void LabLayout::addFullPageView(QWidget *view)
+{
+    m_fullPageView = view;
+    boxOf(m_content).addWidget(view, 1);
+}
+
+/// A lecture's caption has its title, so it comes before the headline.
+void LabLayout::placeHeader()
+{
+    QBoxLayout &header = m_isPresenting ? boxOf(m_presentedHeader) : m_columns.trace->header();
+    HeadlineBar &headline = m_columns.trace->headline();
+    if (presentsLecture())
+        moveInto(header, 0, m_caption);
+    moveInto(header, presentsLecture() ? 1 : 0, &headline);
+    if (m_caption && !m_isPresenting && m_lectureView == View::Comparison) // The pair replaces the trace's column.
+        moveInto(boxOf(m_content), 0, m_caption);
+    else if (m_caption && !presentsLecture())
+        moveInto(header, 1, m_caption);
+    headline.setCompact(m_isPresenting && m_caption && !m_caption->isHidden());
+    m_presentedHeader->setVisible(m_isPresenting);
+}
+
+/// A slide shows the storage layers beside the trace, if its options ask for them.
+void LabLayout::placeStorage(bool isOnSlide)
+{
+    if (std::exchange(m_isOnSlide, isOnSlide) == isOnSlide)
+        return;
+    m_toggles.setOnSlide(isOnSlide);
+    m_columns.tables->setLayers(isOnSlide ? &m_columns.trace->layers() : nullptr);
+    if (!isOnSlide)
+        m_columns.trace->restoreLayers();
+    if (m_isPresenting)
+        m_toggles.setOpen(PanelToggles::Storage, isOnSlide && m_slideOptions.showsStorage);
+}
+
+void LabLayout::showDiagram(bool shown)
+{
+    if (shown && !m_diagram) {
+        m_diagram = new QuestionDiagram;
+        m_diagram->setExperiment(m_settings.current());
+        connect(&m_settings, &ExperimentModel::changed, m_diagram, &QuestionDiagram::setExperiment);
+        boxOf(m_content).insertWidget(0, m_diagram, 1);
+    }
+    if (m_diagram)
+        m_diagram->setVisible(shown);
+}
+
+void LabLayout::updateVisibility()
+{
+    const auto &[setup, trace, tables, drawer] = m_columns;
+    const bool isOnSlide = presentsLecture(), isWhatIf = m_toggles.isOpen(PanelToggles::WhatIf);
+    placeStorage(isOnSlide);
+    // A lecture's list below the trace needs the room, so the outcomes of a power cut are then only under Storage.
+    const bool isLow = m_isRunListOpen && !m_isRunListCollapsed && !m_isPresenting &&
+                       m_page.width() < kWidthForSidebar * m_page.fontInfo().pixelSize();
+    trace->setOnSlide(isOnSlide, isLow ? m_toggles.isOpen(PanelToggles::Storage) : m_header == Header::Full || isWhatIf);
+    trace->headline().setReservesRoom(!isLow);
+    placeHeader();
+
+    const bool showsPair = m_fullPageView && !m_fullPageView->isHidden();
+    const bool showsRun = !showsPair && m_lectureView != View::Text;
+    const bool showsTrace = trace->currentTab() == TraceColumn::Trace, showsGrid = trace->currentTab() == TraceColumn::Levels;
+    const bool showsQuestion = showsRun && m_lectureView == View::Question && showsTrace;
+    trace->headline().setVisible(showsRun && m_header != Header::Sentence);
+    trace->playbackBar().setControlsShown(m_lectureView == View::None || !m_isPresenting);
+    trace->setVisible(showsRun && !showsQuestion);
+    showDiagram(showsQuestion);
+    if (m_textSlide)
+        m_textSlide->setVisible(!showsPair && m_lectureView == View::Text);
+
+    setup->setVisible(!m_isPresenting || (showsRun && isWhatIf));
+    const bool showsMore = setup->isMoreShown() && !setup->isHidden(), showsList = m_isRunListOpen && !m_isPresenting;
+    drawer->setOpen(showsMore);
+    m_sidebar->setVisible((!showsPair || m_lectureView == View::Comparison) && (showsMore || showsList));
+
+    const SlideOptions slide = isOnSlide && m_lectureView == View::Run ? m_slideOptions : SlideOptions();
+    const bool showsLayers = isOnSlide && m_toggles.isOpen(PanelToggles::Storage);
+    const bool layersReplaceTables = showsLayers && slide.showsTimeline && m_slideOptions.showsStorage;
+    const Counted counted = slide.question == SlideOptions::Question::Emails    ? Counted::Mails
+                            : slide.question == SlideOptions::Question::Charges ? Counted::Charges
+                                                                                : Counted::Jobs;
+    const bool isBesideTrace = isOnSlide && m_lectureView == View::Run && slide.showsTimeline && !showsLayers;
+    tables->setSlideQuestion(isBesideTrace ? std::optional(counted) : std::nullopt);
+    tables->setParts(slide.showsTables && !layersReplaceTables, showsLayers);
+    const bool presentsTables = showsRun && m_lectureView != View::Question && !showsGrid && (slide.showsTables || showsLayers);
+    tables->setVisible(m_isPresenting ? presentsTables : showsRun);
+    m_middle->setVisible(slide.showsTimeline || !showsTrace || showsMore || tables->isHidden());
+
+    if (m_caption) {
+        m_caption->setTogglesShown(showsRun);
+        m_caption->setControlsPinned(isWhatIf || showsGrid);
+        m_caption->setGridButton({.isVisible = m_lectureView != View::None && (showsGrid || showsLayers),
+                                  .isEnabled = showsGrid || m_lectureView == View::Run,
+                                  .isChecked = showsGrid});
+    }
+    fitHeader();
+    fitColumns();
+    Q_EMIT controlsMoved();
+}
+
+/// The empty arrays, zeros and `false` stand for values that earlier versions used.
+QByteArray LabLayout::save() const
+{
+    QByteArray bytes;
+    QDataStream out(&bytes, QIODevice::WriteOnly);
+    out << QByteArray() << QByteArray() << QByteArray() << m_columns.setup->isMoreShown() << false << false;
+    out << 0 << m_toggles.isOpen(PanelToggles::Code) << codeLanguageId(m_columns.trace->code().language());
+    out << m_toggles.isOpen(PanelToggles::Explanation) << false << 0.0 << !m_toggles.isOpen(PanelToggles::Guarantees);
+    out << m_chosenShare.value_or(0) << m_toggles.isOpen(PanelToggles::Storage);
+    return bytes;
+}
+
+/// Earlier versions saved fewer values, and reading past the end gives false or 0. So add new ones at the end.
+///
+/// Up to version 1.1, the storage layers opened by themselves and the page had two columns, so those two values are not used.
+void LabLayout::restore(const QByteArray &state)
+{
+    QDataStream in(state);
+    QByteArray unusedSizes;
+    bool more = false, code = false, explanation = false, storage = false, hidesGuarantees = false, unusedPanel = false;
+    int unusedTextHeight = 0;
+    QString language;
+    double unusedShare = 0, share = 0;
+    in >> unusedSizes >> unusedSizes >> unusedSizes >> more >> unusedPanel >> unusedPanel;
+    if (in.status() != QDataStream::Ok)
+        return;
+    in >> unusedTextHeight >> code >> language >> explanation >> unusedPanel >> unusedShare >> hidesGuarantees >> share >>
+        storage;
+    m_columns.setup->setMoreShown(more);
+    m_columns.trace->code().setLanguage(codeLanguageFromId(language).value_or(CodeLanguage::Python));
+    m_toggles.setOpen(PanelToggles::Code, code);
+    m_toggles.setOpen(PanelToggles::Explanation, explanation);
+    m_toggles.setOpen(PanelToggles::Storage, storage);
+    m_toggles.setOpen(PanelToggles::Guarantees, !hidesGuarantees);
+    m_chosenShare = share > 0 && share < 1 ? std::optional(share) : std::nullopt;
+    updateVisibility();
+}
+
+} // namespace retrylab

@@ -1,0 +1,356 @@
+#include "pages/lab/labview.h"
+
+#include "export/lecture/scenario.h"
+#include "export/sheet/labsheets.h"
+#include "export/sheet/trafficsheet.h"
+#include "model/history/timeline.h"
+#include "pages/lab/labtools.h"
+#include "pages/lab/playbackbar.h"
+#include "pages/lab/presentation/sidebyside.h"
+#include "pages/lab/settings/scenariomenu.h"
+#include "pages/lab/settings/settingsdrawer.h"
+#include "pages/lab/setupcolumn.h"
+#include "pages/lab/tablecolumn.h"
+#include "pages/lab/tracecolumn.h"
+#include "views/code/codepanel.h"
+#include "views/durability/layersview.h"
+#include "views/durability/levelgridview.h"
+#include "views/explanation/headlinebar.h"
+#include "views/explanation/whypanel.h"
+#include "views/guarantees/guaranteerow.h"
+#include "views/run/runfigure.h"
+#include "views/timeline/timelineview.h"
+
+#include <QEvent>
+
+namespace retrylab {
+
+namespace {
+
+/// The viewer must hear of a new timeline before any other widget: a resize would otherwise read events that no longer exist.
+RunViewer &connectViewer(RunViewer &viewer, PlaybackModel &playback)
+{
+    QObject::connect(&playback, &PlaybackModel::timelineReplaced, &viewer, [&] { viewer.follow(playback.timeline()); });
+    QObject::connect(&playback, &PlaybackModel::eventsAdded, viewer.diagram(), &TimelineView::eventsAppended);
+    QObject::connect(&playback, &PlaybackModel::momentChanged, &viewer,
+                     [&](const Moment &moment) { viewer.setPosition(playback.position(), moment); });
+    QObject::connect(&playback, &PlaybackModel::requestSelected, &viewer, &RunViewer::selectRequest);
+    QObject::connect(&viewer, &RunViewer::requestSelected, &playback, &PlaybackModel::selectRequest);
+    QObject::connect(&viewer, &RunViewer::positionPicked, &playback, &PlaybackModel::seek);
+    QObject::connect(&viewer, &RunViewer::attemptSelected, &playback, &PlaybackModel::selectClient);
+    playback.setStops([&viewer] { return viewer.diagram()->rowPositions(); });
+    return viewer;
+}
+
+} // namespace
+
+LabView::LabView(LabSession &session, QWidget *parent)
+    : PageView(parent), m_session(session), m_playback(session.timeline(), this), m_tracker(m_settings, m_playback),
+      m_predictions(m_playback), m_outcomes(session, m_settings, m_playback, m_predictions),
+      m_toggles(this), m_columns{new SetupColumn(m_settings, m_outcomes, session.workerProgram()),
+                                 new TraceColumn(m_playback, m_toggles, connectViewer(m_viewer, m_playback)),
+                                 new TableColumn(session, m_playback, m_viewer.tables()),
+                                 new SettingsDrawer(m_settings, m_outcomes)},
+      m_tools(new LabTools(this)), m_layout(*this, m_columns, m_settings, m_toggles),
+      m_durability(session, m_settings, m_playback, *m_columns.trace),
+      m_traffic(session, m_settings, m_tracker, m_playback, *m_columns.trace),
+      m_guarantees(m_settings, m_playback, m_predictions, m_outcomes, m_toggles, m_columns.setup->guarantees()),
+      m_narrator(
+          session, m_settings, m_tracker, m_playback, m_predictions, m_durability, [this] { return m_lecture.stepPrediction(); },
+          m_columns.trace->headline(), m_columns.trace->why()),
+      m_nextStep(m_settings, m_playback, m_tracker, m_durability, m_columns.trace->headline()),
+      m_scenarios(session, m_settings, m_playback, m_predictions),
+      m_lecture(session, m_settings, m_playback, m_predictions, m_scenarios, m_layout, *m_viewer.diagram()),
+      m_manual(session, m_settings, m_playback, m_predictions, m_lecture, *m_columns.trace),
+      m_presenter(session, m_playback, m_predictions, m_lecture, m_tracker, m_columns.trace->headline()),
+      m_rehearsal(session.workerProgram(), m_playback, m_lecture)
+{
+    connectSetup();
+    connectTrace();
+    connectSession();
+    connectLecture();
+    m_narrator.subscribe();
+    m_nextStep.subscribe();
+    connect(&m_nextStep, &NextStepController::runWanted, this, &LabView::runWanted);
+    connect(&m_nextStep, &NextStepController::lessonsWanted, this, &LabView::lessonsWanted);
+    connect(&m_traffic, &TrafficController::runWanted, this, &LabView::runWanted);
+    connect(&m_durability, &DurabilityController::runWanted, this, &LabView::runWanted);
+    m_settings.set(ExperimentModel::defaults());
+}
+
+void LabView::connectSetup()
+{
+    SetupColumn *setup = m_columns.setup;
+    connect(setup, &SetupColumn::adviceWanted, this, &LabView::adviceWanted);
+    connect(setup, &SetupColumn::levelsWanted, this, [this] { m_playback.setGridShown(true); });
+    connect(&setup->guarantees(), &GuaranteeRow::counterexampleChosen, this, &LabView::playCounterexample);
+    connect(&m_settings, &ExperimentModel::changed, this, [this](const Experiment &experiment) {
+        m_columns.trace->code().setExperiment(experiment);
+        m_viewer.tables()->setNextExperiment(experiment);
+    });
+
+    ScenarioMenu *examples = &m_tools->examples();
+    connect(examples, &ScenarioMenu::chapterWanted, this, &LabView::chapterWanted);
+    connect(examples, &ScenarioMenu::picked, &m_scenarios, &ScenarioController::start);
+    connect(examples, &ScenarioMenu::ownSettingsWanted, &m_settings, &ExperimentModel::giveBack);
+    connect(&m_scenarios, &ScenarioController::currentChanged, this,
+            [setup, examples](const Scenario *scenario, bool isModified) {
+                examples->setCurrent(scenario);
+                setup->setShowsExample(scenario && !isModified);
+            });
+}
+
+void LabView::connectTrace()
+{
+    TraceColumn *trace = m_columns.trace;
+    connect(&trace->headline(), &HeadlineBar::answered, &m_predictions, &PredictionController::answer);
+    connect(&trace->code(), &CodePanel::failed, this, &LabView::failed);
+    connect(&m_playback, &PlaybackModel::subjectChanged, this, &LabView::updateSubject);
+    connect(&m_playback, &PlaybackModel::momentChanged, &trace->code(), &CodePanel::setMoment);
+    connect(&m_playback, &PlaybackModel::momentChanged, this, [this, trace](const Moment &moment) {
+        offerResults();
+        trace->timeline().setFileName(m_playback.fileName(m_session.file()));
+        const std::optional<CrashQuestion> question = m_predictions.visibleQuestion();
+        trace->timeline().setAskedRequest(question ? moment.assessment().indexOf(question->request) : -1);
+        if (WhyPanel *why = trace->why().openPanel()) {
+            why->setOffersLesson(!m_playback.isPresenting());
+            connect(why, &WhyPanel::lessonWanted, this, &PageView::lessonRequested, Qt::UniqueConnection);
+        }
+    });
+    connect(&m_predictions, &PredictionController::liveQuestionChanged, this, &LabView::offerResults);
+    connect(&m_outcomes, &KillPointOutcomes::changed, this, &LabView::offerResults);
+    // Closed panels are not updated. Queued, because a panel may open while the models are announcing a change.
+    connect(&m_toggles, &PanelToggles::changed, &m_playback, &PlaybackModel::refresh, Qt::QueuedConnection);
+}
+
+void LabView::connectSession()
+{
+    connect(&m_session, &LabSession::asked, this, [this] {
+        if (m_session.state() == LabSession::State::Paused)
+            m_predictions.askAboutLiveRun();
+    });
+    connect(&m_session, &LabSession::timelineReset, this, [this] {
+        m_predictions.closeLiveQuestion();
+        m_playback.liveRestarted();
+    });
+    connect(&m_session, &LabSession::timelineGrew, &m_playback, &PlaybackModel::sync);
+    connect(&m_session, &LabSession::stateChanged, this, [this](LabSession::State state) {
+        if (state != LabSession::State::Paused)
+            m_predictions.closeLiveQuestion();
+        m_playback.refresh();
+    });
+}
+
+void LabView::connectLecture()
+{
+    connect(m_tools, &LabTools::addWanted, &m_lecture, &LectureController::addShownRun);
+    connect(m_columns.trace, &TraceColumn::comparisonWanted, &m_lecture, &LectureController::compareWithPrevious);
+    // The trace and the storage layers need the room of the controls.
+    connect(
+        &m_lecture, &LectureController::whatIfLostPower, this, [this] { m_toggles.setOpen(PanelToggles::WhatIf, false); },
+        Qt::QueuedConnection);
+    connect(&m_lecture, &LectureController::runActionsChanged, this, [this](bool canAdd, bool canCompare) {
+        m_tools->setCanAdd(canAdd);
+        m_columns.trace->setComparisonOffered(canCompare);
+    });
+    connect(&m_lecture, &LectureController::comparisonToggled, this, &LabView::updateSubject);
+    connect(&m_lecture, &LectureController::counterexampleChosen, this, &LabView::playCounterexample);
+    connect(&m_lecture, &LectureController::failed, this, &LabView::failed);
+    connect(&m_scenarios, &ScenarioController::ready, &m_presenter, &Presenter::noteScenarioReady);
+    connect(&m_presenter, &Presenter::continueWanted, this, &LabView::continueWanted);
+    connect(&m_presenter, &Presenter::whatIfWanted, &m_scenarios, [this] {
+        if (!m_scenarios.isStarting())
+            m_scenarios.restart();
+    });
+    connect(&m_rehearsal, &Rehearsal::expected, this, [this](const Recording &run, qsizetype requests) {
+        m_viewer.diagram()->setExpectedRun(run, requests);
+        m_viewer.tables()->setExpectedRun(run);
+    });
+    connect(&m_layout, &LabLayout::gridToggled, &m_playback, &PlaybackModel::setGridShown);
+    connect(&m_layout, &LabLayout::controlsMoved, this, &PageView::toolbarPlaceChanged);
+    connect(&m_layout, &LabLayout::exitWanted, this, &LabView::exitWanted);
+    addActions(m_toggles.lectureActions()); // Their keys work while the menus are hidden.
+}
+
+void LabView::updateSubject()
+{
+    if (subject() != PageSubject::LiveRun && m_session.state() == LabSession::State::Running)
+        m_session.setPace(Run::Paused); // Nobody would see it, and the run controls no longer refer to it.
+    Q_EMIT toolbarPlaceChanged();
+    Q_EMIT subjectChanged();
+}
+
+/// The explanation and the grid of levels would give an answer away.
+void LabView::offerResults()
+{
+    const bool isAsking = m_playback.isLive() ? m_predictions.hasLiveQuestion() : m_predictions.isAsking();
+    const bool hasResult = m_playback.isOfRun() && m_playback.timeline().latest().hasEnded() && !m_playback.hasUnrevealed() &&
+                           !m_scenarios.isStarting();
+    m_toggles.setExplanationOffered(!isAsking && (!m_playback.isPresenting() || hasResult));
+    const bool offersLevels = !m_predictions.isAsking() && !m_outcomes.awaitsAnyPrediction();
+    m_columns.setup->setLevelsOffered(offersLevels);
+    m_columns.trace->setLevelsOffered(offersLevels);
+}
+
+bool LabView::awaitsResults() const
+{
+    return m_outcomes.isRunning() || m_durability.levels().isLookingForFix() || m_columns.setup->guarantees().isSearching() ||
+           m_rehearsal.isRunning();
+}
+
+void LabView::borrow(const Experiment &experiment, const ExperimentModel::Origin &origin)
+{
+    showLive();
+    m_settings.borrow(experiment, origin);
+}
+
+QString LabView::problem() const
+{
+    return m_columns.drawer->problem();
+}
+
+bool LabView::startRun(int pace)
+{
+    showLive();
+    const bool asksFirst = m_outcomes.requiresQuestion();
+    if (asksFirst)
+        m_scenarios.restart();
+    else
+        m_session.start(experiment(), pace);
+    return !asksFirst;
+}
+
+void LabView::playCounterexample(const Experiment &experiment)
+{
+    showLive();
+    m_settings.tryOut(experiment, [] { return tr("Counterexample"); });
+    Q_EMIT runWanted();
+}
+
+void LabView::setAsks(bool asks)
+{
+    m_session.setAsks(asks);
+    m_predictions.setEnabled(asks);
+}
+
+void LabView::setPresenting(bool presenting)
+{
+    m_toggles.setPresenting(presenting); // First, while the user's own panel is still open.
+    m_playback.setPresenting(presenting);
+    m_layout.setPresenting(presenting);
+    m_lecture.updatePresenting();
+    m_rehearsal.update();
+    m_playback.refresh();
+}
+
+void LabView::setAnimated(bool animated)
+{
+    m_columns.trace->layers().setAnimated(animated);
+    m_viewer.tables()->setAnimated(animated);
+    m_presenter.setAnimated(animated);
+}
+
+void LabView::setRunAction(QAction *run)
+{
+    m_columns.setup->setRunAction(run);
+}
+
+QList<QAction *> LabView::runActions() const
+{
+    return m_columns.trace->playbackBar().playbackActions() << m_columns.tables->deleteAction();
+}
+
+PageView::ToolbarPlace LabView::toolbarPlace() const
+{
+    if (!m_layout.presentsLecture())
+        return ToolbarPlace::Top;
+    return m_toggles.isOpen(PanelToggles::WhatIf) ? ToolbarPlace::Bottom : ToolbarPlace::Hidden;
+}
+
+QBoxLayout *LabView::runControlsPlace() const
+{
+    if (m_playback.isPresenting())
+        return nullptr;
+    return showsTwoRuns() ? &m_lecture.comparison()->runControlsPlace() : &m_columns.trace->playbackBar().runControlsPlace();
+}
+
+QWidget *LabView::tools() const
+{
+    return m_tools;
+}
+
+void LabView::showEvent(QShowEvent *)
+{
+    m_outcomes.setPageVisible(true);
+    m_durability.levels().setPageVisible(true);
+}
+
+void LabView::hideEvent(QHideEvent *)
+{
+    m_outcomes.setPageVisible(false);
+    m_durability.levels().setPageVisible(false);
+}
+
+void LabView::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::FontChange)
+        m_playback.refresh();
+    PageView::changeEvent(event);
+}
+
+/// Without a run on the page, those behind the outcomes at the kill points.
+QList<Recording> LabView::runs() const
+{
+    if (showsTwoRuns())
+        return PageView::runs();
+    return m_playback.hasRun() ? QList{m_playback.recording(m_session.file())} : m_outcomes.recordings();
+}
+
+FigureContent LabView::figureContent() const
+{
+    if (const SideBySide *comparison = m_lecture.comparison())
+        return comparison->figureContent();
+
+    const Experiment &used = m_playback.timeline().experiment();
+    const bool hasRun = m_playback.hasRun();
+    FigureContent content;
+    content.title = figureTitle(experiment().design);
+    content.grid = m_durability.shownGrid();
+    if (content.grid)
+        return content;
+
+    if (hasRun)
+        content = figureContentOf(*m_viewer.diagram());
+    if (content.run)
+        content.run->baseline = m_playback.baseline();
+    content.showsLayers = m_toggles.isOpen(PanelToggles::Storage);
+    content.fileName = m_playback.fileName(m_session.file());
+    content.showsHistogram = m_traffic.showsHistogram();
+    // Leave out the outcomes if they belong to settings that were picked after this run.
+    if (const KillPointResults results = m_outcomes.shown(); results.isWhole() && (!hasRun || m_outcomes.appliesTo(used))) {
+        content.fates = {results};
+        content.cases = results.cases;
+        content.outcomes = results.outcomes;
+    }
+    return content;
+}
+
+QList<std::pair<QString, Sheet>> LabView::sheets() const
+{
+    if (const SideBySide *comparison = m_lecture.comparison())
+        return comparison->sheets();
+    if (subject() == PageSubject::Grid)
+        return {{tr("Compare the levels"), m_columns.trace->grid().sheet()}};
+
+    QList<std::pair<QString, Sheet>> sheets;
+    if (m_playback.timeline().experiment().isTraffic())
+        sheets.append({tr("Scoreboard"), scoreboardSheet(m_traffic.scoreboard())});
+    for (const Sheet &table : tableSheets(m_playback.moment()))
+        sheets.append({table.name, table});
+    const KillPointResults results = m_outcomes.shown();
+    sheets.append({tr("Outcomes at each kill point, for one request"),
+                   casesSheet(QStringLiteral("outcomes"), results.cases, results.outcomes, experiment().file)});
+    return sheets;
+}
+
+} // namespace retrylab

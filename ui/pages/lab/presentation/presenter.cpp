@@ -1,0 +1,193 @@
+#include "pages/lab/presentation/presenter.h"
+
+#include "model/history/timeline.h"
+#include "narration/keymoments.h"
+#include "pages/lab/presentation/lecturecontroller.h"
+#include "pages/lab/presentation/sidebyside.h"
+#include "pages/lab/state/playbackmodel.h"
+#include "pages/lab/state/predictioncontroller.h"
+#include "pages/lab/state/settingstracker.h"
+#include "session/labsession.h"
+#include "views/explanation/headlinebar.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+constexpr int kWatchedPaceMs = 160, kWatchedTrafficPaceMs = 250, kHurriedPaceMs = 1;
+constexpr int kFrameMs = 80, kMaxFrames = 100;
+}
+
+Presenter::Presenter(LabSession &session, PlaybackModel &playback, PredictionController &predictions, LectureController &lecture,
+                     const SettingsTracker &tracker, HeadlineBar &headline)
+    : m_session(session), m_playback(playback), m_predictions(predictions), m_lecture(lecture), m_tracker(tracker),
+      m_headline(headline)
+{
+    connect(&session, &LabSession::timelineReset, this, [this] { m_drivesLiveRun = false; });
+    connect(&playback, &PlaybackModel::timelineReplaced, &m_frames, &QTimer::stop);
+    m_frames.setInterval(kFrameMs);
+    m_frames.callOnTimeout(this, [this] {
+        const bool isInterrupted = !m_playback.isAtEnd() || !m_playback.hasUnrevealed() || m_headline.isAsking();
+        isInterrupted ? m_frames.stop() : revealFrame();
+    });
+    connect(&lecture, &LectureController::moveWanted, this, [this](int by) { by > 0 ? next() : previous(); });
+    connect(
+        &lecture, &LectureController::improvised, this,
+        [this] {
+            if (isInWhatIf() && m_session.state() == LabSession::State::Paused && !m_session.isCatchingUp() &&
+                !m_headline.isAsking())
+                playToNext();
+        },
+        Qt::QueuedConnection);
+    connect(&predictions, &PredictionController::continueSaved, this, &Presenter::revealNext);
+    connect(&predictions, &PredictionController::continueLive, this, [this] {
+        if (m_drivesLiveRun && m_playback.isPresenting())
+            playToNext();
+        else
+            Q_EMIT continueWanted();
+    });
+}
+
+void Presenter::noteScenarioReady(bool isAsking)
+{
+    m_drivesLiveRun = m_playback.isPresenting();
+    if (!isAsking && !m_drivesLiveRun)
+        Q_EMIT continueWanted();
+    else if (!isAsking && isInWhatIf() && std::exchange(m_playsWhenReady, false))
+        playToNext();
+}
+
+QList<qsizetype> Presenter::keyMoments() const
+{
+    const Recording run = m_playback.recording({});
+    return keyMomentsOf(run.experiment, run.events);
+}
+
+bool Presenter::next()
+{
+    m_playback.setGridShown(false);
+    if (m_lecture.comparison() || m_lecture.showsText())
+        return stepForward();
+    const bool isUnderWay = m_playback.isLive() && m_session.state() != LabSession::State::Idle;
+    m_drivesLiveRun = m_drivesLiveRun || isUnderWay;
+    if (m_playback.isPresenting() && m_tracker.hasUntriedEdit()) {
+        m_playsWhenReady = true;
+        Q_EMIT whatIfWanted();
+    } else if (m_headline.isAsking()) {
+        m_headline.submit();
+    } else if (!m_playback.isAtEnd()) {
+        const QList<qsizetype> moments = keyMoments();
+        const auto following = std::ranges::upper_bound(moments, m_playback.position());
+        m_playback.seek(following == moments.end() ? m_playback.timeline().events().size() : *following);
+    } else if (m_playback.hasUnrevealed()) {
+        revealNext();
+    } else if (isUnderWay && (!isInWhatIf() || m_session.state() == LabSession::State::Running || m_playback.position() <= 1)) {
+        playToNext();
+    } else if (m_lecture.canReturn()) {
+        m_lecture.returnToLecture();
+    } else {
+        return m_lecture.go(1);
+    }
+    return true;
+}
+
+bool Presenter::previous()
+{
+    m_playback.setGridShown(false);
+    if (m_lecture.comparison() || m_lecture.showsText())
+        return stepBack();
+    if (m_playback.position() <= 1 && m_lecture.canReturn()) {
+        m_lecture.returnToLecture();
+        return true;
+    }
+    if (m_playback.position() <= 1)
+        return m_lecture.go(-1);
+    const QList<qsizetype> moments = keyMoments();
+    const auto current = std::ranges::lower_bound(moments, m_playback.position());
+    m_playback.seek(current == moments.begin() ? 1 : *std::prev(current));
+    m_lecture.repeatIfRewound();
+    return true;
+}
+
+bool Presenter::stepForward()
+{
+    m_frames.stop();
+    m_playback.setGridShown(false);
+    if (SideBySide *comparison = m_lecture.comparison()) {
+        comparison->step(1);
+    } else if (m_lecture.showsText()) {
+        return m_lecture.go(1);
+    } else if (!m_playback.isAtEnd()) {
+        m_playback.step(1);
+    } else if (m_playback.hasUnrevealed()) {
+        m_playback.reveal([] { return true; });
+    } else {
+        return m_playback.source() == PlaybackModel::Source::Saved ||
+               (m_lecture.isInLecture() && m_session.state() == LabSession::State::Idle);
+    }
+    return true;
+}
+
+bool Presenter::stepBack()
+{
+    m_playback.setGridShown(false);
+    if (SideBySide *comparison = m_lecture.comparison())
+        comparison->step(-1);
+    else if (m_lecture.showsText())
+        return m_lecture.go(-1);
+    else if (m_playback.position() > 0)
+        m_playback.step(-1);
+    else
+        return false;
+    if (!m_lecture.comparison())
+        m_lecture.repeatIfRewound();
+    return true;
+}
+
+void Presenter::revealNext()
+{
+    if (!m_playback.hasUnrevealed())
+        return;
+    const QList<qsizetype> moments = keyMoments();
+    const qsizetype shown = m_playback.timeline().events().size();
+    const auto following = std::ranges::upper_bound(moments, shown);
+    m_frameTarget = following == moments.end() ? m_playback.recording({}).events.size() : *following;
+    // Traffic has few key moments, so it plays between them. A second press skips that.
+    const bool plays = m_isAnimated && m_playback.timeline().experiment().isTraffic() && !m_frames.isActive();
+    m_frameEvents = plays ? 1 + (m_frameTarget - shown) / kMaxFrames : m_frameTarget - shown;
+    m_frames.start();
+    revealFrame();
+}
+
+void Presenter::revealFrame()
+{
+    const qsizetype end = std::min(m_playback.timeline().events().size() + m_frameEvents, m_frameTarget);
+    if (end == m_frameTarget)
+        m_frames.stop();
+    m_playback.reveal([this, end] { return m_playback.position() >= end; });
+}
+
+bool Presenter::isInWhatIf() const
+{
+    return m_playback.isPresenting() && m_playback.isLive() && m_lecture.canReturn();
+}
+
+void Presenter::playToNext()
+{
+    // A second press during the play hurries it, and so does a run too large to watch step by step.
+    const Experiment &experiment = m_playback.live().experiment();
+    const bool isFirstPress = m_isAnimated && m_session.state() == LabSession::State::Paused;
+    const int pace = experiment.isTraffic() ? (isFirstPress ? kWatchedTrafficPaceMs : int(Run::Unlimited))
+                     : isFirstPress && experiment.plannedRequests() <= 2 ? kWatchedPaceMs
+                                                                         : kHurriedPaceMs;
+    if (isInWhatIf())
+        return m_session.playUntil(pace, {});
+    const qsizetype seen = m_playback.live().events().size();
+    m_session.playUntil(pace, [seen, finder = KeyMomentFinder()](const Timeline &timeline) mutable {
+        const QList<qsizetype> &moments = finder.update(timeline.experiment(), timeline.events());
+        return !moments.isEmpty() && moments.constLast() > seen;
+    });
+}
+
+} // namespace retrylab

@@ -1,0 +1,238 @@
+#include "pages/lab/presentation/sidebyside.h"
+
+#include "export/lecture/settingstext.h"
+#include "export/sheet/labsheets.h"
+#include "views/explanation/headlinebar.h"
+#include "views/trace/traceview.h"
+#include "widgets/fittedlabel.h"
+#include "widgets/taborder.h"
+#include "widgets/theme.h"
+
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QShortcut>
+#include <QTableView>
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+// In lines of text.
+constexpr int kMinSideBySideWidth = 40;
+constexpr int kMinHeightForTables = 34; ///< A lower view leaves them out, since the traces also count the rows.
+constexpr int kPairTablesHeight = 7;    ///< Title, header and three rows, so that a third job is visible.
+
+} // namespace
+
+SideBySide::SideBySide(QWidget *parent)
+    : QWidget(parent), m_runs(new QHBoxLayout), m_runControlsPlace(new QHBoxLayout), m_difference(new FittedLabel),
+      m_rewind(new RunSlider("rewindBoth", [this](int moment) { return describeColumn(moment); })), m_add(new QPushButton),
+      m_back(new QPushButton), m_escape(new QShortcut(Qt::Key_Escape, this))
+{
+    setObjectName(QStringLiteral("sideBySide"));
+    m_runs->setSpacing(8);
+    for (int run : {0, 1})
+        m_runs->addLayout(makeColumn(run), 1);
+    auto *rewind = new QHBoxLayout;
+    rewind->addWidget(m_rewind, 1);
+    rewind->addLayout(m_runControlsPlace);
+    rewind->addWidget(m_add);
+    rewind->addWidget(m_back);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(3);
+    layout->addLayout(m_runs, 1);
+    layout->addWidget(m_difference);
+    layout->addLayout(rewind);
+
+    QFont bold;
+    bold.setBold(true);
+    m_difference->setFont(bold);
+    m_difference->setObjectName(QStringLiteral("firstDifference"));
+    m_add->setObjectName(QStringLiteral("addComparison"));
+    m_back->setObjectName(QStringLiteral("endSideBySide"));
+    connect(m_rewind, &QSlider::valueChanged, this, [this](int moment) { showMoment(moment + 1); });
+    connect(m_add, &QPushButton::clicked, this, &SideBySide::addWanted);
+    connect(m_back, &QPushButton::clicked, this, &SideBySide::closed);
+    connect(m_escape, &QShortcut::activated, this, &SideBySide::closed);
+    retranslate();
+}
+
+QBoxLayout *SideBySide::makeColumn(int run)
+{
+    Side &side = m_sides[std::size_t(run)];
+    side.name = new FittedLabel;
+    side.headline = new HeadlineBar;
+    QFont bold;
+    bold.setBold(true);
+    side.name->setFont(bold);
+    auto *column = new QVBoxLayout;
+    column->setSpacing(3);
+    column->addWidget(side.name);
+    column->addWidget(side.headline);
+    column->addWidget(side.viewer.diagram(), 1);
+    column->addWidget(side.viewer.tables());
+    side.viewer.diagram()->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    connect(&side.viewer, &RunViewer::positionPicked, this, [this, run](qsizetype position) { pickPosition(run, position); });
+    connect(&side.viewer, &RunViewer::requestSelected, this, [this] { showMoment(m_columns); });
+    return column;
+}
+
+void SideBySide::setRuns(const SavedRun &a, const SavedRun &b, bool isStep)
+{
+    m_isStep = isStep;
+    m_alignment = TraceAlignment(a.recording, b.recording);
+    for (int run : {0, 1}) {
+        const SavedRun &kept = run == 0 ? a : b;
+        Side &side = m_sides[std::size_t(run)];
+        side.words = kept.words;
+        side.viewer.showRecording(kept.recording);
+        side.viewer.diagram()->setExpectedRun(kept.recording, 0);
+    }
+    tabThrough(*layout());
+    m_columns = m_presenting && !isStep ? 1 : m_alignment.columnCount();
+    fit();
+    showMoment(m_columns);
+    if (!isStep)
+        m_rewind->setFocus();
+}
+
+void SideBySide::setPresenting(bool presenting)
+{
+    m_presenting = presenting;
+    m_escape->setEnabled(!presenting); // In a presentation, Escape exits the presentation.
+    for (Side &side : m_sides)
+        side.viewer.diagram()->setPresented(presenting);
+    fit();
+    if (m_alignment.columnCount() > 0)
+        showMoment(presenting && !m_isStep ? 1 : m_columns);
+}
+
+void SideBySide::step(int by)
+{
+    if (m_isStep && m_presenting)
+        Q_EMIT moveWanted(by);
+    else
+        showMoment(m_columns + by);
+}
+
+void SideBySide::showMoment(int columns)
+{
+    m_columns = std::clamp(columns, 1, m_alignment.columnCount());
+    const int known = m_presenting ? m_columns : m_alignment.columnCount(); // An audience has not seen the rest.
+    const std::array<QString, 2> titles = pairTitles(m_alignment.run(0).at(m_alignment.eventsIn(0, known)),
+                                                     m_alignment.run(1).at(m_alignment.eventsIn(1, known)));
+    for (int run : {0, 1}) {
+        Side &side = m_sides[std::size_t(run)];
+        const QString &title = titles[std::size_t(run)];
+        Headline headline = headlineOf(m_alignment.run(run).at(m_alignment.eventsIn(run, known)),
+                                       side.viewer.diagram()->openedRequest());
+        if (headline.kind == Headline::Kind::Ask || m_presenting)
+            headline.addNote({}); // Nothing can be run here, and a small second line is unreadable on a projector.
+        side.headline->showHeadline(headline);
+        side.name->setText(TraceAlignment::nameOf(run) + QStringLiteral(": ") +
+                           (side.words.isEmpty() ? title : side.words + QStringLiteral(" – ") + title));
+        side.viewer.setPosition(m_alignment.eventsIn(run, m_columns));
+        side.viewer.diagram()->traceView().setFirstDifference(m_alignment.firstDifferingEvent(run, known));
+        side.viewer.diagram()->traceView().setAccessibleDescription(side.name->text());
+        for (QTableView *table : side.viewer.tables()->findChildren<QTableView *>())
+            table->setAccessibleDescription(title);
+    }
+    QPalette marked; // Like the line in the traces.
+    if (m_alignment.firstDifferingEvent(0, known) >= 0)
+        marked.setColor(QPalette::WindowText, colorsOf(palette()).warn);
+    m_difference->setPalette(marked);
+    m_difference->setText(m_alignment.sentenceIn(known));
+    m_rewind->showPosition(m_columns - 1, m_alignment.columnCount() - 1);
+}
+
+void SideBySide::pickPosition(int run, qsizetype position)
+{
+    int columns = 1;
+    while (columns < m_alignment.columnCount() && m_alignment.eventsIn(run, columns) < position)
+        ++columns;
+    showMoment(position < m_alignment.run(run).events().size() ? columns : m_alignment.columnCount());
+}
+
+/// Describes the events in this column for screen readers.
+QString SideBySide::describeColumn(int column) const
+{
+    QStringList words;
+    for (int run : {0, 1}) {
+        if (m_alignment.eventAt(run, column))
+            words << TraceAlignment::nameOf(run) + QStringLiteral(": ") +
+                         m_sides[std::size_t(run)].viewer.diagram()->describePosition(m_alignment.eventsIn(run, column + 1));
+    }
+    return words.join(QStringLiteral(". "));
+}
+
+FigureContent SideBySide::figureContent() const
+{
+    FigureContent content;
+    const auto titleOf = [this](int run) { return figureTitle(m_alignment.run(run).experiment().design); };
+    content.title = titleOf(0) == titleOf(1) ? titleOf(0) : titleOf(0) + QStringLiteral(" / ") + titleOf(1);
+    content.clock = m_alignment;
+    content.columns = m_columns;
+    return content;
+}
+
+QList<std::pair<QString, Sheet>> SideBySide::sheets() const
+{
+    QList<std::pair<QString, Sheet>> sheets;
+    for (int run : {0, 1}) {
+        for (const Sheet &table : tableSheets(m_alignment.runIn(run, m_columns).latest()))
+            sheets.append({TraceAlignment::nameOf(run) + QStringLiteral(": ") + table.name, table});
+    }
+    return sheets;
+}
+
+void SideBySide::fit()
+{
+    const int line = fontMetrics().height(), head = std::clamp(window()->height() / 14, 44, 110);
+    const bool isStacked = width() < kMinSideBySideWidth * line && !m_presenting;
+    m_runs->setDirection(isStacked ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    m_add->setVisible(!m_isStep && !m_presenting);
+    m_back->setVisible(!m_isStep || !m_presenting);
+    m_rewind->setVisible(!m_isStep || !m_presenting);
+    for (FittedLabel *label : {m_sides[0].name, m_sides[1].name, m_difference}) {
+        label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);            // Otherwise the layout gives it no height.
+        const int nameHeight = line * (window()->width() < 84 * line ? 7 : 5) / 2; // Korean lines are taller.
+        label->setFixedHeight(m_presenting ? line * 6 / 5 : label == m_difference ? nameHeight - line : nameHeight);
+        label->setPixelRange(fontInfo().pixelSize() * (m_presenting ? 6 : 10) / 10, fontInfo().pixelSize());
+    }
+    for (Side &side : m_sides) {
+        side.headline->setFixedHeight(head);
+        side.viewer.tables()->setFixedHeight(kPairTablesHeight * line);
+        side.viewer.tables()->setVisible(!m_presenting && height() >= kMinHeightForTables * line * (isStacked ? 2 : 1));
+    }
+}
+
+void SideBySide::resizeEvent(QResizeEvent *event)
+{
+    fit();
+    QWidget::resizeEvent(event);
+}
+
+void SideBySide::retranslate()
+{
+    m_add->setText(tr("Add to lecture"));
+    m_add->setToolTip(tr("Add this comparison to the lecture as one step"));
+    m_back->setText(tr("Back"));
+    m_back->setToolTip(tr("Return to viewing one run at a time"));
+    if (m_alignment.columnCount() > 0)
+        showMoment(m_columns);
+}
+
+void SideBySide::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange)
+        retranslate();
+    if (event->type() == QEvent::FontChange)
+        fit();
+    QWidget::changeEvent(event);
+}
+
+} // namespace retrylab

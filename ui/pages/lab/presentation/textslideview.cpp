@@ -1,0 +1,101 @@
+#include "pages/lab/presentation/textslideview.h"
+
+#include "export/lecture/slide.h"
+#include "pages/lab/presentation/slidebody.h"
+#include "views/guarantees/guaranteepanel.h"
+#include "widgets/fittedlabel.h"
+#include "widgets/screenreader.h"
+
+#include <QPainter>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+/// A label, so that screen readers get its text.
+class SlideBodyLabel : public QLabel
+{
+public:
+    SlideBodyLabel()
+    {
+        setTextFormat(Qt::PlainText);
+        setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    }
+    QSize minimumSizeHint() const override { return {0, 0}; }
+
+protected:
+    void paintEvent(QPaintEvent *) override
+    {
+        QFont largest = font();
+        largest.setPixelSize(std::max(1, parentWidget()->height() / 18));
+        QPainter painter(this);
+        SlideBody(text(), largest, size(), alignment() & Qt::AlignHorizontal_Mask).paint(painter);
+    }
+};
+
+} // namespace
+
+TextSlideView::TextSlideView(QWidget *parent) : QWidget(parent), m_title(new FittedLabel), m_text(new SlideBodyLabel)
+{
+    QFont bold;
+    bold.setBold(true);
+    m_title->setFont(bold);
+    m_title->setObjectName(QStringLiteral("textSlideTitle"));
+    m_text->setObjectName(QStringLiteral("textSlideBody"));
+    auto *layout = new QVBoxLayout(this);
+    layout->addWidget(m_title);
+    layout->addWidget(m_text);
+}
+
+void TextSlideView::setSlide(const QString &title, const QString &text, bool isOpening)
+{
+    const QString heading = shortenedForSlide(title), body = withBullets(shortenedForSlide(text));
+    if (heading == m_title->text() && body == m_text->text() && isOpening == m_isOpening)
+        return;
+    m_isOpening = isOpening;
+    m_title->setText(heading);
+    m_text->setText(body);
+    fit();
+    speak(*this, heading + u'\n' + body, Speak::Debounced);
+}
+
+void TextSlideView::addTable(GuaranteePanel *table)
+{
+    m_table = table;
+    table->hide();
+    static_cast<QVBoxLayout *>(layout())->addWidget(table, 18);
+}
+
+void TextSlideView::setTableShown(bool shown)
+{
+    if (!m_table || m_table->isHidden() != shown)
+        return;
+    m_table->setVisible(shown);
+    fit();
+}
+
+void TextSlideView::fit()
+{
+    constexpr int smallest = 10;
+    auto *rows = static_cast<QVBoxLayout *>(layout());
+    const bool showsTable = m_table && !m_table->isHidden();
+    const int margin = width() / (showsTable ? 80 : 20);
+    rows->setContentsMargins(margin, 0, margin, height() / 30);
+    rows->setSpacing(height() / (showsTable ? 100 : 30));
+    rows->setStretch(0, showsTable ? 2 : m_isOpening ? 5 : 1);
+    rows->setStretch(1, showsTable ? 1 : 6);
+    m_title->setAlignment(m_isOpening ? Qt::AlignHCenter | Qt::AlignBottom : Qt::AlignLeft | Qt::AlignVCenter);
+    m_text->setAlignment((m_isOpening ? Qt::AlignHCenter : Qt::AlignLeft) | Qt::AlignTop);
+    m_title->setPixelRange(smallest, height() / (m_isOpening ? 9 : 12));
+}
+
+void TextSlideView::resizeEvent(QResizeEvent *event)
+{
+    fit();
+    QWidget::resizeEvent(event);
+}
+
+} // namespace retrylab

@@ -1,0 +1,179 @@
+#include "pages/lab/settings/killpointfield.h"
+
+#include "model/experiment/tellinggap.h"
+#include "pages/lab/settings/killpointlist.h"
+#include "pages/lab/settings/targetbutton.h"
+#include "pages/lab/state/experimentmodel.h"
+#include "pages/lab/state/killpointoutcomes.h"
+#include "widgets/segmentedcontrol.h"
+#include "widgets/textwidgets.h"
+
+#include <QBoxLayout>
+#include <QEvent>
+#include <QMenu>
+#include <QScrollArea>
+#include <QScrollBar>
+
+using namespace Qt::StringLiterals;
+
+namespace retrylab {
+
+namespace {
+
+/// Takes the height that the other controls leave, but at least four lines.
+class ListScrollArea : public QScrollArea
+{
+public:
+    QSize sizeHint() const override { return minimumSizeHint(); }
+    QSize minimumSizeHint() const override { return {0, 4 * fontMetrics().height()}; }
+};
+
+} // namespace
+
+KillPointField::KillPointField(ExperimentModel &settings, KillPointOutcomes &outcomes)
+    : m_settings(settings), m_outcomes(outcomes), m_title(new SectionTitle), m_boxNote(new NoteLabel), m_caption(new NoteLabel),
+      m_crash(new SegmentedControl("failure", None + 1)), m_list(new KillPointList), m_scroll(new ListScrollArea),
+      m_target(new TargetButton)
+{
+    m_caption->setObjectName(u"outcomeCaption"_s);
+    for (QLabel *note : {m_boxNote, m_caption}) {
+        note->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+        note->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    }
+    m_scroll->setWidget(m_list);
+    m_scroll->setWidgetResizable(true);
+    m_scroll->setFrameShape(QFrame::NoFrame);
+    m_scroll->setFocusPolicy(Qt::NoFocus);
+    m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+
+    auto *heading = new QHBoxLayout;
+    heading->addWidget(m_title);
+    heading->addWidget(m_boxNote, 1);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->setSpacing(3);
+    column->addLayout(heading);
+    column->addWidget(m_crash);
+    column->addWidget(m_caption);
+    column->addWidget(m_scroll, 1);
+    column->addWidget(m_target);
+
+    const auto setPlace = [this](const FaultPlace &place) {
+        m_settings.edit([&place](Experiment &experiment) { experiment.fault.place = place; });
+    };
+    connect(m_list, &KillPointList::picked, this,
+            [this, setPlace](const FaultPlace &place) { place ? setPlace(place) : chooseCrash(None); });
+    connect(m_list, &KillPointList::predictionWanted, this, &KillPointField::askForPrediction);
+    connect(m_crash, &SegmentedControl::picked, this, [this](int crash) { chooseCrash(Crash(crash)); });
+    connect(m_target, &TargetButton::anywherePicked, this, [setPlace] { setPlace(FaultPlace::anywhere()); });
+    connect(m_target, &TargetButton::picked, this, [this](const FaultTarget &target) {
+        m_settings.edit([&target](Experiment &experiment) { experiment.fault.target = target; });
+    });
+    connect(m_scroll->verticalScrollBar(), &QScrollBar::rangeChanged, this, &KillPointField::revealKillPoint,
+            Qt::QueuedConnection);
+    connect(&settings, &ExperimentModel::changed, this, &KillPointField::showSettings);
+    connect(&outcomes, &KillPointOutcomes::changed, this, &KillPointField::showOutcomes);
+    retranslate();
+}
+
+void KillPointField::showSettings()
+{
+    const Experiment &experiment = m_settings.current();
+    if (experiment.fault.place)
+        m_lastWithCrash = experiment;
+    m_crash->setCurrent(!experiment.fault.place ? None : experiment.fault.cutsPower() ? PowerCut : Kill);
+    m_list->setExperiment(experiment);
+    m_target->setExperiment(experiment);
+    QMetaObject::invokeMethod(this, &KillPointField::revealKillPoint, Qt::QueuedConnection); // After the list has its new height.
+}
+
+void KillPointField::revealKillPoint()
+{
+    if (const int point = m_list->currentItem(); point >= 0)
+        m_scroll->ensureVisible(0, m_list->pointCentre(point).y(), 0, 2 * fontMetrics().height());
+}
+
+/// A kill and a power cut always have a kill point, so that the run contains the crash that the control names.
+void KillPointField::chooseCrash(Crash crash)
+{
+    m_settings.edit([this, crash](Experiment &experiment) {
+        FaultPlace &place = experiment.fault.place;
+        experiment.fault.setCutsPower(crash == PowerCut);
+        if (crash == None) {
+            place = {};
+        } else if (!place) {
+            const bool fits = m_lastWithCrash.design == experiment.design &&
+                              (experiment.isTraffic() || !m_lastWithCrash.fault.place.isAnywhere());
+            place = fits ? m_lastWithCrash.fault.place : FaultPlace::beforeStep(tellingGap(experiment.design));
+        }
+    });
+}
+
+void KillPointField::showOutcomes()
+{
+    using enum KillPointOutcomes::Visibility;
+    const KillPointResults shown = m_outcomes.shown();
+    QList<KillPointList::Result> results;
+    int predicted = 0, correct = 0;
+    if (m_outcomes.visibility() == Shown) {
+        const QHash<int, Judgement> ofSteps = shown.ofSteps(), ofRelay = shown.ofRelay();
+        const int own = shown.design().killPointCount();
+        for (int point = 0; point < shown.cases.size(); ++point) {
+            KillPointList::Result result{
+                {}, m_outcomes.predictionAt(point), m_outcomes.awaitsPrediction(point), m_outcomes.isRunning()};
+            if (point < own ? ofSteps.contains(point) : ofRelay.contains(point - own))
+                result.outcome = point < own ? ofSteps[point] : ofRelay[point - own];
+            predicted += result.prediction && result.outcome ? 1 : 0;
+            correct += result.prediction && result.prediction == shown.outcomes.value(point).verdict ? 1 : 0;
+            results << result;
+        }
+    }
+    m_list->setResults(results);
+
+    QString caption;
+    switch (m_outcomes.visibility()) {
+    case Off: break;
+    case BeforePrediction: caption = tr("outcomes appear after a run"); break;
+    case Covered: caption = tr("outcomes are hidden for now"); break;
+    case InRace: caption = tr("a race has no outcome per point"); break;
+    case Shown:
+        caption = predicted > 0 ? tr("one request; you were right at %1 of %2").arg(correct).arg(predicted)
+                  : m_settings.current().fault.cutsPower() ? tr("worst outcome with only one request")
+                                                           : tr("outcome for one request");
+        break;
+    }
+    m_caption->setText(caption);
+}
+
+void KillPointField::askForPrediction(int point)
+{
+    auto *menu = new QMenu(this);
+    menu->setObjectName(u"predict"_s);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->addAction(tr("Outcome after the retry:"))->setEnabled(false);
+    for (const Verdict verdict : m_outcomes.predictableVerdicts())
+        menu->addAction(verdictWord(verdict), this, [this, point, verdict] { m_outcomes.predict(point, verdict); });
+    menu->popup(m_list->mapToGlobal(m_list->resultRect(point).bottomLeft()));
+}
+
+void KillPointField::retranslate()
+{
+    m_title->setText(tr("Kill point"));
+    m_boxNote->setText(tr("a box is one commit"));
+    m_crash->setAccessibleName(tr("Failure"));
+    m_crash->setSegment(Kill, tr("Kill"), tr("At the kill point, kill the worker. The machine keeps running."));
+    m_crash->setSegment(PowerCut, tr("Power cut"),
+                        tr("At the kill point, simulate a power cut: every worker dies, and unsynced writes may be lost. "
+                           "The run uses a temporary copy of the lab file."));
+    m_crash->setSegment(None, tr("None"), tr("Run without a kill point"));
+    showOutcomes();
+}
+
+void KillPointField::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::LanguageChange)
+        retranslate();
+    QWidget::changeEvent(event);
+}
+
+} // namespace retrylab

@@ -1,0 +1,264 @@
+#include "pages/lab/setupcolumn.h"
+
+#include "export/lecture/settingstext.h"
+#include "pages/lab/settings/designbutton.h"
+#include "pages/lab/settings/killpointfield.h"
+#include "pages/lab/settings/settingsnotice.h"
+#include "pages/lab/state/experimentmodel.h"
+#include "pages/lab/state/killpointoutcomes.h"
+#include "views/durability/levelgridheadline.h"
+#include "views/guarantees/guaranteerow.h"
+#include "widgets/card.h"
+#include "widgets/reservedplace.h"
+#include "widgets/segmentedcontrol.h"
+#include "widgets/style.h"
+#include "widgets/textwidgets.h"
+
+#include <QEvent>
+#include <QPushButton>
+#include <QSpinBox>
+#include <QTextDocument>
+
+using namespace Qt::StringLiterals;
+
+namespace retrylab {
+
+namespace {
+
+constexpr int kLeastSetupWidth = 270; ///< In pixels, with a font of 12 pixels.
+constexpr int kUsualRacers = 2, kUsualTrafficClients = 5;
+
+} // namespace
+
+SetupColumn::SetupColumn(ExperimentModel &settings, KillPointOutcomes &outcomes, const QString &workerProgram)
+    : m_settings(settings), m_outcomes(outcomes), m_clientsTitle(new SectionTitle), m_designTitle(new SectionTitle),
+      m_levelTitle(new SectionTitle), m_levelNote(new NoteLabel), m_count(new QSpinBox),
+      m_clientMode(new SegmentedControl("clientMode", 3)),
+      m_level(new SegmentedControl("synchronous", int(allSynchronous().size()))), m_notice(new SettingsNotice(settings)),
+      m_run(new QPushButton), m_levels(new LinkButton("compareLevels")), m_more(new LinkButton("moreSettings")),
+      m_reset(new LinkButton("resetMoreSettings")), m_guarantees(new GuaranteeRow(workerProgram))
+{
+    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
+    m_count->setObjectName(u"clients"_s);
+    m_count->setRange(limits::clients.low, limits::clients.high);
+    m_count->setKeyboardTracking(false); // One change for a number that is typed.
+    m_count->setCorrectionMode(QAbstractSpinBox::CorrectToNearestValue);
+    m_levelTitle->setText(u"synchronous"_s);
+    m_levelNote->setObjectName(u"levelNote"_s);
+    m_levelNote->setAlignment(Qt::AlignTop);
+    m_levelNote->setWordWrap(true);
+    m_levelNote->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_run->setObjectName(u"runButton"_s);
+    m_run->setProperty(kPrimaryProperty, true);
+    m_run->setFocusPolicy(Qt::TabFocus); // After a click, Space must not repeat it.
+    m_run->setAutoDefault(true);         // Enter presses it while it has the focus.
+    m_more->setCheckable(true);
+    reservePlace(*m_guarantees);
+
+    auto *design = new DesignButton(settings);
+    auto *clients = new QHBoxLayout;
+    clients->addWidget(m_count);
+    clients->addWidget(m_clientMode, 1);
+    auto *more = new QHBoxLayout;
+    more->addWidget(m_more);
+    more->addStretch();
+    more->addWidget(m_reset);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(kPageMargin, kPageMargin - 2, kPageMargin, 2);
+    column->setSpacing(3);
+    column->addWidget(m_clientsTitle);
+    column->addLayout(clients);
+    column->addSpacing(kPageMargin - 3);
+    column->addWidget(m_designTitle);
+    column->addWidget(design);
+    column->addSpacing(kPageMargin - 3);
+    column->addWidget(new KillPointField(settings, outcomes), 1);
+    column->addWidget(m_notice);
+    column->addSpacing(kPageMargin - 3);
+    for (QWidget *part : std::initializer_list<QWidget *>{m_levelTitle, m_level, m_levelNote, m_levels})
+        column->addWidget(part);
+    column->addSpacing(kPageMargin - 3);
+    column->addWidget(m_run);
+    column->addLayout(more);
+    column->addSpacing(kPageMargin - 3);
+    column->addWidget(m_guarantees);
+
+    connect(m_count, &QSpinBox::valueChanged, this,
+            [this](int count) { chooseClients(count, clientModeOf(m_settings.current())); });
+    connect(m_clientMode, &SegmentedControl::picked, this, [this](int index) {
+        const auto mode = ClientMode(index);
+        const int usual = mode == ClientMode::SameRequest  ? kUsualRacers
+                          : mode == ClientMode::Continuous ? kUsualTrafficClients
+                                                           : 1;
+        chooseClients(m_count->value() > 1 ? m_count->value() : usual, mode);
+    });
+    connect(m_level, &SegmentedControl::picked, this, [this](int index) {
+        m_settings.edit([index](Experiment &experiment) { experiment.file.synchronous = allSynchronous()[index]; });
+    });
+    connect(design, &DesignButton::adviceWanted, this, &SetupColumn::adviceWanted);
+    connect(&outcomes, &KillPointOutcomes::changed, this, &SetupColumn::nameLevelsLink);
+    connect(m_levels, &QToolButton::clicked, this, &SetupColumn::levelsWanted);
+    connect(m_more, &QToolButton::toggled, this, &SetupColumn::showSettings);
+    connect(m_more, &QToolButton::toggled, this, &SetupColumn::moreToggled);
+    connect(m_reset, &QToolButton::clicked, this, [this] { m_settings.edit(resetMoreSettings); });
+    connect(&settings, &ExperimentModel::changed, this, &SetupColumn::showSettings);
+    connect(&settings, &ExperimentModel::changed, this, &SetupColumn::showNotes);
+    retranslate();
+}
+
+void SetupColumn::setRunAction(QAction *run)
+{
+    const auto follow = [this, run] {
+        m_run->setText(run->text());
+        m_run->setIcon(run->icon());
+        m_run->setToolTip(run->toolTip());
+        m_run->setEnabled(run->isEnabled());
+    };
+    connect(run, &QAction::changed, this, follow);
+    connect(m_run, &QPushButton::clicked, this, [this, run] {
+        m_count->interpretText();
+        run->trigger();
+    });
+    follow();
+}
+
+/// Traffic keeps the kill point that the user has chosen.
+void SetupColumn::chooseClients(int count, ClientMode mode)
+{
+    m_settings.edit([count, mode](Experiment &experiment) {
+        const FaultPlace place = experiment.fault.place;
+        setClientsWithDefaults(experiment, count, mode);
+        if (experiment.isTraffic())
+            experiment.fault.place = place;
+    });
+}
+
+void SetupColumn::restoreGuarantees()
+{
+    layout()->addWidget(m_guarantees);
+}
+
+void SetupColumn::setPresenting(bool presenting)
+{
+    m_isPresenting = presenting;
+    m_run->setVisible(!presenting); // The toolbar has it.
+    showNotes();
+}
+
+void SetupColumn::setShowsExample(bool shows)
+{
+    m_showsExample = shows;
+    showNotes();
+}
+
+/// The notice of temporary settings takes the place of the level's note, so that the kill points keep their room.
+void SetupColumn::showNotes()
+{
+    const bool showsOrigin = !m_isPresenting && !m_showsExample;
+    m_notice->setOriginShown(showsOrigin);
+    m_levelNote->setVisible(!m_isPresenting && !(showsOrigin && m_settings.isBorrowed()));
+}
+
+void SetupColumn::setLevelsOffered(bool offered)
+{
+    m_levels->setEnabled(offered);
+}
+
+void SetupColumn::setMoreShown(bool shown)
+{
+    m_more->setChecked(shown);
+}
+
+bool SetupColumn::isMoreShown() const
+{
+    return m_more->isChecked();
+}
+
+void SetupColumn::showSettings()
+{
+    const Experiment &experiment = m_settings.current();
+    const QSignalBlocker blocker(m_count);
+    m_count->setValue(experiment.clients);
+    m_clientMode->setCurrent(int(clientModeOf(experiment)));
+    m_level->setCurrent(int(allSynchronous().indexOf(experiment.file.synchronous)));
+    const bool cutsPower = (experiment.fault.place && experiment.fault.cutsPower()) || experiment.cutAfterRequests > 0;
+    const QString ofCut = experiment.file.synchronous >= durableLevel(experiment.file)
+                              ? tr("This level syncs every commit completely. The journal mode is %1.")
+                          : experiment.plannedRequests() > 1
+                              ? tr("A power cut can also undo earlier requests. The journal mode is %1.")
+                              : tr("The level decides what a power cut can lose. The journal mode is %1.");
+    m_levelNote->setText(cutsPower ? ofCut.arg(journalWord(experiment.file.journal))
+                                   : tr("The level matters in a power cut. A kill has the same result at every level."));
+
+    Experiment chosen = experiment;
+    chosen.fault = {}; // Its target depends on the number of requests.
+    Experiment usual = chosen;
+    resetMoreSettings(usual);
+    const QStringList changed = differingSettings(chosen, usual);
+    m_more->setText(m_more->isChecked() ? tr("Fewer settings")
+                    : changed.isEmpty() ? tr("More settings")
+                                        : tr("More settings (%1 changed)").arg(changed.size()));
+    m_more->setToolTip(changed.isEmpty() ? tr("The journal mode, a kill inside a step, the request, retries and services")
+                                         : Qt::convertFromPlainText(tr("Changed settings:") + u'\n' + changed.join(u'\n'),
+                                                                    Qt::WhiteSpaceNormal));
+    m_reset->setVisible(!changed.isEmpty());
+}
+
+void SetupColumn::nameLevelsLink()
+{
+    m_levels->setText(m_outcomes.awaitsAnyPrediction() ? tr("Predict all points to compare levels") : tr("Compare the levels"));
+}
+
+void SetupColumn::retranslate()
+{
+    m_clientsTitle->setText(tr("Clients"));
+    m_count->setAccessibleName(tr("Number of clients"));
+    m_count->setToolTip(tr("How many programs send requests. They retry if no reply arrives."));
+    m_clientMode->setAccessibleName(tr("What the clients send"));
+    m_clientMode->setSegment(int(ClientMode::DifferentRequests), tr("One each"),
+                             tr("Each client sends an order with its own ID and payload"));
+    m_clientMode->setSegment(
+        int(ClientMode::SameRequest), tr("Race"),
+        tr("All clients send one request at once. Each gets its own worker, up to %1.").arg(maxRacingWorkers));
+    m_clientMode->setSegment(int(ClientMode::Continuous), tr("Traffic"),
+                             tr("Each client sends its next order when it has finished the last one, until you click Stop"));
+    m_designTitle->setText(tr("Server design"));
+    m_level->setAccessibleName(m_levelTitle->text());
+    for (int index = 0; index < allSynchronous().size(); ++index) {
+        m_level->setSegment(index, synchronousWord(allSynchronous()[index]),
+                            tr("PRAGMA synchronous: how thoroughly SQLite waits for a commit to reach the disk"));
+    }
+    nameLevelsLink();
+    m_levels->setToolTip(tr("Show the verdict at every kill point, for a kill and for a power cut at each synchronous level"));
+    m_reset->setText(tr("Reset"));
+    m_reset->setToolTip(tr("Reset the settings under More settings to their defaults"));
+    m_reset->setAccessibleName(m_reset->toolTip());
+
+    m_levelNote->setFixedHeight(fontMetrics().size(0, m_levels->text() + u'\n' + m_levels->text()).height());
+    m_run->setFixedHeight(fontMetrics().height() * 9 / 4);
+    QFont bold;
+    bold.setBold(true);
+    m_run->setFont(bold);
+    showSettings();
+}
+
+QSize SetupColumn::minimumSizeHint() const
+{
+    const int clients = m_count->sizeHint().width() + kPageSpacing + m_clientMode->sizeHint().width();
+    const int needed = std::max(clients, m_level->sizeHint().width()) + 2 * kPageMargin;
+    return {std::max(needed, kLeastSetupWidth * fontInfo().pixelSize() / 12), layout()->minimumSize().height()};
+}
+
+void SetupColumn::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::FontChange)
+        retranslate();
+    QWidget::changeEvent(event);
+}
+
+void SetupColumn::paintEvent(QPaintEvent *)
+{
+    QPainter(this).fillRect(width() - 1, 0, 1, height(), colorsOf(palette()).line);
+}
+
+} // namespace retrylab
