@@ -173,7 +173,7 @@ protected:
     {
         QStringList words;
         for (int point = 0; point < killPoints().itemCount(); ++point)
-            words << killPoints().resultText(point);
+            words << killPoints().noteText(point);
         return words;
     }
     /// The line of the lab's headline that compares a prediction with the result.

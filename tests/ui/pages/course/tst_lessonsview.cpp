@@ -551,7 +551,7 @@ private Q_SLOTS:
         openPanel("showGuarantees");
         settle();
         QCOMPARE(killPointOutcomes().at(4), "predict…");
-        QTest::mouseClick(&killPoints(), Qt::LeftButton, {}, killPoints().resultRect(4).center());
+        QTest::mouseClick(&killPoints(), Qt::LeftButton, {}, killPoints().noteRect(4).center());
         auto *menu = find<QMenu>("predict");
         QVERIFY(menu && menu->isVisible());
         QTest::keyClick(menu, Qt::Key_Down);

@@ -195,7 +195,7 @@ private Q_SLOTS:
         QTRY_COMPARE(killPointOutcomes(), QStringList(7, "once"));
         QCOMPARE(m_window->view().runs().size(), 7);
         for (int clicks = 0; clicks < 2; ++clicks) { // The second click does not clear it.
-            QTest::mouseClick(&killPoints(), Qt::LeftButton, {}, killPoints().resultRect(3).center());
+            QTest::mouseClick(&killPoints(), Qt::LeftButton, {}, killPoints().noteRect(3).center());
             QCOMPARE(m_window->view().experiment().fault.place.step(), 3);
         }
     }

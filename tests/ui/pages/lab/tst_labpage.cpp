@@ -239,7 +239,7 @@ private Q_SLOTS:
         QVERIFY(!find<GuaranteeRow>()->isVisible() && !find<QToolButton>("compareLevels")->isEnabled());
 
         for (const int point : {0, 1, 3, 4}) {
-            QTest::mouseClick(&killPoints(), Qt::LeftButton, {}, killPoints().resultRect(point).center());
+            QTest::mouseClick(&killPoints(), Qt::LeftButton, {}, killPoints().noteRect(point).center());
             auto *menu = m_window->findChildren<QMenu *>("predict").constLast();
             const QList<QAction *> choices = menu->actions();
             (*std::ranges::find(choices, point == 0 ? "lost" : "once", &QAction::text))->trigger();

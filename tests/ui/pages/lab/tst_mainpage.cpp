@@ -145,7 +145,7 @@ class TestMainPage : public QObject, WindowTest
         }
         const Design &shown = m_window->view().experiment().design;
         const QFontMetrics stepMetrics(codeFont().resolve(killPoints().font()));
-        const int stepRoom = killPoints().resultRect(0).left() - 2 * killPoints().pointCentre(0).x() - 9;
+        const int stepRoom = killPoints().noteRect(0).left() - 2 * killPoints().pointCentre(0).x() - 9;
         for (const Step step : shown.steps + shown.relay) {
             if (stepMetrics.horizontalAdvance(stepLine(shown, step)) > stepRoom)
                 faults << "shortened: " + stepLine(shown, step);

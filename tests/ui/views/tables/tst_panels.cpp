@@ -96,8 +96,8 @@ private Q_SLOTS:
         QApplication::processEvents();
         QCOMPARE(centres(), before);
         QCOMPARE(list.minimumSizeHint(), needed);
-        const QSize text = list.fontMetrics().size(0, list.resultText(3));
-        QVERIFY(text.width() <= list.resultRect(3).width() && text.height() <= list.resultRect(3).height());
+        const QSize text = list.fontMetrics().size(0, list.noteText(3));
+        QVERIFY(text.width() <= list.noteRect(3).width() && text.height() <= list.noteRect(3).height());
     }
 
     void tableShowsGhostsAndCounts()

@@ -63,7 +63,7 @@ KillPointField::KillPointField(ExperimentModel &settings, KillPointOutcomes &out
     };
     connect(m_list, &KillPointList::picked, this,
             [this, setPlace](const FaultPlace &place) { place ? setPlace(place) : chooseCrash(None); });
-    connect(m_list, &KillPointList::predictionWanted, this, &KillPointField::askForPrediction);
+    connect(m_list, &KillPointList::linkActivated, this, &KillPointField::askForPrediction);
     connect(m_crash, &SegmentedControl::picked, this, [this](int crash) { chooseCrash(Crash(crash)); });
     connect(m_target, &TargetButton::anywherePicked, this, [setPlace] { setPlace(FaultPlace::anywhere()); });
     connect(m_target, &TargetButton::picked, this, [this](const FaultTarget &target) {
@@ -153,7 +153,7 @@ void KillPointField::askForPrediction(int point)
     menu->addAction(tr("Outcome after the retry:"))->setEnabled(false);
     for (const Verdict verdict : m_outcomes.predictableVerdicts())
         menu->addAction(verdictWord(verdict), this, [this, point, verdict] { m_outcomes.predict(point, verdict); });
-    menu->popup(m_list->mapToGlobal(m_list->resultRect(point).bottomLeft()));
+    menu->popup(m_list->mapToGlobal(m_list->noteRect(point).bottomLeft()));
 }
 
 void KillPointField::retranslate()

@@ -1,16 +1,14 @@
 #pragma once
 
-#include "model/experiment/experiment.h"
 #include "model/design/verdict.h"
-#include "widgets/accessibleitemlist.h"
-
-#include <QWidget>
+#include "model/experiment/experiment.h"
+#include "views/steps/steplistview.h"
 
 namespace retrylab {
 
-/// The steps of a design and of its relay, like code with a breakpoint: a radio button between every two steps selects the kill
-/// point, and its outcome stands beside it. Kill points are numbered as in killPointCases().
-class KillPointList : public QWidget, public AccessibleItemList
+/// The steps of a design and of its relay. Every kill point is a cut point, with its outcome as the note. Kill points are
+/// numbered as in killPointCases(). A link asks for a prediction.
+class KillPointList : public StepListView
 {
     Q_OBJECT
 
@@ -32,45 +30,28 @@ public:
     /// One for each kill point, or none.
     void setResults(const QList<Result> &results);
     const QList<Result> &results() const { return m_results; }
-    /// The centre of a kill point's radio button.
-    QPoint pointCentre(int point) const;
-    QRect resultRect(int point) const;
-    QString resultText(int point) const;
-
-    int itemCount() const override { return m_design.killPointCount() + m_design.relayKillPointCount(); }
-    int currentItem() const override { return m_current; }
-    QString itemText(int point) const override;
-    QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
     /// The place is empty if the user has cleared the kill point.
     void picked(const retrylab::FaultPlace &place);
-    void predictionWanted(int point);
 
 protected:
-    bool event(QEvent *event) override;
-    void paintEvent(QPaintEvent *event) override;
-    void mousePressEvent(QMouseEvent *event) override;
-    void mouseMoveEvent(QMouseEvent *event) override;
+    void changeEvent(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    int slotCount() const;
-    qreal pitch() const;
-    qreal pointY(int point) const;
-    int pointAt(qreal y) const;
-    QRectF stepRect(int pointBefore) const;
-    QString placeText(int point) const;
-    QString toolTipAt(const QPoint &at) const;
+    int selectedPoint() const;
+    StepList::Section sectionOf(const QList<Step> &steps, const QList<CommitGroup> &commits, int firstPoint) const;
+    StepList::CutPoint::Mark markAt(int point) const;
+    StepList::Note noteAt(int point) const;
+    QString descriptionAt(int point) const;
+    QString selectionText() const;
     void pick(int point);
-    void describe();
-    void paintSteps(QPainter &painter, const QList<Step> &steps, const QList<CommitGroup> &groups, int firstPoint) const;
-    void paintPoint(QPainter &painter, int point) const;
+    void showList();
 
     Design m_design;
     Fault m_fault;
     QList<Result> m_results;
-    int m_current = -1, m_hovered = -1;
 };
 
 } // namespace retrylab

@@ -86,7 +86,7 @@ void readKillPoints(const QWidget &view, VisiblePage &page)
         if (list->currentItem() >= 0 && page.settings.design == page.run.experiment.design)
             page.flag = list->currentItem();
         for (int point = 0; point < list->itemCount(); ++point) {
-            if (const QString word = list->resultText(point); !word.isEmpty())
+            if (const QString word = list->noteText(point); !word.isEmpty())
                 page.marks.append({point, word, list->itemText(point).section(": ", -1).section(u'.', 0, 0)});
         }
     }

@@ -1,0 +1,167 @@
+#include "views/steps/steplistpainter.h"
+
+#include "views/steps/steplistlayout.h"
+#include "widgets/signpainting.h"
+#include "widgets/theme.h"
+
+#include <QPainter>
+
+namespace retrylab {
+
+namespace {
+
+class StepListPainter
+{
+public:
+    StepListPainter(QPainter &painter, const StepListLayout &layout, const Colors &colors)
+        : m_painter(painter), m_layout(layout), m_colors(colors)
+    {
+    }
+
+    void paint(int hoveredPoint) const
+    {
+        const QList<StepList::Section> &sections = m_layout.list().sections;
+        int firstStep = 0, firstPoint = 0;
+        for (int index = 0; index < sections.size(); ++index) {
+            const StepList::Section &section = sections[index];
+            const int pointCount = int(section.cutPoints.size());
+            paintTitle(section.title, m_layout.titleRect(index));
+            paintLine(firstPoint, pointCount);
+            paintBoxes(section.boxes, firstStep);
+            for (const StepList::Step &step : section.steps)
+                paintStep(step, firstStep++);
+            for (const StepList::CutPoint &point : section.cutPoints) {
+                paintCutPoint(point, firstPoint, firstPoint == hoveredPoint);
+                ++firstPoint;
+            }
+        }
+    }
+
+private:
+    using Mark = StepList::CutPoint::Mark;
+    using Style = StepList::Note::Style;
+
+    void paintTitle(const QString &title, const QRectF &room) const
+    {
+        m_painter.setFont(m_layout.font());
+        m_painter.setPen(m_colors.dim);
+        paintElided(title, room, Qt::AlignLeft);
+    }
+
+    /// Connects the cut points of a section.
+    void paintLine(int firstPoint, int pointCount) const
+    {
+        if (pointCount < 2)
+            return;
+        m_painter.setPen(QPen(m_colors.line, 2));
+        m_painter.drawLine(m_layout.pointCentre(firstPoint).toPoint(),
+                           m_layout.pointCentre(firstPoint + pointCount - 1).toPoint());
+    }
+
+    void paintBoxes(const QList<StepList::Box> &boxes, int firstStep) const
+    {
+        QColor outline = m_colors.transaction;
+        outline.setAlphaF(0.45F);
+        m_painter.setPen(outline);
+        m_painter.setBrush(m_colors.transactionFill);
+        for (const StepList::Box &box : boxes) {
+            const QRectF steps = m_layout.stepRect(firstStep + box.first).united(m_layout.stepRect(firstStep + box.last));
+            m_painter.drawRoundedRect(steps.adjusted(0, 2, 0, -2), 4, 4);
+        }
+    }
+
+    void paintStep(const StepList::Step &step, int number) const
+    {
+        const QRectF room = m_layout.stepTextRect(number);
+        const bool fits = QFontMetricsF(m_layout.stepFont()).horizontalAdvance(step.text) <= room.width();
+        m_painter.setFont(fits ? m_layout.stepFont() : m_layout.font()); // The proportional font is narrower.
+        m_painter.setPen(m_colors.text);
+        paintElided(step.text, room, Qt::AlignLeft);
+        paintNote(step.note, m_layout.stepNoteRect(number), false);
+    }
+
+    void paintCutPoint(const StepList::CutPoint &point, int number, bool isHovered) const
+    {
+        const QPointF centre = m_layout.pointCentre(number);
+        const qreal em = m_layout.lineHeight();
+        if (point.mark == Mark::Here || isHovered) {
+            m_painter.setPen(QPen(point.mark == Mark::Here ? m_colors.bad : m_colors.dim, 1.2, Qt::DashLine));
+            m_painter.drawLine(centre, QPointF(m_layout.stepsRight() + 2, centre.y()));
+        }
+        switch (point.mark) {
+        case Mark::None: paintRing(centre, isHovered); break;
+        case Mark::Possible: paintCrash(centre, em * 0.4); break;
+        case Mark::Here: paintCrash(centre, em * 0.6); break;
+        case Mark::InsideNextStep:
+            paintRing(centre, isHovered);
+            paintCrash(centre + QPointF(0, m_layout.rowHeight() / 2), em * 0.45);
+            break;
+        }
+        paintNote(point.note, m_layout.pointNoteRect(number), isHovered);
+    }
+
+    void paintRing(const QPointF &centre, bool isHovered) const
+    {
+        const qreal radius = m_layout.lineHeight() * 0.4;
+        m_painter.setPen(QPen(isHovered ? m_colors.transaction : m_colors.dim, 1.5));
+        m_painter.setBrush(m_colors.base);
+        m_painter.drawEllipse(centre, radius, radius);
+    }
+
+    void paintCrash(const QPointF &centre, qreal radius) const
+    {
+        m_painter.setPen(Qt::NoPen);
+        m_painter.setBrush(m_colors.bad);
+        m_painter.drawEllipse(centre, radius, radius);
+        m_painter.setPen(roundPen(m_colors.base, radius * 0.28));
+        paintCross(m_painter, centre, radius * 0.4);
+    }
+
+    void paintNote(const StepList::Note &note, const QRect &room, bool isHovered) const
+    {
+        if (note.text.isEmpty())
+            return;
+        QFont font = m_layout.font();
+        font.setBold(note.style == Style::Bad);
+        font.setUnderline(note.style == Style::Link && isHovered);
+        if (QFontMetrics(font).horizontalAdvance(note.text) > room.width())
+            font.setBold(false);
+        m_painter.setFont(font);
+        m_painter.setPen(colorOf(note.style));
+        paintElided(note.text, room, Qt::AlignRight);
+    }
+
+    void paintElided(const QString &text, const QRectF &room, Qt::Alignment side) const
+    {
+        m_painter.drawText(room, int(side | Qt::AlignVCenter),
+                           m_painter.fontMetrics().elidedText(text, Qt::ElideRight, int(room.width())));
+    }
+
+    QColor colorOf(Style style) const
+    {
+        switch (style) {
+        case Style::Dim: break;
+        case Style::Good: return m_colors.good;
+        case Style::Warning: return m_colors.warn;
+        case Style::Bad: return m_colors.bad;
+        case Style::Link: return m_colors.transaction;
+        }
+        return m_colors.dim;
+    }
+
+    QPainter &m_painter;
+    const StepListLayout &m_layout;
+    const Colors &m_colors;
+};
+
+} // namespace
+
+void paintStepList(QPainter &painter, const StepListLayout &layout, const Colors &colors, int hoveredPoint)
+{
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    StepListPainter(painter, layout, colors).paint(hoveredPoint);
+    painter.restore();
+}
+
+} // namespace retrylab
