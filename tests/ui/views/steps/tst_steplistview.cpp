@@ -15,21 +15,22 @@ class TestStepListView : public QObject
 {
     Q_OBJECT
 
-    using Style = StepList::Note::Style;
+    using NoteStyle = StepList::Note::Style;
     using Mark = StepList::CutPoint::Mark;
 
     /// Two sections. Some steps have no cut point between them.
     static StepList fileOperations()
     {
-        return {{{.steps = {{"write the journal", "Copies the old pages."},
-                            {"fsync the journal", {}, {"FULL"}},
-                            {"write four new pages to the database file"},
-                            {"delete the journal"}},
-                  .boxes = {{1, 2}},
-                  .cutPoints = {{1, "first point", {"once", Style::Good}},
-                                {3, "second point", {"corrupt", Style::Bad}, Mark::Here},
-                                {4, "third point", {"predict", Style::Link}}}},
-                 {.title = "Checkpoint", .steps = {{"copy the WAL"}}, .cutPoints = {{0, "fourth point", {"lost", Style::Bad}}}}}};
+        return {
+            {{.steps = {{"write the journal", "Copies the old pages."},
+                        {"fsync the journal", {}, {"FULL"}},
+                        {"write four new pages to the database file"},
+                        {"delete the journal"}},
+              .boxes = {{1, 2}},
+              .cutPoints = {{1, "first point", {"once", NoteStyle::Good}},
+                            {3, "second point", {"corrupt", NoteStyle::Bad}, Mark::Here},
+                            {4, "third point", {"predict", NoteStyle::Link}}}},
+             {.title = "Checkpoint", .steps = {{"copy the WAL"}}, .cutPoints = {{0, "fourth point", {"lost", NoteStyle::Bad}}}}}};
     }
 
     static StepList withOnly(bool boxes, bool cutPoints, bool stepNotes)

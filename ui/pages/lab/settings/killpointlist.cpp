@@ -78,19 +78,19 @@ StepList::CutPoint::Mark KillPointList::markAt(int point) const
 
 StepList::Note KillPointList::noteAt(int point) const
 {
-    using Style = StepList::Note::Style;
+    using NoteStyle = StepList::Note::Style;
     const Result result = m_results.value(point);
     if (!result.outcome && result.awaitsPrediction)
-        return {tr("predict…"), Style::Link};
+        return {tr("predict…"), NoteStyle::Link};
     if (!result.outcome)
         return {result.isRunning ? u"…"_s : QString()};
     const QString word = verdictWord(*result.outcome);
     switch (verdictTone(*result.outcome)) {
     case VerdictTone::Neutral: break;
     // With a record or without, the effect happened once. The tooltip says which.
-    case VerdictTone::Good: return {verdictWord(Verdict::Once), Style::Good};
-    case VerdictTone::Warning: return {word, Style::Warning};
-    case VerdictTone::Bad: return {word, Style::Bad};
+    case VerdictTone::Good: return {verdictWord(Verdict::Once), NoteStyle::Good};
+    case VerdictTone::Warning: return {word, NoteStyle::Warning};
+    case VerdictTone::Bad: return {word, NoteStyle::Bad};
     }
     return {word};
 }
