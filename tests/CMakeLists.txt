@@ -73,7 +73,7 @@ endfunction()
 # Linux runs every tst_*.cpp. The tests not listed here need signals, fork, /proc, resource limits or Linux tools.
 if(NOT RETRYLAB_LINUX_SOURCES)
     set(portable answerfirst attack chaos classanswers clients clicommands commandtable design durabilitycli durabilitylevels durabilitymodel
-        durabilityvfs searchoutcome fielddesigns headline killpoints lessons locks messages moment tracealignment orphans outside paths powercut
+        durabilityvfs searchoutcome fielddesigns headline killpoints lessons locks messages moment runalignment orphans outside paths powercut
         requests reservedkeys retention run runfile schedules replayer tasks textfile wishes)
 endif()
 retrylab_tests(retrylab-tests app ONLY ${portable} LIBRARIES retrylab-app

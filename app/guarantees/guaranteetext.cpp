@@ -99,9 +99,9 @@ bool hasChangedRequestId(const Moment &run)
         return true;
     const Assessment &assessment = run.assessment();
     for (int request = 0; !run.experiment().isTraffic() && request < assessment.requestCount(); ++request) {
-        const RequestTrace &trace = assessment.trace(request);
-        const auto hasOtherId = [&trace](const RequestTrace::Attempt &one) { return !one.message && one.rid != trace.rid; };
-        if (std::ranges::any_of(trace.attempts, hasOtherId))
+        const RequestHistory &history = assessment.history(request);
+        const auto hasOtherId = [&history](const RequestHistory::Attempt &one) { return !one.message && one.rid != history.rid; };
+        if (std::ranges::any_of(history.attempts, hasOtherId))
             return true;
     }
     return false;

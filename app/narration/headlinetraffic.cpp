@@ -49,7 +49,7 @@ QString deduplicatedText(const Moment &now)
 {
     int ignored = 0;
     for (int request = 0; request < now.assessment().requestCount(); ++request)
-        ignored += int(now.assessment().trace(request).ignoredAt >= 0);
+        ignored += int(now.assessment().history(request).ignoredAt >= 0);
     return sentenceWithCount(HeadlineText::tr("Repeated emails that the receiver discarded: %L1."), ignored);
 }
 

@@ -113,15 +113,15 @@ bool survivesEveryOutcome(const Moment &end)
 
 bool hadCommittedNothingAtCut(const Moment &moment)
 {
-    const auto hadCommitted = [](const RequestTrace &trace) {
-        const auto isEarlier = [&trace](int at) { return at >= 0 && at <= trace.powerCutAt; };
-        const auto hadRecord = [&](const RequestTrace::Attempt &one) {
+    const auto hadCommitted = [](const RequestHistory &history) {
+        const auto isEarlier = [&history](int at) { return at >= 0 && at <= history.powerCutAt; };
+        const auto hadRecord = [&](const RequestHistory::Attempt &one) {
             return isEarlier(one.recordedInFileAt) || isEarlier(one.reservedAt);
         };
-        const auto isEarlierJob = [&](const RequestTrace::Effect &one) {
+        const auto isEarlierJob = [&](const RequestHistory::Effect &one) {
             return one.what == Counted::Jobs && isEarlier(one.seenAt);
         };
-        return std::ranges::any_of(trace.attempts, hadRecord) || std::ranges::any_of(trace.effects, isEarlierJob);
+        return std::ranges::any_of(history.attempts, hadRecord) || std::ranges::any_of(history.effects, isEarlierJob);
     };
     const auto &kill = moment.kill();
     const auto &start = moment.start();
@@ -129,7 +129,7 @@ bool hadCommittedNothingAtCut(const Moment &moment)
     if (moment.cut()->effect() != CutEffect::Durable || (kill && kill->powerCut && kill->counts != atStart))
         return false;
     for (int request = 0; request < moment.assessment().requestCount(); ++request) {
-        if (hadCommitted(moment.assessment().trace(request)))
+        if (hadCommitted(moment.assessment().history(request)))
             return false;
     }
     return true;

@@ -31,8 +31,8 @@ QString finalStateWords(const RequestAssessment &request)
 class CauseProof
 {
 public:
-    CauseProof(QList<HarmProof> &proofs, const QList<Event> &events, const RequestTrace &trace, const Cause &cause)
-        : m_proofs(proofs), m_events(events), m_trace(trace), m_cause(cause),
+    CauseProof(QList<HarmProof> &proofs, const QList<Event> &events, const RequestHistory &history, const Cause &cause)
+        : m_proofs(proofs), m_events(events), m_history(history), m_cause(cause),
           m_provenAt(cause.events().isEmpty() ? 0 : cause.events().constLast() + 1)
     {
     }
@@ -66,7 +66,7 @@ public:
         else if (lacksEffect)
             add(m_cause.observed, missingEffectWords(m_cause.effect));
         // The cause names the last replay. An earlier one made the same false promise.
-        for (const RequestTrace::Attempt &attempt : m_trace.attempts) {
+        for (const RequestHistory::Attempt &attempt : m_history.attempts) {
             if (lacksEffect && m_cause.check >= 0 && m_cause.kind != CauseKind::PayloadNotCompared && attempt.check.foundResult &&
                 attempt.check.at > m_cause.fault && attempt.check.at < m_cause.check && m_cause.fault >= 0) {
                 add(attempt.check.at, TimelineText::tr("so it looks done"));
@@ -105,19 +105,19 @@ private:
     {
         const auto isSending = [this](const Event &event) {
             return event.kind == EventKind::RequestSent && event.client == m_cause.client && event.tryNo == m_cause.tryNo &&
-                   std::ranges::count(m_trace.attempts, event.request->rid, &RequestTrace::Attempt::rid) > 0;
+                   std::ranges::count(m_history.attempts, event.request->rid, &RequestHistory::Attempt::rid) > 0;
         };
         int at = m_cause.step;
         while (at >= 0 && !isSending(m_events[at]))
             --at;
-        return at >= 0 && m_events[at].request->rid != m_trace.rid ? at : -1;
+        return at >= 0 && m_events[at].request->rid != m_history.rid ? at : -1;
     }
 
     /// What the attempt that the fault ended had left behind.
     void addInterruptedAttempt()
     {
-        for (int index = 0; m_cause.fault >= 0 && index < m_trace.attempts.size(); ++index) {
-            const RequestTrace::Attempt &attempt = m_trace.attempts[index];
+        for (int index = 0; m_cause.fault >= 0 && index < m_history.attempts.size(); ++index) {
+            const RequestHistory::Attempt &attempt = m_history.attempts[index];
             if (attempt.interruptedAt != m_cause.fault)
                 continue;
             if (m_cause.kind == CauseKind::CrashBeforeRecord || m_cause.kind == CauseKind::FailureBeforeRecord)
@@ -132,8 +132,8 @@ private:
 
     void addUnrecordedEffect(int attempt)
     {
-        const bool isRelay = m_trace.attempts[attempt].message.has_value();
-        for (const RequestTrace::Effect &effect : m_trace.effects) {
+        const bool isRelay = m_history.attempts[attempt].message.has_value();
+        for (const RequestHistory::Effect &effect : m_history.effects) {
             if (effect.what == m_cause.effect && (isRelay ? effect.relay : effect.attempt) == attempt && effect.causes.isEmpty())
                 add(effect.seenAt, isRelay ? TimelineText::tr("not marked as sent") : TimelineText::tr("without its record"));
         }
@@ -141,7 +141,7 @@ private:
 
     QList<HarmProof> &m_proofs;
     const QList<Event> &m_events;
-    const RequestTrace &m_trace;
+    const RequestHistory &m_history;
     const Cause &m_cause;
     qsizetype m_provenAt;
 };
@@ -154,18 +154,18 @@ QList<HarmProof> harmProofs(const QList<Event> &events, const Moment &now, int r
     QList<HarmProof> proofs;
     if (!isBad(assessed.verdict()) || assessed.verdict() == Verdict::Corrupt)
         return proofs;
-    const RequestTrace &trace = now.assessment().trace(request);
+    const RequestHistory &history = now.assessment().history(request);
     const bool isSettled = now.hasEnded() || (now.experiment().isTraffic() && !pendingRequests(now).contains(request));
     for (const Cause &cause : assessed.causes) {
-        CauseProof proof(proofs, events, trace, cause);
+        CauseProof proof(proofs, events, history, cause);
         if (cause.harm == Verdict::Duplicate || cause.harm == Verdict::ReusedId)
             proof.addRepetition();
         else if (isSettled || cause.kind == CauseKind::Overwritten)
             proof.addLoss(assessed.evidence);
     }
     if (const QList<Counted> missing = missingEffects(assessed.evidence);
-        proofs.isEmpty() && isSettled && !missing.isEmpty() && trace.acknowledgedAt >= 0)
-        proofs.append({trace.acknowledgedAt, missingEffectWords(missing.constFirst()), now.assessment().eventCount()});
+        proofs.isEmpty() && isSettled && !missing.isEmpty() && history.acknowledgedAt >= 0)
+        proofs.append({history.acknowledgedAt, missingEffectWords(missing.constFirst()), now.assessment().eventCount()});
     if (proofs.isEmpty() && isSettled)
         proofs.append({-1, finalStateWords(assessed), now.assessment().eventCount()});
     return proofs;

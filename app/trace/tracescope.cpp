@@ -57,10 +57,10 @@ QList<int> clientsWithLanes(const Moment &now, const QList<int> &requests)
             clients << client;
     };
     for (const int request : requests) {
-        const RequestTrace &trace = now.assessment().trace(request);
-        for (const RequestTrace::Effect &effect : trace.effects)
-            add(trace.attempts.value(effect.attempt).client);
-        for (const RequestTrace::Attempt &attempt : trace.attempts)
+        const RequestHistory &history = now.assessment().history(request);
+        for (const RequestHistory::Effect &effect : history.effects)
+            add(history.attempts.value(effect.attempt).client);
+        for (const RequestHistory::Attempt &attempt : history.attempts)
             add(attempt.crashed && !attempt.isFinished ? attempt.client : -1);
         add(now.assessment().requests()[request].client);
     }

@@ -9590,6 +9590,33 @@ email</source>
     </message>
 </context>
 <context>
+    <name>RunAlignment</name>
+    <message>
+        <source>killed %1</source>
+        <translation>%1 종료</translation>
+    </message>
+    <message>
+        <source>no more events</source>
+        <translation>이벤트 없음</translation>
+    </message>
+    <message>
+        <source>Identical at every step</source>
+        <translation>모든 단계가 같습니다</translation>
+    </message>
+    <message>
+        <source>Identical so far</source>
+        <translation>여기까지 같습니다</translation>
+    </message>
+    <message>
+        <source>First difference. A: %1 · B: %2</source>
+        <translation>첫 차이. A: %1 · B: %2</translation>
+    </message>
+    <message>
+        <source>simulated power cut %1</source>
+        <translation>%1 전원 차단(시뮬레이션)</translation>
+    </message>
+</context>
+<context>
     <name>RunFile</name>
     <message>
         <source>%1: %2</source>
@@ -12009,33 +12036,6 @@ email</source>
     <message>
         <source>lost in the network</source>
         <translation>네트워크에서 메시지 유실</translation>
-    </message>
-</context>
-<context>
-    <name>TraceAlignment</name>
-    <message>
-        <source>killed %1</source>
-        <translation>%1 종료</translation>
-    </message>
-    <message>
-        <source>no more events</source>
-        <translation>이벤트 없음</translation>
-    </message>
-    <message>
-        <source>Identical at every step</source>
-        <translation>모든 단계가 같습니다</translation>
-    </message>
-    <message>
-        <source>Identical so far</source>
-        <translation>여기까지 같습니다</translation>
-    </message>
-    <message>
-        <source>First difference. A: %1 · B: %2</source>
-        <translation>첫 차이. A: %1 · B: %2</translation>
-    </message>
-    <message>
-        <source>simulated power cut %1</source>
-        <translation>%1 전원 차단(시뮬레이션)</translation>
     </message>
 </context>
 <context>

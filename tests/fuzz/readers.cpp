@@ -12,7 +12,7 @@
 #include "fuzz/mutation.h"
 #include "model/design/designfile.h"
 #include "narration/eventtext.h"
-#include "narration/tracealignment.h"
+#include "narration/runalignment.h"
 #include "narration/why.h"
 #include "simulation/engine/replayer.h"
 #include "simulation/lab/lab.h"
@@ -297,7 +297,7 @@ void readRunFile(Chance &chance)
             moment.apply(event);
             demand(!explain(moment).title.isEmpty(), "nothing to say", json);
         }
-        const TraceAlignment clock(run.recording, chance.oneOf(samples));
+        const RunAlignment clock(run.recording, chance.oneOf(samples));
         clock.sentenceIn(clock.columnCount());
         Replayer::problemOf(run.recording, run.recording.events.size());
         demand(!labelOf(run.recording).isEmpty(), "a run without a name", json);

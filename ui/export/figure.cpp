@@ -433,7 +433,7 @@ void Figure::addTwoRuns(const FigureContent &content, const QList<FigurePart> &p
         const Recording recording = content.clock->recordingOf(number);
         return isMasked ? masked(recording) : recording;
     };
-    const TraceAlignment clock(runOf(0), runOf(1));
+    const RunAlignment clock(runOf(0), runOf(1));
     const std::array shown{clock.runIn(0, content.columns), clock.runIn(1, content.columns)};
     if (parts.contains(FigurePart::Timeline)) {
         const auto detailOf = [](const Timeline &run) {
@@ -444,11 +444,11 @@ void Figure::addTwoRuns(const FigureContent &content, const QList<FigurePart> &p
     }
     for (int number : {0, 1}) {
         if (const Timeline &run = shown[std::size_t(number)]; parts.contains(FigurePart::Timeline) && !isMasked) {
-            const QString ids = TraceAlignment::nameOf(number) + QStringLiteral(": ") + processIdsText(run.experiment(), run.events());
+            const QString ids = RunAlignment::nameOf(number) + QStringLiteral(": ") + processIdsText(run.experiment(), run.events());
             add(std::make_unique<TextBlock>(m_look, ids, TextBlock::Rank::Caption));
         }
         if (parts.contains(FigurePart::Tables)) {
-            add(std::make_unique<TextBlock>(m_look, TraceAlignment::nameOf(number) + QStringLiteral(": ") + shown[std::size_t(number)].experiment().design.title(),
+            add(std::make_unique<TextBlock>(m_look, RunAlignment::nameOf(number) + QStringLiteral(": ") + shown[std::size_t(number)].experiment().design.title(),
                                             TextBlock::Rank::Heading));
             add(tablesBlock(shown[std::size_t(number)].latest()));
         }

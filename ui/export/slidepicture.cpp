@@ -48,7 +48,7 @@ SlidePicture SlidePicture::ofAnswer(const SavedRun &run, const SlideAnswer &answ
         picture.addEvidence(run, slideOf(run), answer.moment, answer.momentName, answer.position);
         return picture;
     }
-    const TraceAlignment alignment(masked(*run.comparedRun), masked(run.recording));
+    const RunAlignment alignment(masked(*run.comparedRun), masked(run.recording));
     picture.addTraces(std::make_shared<ComparisonBlock>(picture.m_look, alignment, alignment.columnCount(),
                                                         pairTitles(alignment.run(0).latest(), alignment.run(1).latest())));
     return picture;

@@ -5,7 +5,7 @@
 #include "model/experiment/retention.h"
 #include "model/history/trafficscore.h"
 #include "narration/killpointresults.h"
-#include "narration/tracealignment.h"
+#include "narration/runalignment.h"
 #include "simulation/search/levelgrid.h"
 #include "simulation/search/searchoutcome.h"
 #include "storage/durability/leveltable.h"
@@ -54,15 +54,15 @@ struct FigureContent
     qsizetype position = kNoPosition; ///< The moment that they show. kNoPosition is the end, unmarked.
     int request = -1;                 ///< See SlideOptions::request.
     QString fileName;
-    std::optional<bool> showsHistogram;  ///< See TrafficOptions.
-    std::optional<bool> showsLayers;     ///< Whether the storage layers are drawn by default. Unset: for a power cut.
-    std::optional<TraceAlignment> clock; ///< Two runs instead of one, as timelines and tables.
-    int columns = 0;                     ///< The number of columns of `clock` to show.
-    QList<KillPointResults> fates;       ///< One rail with outcome markers for each design.
-    QList<Case> cases;                   ///< For the outcome table.
-    QHash<int, Outcome> outcomes;        ///< By index into `cases`.
-    std::optional<Retention> retention;  ///< Set if the cases are about record retention.
-    qint64 retryAtSeconds = 0;           ///< With `retention`: when the client of this or the next run retries.
+    std::optional<bool> showsHistogram; ///< See TrafficOptions.
+    std::optional<bool> showsLayers;    ///< Whether the storage layers are drawn by default. Unset: for a power cut.
+    std::optional<RunAlignment> clock;  ///< Two runs instead of one, as timelines and tables.
+    int columns = 0;                    ///< The number of columns of `clock` to show.
+    QList<KillPointResults> fates;      ///< One rail with outcome markers for each design.
+    QList<Case> cases;                  ///< For the outcome table.
+    QHash<int, Outcome> outcomes;       ///< By index into `cases`.
+    std::optional<Retention> retention; ///< Set if the cases are about record retention.
+    qint64 retryAtSeconds = 0;          ///< With `retention`: when the client of this or the next run retries.
     std::optional<Enactment> schedule;
     QList<SearchOutcome> endings;
     std::optional<LevelGrid> grid;

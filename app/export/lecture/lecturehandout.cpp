@@ -6,7 +6,7 @@
 #include "export/sheet/labsheets.h"
 #include "export/sheet/rowstatus.h"
 #include "narration/prediction.h"
-#include "narration/tracealignment.h"
+#include "narration/runalignment.h"
 
 #include <QCoreApplication>
 
@@ -99,7 +99,7 @@ QString handoutRun(const SavedRun &run, qsizetype index, const Slide &slide, con
     if (run.comparedRun && slide.options.showsTables) {
         const SavedRun first{.recording = *run.comparedRun, .options = slide.options};
         const auto label = [](int side, const Recording &of) {
-            return u"### %1: %2\n\n"_s.arg(TraceAlignment::nameOf(side), plainLine(nameOf(of)));
+            return u"### %1: %2\n\n"_s.arg(RunAlignment::nameOf(side), plainLine(nameOf(of)));
         };
         markdown += label(0, first.recording) + handoutTables(first, slide.options, slideAnswerOf(first)) +
                     label(1, run.recording);

@@ -17,7 +17,7 @@
 #include "narration/killpointresults.h"
 #include "narration/scoretext.h"
 #include "narration/storagelayers.h"
-#include "narration/tracealignment.h"
+#include "narration/runalignment.h"
 #include "narration/why.h"
 #include "support/i18n/contexts.h"
 #include "trace/tracecaptions.h"
@@ -189,7 +189,7 @@ std::pair<std::optional<CrashQuestion>, qsizetype> firstQuestionOf(const Recordi
 /// The run of a step and the one that it is compared with. Their positions, also `askedAt`, become columns of their alignment.
 QJsonObject comparisonJson(const SavedRun &saved, EvidenceOptions options, qsizetype &askedAt, Texts &texts)
 {
-    const TraceAlignment alignment(*saved.comparedRun, saved.recording);
+    const RunAlignment alignment(*saved.comparedRun, saved.recording);
     QJsonArray clock;
     int askedColumn = 0;
     for (int column = 0; column <= alignment.columnCount(); ++column) {
@@ -202,7 +202,7 @@ QJsonObject comparisonJson(const SavedRun &saved, EvidenceOptions options, qsize
         options.askedAt = askedAt < 0 ? -1 : alignment.eventsIn(side, askedColumn);
         options.differingEvent = alignment.firstDifferingEvent(side, alignment.columnCount());
         QJsonObject json = evidenceJson(run, options, texts);
-        const QString name = TraceAlignment::nameOf(side) + QStringLiteral(": ");
+        const QString name = RunAlignment::nameOf(side) + QStringLiteral(": ");
         json[u"headings"] = texts(QStringList{name + slideTitle({.recording = run}), name + titles[std::size_t(side)]});
         return json;
     };

@@ -9,7 +9,7 @@
 #include "guarantees/guaranteetext.h"
 #include "narration/prediction.h"
 #include "narration/requeststatetext.h"
-#include "narration/tracealignment.h"
+#include "narration/runalignment.h"
 #include "narration/why.h"
 #include "support/i18n/contexts.h"
 
@@ -116,7 +116,7 @@ QByteArray staticStep(const SavedRun &run, const QString &number)
     if (run.comparedRun) {
         const auto titles = pairTitles(endOf(*run.comparedRun), endOf(run.recording));
         const auto heading = [&titles](int side) {
-            return textElement("h3", TraceAlignment::nameOf(side) + QStringLiteral(": ") + titles[std::size_t(side)]);
+            return textElement("h3", RunAlignment::nameOf(side) + QStringLiteral(": ") + titles[std::size_t(side)]);
         };
         answer += heading(0) + staticEvidence(*run.comparedRun, -1) + heading(1);
     }

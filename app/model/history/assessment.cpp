@@ -32,7 +32,7 @@ void Assessment::apply(const Event &event, const Moment &now, bool isIntact)
     m_changed.clear();
     m_haveRowMarksChanged = false;
     if (event.kind == EventKind::RunStarted && !now.clients().isEmpty())
-        findUntracedRows(now);
+        findUnattributedRows(now);
     for (const int operation : m_ledger.takeChanged())
         m_changed.append(track(operation, event, now));
     if (event.kind == EventKind::RequestSent)
@@ -42,16 +42,16 @@ void Assessment::apply(const Event &event, const Moment &now, bool isIntact)
             m_requests[index].wasLost = true;
     }
     if (m_uncertain > 0 && event.changes && event.kind != EventKind::StepDone) { // They may have been deleted or claimed.
-        findUntracedRows(now);
+        findUnattributedRows(now);
         for (int index = 0; index < m_requests.size(); ++index) {
-            if (m_requests[index].matchesUntracedRow && !matchesUntracedRow(m_requests[index].request, now)) {
-                m_requests[index].matchesUntracedRow = false;
+            if (m_requests[index].matchesUnattributedRow && !matchesUnattributedRow(m_requests[index].request, now)) {
+                m_requests[index].matchesUnattributedRow = false;
                 --m_uncertain;
                 m_changed.append(index);
             }
         }
     }
-    m_tracer.apply(event, m_eventIndex, now, m_ledger, m_changed);
+    m_histories.apply(event, m_eventIndex, now, m_ledger, m_changed);
     if (event.kind == EventKind::Killed && !event.powerCut && event.tryNo > 0 && indexOfWorker(event.worker) >= 0)
         m_requests[indexOfWorker(event.worker)].wasKilled = true;
     if (const int index = event.kind == EventKind::ClientGaveUp ? indexOf(now.clients()[event.client].request) : -1; index >= 0)
@@ -66,14 +66,14 @@ void Assessment::apply(const Event &event, const Moment &now, bool isIntact)
 
 int Assessment::track(int operation, const Event &event, const Moment &now)
 {
-    if (const int known = m_tracer.indexOf(operation); known >= 0)
+    if (const int known = m_histories.indexOf(operation); known >= 0)
         return known;
-    const int index = m_tracer.add(operation, event.request->rid, m_ledger.tally(operation));
+    const int index = m_histories.add(operation, event.request->rid, m_ledger.tally(operation));
     RequestAssessment &added = m_requests.emplace_back();
     added.request = *event.request;
     added.client = event.client;
-    added.matchesUntracedRow = matchesUntracedRow(added.request, now);
-    m_uncertain += added.matchesUntracedRow ? 1 : 0;
+    added.matchesUnattributedRow = matchesUnattributedRow(added.request, now);
+    m_uncertain += added.matchesUnattributedRow ? 1 : 0;
     addToTotals(index, 1);
     return index;
 }
@@ -81,7 +81,7 @@ int Assessment::track(int operation, const Event &event, const Moment &now)
 void Assessment::noteAttempt(const Event &event, const Moment &now)
 {
     const int index = indexOf(*event.request);
-    if (index < 0 || event.tryNo < 2 || m_ledger.tally(m_tracer.operation(index)).sentAt == now.eventCount())
+    if (index < 0 || event.tryNo < 2 || m_ledger.tally(m_histories.operation(index)).sentAt == now.eventCount())
         return;
     RequestAssessment &own = m_requests[index];
     own.wasRetried = true;
@@ -91,25 +91,25 @@ void Assessment::noteAttempt(const Event &event, const Moment &now)
         own.wasLost = true;
 }
 
-void Assessment::findUntracedRows(const Moment &now)
+void Assessment::findUnattributedRows(const Moment &now)
 {
-    const auto isUntraced = [](const auto &entry) { return entry.seenAt <= 1 && !entry.origin.hasKey(); };
-    m_untracedJobs.clear();
-    m_untracedMails.clear();
+    const auto isUnattributed = [](const auto &entry) { return entry.seenAt <= 1 && !entry.origin.hasKey(); };
+    m_unattributedJobs.clear();
+    m_unattributedMails.clear();
     for (const Moment::Job &job : now.jobs()) {
-        if (isUntraced(job))
-            m_untracedJobs.insert(job.row.payload);
+        if (isUnattributed(job))
+            m_unattributedJobs.insert(job.row.payload);
     }
     for (const Moment::Mail &mail : now.mails()) {
-        if (isUntraced(mail))
-            m_untracedMails.insert({mail.row.recipient, mail.row.text});
+        if (isUnattributed(mail))
+            m_unattributedMails.insert({mail.row.recipient, mail.row.text});
     }
 }
 
-bool Assessment::matchesUntracedRow(const Request &request, const Moment &now) const
+bool Assessment::matchesUnattributedRow(const Request &request, const Moment &now) const
 {
-    return m_untracedMails.contains({request.scope, request.payload}) ||
-           (!m_untracedJobs.isEmpty() && m_untracedJobs.contains(now.experiment().design.jobPayload(request.payload, 0)));
+    return m_unattributedMails.contains({request.scope, request.payload}) ||
+           (!m_unattributedJobs.isEmpty() && m_unattributedJobs.contains(now.experiment().design.jobPayload(request.payload, 0)));
 }
 
 RequestAssessment Assessment::assess(RequestAssessment request, const RequestLedger::Tally &tally, bool mayComplete) const
@@ -123,7 +123,7 @@ RequestAssessment Assessment::assess(RequestAssessment request, const RequestLed
     request.addedCharges = tally.addedCharges;
     const Verdict verdict = judge(request.evidence);
     const bool wasCorrected = tally.refunds + tally.addedCharges > 0 || request.wasLost;
-    request.judgement = {verdict, qualifierOf(verdict, request.matchesUntracedRow, wasCorrected)};
+    request.judgement = {verdict, qualifierOf(verdict, request.matchesUnattributedRow, wasCorrected)};
     request.judgement.otherHarms = harmsOf(request.evidence).mid(1);
     if (verdict == Verdict::Duplicate)
         request.judgement.copies = int(decisive(request.evidence).number);
@@ -136,17 +136,17 @@ void Assessment::reassess(int index)
     addToTotals(index, -1);
     RequestAssessment &own = m_requests[index];
     const bool wasAbandoned = own.evidence.abandoned, wasLost = own.verdict() == Verdict::Lost;
-    const RequestLedger::Tally &tally = m_ledger.tally(m_tracer.operation(index));
+    const RequestLedger::Tally &tally = m_ledger.tally(m_histories.operation(index));
     // Without a lease or a way to resume, only the attempt that reserved the key can complete its record.
-    const auto holdsKey = [](const RequestTrace::Attempt &attempt) {
+    const auto holdsKey = [](const RequestHistory::Attempt &attempt) {
         return attempt.reservedAt >= 0 && attempt.recordedAt < 0 && attempt.interruptedAt < 0;
     };
-    const bool mayComplete = tally.inProgress > 0 && m_tracer.isActive(index) &&
-                             (m_ledger.canResume() || std::ranges::any_of(m_tracer.trace(index).attempts, holdsKey));
+    const bool mayComplete = tally.inProgress > 0 && m_histories.isActive(index) &&
+                             (m_ledger.canResume() || std::ranges::any_of(m_histories.history(index).attempts, holdsKey));
     own = assess(own, tally, mayComplete);
     const bool wasUnrecorded = own.hasUnrecordedJob;
     own.hasUnrecordedJob = own.verdict() == Verdict::Half && own.evidence.records == 0 &&
-                           m_tracer.trace(index).hasCrashedAfter(Counted::Jobs);
+                           m_histories.history(index).hasCrashedAfter(Counted::Jobs);
     m_haveRowMarksChanged |= own.evidence.abandoned != wasAbandoned || own.hasUnrecordedJob != wasUnrecorded ||
                              (own.verdict() == Verdict::Lost) != wasLost;
     own.causes = diagnose(index);
@@ -159,24 +159,24 @@ QList<Cause> Assessment::diagnose(int index) const
     QList<Cause> causes;
     for (const Verdict harm : own.harms()) {
         if (harm == Verdict::Duplicate)
-            causes += duplicateCauses(trace(index), own.evidence);
+            causes += duplicateCauses(history(index), own.evidence);
         else if (harm == Verdict::ReusedId)
             causes += causesOfReuse(index);
         else
-            causes += diagnoseIncomplete(trace(index), own.evidence, m_isServiceDown);
+            causes += diagnoseIncomplete(history(index), own.evidence, m_isServiceDown);
     }
     return causes;
 }
 
 QList<Cause> Assessment::causesOfReuse(int index) const
 {
-    const RequestTrace &own = trace(index);
-    const RequestTrace earlierRun{.rid = {}, .hasEarlierEffects = true};
-    for (const RequestTrace::Attempt &attempt : own.attempts) {
+    const RequestHistory &own = history(index);
+    const RequestHistory earlierRun{.rid = {}, .hasEarlierEffects = true};
+    for (const RequestHistory::Attempt &attempt : own.attempts) {
         const RequestKey key{m_requests[index].request.scope, attempt.rid};
-        const int owner = m_tracer.indexOf(m_ledger.operations().ownerOf(key));
-        if (m_ledger.operations().isReusedBy(key, m_tracer.operation(index)))
-            return diagnoseReuse(own, owner < 0 ? earlierRun : trace(owner), attempt.rid);
+        const int owner = m_histories.indexOf(m_ledger.operations().ownerOf(key));
+        if (m_ledger.operations().isReusedBy(key, m_histories.operation(index)))
+            return diagnoseReuse(own, owner < 0 ? earlierRun : history(owner), attempt.rid);
     }
     return diagnoseReuse(own, earlierRun, own.rid);
 }
@@ -263,7 +263,7 @@ QList<CauseCount> Assessment::causeCounts(std::optional<Verdict> harm) const
 
 bool Assessment::hasJustOverwrittenValue() const
 {
-    return std::ranges::any_of(m_changed, [this](int index) { return trace(index).overwrittenAt == m_eventIndex; });
+    return std::ranges::any_of(m_changed, [this](int index) { return history(index).overwrittenAt == m_eventIndex; });
 }
 
 qint64 Assessment::recordsOf(const RecordRow &record) const

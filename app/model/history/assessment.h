@@ -1,6 +1,6 @@
 #pragma once
 
-#include "model/history/requesttracer.h"
+#include "model/history/historybuilder.h"
 
 #include <QMap>
 #include <QSet>
@@ -27,7 +27,7 @@ struct RequestAssessment
     bool wasKilled = false;        ///< A worker or relay was killed while handling it.
     bool hasGivenUp = false;       ///< Its client has used all its attempts.
                                    /// An earlier run left a job or email that looks like one of its own, but has no request ID.
-    bool matchesUntracedRow = false;
+    bool matchesUnattributedRow = false;
 
     Verdict verdict() const { return judgement.verdict; }
     /// Starting with the verdict.
@@ -72,16 +72,16 @@ public:
     /// The same without those that were correctly refused.
     int judgedCount() const { return requestCount() - m_refused; }
     /// -1 if no client has sent it. A new request ID that a retry used finds the original request.
-    int indexOf(const Request &request) const { return m_tracer.indexOf(m_ledger.operationOf(request)); }
-    int indexOfOperation(int operation) const { return m_tracer.indexOf(operation); }
+    int indexOf(const Request &request) const { return m_histories.indexOf(m_ledger.operationOf(request)); }
+    int indexOfOperation(int operation) const { return m_histories.indexOf(operation); }
     /// The request that a row belongs to, or -1.
-    int indexOf(const Origin &row) const { return m_tracer.indexOf(m_ledger.operationOf(row)); }
+    int indexOf(const Origin &row) const { return m_histories.indexOf(m_ledger.operationOf(row)); }
     /// The request on which a worker or relay worked last, or -1.
-    int indexOfWorker(int worker) const { return m_tracer.requestOf(worker); }
+    int indexOfWorker(int worker) const { return m_histories.requestOf(worker); }
     RequestAssessment at(int index) const;
     /// Unlike at(), this does not take a corrupt file into account.
     const QList<RequestAssessment> &requests() const { return m_requests; }
-    const RequestTrace &trace(int index) const { return m_tracer.trace(index); }
+    const RequestHistory &history(int index) const { return m_histories.history(index); }
     /// How many entries of the run's list of events it has seen.
     int eventCount() const { return m_eventIndex + 1; }
     /// Also assesses a request that was not sent, from the rows of earlier runs.
@@ -91,7 +91,7 @@ public:
     /// The requests that the last event reassessed.
     const QList<int> &changedRequests() const { return m_changed; }
     /// The duplicate effects that appeared with the last event.
-    const QList<Repetition> &repetitions() const { return m_tracer.repetitions(); }
+    const QList<Repetition> &repetitions() const { return m_histories.repetitions(); }
     /// Whether an earlier request replaced the value of a later one with the last event.
     bool hasJustOverwrittenValue() const;
 
@@ -125,21 +125,21 @@ private:
     QList<Cause> causesOfReuse(int index) const;
     int track(int operation, const Event &event, const Moment &now);
     void noteAttempt(const Event &event, const Moment &now);
-    void findUntracedRows(const Moment &now);
-    bool matchesUntracedRow(const Request &request, const Moment &now) const;
+    void findUnattributedRows(const Moment &now);
+    bool matchesUnattributedRow(const Request &request, const Moment &now) const;
     void reassess(int index);
     void addToTotals(int index, int sign);
 
     RequestLedger m_ledger;
     bool m_isServiceDown;
-    RequestTracer m_tracer;
+    HistoryBuilder m_histories;
     QList<RequestAssessment> m_requests;
     QList<int> m_changed;
     int m_eventIndex = -1;
     bool m_isIntact = true;
     bool m_haveRowMarksChanged = false;
-    QSet<QString> m_untracedJobs;                      ///< By payload.
-    QSet<std::pair<QString, QString>> m_untracedMails; ///< By recipient and text.
+    QSet<QString> m_unattributedJobs;                      ///< By payload.
+    QSet<std::pair<QString, QString>> m_unattributedMails; ///< By recipient and text.
 
     std::array<QMap<int, bool>, kVerdicts> m_byVerdict; ///< Ordered sets of request numbers, implicitly shared.
     std::array<int, kVerdicts> m_harmCounts{};

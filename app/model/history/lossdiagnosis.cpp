@@ -7,13 +7,14 @@ namespace retrylab {
 namespace {
 
 /// The latest attempt that ended early and left something behind.
-const RequestTrace::Attempt *interruptedAttempt(const RequestTrace &trace)
+const RequestHistory::Attempt *interruptedAttempt(const RequestHistory &history)
 {
-    for (auto index = trace.attempts.size() - 1; index >= 0; --index) {
-        const RequestTrace::Attempt &attempt = trace.attempts[index];
+    for (auto index = history.attempts.size() - 1; index >= 0; --index) {
+        const RequestHistory::Attempt &attempt = history.attempts[index];
         if (attempt.interruptedAt < 0 || attempt.isFinished)
             continue;
-        const bool hasEffect = std::ranges::find(trace.effects, index, &RequestTrace::Effect::attempt) != trace.effects.end();
+        const bool hasEffect = std::ranges::find(history.effects, index, &RequestHistory::Effect::attempt) !=
+                               history.effects.end();
         const bool promised = attempt.repliedAt >= 0 && !attempt.check.foundResult;
         if (hasEffect || promised || attempt.recordedAt >= 0 || attempt.reservedAt >= 0)
             return &attempt;
@@ -21,7 +22,7 @@ const RequestTrace::Attempt *interruptedAttempt(const RequestTrace &trace)
     return nullptr;
 }
 
-CauseKind kindOfInterruption(const RequestTrace::Attempt &attempt, const Evidence &evidence)
+CauseKind kindOfInterruption(const RequestHistory::Attempt &attempt, const Evidence &evidence)
 {
     if (attempt.repliedAt >= 0 && (!evidence.hasEveryJob() || evidence.lacksOutside()))
         return CauseKind::RepliedEarly;
@@ -33,44 +34,47 @@ CauseKind kindOfInterruption(const RequestTrace::Attempt &attempt, const Evidenc
 }
 
 /// The latest attempt that replied with a stored result, or null.
-const RequestTrace::Attempt *replayingAttempt(const RequestTrace &trace)
+const RequestHistory::Attempt *replayingAttempt(const RequestHistory &history)
 {
-    const auto found = std::find_if(trace.attempts.crbegin(), trace.attempts.crend(),
-                                    [](const RequestTrace::Attempt &one) { return one.check.foundResult && one.repliedAt >= 0; });
-    return found == trace.attempts.crend() ? nullptr : &*found;
+    const auto found = std::find_if(history.attempts.crbegin(), history.attempts.crend(), [](const RequestHistory::Attempt &one) {
+        return one.check.foundResult && one.repliedAt >= 0;
+    });
+    return found == history.attempts.crend() ? nullptr : &*found;
 }
 
 /// Whether a lookup can only have found the record of another operation.
-bool hasReplayedOtherResult(const RequestTrace &trace, const Evidence &evidence)
+bool hasReplayedOtherResult(const RequestHistory &history, const Evidence &evidence)
 {
-    return evidence.sharesKey && evidence.acknowledged && evidence.records == 0 && replayingAttempt(trace) &&
-           std::ranges::none_of(trace.attempts, [](const RequestTrace::Attempt &one) { return one.recordedAt >= 0; });
+    return evidence.sharesKey && evidence.acknowledged && evidence.records == 0 && replayingAttempt(history) &&
+           std::ranges::none_of(history.attempts, [](const RequestHistory::Attempt &one) { return one.recordedAt >= 0; });
 }
 
 /// The causes that an interrupted attempt would not explain. `cause` has the events.
-std::optional<Cause> causeBesidesInterruption(const RequestTrace &trace, const Evidence &evidence, const Cause &cause,
+std::optional<Cause> causeBesidesInterruption(const RequestHistory &history, const Evidence &evidence, const Cause &cause,
                                               int interruptedAt)
 {
     const bool lacksEffect = !missingEffects(evidence).isEmpty();
     if (evidence.undone)
-        return cause.withFault(CauseKind::Overwritten, trace.overwrittenAt);
-    if (cause.effect == Counted::Charges && trace.refundedAt >= 0)
-        return cause.withFault(CauseKind::Refunded, trace.refundedAt);
-    if (trace.changedByOthersAt > interruptedAt)
-        return cause.withFault(CauseKind::OtherProgram, trace.changedByOthersAt);
-    if (cause.effect == Counted::Mails && trace.ignoredAt >= 0)
-        return cause.withFault(CauseKind::MessageIdReused, trace.ignoredAt);
-    const auto skips = [&cause](const RequestTrace::Attempt &one) { return one.message || alwaysSkips(one.steps, cause.effect); };
-    if (lacksEffect && !trace.attempts.isEmpty() && std::ranges::all_of(trace.attempts, skips))
+        return cause.withFault(CauseKind::Overwritten, history.overwrittenAt);
+    if (cause.effect == Counted::Charges && history.refundedAt >= 0)
+        return cause.withFault(CauseKind::Refunded, history.refundedAt);
+    if (history.changedByOthersAt > interruptedAt)
+        return cause.withFault(CauseKind::OtherProgram, history.changedByOthersAt);
+    if (cause.effect == Counted::Mails && history.ignoredAt >= 0)
+        return cause.withFault(CauseKind::MessageIdReused, history.ignoredAt);
+    const auto skips = [&cause](const RequestHistory::Attempt &one) {
+        return one.message || alwaysSkips(one.steps, cause.effect);
+    };
+    if (lacksEffect && !history.attempts.isEmpty() && std::ranges::all_of(history.attempts, skips))
         return cause.withFault(CauseKind::SkippedByDesign);
-    if (lacksEffect && trace.lostInPowerCutAt > interruptedAt)
-        return cause.withFault(CauseKind::CommitLost, trace.lostInPowerCutAt);
-    if (const auto *replay = replayingAttempt(trace);
-        lacksEffect && replay && replay->repliedAt < replay->check.at && hasReplayedOtherResult(trace, evidence))
+    if (lacksEffect && history.lostInPowerCutAt > interruptedAt)
+        return cause.withFault(CauseKind::CommitLost, history.lostInPowerCutAt);
+    if (const auto *replay = replayingAttempt(history);
+        lacksEffect && replay && replay->repliedAt < replay->check.at && hasReplayedOtherResult(history, evidence))
         return cause.withFault(CauseKind::RepliedEarly, replay->check.at); // It could no longer reject the payload.
-    if (lacksEffect && hasReplayedOtherResult(trace, evidence))
+    if (lacksEffect && hasReplayedOtherResult(history, evidence))
         return cause.withFault(CauseKind::PayloadNotCompared);
-    const auto loss = trace.recordLosses.value(trace.recordLosses.size() - 1);
+    const auto loss = history.recordLosses.value(history.recordLosses.size() - 1);
     if (!lacksEffect && evidence.records == evidence.inProgress && loss.at > interruptedAt)
         return cause.withFault(loss.kind, loss.at);
     return std::nullopt;
@@ -93,19 +97,19 @@ bool alwaysSkips(const QList<Step> &steps, Counted effect)
            findsOwn(Step::KeepInCache, Step::LookUpCache) || findsOwn(Step::Remember, Step::LookUpMemory);
 }
 
-QList<Cause> diagnoseIncomplete(const RequestTrace &trace, const Evidence &evidence, bool isServiceDown)
+QList<Cause> diagnoseIncomplete(const RequestHistory &history, const Evidence &evidence, bool isServiceDown)
 {
     const Counted missing = missingEffects(evidence).value(0, Counted::Jobs);
-    const RequestTrace::Attempt *interrupted = interruptedAttempt(trace);
+    const RequestHistory::Attempt *interrupted = interruptedAttempt(history);
     Cause cause = interrupted ? interrupted->blame(missing) : Cause{.effect = missing};
     cause.harm = harmsOf(evidence).contains(Verdict::Lost) ? Verdict::Lost : Verdict::Half;
-    cause.observed = trace.acknowledgedAt;
-    if (const RequestTrace::Attempt *replay = replayingAttempt(trace))
+    cause.observed = history.acknowledgedAt;
+    if (const RequestHistory::Attempt *replay = replayingAttempt(history))
         cause.check = replay->check.at;
 
-    const auto other = causeBesidesInterruption(trace, evidence, cause, interrupted ? interrupted->interruptedAt : -1);
+    const auto other = causeBesidesInterruption(history, evidence, cause, interrupted ? interrupted->interruptedAt : -1);
     if (!interrupted && !other)
-        return trace.hasEarlierEffects ? QList{cause.withFault(CauseKind::EarlierRun, 0)} : QList<Cause>();
+        return history.hasEarlierEffects ? QList{cause.withFault(CauseKind::EarlierRun, 0)} : QList<Cause>();
     if (!interrupted)
         return {*other};
     cause = cause.withFault(kindOfInterruption(*interrupted, evidence), interrupted->interruptedAt);

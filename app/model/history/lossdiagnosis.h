@@ -1,6 +1,6 @@
 #pragma once
 
-#include "model/history/requesttrace.h"
+#include "model/history/requesthistory.h"
 
 // The rules that say why an effect or a record is missing.
 namespace retrylab {
@@ -9,6 +9,6 @@ namespace retrylab {
 bool alwaysSkips(const QList<Step> &steps, Counted effect);
 /// Why a lost or half-done request is incomplete: one cause and its alternatives. Empty if no fault has hit the request and an
 /// attempt may still complete it.
-QList<Cause> diagnoseIncomplete(const RequestTrace &trace, const Evidence &evidence, bool isServiceDown);
+QList<Cause> diagnoseIncomplete(const RequestHistory &history, const Evidence &evidence, bool isServiceDown);
 
 } // namespace retrylab

@@ -20,24 +20,24 @@ bool isTrying(const Moment::Client &client)
 }
 
 /// Whether a crash has left an effect that a retry cannot recognise, or a record that promises a missing effect.
-bool isAtRisk(const Evidence &evidence, const RequestTrace &trace, const Experiment &experiment)
+bool isAtRisk(const Evidence &evidence, const RequestHistory &history, const Experiment &experiment)
 {
     if (evidence.isWedged())
         return true;
-    if (evidence.unsent > 0 && trace.hasCrashedAfter(Counted::Mails) && !experiment.receiverRecognises)
+    if (evidence.unsent > 0 && history.hasCrashedAfter(Counted::Mails) && !experiment.receiverRecognises)
         return true;
     if (evidence.records > evidence.inProgress) {
         const bool isUpToRelay = experiment.design.hasOutbox() &&
-                                 std::ranges::any_of(trace.attempts, [](const auto &one) { return one.message.has_value(); });
-        const auto crashedAfterRecord = [isUpToRelay](const RequestTrace::Attempt &one) {
+                                 std::ranges::any_of(history.attempts, [](const auto &one) { return one.message.has_value(); });
+        const auto crashedAfterRecord = [isUpToRelay](const RequestHistory::Attempt &one) {
             return one.crashed && one.recordedAt >= 0 && one.message.has_value() == isUpToRelay;
         };
-        return (!evidence.hasEveryJob() || evidence.lacksOutside()) && std::ranges::any_of(trace.attempts, crashedAfterRecord);
+        return (!evidence.hasEveryJob() || evidence.lacksOutside()) && std::ranges::any_of(history.attempts, crashedAfterRecord);
     }
     const Design &retry = experiment.designOfTry(2);
-    return (trace.hasCrashedAfter(Counted::Jobs) && retry.steps.contains(Step::InsertJob)) ||
-           trace.hasCrashedAfter(Counted::Mails) ||
-           (trace.hasCrashedAfter(Counted::Charges) && !retry.steps.contains(Step::ChargeWithKey));
+    return (history.hasCrashedAfter(Counted::Jobs) && retry.steps.contains(Step::InsertJob)) ||
+           history.hasCrashedAfter(Counted::Mails) ||
+           (history.hasCrashedAfter(Counted::Charges) && !retry.steps.contains(Step::ChargeWithKey));
 }
 
 RequestCell duplicatedCell(const RequestAssessment &request)
@@ -150,7 +150,7 @@ QList<RequestCell> requestCells(const Moment &moment)
             cells[index] = duplicatedCell(assessment.requests()[index]);
         if (isDecided(assessment.requests()[index]))
             continue;
-        const bool isRisky = isAtRisk(assessment.requests()[index].evidence, assessment.trace(index), moment.experiment());
+        const bool isRisky = isAtRisk(assessment.requests()[index].evidence, assessment.history(index), moment.experiment());
         const bool awaitsRelay = cells[index].state == RequestState::Unsent && assessment.requests()[index].evidence.acknowledged;
         cells[index] = {isRisky ? RequestState::AtRisk : awaitsRelay ? RequestState::Unsent : RequestState::InProgress};
     }
@@ -159,7 +159,7 @@ QList<RequestCell> requestCells(const Moment &moment)
         if (index < 0 || cells[index].state != RequestState::InProgress)
             continue;
         const RequestAssessment &request = assessment.requests()[index];
-        const bool wasCut = moment.cut() ? assessment.trace(index).powerCutAt >= 0 : moment.hasLostPower();
+        const bool wasCut = moment.cut() ? assessment.history(index).powerCutAt >= 0 : moment.hasLostPower();
         const bool hasFailed = request.wasRetried || request.wasKilled || wasCut ||
                                client.state == Moment::Client::State::BackingOff;
         if (hasFailed && (client.tryNo < moment.experiment().policy.tries || (wasCut && request.wasRetried)))

@@ -29,7 +29,7 @@ struct Hazards
     bool reconciles = false;
     bool sharesScopes = false; ///< Several requests have the same scope, and so the same value.
     /// The attempts that the power cut ended, if it would find them at the same steps without the causes.
-    std::optional<QList<RequestTrace::Attempt>> attemptsAtCut;
+    std::optional<QList<RequestHistory::Attempt>> attemptsAtCut;
 
     // Changes to the design.
     bool isRebuilt = false; ///< One transaction holds the lookup, every effect and the record.
@@ -86,10 +86,10 @@ Hazards hazardsOfRun(const Moment &moment, const QList<int> &requests)
     hazards.reconciles = run.refunds() + run.addedCharges() > 0;
     hazards.sharesScopes |= run.requestCount() > (experiment.sharedRequest ? 1 : experiment.clients);
     for (const int request : requests) {
-        const RequestTrace &trace = run.trace(request);
+        const RequestHistory &history = run.history(request);
         hazards.reusesIds |= run.requests()[request].evidence.sharesKey;
         hazards.changesIds |= std::ranges::any_of(
-            trace.attempts, [&trace](const RequestTrace::Attempt &one) { return !one.message && one.rid != trace.rid; });
+            history.attempts, [&history](const RequestHistory::Attempt &one) { return !one.message && one.rid != history.rid; });
     }
     return hazards;
 }
@@ -159,7 +159,7 @@ bool mayEndAt(const Experiment &experiment, const Hazards &hazards, const QList<
         return true;
     if (hazards.cutsPower && !hazards.attemptsAtCut)
         return true;
-    if (hazards.cutsPower && std::ranges::any_of(*hazards.attemptsAtCut, [&](const RequestTrace::Attempt &one) {
+    if (hazards.cutsPower && std::ranges::any_of(*hazards.attemptsAtCut, [&](const RequestHistory::Attempt &one) {
             return one.steps == steps && (one.nextStep == position || (place.fileOp() && one.nextStep == position - 1));
         }))
         return true;
@@ -245,27 +245,27 @@ bool mayRemain(const Experiment &experiment, const Hazards &hazards, Verdict har
 }
 
 /// Whether the run would be the same up to its power cut if this cause were removed.
-bool actsAfterCut(const Cause &cause, const RequestTrace &trace)
+bool actsAfterCut(const Cause &cause, const RequestHistory &history)
 {
     const bool isDurability = cause.kind == CauseKind::CommitLost || cause.kind == CauseKind::RecordLostInPowerCut ||
                               cause.kind == CauseKind::MessageIdReused;
     const bool isLaterFault = cause.kind == CauseKind::FailureBeforeRecord || cause.kind == CauseKind::FailureAfterRecord ||
                               cause.kind == CauseKind::RecordDeleted || cause.kind == CauseKind::Refunded;
-    return isDurability || cause.kind == CauseKind::NewRequestId || (isLaterFault && cause.fault > trace.powerCutAt);
+    return isDurability || cause.kind == CauseKind::NewRequestId || (isLaterFault && cause.fault > history.powerCutAt);
 }
 
-std::optional<QList<RequestTrace::Attempt>> attemptsAtCut(const Moment &moment, const QList<int> &requests)
+std::optional<QList<RequestHistory::Attempt>> attemptsAtCut(const Moment &moment, const QList<int> &requests)
 {
     if (!moment.cut())
         return std::nullopt;
-    QList<RequestTrace::Attempt> attempts;
+    QList<RequestHistory::Attempt> attempts;
     for (const int request : requests) {
-        const RequestTrace &trace = moment.assessment().trace(request);
+        const RequestHistory &history = moment.assessment().history(request);
         const QList<Cause> &causes = moment.assessment().requests()[request].causes;
-        if (!std::ranges::all_of(causes, [&trace](const Cause &one) { return actsAfterCut(one, trace); }))
+        if (!std::ranges::all_of(causes, [&history](const Cause &one) { return actsAfterCut(one, history); }))
             return std::nullopt;
-        for (const RequestTrace::Attempt &attempt : trace.attempts) {
-            if (attempt.crashed && attempt.interruptedAt < trace.powerCutAt && !attempt.check.foundResult)
+        for (const RequestHistory::Attempt &attempt : history.attempts) {
+            if (attempt.crashed && attempt.interruptedAt < history.powerCutAt && !attempt.check.foundResult)
                 attempts << attempt;
         }
     }
@@ -276,7 +276,7 @@ std::optional<QList<RequestTrace::Attempt>> attemptsAtCut(const Moment &moment, 
 bool removesHarms(const Moment &moment, const QList<int> &requests, const QList<CauseCount> &causes, const QList<Verdict> &harms,
                   std::optional<CutEffect> otherOutcome = {})
 {
-    const auto hasEarlierEffects = [&moment](int request) { return moment.assessment().trace(request).hasEarlierEffects; };
+    const auto hasEarlierEffects = [&moment](int request) { return moment.assessment().history(request).hasEarlierEffects; };
     const bool isDeletion = causes.size() == 1 && causes.constFirst().kind == CauseKind::RecordDeleted; // Whoever made it.
     if (causes.isEmpty() || !std::ranges::all_of(causes, isTestable, &CauseCount::kind) || (moment.interfered() && !isDeletion) ||
         std::ranges::any_of(requests, hasEarlierEffects))

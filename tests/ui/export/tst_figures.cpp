@@ -124,7 +124,7 @@ class TestFigures : public QObject
     static FigureContent twoRuns(const Experiment &a, const Experiment &b)
     {
         FigureContent content;
-        content.clock = TraceAlignment(*contentOf(a).run, *contentOf(b).run);
+        content.clock = RunAlignment(*contentOf(a).run, *contentOf(b).run);
         content.columns = content.clock->columnCount();
         content.fileName = "lab.sqlite";
         return content;

@@ -120,7 +120,7 @@ void TimelineBlock::paintPart(QPainter &painter, const QRectF &area, qreal top, 
     painter.restore();
 }
 
-ComparisonBlock::ComparisonBlock(const FigureLook &look, const TraceAlignment &alignment, int columns,
+ComparisonBlock::ComparisonBlock(const FigureLook &look, const RunAlignment &alignment, int columns,
                                  const std::array<QString, 2> &titles, const std::array<QString, 2> &details)
     : m_gap(look.em() * 0.8)
 {
@@ -131,7 +131,7 @@ ComparisonBlock::ComparisonBlock(const FigureLook &look, const TraceAlignment &a
         auto picture = TimelineBlock::of(look, alignment.recordingOf(run), content);
         picture->setFirstDifference(alignment.firstDifferingEvent(run, columns));
         m_runs[side] = picture.get();
-        const QString title = TraceAlignment::nameOf(run) + QStringLiteral(": ") + titles[side];
+        const QString title = RunAlignment::nameOf(run) + QStringLiteral(": ") + titles[side];
         m_parts.push_back({std::make_unique<TextBlock>(look, title, TextBlock::Rank::Heading)});
         m_parts.push_back({std::make_unique<TextBlock>(look, details[side], TextBlock::Rank::Plain)});
         m_parts.push_back({std::move(picture)});

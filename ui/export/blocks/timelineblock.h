@@ -10,7 +10,7 @@
 namespace retrylab {
 
 struct FigureContent;
-class TraceAlignment;
+class RunAlignment;
 
 /// What happened in a run: its overview, its trace, or one above the other.
 class TimelineBlock : public FigureBlock
@@ -62,7 +62,7 @@ class ComparisonBlock : public FigureBlock
 {
 public:
     /// Shows the first `columns` columns of the alignment. `details` are the second lines of the headings, and may be empty.
-    ComparisonBlock(const FigureLook &look, const TraceAlignment &alignment, int columns, const std::array<QString, 2> &titles,
+    ComparisonBlock(const FigureLook &look, const RunAlignment &alignment, int columns, const std::array<QString, 2> &titles,
                     const std::array<QString, 2> &details = {});
 
     qreal heightFor(qreal width) override;

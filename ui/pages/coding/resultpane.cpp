@@ -54,7 +54,7 @@ ResultPane::ResultPane()
     auto *run = new QVBoxLayout(m_run);
     run->setContentsMargins(4, 0, 4, 4);
     run->setSpacing(2);
-    run->addWidget(m_viewer.diagram(), 1);
+    run->addWidget(m_viewer.timelineView(), 1);
     run->addWidget(m_viewer.slider());
     run->addWidget(m_caption);
     run->addWidget(m_viewer.tables());
@@ -107,7 +107,7 @@ void ResultPane::load(qsizetype position)
 void ResultPane::showPosition(qsizetype position)
 {
     m_viewer.setPosition(position);
-    const QString text = m_viewer.diagram()->describePosition(m_viewer.position());
+    const QString text = m_viewer.timelineView()->describePosition(m_viewer.position());
     m_caption->setText(position >= m_viewer.eventCount() ? text + u'\n' + tr("Click a row to rewind to it.") : text);
     Q_EMIT marksChanged();
 }

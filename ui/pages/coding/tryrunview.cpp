@@ -26,9 +26,9 @@ TryRunView::TryRunView() : m_instructions(new QLabel), m_output(new QPlainTextEd
     layout->setContentsMargins({});
     layout->setSpacing(2);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    m_viewer.diagram()->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_viewer.timelineView()->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     layout->addWidget(m_instructions, 1);
-    layout->addWidget(m_viewer.diagram(), 1);
+    layout->addWidget(m_viewer.timelineView(), 1);
     layout->addWidget(m_viewer.slider());
     layout->addWidget(m_output);
     layout->addWidget(m_viewer.tables());
@@ -86,7 +86,7 @@ void TryRunView::fitDiagram()
     m_output->setFixedHeight(std::clamp(height() / (7 * line), 2, 6) * line + 12);
     const int room = height() - m_viewer.tables()->sizeHint().height() - m_viewer.slider()->sizeHint().height() -
                      (m_output->isHidden() ? 0 : m_output->height());
-    m_viewer.diagram()->setVisible(!m_codes.isEmpty() && room >= minTraceLines * fontMetrics().height());
+    m_viewer.timelineView()->setVisible(!m_codes.isEmpty() && room >= minTraceLines * fontMetrics().height());
 }
 
 bool TryRunView::event(QEvent *event)
@@ -123,8 +123,9 @@ void TryRunView::showOutput(const InteractiveRun &run)
 
 QString TryRunView::rewoundEvent() const
 {
-    return m_playback && m_viewer.position() < m_viewer.eventCount() ? m_viewer.diagram()->describePosition(m_viewer.position())
-                                                                     : QString();
+    return m_playback && m_viewer.position() < m_viewer.eventCount()
+               ? m_viewer.timelineView()->describePosition(m_viewer.position())
+               : QString();
 }
 
 const Playback::Event *TryRunView::rewoundEventOf(const QString &code) const

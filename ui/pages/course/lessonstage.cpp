@@ -74,7 +74,7 @@ LessonStage::LessonStage(QWidget *parent)
     layout->addWidget(m_branches);
     layout->addWidget(m_relayTitle);
     layout->addWidget(m_relay);
-    layout->addWidget(m_viewer.diagram(), 6);
+    layout->addWidget(m_viewer.timelineView(), 6);
     layout->addWidget(m_viewer.slider());
     layout->addWidget(m_layers, 5);
     layout->addWidget(m_viewer.tables());
@@ -171,7 +171,8 @@ void LessonStage::showPosition(qsizetype count)
     const bool dropsWork = found.mended && found.mended->end == RepairResult::End::DropsWork; // The run itself looks correct.
     const bool isJudged = !found.cut && !dropsWork && timeline().latest().hasEnded();
     const bool isSummary = found.cut || dropsWork || (found.schedules && m_moment == u"all");
-    Why why = isSummary ? explainFinding(found, m_moment) : explain(timeline().latest(), m_viewer.diagram()->openedRequest());
+    Why why = isSummary ? explainFinding(found, m_moment)
+                        : explain(timeline().latest(), m_viewer.timelineView()->openedRequest());
     if (found.cut) {
         why.paragraphs.prepend(
             timeline().experiment().fault.place.fileOp()
@@ -196,7 +197,7 @@ void LessonStage::showPanels()
     const bool showsLayers = showsResults
                                  ? !hasSteps
                                  : !showsSql && std::ranges::count(m_runs, LessonRun::Kind::PowerCut, &LessonRun::kind) > 0;
-    m_viewer.diagram()->setVisible(!showsSql && !showsLayers);
+    m_viewer.timelineView()->setVisible(!showsSql && !showsLayers);
     m_viewer.slider()->setVisible(showsResults && hasSteps);
     m_layers->setVisible(showsLayers);
     m_viewer.tables()->setVisible(!showsSql);

@@ -26,7 +26,7 @@ public:
     /// Whether the lesson refers to the SQL, which is then shown until the run. Call it before setFindings().
     void setNeedsSql(bool needsSql) { m_needsSql = needsSql; }
     /// For a lesson about when several clients retry.
-    void setShowsHistogram(bool shows) { m_viewer.diagram()->setTrafficOptions({.showsHistogram = shows}); }
+    void setShowsHistogram(bool shows) { m_viewer.timelineView()->setTrafficOptions({.showsHistogram = shows}); }
     /// `findings` is empty before the run.
     void setFindings(const QList<LessonRun> &runs, const Findings &findings);
     void show(const QString &run, const QString &moment);

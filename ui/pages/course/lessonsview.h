@@ -21,7 +21,7 @@ class MilestonePage;
 class PageSplitter;
 class PuzzleView;
 
-/// The page "Lessons": the course with its scores, and the open lesson with its runs. The coding page replaces them all.
+/// The page "Course": the course with its scores, and the open lesson with its runs. The coding page replaces them all.
 class LessonsView : public PageView
 {
     Q_OBJECT

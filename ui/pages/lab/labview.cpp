@@ -31,14 +31,14 @@ namespace {
 RunViewer &connectViewer(RunViewer &viewer, PlaybackModel &playback)
 {
     QObject::connect(&playback, &PlaybackModel::timelineReplaced, &viewer, [&] { viewer.follow(playback.timeline()); });
-    QObject::connect(&playback, &PlaybackModel::eventsAdded, viewer.diagram(), &TimelineView::eventsAppended);
+    QObject::connect(&playback, &PlaybackModel::eventsAdded, viewer.timelineView(), &TimelineView::eventsAppended);
     QObject::connect(&playback, &PlaybackModel::momentChanged, &viewer,
                      [&](const Moment &moment) { viewer.setPosition(playback.position(), moment); });
     QObject::connect(&playback, &PlaybackModel::requestSelected, &viewer, &RunViewer::selectRequest);
     QObject::connect(&viewer, &RunViewer::requestSelected, &playback, &PlaybackModel::selectRequest);
     QObject::connect(&viewer, &RunViewer::positionPicked, &playback, &PlaybackModel::seek);
     QObject::connect(&viewer, &RunViewer::attemptSelected, &playback, &PlaybackModel::selectClient);
-    playback.setStops([&viewer] { return viewer.diagram()->rowPositions(); });
+    playback.setStops([&viewer] { return viewer.timelineView()->rowPositions(); });
     return viewer;
 }
 
@@ -60,7 +60,7 @@ LabView::LabView(LabSession &session, QWidget *parent)
           m_columns.trace->headline(), m_columns.trace->why()),
       m_nextStep(m_settings, m_playback, m_tracker, m_durability, m_columns.trace->headline()),
       m_scenarios(session, m_settings, m_playback, m_predictions),
-      m_lecture(session, m_settings, m_playback, m_predictions, m_scenarios, m_layout, *m_viewer.diagram()),
+      m_lecture(session, m_settings, m_playback, m_predictions, m_scenarios, m_layout, *m_viewer.timelineView()),
       m_manual(session, m_settings, m_playback, m_predictions, m_lecture, *m_columns.trace),
       m_presenter(session, m_playback, m_predictions, m_lecture, m_tracker, m_columns.trace->headline()),
       m_rehearsal(session.workerProgram(), m_playback, m_lecture)
@@ -163,7 +163,7 @@ void LabView::connectLecture()
             m_scenarios.restart();
     });
     connect(&m_rehearsal, &Rehearsal::expected, this, [this](const Recording &run, qsizetype requests) {
-        m_viewer.diagram()->setExpectedRun(run, requests);
+        m_viewer.timelineView()->setExpectedRun(run, requests);
         m_viewer.tables()->setExpectedRun(run);
     });
     connect(&m_layout, &LabLayout::gridToggled, &m_playback, &PlaybackModel::setGridShown);
@@ -320,7 +320,7 @@ FigureContent LabView::figureContent() const
         return content;
 
     if (hasRun)
-        content = figureContentOf(*m_viewer.diagram());
+        content = figureContentOf(*m_viewer.timelineView());
     if (content.run)
         content.run->baseline = m_playback.baseline();
     content.showsLayers = m_toggles.isOpen(PanelToggles::Storage);

@@ -36,7 +36,7 @@ TraceColumn::TraceColumn(PlaybackModel &playback, PanelToggles &toggles, const R
     : m_playback(playback), m_toggles(toggles), m_headline(new HeadlineBar), m_header(new QVBoxLayout), m_tabRow(new QWidget),
       m_storage(new QWidget), m_outcomeArea(new QWidget), m_tabs(new QTabBar), m_histogram(new LinkButton("histogram")),
       m_earlier(new LinkButton("earlierRuns")), m_compare(new LinkButton("comparePrevious")), m_race(new RaceBar),
-      m_timeline(viewer.diagram()), m_why(new LazyPanel<WhyPanel>), m_code(new CodePanel), m_layers(new LayersView),
+      m_timeline(viewer.timelineView()), m_why(new LazyPanel<WhyPanel>), m_code(new CodePanel), m_layers(new LayersView),
       m_outcomes(new CutOutcomeList), m_grid(new LevelGridView), m_gridArea(new QScrollArea),
       m_bar(new PlaybackBar(playback, viewer.slider()))
 {

@@ -17,7 +17,7 @@ PuzzleSidePanel::PuzzleSidePanel()
 {
     m_showSql->setObjectName(QStringLiteral("puzzleSql"));
     m_showTimeline->setObjectName(QStringLiteral("puzzleTimeline"));
-    m_viewer.diagram()->setObjectName(QStringLiteral("puzzleHistory"));
+    m_viewer.timelineView()->setObjectName(QStringLiteral("puzzleHistory"));
     for (QWidget *part : std::initializer_list<QWidget *>{m_guide, m_history, m_below})
         part->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_guide->setFocusPolicy(Qt::TabFocus); // After a click, the puzzle's own keys keep working.
@@ -26,7 +26,7 @@ PuzzleSidePanel::PuzzleSidePanel()
         column->setContentsMargins({});
         column->setSpacing(4);
     }
-    history->addWidget(m_viewer.diagram(), 1);
+    history->addWidget(m_viewer.timelineView(), 1);
     history->addWidget(m_viewer.slider());
     for (QWidget *part : std::initializer_list<QWidget *>{this, m_history, m_below})
         part->installEventFilter(this);

@@ -66,7 +66,7 @@ RetentionView::RetentionView(const QString &workerProgram, QWidget *parent)
     footer->addWidget(m_replay);
     auto *left = new QVBoxLayout;
     left->addWidget(m_band);
-    left->addWidget(m_viewer.diagram(), 1);
+    left->addWidget(m_viewer.timelineView(), 1);
     left->addLayout(footer);
     auto *right = new QVBoxLayout;
     right->addWidget(m_viewer.tables(), 3);
@@ -176,7 +176,7 @@ void RetentionView::take(const Recording &recording, const Outcome &outcome)
 
 FigureContent RetentionView::figureContent() const
 {
-    FigureContent content = figureContentOf(*m_viewer.diagram());
+    FigureContent content = figureContentOf(*m_viewer.timelineView());
     content.title = figureTitle(retentionExperiment({}, m_retention, m_retryAt).design);
     content.run = m_recording; // The diagram does not know its file.
     content.retention = m_retention;

@@ -7,15 +7,15 @@
 namespace retrylab {
 
 RunViewer::RunViewer(const char *sliderName, RunTables::Arrangement arrangement)
-    : m_diagram(new TimelineView), m_tables(new RunTables(arrangement))
+    : m_timelineView(new TimelineView), m_tables(new RunTables(arrangement))
 {
     connect(m_tables, &RunTables::rowSelected, this, &RunViewer::takeRowSelection);
-    connect(m_diagram, &TimelineView::positionPicked, this, &RunViewer::pickPosition);
-    connect(m_diagram, &TimelineView::attemptPicked, this, &RunViewer::selectAttempt);
-    connect(m_diagram, &TimelineView::requestPicked, this, &RunViewer::selectRequest);
+    connect(m_timelineView, &TimelineView::positionPicked, this, &RunViewer::pickPosition);
+    connect(m_timelineView, &TimelineView::attemptPicked, this, &RunViewer::selectAttempt);
+    connect(m_timelineView, &TimelineView::requestPicked, this, &RunViewer::selectRequest);
     if (!sliderName)
         return;
-    m_slider = new RunSlider(sliderName, [this](int position) { return m_diagram->describePosition(position); });
+    m_slider = new RunSlider(sliderName, [this](int position) { return m_timelineView->describePosition(position); });
     connect(m_slider, &QSlider::valueChanged, this, &RunViewer::pickPosition);
 }
 
@@ -33,14 +33,14 @@ void RunViewer::showData(RunData run)
 {
     follow(m_recorded);
     const RunData &shown = m_data.emplace(std::move(run));
-    m_diagram->setTrace(shown.trace, shown.events, shown.hasEnded);
+    m_timelineView->setTrace(shown.trace, shown.events, shown.hasEnded);
     setPosition(eventCount());
 }
 
 void RunViewer::follow(const Timeline &timeline)
 {
     m_timeline = &timeline;
-    m_diagram->setTimeline(m_timeline);
+    m_timelineView->setTimeline(m_timeline);
     m_data.reset();
     m_selectedRequest = -1;
     m_tables->highlight({});
@@ -52,19 +52,19 @@ void RunViewer::setPosition(qsizetype count)
     if (!m_data)
         return setPosition(count, m_timeline->at(count));
     m_tables->showData(m_data->tables(count));
-    moveDiagram(count);
+    moveCursor(count);
 }
 
 void RunViewer::setPosition(qsizetype count, const Moment &moment)
 {
-    moveDiagram(count);
+    moveCursor(count);
     m_tables->showMoment(moment);
 }
 
-void RunViewer::moveDiagram(qsizetype count)
+void RunViewer::moveCursor(qsizetype count)
 {
     m_position = count;
-    m_diagram->setPosition(count);
+    m_timelineView->setPosition(count);
     if (m_slider)
         m_slider->showPosition(count, eventCount());
 }
@@ -93,18 +93,18 @@ void RunViewer::selectRequest(int request)
     m_tables->highlight(request < 0 ? nullptr : matches);
     if (request < 0)
         m_tables->scrollToNewest();
-    m_diagram->openRequest(request);
+    m_timelineView->openRequest(request);
     Q_EMIT requestSelected(request);
 }
 
 void RunViewer::takeRowSelection(const Origin &origin)
 {
     if (m_data || !hasSeveralOperations(m_timeline->latest())) {
-        m_diagram->setHighlightedAttempt(origin.client, origin.tryNo);
+        m_timelineView->setHighlightedAttempt(origin.client, origin.tryNo);
         return Q_EMIT attemptSelected(origin.client, origin.tryNo);
     }
     m_selectedRequest = requestOf(origin);
-    m_diagram->openRequest(m_selectedRequest);
+    m_timelineView->openRequest(m_selectedRequest);
     Q_EMIT requestSelected(m_selectedRequest);
 }
 

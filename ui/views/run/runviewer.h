@@ -17,7 +17,7 @@ public:
     /// `sliderName` is the slider's object name. Without it, there is no slider.
     explicit RunViewer(const char *sliderName = nullptr, RunTables::Arrangement arrangement = RunTables::Arrangement::Compact);
 
-    TimelineView *diagram() const { return m_diagram; }
+    TimelineView *timelineView() const { return m_timelineView; }
     RunSlider *slider() const { return m_slider; }
     RunTables *tables() const { return m_tables; }
 
@@ -48,7 +48,7 @@ Q_SIGNALS:
     void requestSelected(int request);
 
 private:
-    void moveDiagram(qsizetype count);
+    void moveCursor(qsizetype count);
     void pickPosition(qsizetype count);
     void takeRowSelection(const Origin &origin);
     int requestOf(const Origin &origin) const;
@@ -58,7 +58,7 @@ private:
     std::optional<RunData> m_data; ///< Shown instead of the timeline.
     qsizetype m_position = 0;
     int m_selectedRequest = -1;
-    TimelineView *m_diagram;
+    TimelineView *m_timelineView;
     RunSlider *m_slider = nullptr;
     RunTables *m_tables;
 };

@@ -48,9 +48,9 @@ ShownTable::Row rowOf(const Entry &entry, qint64 key, qint64 copies, bool fresh)
 void findOriginal(ShownTable::Row &row, Counted what, const Assessment &run)
 {
     const int request = row.copies > 1 ? run.indexOf(row.origin) : -1;
-    if (request < 0 || run.trace(request).hasEarlierEffects)
+    if (request < 0 || run.history(request).hasEarlierEffects)
         return;
-    for (const RequestTrace::Effect &effect : run.trace(request).effects) {
+    for (const RequestHistory::Effect &effect : run.history(request).effects) {
         if (effect.what == what && (what != Counted::Jobs || effect.item == row.origin.item))
             row.original = row.original == 0 ? effect.id : std::min(row.original, effect.id);
     }

@@ -26,9 +26,9 @@ namespace retrylab {
 
 LectureController::LectureController(const LabSession &session, ExperimentModel &experiment, PlaybackModel &playback,
                                      PredictionController &predictions, ScenarioController &scenarios, LectureStage &stage,
-                                     TimelineView &diagram)
+                                     TimelineView &timelineView)
     : m_session(session), m_experiment(experiment), m_playback(playback), m_predictions(predictions), m_scenarios(scenarios),
-      m_stage(stage), m_diagram(diagram), m_comparisons(session, playback, stage), m_prefetcher(session.workerProgram())
+      m_stage(stage), m_timelineView(timelineView), m_comparisons(session, playback, stage), m_prefetcher(session.workerProgram())
 {
     connect(&m_comparisons, &ComparisonController::failed, this, &LectureController::failed);
     connect(&m_comparisons, &ComparisonController::addWanted, this, &LectureController::addShownRun);
@@ -118,9 +118,9 @@ SavedRun LectureController::shownRun() const
         if (scenario->holdsFor(endOf(run.recording)))
             run.scenario = scenario->id();
     }
-    if (m_diagram.openedRequest() >= 0) {
+    if (m_timelineView.openedRequest() >= 0) {
         SlideOptions options = slideOptions(run);
-        options.request = m_diagram.openedRequest();
+        options.request = m_timelineView.openedRequest();
         options.showsTimeline = true;
         options.runsLive = false; // In another execution, something else may happen to that request.
         run.options = options;
@@ -250,7 +250,8 @@ bool LectureController::showKeptView()
     if (!step || step->isText() || comparison())
         return false;
     m_comparisons.showStep(*step);
-    return comparison() || (step->options && m_diagram.openedRequest() < 0 && m_diagram.pickRequest(step->options->request));
+    return comparison() ||
+           (step->options && m_timelineView.openedRequest() < 0 && m_timelineView.pickRequest(step->options->request));
 }
 
 void LectureController::leaveLecture()

@@ -24,7 +24,7 @@ class LectureController : public QObject
 public:
     LectureController(const LabSession &session, ExperimentModel &experiment, PlaybackModel &playback,
                       PredictionController &predictions, ScenarioController &scenarios, LectureStage &stage,
-                      TimelineView &diagram);
+                      TimelineView &timelineView);
 
     /// Appends the runs to the list, and shows the first of them.
     RunList &open(const QList<SavedRun> &runs);
@@ -110,7 +110,7 @@ private:
     PredictionController &m_predictions;
     ScenarioController &m_scenarios;
     LectureStage &m_stage;
-    TimelineView &m_diagram;
+    TimelineView &m_timelineView;
     ComparisonController m_comparisons;
     GuaranteePrefetcher m_prefetcher;
     StepAnswer m_answer;

@@ -73,9 +73,9 @@ QBoxLayout *SideBySide::makeColumn(int run)
     column->setSpacing(3);
     column->addWidget(side.name);
     column->addWidget(side.headline);
-    column->addWidget(side.viewer.diagram(), 1);
+    column->addWidget(side.viewer.timelineView(), 1);
     column->addWidget(side.viewer.tables());
-    side.viewer.diagram()->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    side.viewer.timelineView()->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     connect(&side.viewer, &RunViewer::positionPicked, this, [this, run](qsizetype position) { pickPosition(run, position); });
     connect(&side.viewer, &RunViewer::requestSelected, this, [this] { showMoment(m_columns); });
     return column;
@@ -84,13 +84,13 @@ QBoxLayout *SideBySide::makeColumn(int run)
 void SideBySide::setRuns(const SavedRun &a, const SavedRun &b, bool isStep)
 {
     m_isStep = isStep;
-    m_alignment = TraceAlignment(a.recording, b.recording);
+    m_alignment = RunAlignment(a.recording, b.recording);
     for (int run : {0, 1}) {
         const SavedRun &kept = run == 0 ? a : b;
         Side &side = m_sides[std::size_t(run)];
         side.words = kept.words;
         side.viewer.showRecording(kept.recording);
-        side.viewer.diagram()->setExpectedRun(kept.recording, 0);
+        side.viewer.timelineView()->setExpectedRun(kept.recording, 0);
     }
     tabThrough(*layout());
     m_columns = m_presenting && !isStep ? 1 : m_alignment.columnCount();
@@ -105,7 +105,7 @@ void SideBySide::setPresenting(bool presenting)
     m_presenting = presenting;
     m_escape->setEnabled(!presenting); // In a presentation, Escape exits the presentation.
     for (Side &side : m_sides)
-        side.viewer.diagram()->setPresented(presenting);
+        side.viewer.timelineView()->setPresented(presenting);
     fit();
     if (m_alignment.columnCount() > 0)
         showMoment(presenting && !m_isStep ? 1 : m_columns);
@@ -129,15 +129,15 @@ void SideBySide::showMoment(int columns)
         Side &side = m_sides[std::size_t(run)];
         const QString &title = titles[std::size_t(run)];
         Headline headline = headlineOf(m_alignment.run(run).at(m_alignment.eventsIn(run, known)),
-                                       side.viewer.diagram()->openedRequest());
+                                       side.viewer.timelineView()->openedRequest());
         if (headline.kind == Headline::Kind::Ask || m_presenting)
             headline.addNote({}); // Nothing can be run here, and a small second line is unreadable on a projector.
         side.headline->showHeadline(headline);
-        side.name->setText(TraceAlignment::nameOf(run) + QStringLiteral(": ") +
+        side.name->setText(RunAlignment::nameOf(run) + QStringLiteral(": ") +
                            (side.words.isEmpty() ? title : side.words + QStringLiteral(" – ") + title));
         side.viewer.setPosition(m_alignment.eventsIn(run, m_columns));
-        side.viewer.diagram()->traceView().setFirstDifference(m_alignment.firstDifferingEvent(run, known));
-        side.viewer.diagram()->traceView().setAccessibleDescription(side.name->text());
+        side.viewer.timelineView()->traceView().setFirstDifference(m_alignment.firstDifferingEvent(run, known));
+        side.viewer.timelineView()->traceView().setAccessibleDescription(side.name->text());
         for (QTableView *table : side.viewer.tables()->findChildren<QTableView *>())
             table->setAccessibleDescription(title);
     }
@@ -163,8 +163,8 @@ QString SideBySide::describeColumn(int column) const
     QStringList words;
     for (int run : {0, 1}) {
         if (m_alignment.eventAt(run, column))
-            words << TraceAlignment::nameOf(run) + QStringLiteral(": ") +
-                         m_sides[std::size_t(run)].viewer.diagram()->describePosition(m_alignment.eventsIn(run, column + 1));
+            words << RunAlignment::nameOf(run) + QStringLiteral(": ") +
+                         m_sides[std::size_t(run)].viewer.timelineView()->describePosition(m_alignment.eventsIn(run, column + 1));
     }
     return words.join(QStringLiteral(". "));
 }
@@ -184,7 +184,7 @@ QList<std::pair<QString, Sheet>> SideBySide::sheets() const
     QList<std::pair<QString, Sheet>> sheets;
     for (int run : {0, 1}) {
         for (const Sheet &table : tableSheets(m_alignment.runIn(run, m_columns).latest()))
-            sheets.append({TraceAlignment::nameOf(run) + QStringLiteral(": ") + table.name, table});
+            sheets.append({RunAlignment::nameOf(run) + QStringLiteral(": ") + table.name, table});
     }
     return sheets;
 }

@@ -2,7 +2,7 @@
 
 #include "export/runfile/runfile.h"
 #include "model/history/timeline.h"
-#include "narration/tracealignment.h"
+#include "narration/runalignment.h"
 #include "session/exportable.h"
 #include "views/run/runviewer.h"
 
@@ -62,7 +62,7 @@ private:
     void fit();
     QString describeColumn(int column) const;
 
-    TraceAlignment m_alignment;
+    RunAlignment m_alignment;
     int m_columns = 0; ///< The number of columns shown.
     std::array<Side, 2> m_sides;
     QBoxLayout *m_runs, *m_runControlsPlace;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "model/history/requesttrace.h"
+#include "model/history/requesthistory.h"
 #include "model/state/requestledger.h"
 
 namespace retrylab {
@@ -14,15 +14,16 @@ struct Repetition
     Cause cause;
 };
 
-/// Builds the RequestTrace of each request of a run from its events. Requests are numbered in the order in which they were sent.
-class RequestTracer
+/// Builds the RequestHistory of each request of a run from its events. Requests are numbered in the order in which they were
+/// sent.
+class HistoryBuilder
 {
 public:
     /// The number of the request that is this operation of the ledger, or -1.
     int indexOf(int operation) const { return m_indices.value(operation, -1); }
     int add(int operation, const QString &rid, const RequestLedger::Tally &tally);
     int operation(int request) const { return m_requests[request].operation; }
-    const RequestTrace &trace(int request) const { return m_requests[request].trace; }
+    const RequestHistory &history(int request) const { return m_requests[request].history; }
     /// Whether a worker is executing an attempt of the request.
     bool isActive(int request) const { return m_requests[request].activeAttempts > 0; }
     /// The request of a worker's latest attempt, or of a relay's latest message; -1 if there is none.
@@ -35,10 +36,10 @@ public:
     void apply(const Event &event, int index, const Moment &now, const RequestLedger &ledger, QList<int> &changed);
 
 private:
-    struct Traced
+    struct TrackedRequest
     {
         int operation = -1;
-        RequestTrace trace;
+        RequestHistory history;
         RequestLedger::Tally tally; ///< After the previous change.
         int activeAttempts = 0;
     };
@@ -58,21 +59,21 @@ private:
     };
 
     Position &positionOf(int worker);
-    RequestTrace::Attempt *attemptAt(const Position &position);
+    RequestHistory::Attempt *attemptAt(const Position &position);
     Position locate(const Origin &origin, const RequestLedger &ledger) const;
-    void start(const Input &input, const Position &position, const RequestTrace::Attempt &attempt);
+    void start(const Input &input, const Position &position, const RequestHistory::Attempt &attempt);
     void applyStep(const Input &input);
     void startRelayPass(const Input &input);
     void interrupt(const Input &input, int worker, bool crashed);
     void expireMemory(const Input &input);
     void updateActivity(const Input &input, int worker);
-    void applyRemovals(const Input &input, Traced &request);
+    void applyRemovals(const Input &input, TrackedRequest &request);
     void applyRecords(const Input &input);
     void applyJobs(const Input &input);
     void applyExternalEffects(const Input &input);
-    void addEffect(const Input &input, int request, RequestTrace::Effect effect, qint64 copies);
+    void addEffect(const Input &input, int request, RequestHistory::Effect effect, qint64 copies);
 
-    QList<Traced> m_requests;
+    QList<TrackedRequest> m_requests;
     QHash<int, int> m_indices;
     QList<Repetition> m_repetitions;
     QList<Position> m_positions; ///< By worker.

@@ -1,4 +1,4 @@
-#include "model/history/requesttracer.h"
+#include "model/history/historybuilder.h"
 
 #include "model/history/moment.h"
 #include "model/history/repeatdiagnosis.h"
@@ -14,9 +14,9 @@ bool claimsKey(Step step, const Design &design)
 }
 
 /// An idempotent step protects its own effect, but does not stop the attempt from making others.
-RequestTrace::Check checkOfIdempotentStep(const RequestTrace::Attempt &attempt, Step step, int index)
+RequestHistory::Check checkOfIdempotentStep(const RequestHistory::Attempt &attempt, Step step, int index)
 {
-    return attempt.check.at >= 0 ? attempt.check : RequestTrace::Check{.at = index, .step = step, .lookupAt = index};
+    return attempt.check.at >= 0 ? attempt.check : RequestHistory::Check{.at = index, .step = step, .lookupAt = index};
 }
 
 CauseKind recordLossBy(const Event &event)
@@ -36,11 +36,11 @@ QList<SeenRow<Row>> addedRows(const QList<SeenRow<Row>> &all, const QList<Row> &
 }
 
 /// Reconciliation makes its charge on behalf of this attempt. -1 if there is none.
-int recordingAttempt(const RequestTrace &trace, const QString &rid)
+int recordingAttempt(const RequestHistory &history, const QString &rid)
 {
     const auto found = std::ranges::find_if(
-        trace.attempts, [&rid](const RequestTrace::Attempt &one) { return one.rid == rid && one.recordedInFileAt >= 0; });
-    return found == trace.attempts.end() ? -1 : int(found - trace.attempts.begin());
+        history.attempts, [&rid](const RequestHistory::Attempt &one) { return one.rid == rid && one.recordedInFileAt >= 0; });
+    return found == history.attempts.end() ? -1 : int(found - history.attempts.begin());
 }
 
 qint64 completedRecords(const RequestLedger::Tally &tally)
@@ -50,16 +50,16 @@ qint64 completedRecords(const RequestLedger::Tally &tally)
 
 } // namespace
 
-int RequestTracer::add(int operation, const QString &rid, const RequestLedger::Tally &tally)
+int HistoryBuilder::add(int operation, const QString &rid, const RequestLedger::Tally &tally)
 {
-    RequestTrace trace{.rid = rid};
-    trace.hasEarlierEffects = tally.jobs != JobCounts() || tally.records + tally.mails + tally.charges + tally.unsent > 0;
+    RequestHistory history{.rid = rid};
+    history.hasEarlierEffects = tally.jobs != JobCounts() || tally.records + tally.mails + tally.charges + tally.unsent > 0;
     m_indices.insert(operation, int(m_requests.size()));
-    m_requests.append({operation, trace, tally});
+    m_requests.append({operation, history, tally});
     return int(m_requests.size()) - 1;
 }
 
-void RequestTracer::apply(const Event &event, int index, const Moment &now, const RequestLedger &ledger, QList<int> &changed)
+void HistoryBuilder::apply(const Event &event, int index, const Moment &now, const RequestLedger &ledger, QList<int> &changed)
 {
     if (m_requests.isEmpty())
         return;
@@ -78,7 +78,7 @@ void RequestTracer::apply(const Event &event, int index, const Moment &now, cons
     case EventKind::Replied:
         if (const int request = indexOf(ledger.operationOf(*event.request));
             request >= 0 && !event.lost && event.reply->acknowledges())
-            m_requests[request].trace.acknowledgedAt = index;
+            m_requests[request].history.acknowledgedAt = index;
         break;
     case EventKind::Killed:
     case EventKind::WorkerEnded:
@@ -92,8 +92,8 @@ void RequestTracer::apply(const Event &event, int index, const Moment &now, cons
     if (event.worker >= 0 && event.worker < now.workers().size())
         updateActivity(input, event.worker);
     if (event.cut) {
-        for (Traced &request : m_requests)
-            request.trace.powerCutAt = index;
+        for (TrackedRequest &request : m_requests)
+            request.history.powerCutAt = index;
     }
     for (const int request : std::as_const(changed))
         applyRemovals(input, m_requests[request]);
@@ -104,24 +104,24 @@ void RequestTracer::apply(const Event &event, int index, const Moment &now, cons
         m_caller = -1;
 }
 
-RequestTracer::Position &RequestTracer::positionOf(int worker)
+HistoryBuilder::Position &HistoryBuilder::positionOf(int worker)
 {
     if (m_positions.size() <= worker)
         m_positions.resize(worker + 1);
     return m_positions[worker];
 }
 
-RequestTrace::Attempt *RequestTracer::attemptAt(const Position &position)
+RequestHistory::Attempt *HistoryBuilder::attemptAt(const Position &position)
 {
-    return position.attempt < 0 ? nullptr : &m_requests[position.request].trace.attempts[position.attempt];
+    return position.attempt < 0 ? nullptr : &m_requests[position.request].history.attempts[position.attempt];
 }
 
-RequestTracer::Position RequestTracer::locate(const Origin &origin, const RequestLedger &ledger) const
+HistoryBuilder::Position HistoryBuilder::locate(const Origin &origin, const RequestLedger &ledger) const
 {
     const int request = indexOf(ledger.operationOf(origin));
     if (request < 0)
         return {};
-    const QList<RequestTrace::Attempt> &attempts = trace(request).attempts;
+    const QList<RequestHistory::Attempt> &attempts = history(request).attempts;
     for (int i = int(attempts.size()) - 1; i >= 0; --i) {
         if (attempts[i].worker == origin.worker && attempts[i].client == origin.client && attempts[i].tryNo == origin.tryNo)
             return {request, i};
@@ -129,7 +129,7 @@ RequestTracer::Position RequestTracer::locate(const Origin &origin, const Reques
     return {request};
 }
 
-void RequestTracer::start(const Input &input, const Position &position, const RequestTrace::Attempt &attempt)
+void HistoryBuilder::start(const Input &input, const Position &position, const RequestHistory::Attempt &attempt)
 {
     Position &own = positionOf(input.event.worker);
     if (own.isActive) {
@@ -139,12 +139,12 @@ void RequestTracer::start(const Input &input, const Position &position, const Re
     own = position;
     if (own.request < 0)
         return;
-    QList<RequestTrace::Attempt> &attempts = m_requests[own.request].trace.attempts;
+    QList<RequestHistory::Attempt> &attempts = m_requests[own.request].history.attempts;
     own.attempt = int(attempts.size());
     attempts.append(attempt);
 }
 
-void RequestTracer::startRelayPass(const Input &input)
+void HistoryBuilder::startRelayPass(const Input &input)
 {
     const Event &event = input.event;
     const QList<Moment::Message> &outbox = input.now.outbox();
@@ -159,7 +159,7 @@ void RequestTracer::startRelayPass(const Input &input)
            .check = {.at = input.index, .step = Step::PickMessage, .lookupAt = input.index}});
 }
 
-void RequestTracer::applyStep(const Input &input)
+void HistoryBuilder::applyStep(const Input &input)
 {
     const Event &event = input.event;
     const protocol::StepDone &facts = *event.facts;
@@ -167,7 +167,7 @@ void RequestTracer::applyStep(const Input &input)
     const Step step = steps.value(event.step, Step::Reply);
     if (step == Step::PickMessage)
         return startRelayPass(input);
-    RequestTrace::Attempt *attempt = attemptAt(positionOf(event.worker));
+    RequestHistory::Attempt *attempt = attemptAt(positionOf(event.worker));
     if (!attempt)
         return;
     if (!facts.error.isEmpty())
@@ -188,7 +188,7 @@ void RequestTracer::applyStep(const Input &input)
     if (step == Step::Remember || step == Step::MarkSent)
         attempt->recordedAt = input.index;
     if (step == Step::SendMessage && facts.called && facts.called->known) {
-        m_requests[positionOf(event.worker).request].trace.ignoredAt = input.index;
+        m_requests[positionOf(event.worker).request].history.ignoredAt = input.index;
         input.changed.append(positionOf(event.worker).request);
     }
     if (step == Step::Reply)
@@ -197,10 +197,10 @@ void RequestTracer::applyStep(const Input &input)
     attempt->isFinished = event.step + 1 == steps.size();
 }
 
-void RequestTracer::interrupt(const Input &input, int worker, bool crashed)
+void HistoryBuilder::interrupt(const Input &input, int worker, bool crashed)
 {
     const Position position = positionOf(worker);
-    if (RequestTrace::Attempt *attempt = attemptAt(position); attempt && attempt->interruptedAt < 0) {
+    if (RequestHistory::Attempt *attempt = attemptAt(position); attempt && attempt->interruptedAt < 0) {
         attempt->interruptedAt = input.index;
         attempt->crashed = crashed;
         input.changed.append(position.request);
@@ -208,19 +208,19 @@ void RequestTracer::interrupt(const Input &input, int worker, bool crashed)
     updateActivity(input, worker);
 }
 
-void RequestTracer::expireMemory(const Input &input)
+void HistoryBuilder::expireMemory(const Input &input)
 {
     if (input.event.worker < 0)
         return;
-    for (Traced &request : m_requests) {
-        for (RequestTrace::Attempt &attempt : request.trace.attempts) {
+    for (TrackedRequest &request : m_requests) {
+        for (RequestHistory::Attempt &attempt : request.history.attempts) {
             if (attempt.worker == input.event.worker && attempt.recordedAt >= 0 && attempt.memoryExpiredAt < 0)
                 attempt.memoryExpiredAt = input.index;
         }
     }
 }
 
-void RequestTracer::updateActivity(const Input &input, int worker)
+void HistoryBuilder::updateActivity(const Input &input, int worker)
 {
     if (worker >= input.now.workers().size())
         return;
@@ -230,49 +230,49 @@ void RequestTracer::updateActivity(const Input &input, int worker)
                           (state.phase == WorkerStatus::Phase::AtStep || state.phase == WorkerStatus::Phase::Blocked);
     if (std::exchange(position.isActive, isActive) == isActive)
         return;
-    Traced &request = m_requests[position.request];
+    TrackedRequest &request = m_requests[position.request];
     request.activeAttempts += isActive ? 1 : -1;
     if (request.tally.inProgress > 0) // Only then does the verdict depend on it.
         input.changed.append(position.request);
 }
 
 /// Compares the request's tally with its previous one.
-void RequestTracer::applyRemovals(const Input &input, Traced &request)
+void HistoryBuilder::applyRemovals(const Input &input, TrackedRequest &request)
 {
     const Event &event = input.event;
     const RequestLedger::Tally &after = input.ledger.tally(request.operation);
     const RequestLedger::Tally before = std::exchange(request.tally, after);
-    RequestTrace &trace = request.trace;
+    RequestHistory &history = request.history;
     const bool keepsValue = after.superseded > 0 && after.keyedJobs == 0; // It still counts as a job.
-    const auto isRemoved = [&event, keepsValue](const RequestTrace::Effect &effect) {
+    const auto isRemoved = [&event, keepsValue](const RequestHistory::Effect &effect) {
         if (effect.what == Counted::Jobs)
             return !keepsValue && event.changes && event.changes->rows.jobsRemoved.contains(effect.id);
         return event.outside &&
                (event.outside->rows.all || (effect.what == Counted::Charges && event.outside->rows.refunded.contains(effect.id)));
     };
-    const bool losesEffect = (event.changes || event.outside) && trace.effects.removeIf(isRemoved) > 0;
+    const bool losesEffect = (event.changes || event.outside) && history.effects.removeIf(isRemoved) > 0;
     if (event.cut && (losesEffect || after.unsent < before.unsent || after.superseded < before.superseded))
-        trace.lostInPowerCutAt = input.index;
+        history.lostInPowerCutAt = input.index;
     // Deleting an in-progress record also lets a retry through.
     if (completedRecords(after) < completedRecords(before) || after.records < before.records)
-        trace.recordLosses.append(
+        history.recordLosses.append(
             {after.recordDeleted && !before.recordDeleted ? CauseKind::RecordDeleted : recordLossBy(event), input.index});
     if (after.overwritten > before.overwritten)
-        trace.overwrittenAt = input.index;
+        history.overwrittenAt = input.index;
     if (after.refunds > before.refunds)
-        trace.refundedAt = input.index;
+        history.refundedAt = input.index;
     if (event.kind == EventKind::FileChanged || after.deletedByOthers != before.deletedByOthers)
-        trace.changedByOthersAt = input.index;
+        history.changedByOthersAt = input.index;
 }
 
-void RequestTracer::applyRecords(const Input &input)
+void HistoryBuilder::applyRecords(const Input &input)
 {
     const Event &event = input.event;
     for (qsizetype i = 0; event.changes && i < event.changes->rows.recordsAdded.size(); ++i) {
         const RecordRow &record = event.changes->rows.recordsAdded[i];
         Origin origin = event.changes->recordOrigins.value(i);
         origin.payload = record.payload;
-        if (RequestTrace::Attempt *attempt = attemptAt(locate(origin, input.ledger))) {
+        if (RequestHistory::Attempt *attempt = attemptAt(locate(origin, input.ledger))) {
             int &storedAt = record.result ? attempt->recordedAt : attempt->reservedAt;
             storedAt = storedAt < 0 ? input.index : storedAt;
             if (record.result && attempt->recordedInFileAt < 0)
@@ -282,12 +282,12 @@ void RequestTracer::applyRecords(const Input &input)
     if (!event.outside)
         return;
     for (const Moment::Number &entry : addedRows(input.now.numbers(), event.outside->rows.added.numbers)) {
-        if (RequestTrace::Attempt *attempt = attemptAt(locate(entry.origin, input.ledger)))
+        if (RequestHistory::Attempt *attempt = attemptAt(locate(entry.origin, input.ledger)))
             attempt->recordedAt = attempt->recordedInCacheAt = input.index;
     }
 }
 
-void RequestTracer::applyJobs(const Input &input)
+void HistoryBuilder::applyJobs(const Input &input)
 {
     const auto &changes = input.event.changes;
     for (qsizetype i = 0; changes && i < changes->rows.jobsAdded.size(); ++i) {
@@ -301,13 +301,13 @@ void RequestTracer::applyJobs(const Input &input)
     }
 }
 
-void RequestTracer::applyExternalEffects(const Input &input)
+void HistoryBuilder::applyExternalEffects(const Input &input)
 {
     if (!input.event.outside)
         return;
     const OutsideTables &added = input.event.outside->rows.added;
     const Position caller = m_caller < 0 ? Position() : positionOf(m_caller);
-    RequestTrace::Attempt *calling = attemptAt(caller);
+    RequestHistory::Attempt *calling = attemptAt(caller);
     const bool isRelay = calling && calling->message;
     for (const Moment::Mail &mail : addedRows(input.now.mails(), added.mails)) {
         const Position inserter = locate(mail.origin, input.ledger);
@@ -321,26 +321,26 @@ void RequestTracer::applyExternalEffects(const Input &input)
         const Position position = locate(charge.origin, input.ledger);
         if (position.request < 0)
             continue;
-        if (RequestTrace::Attempt *attempt = attemptAt(position); attempt && !charge.row.key.isEmpty()) {
+        if (RequestHistory::Attempt *attempt = attemptAt(position); attempt && !charge.row.key.isEmpty()) {
             attempt->writes.append({Counted::Charges, charge.row.id, input.index,
                                     checkOfIdempotentStep(*attempt, Step::ChargeWithKey, input.index), true});
         }
-        const int attempt = charge.origin.worker < 0 ? recordingAttempt(trace(position.request), charge.origin.rid)
+        const int attempt = charge.origin.worker < 0 ? recordingAttempt(history(position.request), charge.origin.rid)
                                                      : position.attempt;
         addEffect(input, position.request, {Counted::Charges, 0, charge.row.id, attempt},
                   m_requests[position.request].tally.charges);
     }
 }
 
-void RequestTracer::addEffect(const Input &input, int request, RequestTrace::Effect effect, qint64 copies)
+void HistoryBuilder::addEffect(const Input &input, int request, RequestHistory::Effect effect, qint64 copies)
 {
-    RequestTrace &trace = m_requests[request].trace;
+    RequestHistory &history = m_requests[request].history;
     effect.seenAt = input.index;
     if (copies > 1) {
-        effect.causes = diagnoseDuplicate(trace, effect);
+        effect.causes = diagnoseDuplicate(history, effect);
         m_repetitions.append({request, effect.causes.constFirst()});
     }
-    trace.effects.append(effect);
+    history.effects.append(effect);
 }
 
 } // namespace retrylab

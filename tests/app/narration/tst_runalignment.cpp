@@ -1,12 +1,12 @@
 // Two runs side by side: where they part, and what stands beside what.
 #include "model/events/eventkinds.h"
-#include "narration/tracealignment.h"
+#include "narration/runalignment.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"
 
 using namespace retrylab;
 
-class TestTraceAlignment : public QObject
+class TestRunAlignment : public QObject
 {
     Q_OBJECT
 
@@ -26,7 +26,7 @@ class TestTraceAlignment : public QObject
         Experiment experiment = LabTest::experiment(design, QString::fromLatin1(point));
         return experiment;
     }
-    static int columnOf(const TraceAlignment &clock, int side, EventKind kind, int tryNo)
+    static int columnOf(const RunAlignment &clock, int side, EventKind kind, int tryNo)
     {
         for (int column = 0; column < clock.columnCount(); ++column) {
             const Event *event = clock.eventAt(side, column);
@@ -37,7 +37,7 @@ class TestTraceAlignment : public QObject
     }
     static void keepTheRule(const Recording &a, const Recording &b)
     {
-        const TraceAlignment clock(a, b);
+        const RunAlignment clock(a, b);
         const std::array runs{&a, &b};
         const int divergence = clock.divergence().value_or(clock.columnCount());
         std::array<qint64, 2> since{};
@@ -58,11 +58,11 @@ class TestTraceAlignment : public QObject
         for (int i = divergence; i < clock.columnCount(); ++i) {
             QVERIFY(times[0][i] >= 0 || times[1][i] >= 0);
             if (times[0][i] >= 0 && times[1][i] >= 0)
-                QVERIFY(std::abs(times[0][i] - times[1][i]) <= TraceAlignment::atOnce);
+                QVERIFY(std::abs(times[0][i] - times[1][i]) <= RunAlignment::atOnce);
             for (int side : {0, 1}) {
                 for (int j = divergence; j <= i; ++j) // What is clearly earlier stands further left.
                     QVERIFY(times[side][j] < 0 || times[1 - side][i] < 0 ||
-                            times[side][j] <= times[1 - side][i] + TraceAlignment::atOnce);
+                            times[side][j] <= times[1 - side][i] + RunAlignment::atOnce);
             }
         }
         for (int side : {0, 1}) {
@@ -88,7 +88,7 @@ private Q_SLOTS:
         experiment.fault.place = FaultPlace::beforeStep(int(experiment.design.steps.size()) / 2);
         const Recording quick = recordingOf(experiment), slow = recordingOf(experiment, 1);
         QVERIFY(quick.events.size() <= slow.events.size());
-        const TraceAlignment clock(quick, slow);
+        const RunAlignment clock(quick, slow);
         QVERIFY2(!clock.divergence(), qPrintable(clock.divergenceLabel(0) + " / " + clock.divergenceLabel(1)));
         QCOMPARE(clock.columns(0), clock.columns(1));
         QCOMPARE(clock.divergenceLabel(0), QString());
@@ -132,7 +132,7 @@ private Q_SLOTS:
         QFETCH(Experiment, b);
         QFETCH(QString, words);
         const Recording one = recordingOf(a), other = recordingOf(b);
-        const TraceAlignment clock(one, other);
+        const RunAlignment clock(one, other);
         QVERIFY(clock.divergence());
         QCOMPARE(clock.divergenceLabel(0) + " / " + clock.divergenceLabel(1), words);
         keepTheRule(one, other);
@@ -143,7 +143,7 @@ private Q_SLOTS:
     {
         const Recording early = recordingOf(killed(u"effect-first", "before-insert-record"));
         const Recording late = recordingOf(killed(u"effect-first", "before-reply"));
-        const TraceAlignment clock(early, late);
+        const RunAlignment clock(early, late);
         const int again = columnOf(clock, 0, EventKind::RequestSent, 2);
         QVERIFY(again > *clock.divergence());
         QCOMPARE(columnOf(clock, 1, EventKind::RequestSent, 2), again);
@@ -158,7 +158,7 @@ private Q_SLOTS:
         const Timeline first = lab.run(experiment);
         experiment.emptyFirst = false;
         const Timeline second = lab.run(experiment);
-        const TraceAlignment clock({first.experiment(), {}, first.events()}, {second.experiment(), {}, second.events()});
+        const RunAlignment clock({first.experiment(), {}, first.events()}, {second.experiment(), {}, second.events()});
         QCOMPARE(clock.divergence(), std::optional(0));
         QCOMPARE(clock.divergenceLabel(0) + " / " + clock.divergenceLabel(1), "jobs 0, records 0 / jobs 1, records 1");
     }
@@ -168,12 +168,12 @@ private Q_SLOTS:
         const Recording whole = recordingOf(killed(u"one-commit", "before-commit"));
         Recording part = whole;
         part.events = whole.events.first(12);
-        const TraceAlignment clock(part, whole);
+        const RunAlignment clock(part, whole);
         QVERIFY(clock.divergence());
         QCOMPARE(clock.divergenceLabel(0), "no more events");
         QCOMPARE(clock.eventsIn(0, *clock.divergence()), 12);
         keepTheRule(part, whole);
-        const TraceAlignment none(Recording{}, Recording{});
+        const RunAlignment none(Recording{}, Recording{});
         QVERIFY(none.columnCount() == 0 && !none.divergence());
     }
 
@@ -187,7 +187,7 @@ private Q_SLOTS:
         QVERIFY2(one.events.size() >= 10'000, qPrintable(QString::number(one.events.size())));
         experiment.fault.place = FaultPlace::beforeStep(2);
         const Recording other = recordingOf(experiment);
-        const TraceAlignment clock(one, other);
+        const RunAlignment clock(one, other);
         QVERIFY(clock.divergence());
         QVERIFY(clock.divergenceLabel(0) != clock.divergenceLabel(1));
         QVERIFY(clock.columnCount() >= std::max(clock.columns(0).size(), clock.columns(1).size()));
@@ -222,5 +222,5 @@ private Q_SLOTS:
     }
 };
 
-RETRYLAB_TEST(TestTraceAlignment)
-#include "tst_tracealignment.moc"
+RETRYLAB_TEST(TestRunAlignment)
+#include "tst_runalignment.moc"

@@ -11,14 +11,14 @@ namespace retrylab {
 ///
 /// In the common prefix, equal events share a column. After it, each run's lab time is measured from the divergence, and
 /// the events are merged by time: nearly simultaneous ones share a column. The order within each run is preserved.
-class TraceAlignment
+class RunAlignment
 {
 public:
     /// Events within this many milliseconds count as simultaneous. It exceeds disk jitter and is shorter than a real wait.
     static constexpr qint64 atOnce = 50;
 
-    TraceAlignment() = default;
-    TraceAlignment(const Recording &a, const Recording &b);
+    RunAlignment() = default;
+    RunAlignment(const Recording &a, const Recording &b);
 
     /// "A" or "B".
     static QString nameOf(int run) { return run == 0 ? QStringLiteral("A") : QStringLiteral("B"); }

@@ -9,7 +9,7 @@
 namespace retrylab {
 
 /// The events of one request that can explain its verdict. Members named "…At" are event indices, or -1.
-struct RequestTrace
+struct RequestHistory
 {
     /// A step that would have stopped the attempt if it had found the record of an earlier one.
     struct Check

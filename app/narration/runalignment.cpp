@@ -1,4 +1,4 @@
-#include "narration/tracealignment.h"
+#include "narration/runalignment.h"
 
 #include "model/events/eventkinds.h"
 #include "model/history/masked.h"
@@ -12,9 +12,9 @@ namespace retrylab {
 
 namespace {
 
-struct TraceAlignmentText
+struct RunAlignmentText
 {
-    Q_DECLARE_TR_FUNCTIONS(TraceAlignment)
+    Q_DECLARE_TR_FUNCTIONS(RunAlignment)
 };
 
 const QList<Step> &stepsOf(const Event &event, const Experiment &experiment)
@@ -55,7 +55,7 @@ bool isSame(const Event &a, const Experiment &runA, const Event &b, const Experi
 QString wordsOf(const Event &event, const Experiment &experiment)
 {
     if (event.kind == EventKind::Killed)
-        return (event.powerCut ? TraceAlignmentText::tr("simulated power cut %1") : TraceAlignmentText::tr("killed %1"))
+        return (event.powerCut ? RunAlignmentText::tr("simulated power cut %1") : RunAlignmentText::tr("killed %1"))
             .arg(killLabel(killedWhere(experiment, event.step, event.op, event.relay)));
     if (const auto rows = rowsOf(event))
         return rowsLeftText(*rows, event.changes->rows.damage);
@@ -65,7 +65,7 @@ QString wordsOf(const Event &event, const Experiment &experiment)
 
 } // namespace
 
-TraceAlignment::TraceAlignment(const Recording &a, const Recording &b)
+RunAlignment::RunAlignment(const Recording &a, const Recording &b)
 {
     for (int number : {0, 1}) {
         const Recording &run = number == 0 ? a : b;
@@ -88,7 +88,7 @@ TraceAlignment::TraceAlignment(const Recording &a, const Recording &b)
 }
 
 /// Assigns the columns. same is the length of the common prefix.
-void TraceAlignment::assignColumns(int same)
+void RunAlignment::assignColumns(int same)
 {
     for (Side &side : m_sides) {
         for (int column = 0; column < same; ++column)
@@ -112,7 +112,7 @@ void TraceAlignment::assignColumns(int same)
     }
 }
 
-const Event *TraceAlignment::eventAt(int run, int column) const
+const Event *RunAlignment::eventAt(int run, int column) const
 {
     const Side &side = m_sides[std::size_t(run)];
     const auto at = std::lower_bound(side.columns.cbegin(), side.columns.cend(), column);
@@ -120,14 +120,14 @@ const Event *TraceAlignment::eventAt(int run, int column) const
                                                       : &side.run.events()[side.eventIndices[at - side.columns.cbegin()]];
 }
 
-qsizetype TraceAlignment::eventsIn(int run, int columns) const
+qsizetype RunAlignment::eventsIn(int run, int columns) const
 {
     const Side &side = m_sides[std::size_t(run)];
     const auto next = std::lower_bound(side.columns.cbegin(), side.columns.cend(), columns) - side.columns.cbegin();
     return next == 0 ? 0 : next < side.eventIndices.size() ? side.eventIndices[next] : side.run.events().size();
 }
 
-QString TraceAlignment::divergenceLabel(int run) const
+QString RunAlignment::divergenceLabel(int run) const
 {
     if (!m_divergence)
         return {};
@@ -137,7 +137,7 @@ QString TraceAlignment::divergenceLabel(int run) const
     const Side &side = m_sides[std::size_t(run)], &other = m_sides[std::size_t(1 - run)];
     const Event *event = eventOf(side), *opposite = eventOf(other);
     if (!event)
-        return TraceAlignmentText::tr("no more events");
+        return RunAlignmentText::tr("no more events");
     const Experiment &experiment = side.run.experiment();
     const auto stepOf = [](const Event &e, const Experiment &ran) { return stepName(stepsOf(e, ran), e.step); };
     const bool isStep = event->kind == EventKind::StepDone && event->facts->error.isEmpty();
@@ -150,16 +150,16 @@ QString TraceAlignment::divergenceLabel(int run) const
     return isAnothers ? TimelineText::tr("worker %1").arg(event->worker + 1) + QStringLiteral(": ") + words : words;
 }
 
-QString TraceAlignment::sentenceIn(int columns) const
+QString RunAlignment::sentenceIn(int columns) const
 {
     if (!m_divergence && columns >= m_columnCount)
-        return TraceAlignmentText::tr("Identical at every step");
+        return RunAlignmentText::tr("Identical at every step");
     if (!m_divergence || columns <= *m_divergence)
-        return TraceAlignmentText::tr("Identical so far");
+        return RunAlignmentText::tr("Identical so far");
     const auto words = [&](int run) { // One run may still be waiting.
         return m_sides[std::size_t(run)].columns.value(*m_divergence, -1) < columns ? divergenceLabel(run) : QStringLiteral("…");
     };
-    return TraceAlignmentText::tr("First difference. A: %1 · B: %2").arg(words(0), words(1));
+    return RunAlignmentText::tr("First difference. A: %1 · B: %2").arg(words(0), words(1));
 }
 
 } // namespace retrylab
