@@ -1,7 +1,9 @@
 #include "classroom/grading/gradestore.h"
+#include "classroom/grading/submissionreader.h"
 #include "course/lessons/lessonreader.h"
 #include "course/progress/handin.h"
 #include "export/runfile/runjson.h"
+#include "handlers/assignments/assignments.h"
 #include "handlers/stages/sourcefile.h"
 #include "model/design/designfile.h"
 #include "storage/labfile/labfile.h"
@@ -166,6 +168,50 @@ class TestStoredFormats : public QObject
                 .files = {{"submit.py", "print(\"NEW 1\")\n"}},
                 .id = "1001",
                 .platform = LearningPlatform::Canvas};
+    }
+
+    /// A Moodle download with partial credit, a warning and conflicting reviews.
+    static void compareClientGrades(const QString &path)
+    {
+        using Status = CheckResult::Status;
+        const auto download = readSubmissions(path + "/download", {}, clientAssignment());
+        QVERIFY(download && download->submissions.size() == 1);
+        const Submission &ann = download->submissions[0];
+        const GradeStore store(clientAssignment(), path);
+        QVERIFY(store.readReview(ann) == (Review{{0.9, "둘째 창"}, {{0.5, "First window"}}}));
+        Submission group = ann; // It has the same number and files, so its folder's name also depends on its own name.
+        group.student = group.platformName = "Team A";
+        QVERIFY(store.readReview(group) == (Review{{0.25, "Group"}, {{0.9, "둘째 창"}}}));
+
+        QVERIFY(store.readResult(ann));
+        const GradeStore::TestResult result = store.readResult(ann).value_or(GradeStore::TestResult());
+        QVERIFY(result.settings == (GradingSettings{.isStrict = true, .givesPartialCredit = true}));
+        QCOMPARE(result.time, timeOf("2027-01-04T06:30:57.665Z"));
+        const GradeRecord &record = result.record;
+        QVERIFY(record.testStatus == Grade::Status::Graded && record.stages == QList{Status::Failed});
+        QVERIFY(record.rules == (QList{Status::Passed, Status::Failed, Status::Passed, Status::Passed}));
+        QCOMPARE(record.warningCounts, (QList{0, 0, 0, 1}));
+        QCOMPARE(record.testScore(), 0.75);
+        QCOMPARE(record.note, "Check “rejection” failed: needless call. Warning: no jitter.");
+        QCOMPARE(record.sections.size(), 3);
+        QCOMPARE(record.sections[1].heading, "△ Warnings");
+        QCOMPARE(record.code, ann.files.value(0).data);
+    }
+
+    /// The data folder has one file and one earlier version for each assignment except the handler.
+    static void compareAssignmentCode()
+    {
+        for (const QString id : {"repair", "outbox", "payment", "client"}) {
+            const Assignment &assignment = assignmentWithId(id);
+            const SourceFile file = SourceFile::ofCourse(assignment);
+            const auto synced = file.sync({}, {});
+            QVERIFY(synced);
+            QCOMPARE(synced->text, "# " + id + '\n');
+            const QList<SourceVersion> versions = file.versions.list();
+            QCOMPARE(versions.size(), 1);
+            QVERIFY(versions[0].kind == SourceVersion::Kind::Passed && versions[0].stage == assignment.stages().constLast());
+            QCOMPARE(QString::fromUtf8(versions[0].bytes), "# earlier " + id + '\n');
+        }
     }
 
 private Q_SLOTS:
@@ -382,6 +428,8 @@ private Q_SLOTS:
         QCOMPARE(handIn->name, raw["name"].toString());
         QCOMPARE(handIn->at, timeOf(raw["at"]));
         QVERIFY(handIn->progress == rawProgress(raw));
+        for (const QJsonValue lesson : raw["lessons"].toArray())
+            QCOMPARE(handIn->promotedLessons.contains(lesson["lesson"].toString()), lesson["core"].toBool());
         VERIFY_NONE(released::differences(raw, QJsonDocument::fromJson(handIn->toJson()).object()));
     }
 
@@ -390,6 +438,8 @@ private Q_SLOTS:
     void grades()
     {
         QFETCH(QString, path);
+        if (path.endsWith("-1.2"))
+            return compareClientGrades(path);
         using Status = CheckResult::Status;
         const GradeStore store(handlerAssignment(), path);
         QVERIFY(store.readReview(gradedSubmission()) == (Review{{2.5, "잘했어요. Use one COMMIT."}}));
@@ -414,6 +464,8 @@ private Q_SLOTS:
         QFETCH(QString, path);
         const auto restore = withVariables({{"XDG_DATA_HOME", m_scratch->path()}});
         released::writableCopy(path, dataFolder());
+        if (path.endsWith("-1.2"))
+            return compareAssignmentCode();
         const SourceFile file = SourceFile::ofCourse();
         const auto synced = file.sync({}, {});
         QVERIFY(synced);

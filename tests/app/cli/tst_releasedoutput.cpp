@@ -25,14 +25,17 @@ class TestReleasedOutput : public QObject
     struct RecordedCommand
     {
         QString line;
-        QJsonObject result; ///< Empty if the command has not been recorded yet.
+        QJsonObject results; ///< By release. Empty if the command has not been recorded yet.
     };
 
     const QDir m_folder{RETRYLAB_SOURCE_DIR "/tests/data/released/output"};
     const QJsonObject m_rules = released::readObject(m_folder.filePath("rules.json"));
 
+    static bool fillsGradebook(const QString &line) { return line.contains("--gradebook"); }
     static Format formatOf(const QString &line)
     {
+        if (fillsGradebook(line))
+            return Format::Csv;
         return line.endsWith("--format json") ? Format::Json : line.endsWith("--format csv") ? Format::Csv : Format::Prose;
     }
     static QString commandOf(const QString &line) { return Invocation(QProcess::splitCommand(line)).command().name; }
@@ -40,14 +43,17 @@ class TestReleasedOutput : public QObject
     QList<RecordedCommand> recordings(const QString &filePattern = "*.txt") const
     {
         static const QRegularExpression start("^\\$ ", QRegularExpression::MultilineOption);
+        static const QRegularExpression status("^exit ", QRegularExpression::MultilineOption);
         QList<RecordedCommand> commands;
         for (const QFileInfo &file : m_folder.entryInfoList({filePattern}, QDir::Files, QDir::Name)) {
             for (const QString &entry : QString::fromUtf8(stored::read(file.filePath())).split(start, Qt::SkipEmptyParts)) {
-                const QString line = entry.section('\n', 0, 0), status = entry.section('\n', 1, 1);
-                const int exitCode = status.section(' ', 1, 1).toInt();
-                commands.append({line, status.startsWith("exit ")
-                                           ? released::parseOutput(exitCode, entry.section('\n', 2), formatOf(line))
-                                           : QJsonObject()});
+                RecordedCommand command{entry.section('\n', 0, 0), {}};
+                for (const QString &recording : entry.split(status).mid(1)) {
+                    const QString heading = recording.section('\n', 0, 0); // "0 in 1.2.0"
+                    command.results[heading.section(' ', 2)] = released::parseOutput(
+                        heading.section(' ', 0, 0).toInt(), recording.section('\n', 1), formatOf(command.line));
+                }
+                commands << command;
             }
         }
         return commands;
@@ -67,10 +73,10 @@ class TestReleasedOutput : public QObject
         QTest::addColumn<QString>("line");
         QTest::addColumn<QJsonObject>("recorded");
         for (const RecordedCommand &command : recordings(filePattern))
-            QTest::newRow(qPrintable(command.line)) << command.line << command.result;
+            QTest::newRow(qPrintable(command.line)) << command.line << command.results;
     }
 
-    /// Runs the command as record.py does.
+    /// Runs the command once, as record.py does, and compares the result with the recording of each release.
     void compareWithRecording() const
     {
         QFETCH(QString, line);
@@ -94,17 +100,23 @@ class TestReleasedOutput : public QObject
         process.start(QCoreApplication::applicationDirPath() + "/retrylab", QProcess::splitCommand(line));
         QVERIFY(process.waitForFinished(waitLimitMs()));
         QCOMPARE(process.exitStatus(), QProcess::NormalExit);
-        const QString output = QString::fromUtf8(process.readAllStandardOutput()).replace(process.workingDirectory(), "WORK");
+        const QByteArray bytes = fillsGradebook(line) ? stored::read(process.workingDirectory() + "/feedback/gradebook.csv")
+                                                      : process.readAllStandardOutput();
+        const QString output = QString::fromUtf8(bytes).replace(process.workingDirectory(), "WORK");
 
         const QString command = commandOf(line);
         released::Tolerance tolerance{.growingLists = ruleFields("catalogues", command)};
         for (const char *kind : {"prose", "times", "environment"})
             tolerance.ignoredFields += ruleFields(kind, command);
-        QList<released::Correction> corrections;
-        for (const QJsonValue entry : m_rules["corrections"][line].toArray())
-            corrections.append({entry["path"].toString(), entry["value"], entry["reason"].toString()});
         const QJsonObject actual = released::parseOutput(process.exitCode(), output, formatOf(line));
-        QStringList problems = released::outputProblems(recorded, actual, tolerance, corrections);
+        QStringList problems;
+        for (const QString &release : recorded.keys()) {
+            QList<released::Correction> corrections;
+            for (const QJsonValue entry : m_rules["corrections"][line][release].toArray())
+                corrections.append({entry["path"].toString(), entry["value"], entry["reason"].toString()});
+            for (const QString &problem : released::outputProblems(recorded[release].toObject(), actual, tolerance, corrections))
+                problems << release + ": " + problem;
+        }
         if (!problems.isEmpty())
             problems << QString::fromUtf8(process.readAllStandardError());
         VERIFY_NONE(problems);
@@ -129,11 +141,13 @@ private Q_SLOTS:
         std::set<std::pair<QString, Format>> covered;
         QSet<int> exitCodes;
         for (const RecordedCommand &command : recordings()) {
-            exitCodes << command.result["exit"].toInt();
-            if (command.result.contains("rows"))
-                covered.insert({commandOf(command.line), formatOf(command.line)});
-            if (command.result["exit"] == 0 || command.result.contains("rows"))
-                covered.insert({commandOf(command.line), Format::Prose});
+            for (const QJsonValue result : command.results) {
+                exitCodes << result["exit"].toInt();
+                if (result["rows"].isArray() && !fillsGradebook(command.line))
+                    covered.insert({commandOf(command.line), formatOf(command.line)});
+                if (result["exit"] == 0 || result["rows"].isArray())
+                    covered.insert({commandOf(command.line), Format::Prose});
+            }
         }
         QCOMPARE(exitCodes, (QSet{0, 1, 2, 3}));
         const QJsonObject options = released::readObject(m_folder.filePath("options.json"));
@@ -181,12 +195,13 @@ private Q_SLOTS:
     void everyRuleApplies()
     {
         QHash<QString, QSet<QString>> fields;
-        QStringList lines;
+        QHash<QString, QStringList> releasesByLine;
         for (const RecordedCommand &command : recordings()) {
-            fields[commandOf(command.line)] += released::fieldsOf(command.result);
-            lines << command.line;
+            for (const QJsonValue result : command.results)
+                fields[commandOf(command.line)] += released::fieldsOf(result);
+            QVERIFY2(!releasesByLine.contains(command.line), qPrintable(command.line));
+            releasesByLine[command.line] = command.results.keys();
         }
-        QCOMPARE(lines.removeDuplicates(), 0);
         QCOMPARE(m_rules.keys(), (QStringList{"catalogues", "corrections", "environment", "prose", "times"}));
         for (const char *kind : {"catalogues", "environment", "prose", "times"}) {
             for (const QString &command : m_rules[kind].toObject().keys()) {
@@ -194,8 +209,12 @@ private Q_SLOTS:
                     QVERIFY2(fields[command].contains(field) && field != "exit", qPrintable(command + ": " + field));
             }
         }
-        for (const QString &line : m_rules["corrections"].toObject().keys())
-            QVERIFY2(lines.contains(line), qPrintable(line));
+        for (const QString &line : m_rules["corrections"].toObject().keys()) {
+            const QStringList releases = m_rules["corrections"][line].toObject().keys();
+            QVERIFY2(!releases.isEmpty(), qPrintable(line));
+            for (const QString &release : releases)
+                QVERIFY2(releasesByLine.value(line).contains(release), qPrintable(line + ": " + release));
+        }
     }
 
     void comparisonFindsBreaks_data()

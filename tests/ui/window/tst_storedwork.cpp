@@ -75,14 +75,27 @@ private Q_SLOTS:
         };
         const QJsonObject before = storedExperiment();
         QCOMPARE(before["clients"].toInt(), 4);
+        QVariantMap preferences;
+        for (const char *key : {"animations", "asksAtDeath", "layout", "presentationTextSize", "recentFiles", "recentLectures",
+                                "scheme", "speed", "textSize"}) {
+            if (QSettings().contains(key))
+                preferences[key] = QSettings().value(key);
+        }
         MainWindow window(WorkerPool::defaultProgram());
         window.restoreSettings();
         QCOMPARE(window.view().experiment().design.id, "effect-first");
         QCOMPARE(window.view().experiment().clients, 4);
         QVERIFY(window.view().experiment().file.journal == Journal::Wal);
         window.show();
+        QSettings().clear(); // The window can then save only what it has restored.
         QVERIFY(window.close());
         VERIFY_NONE(released::differences(before, storedExperiment()));
+        const QByteArray layout = preferences.take("layout").toByteArray();
+        QCOMPARE(QSettings().value("layout").toByteArray().left(layout.size()), layout); // New values are appended.
+        for (const auto &[key, value] : preferences.asKeyValueRange()) {
+            QVariant saved = QSettings().value(key);
+            QVERIFY2(saved.convert(value.metaType()) && saved == value, qPrintable(key));
+        }
     }
 };
 

@@ -1,6 +1,8 @@
 #!/usr/bin/env python3
 """Records the output and the options of a released retrylab for tst_releasedoutput. See ../README.md."""
 import argparse
+import csv
+import io
 import json
 import os
 import re
@@ -11,6 +13,7 @@ import tempfile
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
+UNRELEASED = "an unreleased build"
 
 
 def run(program, arguments):
@@ -23,7 +26,8 @@ def run(program, arguments):
         environment.update(HOME=str(home), LC_ALL="C.UTF-8", LANGUAGE="en", QT_QPA_PLATFORM="offscreen")
         environment["PATH"] = os.defpath  # Keeps this computer's own paths out of the recordings.
         ended = subprocess.run([program, *arguments], cwd=work, env=environment, stdin=subprocess.DEVNULL, capture_output=True)
-        return ended.returncode, ended.stdout.decode(errors="replace").replace(str(work), "WORK")
+        output = (work / "feedback/gradebook.csv").read_bytes() if "--gradebook" in arguments else ended.stdout
+        return ended.returncode, output.decode(errors="replace").replace(str(work), "WORK")
 
 
 def compact(value):
@@ -41,13 +45,34 @@ def one_row_per_line(value):
 
 def record_command(program, version, command):
     code, output = run(program, shlex.split(command))
-    if not command.endswith(("--format json", "--format csv")):
+    if not command.endswith(("--format json", "--format csv")) and "--gradebook" not in command:
         output = ""
     elif output and command.endswith("json"):
         output = one_row_per_line(json.loads(output))
-    if re.search(r"^\$ ", output, re.MULTILINE):
-        raise SystemExit(f"{command}: a line of the output looks like a command")
+    if re.search(r"^(\$|exit) ", output, re.MULTILINE):
+        raise SystemExit(f"{command}: a line of the output looks like a command or an exit code")
     return f"exit {code} in {version}\n{output}"
+
+
+def paths_in(value, path=()):
+    children = value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else []
+    return {path}.union(*(paths_in(child, (*path, key)) for key, child in children))
+
+
+def recorded_paths(recording):
+    output = recording.partition("\n")[2]
+    return paths_in(json.loads(output) if output.startswith("{") else list(csv.reader(io.StringIO(output))))
+
+
+def updated_recordings(program, version, command, text):
+    """Records a new command line. A release also replaces unreleased recordings, and is added if it has more fields or rows."""
+    recordings = re.split(r"^(?=exit )", text, flags=re.MULTILINE)[1:]
+    if version != UNRELEASED:
+        recordings = [one for one in recordings if not one.splitlines()[0].endswith(UNRELEASED)]
+    elif recordings:
+        return recordings
+    new = record_command(program, version, command)
+    return recordings if recordings and recorded_paths(new) <= recorded_paths(recordings[-1]) else [*recordings, new]
 
 
 def record_options(program, command):
@@ -72,24 +97,21 @@ def record_options(program, command):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", type=os.path.abspath, help="retrylab, with retrylab-worker and retrylab-window beside it")
-    parser.add_argument("--again", action="store_true", help="also repeat the recordings that were made with this version")
+    parser.add_argument("--release", action="store_true", help="the program is a release: record everything that it adds")
     arguments = parser.parse_args()
-    version = re.match(r"retrylab (\S+),", run(arguments.program, ["--version"])[1])[1]
+    version = re.match(r"retrylab (\S+),", run(arguments.program, ["--version"])[1])[1] if arguments.release else UNRELEASED
 
     for path in sorted(HERE.glob("*.txt")):
         text = ""
         for entry in re.split(r"^\$ ", path.read_text(encoding="utf-8"), flags=re.MULTILINE)[1:]:
-            command, _, recording = entry.partition("\n")
-            if not recording.strip() or (arguments.again and recording.splitlines()[0].endswith(f" in {version}")):
-                recording = record_command(arguments.program, version, command)
-            text += f"$ {command}\n{recording}"
+            command, _, recordings = entry.partition("\n")
+            text += f"$ {command}\n" + "".join(updated_recordings(arguments.program, version, command, recordings))
         path.write_text(text, encoding="utf-8")
 
     path = HERE / "options.json"
     commands = json.loads(path.read_text(encoding="utf-8"))
     for command, recorded in commands.items():
-        known = [option["names"][0] for option in recorded]
-        recorded += [option for option in record_options(arguments.program, command) if option["names"][0] not in known]
+        recorded += [option for option in record_options(arguments.program, command) if option not in recorded]
     path.write_text(one_row_per_line(commands), encoding="utf-8")
 
 
