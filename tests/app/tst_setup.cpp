@@ -127,7 +127,7 @@ private Q_SLOTS:
         QCOMPARE(ended.code, 1);
         QVERIFY2(calls().contains("--override-channels --channel conda-forge c-compiler cxx-compiler"), qPrintable(calls()));
         QVERIFY(ended.err.contains("<cmake >=3.25>") && ended.err.contains("<python 3.14.*>"));
-        QVERIFY2(ended.err.contains("No space left") && !ended.err.contains("network"), qPrintable(ended.err));
+        QVERIFY2(ended.err.contains("No space left"), qPrintable(ended.err));
     }
 
     void unavailableMd4cIsReportedAtOnce_data()

@@ -14,6 +14,9 @@ struct Translated
     QString source;
     QString translation;
     QString type;
+    QString context = {};
+    QString comment = {};
+    bool hasCount = false;
 };
 
 QMap<QString, Translated> messagesOf(const QString &path)
@@ -25,18 +28,23 @@ QMap<QString, Translated> messagesOf(const QString &path)
     QXmlStreamReader xml(&file);
     QString context;
     Translated message;
+    bool hasCount = false;
     while (!xml.atEnd()) {
         xml.readNext();
         if (!xml.isStartElement())
             continue;
         if (xml.name() == u"name") {
             context = xml.readElementText();
+        } else if (xml.name() == u"message") {
+            hasCount = xml.attributes().hasAttribute("numerus");
         } else if (xml.name() == u"source") {
-            message = {xml.readElementText(), {}, {}};
+            message = {xml.readElementText(), {}, {}, context, {}, hasCount};
+        } else if (xml.name() == u"comment") {
+            message.comment = xml.readElementText();
         } else if (xml.name() == u"translation") {
             message.type = xml.attributes().value(QStringLiteral("type")).toString();
             message.translation = xml.readElementText(QXmlStreamReader::IncludeChildElements).trimmed();
-            messages.insert(context + u'/' + message.source, message);
+            messages.insert(context + u'/' + message.source + u'/' + message.comment, message);
         }
     }
     return messages;
@@ -98,34 +106,47 @@ private Q_SLOTS:
             QVERIFY2(!particle.match(message.translation).hasMatch(), qPrintable(message.translation));
     }
 
-    /// A context that lupdate guessed wrong would leave its texts English.
     void everyTranslationIsFound()
     {
         Language::use(QStringLiteral("ko"));
-        QString context;
-        QFile file(m_ts);
-        QVERIFY(file.open(QIODevice::ReadOnly));
-        QXmlStreamReader xml(&file);
-        QSet<QString> known;
-        const QRegularExpression declared(QStringLiteral("Q_DECLARE_TR_FUNCTIONS\\((\\w+)\\)"));
+        const auto restore = qScopeGuard([] { Language::use(QStringLiteral("en")); });
+        const auto messages = messagesOf(m_ts);
+        QVERIFY(messages.size() > 1000);
+        for (const Translated &message : messages) {
+            const QString found = QCoreApplication::translate(qUtf8Printable(message.context), qUtf8Printable(message.source),
+                                                              qUtf8Printable(message.comment), message.hasCount ? 7 : -1);
+            QString expected = message.translation;
+            if (message.hasCount)
+                expected.replace(QRegularExpression("%L?n"), "7");
+            QCOMPARE(found.trimmed(), expected);
+        }
+    }
+
+    /// lupdate names a context after the class around tr(). Without one of these two macros, the program uses the context of
+    /// the base class instead, and the text stays English.
+    void everyContextIsDeclared()
+    {
+        const QRegularExpression plain(R"(Q_DECLARE_TR_FUNCTIONS\(([\w:]+)\))");
+        const QRegularExpression object(R"(\nclass (\w+)[^;{]*\{\s*Q_OBJECT\b)");
+        QSet<QString> declared;
         for (const char *part : {"/app", "/ui"}) {
             QDirIterator files(RETRYLAB_SOURCE_DIR + QString(part), {"*.cpp", "*.h"}, QDir::Files, QDirIterator::Subdirectories);
             while (files.hasNext()) {
                 QFile source(files.next());
                 QVERIFY(source.open(QIODevice::ReadOnly));
-                for (auto it = declared.globalMatch(QString::fromUtf8(source.readAll())); it.hasNext();)
-                    known << it.next().captured(1);
+                const QString text = QString::fromUtf8(source.readAll());
+                for (const auto &match : plain.globalMatch(text))
+                    declared << match.captured(1);
+                for (const auto &match : object.globalMatch(text))
+                    declared << "retrylab::" + match.captured(1);
             }
         }
-        while (!xml.atEnd()) {
-            xml.readNext();
-            if (xml.isStartElement() && xml.name() == u"name") {
-                context = xml.readElementText();
-                QVERIFY2(known.contains(context) || context.startsWith(QStringLiteral("retrylab::")),
-                         qPrintable(context));
-            }
+        QSet<QString> undeclared;
+        for (const Translated &message : messagesOf(m_ts)) {
+            if (!declared.contains(message.context))
+                undeclared << message.context;
         }
-        Language::use(QStringLiteral("en"));
+        QVERIFY2(undeclared.isEmpty(), qPrintable(undeclared.values().join(u' ')));
     }
 
     void aCrashIsNotCalledAKill()

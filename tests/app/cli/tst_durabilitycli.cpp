@@ -70,7 +70,7 @@ private Q_SLOTS:
         QCOMPARE(ended.code, 0);
         QVERIFY(ended.out.contains("sampled: "));
         QVERIFY(ended.out.contains("seed 9"));
-        QVERIFY(ended.out.contains("Simulated with a disk model"));
+        QVERIFY(ended.out.contains("Simulated with a disk model") && ended.out.contains("are not probabilities"));
         QVERIFY(ended.err.isEmpty());
     }
 

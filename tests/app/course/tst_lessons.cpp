@@ -431,9 +431,18 @@ private Q_SLOTS:
         const auto lesson = read(kJson);
         runner.start(lesson->runs);
         runner.cancel();
+        LessonRunner witness(WorkerPool::defaultProgram()); // It takes as long as the cancelled runs would have.
+        QSignalSpy witnessed(&witness, &LessonRunner::finished);
+        witness.start(lesson->runs + lesson->runs);
+        QTRY_COMPARE(witnessed.size(), 1);
+        QCOMPARE(finished.size(), 0);
+
+        QList<LessonRun> other = lesson->runs;
+        other[0].id = "other";
         runner.start(lesson->runs);
+        runner.start(other);
         QTRY_COMPARE(finished.size(), 1);
-        QCOMPARE(finished[0][0].value<Findings>().size(), 1);
+        QCOMPARE(finished[0][0].value<Findings>().keys(), QStringList{"other"});
     }
 
     void markdownIsHarmless()

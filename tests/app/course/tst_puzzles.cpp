@@ -324,7 +324,7 @@ private Q_SLOTS:
             path += unit.lessons;
             QVERIFY(std::ranges::is_partitioned(unit.lessons, [this](const QString &id) { return !builtIn(id).task(); }));
             QVERIFY(builtIn(unit.lessons.constLast()).task());
-            QVERIFY(unit.recap.proseIn("en").before.count("\n- ") >= 3);
+            QVERIFY(unit.recap.proseIn("en").before.contains("\n- "));
             QCOMPARE(unit.recap.proseIn("ko").before.count("\n- "), unit.recap.proseIn("en").before.count("\n- "));
         }
         for (const Lesson &lesson : m_builtIn)

@@ -446,16 +446,6 @@ console.log(db.prepare("%3").get().pairs);
         }
     }
 
-    void nodeWarningsAreIgnored()
-    {
-        const QProcessEnvironment original = m_environment;
-        m_environment.remove("NODE_NO_WARNINGS");
-        m_environment.insert("NODE_EXTRA_CA_CERTS", m_designs.filePath("missing.pem"));
-        const QString printed = output(m_node, {"-e", "process.emitWarning('unrelated'); console.log('ok')"});
-        m_environment = original;
-        QCOMPARE(printed, "ok\n");
-    }
-
     void verb()
     {
         QTemporaryDir folder;

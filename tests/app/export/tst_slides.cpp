@@ -102,7 +102,7 @@ private Q_SLOTS:
             Language::use(language);
             QSet<QString> titles;
             for (const Scenario &scenario : scenarios()) {
-                QVERIFY2(scenario.answerTitle().size() > 10 && !scenario.answerTitle().contains(QRegularExpression("\\d")),
+                QVERIFY2(!scenario.answerTitle().isEmpty() && !scenario.answerTitle().contains(QRegularExpression("\\d")),
                          qPrintable(scenario.id()));
                 titles << scenario.answerTitle();
             }

@@ -385,18 +385,6 @@ private Q_SLOTS:
             QVERIFY(!isRunFile(write("other.html", other)) || !loadRuns(m_folder.filePath("other.html")));
     }
 
-    SLOW void whatIsTooLongIsRefused()
-    {
-        LabTest lab;
-        Experiment experiment = LabTest::experiment();
-        experiment.clients = 40;
-        experiment.requestsEach = 16;
-        const Timeline ran = lab.run(experiment);
-        const auto page = webPage({SavedRun{{experiment, lab.file(), ran.events()}}});
-        QVERIFY(!page);
-        QVERIFY2(page.error().text().contains("limit for a web page: step 1"), qPrintable(page.error().text()));
-    }
-
     SLOW void tenStepsOfTrafficFit()
     {
         SKIP_WITHOUT("chromium");

@@ -76,7 +76,7 @@ private Q_SLOTS:
             edited(
                 {"db.execute(\"BEGIN IMMEDIATE\")", "pass", "db.execute(\"COMMIT\")", "pass", "job = db", "with db: job = db"}),
             {ProgramCheck::Kill},
-            "No transaction was open, so the INSERT at line 17 committed by itself. Line 17 does not start one", "offset");
+            "No transaction was open, so the INSERT at line 17 committed by itself. Line 17 does not start one", "during COMMIT");
         row("half a migration",
             edited({"    try:\n", "    if not db.execute('PRAGMA user_version').fetchone()[0]:\n"
                                   "        db.executescript('ALTER TABLE jobs ADD note; PRAGMA user_version=1')\n    try:\n"}),
@@ -115,7 +115,7 @@ private Q_SLOTS:
             "must be refused, or used as it is", "option");
         row("no return", edited({m_lastLine, "", "return f\"NEW", "f\"NEW"}), {}, "submit() must return", "must print");
         row("kill inside a commit", edited({"    try:\n", "    db.execute('PRAGMA journal_mode=OFF')\n    try:\n"}),
-            {ProgramCheck::Kill}, "killed during COMMIT.", "offset");
+            {ProgramCheck::Kill}, "killed during COMMIT.", "No transaction");
     }
 
     SAMPLED void explanations()

@@ -125,7 +125,7 @@ private Q_SLOTS:
         }
     }
 
-    void schemaIsTheRealOne()
+    void theManualShowsTheRealSchema()
     {
         const QTemporaryDir folder;
         QVERIFY(requestfile::create(folder.filePath("lab.sqlite"), Journal::Delete, handlerAssignment().schema));
@@ -139,7 +139,10 @@ private Q_SLOTS:
         }
         QSqlDatabase::removeDatabase("schema");
         const QRegularExpression space("\\s");
-        QCOMPARE(QString(handlerAssignment().schema).remove(space), real.remove(space));
+        QFile manual(RETRYLAB_SOURCE_DIR "/resources/docs/testing-programs.md");
+        QVERIFY(manual.open(QIODevice::ReadOnly));
+        QCOMPARE(QString::fromUtf8(manual.readAll()).section("```sql", 1, 1).section("```", 0, 0).remove(space),
+                 real.remove(space));
     }
 };
 

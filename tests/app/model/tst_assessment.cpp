@@ -302,7 +302,8 @@ private Q_SLOTS:
         const QStringList csv = retrylabRun({"check", design, "--format", "csv"}).out.split(u'\n', Qt::SkipEmptyParts);
         QVERIFY(csv.constFirst().trimmed().endsWith(",verdict,qualifier,fault,journal,synchronous,harms"));
         QCOMPARE(csv.filter(",half,no-record").size(), 5 - unsafe);
-        QVERIFY(!retrylabRun({"attack", design}).out.contains("half"));
+        const QString failures = retrylabRun({"attack", design}).out;
+        QVERIFY2(failures.contains("duplicate") && !failures.contains("half"), qPrintable(failures));
     }
 
     void lessonsAndWebPagesReadOnceWithoutARecord()

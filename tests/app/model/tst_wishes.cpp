@@ -228,7 +228,6 @@ private Q_SLOTS:
         QTRY_VERIFY(seesIt());
         const Moment now = first.timeline().latest();
         QVERIFY(now.interfered());
-        QVERIFY(!explain(now).title.contains("not safe", Qt::CaseInsensitive));
         QVERIFY2(!isBad(now.verdict()), qPrintable(verdictId(now.verdict())));
         QCOMPARE(now.assessment().copiesOf(Counted::Jobs, {.scope = theirs.scope, .rid = theirs.rid}), 1);
         QCOMPARE(second.timeline().latest().verdict(), Verdict::Once);

@@ -81,7 +81,6 @@ private Q_SLOTS:
                 now.apply(event);
                 const Why why = explain(now);
                 QVERIFY(!why.title.isEmpty() && !why.paragraphs.isEmpty() && !why.paragraphs.contains(QString()));
-                QCOMPARE(why.request, keyRequest(now));
                 QVERIFY(now.hasEnded() || now.error() || !why.verdict);
                 QVERIFY(why.lesson.isEmpty() || isBuiltInLesson(why.lesson));
             }

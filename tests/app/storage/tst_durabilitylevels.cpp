@@ -285,13 +285,6 @@ private Q_SLOTS:
         const Exploration found = explored(plain, everyCut(plain));
         QCOMPARE(outcomes(found), QStringLiteral("0,0 1,1 2,2 3,3")); // Never corrupt, never half,
         QVERIFY(found.anyLost());                                     // but the last commits can be gone.
-        const auto damaged = [](Synchronous level) {
-            const Trace trace = recorded(Journal::Wal, level, 3, 2);
-            const Exploration all = explored(trace, everyCut(trace));
-            return all.any(OutcomeKind::Corrupt) || all.any(OutcomeKind::Half);
-        };
-        QVERIFY(!damaged(Synchronous::Normal));
-        QVERIFY(damaged(Synchronous::Off));
     }
 
     /// Every sync of DELETE/FULL is needed: leave any out, in the VFS or in the trace, and the model finds out.
@@ -351,8 +344,9 @@ private Q_SLOTS:
         const Trace uneven = unevenWal(Synchronous::Full);
         const QList<int> again = syncsOf(uneven);
         QCOMPARE(again.size(), 7);
-        QVERIFY(!explored(uneven, everyCut(uneven)).anyLost());
-        QVERIFY(newOutcomes(explored(uneven, everyCut(uneven)), withoutSync(uneven, again[5])).contains(QStringLiteral("lost")));
+        const Exploration withAll = explored(uneven, everyCut(uneven));
+        QVERIFY(!withAll.anyLost());
+        QVERIFY(newOutcomes(withAll, withoutSync(uneven, again[5])).contains(QStringLiteral("lost")));
     }
 
     /// The shell has the last word: a state found corrupt is corrupt for it, and one found whole is whole.

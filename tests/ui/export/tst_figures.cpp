@@ -215,13 +215,13 @@ private Q_SLOTS:
         QTest::addColumn<Scheme>("scheme");
         QTest::addColumn<double>("width");
         Sample sample = Sample::everyNth(5);
+        QList schemes{Scheme::Light, Scheme::Dark, Scheme::Print};
         for (const QString &name : m_contents.keys()) {
             for (const QString &language : Language::all()) {
-                for (Scheme scheme : {Scheme::Light, Scheme::Dark, Scheme::Print}) {
-                    for (double width : {130.0, 160.0, 240.0}) {
-                        sample.newRow(QString::asprintf("%s, %s, %s, %g mm", qPrintable(name), qPrintable(language), qPrintable(schemeName(scheme)), width))
-                            << name << language << scheme << width;
-                    }
+                std::ranges::rotate(schemes, schemes.begin() + 1); // A scheme moves no word, so each width takes one in turn.
+                for (const auto &[scheme, width] : {std::pair{schemes[0], 130.0}, {schemes[1], 160.0}, {schemes[2], 240.0}}) {
+                    sample.newRow(QString::asprintf("%s, %s, %s, %g mm", qPrintable(name), qPrintable(language), qPrintable(schemeName(scheme)), width))
+                        << name << language << scheme << width;
                 }
             }
         }
@@ -584,7 +584,7 @@ private Q_SLOTS:
     {
         const FigureContent again = contentOf(killed(u"one-commit", "before-commit"));
         const FigureContent &before = m_contents["killed before COMMIT"];
-        QVERIFY(again.run->events.constFirst().ns != before.run->events.constLast().ns);
+        QVERIFY(again.run->events.constFirst().ns != before.run->events.constFirst().ns);
         for (const QString &format : figureFormats()) {
             const auto first = figureData(Figure(before, options()), format, 1), second = figureData(Figure(again, options()), format, 1);
             QVERIFY(first && second);

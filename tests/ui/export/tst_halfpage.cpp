@@ -73,6 +73,7 @@ private Q_SLOTS:
     EXHAUSTIVE void everyKillPointFits()
     {
         Sample sample = Sample::everyNth(71, 40);
+        const Recording correct = record(LabTest::experiment(u"one-commit", "before-commit"));
         for (const Design &design : builtInDesigns()) {
             for (const Case &one : killPointCases(LabTest::experiment(design.id))) {
                 if (!sample.selects())
@@ -84,7 +85,7 @@ private Q_SLOTS:
                 checkRun("kill " + name, kill);
                 checkRun("cut " + name, cut);
                 checkRun("unsynced " + name, unsynced);
-                checkPair("pair " + name, kill, record(LabTest::experiment(u"one-commit", "before-commit")));
+                checkPair("pair " + name, kill, correct);
                 checkPair("levels " + name, unsynced, cut);
             }
         }
@@ -97,7 +98,9 @@ private Q_SLOTS:
         for (const QStringList &fault : {QStringList(), QStringList{"--power-cut"}}) {
             const QStringList command{"figure", "check", "outbox", "--kill", "before-reply", "--scale", "1", "-o", path};
             QCOMPARE(retrylabRun(command + fault).err, "");
-            QVERIFY(QImage(path).height() * 25.4 / 96 <= PrintedFigure::halfA4Mm);
+            const QImage image(path);
+            QVERIFY(!image.isNull() && image.height() * 25.4 / 96 <= PrintedFigure::halfA4Mm);
+            QVERIFY(QFile::remove(path));
         }
     }
 };

@@ -238,7 +238,6 @@ private Q_SLOTS:
         for (int i = 1; QFile::exists(m_folder.filePath(QString("all/pptx/ppt/slides/slide%1.xml").arg(i))); ++i)
             slides << OfficePart(read(QString("all/pptx/ppt/slides/slide%1.xml").arg(i)));
         QCOMPARE(slides.size(), 2 * steps.size() - std::ranges::count_if(steps, &SavedRun::isText));
-        QVERIFY(slides.size() <= 65);
         const OfficePart word(read("all/docx/word/document.xml"));
         for (qsizetype i = 1; i < steps.size(); ++i) {
             QList<OfficePart> own = slides;

@@ -65,7 +65,7 @@ private Q_SLOTS:
         QVERIFY(dialog && dialog->isVisible());
         QTRY_VERIFY(previewSize(*dialog).height() > 200);
         const QSize whole = previewSize(*dialog);
-        QVERIFY(!dialog->findChild<QCheckBox *>("matrix") || !dialog->findChild<QCheckBox *>("matrix")->isChecked());
+        QVERIFY(dialog->findChild<QCheckBox *>("matrix") && !dialog->findChild<QCheckBox *>("matrix")->isChecked());
         QTest::mouseClick(dialog->findChild<QCheckBox *>("tables"), Qt::LeftButton, {}, {8, 8});
         QTRY_VERIFY(previewSize(*dialog).height() < whole.height());
 

@@ -87,6 +87,7 @@ private Q_SLOTS:
             change(file());
             if (isNextDay)
                 open();
+            fullSpeed();
             for (const char *action : {"run", "reset"}) {
                 press(action);
                 answer(QMessageBox::tr("Cancel"));
@@ -131,6 +132,7 @@ private Q_SLOTS:
         runAnew();
         tidyUp();
         open(); // The next day.
+        fullSpeed();
         runAnew();
         const quint64 before = now().fold();
         press("reset");
@@ -190,6 +192,7 @@ private Q_SLOTS:
     {
         QFETCH(bool, isOpenElsewhere);
         open();
+        fullSpeed();
         runAnew();
         QString temporary;
         {

@@ -219,6 +219,8 @@ class TestFitting : public QObject, private PagesTest
             Experiment experiment = before;
             experiment.design = design;
             view.setExperiment(experiment);
+            for (int depth = 0; depth < 8; ++depth) // Each request reaches one more parent.
+                QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
             const auto fits = [page] { return page->horizontalScrollBar()->maximum() == 0; };
             QVERIFY2(QTest::qWaitFor(fits, waitLimitMs()), qPrintable(design.title()));
         }

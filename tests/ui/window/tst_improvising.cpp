@@ -184,14 +184,16 @@ private Q_SLOTS:
 
     SLOW void openingALectureSearchesItsTable()
     {
+        const auto restore = withVariables({{"XDG_CACHE_HOME", m_folder->filePath("cache")}});
         openForClass();
-        find<QAction>("editChapter")->trigger();
         const auto isStored = [this] {
             GuaranteeCache cache;
             GuaranteeTable table = chapterTable();
             GuaranteeStore::ofUser(m_window->session().workerProgram()).loadInto(cache, table);
             return cache.fill(table).isEmpty();
         };
+        QVERIFY(!isStored());
+        find<QAction>("editChapter")->trigger();
         QVERIFY(QTest::qWaitFor([&] { return find<RunList>() != nullptr; }, waitLimitMs()));
         QTimer poll; // Reading the files at each turn of the event loop would starve the search.
         bool isDone = false;

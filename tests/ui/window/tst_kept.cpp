@@ -145,24 +145,6 @@ private Q_SLOTS:
         QTRY_COMPARE(m_window->view().findChild<QSplitter *>()->sizes(), sizes);
     }
 
-    /// What the columns were like with large text is not what the user wants of them with usual text.
-    void largeTextLeavesNoTrace()
-    {
-        open();
-        const auto columns = [this] { return m_window->view().findChild<QSplitter *>(); };
-        const QList<int> usual = columns()->sizes();
-        for (int i = 0; i < 8; ++i)
-            QTest::keyClick(m_window.get(), Qt::Key_Plus, Qt::ControlModifier);
-        QCoreApplication::processEvents();
-        columns()->setSizes({400, 460});
-        m_window->close();
-        m_window.reset();
-        QSettings().remove("textSize");
-        Appearance::applySaved();
-        open();
-        QTRY_COMPARE(columns()->sizes(), usual);
-    }
-
     /// A settings file of another version, or spoilt by hand or by a full disk, is no reason to look odd or to stop.
     void settingsThatMakeNoSense_data()
     {

@@ -262,7 +262,8 @@ private Q_SLOTS:
         chooseDesign(u"effect-first");
         run(2);
         const QString twice = headline();
-        click<QCheckBox>("emptyFirst");
+        QTest::keyClick(find<QCheckBox>("emptyFirst"), Qt::Key_Space);
+        QVERIFY(!m_window->view().experiment().emptyFirst);
         run(2);
         QCOMPARE(now().counts().jobs, 2);
         QCOMPARE(headline(), twice);

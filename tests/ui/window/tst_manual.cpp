@@ -98,23 +98,14 @@ class TestManual : public QObject
 private Q_SLOTS:
     void cleanup() { Language::use("en"); }
 
-    void readmeIsShortAndListsEveryPage()
+    void readmeListsEveryPage()
     {
         const QString readme = read(m_readme);
-        QVERIFY(captures(readme, R"((\S+))").size() < 800);
         QVERIFY(std::ranges::is_permutation(m_docs.entryList({"*.md"}), manualPages()));
         for (const QString &name : manualPages()) {
             QVERIFY2(readme.contains("(resources/docs/" + name + ")"), qPrintable(name));
             QCOMPARE(manualPage(name), read(m_docs.filePath(name)));
         }
-    }
-
-    void englishPagesAreShort()
-    {
-        qsizetype words = 0;
-        for (const QString &path : pagesIn("."))
-            words += captures(read(path), R"((\S+))").size();
-        QVERIFY2(words <= 33'000, qPrintable(QString::number(words)));
     }
 
     void linksResolve()

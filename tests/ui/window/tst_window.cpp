@@ -218,6 +218,7 @@ private Q_SLOTS:
         m_window->openFile(file());
         QTRY_VERIFY(m_window->session().file() == file() && now().fold() != before && now().hasEnded());
         unfold();
+        fullSpeed();
         press("run");
         settle();
         QCOMPARE(now().verdict(), Verdict::Once);

@@ -115,7 +115,7 @@ private Q_SLOTS:
         experiment.file.journal = Journal::Wal;
         const int commit = *experiment.fault.place.step();
         const QList<FileOp> ops = lab.run(LabTest::experiment()).latest().stepOps().value(commit);
-        QVERIFY(!ops.isEmpty());
+        int kills = 0;
         for (const Case &one : fileOpCases(experiment, commit, ops)) {
             Run run(one.experiment, lab.file(), lab.pool());
             connect(&run, &Run::happened, this, [&lab] { QVERIFY(LabFile::open(lab.file(), {Journal::Wal, Synchronous::Full})); });
@@ -123,7 +123,9 @@ private Q_SLOTS:
             LabTest::settle(run);
             QCOMPARE(run.timeline().latest().verdict(), Verdict::Once);
             QCOMPARE(countsByShell(lab.file()), QStringLiteral("1,1"));
+            kills += bool(run.timeline().latest().kill());
         }
+        QVERIFY(kills >= 5);
     }
 
     /// A worker that waits for a lock says so, and goes on when the lock is free.

@@ -150,8 +150,10 @@ class TestRoutes : public QObject
     {
         const auto saved = readRuns(writeRuns({{runLive(experiment), {}}}), "cut");
         QVERIFY(saved);
+        const Moment end = endOf(saved->constFirst().recording);
+        QCOMPARE(cutOutcomesOf(end).isEmpty(), !end.cut());
         experiment.cutOutcome = 0;
-        for (const CutOutcome &listed : cutOutcomesOf(endOf(saved->constFirst().recording))) {
+        for (const CutOutcome &listed : cutOutcomesOf(end)) {
             const Judgement own = judgementOf(endOf(runLive(experiment)));
             QVERIFY2(listed.result.verdict == own.verdict && listed.result.detail.qualifier == own.qualifier,
                      qPrintable(verdictLabel(own) + u' ' + settingsSummary(experiment)));

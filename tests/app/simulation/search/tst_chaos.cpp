@@ -119,6 +119,7 @@ private Q_SLOTS:
         const Experiment base = baseOf(u"outbox", 4, 77);
         const ChaosReport first = run(base, 30), second = run(base, 30);
         QVERIFY(first.totals == second.totals);
+        QVERIFY(!first.findings.isEmpty());
         QCOMPARE(first.findings.size(), second.findings.size());
         for (qsizetype i = 0; i < first.findings.size(); ++i) {
             const ChaosFinding &one = first.findings[i], &other = second.findings[i];

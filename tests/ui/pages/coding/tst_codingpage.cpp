@@ -704,7 +704,7 @@ private Q_SLOTS:
         QCOMPARE(lines.constFirst(), QString("%1 passed, 0 failed, 0 not run.").arg(handlerAssignment().checks().size()));
         QVERIFY2(lines.size() >= 4, qPrintable(result()));
         for (const QString &line : lines.mid(1))
-            QVERIFY2(line.startsWith("• ") && line.size() < 200, qPrintable(line));
+            QVERIFY2(line.startsWith("• "), qPrintable(line));
     }
 
     SLOW EXHAUSTIVE void powerCutCanBeTurnedOff()

@@ -246,7 +246,7 @@ private Q_SLOTS:
         const QString warning = warningText(ProgramWarning::ShortKey);
         openItem("summary");
         QTRY_VERIFY(textOf("milestoneText").contains(warning));
-        QVERIFY(!textOf("milestoneText").contains("Also passed"));
+        QVERIFY(textOf("milestoneText").contains("Other programs that have passed"));
         openItem("payment");
         QCOMPARE(list().currentItem()->text(1), "△");
         QCOMPARE(list().currentItem()->toolTip(1), "passed, with 1 warning");

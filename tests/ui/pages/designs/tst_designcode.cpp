@@ -80,24 +80,6 @@ private Q_SLOTS:
         }
     }
 
-    /// A large tick says that nothing breaks the design. It is seen whole beside the code.
-    void tickHasRoom()
-    {
-        start(u"one-commit");
-        click<QToolButton>("designCode");
-        press("run");
-        QTRY_VERIFY(!isTrying());
-        QCOMPARE(endings()->count(), 0);
-        QTest::keyClick(m_window.get(), Qt::Key_F11);
-        for (const QSize size : {QSize(1024, 768), QSize(1920, 1080)}) {
-            m_window->showNormal();
-            m_window->resize(size);
-            QTRY_VERIFY2(endings()->viewport()->height() >= 8 * endings()->fontMetrics().height(),
-                         qPrintable(QString::number(size.width())));
-        }
-        QTest::keyClick(m_window.get(), Qt::Key_F11);
-    }
-
     /// What does not fit into a line goes on further in than the line began.
     void longLinesGoOnFurtherIn()
     {

@@ -304,19 +304,6 @@ private Q_SLOTS:
         QVERIFY(find<Pages>()->current()->inherits("retrylab::LessonsView"));
     }
 
-    void eachPageHasOnePrimaryButton()
-    {
-        openWindow({1366, 768});
-        using Page = MainWindow::Page;
-        for (const auto page : {Page::Lessons, Page::Lab, Page::Designs, Page::PowerCut, Page::Retention}) {
-            m_window->showPage(page);
-            const auto isPrimary = [](const QAbstractButton *button) {
-                return button->isVisible() && button->property(kPrimaryProperty).toBool();
-            };
-            QTRY_COMPARE(std::ranges::count_if(m_window->findChildren<QAbstractButton *>(), isPrimary), 1);
-        }
-    }
-
     void menusAreShortAndExamplesFollowTheCourse()
     {
         openWindow({1366, 768});

@@ -402,14 +402,16 @@ private Q_SLOTS:
 
     SAMPLED void everyOfferedFixWorks()
     {
+        LabTest lab;
+        lab.pool().forkWorkers();
         int offers = 0;
         for (const Design &design : Sample::everyNth(5).filter(builtInDesigns())) {
             for (const Case &one : killPointCases(LabTest::experiment(design.id))) {
-                const auto fix = fixFor(LabTest().run(one.experiment));
+                const auto fix = fixFor(lab.run(one.experiment));
                 if (!fix)
                     continue;
                 ++offers;
-                QVERIFY2(judgementOf(LabTest().run(*fix).latest()) == Verdict::Once, qPrintable(design.id + u' ' + one.label()));
+                QVERIFY2(judgementOf(lab.run(*fix).latest()) == Verdict::Once, qPrintable(design.id + u' ' + one.label()));
             }
         }
         QVERIFY(offers > 0);

@@ -205,7 +205,7 @@ private Q_SLOTS:
         trace().rewindToStart();
         QVERIFY(isReady(1) && isReady(2));
         Language::use(QStringLiteral("ko"));
-        QTRY_VERIFY(!button(1)->text().contains(QStringLiteral("worker 1 (")) || button(1)->toolTip().contains(QStringLiteral("단계")));
+        QTRY_VERIFY(!button(1)->text().contains(QStringLiteral("worker 1 (")) && button(1)->toolTip().contains(QStringLiteral("단계")));
         step(1);
         QCOMPARE(find<TimelineView>()->position(), m_window->session().timeline().events().size());
         step(2);

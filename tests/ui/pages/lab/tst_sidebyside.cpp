@@ -232,7 +232,7 @@ private Q_SLOTS:
         QTest::keyClick(m_window.get(), Qt::Key_PageUp);
         QCOMPARE(position(), end - 1);
         QTest::keyClick(m_window.get(), Qt::Key_Escape); // The presentation's,
-        QVERIFY(pair().isVisible() && m_window->findChild<QWidget *>("tools"));
+        QVERIFY(pair().isVisible() && !m_window->isFullScreen());
         QTest::keyClick(m_window.get(), Qt::Key_Escape); // and then this one's.
         QVERIFY(!pair().isVisible() && list().isVisible());
     }

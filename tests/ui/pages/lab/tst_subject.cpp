@@ -373,7 +373,7 @@ private Q_SLOTS:
         m_window->resize(1024, 768);
         run();
         const auto *list = find<QListWidget>("cutOutcomes");
-        QVERIFY(list->item(0)->text().contains("corrupt"));
+        QVERIFY(list->count() > 1 && list->item(0)->text().contains("corrupt"));
         for (int row = 1; row < list->count(); ++row) {
             const QString text = list->item(row)->text();
             QVERIFY(

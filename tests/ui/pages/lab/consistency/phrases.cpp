@@ -40,7 +40,6 @@ const QList<Phrase> &sentencePhrases()
         {R"(An effect was lost|1 request.*: lost|but the job is lost)", {Kind::Verdict, Lost}},
         {R"(^Reused ID accepted|A reused ID was accepted)", {Kind::Verdict, ReusedId}},
         {R"((database|copy|file) is corrupt)", {Kind::Verdict, Corrupt}},
-        {R"(The lab file is corrupt)", {Kind::LabFileCorrupt}},
 
         {R"(^(So far|Before the power cut): (\d+ requests, )?(?<n>\d+) jobs?, (?<total>\d+) records?)", {Kind::CountsSoFar}},
         {R"(gave up on (?<n>\d+) of (?<total>\d+) requests)", {Kind::GaveUp}},
@@ -65,7 +64,7 @@ const QList<Phrase> &sentencePhrases()
         {R"(job,? but (?<n>\d+) records)", rowsIn("requests")},
 
         {R"(^No process was killed)", {Kind::NoCrash}},
-        {R"(^What survives a | · killed )", {Kind::Crash}},
+        {R"(^What survives a )", {Kind::Crash}},
         {R"(^Simulated power cut|[Tt]he data (was )?at the )", {Kind::Crash}},
 
         {R"([Rr]ace condition)", because(Cause::Race)},

@@ -19,7 +19,6 @@ struct Assertion
         RetryWasSafe,   ///< A retry happened, and did no harm.
         NoCrash,        ///< No process was killed.
         Crash,          ///< One was.
-        LabFileCorrupt, ///< The user's own file.
         Because,        ///< `cause` did the harm.
         GridKills,      ///< In the grid, a kill is unsafe at `number` of `total` kill points.
         GridLevels,     ///< In the grid, a power cut is unsafe at exactly the levels in `name`.

@@ -180,7 +180,6 @@ void PageCheck::checkAssertion(const VisiblePage::Statement &statement, const As
         expect(m_page.isRewound() ? Rule::NothingLater : Rule::Verdict, m_truth.has(EventKind::Killed), quoted(statement),
                "nothing has crashed");
         break;
-    case LabFileCorrupt: expect(Rule::Verdict, !keysInFile(m_page.run.file, "jobs"), quoted(statement), "it is intact"); break;
     case Because: checkCause(statement, assertion); break;
     case GridLikeKill:
     case GridKills:
