@@ -59,7 +59,10 @@ function(retrylab_tests program folder)
             retrylab_register(${name} postgresql quick ${program} ${name})
             continue()
         endif()
-        retrylab_add_test(${name} quick ${program} ${name})
+        retrylab_has_quick_function(is_quick ${file})
+        if(is_quick)
+            retrylab_add_test(${name} quick ${program} ${name})
+        endif()
         file(STRINGS ${file} tagged REGEX "^    (SLOW|SAMPLED|EXHAUSTIVE|FULL_ONLY) ")
         if(tagged MATCHES "    (SLOW|SAMPLED) ")
             retrylab_add_test(${name}.rest rest ${program} ${name})
@@ -72,11 +75,16 @@ endfunction()
 
 # Linux runs every tst_*.cpp. The tests not listed here need signals, fork, /proc, resource limits or Linux tools.
 if(NOT RETRYLAB_LINUX_SOURCES)
-    set(portable answerfirst attack chaos classanswers clients clicommands commandtable design durabilitycli durabilitylevels durabilitymodel
+    set(only answerfirst attack chaos classanswers clients clicommands commandtable design durabilitycli durabilitylevels durabilitymodel
         durabilityvfs searchoutcome fielddesigns headline killpoints lessons locks messages moment runalignment orphans outside paths powercut
         requests reservedkeys retention run runfile schedules replayer tasks textfile wishes)
 endif()
-retrylab_tests(retrylab-tests app ONLY ${portable} LIBRARIES retrylab-app
+option(RETRYLAB_SANITIZED_SUITES_ONLY "Build only the suites in tests/sanitized.txt" OFF)
+if(RETRYLAB_SANITIZED_SUITES_ONLY)
+    retrylab_read_list(only sanitized.txt)
+    list(TRANSFORM only REPLACE "^tst_([a-z0-9]+).*" "\\1")
+endif()
+retrylab_tests(retrylab-tests app ONLY ${only} LIBRARIES retrylab-app
     GROUPS "simulation/engine" "simulation|storage|support" "model|narration|export" "course|classroom")
 if(NOT RETRYLAB_LINUX_SOURCES) # The window tests depend on Linux fonts, and the fuzzer and benchmarks on its system calls.
     return()
@@ -107,7 +115,7 @@ target_link_libraries(retrylab-consistency PUBLIC retrylab-testsupport retrylab-
 # Its using-directive must not reach other suites.
 set_source_files_properties(ui/pages/lab/consistency/tst_consistency.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
-retrylab_tests(retrylab-ui-tests ui LIBRARIES retrylab-ui retrylab-consistency GROUPS window pages)
+retrylab_tests(retrylab-ui-tests ui ONLY ${only} LIBRARIES retrylab-ui retrylab-consistency GROUPS window pages)
 target_precompile_headers(retrylab-ui-tests PRIVATE ${RETRYLAB_WIDGET_HEADERS} <ui/window/windowtest.h>)
 target_compile_definitions(retrylab-ui-tests PRIVATE QT_STATICPLUGIN) # The ear of tst_screenreader.
 

@@ -36,6 +36,17 @@ function(retrylab_add_test name part program)
     set_property(GLOBAL PROPERTY RETRYLAB_TEST_${name} ${part} ${program} ${ARGN})
 endfunction()
 
+# Whether a suite has a test function that is tagged neither SLOW nor FULL_ONLY.
+function(retrylab_has_quick_function variable file)
+    file(READ ${file} source)
+    string(FIND "${source}" "private Q_SLOTS:" start)
+    string(SUBSTRING "${source}" ${start} -1 slots)
+    string(REGEX REPLACE "void (init|cleanup)(TestCase)?\\(" "" slots "${slots}")
+    string(REGEX MATCH "\n    (SAMPLED |EXHAUSTIVE )?void [A-Za-z0-9]+\\(\\)" function "${slots}")
+    string(LENGTH "${function}" length)
+    set(${variable} ${length} PARENT_SCOPE)
+endfunction()
+
 # Registers NAME.sanitized for each line of sanitized.txt.
 function(retrylab_add_sanitized_tests)
     retrylab_read_list(lines sanitized.txt)

@@ -54,6 +54,7 @@ clang: compiles with the sanitizers
 libclang-rt-dev: the sanitizers' run-time libraries
 lld: links the large instrumented programs quickly
 llvm: function names in the sanitizers' reports"
+[ "$part,$preset" != ,asan ] || export RETRYLAB_SANITIZED_SUITES_ONLY=ON # Read by the preset.
 if [ "$part" = --full ] || [ "$part" = --postgresql ]; then
     more_packages="$more_packages
 postgresql: the database of the HTTP example

@@ -28,7 +28,7 @@ private Q_SLOTS:
                                   << QStringList{"-Os", "-Os", "-Os"};
         sample.newRow("release preset") << QStringList{"--preset=release"} << QStringList{"-Og", "-O1", "-O2"};
     }
-    EXHAUSTIVE void levels()
+    SLOW EXHAUSTIVE void levels()
     {
         QFETCH(const QStringList, arguments);
         QFETCH(const QStringList, levels);

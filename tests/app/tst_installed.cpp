@@ -78,7 +78,7 @@ private Q_SLOTS:
         QTest::newRow("hidden extension") << "portable.txt.txt";
     }
     /// As on a stick, with portable.txt beside the programs. Where they may not write, their files are where they always are.
-    void carriesItsFilesAlong()
+    SLOW void carriesItsFilesAlong()
     {
         QFETCH(QString, marker);
         const QTemporaryDir home;

@@ -21,11 +21,13 @@
 
 namespace retrylab {
 
-LabTest::LabTest(bool recordKey) : m_pool(WorkerPool::defaultProgram(), 1, true)
+LabTest::LabTest(bool recordKey, bool forksWorkers) : m_pool(WorkerPool::defaultProgram(), 1, true)
 {
     const auto made = LabFile::create(file(), recordKey);
     if (!made)
         qFatal("%s", qPrintable(made.error().text()));
+    if (forksWorkers)
+        m_pool.forkWorkers();
     m_pool.replenish();
 }
 

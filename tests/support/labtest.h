@@ -11,11 +11,11 @@
 
 namespace retrylab {
 
-/// A lab file and a pool of real workers for a test.
+/// A lab file and a pool of real workers for a test. They are forked, as in a search, which saves loading each one.
 class LabTest
 {
 public:
-    explicit LabTest(bool recordKey = true);
+    explicit LabTest(bool recordKey = true, bool forksWorkers = true);
 
     QString file() const { return m_folder.filePath(QStringLiteral("lab.sqlite")); }
     QString folder() const { return m_folder.path(); }
@@ -30,6 +30,12 @@ public:
 private:
     QTemporaryDir m_folder;
     WorkerPool m_pool; // After the folder, so that its workers end before the folder goes.
+};
+
+/// Starts each worker with QProcess, as the Lab does.
+struct UnforkedLabTest : LabTest
+{
+    explicit UnforkedLabTest(bool recordKey = true) : LabTest(recordKey, false) {}
 };
 
 int countOf(const Timeline &timeline, EventKind kind);

@@ -10,7 +10,6 @@ namespace retrylab {
 inline SavedRun recordedStep(const Experiment &experiment, const QString &name)
 {
     LabTest lab;
-    lab.pool().forkWorkers();
     return {.recording = masked({experiment, "lab.sqlite", lab.run(experiment).events()}), .name = name};
 }
 

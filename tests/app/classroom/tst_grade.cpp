@@ -110,7 +110,7 @@ private Q_SLOTS:
         qputenv("XDG_DATA_HOME", path("data").toUtf8());
     }
 
-    void gradesOneAssignmentOfAClass()
+    SLOW void gradesOneAssignmentOfAClass()
     {
         const QByteArray correct = solutionOf(ProgramStage::Client).toUtf8(), starter = starterCode(clientAssignment()).toUtf8();
         const QDateTime at = QDateTime::fromSecsSinceEpoch(1'800'000'000).toUTC();
@@ -217,12 +217,13 @@ private Q_SLOTS:
         QTest::addColumn<ZipMembers>("members");
         QTest::addColumn<QString>("result");
         QTest::addColumn<QString>("note");
+        Sample sample = Sample::everyNth(5);
         const QByteArray correct = ownHandler(), starter = programTemplate("starter.py"), handIn = handInWith(correct);
         const auto with = [&correct](const char *before, const char *after) {
             return QByteArray(correct).replace(before, after);
         };
-        const auto row = [](const char *name, const ZipMembers &members, const QString &result, const QString &note) {
-            QTest::newRow(name) << members << result << note;
+        const auto row = [&sample](const char *name, const ZipMembers &members, const QString &result, const QString &note) {
+            sample.newRow(name) << members << result << note;
         };
         row("starter", {{"a/hw.py", starter}}, "0 graded", "duplicate job");
         row("misspelt", {{"a/hw.py", with("f\"REPLAY", "f\"REPLY")}}, "0 review", "“REPLY 1”");
@@ -242,7 +243,7 @@ private Q_SLOTS:
         row("oversized hand-in", {{"a/a.html", handIn + QByteArray(kHandInSizeLimit, ' ')}}, "0 review", "exceeds the limit");
     }
 
-    void statuses()
+    SAMPLED void statuses()
     {
         QFETCH(ZipMembers, members);
         QFETCH(QString, note);
@@ -350,7 +351,7 @@ private Q_SLOTS:
         QVERIFY(!sheet.rows[0][column].isValid() && !sheet.rows[1][column].isValid());
     }
 
-    void everyReportNamesItsRule()
+    SLOW void everyReportNamesItsRule()
     {
         writeClassFolder(m_folder->path(), {{"sheet.csv", sheetWith(kMoodleWorksheet)}});
         const ZipMembers members{{"Ada L_7_assignsubmission_file/a.py", m_syntaxError}};
@@ -382,7 +383,7 @@ private Q_SLOTS:
         QCOMPARE(suppliedProgramIn(codeAfterHints(5).toUtf8(), handlerAssignment()), SuppliedProgram::None);
     }
 
-    void gradebookIsFilledIn()
+    SLOW void gradebookIsFilledIn()
     {
         writeClassFolder(m_folder->path(), {{"sheet.csv", sheetWith(kCanvasExport)}});
         const ZipMembers members{
@@ -672,7 +673,7 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists(outside) && !QFile::exists(result.privateFolder));
     }
 
-    void classGetsRowsAndPages()
+    SLOW void classGetsRowsAndPages()
     {
         const QByteArray correct = ownHandler();
         const Ended ended = grade({{"=ada/hw.py", "from logic import *\nprint(submit(*sys.argv[1:]))\n"},

@@ -235,7 +235,7 @@ private Q_SLOTS:
     }
 
     /// The groups' numbers are drawn from the participants', so most of them collide.
-    void randomMoodleClassesGetTheirOwnScores()
+    SLOW void randomMoodleClassesGetTheirOwnScores()
     {
         QRandomGenerator random(1);
         for (int run = 0; run < 300; ++run) {

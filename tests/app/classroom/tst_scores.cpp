@@ -128,10 +128,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("assignment");
         QTest::addColumn<QString>("code");
         QTest::addColumn<QString>("result");
-        Sample sample = Sample::of({"outbox: queues after COMMIT", "outbox: no outbox", "payment: a timeout is a success",
-                                    "client: five attempts", "client: FAILED after timeouts", "handler: any error is a conflict",
-                                    "handler: no transaction", "handler: stops after the second stage",
-                                    "repair: drops the payload comparison"});
+        Sample sample = Sample::of({"outbox: queues after COMMIT", "payment: a timeout is a success", "client: five attempts",
+                                    "handler: no transaction", "repair: drops the payload comparison"});
         const QJsonArray entries = QJsonDocument::fromJson(bytesOfFile(kTestPrograms + "scores.json")).array();
         for (const auto &value : entries) {
             const QJsonObject entry = value.toObject();

@@ -52,7 +52,7 @@ private Q_SLOTS:
     }
 
     /// The broken services.py of the previous test is still there, and must not be used.
-    void testFindsTheAssignmentAndReportsInEachFormat()
+    SLOW void testFindsTheAssignmentAndReportsInEachFormat()
     {
         const QString starter = write("a.py", starterCode(clientAssignment()));
         const Ended json = retrylabRun({"test", starter, "--format", "json"});

@@ -52,7 +52,7 @@ private Q_SLOTS:
         }
     }
 
-    void runsAreKept()
+    SLOW void runsAreKept()
     {
         const QTemporaryDir folder;
         const QString kept = folder.filePath("a.b"), notes = folder.filePath("notes.txt");

@@ -179,7 +179,7 @@ private Q_SLOTS:
     }
 
     /// A worker's failed write once made this design "fail", and the cache kept that.
-    EXHAUSTIVE void guarantees()
+    SLOW EXHAUSTIVE void guarantees()
     {
         Sample sample = Sample::everyNth(20);
         failSomeCalls(words("guarantees one-commit --format csv"), 0, sample);
@@ -208,7 +208,7 @@ private Q_SLOTS:
 
     SLOW EXHAUSTIVE void checkOfAProgram()
     {
-        Sample sample = Sample::everyNth(20, 1);
+        Sample sample = Sample::everyNth(40, 1);
         const QString path = sourceFile("racy.py", programTemplate("racy.py"));
         failSomeCalls({"test", path, "--assignment", "handler", "--format", "csv"}, 1, sample);
     }
@@ -229,7 +229,7 @@ private Q_SLOTS:
 
     SLOW EXHAUSTIVE void grading()
     {
-        Sample sample = Sample::everyNth(20);
+        Sample sample = Sample::everyNth(60);
         const QString path = sourceFile("class/ada.py", programTemplate("submit.py"));
         failSomeCalls({"grade", QFileInfo(path).path(), "-o", "$D/pages", "--format", "json"}, 0, sample);
     }

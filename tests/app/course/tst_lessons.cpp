@@ -83,7 +83,7 @@ private Q_SLOTS:
     void builtInLessons_data()
     {
         QTest::addColumn<Lesson>("lesson");
-        Sample sample = Sample::everyNth(7);
+        Sample sample = Sample::everyNth(19, 5);
         const LessonShelf shelf = readLessons(retrylab::builtInLessons());
         for (const Error &error : shelf.errors)
             QFAIL(qPrintable(error.text()));

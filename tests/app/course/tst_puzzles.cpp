@@ -54,20 +54,20 @@ private Q_SLOTS:
     void builtInPuzzles_data()
     {
         QTest::addColumn<QString>("id");
+        Sample sample = Sample::everyNth(5);
         for (const Lesson &lesson : m_builtIn) {
             if (lesson.task() && lesson.task()->kind == Question::Kind::Break)
-                QTest::newRow(qPrintable(lesson.id)) << lesson.id;
+                sample.newRow(qPrintable(lesson.id)) << lesson.id;
         }
     }
     /// The default moves lose and the stored solution wins. "lessons check" also searches for a shorter one.
-    void builtInPuzzles()
+    SAMPLED void builtInPuzzles()
     {
         QFETCH(QString, id);
         const Lesson &lesson = builtIn(id);
         QVERIFY(!lesson.task()->task.play.isEmpty());
         const int plays = lesson.task()->task.fewest >= 3 ? 15 : 0;
         LabTest lab;
-        lab.pool().forkWorkers();
         const PuzzleReport report = checkPuzzle(lesson, *lesson.task(), lab.pool(), {.randomPlays = plays, .maxSearchRuns = 0});
         QCOMPARE(report.problems.join(u'\n'), QString());
         QVERIFY2(plays == 0 || 5 * report.randomWins < plays, qPrintable(QString::number(report.randomWins)));
@@ -79,7 +79,6 @@ private Q_SLOTS:
         Lesson lesson = builtIn("56-three-jobs-one-kill");
         lesson.questions[0].task.play.clear();
         LabTest lab;
-        lab.pool().forkWorkers();
         const PuzzleReport report = checkPuzzle(lesson, *lesson.task(), lab.pool(), {.randomPlays = 0});
         QVERIFY(report.shortest);
         QCOMPARE(report.lowerBound, 3);
@@ -93,7 +92,6 @@ private Q_SLOTS:
         Lesson lesson = builtIn("47-too-late-to-ask");
         lesson.questions[0].task.play.clear();
         LabTest lab;
-        lab.pool().forkWorkers();
         const PuzzleReport report = checkPuzzle(lesson, *lesson.task(), lab.pool(), {.randomPlays = 0});
         QVERIFY(report.shortest);
         QCOMPARE(report.shortest->decisions.size(), lesson.task()->task.fewest);
@@ -104,7 +102,6 @@ private Q_SLOTS:
     {
         const Lesson &lesson = builtIn("58-two-time-limits");
         LabTest lab;
-        lab.pool().forkWorkers();
         const PuzzleReport report = checkPuzzle(lesson, *lesson.task(), lab.pool(), {.randomPlays = 0});
         QCOMPARE(report.problems.join(u'\n'), QString());
         QCOMPARE(report.lowerBound, lesson.task()->task.fewest);
@@ -147,7 +144,6 @@ private Q_SLOTS:
         const auto lesson = lessonWith(4, run, task);
         QVERIFY2(lesson, qPrintable(lesson ? QString() : lesson.error().text()));
         LabTest lab;
-        lab.pool().forkWorkers();
         const QString found = checkPuzzle(*lesson, *lesson->task(), lab.pool(), {.randomPlays = 0}).problems.join(u'\n');
         QVERIFY2(found.contains(problem), qPrintable(found));
     }

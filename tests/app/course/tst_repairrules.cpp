@@ -99,7 +99,7 @@ private Q_SLOTS:
                                      << "begin-immediate,look-up,insert-job,insert-record,commit,insert-outbox,reply"
                                      << "breaks";
     }
-    void shortcutsFail()
+    SLOW void shortcutsFail()
     {
         QFETCH(QString, id);
         QFETCH(QString, answer);

@@ -35,7 +35,6 @@ struct Solved
 Solved solve(const Lesson &lesson)
 {
     LabTest lab;
-    lab.pool().forkWorkers();
     TaskSearch search(lesson, *lesson.task(), lab.pool());
     Solved solved;
     LimitedEventLoop loop;
@@ -141,7 +140,7 @@ private Q_SLOTS:
                 sample.newRow(lesson.id) << lesson.folder;
         }
     }
-    EXHAUSTIVE void searchFindsTheKnownWay()
+    SLOW EXHAUSTIVE void searchFindsTheKnownWay()
     {
         QFETCH(QString, folder);
         QFile file(folder + QStringLiteral("/lesson.json"));
@@ -159,7 +158,6 @@ private Q_SLOTS:
         QCOMPARE(lesson->task()->task.fewest, 0);
         if (lesson->task()->kind == Question::Kind::Break) {
             LabTest lab;
-            lab.pool().forkWorkers();
             const PuzzleReport report = checkPuzzle(*lesson, *lesson->task(), lab.pool(), {.randomPlays = 0});
             QCOMPARE(report.problems, QStringList());
             QCOMPARE(report.shortest->decisions.size(), 1);
@@ -307,7 +305,7 @@ private Q_SLOTS:
         row("cannot be mended", late, R"("mend": "main", "moves": 1)", "cannot be solved within the move limit of 1");
         row("whole already", right, R"("mend": "main", "moves": 1)", "already solved at the start");
     }
-    void badTasksAreNamed()
+    SLOW void badTasksAreNamed()
     {
         QFETCH(QByteArray, run);
         QFETCH(QByteArray, question);

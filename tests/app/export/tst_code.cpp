@@ -366,7 +366,7 @@ console.log(db.prepare("%3").get().pairs);
     }
 
     /// Whatever a design file calls itself, it is no code.
-    void titlesStayText()
+    SLOW void titlesStayText()
     {
         QTemporaryDir folder;
         QList<Job> jobs;
@@ -415,7 +415,7 @@ console.log(db.prepare("%3").get().pairs);
             QTest::addRow("%s, variable", qPrintable(design.id)) << design.id << false;
         }
     }
-    void mistakesInEditedCodeAreReported()
+    SLOW void mistakesInEditedCodeAreReported()
     {
         QFETCH(QString, design);
         QFETCH(bool, isSqlError);

@@ -18,7 +18,6 @@ class TestScenarios : public QObject
     static Recording recordingOf(const Experiment &experiment)
     {
         LabTest lab(experiment.design.recordKey);
-        lab.pool().forkWorkers();
         return {experiment, "lab.sqlite", lab.run(experiment).events()};
     }
 

@@ -311,7 +311,7 @@ private Q_SLOTS:
         QVERIFY2(mostRows > 0 && mostRows <= 10, QByteArray::number(mostRows));
     }
 
-    void showsGridsRequestsAndComparisons()
+    SLOW void showsGridsRequestsAndComparisons()
     {
         SKIP_WITHOUT("chromium");
         const auto stepOf = [](const QString &id) { return recordedStep(findScenario(id)->experiment(), id); };
@@ -385,7 +385,7 @@ private Q_SLOTS:
             QVERIFY(!isRunFile(write("other.html", other)) || !loadRuns(m_folder.filePath("other.html")));
     }
 
-    SLOW void tenStepsOfTrafficFit()
+    FULL_ONLY void tenStepsOfTrafficFit()
     {
         SKIP_WITHOUT("chromium");
         Experiment traffic = findScenario(u"traffic-duplicates")->experiment();

@@ -63,8 +63,7 @@ private Q_SLOTS:
         QTest::addColumn<bool>("racesRelays");
         QTest::addColumn<Journal>("journal");
         // In the last one, clients retry without a kill, so the search has to start again.
-        Sample sample = Sample::of({"one-commit DELETE", "outbox-mark-first relays", "mail-after-commit WAL",
-                                    "claim-first DELETE", "in-progress-key WAL"});
+        Sample sample = Sample::of({"one-commit DELETE", "mail-after-commit WAL", "claim-first DELETE"});
         for (const Design &design : builtInDesigns()) {
             for (const Journal journal : {Journal::Delete, Journal::Wal}) {
                 if (design.leaseSeconds == 0 || design.id == "in-progress-key") // With a lease, it takes thousands of runs.

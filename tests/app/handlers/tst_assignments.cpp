@@ -256,7 +256,7 @@ private Q_SLOTS:
         QVERIFY(Playback::of(failure.steps, failure.violation, *failure.assignment));
     }
 
-    void aConstantWaitIsBlamedOnTheSleep()
+    SLOW void aConstantWaitIsBlamedOnTheSleep()
     {
         using enum Playback::Event::Kind;
         const ProgramFailure failure = failureOf(ProgramStage::Client, {"random.uniform(0, wait)", "5"});

@@ -25,7 +25,7 @@ class TestClientLuck : public QObject
     }
 
 private Q_SLOTS:
-    void testingAgainGivesTheSameRun()
+    SLOW void testingAgainGivesTheSameRun()
     {
         for (const char *key :
              {"random.randrange(100_000)", "uuid.uuid4().int % 100_000", "__import__('secrets').randbelow(100_000)"}) {
@@ -36,9 +36,12 @@ private Q_SLOTS:
         }
     }
 
-    SLOW void shortKeysAlwaysFailAndUuidsNever()
+    SLOW EXHAUSTIVE void shortKeysAlwaysFailAndUuidsNever()
     {
+        Sample sample = Sample::everyNth(4);
         for (int test = 0; test < 20; ++test) {
+            if (!sample.selects())
+                continue;
             // A generator of the program's own is not seeded.
             QCOMPARE(failureIds(tested("other-orders", {"uuid.uuid4()", "own.randrange(100_000)", "def send",
                                                         "own = random.Random()\ndef send"})),

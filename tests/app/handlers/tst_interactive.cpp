@@ -196,7 +196,7 @@ private Q_SLOTS:
         QVERIFY(!m_run.hasCurrentFailure() && !m_run.playback().events.constLast().isChecked);
     }
 
-    EXHAUSTIVE void killsAgreeWithTheChecks()
+    SLOW EXHAUSTIVE void killsAgreeWithTheChecks()
     {
         const HistorySample histories({ProgramCheck::Kill});
         m_code = codeAfterHints(2);
@@ -311,7 +311,7 @@ private Q_SLOTS:
         QVERIFY(!m_run.failure);
     }
 
-    void noInterleavingBreaksASafeHandler()
+    SLOW void noInterleavingBreaksASafeHandler()
     {
         QRandomGenerator random(73);
         for (int round = 0; round < 8; ++round) {

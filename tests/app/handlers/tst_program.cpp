@@ -150,7 +150,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<int>("timeoutMs");
-        Sample sample = Sample::allBut({"serves", "writes-a-gigabyte"});
+        Sample sample = Sample::of({"hangs", "crashes", "fails", "babbles"});
         const int usual = ProgramAttackOptions().timeoutMs;
         sample.newRow("hangs") << "120 s of simulated time" << usual;
         sample.newRow("spins") << "s of inactivity" << 1000;

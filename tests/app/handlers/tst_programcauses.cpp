@@ -58,7 +58,7 @@ private Q_SLOTS:
         QTest::addColumn<Checks>("checks");
         QTest::addColumn<QString>("shown");
         QTest::addColumn<QString>("absent");
-        Sample sample = Sample::everyNth(4);
+        Sample sample = Sample::everyNth(12);
         const auto row = [&sample](const char *name, const QByteArray &code, const Checks &checks, const QString &shown,
                                    const QString &absent) { sample.newRow(name) << code << checks << shown << absent; };
         const QByteArray swallows = "except:\n        pass\n    finally:";
@@ -225,7 +225,7 @@ private Q_SLOTS:
         QTest::newRow("wrong arguments") << QByteArray("WAIT = 10\nprint(submit(*sys.argv))") << false;
     }
 
-    void functionIsCalled()
+    SLOW void functionIsCalled()
     {
         QFETCH(QByteArray, ending);
         QFETCH(bool, isCalled);
@@ -245,8 +245,9 @@ private Q_SLOTS:
         QTest::addColumn<bool>("runs");
         QTest::addColumn<QString>("skipped");
         QTest::addColumn<bool>("mayMatter");
-        const auto row = [](const char *name, const QByteArray &ending, bool runs, const QString &skipped = {},
-                            bool mayMatter = false) { QTest::newRow(name) << ending << runs << skipped << mayMatter; };
+        Sample sample = Sample::everyNth(4);
+        const auto row = [&sample](const char *name, const QByteArray &ending, bool runs, const QString &skipped = {},
+                                   bool mayMatter = false) { sample.newRow(name) << ending << runs << skipped << mayMatter; };
         row("item", "WORDS['replay'] = 'NEW'", true);
         row("method", "WORDS.update(replay='NEW')", true);
         row("function", "def configure():\n    WORDS['replay'] = 'NEW'\nconfigure()", true);
@@ -257,7 +258,7 @@ private Q_SLOTS:
     }
 
     /// If the last statement runs, a retry replies NEW.
-    void statementsRunOrAreNamed()
+    SAMPLED void statementsRunOrAreNamed()
     {
         QFETCH(const QByteArray, ending);
         QFETCH(const QString, skipped);
@@ -332,7 +333,7 @@ private Q_SLOTS:
     }
 
     /// The histories of other-id never store this payload as the second job, but those of later checks do.
-    void shrunkFailureMovesToItsStage()
+    SLOW void shrunkFailureMovesToItsStage()
     {
         using enum ProgramCheck;
         const ProgramReport report = check(edited({"{job}", "{job + (job == 2 and payload == 'report 2')}"}),

@@ -159,7 +159,7 @@ private Q_SLOTS:
     }
 
     /// A power cut can leave every state that a kill can, so the check cannot pass if a kill breaks the program.
-    void doesNotPassIfKillFails()
+    SLOW void doesNotPassIfKillFails()
     {
         const ProgramReport report = attack("python3 -S " + kTestPrograms + "samples/wrong-marker-forever.py");
         QCOMPARE(report.resultOf(ProgramCheck::Kill).status, CheckResult::Status::Failed);
@@ -168,7 +168,7 @@ private Q_SLOTS:
     }
 
     /// The simulated idle connection has the same effect as a real one.
-    EXHAUSTIVE void closingDoesNotExcuseNormal()
+    SLOW EXHAUSTIVE void closingDoesNotExcuseNormal()
     {
         const HistorySample histories;
         const QString normal = "PRAGMA synchronous=NORMAL";
@@ -222,7 +222,7 @@ private Q_SLOTS:
     }
 
     /// Leaving WAL mode fails while another connection is open.
-    EXHAUSTIVE void noReplyBesideAnIdleConnectionIsNotAPass()
+    SLOW EXHAUSTIVE void noReplyBesideAnIdleConnectionIsNotAPass()
     {
         const HistorySample histories;
         const QString program = programWith("py", "PRAGMA journal_mode=WAL",
@@ -252,7 +252,7 @@ private Q_SLOTS:
         QVERIFY(checkDetails(report.resultOf(ProgramCheck::PowerCut)).constFirst().endsWith("lab.sqlite.own"));
     }
 
-    EXHAUSTIVE void logBesideTheDatabaseChangesNothing()
+    SLOW EXHAUSTIVE void logBesideTheDatabaseChangesNothing()
     {
         const HistorySample histories;
         const QString log = "open(sys.argv[1] + '.log', 'a').write('done')";

@@ -67,7 +67,7 @@ private Q_SLOTS:
             QVERIFY2(story.contains(QString::fromUtf8(part)), qPrintable(story));
     }
 
-    void longHistoryIsShrunk()
+    SLOW void longHistoryIsShrunk()
     {
         const auto report = testUntilFailure(edited(kTestPrograms + "lease.c", "AND rid=?2", "AND rtrim(rid)=rtrim(?2)"));
         QCOMPARE(failureIds(report), "similar-keys lost");
@@ -76,7 +76,7 @@ private Q_SLOTS:
         QCOMPARE(steps[0].step.request.rid + u'/' + steps[1].step.request.rid, "order/order ");
     }
 
-    void longPayloadsShowWhereTheyDiffer()
+    SLOW void longPayloadsShowWhereTheyDiffer()
     {
         const auto report = testUntilFailure(
             edited(kTestPrograms + "lease.c", "payload<>?3", "substr(payload, 1, 99)<>substr(?3, 1, 99)"));
@@ -96,7 +96,7 @@ private Q_SLOTS:
     }
 
     /// A lease cannot be told from a stuck marker unless time passes.
-    void staticLeaseIsUndecided()
+    SLOW void staticLeaseIsUndecided()
     {
         SKIP_WITHOUT_STATIC_SQLITE();
         const QString command = edited(kTestPrograms + "lease.c", "60", "60", {"-static"});

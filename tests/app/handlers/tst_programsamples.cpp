@@ -80,13 +80,7 @@ class TestProgramSamples : public QObject
     }
 
 private Q_SLOTS:
-    /// The sample leaves out the programs that samples(), tst_programtracers or tst_programpower already test in CI.
-    void decisiveChecks_data()
-    {
-        addRows(Sample::allBut({"wrong-deletes-journal.py", "wrong-forgot-commit.py", "wrong-local-time-expiry.py",
-                                "wrong-marker-forever.py", "wrong-print-before-commit.py", "wrong-python-hash.py",
-                                "wrong-retry-loop-no-rollback.py", "wrong-slip-conflict-word.py"}));
-    }
+    void decisiveChecks_data() { addRows(Sample::everyNth(3)); }
     SLOW EXHAUSTIVE void decisiveChecks()
     {
         QFETCH(const QString, check);

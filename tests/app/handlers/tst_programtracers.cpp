@@ -76,7 +76,8 @@ private Q_SLOTS:
     void followedPrograms_data()
     {
         QTest::addColumn<QByteArray>("code");
-        const auto row = [](const char *name, const QByteArray &code) { QTest::newRow(name) << code; };
+        Sample sample = Sample::everyNth(4);
+        const auto row = [&sample](const char *name, const QByteArray &code) { sample.newRow(name) << code; };
         row("rewraps its output", "import io; sys.stdout = io.TextIOWrapper(sys.stdout.detach(), encoding='utf-8')");
         row("reopens its output", "sys.stdout = open(1, 'w', closefd=False)");
         row("logs",
@@ -100,7 +101,7 @@ private Q_SLOTS:
             "vfs.sqlite3 = sys.modules['_sqlite3']\n"
             "assert ctypes.string_at(vfs._Vfs.from_address(vfs.default_vfs_by_pointers()).zName) == b'unix'");
     }
-    void followedPrograms()
+    SAMPLED void followedPrograms()
     {
         QFETCH(QByteArray, code);
         const ProgramReport report = check(testPython() + u' ' + correctAfter(code));
@@ -112,8 +113,9 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("code");
         QTest::addColumn<QString>("reason");
-        const auto row = [](const char *name, const QByteArray &code, const QString &reason) {
-            QTest::newRow(name) << code << reason;
+        Sample sample = Sample::everyNth(7);
+        const auto row = [&sample](const char *name, const QByteArray &code, const QString &reason) {
+            sample.newRow(name) << code << reason;
         };
         row("process", "import os; os.system('true')", "starts another process (os.system, mine.py:25)");
         row("process on a retry",
@@ -127,7 +129,7 @@ private Q_SLOTS:
             "cannot follow (lab.sqlite.p)");
         row("unannounced output", "import os; os.writev(1, [b'hello\\n'])", "cannot follow (stdout");
     }
-    void unfollowedPrograms()
+    SAMPLED void unfollowedPrograms()
     {
         QFETCH(QByteArray, code);
         QFETCH(QString, reason);
@@ -164,12 +166,13 @@ private Q_SLOTS:
     void commandForms_data()
     {
         QTest::addColumn<QString>("command");
+        Sample sample = Sample::everyNth(4);
         for (const char *command : {"mine.py", "python mine.py", "py -u -X dev mine.py", "py -3 mine.py", "py -V:3 mine.py",
                                     "python3 -m mine", "./crlf"})
-            QTest::newRow(command) << command;
+            sample.newRow(command) << command;
     }
     /// The program also imports a module beside it, and reads a file by a relative path.
-    void commandForms()
+    SAMPLED void commandForms()
     {
         QFETCH(QString, command);
         const QByteArray source = contentsOf(correctAfter("import helper; assert open('notes.txt').read() == helper.text"));

@@ -28,7 +28,7 @@ private Q_SLOTS:
             QTest::addRow("%d", hints) << hints;
     }
     /// With the hints of the earlier stages, exactly those pass.
-    EXHAUSTIVE void eachHintIsNeededAndEnough()
+    SLOW EXHAUSTIVE void eachHintIsNeededAndEnough()
     {
         QFETCH(int, hints);
         const ProgramStage stage = handlerAssignment().stages().value(hints, ProgramStage::PowerCut);
@@ -61,7 +61,7 @@ private Q_SLOTS:
         QCOMPARE(test.report.resultOf(ProgramCheck::SpecialText).status, CheckResult::Status::NotRun);
     }
 
-    EXHAUSTIVE void aLineInAHelperIsNamedWithItsCaller()
+    SLOW EXHAUSTIVE void aLineInAHelperIsNamedWithItsCaller()
     {
         const HistorySample histories({ProgramCheck::Kill});
         QString code = codeAfterHints(2);

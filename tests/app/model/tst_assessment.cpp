@@ -292,7 +292,7 @@ private Q_SLOTS:
         QTest::newRow("memory-only") << "memory-only" << 3;
         QTest::newRow("queue-done-last") << "queue-done-last" << 2;
     }
-    void aDesignWithoutRecordsIsCorrectAfterOneJob()
+    SLOW void aDesignWithoutRecordsIsCorrectAfterOneJob()
     {
         QFETCH(QString, design);
         QFETCH(int, unsafe);

@@ -288,7 +288,7 @@ private Q_SLOTS:
     void removingTheCauseRemovesTheHarm_data()
     {
         QTest::addColumn<Design>("design");
-        Sample sample = Sample::everyNth(5);
+        Sample sample = Sample::of({"effect-first", "outbox"});
         for (const Design &design : builtInDesigns())
             sample.newRow(design.id) << design;
     }
@@ -320,18 +320,16 @@ private Q_SLOTS:
         QCOMPARE(problems.size(), 0);
     }
 
-    SAMPLED void statedCausesAreNecessaryAmongSeveralFaults()
+    SLOW EXHAUSTIVE void statedCausesAreNecessaryAmongSeveralFaults()
     {
         Results results;
-        Sample sample = Sample::everyNth(10);
+        Sample sample = Sample::everyNth(3);
         for (int seed = 1; seed <= seedCount(1000); ++seed) {
             if (sample.selects())
                 check(drawRunPlan(seed), QString("Seed %1").arg(seed), results);
         }
-        for (const int seed : {1383, 1857, 2889}) { // These have found mistakes.
-            if (sample.selects())
-                check(drawRunPlan(seed), QString("Seed %1").arg(seed), results);
-        }
+        for (const int seed : {1383, 1857, 2889}) // These have found mistakes.
+            check(drawRunPlan(seed), QString("Seed %1").arg(seed), results);
         qInfo("%d runs, %d with harm, %d of them with a stated cause; %d removals", results.runs, results.harmed,
               results.explained, results.removals);
         for (const QString &problem : std::as_const(results.problems))

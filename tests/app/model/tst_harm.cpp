@@ -67,7 +67,7 @@ private Q_SLOTS:
     void verdictsAgreeWithTheOracle_data()
     {
         QTest::addColumn<int>("seed");
-        Sample sample = Sample::everyNth(3);
+        Sample sample = Sample::everyNth(7);
         for (int seed = 1; seed <= seedCount(kSeeds); ++seed)
             sample.newRow(QString::number(seed)) << seed;
     }

@@ -321,7 +321,7 @@ private Q_SLOTS:
         QVERIFY(tones.first() != TurnDescription::Tone::Bad);
     }
 
-    void theTerminalNamesTheFaultAndTheRequests()
+    SLOW void theTerminalNamesTheFaultAndTheRequests()
     {
         const QString outage = retrylabRun({"attack", "payment-with-key", "--service", "down"}).out.simplified();
         QVERIFY(outage.contains("Because the service fails") && !outage.contains("With a kill"));

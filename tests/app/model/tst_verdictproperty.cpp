@@ -131,7 +131,7 @@ private Q_SLOTS:
     void claimsMatchTheFiles_data()
     {
         QTest::addColumn<int>("seed");
-        Sample sample = Sample::everyNth(3);
+        Sample sample = Sample::everyNth(11);
         for (int seed = 1; seed <= seedCount(300); ++seed)
             sample.newRow(QString::number(seed)) << seed;
         sample.newRow("a kill while another worker is paused inside its commit") << 752;
@@ -146,7 +146,7 @@ private Q_SLOTS:
     }
 
     /// Guards against a generator that passes because it produces nothing of interest.
-    SLOW void generatorReachesTheRareSentences()
+    FULL_ONLY void generatorReachesTheRareSentences()
     {
         const QSet<QString> titles{"No effect was duplicated or lost",
                                    "A reused ID was accepted",

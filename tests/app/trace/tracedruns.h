@@ -10,8 +10,6 @@ namespace retrylab {
 class TracedRuns
 {
 public:
-    TracedRuns() { m_lab.pool().forkWorkers(); }
-
     Recording play(const Experiment &experiment) { return play(experiment, newFile(), nullptr); }
 
     /// Odd seeds add random interleavings, faults and later actions.

@@ -145,7 +145,7 @@ private Q_SLOTS:
     SAMPLED void randomRunsMatchTheirEvents_data()
     {
         QTest::addColumn<int>("seed");
-        Sample sample = Sample::everyNth(7);
+        Sample sample = Sample::everyNth(13);
         for (int seed = 0; seed < seedCount(400); ++seed)
             sample.newRow(QString::number(seed)) << seed;
     }

@@ -422,7 +422,7 @@ private Q_SLOTS:
         QTest::newRow("traffic") << true;
         QTest::newRow("several clients") << false;
     }
-    void keepsTheSelectedRequest()
+    SLOW void keepsTheSelectedRequest()
     {
         QFETCH(bool, isTraffic);
         runWith(u"effect-first", isTraffic ? ClientMode::Continuous : ClientMode::DifferentRequests, 5);

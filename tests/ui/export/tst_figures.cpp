@@ -166,7 +166,6 @@ class TestFigures : public QObject
     static FigureContent levelGrid()
     {
         LabTest lab;
-        lab.pool().forkWorkers();
         const auto grid = runLevelGrid(levelGridColumns(LabTest::experiment(u"effect-first")), lab.folder(), lab.pool());
         if (!grid)
             qFatal("%s", qPrintable(grid.error().text()));
@@ -696,7 +695,7 @@ private Q_SLOTS:
         QVERIFY2(words.contains(verdictSign(Verdict::Duplicate)) && words.contains(verdictSign(Verdict::Lost)), qPrintable(words.join(u' ')));
     }
 
-    void verbWritesFigures()
+    SLOW void verbWritesFigures()
     {
         QTemporaryDir folder;
         QProcessEnvironment bare = QProcessEnvironment::systemEnvironment();

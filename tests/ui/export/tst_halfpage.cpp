@@ -63,11 +63,7 @@ class TestHalfPage : public QObject
     }
 
 private Q_SLOTS:
-    void initTestCase()
-    {
-        m_lab = std::make_unique<LabTest>();
-        m_lab->pool().forkWorkers();
-    }
+    void initTestCase() { m_lab = std::make_unique<LabTest>(); }
     void cleanupTestCase() { m_lab.reset(); }
 
     EXHAUSTIVE void everyKillPointFits()
@@ -92,7 +88,7 @@ private Q_SLOTS:
         QVERIFY2(m_problems.isEmpty(), qPrintable(m_problems.join('\n')));
     }
 
-    void theCommandDrawsAChosenKillPointOnHalfAPage()
+    SLOW void theCommandDrawsAChosenKillPointOnHalfAPage()
     {
         const QString path = m_lab->folder() + "/outbox.png";
         for (const QStringList &fault : {QStringList(), QStringList{"--power-cut"}}) {

@@ -100,7 +100,6 @@ private Q_SLOTS:
     void initTestCase()
     {
         LabTest lab;
-        lab.pool().forkWorkers();
         const auto executor = recordChapterLecture(
             lab.folder(), lab.pool(), [this](const Result<QList<SavedRun>> &runs) { m_chapter = runs ? *runs : m_chapter; });
         QTRY_VERIFY(!m_chapter.isEmpty());
@@ -108,7 +107,7 @@ private Q_SLOTS:
     }
     void cleanup() { Language::use("en"); }
 
-    void questionsDoNotRevealTheirAnswers()
+    SLOW void questionsDoNotRevealTheirAnswers()
     {
         const QList<SavedRun> steps = m_chapter + m_own;
         for (const QString &language : Language::all()) {
@@ -364,7 +363,7 @@ private Q_SLOTS:
             QCOMPARE(slideOf(step).interventions.filter("Manual"), QStringList());
     }
 
-    void theSuppliedLectureGivesTheSameBytes()
+    SLOW void theSuppliedLectureGivesTheSameBytes()
     {
         for (const char *name : {"a.retrylab", "b.retrylab"})
             QCOMPARE(lecture({"-o", name}), 0);

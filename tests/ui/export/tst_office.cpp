@@ -148,7 +148,7 @@ private Q_SLOTS:
         QVERIFY2(language.contains("w:val=\"en") && language.contains("w:eastAsia=\"ko"), qPrintable(language));
     }
 
-    void aMissingOrFailingPandocLeavesTheFile()
+    SLOW void aMissingOrFailingPandocLeavesTheFile()
     {
         const QString pandoc = QStandardPaths::findExecutable("pandoc");
         SKIP_WITHOUT("pandoc");

@@ -66,10 +66,11 @@ private Q_SLOTS:
     void everyPageByKeys_data()
     {
         QTest::addColumn<Scheme>("scheme");
-        QTest::newRow("light") << Scheme::Light;
-        QTest::newRow("dark") << Scheme::Dark;
+        Sample sample = Sample::of({"dark"});
+        sample.newRow("light") << Scheme::Light;
+        sample.newRow("dark") << Scheme::Dark;
     }
-    void everyPageByKeys()
+    SAMPLED void everyPageByKeys()
     {
         QFETCH(Scheme, scheme);
         QSettings().setValue("scheme", int(scheme));

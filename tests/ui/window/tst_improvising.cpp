@@ -48,6 +48,28 @@ private Q_SLOTS:
         tidyUp();
     }
 
+    /// It must come first, because a process searches each table only once.
+    SLOW void openingALectureSearchesItsTable()
+    {
+        const auto restore = withVariables({{"XDG_CACHE_HOME", m_folder->filePath("cache")}});
+        openForClass();
+        const auto isStored = [this] {
+            GuaranteeCache cache;
+            GuaranteeTable table = chapterTable();
+            GuaranteeStore::ofUser(m_window->session().workerProgram()).loadInto(cache, table);
+            return cache.fill(table).isEmpty();
+        };
+        QVERIFY(!isStored());
+        find<QAction>("editChapter")->trigger();
+        QVERIFY(QTest::qWaitFor([&] { return find<RunList>() != nullptr; }, waitLimitMs()));
+        QTimer poll; // Reading the files at each turn of the event loop would starve the search.
+        bool isDone = false;
+        poll.callOnTimeout([&] { isDone = isStored(); });
+        poll.start(500);
+        QVERIFY(QTest::qWaitFor([&] { return isDone; }, 10 * waitLimitMs()));
+        QVERIFY(!find<GuaranteeView>());
+    }
+
     void aManualActionIsAWhatIf_data()
     {
         QTest::addColumn<QString>("step");
@@ -180,27 +202,6 @@ private Q_SLOTS:
             key(Qt::Key_PageDown);
         }
         QCOMPARE(marked, expected);
-    }
-
-    SLOW void openingALectureSearchesItsTable()
-    {
-        const auto restore = withVariables({{"XDG_CACHE_HOME", m_folder->filePath("cache")}});
-        openForClass();
-        const auto isStored = [this] {
-            GuaranteeCache cache;
-            GuaranteeTable table = chapterTable();
-            GuaranteeStore::ofUser(m_window->session().workerProgram()).loadInto(cache, table);
-            return cache.fill(table).isEmpty();
-        };
-        QVERIFY(!isStored());
-        find<QAction>("editChapter")->trigger();
-        QVERIFY(QTest::qWaitFor([&] { return find<RunList>() != nullptr; }, waitLimitMs()));
-        QTimer poll; // Reading the files at each turn of the event loop would starve the search.
-        bool isDone = false;
-        poll.callOnTimeout([&] { isDone = isStored(); });
-        poll.start(500);
-        QVERIFY(QTest::qWaitFor([&] { return isDone; }, 10 * waitLimitMs()));
-        QVERIFY(!find<GuaranteeView>());
     }
 
     void rowsKeepTheirSizeWhileCellsFill_data()

@@ -157,7 +157,7 @@ private Q_SLOTS:
         QTest::newRow("out of range") << QByteArray(
             "[General]\nscheme=99\ntextSize=100000\nspeed=1000\nexperiment=\"{\\\"clients\\\": 100000, \\\"killGap\\\": 77}\"\n");
     }
-    void settingsThatMakeNoSense()
+    SLOW void settingsThatMakeNoSense()
     {
         QFETCH(QByteArray, text);
         const QString path = QSettings().fileName();

@@ -131,7 +131,7 @@ private Q_SLOTS:
         QVERIFY(now().eventCount() == events && isResting());
     }
 
-    void aRemoteKeepsItsPlaceAroundAWhatIf()
+    SLOW void aRemoteKeepsItsPlaceAroundAWhatIf()
     {
         openForClass();
         find<QAction>("editChapter")->trigger();
@@ -485,7 +485,7 @@ private Q_SLOTS:
         QCOMPARE(place(), placeOf(14));
     }
 
-    void levelsCanBeComparedDuringALecture()
+    SLOW void levelsCanBeComparedDuringALecture()
     {
         openForClass();
         presentChapter();
@@ -525,7 +525,7 @@ private Q_SLOTS:
         QTRY_VERIFY(killPoints().isVisible());
     }
 
-    void anyChangeOutdatesAnEarlierTopic()
+    SLOW void anyChangeOutdatesAnEarlierTopic()
     {
         openForClass();
         presentChapter();
@@ -729,7 +729,7 @@ private Q_SLOTS:
         QCOMPARE(runs[2].conclusion, "<b>Mine</b>");
     }
 
-    void theChapterCanBeEditedAndAsksBeforeItIsReplaced()
+    SLOW void theChapterCanBeEditedAndAsksBeforeItIsReplaced()
     {
         openForClass();
         find<QAction>("editChapter")->trigger();

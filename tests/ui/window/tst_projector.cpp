@@ -202,7 +202,7 @@ private Q_SLOTS:
                 sample.newRow(QString::asprintf("%s-%d", language, size.width())) << language << size;
         }
     }
-    EXHAUSTIVE void everyStopIsLegible()
+    SLOW EXHAUSTIVE void everyStopIsLegible()
     {
         QFETCH(const QString, language);
         QFETCH(const QSize, size);

@@ -129,7 +129,7 @@ private Q_SLOTS:
         sample.newRow("en-1920") << "en" << QSize(1920, 1080);
         sample.newRow("ko-1920") << "ko" << QSize(1920, 1080);
     }
-    EXHAUSTIVE void otherPages()
+    SLOW EXHAUSTIVE void otherPages()
     {
         QFETCH(QString, language);
         QFETCH(QSize, size);

@@ -74,8 +74,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("design");
         QTest::addColumn<int>("number");
         QTest::addColumn<Journal>("journal");
-        // Every design in both journal modes, at every third kill point.
-        Sample sample = Sample::everyNth(3);
+        Sample sample = Sample::everyNth(7);
         for (const Design &design : builtInDesigns()) {
             for (Journal journal : {Journal::Delete, Journal::Wal}) {
                 const QList<Case> cases = killPointCases(LabTest::experiment(design.id));

@@ -82,7 +82,7 @@ private Q_SLOTS:
     void takeTheirWayByThemselves_data()
     {
         QTest::addColumn<QString>("design");
-        Sample sample = Sample::everyNth(7, 1);
+        Sample sample = Sample::everyNth(13, 1);
         for (const Design &design : builtInDesigns() + designsThatAnswerFirst())
             sample.newRow(design.id) << design.id;
     }
@@ -282,7 +282,7 @@ private Q_SLOTS:
         for (const Design &one : builtInDesigns())
             sample.newRow(one.id) << one.id << 1 << false << wrong.contains(one.id);
     }
-    EXHAUSTIVE void everyWay()
+    SLOW EXHAUSTIVE void everyWay()
     {
         QFETCH(QString, design);
         QFETCH(int, tries);

@@ -31,7 +31,6 @@ class TestPowerCut : public QObject
     static Timeline timelineOf(const Experiment &experiment)
     {
         LabTest lab;
-        lab.pool().forkWorkers();
         return lab.run(experiment);
     }
     static QStringList verdictsOf(const Moment &end)
@@ -383,7 +382,6 @@ private Q_SLOTS:
         QFETCH(const bool, isWal);
         const QTemporaryDir folder;
         LabTest lab;
-        lab.pool().forkWorkers();
         const Case column{"one", cutAt(design, qPrintable(killPoint), {isWal ? Journal::Wal : Journal::Delete})};
         const auto grid = runLevelGrid({column}, folder.path(), lab.pool());
         QVERIFY(grid);

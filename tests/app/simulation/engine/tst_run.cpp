@@ -17,7 +17,7 @@ private Q_SLOTS:
     /// The result of a run is its own, whatever another program does to the file afterwards.
     void resultStaysWhatItWas()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         Experiment experiment = LabTest::experiment();
         experiment.fault.place = FaultPlace::beforeStep(4);
         Moment moment = lab.run(experiment).latest();
@@ -38,7 +38,7 @@ private Q_SLOTS:
     /// The chapter's first experiment and its first exercise.
     void submit()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         Experiment experiment = LabTest::experiment();
         Run run(experiment, lab.file(), lab.pool());
         const Request same = experiment.request;
@@ -67,7 +67,7 @@ private Q_SLOTS:
     /// Step by step nothing happens by itself, and each step does one thing.
     void stepByStep()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         Run run(LabTest::experiment(u"one-commit", QStringLiteral("before-commit")), lab.file(), lab.pool());
         run.setPace(Run::Paused);
         run.start();
@@ -89,7 +89,7 @@ private Q_SLOTS:
     /// In the middle of a transaction its rows are ghosts: the worker has them, the file has not.
     void ghostsVanishAtTheKill()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         const Timeline timeline = lab.run(LabTest::experiment(u"one-commit", QStringLiteral("before-commit")));
         bool sawGhosts = false;
         for (qsizetype i = 0; i <= timeline.events().size(); ++i) {
@@ -111,7 +111,7 @@ private Q_SLOTS:
 
     void killByHand()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         Run run(LabTest::experiment(), lab.file(), lab.pool());
         run.setPace(Run::Paused);
         run.start();
@@ -136,7 +136,7 @@ private Q_SLOTS:
     /// Killed with nothing in hand: nothing happens, in any state of the run.
     void killWithoutWork()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         Run run(LabTest::experiment(), lab.file(), lab.pool());
         run.killWorkers();
         run.start();
@@ -148,7 +148,7 @@ private Q_SLOTS:
 
     void clientGivesUp()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         Experiment experiment = LabTest::experiment(u"one-commit", QStringLiteral("before-commit"));
         experiment.policy.tries = 1;
         const Timeline timeline = lab.run(experiment);
@@ -162,7 +162,7 @@ private Q_SLOTS:
     /// Timeout and back-off are times on the lab clock, which jumps when nothing else can happen.
     void policyIsKept()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         Experiment experiment = LabTest::experiment(u"one-commit", QStringLiteral("before-commit"));
         experiment.policy = {3, 50'000, 20'000};
         const Timeline timeline = lab.run(experiment);
@@ -181,7 +181,7 @@ private Q_SLOTS:
     /// A slow pace is for the spectators: on the lab clock no time passes between two things.
     void paceWearsNobodysPatience()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         Experiment experiment = LabTest::experiment(u"one-commit", QStringLiteral("before-commit"));
         experiment.policy.timeoutMs = 200;
         Run run(experiment, lab.file(), lab.pool());
@@ -199,7 +199,7 @@ private Q_SLOTS:
 #ifdef Q_OS_WIN
         QSKIP("No script is a program there.");
 #endif
-        LabTest lab;
+        UnforkedLabTest lab;
         QFile slow(lab.folder() + "/worker");
         QVERIFY(slow.open(QIODevice::WriteOnly));
         slow.write("#!/bin/sh\nsleep 0.6\nexec '" + QFile::encodeName(WorkerPool::defaultProgram()) + "' \"$@\"\n");
@@ -235,7 +235,7 @@ private Q_SLOTS:
     void manyClients()
     {
         QFETCH(Journal, journal);
-        LabTest lab;
+        UnforkedLabTest lab;
         Experiment experiment = LabTest::experiment(u"one-commit", QStringLiteral("before-commit"));
         experiment.clients = 5;
         experiment.file.journal = journal;
@@ -250,7 +250,7 @@ private Q_SLOTS:
 
     void existingRowsStayUnlessEmptied()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         Experiment experiment = LabTest::experiment();
         (void)lab.run(experiment);
         experiment.emptyFirst = false;
@@ -288,7 +288,7 @@ private Q_SLOTS:
     void awkwardTextGoesThroughUnchanged()
     {
         QFETCH(QString, text);
-        LabTest lab;
+        UnforkedLabTest lab;
         Experiment experiment = LabTest::experiment(u"one-commit", QStringLiteral("before-reply"));
         experiment.request = {text, text, text};
         QCOMPARE(experiment.request.problem(), QString());
@@ -328,7 +328,7 @@ private Q_SLOTS:
     /// While a run is settled another program's commits appear; a run can end at any point without leaving a worker.
     void otherProgramsAreSeen()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         Run run(LabTest::experiment(), lab.file(), lab.pool());
         run.start();
         LabTest::settle(run);
@@ -341,7 +341,7 @@ private Q_SLOTS:
 
     void runEndsAnywhere()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         WorkerPool pool(WorkerPool::defaultProgram(), 0, false);
         for (int events = 1; events < 20; ++events) {
             qint64 pid = 0;
@@ -360,7 +360,7 @@ private Q_SLOTS:
     /// The explanation follows from what happened: the same words for the same facts, whatever the design's name.
     void explanationFollowsTheFacts()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         Experiment renamed = LabTest::experiment(u"effect-first", QStringLiteral("before-insert-record"));
         renamed.design.id = QStringLiteral("some other name");
         const Timeline badRun = lab.run(renamed);
@@ -378,7 +378,7 @@ private Q_SLOTS:
     /// A laptop that slept, or a debugger: what the workers have said meanwhile is heard before any of them is taken for dead.
     void standingStillIsNobodysSilence()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         int failures = 1;
         // On a busy machine it may be a worker that had no processor for so long. Then all have more time, and this stands longer.
         for (int longest = 100; failures > 0 && longest <= 3200; longest *= 2) {

@@ -44,7 +44,6 @@ class TestTraffic : public QObject
     static Recording record(LabTest &lab, const Experiment &experiment, int pace = Run::Unlimited,
                             const std::function<void(Run &, const Event &)> &onEvent = {})
     {
-        lab.pool().forkWorkers();
         Run run(experiment, lab.file(), lab.pool(), {.skipsSyncs = true});
         run.setPace(pace);
         if (onEvent)
@@ -95,7 +94,7 @@ private Q_SLOTS:
             sample.newRow(design.id) << design.id;
     }
     /// At every kill point, and after a power cut.
-    SAMPLED void scoreEqualsAnIndependentCount()
+    EXHAUSTIVE void scoreEqualsAnIndependentCount()
     {
         QFETCH(const QString, design);
         const Experiment base = traffic(design, 12);
@@ -482,7 +481,7 @@ private Q_SLOTS:
     }
 
     /// SQLite syncs the WAL at each automatic checkpoint.
-    void aCheckpointLimitsTheLoss()
+    SLOW void aCheckpointLimitsTheLoss()
     {
         Experiment experiment = traffic(u"one-commit", 500);
         experiment.file.journal = Journal::Wal;

@@ -104,7 +104,7 @@ private Q_SLOTS:
         QFETCH(int, said);
         QFETCH(int, next);
         for (const auto &[journal, atWork] : {std::pair(Journal::Delete, true), {Journal::Delete, false}, {Journal::Wal, true}, {Journal::Wal, false}}) {
-            LabTest lab;
+            UnforkedLabTest lab;
             QVERIFY(QDir().mkdir(lab.folder() + "/in"));
             const QString file = lab.folder() + "/in/lab.sqlite";
             QVERIFY(LabFile::create(file, true, LabFile::Care::Scratch));
@@ -180,7 +180,7 @@ private Q_SLOTS:
         QFETCH(Journal, journal);
         QFETCH(QString, way);
         for (const char *fate : {"replaced", "moved", "deleted"}) {
-            LabTest lab;
+            UnforkedLabTest lab;
             const QString file = lab.file(), moved = lab.folder() + "/elsewhere.sqlite";
             Experiment experiment = LabTest::experiment(u"one-commit", way.isEmpty() ? std::optional<QString>("before-commit") : std::nullopt);
             experiment.file = {journal, Synchronous::Off};
@@ -236,7 +236,7 @@ private Q_SLOTS:
     void fileIsGoneWhenTheWorkerComes()
     {
         for (const QStringView design : {u"one-commit", u"outbox"}) {
-            LabTest lab;
+            UnforkedLabTest lab;
             Run run(LabTest::experiment(design), lab.file(), lab.pool());
             when(run, [](const Event &e) { return e.kind == EventKind::RequestSent; }, [&] { QVERIFY(QFile::resize(lab.file(), 0)); });
             run.start();
@@ -249,7 +249,7 @@ private Q_SLOTS:
     /// The services have a file of their own. What is wrong with it is no fault of the lab file.
     void servicesFileIsNoDatabase()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         QCOMPARE(lab.run(LabTest::experiment()).latest().counts(), (Counts{1, 1}));
         write(outsidePathOf(lab.file()), "Dear diary");
         Experiment look;
@@ -269,7 +269,7 @@ private Q_SLOTS:
     /// Each call hears at once that the services cannot open it, and not only the first.
     void servicesCannotOpenTheirFile()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         Run run(LabTest::experiment(u"payment-with-key"), lab.file(), lab.pool());
         const QString file = outsidePathOf(lab.file());
         when(run, [](const Event &e) { return e.kind == EventKind::ServiceStarted; }, [&] {
@@ -347,7 +347,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, script);
         QFETCH(int, said);
-        LabTest lab;
+        UnforkedLabTest lab;
         const QTemporaryDir folder;
         {
             WorkerPool pool(programOf(folder, script), 0, false);
@@ -375,13 +375,13 @@ private Q_SLOTS:
             QTest::addRow("service %s", name) << "payment-with-key" << true << number;
         }
     }
-    void processFaults()
+    SLOW void processFaults()
     {
         QFETCH(QString, design);
         QFETCH(bool, ofService);
         QFETCH(int, number);
         int met = 0;
-        LabTest lab;
+        UnforkedLabTest lab;
         WorkerPool pool(WorkerPool::defaultProgram(), 0, false); // One that was stopped is not to come back.
         Experiment experiment = LabTest::experiment(design);
         experiment.file.synchronous = Synchronous::Off;
@@ -419,7 +419,7 @@ private Q_SLOTS:
     /// A relay that always dies is not started for ever.
     void relayThatNeverLives()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         Run run(LabTest::experiment(u"outbox"), lab.file(), lab.pool());
         connect(&run, &Run::happened, &run, [](const Event &event) {
             if (event.kind == EventKind::WorkerStarted && event.relay)

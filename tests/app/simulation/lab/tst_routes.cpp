@@ -182,12 +182,12 @@ private Q_SLOTS:
     void routesAgree_data()
     {
         QTest::addColumn<int>("seed");
-        Sample sample = Sample::everyNth(8);
+        Sample sample = Sample::everyNth(3);
         for (int seed = 0; seed < seedCount(48); ++seed)
             sample.newRow(QString::number(seed)) << seed;
     }
 
-    SAMPLED void routesAgree()
+    SLOW EXHAUSTIVE void routesAgree()
     {
         QFETCH(int, seed);
         QRandomGenerator random{quint32(seed)};
@@ -216,7 +216,7 @@ private Q_SLOTS:
 
     void listedCutOutcomesAgreeWithTheirRuns_data() { routesAgree_data(); }
 
-    SAMPLED void listedCutOutcomesAgreeWithTheirRuns()
+    SLOW EXHAUSTIVE void listedCutOutcomesAgreeWithTheirRuns()
     {
         QFETCH(int, seed);
         QRandomGenerator random{quint32(seed)};

@@ -90,7 +90,7 @@ private Q_SLOTS:
         QCOMPARE_LT(after - before, 1'000'000);
     }
 
-    void runsLeaveNothingBehind()
+    SLOW void runsLeaveNothingBehind()
     {
         QTemporaryDir folder;
         qputenv("TMPDIR", folder.path().toUtf8());

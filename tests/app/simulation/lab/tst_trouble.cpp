@@ -32,7 +32,7 @@ class TestTrouble : public QObject
 private Q_SLOTS:
     void missingWorkerProgram()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         WorkerPool nobody(QStringLiteral("/nowhere/retrylab-worker"), 1, false);
         Run run(LabTest::experiment(), lab.file(), nobody);
         run.start();
@@ -153,7 +153,7 @@ private Q_SLOTS:
 
     void fileThatVanishes()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         Run run(LabTest::experiment(), lab.file(), lab.pool());
         run.setPace(Run::Paused);
         run.start();
@@ -185,7 +185,7 @@ private Q_SLOTS:
     /// Then no table is empty: it is not known what they hold.
     void damagedAtTheStart()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         QFile file(lab.file());
         QVERIFY(file.open(QIODevice::ReadWrite) && file.write(QByteArray(4096, 'x')) == 4096);
         file.close();
@@ -197,7 +197,7 @@ private Q_SLOTS:
 
     void fileIsGoneAtTheStart()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         QVERIFY(QFile::remove(lab.file()));
         const Timeline timeline = lab.run(LabTest::experiment());
         QVERIFY(timeline.latest().error());
@@ -207,7 +207,7 @@ private Q_SLOTS:
     /// No room for another page: the worker's step fails and is rolled back, and the run stops without a verdict.
     void fullDisk()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         std::signal(SIGXFSZ, SIG_IGN); // The worker inherits that, and then gets an error from write().
         rlimit before;
         getrlimit(RLIMIT_FSIZE, &before);

@@ -109,7 +109,7 @@ private Q_SLOTS:
         QCOMPARE(report.weaknesses.size(), 0);
     }
 
-    void aSecondClientDoesNotMakeAKillLookSafe()
+    SLOW void aSecondClientDoesNotMakeAKillLookSafe()
     {
         Experiment base = LabTest::experiment();
         base.design = anyDesign("answer-before-commit");

@@ -47,10 +47,11 @@ private Q_SLOTS:
     void rightDesignHoldsThroughKillsAnywhere_data()
     {
         QTest::addColumn<Journal>("journal");
-        QTest::newRow("DELETE") << Journal::Delete;
-        QTest::newRow("WAL") << Journal::Wal;
+        Sample sample = Sample::of({"DELETE"});
+        sample.newRow("DELETE") << Journal::Delete;
+        sample.newRow("WAL") << Journal::Wal;
     }
-    SLOW void rightDesignHoldsThroughKillsAnywhere()
+    SLOW EXHAUSTIVE void rightDesignHoldsThroughKillsAnywhere()
     {
         QFETCH(Journal, journal);
         Experiment base = baseOf(u"one-commit", 3);

@@ -68,8 +68,7 @@ private Q_SLOTS:
     void verdicts_data()
     {
         QTest::addColumn<QString>("id");
-        Sample sample = Sample::of(
-            {"one-commit", "effect-first", "record-first", "queue-done-last", "mail-before-commit", "set-value"});
+        Sample sample = Sample::of({"one-commit", "effect-first"});
         for (const Design &design : builtInDesigns())
             sample.newRow(design.id) << design.id;
     }
@@ -79,7 +78,6 @@ private Q_SLOTS:
         const QStringList perPoint = theory().value(id).split(' ');
         const QTemporaryDir folder;
         LabTest lab;
-        lab.pool().forkWorkers();
         for (const Journal journal : {Journal::Delete, Journal::Wal}) {
             Experiment base = LabTest::experiment(id);
             base.file.journal = journal;

@@ -84,7 +84,7 @@ private Q_SLOTS:
         QCOMPARE(childProcesses(), QList<qint64>());
     }
 
-    void thousandLives()
+    SLOW void thousandLives()
     {
         Forking forking;
         const auto first = forking.ready();

@@ -29,7 +29,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, file);
         QFETCH(bool, forks);
-        LabTest lab;
+        UnforkedLabTest lab;
         // This program again, as an app that holds workers and waits to be killed (see the end).
         QProcess app;
         app.start(QCoreApplication::applicationFilePath(),
@@ -82,7 +82,7 @@ private Q_SLOTS:
 
     void inputEndsInsideTransaction()
     {
-        LabTest lab;
+        UnforkedLabTest lab;
         QProcess worker;
         worker.start(WorkerPool::defaultProgram(), QStringList());
         worker.write(protocol::encode(protocol::Open{lab.file(), {}}));

@@ -239,7 +239,7 @@ private Q_SLOTS:
         QVERIFY2(status().contains("pages are out of date") && status().contains("since you filled in"), qPrintable(status()));
     }
 
-    void gradesAndEditsOutliveTheWindow()
+    SLOW void gradesAndEditsOutliveTheWindow()
     {
         open({{"ada.py", "if"}, {"ben.py", "else"}});
         find<QComboBox>("gradeDurability")->setCurrentIndex(1);
@@ -559,7 +559,7 @@ private Q_SLOTS:
         QCOMPARE(scoresAndStatuses(), "0 reviewed");
     }
 
-    void anotherAssignmentIsRecognised()
+    SLOW void anotherAssignmentIsRecognised()
     {
         open({{"ada/client.py", starterCode(clientAssignment()).toUtf8()}, {"ben/notes.txt", "x"}});
         auto *assignment = find<QComboBox>("gradeAssignment");

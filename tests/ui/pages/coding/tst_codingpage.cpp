@@ -653,7 +653,7 @@ private Q_SLOTS:
         QTRY_VERIFY(statusLine().startsWith("Python 3"));
     }
 
-    EXHAUSTIVE void ownProgramSelectsItsFirstFailure()
+    SLOW EXHAUSTIVE void ownProgramSelectsItsFirstFailure()
     {
         const HistorySample histories({ProgramCheck::Kill, ProgramCheck::Race});
         const QString source = m_folder->filePath("wrong.py");

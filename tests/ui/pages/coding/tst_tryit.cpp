@@ -332,7 +332,7 @@ private Q_SLOTS:
         checkFit("client");
     }
 
-    void aFailureShowsTheEffectsAndEachFileIsKept()
+    SLOW void aFailureShowsTheEffectsAndEachFileIsKept()
     {
         for (const ProgramStage stage : {ProgramStage::Outbox, ProgramStage::Payment, ProgramStage::Client}) {
             const QSignalSpy tested(m_page.get(), &CodingPage::tested);
@@ -465,7 +465,7 @@ private Q_SLOTS:
         QCOMPARE(pane().findChild<QPlainTextEdit *>("tryOutput")->toPlainText(), "<b> 1");
     }
 
-    void stopsAnEndlessLoopAndShowsErrors()
+    SLOW void stopsAnEndlessLoopAndShowsErrors()
     {
         openCode("a = 1\nwhile True: pass\n");
         click("showTry");

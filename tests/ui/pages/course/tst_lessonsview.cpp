@@ -432,7 +432,7 @@ private Q_SLOTS:
     }
 
     /// Each run of each lesson, in both languages. For a look at the layout, set RETRYLAB_PICTURES to a folder.
-    EXHAUSTIVE void noLessonScrollsSideways()
+    SLOW EXHAUSTIVE void noLessonScrollsSideways()
     {
         openWindow({1024, 768});
         m_window->showPage(MainWindow::Page::Lessons);
@@ -711,7 +711,7 @@ private Q_SLOTS:
         }
     }
     /// The titles in the list, that of what is run, and a row of each table.
-    void readWholeByAnAudience()
+    SLOW void readWholeByAnAudience()
     {
         QFETCH(QString, language);
         QFETCH(QSize, size);

@@ -307,7 +307,7 @@ private Q_SLOTS:
     }
 
     /// An own design is offered wherever a design is chosen, as it is now, and the next time too.
-    void staysKnown()
+    SLOW void staysKnown()
     {
         openPage();
         start(u"effect-only");

@@ -242,7 +242,7 @@ private Q_SLOTS:
         QCOMPARE(workers(), QSet<qint64>());
     }
 
-    void bothLanguages()
+    SLOW void bothLanguages()
     {
         open();
         turnToPage();

@@ -306,7 +306,7 @@ private Q_SLOTS:
         QCOMPARE(settings, single);
     }
 
-    void everyProcessCanBeKilled()
+    SLOW void everyProcessCanBeKilled()
     {
         Experiment experiment;
         experiment.design = *findDesign(u"outbox");

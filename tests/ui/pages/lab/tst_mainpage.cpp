@@ -403,7 +403,6 @@ private Q_SLOTS:
     SAMPLED void everyOfferedFixWorks()
     {
         LabTest lab;
-        lab.pool().forkWorkers();
         int offers = 0;
         for (const Design &design : Sample::everyNth(5).filter(builtInDesigns())) {
             for (const Case &one : killPointCases(LabTest::experiment(design.id))) {

@@ -238,7 +238,7 @@ private Q_SLOTS:
     }
 
     /// Ten thousand events and more, of many clients and with mails.
-    SLOW void longRuns()
+    FULL_ONLY void longRuns()
     {
         Experiment experiment = LabTest::experiment(u"outbox");
         experiment.clients = 24;

@@ -273,7 +273,7 @@ private Q_SLOTS:
             << "At FULL in WAL mode, it loses none, and does no more harm than a kill. A kill is unsafe at 1 of 5 "
                "kill points, at every level.";
     }
-    void theGridHasItsOwnHeadline()
+    SLOW void theGridHasItsOwnHeadline()
     {
         QFETCH(QString, design);
         QFETCH(QString, text);
@@ -324,7 +324,7 @@ private Q_SLOTS:
     }
 
     /// In WAL mode, NORMAL syncs no commit, so a power cut at any point can lose the earlier ones.
-    void theGridOfTrafficHasCommitsToLose()
+    SLOW void theGridOfTrafficHasCommitsToLose()
     {
         Experiment traffic = powerCut(Journal::Wal, Synchronous::Normal);
         setClients(traffic, 5, ClientMode::Continuous);

@@ -273,7 +273,7 @@ private Q_SLOTS:
         QCOMPARE(find<LessonPage>()->lesson()->id, "44-two-memories");
     }
 
-    void messagesAndTheClockHaveKeys()
+    SLOW void messagesAndTheClockHaveKeys()
     {
         const auto press = [this](const QByteArray &keys) {
             for (const char key : keys)
@@ -368,7 +368,7 @@ private Q_SLOTS:
         }
     }
 
-    EXHAUSTIVE void wrongAndLongerPlays()
+    SLOW EXHAUSTIVE void wrongAndLongerPlays()
     {
         forEachTask(Question::Kind::Break, [this](const QString &id, const QString &wrong, const QString &longer) {
             openPuzzle(id);
@@ -431,7 +431,7 @@ private Q_SLOTS:
         }
     }
 
-    void repairInKorean()
+    SLOW void repairInKorean()
     {
         const QString id = QStringLiteral("62-looked-too-soon");
         openWindow({1024, 768});
@@ -582,7 +582,7 @@ private Q_SLOTS:
         QVERIFY(find<QCheckBox>("repairLease")->isChecked());
     }
 
-    void chargeUnderTheLockEarnsNoStar()
+    SLOW void chargeUnderTheLockEarnsNoStar()
     {
         const QString id = QStringLiteral("67-paid-and-rolled-back");
         openLesson(id);
@@ -611,7 +611,7 @@ private Q_SLOTS:
     }
 
     void listShowsTheDifficulty_data() { everyPuzzleIsWonByClicks_data(); }
-    void listShowsTheDifficulty()
+    SLOW void listShowsTheDifficulty()
     {
         QFETCH(QString, language);
         openWindow({1024, 768});
@@ -755,7 +755,7 @@ private Q_SLOTS:
         QTRY_COMPARE(activityOf(id, "mend"), (TaskActivity{2, 0, false}));
     }
 
-    void longerRepairPasses()
+    SLOW void longerRepairPasses()
     {
         const QString id = QStringLiteral("64-one-transaction-too-many");
         openLesson(id);

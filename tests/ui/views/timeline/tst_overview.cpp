@@ -108,11 +108,7 @@ class TestOverview : public QObject
     std::unique_ptr<LabTest> m_lab;
 
 private Q_SLOTS:
-    void initTestCase()
-    {
-        m_lab = std::make_unique<LabTest>();
-        m_lab->pool().forkWorkers();
-    }
+    void initTestCase() { m_lab = std::make_unique<LabTest>(); }
     void cleanupTestCase() { m_lab.reset(); }
     void cleanup() { Language::use("en"); }
 

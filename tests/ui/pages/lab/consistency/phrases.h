@@ -8,22 +8,22 @@ namespace retrylab::consistency {
 struct Assertion
 {
     enum class Kind {
-        Verdict,        ///< The subject has `ending`.
-        Sign,           ///< The subject has one of `endings`.
-        Each,           ///< Every request has `ending`; there are `number` of them.
-        Share,          ///< `number` of `total` requests have `ending`.
-        Copies,         ///< One request took effect `number` times.
-        Rows,           ///< One request has `number` rows in the table `name`.
-        CountsSoFar,    ///< The file has `number` jobs and `total` records.
-        GaveUp,         ///< Clients gave up on `number` of `total` requests.
-        RetryWasSafe,   ///< A retry happened, and did no harm.
-        NoCrash,        ///< No process was killed.
-        Crash,          ///< One was.
-        Because,        ///< `cause` did the harm.
-        GridKills,      ///< In the grid, a kill is unsafe at `number` of `total` kill points.
-        GridLevels,     ///< In the grid, a power cut is unsafe at exactly the levels in `name`.
-        GridLikeKill,   ///< In the grid, `name` is the lowest level from which on a power cut adds no harm to a kill.
-        None,           ///< It sounds like a verdict, but is a general remark.
+        Verdict,      ///< The subject has `ending`.
+        Sign,         ///< The subject has one of `endings`.
+        Each,         ///< Every request has `ending`; there are `number` of them.
+        Share,        ///< `number` of `total` requests have `ending`.
+        Copies,       ///< One request took effect `number` times.
+        Rows,         ///< One request has `number` rows in the table `name`.
+        CountsSoFar,  ///< The file has `number` jobs and `total` records.
+        GaveUp,       ///< Clients gave up on `number` of `total` requests.
+        RetryWasSafe, ///< A retry happened, and did no harm.
+        NoCrash,      ///< No process was killed.
+        Crash,        ///< One was.
+        Because,      ///< `cause` did the harm.
+        GridKills,    ///< In the grid, a kill is unsafe at `number` of `total` kill points.
+        GridLevels,   ///< In the grid, a power cut is unsafe at exactly the levels in `name`.
+        GridLikeKill, ///< In the grid, `name` is the lowest level from which on a power cut adds no harm to a kill.
+        None,         ///< It sounds like a verdict, but is a general remark.
     };
     Kind kind = Kind::None;
     Ending ending = Ending::Once;
