@@ -91,7 +91,7 @@ private Q_SLOTS:
             QTest::addRow("%s, SIGKILL", name) << script << command << SIGKILL << false;
         }
     }
-    void nothingOutlivesTheApp()
+    SLOW void nothingOutlivesTheApp()
     {
         QFETCH(QString, script);
         QFETCH(QString, command);

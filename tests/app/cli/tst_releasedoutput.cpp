@@ -68,12 +68,14 @@ class TestReleasedOutput : public QObject
         return fields;
     }
 
-    void addCommandRows(const QString &filePattern) const
+    void addCommandRows(const QString &filePattern, Sample *sample = nullptr) const
     {
         QTest::addColumn<QString>("line");
         QTest::addColumn<QJsonObject>("recorded");
-        for (const RecordedCommand &command : recordings(filePattern))
-            QTest::newRow(qPrintable(command.line)) << command.line << command.results;
+        for (const RecordedCommand &command : recordings(filePattern)) {
+            if (!sample || sample->selects())
+                QTest::newRow(qPrintable(command.line)) << command.line << command.results;
+        }
     }
 
     /// Runs the command once, as record.py does, and compares the result with the recording of each release.
@@ -129,8 +131,12 @@ class TestReleasedOutput : public QObject
     }
 
 private Q_SLOTS:
-    void commandsMatchTheRelease_data() { addCommandRows("quick-*.txt"); }
-    void commandsMatchTheRelease() { compareWithRecording(); }
+    void commandsMatchTheRelease_data()
+    {
+        Sample sample = Sample::everyNth(3);
+        addCommandRows("quick-*.txt", &sample);
+    }
+    SAMPLED void commandsMatchTheRelease() { compareWithRecording(); }
 
     void slowCommandsMatchTheRelease_data() { addCommandRows("slow-*.txt"); }
     SLOW void slowCommandsMatchTheRelease() { compareWithRecording(); }

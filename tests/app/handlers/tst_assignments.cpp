@@ -156,7 +156,7 @@ private Q_SLOTS:
         QTest::newRow("client") << int(ProgramStage::Client) << "A lost reply creates a duplicate job."
                                 << "";
     }
-    void eachStarterFailsAsItsTaskSays()
+    SLOW void eachStarterFailsAsItsTaskSays()
     {
         QFETCH(int, stage);
         QFETCH(QString, headline);

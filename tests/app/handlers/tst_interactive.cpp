@@ -265,7 +265,7 @@ private Q_SLOTS:
         QCOMPARE(reply(), "NEW 1");
     }
 
-    EXHAUSTIVE void theSuppliedHandlerFailsOnlyInARace()
+    SLOW EXHAUSTIVE void theSuppliedHandlerFailsOnlyInARace()
     {
         const HistorySample histories({ProgramCheck::Race});
         m_code = racyCode();

@@ -138,7 +138,7 @@ private Q_SLOTS:
         QTest::newRow("shell") << "sh";
         QTest::newRow("c") << "";
     }
-    void starters()
+    SLOW void starters()
     {
         QFETCH(QString, interpreter);
         setUpNodeWithSqlite(RETRYLAB_SOURCE_DIR);

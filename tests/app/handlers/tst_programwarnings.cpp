@@ -9,6 +9,7 @@
 
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QXmlStreamReader>
 
 using namespace retrylab;
 
@@ -137,10 +138,20 @@ private Q_SLOTS:
         const Sheet sheet = checkSheet(report);
         QCOMPARE(sheet.rows.constFirst().constFirst().toString(), "△ passed, with 1 warning");
         QVERIFY(hasEveryWarning(sheet.notes.join(u'\n'), report));
-        QVERIFY(hasEveryWarning(QString::fromUtf8(junitReport(report, "payment")), report));
         const QVariantList facts = failureSheet(report, {}).facts.value("warnings").toList();
         QCOMPARE(facts.size(), 2);
         QCOMPARE(facts.constLast().toMap().value("id"), "joined-key");
+    }
+
+    void junitHasEveryWarningAsOutput()
+    {
+        const ProgramReport report = reportWithTwoWarnings();
+        QString output;
+        for (QXmlStreamReader xml(junitReport(report, "payment")); !xml.atEnd();) {
+            if (xml.readNext() == QXmlStreamReader::StartElement && xml.name() == u"system-out")
+                output += xml.readElementText();
+        }
+        QVERIFY2(hasEveryWarning(output, report), qPrintable(output));
     }
 
     void theHandInHasEveryWarning()

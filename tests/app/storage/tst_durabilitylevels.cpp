@@ -172,7 +172,7 @@ private Q_SLOTS:
     }
 
     /// Where the journal is said to take a transaction back, its rows are there without it.
-    void journalIsNamedWhereItIsTheReason()
+    SLOW void journalIsNamedWhereItIsTheReason()
     {
         QStringList named;
         Recovery recovery;

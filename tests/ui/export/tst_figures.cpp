@@ -494,7 +494,7 @@ private Q_SLOTS:
 
     /// By a real parser: well-formed, in millimetres, letters as outlines, nothing refers to what is not there, and every
     /// word is seen.
-    void svgIsWhole()
+    SLOW void svgIsWhole()
     {
         static const QRegularExpression data("^(M-?[0-9.]+ -?[0-9.]+([LC ]-?[0-9.]+ -?[0-9.]+)*)*$");
         const auto boxOf = [](const QString &path) {

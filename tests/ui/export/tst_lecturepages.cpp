@@ -388,7 +388,7 @@ private Q_SLOTS:
         QVERIFY(read("a.pdf").startsWith("%PDF") && read("a.pdf") == read("b.pdf"));
     }
 
-    void everyKindIsWritten()
+    SLOW void everyKindIsWritten()
     {
         QVERIFY(saveRuns(m_chapter.sliced(2, 2), m_folder.filePath("two.retrylab")));
         QCOMPARE(lecture({"two.retrylab", "--as", "worksheet", "-o", "sheet.pdf"}), 0);

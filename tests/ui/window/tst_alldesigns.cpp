@@ -123,7 +123,7 @@ private Q_SLOTS:
         QCOMPARE(changes.size(), 0);
     }
 
-    void itIsCopiedAndExported()
+    SLOW void itIsCopiedAndExported()
     {
         Q_EMIT m_window->view().adviceWanted();
         chooseIn("shownDesigns", "which to use for retries after the record has expired");
@@ -143,10 +143,13 @@ private Q_SLOTS:
         QTRY_VERIFY(!QImage(path).isNull());
     }
 
-    void theSuppliedLectureShowsItOnOneScreen()
+    SLOW void theSuppliedLectureShowsItOnOneScreen()
     {
         m_window->view().lecture().open({{.recording = {}, .scenario = "guarantees"}});
         m_window->setPresenting(true);
+        m_window->showNormal(); // The offscreen screen is smaller than any projector.
+        m_window->resize(1024, 768);
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         QTRY_VERIFY(cell(u"one-commit", FaultClass::PowerCut).data().toString() == "✓ holds");
         for (const QString &language : Language::all()) {
             Language::use(language);

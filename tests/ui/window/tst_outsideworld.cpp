@@ -64,7 +64,7 @@ private Q_SLOTS:
     }
 
     /// The relay's steps are kill points like any other, listed after the worker's.
-    void relayDies()
+    SLOW void relayDies()
     {
         open();
         openPanel("showGuarantees");

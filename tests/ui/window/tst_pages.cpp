@@ -84,7 +84,7 @@ private Q_SLOTS:
     }
 
     /// With large text nothing makes the window outgrow a small screen, and the trace keeps some rows in view.
-    void largeTextStaysOnTheScreen()
+    SLOW void largeTextStaysOnTheScreen()
     {
         for (const char *language : {"en", "ko"}) {
             Language::use(language);
@@ -238,7 +238,7 @@ private Q_SLOTS:
         QVERIFY(isExplained && !isLinked);
     }
 
-    void helpIsReached()
+    SLOW void helpIsReached()
     {
         open();
         turnTo(MainWindow::Page::PowerCut);

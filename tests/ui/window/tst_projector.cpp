@@ -285,7 +285,7 @@ private Q_SLOTS:
         QCOMPARE(questions.size(), 0);
     }
 
-    void panelsOpenOnRequest()
+    SLOW void panelsOpenOnRequest()
     {
         present("en", {1024, 768});
         startStep("exercise-3-outbox");

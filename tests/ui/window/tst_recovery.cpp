@@ -277,7 +277,7 @@ private Q_SLOTS:
         QTest::newRow("SIGTERM") << SIGTERM;
         QTest::newRow("SIGHUP") << SIGHUP;
     }
-    void lastKeystrokeSurvivesALogout()
+    SLOW void lastKeystrokeSurvivesALogout()
     {
         QFETCH(int, signal);
         QProcess child;

@@ -300,7 +300,7 @@ private Q_SLOTS:
         QVERIFY(other->hasFocus() && s_spoken.isEmpty());
     }
 
-    void placesAreHeard()
+    SLOW void placesAreHeard()
     {
         open();
         fullSpeed();

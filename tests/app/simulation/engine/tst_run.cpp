@@ -376,7 +376,7 @@ private Q_SLOTS:
     }
 
     /// A laptop that slept, or a debugger: what the workers have said meanwhile is heard before any of them is taken for dead.
-    void standingStillIsNobodysSilence()
+    SLOW void standingStillIsNobodysSilence()
     {
         UnforkedLabTest lab;
         int failures = 1;

@@ -94,7 +94,7 @@ private Q_SLOTS:
             sample.newRow(design.id) << design.id;
     }
     /// At every kill point, and after a power cut.
-    EXHAUSTIVE void scoreEqualsAnIndependentCount()
+    SLOW EXHAUSTIVE void scoreEqualsAnIndependentCount()
     {
         QFETCH(const QString, design);
         const Experiment base = traffic(design, 12);
@@ -431,7 +431,7 @@ private Q_SLOTS:
         for (const char *design : {"effect-first", "one-commit", "outbox"})
             QTest::newRow(design) << design;
     }
-    void aSeedGivesTheSameRunAtAnySpeed()
+    SLOW void aSeedGivesTheSameRunAtAnySpeed()
     {
         QFETCH(const QString, design);
         Experiment experiment = traffic(design, 20, "before-insert-record");
@@ -462,7 +462,7 @@ private Q_SLOTS:
         QTest::newRow("DELETE, FULL") << Journal::Delete << Synchronous::Full << 1;
         QTest::newRow("DELETE, EXTRA") << Journal::Delete << Synchronous::Extra << 0;
     }
-    void powerCutUnderLoad()
+    SLOW void powerCutUnderLoad()
     {
         QFETCH(const Journal, journal);
         QFETCH(const Synchronous, level);

@@ -505,7 +505,7 @@ private Q_SLOTS:
         for (const char *trigger : {"nothing", "closing", "the button"})
             QTest::newRow(trigger) << trigger;
     }
-    void savingResumesOnceItCan()
+    SLOW void savingResumesOnceItCan()
     {
         QFETCH(const QString, trigger);
         writeClassFolder(m_folder->path(), {{"data", "A file in place of the folder."}});

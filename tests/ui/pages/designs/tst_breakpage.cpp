@@ -66,7 +66,7 @@ private Q_SLOTS:
         QVERIFY(tables().isEmpty());
     }
 
-    void coverageIsAChecklist()
+    SLOW void coverageIsAChecklist()
     {
         open();
         chooseDesign(u"lookup-outside-no-key");

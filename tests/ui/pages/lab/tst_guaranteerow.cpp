@@ -135,7 +135,7 @@ private Q_SLOTS:
         }
     }
 
-    void itSaysWhatItDoesNotCover()
+    SLOW void itSaysWhatItDoesNotCover()
     {
         Experiment newId = LabTest::experiment(u"effect-first", "before-reply"), twoDesigns = newId;
         newId.policy.retryAs = RetryAs::NewNumber;

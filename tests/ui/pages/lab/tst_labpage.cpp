@@ -77,7 +77,7 @@ private Q_SLOTS:
         QTest::newRow("usual") << QSize(1366, 768) << "en";
         QTest::newRow("large") << QSize(1920, 1080) << "en";
     }
-    void columnsKeepTheirPlaces()
+    SLOW void columnsKeepTheirPlaces()
     {
         QFETCH(QSize, size);
         QFETCH(QString, language);

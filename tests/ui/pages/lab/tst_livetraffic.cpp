@@ -102,7 +102,7 @@ private Q_SLOTS:
     }
     void cleanup() { tidyUp(); }
 
-    void aResumedRunIsNotCalledPausedUntilItHasCaughtUp()
+    SLOW void aResumedRunIsNotCalledPausedUntilItHasCaughtUp()
     {
         Experiment experiment = ExperimentModel::defaults();
         setClientsWithDefaults(experiment, 5, ClientMode::Continuous);
@@ -123,7 +123,7 @@ private Q_SLOTS:
         QTRY_VERIFY(headlineDetail().startsWith("Paused."));
     }
 
-    void actionsWaitUntilAResumedRunHasCaughtUp()
+    SLOW void actionsWaitUntilAResumedRunHasCaughtUp()
     {
         Experiment experiment = ExperimentModel::defaults();
         setClientsWithDefaults(experiment, 5, ClientMode::Continuous);

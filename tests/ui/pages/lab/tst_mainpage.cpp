@@ -217,7 +217,7 @@ private Q_SLOTS:
         sample.newRow("en-1920") << "en" << QSize(1920, 1080) << false;
         sample.newRow("ko-1920") << "ko" << QSize(1920, 1080) << true;
     }
-    EXHAUSTIVE void nothingMovesOverflowsOrShrinks()
+    SLOW EXHAUSTIVE void nothingMovesOverflowsOrShrinks()
     {
         QFETCH(const QString, language);
         QFETCH(const QSize, size);
@@ -322,7 +322,7 @@ private Q_SLOTS:
         QVERIFY(requests->isVisible());
     }
 
-    void theStorageLayersOpenOnlyOnRequest()
+    SLOW void theStorageLayersOpenOnlyOnRequest()
     {
         openWindow({1366, 768});
         fullSpeed();

@@ -248,7 +248,7 @@ private Q_SLOTS:
                                   << "no records deleted"
                                   << "records deleted: 12";
     }
-    void aLaterDifferenceEndsThePair()
+    SLOW void aLaterDifferenceEndsThePair()
     {
         QFETCH(QString, action);
         QFETCH(QString, before);
@@ -270,7 +270,7 @@ private Q_SLOTS:
         QVERIFY2(sceneText().contains("After · effect and record in one COMMIT · " + after), qPrintable(sceneText()));
     }
 
-    void aHigherLevelIsNotOfferedForTheFaultsOfADesign()
+    SLOW void aHigherLevelIsNotOfferedForTheFaultsOfADesign()
     {
         setUpTraffic(u"effect-first", 60);
         pauseAfterJobs(40); // The last commit is a job without a reply, which the cut may undo without harm.

@@ -123,7 +123,7 @@ private Q_SLOTS:
         }
     }
 
-    EXHAUSTIVE void everyDesignFits()
+    SLOW EXHAUSTIVE void everyDesignFits()
     {
         QFETCH(QString, id);
         QFETCH(int, clients);

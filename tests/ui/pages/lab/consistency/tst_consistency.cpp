@@ -25,7 +25,7 @@ class TestConsistency : public QObject
 
 private Q_SLOTS:
     /// A short random session cannot be relied on to reach every rule and every control, so a fixed one does that.
-    void everyRuleAndActionIsExercised()
+    SLOW void everyRuleAndActionIsExercised()
     {
         const QString script =
             "run nextStep design=effect-first run rewind=60 resume step=2 kill run deleteRecords retry jobs=0 requests=0 "
