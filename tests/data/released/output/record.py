@@ -26,7 +26,8 @@ def run(program, arguments):
         environment.update(HOME=str(home), LC_ALL="C.UTF-8", LANGUAGE="en", QT_QPA_PLATFORM="offscreen")
         environment["PATH"] = os.defpath  # Keeps this computer's own paths out of the recordings.
         ended = subprocess.run([program, *arguments], cwd=work, env=environment, stdin=subprocess.DEVNULL, capture_output=True)
-        output = (work / "feedback/gradebook.csv").read_bytes() if "--gradebook" in arguments else ended.stdout
+        gradebook = work / "feedback/gradebook.csv"
+        output = gradebook.read_bytes() if "--gradebook" in arguments and gradebook.exists() else ended.stdout
         return ended.returncode, output.decode(errors="replace").replace(str(work), "WORK")
 
 
