@@ -2,17 +2,15 @@
 
 #include "narration/eventtext.h"
 #include "support/answerfirst.h"
+#include "support/terminal.h"
 
 #include <QCoreApplication>
 #include <QDir>
 #include <QFile>
-#include <QProcess>
 #include <QSignalSpy>
 #include <QSqlQuery>
 
 #ifdef Q_OS_WIN
-#include "support/terminal.h"
-
 #include <windows.h>
 
 #include <psapi.h>
@@ -96,12 +94,12 @@ void execute(const LabTest &lab, const QString &sql)
     QVERIFY2(QSqlQuery((*other)->database()).exec(sql), qPrintable(sql));
 }
 
-#ifdef Q_OS_WIN
-
 QString countsByShell(const QString &file)
 {
     return sqliteShell(file, QStringLiteral("SELECT (SELECT COUNT(*) FROM jobs) || ',' || (SELECT COUNT(*) FROM requests)")).out.trimmed();
 }
+
+#ifdef Q_OS_WIN
 
 bool processExists(qint64 pid)
 {
@@ -130,16 +128,6 @@ QList<qint64> childProcesses(qint64 parent)
 }
 
 #else
-
-QString countsByShell(const QString &file)
-{
-    QProcess shell;
-    shell.start(QStringLiteral("sqlite3"),
-                {QStringLiteral("-cmd"), QStringLiteral(".timeout 5000"), QStringLiteral("-separator"), QStringLiteral(","), file,
-                 QStringLiteral("SELECT (SELECT COUNT(*) FROM jobs), (SELECT COUNT(*) FROM requests)")});
-    shell.waitForFinished(waitLimitMs());
-    return QString::fromUtf8(shell.readAllStandardOutput()).trimmed();
-}
 
 namespace {
 

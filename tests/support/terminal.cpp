@@ -94,7 +94,7 @@ Ended limitedRun(int resource, int limit, const QString &program, const QStringL
 
 Ended sqliteShell(const QString &file, const QString &sql)
 {
-    return runProgram(QStringLiteral("sqlite3"), {file, sql});
+    return runProgram(QStringLiteral("sqlite3"), {QStringLiteral("-cmd"), QStringLiteral(".timeout 5000"), file, sql});
 }
 
 #endif

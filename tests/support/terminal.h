@@ -29,6 +29,7 @@ QStringList words(const char *text);
 Ended limitedRun(int resource, int limit, const QString &program, const QStringList &arguments);
 
 /// Runs SQL in the sqlite3 shell. Windows has no such shell, so a separate connection is used there.
+/// Waits for locks, because a worker can still be closing the file after its run has ended.
 Ended sqliteShell(const QString &file, const QString &sql);
 
 } // namespace retrylab
