@@ -217,7 +217,7 @@ private Q_SLOTS:
         QList schemes{Scheme::Light, Scheme::Dark, Scheme::Print};
         for (const QString &name : m_contents.keys()) {
             for (const QString &language : Language::all()) {
-                std::ranges::rotate(schemes, schemes.begin() + 1); // A scheme moves no word, so each width takes one in turn.
+                schemes.append(schemes.takeFirst()); // A scheme moves no word, so each width takes one in turn.
                 for (const auto &[scheme, width] : {std::pair{schemes[0], 130.0}, {schemes[1], 160.0}, {schemes[2], 240.0}}) {
                     sample.newRow(QString::asprintf("%s, %s, %s, %g mm", qPrintable(name), qPrintable(language), qPrintable(schemeName(scheme)), width))
                         << name << language << scheme << width;
