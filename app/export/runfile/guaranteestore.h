@@ -1,5 +1,6 @@
 #pragma once
 
+#include "export/runfile/resultcache.h"
 #include "guarantees/guaranteecache.h"
 #include "support/base/error.h"
 
@@ -7,17 +8,12 @@
 
 namespace retrylab {
 
-/// Keeps the results of checks on disk, one file each. They are valid only for the build and the SQLite version that found
-/// them. A missing, damaged or unwritable file is not an error: the check simply runs again.
-///
-/// Every call may wait for the disk. Several threads and processes can use the same folder.
+/// The results of checks in a ResultCache.
 class GuaranteeStore
 {
 public:
-    /// In the user's cache folder, for this program with this worker.
-    static GuaranteeStore ofUser(const QString &workerProgram);
-    /// Results that were saved with another `build` are never returned.
-    GuaranteeStore(QString folder, const QByteArray &build);
+    static GuaranteeStore ofUser(const QString &workerProgram) { return GuaranteeStore(ResultCache::ofUser(workerProgram)); }
+    explicit GuaranteeStore(ResultCache cache) : m_cache(std::move(cache)) {}
 
     std::optional<GuaranteeCheckResult> load(const GuaranteeCheck &check) const;
     /// Adds every stored result that the table needs.
@@ -25,11 +21,7 @@ public:
     void save(const GuaranteeCheck &check, const GuaranteeCheckResult &result) const;
 
 private:
-    QString pathOf(const GuaranteeCheck &check) const;
-    void removeOldBuilds() const;
-
-    QString m_folder;
-    QString m_build; ///< The name of a subfolder.
+    ResultCache m_cache;
 };
 
 enum class StoredResults { Use, Replace };

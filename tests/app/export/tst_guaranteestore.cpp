@@ -52,7 +52,7 @@ private Q_SLOTS:
     void aLoadedTableEqualsTheSearchedOne()
     {
         const QTemporaryDir folder;
-        const GuaranteeStore store(folder.path(), "build");
+        const GuaranteeStore store(ResultCache(folder.path(), "build"));
         GuaranteeTable table = GuaranteeTable::of({*findDesign(u"effect-first"), *findDesign(u"set-value")}, {});
         GuaranteeCache searched, loaded;
         const auto found = searchGuarantees(table, searched, {}, std::bind_front(&GuaranteeStore::save, &store));
@@ -65,10 +65,10 @@ private Q_SLOTS:
     void aResultBelongsToItsBuildDesignAndSettings()
     {
         const QTemporaryDir folder;
-        const GuaranteeStore store(folder.path(), "build");
+        const GuaranteeStore store(ResultCache(folder.path(), "build"));
         store.save(check(), someResult());
         QVERIFY(store.load(check()) == someResult());
-        QVERIFY(!GuaranteeStore(folder.path(), "another build").load(check()));
+        QVERIFY(!GuaranteeStore(ResultCache(folder.path(), "another build")).load(check()));
         QList<GuaranteeCheck> others{check(u"outbox-mark-first"), check(u"outbox", {.journal = Journal::Wal}),
                                      check(u"outbox", {.synchronous = Synchronous::Extra}),
                                      check(u"outbox", {.receiverDeduplicates = true})};
@@ -86,7 +86,7 @@ private Q_SLOTS:
     void aDamagedFileIsIgnoredAndReplaced()
     {
         const QTemporaryDir folder;
-        const GuaranteeStore store(folder.path(), "build");
+        const GuaranteeStore store(ResultCache(folder.path(), "build"));
         store.save(check(), someResult());
         const QString path = filesIn(folder.path()).constFirst();
         QFile file(path);
@@ -115,9 +115,9 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         QVERIFY(QDir(folder.path()).mkdir("other"));
         for (int build = 0; build < 7; ++build)
-            GuaranteeStore(folder.path(), QByteArray::number(build)).save(check(), {});
+            GuaranteeStore(ResultCache(folder.path(), QByteArray::number(build))).save(check(), {});
         QCOMPARE(filesIn(folder.path()).size(), 4);
-        QVERIFY(GuaranteeStore(folder.path(), "6").load(check()) && QDir(folder.path()).exists("other"));
+        QVERIFY(GuaranteeStore(ResultCache(folder.path(), "6")).load(check()) && QDir(folder.path()).exists("other"));
     }
 
 #ifdef Q_OS_LINUX // Other systems have no variable for the cache folder.
