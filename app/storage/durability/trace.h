@@ -6,6 +6,7 @@
 #include "storage/labfile/settings.h"
 
 #include <QList>
+#include <QMap>
 
 namespace retrylab {
 
@@ -24,6 +25,7 @@ struct Trace
     QList<FileOp> ops;
     Counts before; ///< The rows before the first transaction.
     QList<Commit> commits;
+    QMap<qint64, QString> tableOfPage; ///< The root page of each table, from 1. Set only by record().
 };
 
 /// A moment of power loss: so many operations had been issued, so many commits acknowledged to a client.

@@ -39,16 +39,24 @@ Result<> runAll(QSqlDatabase &database, const Workload &workload, RecordingVfs &
                 return done;
         }
     }
+    QSqlQuery tables(database);
+    if (!tables.exec(QStringLiteral("SELECT rootpage, name FROM sqlite_master WHERE type = 'table'")))
+        return errorFromSql(tables.lastError(), QUrl(database.databaseName()).path());
+    while (tables.next())
+        trace.tableOfPage.insert(tables.value(0).toLongLong(), tables.value(1).toString());
     return Done{};
 }
 
 } // namespace
 
+WorkloadRequest workloadRequest(int n)
+{
+    return {QStringLiteral("reader-1"), QStringLiteral("request-%1").arg(n), QStringLiteral("report %1").arg(n)};
+}
+
 Result<> submitOnce(QSqlDatabase &database, int n, qint64 *commitNanoseconds)
 {
-    const QString scope = QStringLiteral("reader-1");
-    const QString rid = QStringLiteral("request-%1").arg(n);
-    const QString payload = QStringLiteral("report %1").arg(n);
+    const auto [scope, rid, payload] = workloadRequest(n);
     const auto done = run(
         database,
         {QStringLiteral("BEGIN IMMEDIATE"),

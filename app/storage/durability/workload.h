@@ -28,6 +28,13 @@ Result<Trace> record(const Workload &workload);
 /// The fsync calls of one commit, on files and the directory. The first commit of a file can need more.
 Result<int> countSyncsPerCommit(const FileSettings &settings);
 
+struct WorkloadRequest
+{
+    QString scope, rid, payload;
+};
+/// The request of the n-th transaction, from 1.
+WorkloadRequest workloadRequest(int n);
+
 /// One transaction of the workload: the n-th request, from 1. The database is open, the tables are a lab file's.
 /// commitNanoseconds: if given, how long the COMMIT statement took.
 Result<> submitOnce(QSqlDatabase &database, int n, qint64 *commitNanoseconds = nullptr);

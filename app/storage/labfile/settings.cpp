@@ -54,4 +54,9 @@ const QList<Synchronous> &allSynchronous()
     return all;
 }
 
+Synchronous durableLevel(Journal journal)
+{
+    return journal == Journal::Delete ? Synchronous::Extra : Synchronous::Full;
+}
+
 } // namespace retrylab

@@ -18,6 +18,9 @@ std::optional<Journal> journalFromWord(QStringView word);         ///< In any ca
 std::optional<Synchronous> synchronousFromWord(QStringView word); ///< In any case of letters, or the number.
 const QList<Journal> &allJournals();
 const QList<Synchronous> &allSynchronous();
+/// The lowest level at which no power cut loses a commit or corrupts the database. In DELETE mode, only EXTRA syncs the
+/// deletion of the journal.
+Synchronous durableLevel(Journal journal);
 
 /// How a connection treats the lab file.
 struct FileSettings
@@ -26,6 +29,7 @@ struct FileSettings
     Synchronous synchronous = Synchronous::Full; ///< SQLite's default for rollback journals.
     int lockWaitMs = 10'000;                     ///< How long to wait for another's lock before BUSY.
     bool checkpointsEachCommit = false;          ///< In WAL mode, instead of after 1,000 pages.
+    bool isDurable() const { return synchronous >= durableLevel(journal); }
     bool operator==(const FileSettings &) const = default;
 };
 
