@@ -1,6 +1,7 @@
 #include "guarantees/checkcases.h"
 
 #include "simulation/search/finalretries.h"
+#include "simulation/search/levelgrid.h"
 #include "simulation/search/schedules.h"
 
 #include <algorithm>
@@ -26,18 +27,6 @@ QList<Experiment> atEachKillPoint(const Experiment &base)
         experiments << one.experiment;
     }
     return experiments;
-}
-
-/// The cuts inside one step that has written to the file. Until the next fsync, each write only adds possible disk states, so
-/// a cut before each fsync and before the last operation covers the others.
-QList<int> decisiveOperations(const QList<FileOp> &ops)
-{
-    QList<int> indices;
-    for (int op = int(ops.size()) - 1; op >= 0; --op) {
-        if (ops[op].kind == FileOpKind::Sync || (indices.isEmpty() && ops[op].isOwnCall()))
-            indices.prepend(op);
-    }
-    return indices;
 }
 
 /// A fault's place cannot be inside a step of the relay, but a schedule can stop it there.

@@ -39,7 +39,8 @@ QList<GuaranteeSettings> possibleCures(const Design &design, const GuaranteeSett
         if (deduplicates != settings.receiverDeduplicates && !(deduplicates && design.hasOutbox()))
             continue;
         for (const Synchronous level : allSynchronous()) {
-            if (level == settings.synchronous || (level > settings.synchronous && fault == FaultClass::PowerCut))
+            const bool isDurable = level >= std::max(settings.synchronous, durableLevel(settings.journal));
+            if (fault == FaultClass::PowerCut ? isDurable : level == settings.synchronous)
                 cures.append({settings.journal, level, deduplicates});
         }
     }

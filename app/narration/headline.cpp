@@ -3,6 +3,7 @@
 #include "model/history/testedcauses.h"
 #include "narration/causetext.h"
 #include "narration/headlineparts.h"
+#include "narration/powercuttext.h"
 #include "narration/why.h"
 
 #include <algorithm>
@@ -84,7 +85,36 @@ QString causeOfRequest(const Moment &now, int request)
                          run.requestCount() > 1 ? nameAmongRequests(now, run.at(request)) : QString());
 }
 
+/// Every result of a power cut names its conditions, and says what the level has to do with it.
+Headline withCutConditions(Headline headline, const Moment &end)
+{
+    if (!end.cut() || !end.hasEnded())
+        return headline;
+    if (!headline.detail.contains(cutSummary(end)))
+        headline.detail = joinedSentences({headline.detail, cutConditionsSentence(end)});
+    const FileSettings &file = end.experiment().file;
+    if (!headline.verdict)
+        return headline;
+    const Judgement judgement = withLuckOfCut(*headline.verdict, end);
+    headline.verdict = judgement;
+    if (judgement.qualifier == Qualifier::Lucky && survivesEveryOutcome(end)) // Otherwise the summary says so.
+        headline.addNote(
+            HeadlineText::tr("This cut was lucky: another can do harm at %1.").arg(synchronousWord(file.synchronous)));
+    if (file.isDurable() && isBad(judgement.verdict) && !end.cutResults().isRunExtended())
+        headline.detail = joinedSentences(
+            {headline.detail, HeadlineText::tr("The level is durable, but that is not enough here.")});
+    return headline;
+}
+
 } // namespace
+
+void Headline::markAsLucky(const QString &note)
+{
+    if (!verdict || verdictTone(*verdict) != VerdictTone::Good)
+        return;
+    verdict->qualifier = Qualifier::Lucky;
+    addNote(note);
+}
 
 void Headline::addNote(const QString &note)
 {
@@ -109,7 +139,7 @@ Headline headlineOf(const Moment &now, int request)
         return headlineOfProblem(*error);
     const int count = now.assessment().requestCount();
     if (now.experiment().isTraffic() && (count > 0 || now.hasEnded()))
-        return headlineOfTraffic(now);
+        return withCutConditions(headlineOfTraffic(now), now);
     if (count == 0) {
         return {Headline::Kind::Ask,
                 now.experiment().design.isQueue() ? HeadlineText::tr("If a message gets no ack, is it safe to redeliver it?")
@@ -118,7 +148,8 @@ Headline headlineOf(const Moment &now, int request)
     }
     if (!now.hasEnded())
         return headlineOfProgress(now);
-    return headlineOfVerdict(now, causeOfRequest(now, request >= 0 && request < count ? request : keyRequest(now)));
+    const QString cause = causeOfRequest(now, request >= 0 && request < count ? request : keyRequest(now));
+    return withCutConditions(headlineOfVerdict(now, cause), now);
 }
 
 } // namespace retrylab

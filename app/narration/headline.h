@@ -60,6 +60,8 @@ struct Headline
     QString whole() const { return detail.isEmpty() ? text : text + u' ' + detail; }
     /// Puts a note about the page at the start of the second line. It replaces that line only for Kind::Ask.
     void addNote(const QString &note);
+    /// Replaces a tick with a warning, and adds the note. It leaves any other headline as it is.
+    void markAsLucky(const QString &note);
 };
 
 /// The headline of a run in this state. Once it has ended, the second line has the tested cause of the harm to `request`, which

@@ -43,9 +43,11 @@ bool cutsPower(const KillPointResults &fates)
     return fates.cases.constFirst().experiment.fault.cutsPower();
 }
 
-QString powerCutsText()
+QString powerCutsText(const KillPointResults &fates)
 {
-    return HeadlineText::tr("Each marker shows the worst outcome of a simulated power cut.");
+    const FileSettings &file = fates.cases.constFirst().experiment.file;
+    return HeadlineText::tr("Each marker shows the worst outcome of a simulated power cut, in %1 mode with synchronous=%2.")
+        .arg(journalWord(file.journal), synchronousWord(file.synchronous));
 }
 
 QString killsOnlyText()
@@ -178,10 +180,13 @@ Headline headlineOf(const QList<KillPointResults> &designs)
 {
     Headline headline = designs.size() == 1 ? ofOne(designs.constFirst()) : ofTwo(designs);
     const bool hasFailure = headline.verdict && isBad(headline.verdict->verdict);
-    if (const QString caveat = raceCaveat(designs.constFirst().cases.constFirst().experiment); hasFailure && !caveat.isEmpty())
+    const QString caveat = hasFailure ? raceCaveat(designs.constFirst().cases.constFirst().experiment) : QString();
+    if (!caveat.isEmpty())
         headline.detail = caveat;
-    else if (cutsPower(designs.constFirst()) && std::ranges::none_of(designs, hasInconclusiveCase))
-        headline.detail = powerCutsText();
+    if (cutsPower(designs.constFirst())) {
+        const bool keepsDetail = !caveat.isEmpty() || std::ranges::any_of(designs, hasInconclusiveCase);
+        headline.detail = joinedSentences({keepsDetail ? headline.detail : QString(), powerCutsText(designs.constFirst())});
+    }
     return headline;
 }
 

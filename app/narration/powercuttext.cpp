@@ -19,6 +19,12 @@ bool isEmptyAndDurable(const CutOutcome &outcome)
 {
     return outcome.effect == CutEffect::Durable && outcome.result.afterKill == Counts();
 }
+
+QString conditionsOfRun(const Moment &moment)
+{
+    const PowerCutReport &report = *moment.cut();
+    return cutConditions(moment.experiment().file, report.outcomes.size(), report.shown == 0, report.isSampled);
+}
 } // namespace
 
 bool isLossInCut(CauseKind cause)
@@ -64,15 +70,23 @@ QString cutOutcomeLabel(const CutOutcome &outcome, bool isQueue)
     const Judgement judgement = outcome.result.judgement().value_or(Verdict::Nothing);
     // The verdict is that of the worst request.
     const bool isPartlyDone = judgement == Verdict::Nothing && outcome.result.atEnd().value_or(Counts()).jobs > 0;
-    const QString verdict = (isPartlyDone ? CutText::tr("at least one request not done") : verdictWord(judgement)) +
-                            QStringLiteral(": ");
+    const QString verdict = isPartlyDone ? CutText::tr("at least one request not done") : verdictWord(judgement);
+    const auto because = [&verdict](const QString &cause) { return verdict + QStringLiteral(": ") + cause; };
+    if (judgement.verdict == Verdict::Nothing) // Its client gave up, whatever the disk holds.
+        return verdict;
     if (!isBad(judgement.verdict) && isEmptyAndDurable(outcome))
-        return verdict + CutText::tr("nothing had been committed before the cut");
-    if (!isBad(judgement.verdict) || (judgement.verdict == Verdict::Half && outcome.effect == CutEffect::PartlyWritten) ||
-        (losesRows(outcome.effect) && std::ranges::all_of(outcome.causes, isLossInCut, &CauseCount::kind)))
-        return verdict + cutEffectClause(outcome.effect);
-    return verdict + (outcome.causes.isEmpty() ? CutText::tr("even though every committed row survived")
-                                               : causeList(outcome.causes, isQueue));
+        return because(CutText::tr("nothing had been committed before the cut"));
+    if (!isBad(judgement.verdict)) {
+        return losesRows(outcome.effect) ? CutText::tr("%1, although %2").arg(verdict, cutEffectClause(outcome.effect))
+                                         : because(cutEffectClause(outcome.effect));
+    }
+    const bool isDamage = outcome.effect == CutEffect::Corrupt ||
+                          (judgement.verdict == Verdict::Half && outcome.effect == CutEffect::PartlyWritten);
+    if (!isDamage && outcome.causes.isEmpty())
+        return losesRows(outcome.effect) ? verdict : because(CutText::tr("even though every committed row survived"));
+    if (isDamage || (losesRows(outcome.effect) && std::ranges::all_of(outcome.causes, isLossInCut, &CauseCount::kind)))
+        return because(cutEffectClause(outcome.effect));
+    return because(causeList(outcome.causes, isQueue));
 }
 
 QString cutOutcomeDetail(const CutOutcome &outcome)
@@ -111,6 +125,14 @@ bool survivesEveryOutcome(const Moment &end)
         cutOutcomesOf(end), [](const CutOutcome &one) { return tookEffectOnce(one.result.verdict.value_or(Verdict::Nothing)); });
 }
 
+Judgement withLuckOfCut(Judgement judgement, const Moment &end)
+{
+    const bool isGoodCut = end.cut() && end.hasEnded() && verdictTone(judgement) == VerdictTone::Good;
+    if (isGoodCut && !(end.experiment().file.isDurable() && survivesEveryOutcome(end)))
+        judgement.qualifier = Qualifier::Lucky;
+    return judgement;
+}
+
 bool hadCommittedNothingAtCut(const Moment &moment)
 {
     const auto hadCommitted = [](const RequestHistory &history) {
@@ -141,14 +163,34 @@ QString cutEffectSentence(const Moment &moment)
                                             : cutEffectSentence(moment.cut()->effect());
 }
 
+QString shownOutcomeText(qsizetype outcomes, bool isWorst, bool isSampled)
+{
+    if (outcomes < 2)
+        return {};
+    if (isWorst)
+        return (isSampled ? CutText::tr("worst of %1 outcomes found") : CutText::tr("worst of %1 outcomes")).arg(outcomes);
+    return (isSampled ? CutText::tr("one of %1 outcomes found") : CutText::tr("one of %1 outcomes")).arg(outcomes);
+}
+
+QString cutConditions(const FileSettings &file, qsizetype outcomes, bool isWorst, bool isSampled)
+{
+    const QString settings = CutText::tr("%1 with synchronous=%2")
+                                 .arg(journalWord(file.journal), synchronousWord(file.synchronous));
+    const QString outcome = shownOutcomeText(outcomes, isWorst, isSampled);
+    return outcome.isEmpty() ? settings : settings + QStringLiteral(", ") + outcome;
+}
+
+QString cutConditionsSentence(const Moment &moment)
+{
+    return moment.cut() ? CutText::tr("Simulated power cut, %1.").arg(conditionsOfRun(moment)) : QString();
+}
+
 QString cutSummary(const Moment &end)
 {
-    const FileSettings &file = end.experiment().file;
     const CutEffect effect = end.cut()->effect();
     const bool isQueue = end.experiment().design.isQueue();
-    const auto say = [&file](const QString &what) {
-        return CutText::tr("Simulated power cut, %1 with synchronous=%2: %3.")
-            .arg(journalWord(file.journal), synchronousWord(file.synchronous), what);
+    const auto say = [&end](const QString &what) {
+        return CutText::tr("Simulated power cut, %1: %2.").arg(conditionsOfRun(end), what);
     };
     if (tookEffectOnce(end.verdict()) && !survivesEveryOutcome(end))
         return say(CutText::tr("this outcome is fine, but a worse one is possible"));

@@ -125,6 +125,7 @@ Why explain(const Moment &moment, int request)
     if (hasFinalResult(moment, why.request, isChosen)) {
         why.verdict = isChosen ? judgementOf(moment, run.at(request)) : judgementOf(moment);
         topics = topicsOfResult(moment, why.request, *why.verdict);
+        why.verdict = withLuckOfCut(*why.verdict, moment);
         why.note = noteOnCoverage(moment);
     } else {
         topics << topicWithoutResult(moment);

@@ -259,6 +259,7 @@ WhyTopic topicOfOutcome(const Judgement &judgement)
                 TopicText::tr("Without a crash, a retry or a race, even an unsafe design does the work once. Choose a kill point "
                               "and run again."),
                 u"80-where-did-it-crash"_s};
+    case Qualifier::Lucky:
     case Qualifier::None: break;
     }
     return topicOfVerdict(judgement.verdict);

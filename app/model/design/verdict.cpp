@@ -157,6 +157,7 @@ QString qualifierId(const Judgement &judgement)
     case Qualifier::GaveUp:
     case Qualifier::OtherFault:
     case Qualifier::NoFault:
+    case Qualifier::Lucky:
     case Qualifier::None: break;
     }
     return judgement.verdict == Verdict::OnceNoRecord ? QStringLiteral("no-record") : QString();
@@ -185,6 +186,7 @@ QString verdictWord(const Judgement &judgement)
     case Qualifier::PartlyTested: return VerdictText::tr("once, some kill points untested");
     case Qualifier::AtRisk: return VerdictText::tr("at risk");
     case Qualifier::OtherFault: return VerdictText::tr("inconclusive");
+    case Qualifier::Lucky: return VerdictText::tr("once, by luck");
     case Qualifier::None: break;
     }
     QStringList words{VerdictText::tr(verdictRow(judgement.verdict).word)};
@@ -198,6 +200,7 @@ QString verdictSign(const Judgement &judgement)
     switch (judgement.qualifier) {
     case Qualifier::Repaired: return QStringLiteral("↩");
     case Qualifier::Pending: return QStringLiteral("…");
+    case Qualifier::Lucky:
     case Qualifier::AtRisk: return QStringLiteral("!");
     case Qualifier::PartlyTested:
     case Qualifier::FaultMissed:
@@ -221,9 +224,13 @@ QString verdictLabel(const Judgement &judgement)
 
 VerdictTone verdictTone(const Judgement &judgement)
 {
-    if (judgement.qualifier != Qualifier::None)
-        return judgement.qualifier == Qualifier::Repaired || judgement.qualifier == Qualifier::AtRisk ? VerdictTone::Warning : VerdictTone::Neutral;
-    return verdictRow(judgement.verdict).tone;
+    switch (judgement.qualifier) {
+    case Qualifier::None: return verdictRow(judgement.verdict).tone;
+    case Qualifier::Repaired:
+    case Qualifier::AtRisk:
+    case Qualifier::Lucky: return VerdictTone::Warning;
+    default: return VerdictTone::Neutral;
+    }
 }
 
 } // namespace retrylab

@@ -4,12 +4,13 @@
 
 namespace retrylab {
 
-/// The verdicts of a design at several kill points, under a process kill and under a power cut at each synchronous level.
+/// The verdicts of a design at several kill points and inside its commits, under a process kill and under a power cut at each
+/// synchronous level.
 struct LevelGrid
 {
     struct Cell
     {
-        Experiment experiment;
+        Experiment experiment;        ///< Inside the commits, the first run with the worst verdict.
         QList<Verdict> verdicts = {}; ///< Distinct, worst first. Empty until the case has run.
         bool isReached = true;        ///< The run came to its kill point.
         bool isSampled = false;
@@ -25,12 +26,12 @@ struct LevelGrid
         bool operator==(const Row &) const = default;
     };
 
-    QList<Case> columns;
+    QList<Case> columns; ///< The kill points, and then one for all cuts inside the commits.
     QList<Row> rows;
 
     bool isComplete() const;
-    /// The lowest level above this one that avoids its worst verdict and does as well as the highest level.
-    std::optional<Synchronous> cheapestFix(qsizetype column, Synchronous current) const;
+    qsizetype killPointCount() const { return columns.size() - 1; }
+    QString columnLabel(qsizetype column) const;
 };
 
 /// Fills a LevelGrid with real runs. It needs an event loop in the thread of its pool.
@@ -47,10 +48,27 @@ public:
     void start(const QList<Case> &columns, const Progress &progress);
 
 private:
+    /// The runs of a cell that have not been merged into it yet.
+    struct PendingCell
+    {
+        LevelGrid::Cell result;
+        int runs = 0;
+    };
+    using Pending = std::shared_ptr<PendingCell>;
+
+    void submit(const Experiment &experiment, qsizetype row, qsizetype column, const Pending &pending,
+                const std::function<void(const RunResult &)> &use);
+    void runCrash(const Experiment &experiment, qsizetype row, qsizetype column, const Pending &pending);
+    void runInsideCommits(qsizetype row);
+
     LevelGrid m_grid;
+    Progress m_progress;
     RunExecutor m_executor;
 };
 
+/// The file operations of a step before which a cut is tested. Until the next fsync, each write only adds possible disk states,
+/// so a cut before each fsync and before the last operation covers the others.
+QList<int> decisiveOperations(const QList<FileOp> &ops);
 /// Every kill point of the design, with the sweepSettings() of `base`.
 QList<Case> levelGridColumns(const Experiment &base);
 /// Runs the whole search in a local event loop.

@@ -1,6 +1,7 @@
 #include "course/lessons/finding.h"
 #include "export/webpage/pagedata.h"
 #include "narration/headline.h"
+#include "narration/powercuttext.h"
 #include "narration/why.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
@@ -259,7 +260,8 @@ private Q_SLOTS:
         QCOMPARE(causesOf(run.timeline()), "record-deleted 1");
         const Cause cause = run.timeline().latest().assessment().worst().causes.constFirst();
         QCOMPARE(run.timeline().events()[cause.fault].kind, EventKind::RecordsDeleted);
-        QCOMPARE(lastHeadline(run.timeline()).detail, "Cause: a deleted or expired record.");
+        QCOMPARE(lastHeadline(run.timeline()).detail,
+                 "Cause: a deleted or expired record. Simulated power cut, DELETE with synchronous=FULL, worst of 2 outcomes.");
         const QList<CutOutcome> outcomes = cutOutcomesOf(run.timeline().latest());
         QCOMPARE(outcomes.size(), 2);
         for (const CutOutcome &outcome : outcomes)
@@ -275,7 +277,7 @@ private Q_SLOTS:
         QCOMPARE(end.assessment().count(Verdict::Lost), 1);
         for (int client = 0; client < experiment.clients; ++client) {
             const Why why = explain(end, client);
-            QCOMPARE(why.verdict, end.assessment().of(experiment.requestOf(client)).judgement);
+            QCOMPARE(why.verdict, withLuckOfCut(end.assessment().of(experiment.requestOf(client)).judgement, end));
             QCOMPARE(why.request, client);
             const bool isLost = why.verdict == Verdict::Lost;
             QCOMPARE(why.title == u"A commit that was not durable", isLost);

@@ -38,7 +38,10 @@ class TestHeadline : public QObject
             isPowerOff = (isPowerOff || event.powerCut) && !event.cut;
             const Headline headline = headlineOf(now);
             QCOMPARE(headline.kind, !isSent ? Kind::Ask : event.kind == EventKind::RunEnded ? Kind::Verdict : Kind::Progress);
-            QCOMPARE(headline.verdict, headline.kind == Kind::Verdict ? std::optional(judgementOf(now)) : std::nullopt);
+            Judgement expected = judgementOf(now);
+            if (now.cut() && !now.experiment().file.isDurable() && verdictTone(expected) == VerdictTone::Good)
+                expected.qualifier = Qualifier::Lucky;
+            QCOMPARE(headline.verdict, headline.kind == Kind::Verdict ? std::optional(expected) : std::nullopt);
             if (headline.kind == Kind::Progress) {
                 QStringList counts{counted(rows.jobs, "job"), counted(rows.records, "record")};
                 if (design.sendsMail())

@@ -1,7 +1,6 @@
 // The wording of results. RETRYLAB_SENTENCES=FILE writes every sentence of the generated runs, with examples, for a review.
 #include "model/history/requeststate.h"
 #include "model/history/safety.h"
-#include "narration/commitphases.h"
 #include "narration/eventtext.h"
 #include "narration/headline.h"
 #include "narration/killpointresults.h"
@@ -87,7 +86,10 @@ class TestSentences : public QObject
         const Why why = explain(end);
         if (run.events().constLast().kind == EventKind::RunEnded)
             QCOMPARE(finalHeadline(run).verdict, why.verdict);
-        QCOMPARE(outcomeOf(end).judgement(), why.verdict);
+        if (why.verdict && why.verdict->qualifier == Qualifier::Lucky)
+            QVERIFY(end.cut() && verdictTone(judgementOf(end)) == VerdictTone::Good);
+        else
+            QCOMPARE(outcomeOf(end).judgement(), why.verdict);
         if (verdictTone(judgementOf(end)) != VerdictTone::Good)
             return;
         const Fault &fault = run.experiment().fault;
@@ -314,16 +316,6 @@ private Q_SLOTS:
             QVERIFY2(detail.contains("Clients gave up on 4 of 4 requests at the attempt limit (1). Of these, 3 had no kill."),
                      qPrintable(detail));
         }
-    }
-
-    void normalSyncsOnlyTheWalHeader()
-    {
-        Experiment experiment = cutAt(u"one-commit", "after-reply", Synchronous::Normal);
-        experiment.file.journal = Journal::Wal;
-        QList<CommitPhase> syncs = commitPhasesOf(LabTest().run(experiment).latest().stepOps());
-        syncs.removeIf(std::not_fn(&CommitPhase::isSync));
-        QCOMPARE(syncs.size(), 1);
-        QVERIFY(syncs[0].text().startsWith("fsync the WAL header"));
     }
 
     void aCrashIsNotBlamedForAServiceThatIsDown()

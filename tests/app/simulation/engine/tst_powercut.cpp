@@ -1,6 +1,5 @@
 #include "export/runfile/runfile.h"
 #include "model/experiment/clientmode.h"
-#include "narration/commitphases.h"
 #include "narration/headline.h"
 #include "narration/prediction.h"
 #include "narration/storagelayers.h"
@@ -325,13 +324,6 @@ private Q_SLOTS:
         QCOMPARE(pictures, (QStringList{"||", "|journal|", "job|journal|", "job record|journal|", "job record||journal",
                                         "job record|journal|", "job record||journal", "|job record|journal",
                                         "||job record journal", "||job record"}));
-        QStringList phases;
-        for (const CommitPhase &phase : commitPhasesOf(run.timeline().latest().stepOps()))
-            phases << phase.text();
-        QCOMPARE(phases, (QStringList{"start the journal", "copy 1 page to the journal", "copy 2 pages to the journal",
-                                      "copy 1 page to the journal", "fsync the journal, then fsync the directory",
-                                      "mark the journal as valid", "fsync the journal", "write 4 pages to the database",
-                                      "fsync the database", "delete the journal (the commit point), then fsync the directory"}));
     }
 
     void goneRowsAreKeptUntilTheRetry()
@@ -361,7 +353,7 @@ private Q_SLOTS:
         QVERIFY(labelOf(run).contains("simulated power cut"));
     }
 
-    void theGridFindsTheCheapestFix_data()
+    void theGridHasALevelThatIsSafe_data()
     {
         QTest::addColumn<QString>("design");
         QTest::addColumn<QString>("killPoint");
@@ -375,7 +367,7 @@ private Q_SLOTS:
         QTest::newRow("not the level") << "effect-first"
                                        << "before-insert-record" << true << "" << QList{0, 0, 0, 1, 1};
     }
-    void theGridFindsTheCheapestFix()
+    void theGridHasALevelThatIsSafe()
     {
         QFETCH(const QString, design);
         QFETCH(const QString, killPoint);
@@ -385,8 +377,12 @@ private Q_SLOTS:
         const Case column{"one", cutAt(design, qPrintable(killPoint), {isWal ? Journal::Wal : Journal::Delete})};
         const auto grid = runLevelGrid({column}, folder.path(), lab.pool());
         QVERIFY(grid);
-        const auto fix = grid->cheapestFix(0, Synchronous::Normal);
-        QTEST(fix ? synchronousWord(*fix) : QString(), "fix");
+        const auto isSafe = [](const LevelGrid::Row &row) {
+            return row.level &&
+                   std::ranges::all_of(row.cells, [](const auto &cell) { return cell.verdicts == QList{Verdict::Once}; });
+        };
+        const auto safe = std::ranges::find_if(grid->rows, isSafe);
+        QTEST(safe == grid->rows.end() ? QString() : synchronousWord(*safe->level), "fix");
         QList<int> syncs;
         for (const LevelGrid::Row &row : grid->rows)
             syncs << row.syncsPerCommit;

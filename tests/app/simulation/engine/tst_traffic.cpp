@@ -310,7 +310,7 @@ private Q_SLOTS:
         const Moment end = endOf(record(lab, experiment));
         QVERIFY(scoreOf(end).once >= 8 && end.verdict() == Verdict::Nothing && !cutOutcomesOf(end).isEmpty());
         for (const CutOutcome &outcome : cutOutcomesOf(end))
-            QCOMPARE(cutOutcomeLabel(outcome, false), "at least one request not done: the cut lost no committed row");
+            QCOMPARE(cutOutcomeLabel(outcome, false), "at least one request not done");
     }
 
     void rolledBackRowsDoNotPileUp()

@@ -83,11 +83,17 @@ private Q_SLOTS:
             base.file.journal = journal;
             const auto grid = runLevelGrid(levelGridColumns(base), folder.path(), lab.pool());
             QVERIFY2(grid, qPrintable(grid ? QString() : grid.error().text()));
-            QCOMPARE(grid->columns.size(), perPoint.size());
+            QCOMPARE(grid->killPointCount(), perPoint.size());
             for (const LevelGrid::Row &row : grid->rows.mid(1)) {
                 const Synchronous level = row.level.value_or(Synchronous::Off);
                 const bool isDurable = level >= (journal == Journal::Wal ? Synchronous::Full : Synchronous::Extra);
                 const bool canDamage = journal == Journal::Delete && level == Synchronous::Off;
+                // Inside a commit, NORMAL can damage the journal too. WAL needs a checkpoint without fsyncs.
+                const bool canCorrupt = level == Synchronous::Off || (journal == Journal::Delete && level == Synchronous::Normal);
+                const QList<Verdict> &inside = row.cells.constLast().verdicts;
+                QCOMPARE(inside.value(0) == Verdict::Corrupt, canCorrupt);
+                for (qsizetype index = 1; index < inside.size(); ++index)
+                    QCOMPARE(worse(inside[index - 1], inside[index]), inside[index - 1]);
                 for (qsizetype column = 0; column < perPoint.size(); ++column) {
                     const QString &word = perPoint[column];
                     const QString expected = isDurable                              ? word.right(1)
