@@ -2,6 +2,7 @@
 #include "pages/classroom/classwindow.h"
 #include "pages/coding/codingpage.h"
 #include "pages/coding/editor/codeeditor.h"
+#include "pages/durability/durabilityview.h"
 #include "support/classfolder.h"
 #include "support/stagesolution.h"
 #include "ui/window/windowtest.h"
@@ -95,6 +96,17 @@ private Q_SLOTS:
         const GuaranteeSource &source = find<GuaranteePanel>()->source();
         QTRY_VERIFY(!source.isSearching());
         save(*find<DesignsView>(), "guarantees");
+    }
+
+    void durability()
+    {
+        openLab();
+        m_window->showPage(MainWindow::Page::Durability);
+        auto *page = find<DurabilityView>();
+        page->setSettings({Journal::Delete, Synchronous::Normal});
+        QTRY_VERIFY(!page->isBusy());
+        QTest::keyClick(page->findChild<OutcomeCards *>(), Qt::Key_Return);
+        save(*m_window, "durability");
     }
 
     void safeHandler()

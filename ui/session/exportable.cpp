@@ -20,6 +20,7 @@ QString figurePartLabel(FigurePart part)
     case FigurePart::Endings: return FigureText::tr("Possible outcomes");
     case FigurePart::Layers: return FigureText::tr("Memory, page cache and disk");
     case FigurePart::Grid: return FigureText::tr("Verdicts by kill point and level");
+    case FigurePart::Commit: return FigureText::tr("Steps and pages of the commit");
     case FigurePart::Levels: return FigureText::tr("Journal modes and levels");
     case FigurePart::Guarantees: return FigureText::tr("Guarantees of each design");
     case FigurePart::Chaos: return FigureText::tr("Random kills and request outcomes");
@@ -58,6 +59,8 @@ QList<FigurePart> FigureContent::parts() const
         parts << FigurePart::Endings;
     if (grid)
         parts << FigurePart::Grid;
+    if (commit.analysis)
+        parts << FigurePart::Commit;
     if (!levels.isEmpty())
         parts << FigurePart::Levels;
     if (guarantees)

@@ -6,9 +6,9 @@
 #include "model/history/trafficscore.h"
 #include "narration/killpointresults.h"
 #include "narration/runalignment.h"
+#include "session/showncommit.h"
 #include "simulation/search/levelgrid.h"
 #include "simulation/search/searchoutcome.h"
-#include "storage/durability/leveltable.h"
 
 #include <QHash>
 
@@ -30,6 +30,7 @@ enum class FigurePart {
     Order,
     Endings,
     Grid,
+    Commit,
     Levels,
     Guarantees
 };
@@ -66,7 +67,8 @@ struct FigureContent
     std::optional<Enactment> schedule;
     QList<SearchOutcome> endings;
     std::optional<LevelGrid> grid;
-    QList<LevelCell> levels;
+    ShownCommit commit;
+    QList<SettingResult> levels;
     std::optional<GuaranteeTable> guarantees;
     QList<ChaosSample> chaos; ///< One random search. Its times are measured, and never masked.
 

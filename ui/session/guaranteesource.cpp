@@ -90,7 +90,10 @@ void GuaranteeSource::releaseCheck()
 
 void GuaranteeSource::advance()
 {
-    const QList<GuaranteeCheck> missing = sharedGuaranteeCache().fill(m_table);
+    QList<GuaranteeCheck> missing = sharedGuaranteeCache().fill(m_table);
+    missing.removeIf([this](const GuaranteeCheck &check) {
+        return m_wantsOnlyPowerCuts && check != GuaranteeCheck::of(CheckKind::PowerCuts, check.design, m_table.settings);
+    });
     if (const auto &error = m_failure.error())
         markUndecidedCells(m_table, *error);
     const bool isNeeded = !missing.isEmpty() && !m_failure.error() && m_isActive;

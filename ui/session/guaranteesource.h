@@ -20,6 +20,8 @@ public:
 
     /// Sets the designs and settings. A running check continues only if the new table needs it too.
     void setTable(const GuaranteeTable &pending);
+    /// Leaves every other cell pending, and looks for no cure.
+    void searchOnlyPowerCuts() { m_wantsOnlyPowerCuts = true; }
     /// It searches only while it is active. Deactivation emits no signal, because a window also hides its widgets while it is
     /// being destroyed.
     void setActive(bool active);
@@ -43,7 +45,7 @@ private:
     GuaranteeTable m_table;
     std::optional<GuaranteeCheck> m_running;
     FailedWork m_failure; ///< Stops the search until it is retried, the table changes or the source is activated again.
-    bool m_isActive = false, m_isSearching = false;
+    bool m_isActive = false, m_isSearching = false, m_wantsOnlyPowerCuts = false;
     bool m_needsLoading = true, m_isLoading = false;
     ScratchRunner m_runner;
 };

@@ -54,6 +54,8 @@ public:
         const auto run = content.schedule ? std::optional(content.schedule->recording) : content.run;
         return run ? QList{*run} : QList<Recording>();
     }
+    /// The picture that "Add to lecture" adds instead of a run.
+    virtual std::optional<CommitCut> commitCut() const { return std::nullopt; }
     FigureContent figureContent() const override { return {}; }
     QList<std::pair<QString, Sheet>> sheets() const override { return {}; }
 
@@ -65,6 +67,7 @@ Q_SIGNALS:
     void replayRequested(const retrylab::Experiment &experiment);
     /// Asks to play a failure from a table or row of guarantees on the lab page.
     void counterexampleRequested(const retrylab::Experiment &experiment);
+    void addToLectureRequested();
     void lessonRequested(const QString &id);
 
 protected:

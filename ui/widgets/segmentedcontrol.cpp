@@ -68,9 +68,22 @@ SegmentedControl::SegmentedControl(const char *name, int count) : m_group(new QB
     }
     // An arrow key toggles the next button without clicking it.
     connect(m_group, &QButtonGroup::idToggled, this, [this](int index, bool isChecked) {
+        keepFocusOnCurrent();
         if (isChecked)
             Q_EMIT picked(index);
     });
+}
+
+/// A focus ring on another segment would look like a second choice.
+void SegmentedControl::keepFocusOnCurrent()
+{
+    QAbstractButton *checked = m_group->checkedButton();
+    for (QAbstractButton *button : m_group->buttons()) {
+        if (checked && button->hasFocus())
+            checked->setFocus();
+    }
+    for (QAbstractButton *button : m_group->buttons())
+        button->setFocusPolicy(!checked || button == checked ? Qt::TabFocus : Qt::NoFocus);
 }
 
 void SegmentedControl::setSegment(int index, const QString &text, const QString &toolTip)
@@ -93,7 +106,10 @@ int SegmentedControl::current() const
 void SegmentedControl::setCurrent(int index)
 {
     const QSignalBlocker blocker(this);
-    segment(index)->setChecked(true);
+    m_group->setExclusive(index >= 0); // An exclusive group cannot be cleared.
+    if (QAbstractButton *button = index >= 0 ? segment(index) : m_group->checkedButton())
+        button->setChecked(index >= 0);
+    m_group->setExclusive(true);
 }
 
 void SegmentedControl::paintEvent(QPaintEvent *)

@@ -18,7 +18,7 @@ public:
     void setSegment(int index, const QString &text, const QString &toolTip);
     QAbstractButton *segment(int index) const;
     int current() const;
-    /// Emits no signal.
+    /// Emits no signal. With -1, no segment is chosen.
     void setCurrent(int index);
 
 Q_SIGNALS:
@@ -28,6 +28,8 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
+    void keepFocusOnCurrent();
+
     QButtonGroup *m_group;
 };
 

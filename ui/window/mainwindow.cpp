@@ -167,6 +167,7 @@ void MainWindow::connectLecture()
         if (presents)
             setPresenting(true);
     });
+    connect(&m_router, &PageRouter::addToLectureWanted, this, &MainWindow::addPageRunToLecture);
     connect(m_lectureMenu, &LectureMenu::addWanted, this, [this] {
         if (m_router.isLabShown() && view().subject() == PageSubject::Grid)
             m_messages->hint(tr("This grid cannot be a lecture step. Add a power-cut run instead: “Compare the levels” opens the "
@@ -177,10 +178,15 @@ void MainWindow::connectLecture()
     });
 }
 
-/// Returns false unless the current page shows one finished run.
+/// Returns false unless the current page shows one finished run, or the picture of a commit.
 bool MainWindow::addPageRunToLecture()
 {
     const PageView *page = m_router.pages().current();
+    if (const auto cut = page ? page->commitCut() : std::nullopt) {
+        view().lecture().add({.recording = {}, .commitCut = cut});
+        m_messages->hint(tr("The picture was added to the lecture, which is in the Lab."));
+        return true;
+    }
     const QList<Recording> runs = page ? page->runs() : QList<Recording>();
     if (runs.size() != 1 || !endOf(runs.constFirst()).hasEnded())
         return false;

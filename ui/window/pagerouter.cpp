@@ -3,10 +3,9 @@
 #include "model/experiment/savedexperiment.h"
 #include "pages/course/lessonsview.h"
 #include "pages/designs/designsview.h"
-#include "pages/durability/powercuttab.h"
+#include "pages/durability/durabilityview.h"
 #include "pages/lab/labview.h"
 #include "pages/retention/retentionview.h"
-#include "storage/durability/workload.h"
 #include "support/platform/datafolder.h"
 #include "window/help/manual.h"
 #include "window/messagebar.h"
@@ -55,9 +54,9 @@ PageRouter::Tab PageRouter::tabOf(Page page)
     case Page::Designs:
         return {QT_TR_NOOP("Designs"), QT_TR_NOOP("Compare what the designs survive, search one for failures, or build your own"),
                 &PageRouter::makeDesigns};
-    case Page::PowerCut:
-        return {QT_TR_NOOP("Inside COMMIT"), QT_TR_NOOP("See the file operations of a commit, and cut the power between them"),
-                &PageRouter::makePowerCut};
+    case Page::Durability:
+        return {QT_TR_NOOP("Durability"), QT_TR_NOOP("See which synchronous level is safe in a power cut, and why"),
+                &PageRouter::makeDurability};
     case Page::Retention:
         return {QT_TR_NOOP("Retention"), QT_TR_NOOP("Compare how long records are kept with how long clients may retry"),
                 &PageRouter::makeRetention};
@@ -79,6 +78,7 @@ void PageRouter::addTabs()
             connect(view, &PageView::replayRequested, this,
                     [this, page](const Experiment &experiment) { replay(experiment, page); });
             connect(view, &PageView::counterexampleRequested, this, &PageRouter::playCounterexample);
+            connect(view, &PageView::addToLectureRequested, this, &PageRouter::addToLectureWanted);
             connect(view, &PageView::lessonRequested, this, [this](const QString &id) {
                 showPage(Page::Lessons);
                 lessons().selectLesson(id);
@@ -141,17 +141,17 @@ PageView *PageRouter::makeDesigns()
     return m_designsPage;
 }
 
-PageView *PageRouter::makePowerCut()
+PageView *PageRouter::makeDurability()
 {
-    auto *powerCut = new PowerCutTab(m_workerProgram, lab().experiment().file);
-    connect(powerCut, &PowerCutTab::modelRequested, this,
+    auto *page = new DurabilityView(m_workerProgram, lab().experiment().file);
+    connect(page, &DurabilityView::modelRequested, this,
             [this] { Q_EMIT manualWanted(QStringLiteral("failure-model.md#") + headingAnchor(tr("Power cuts"))); });
-    connect(powerCut, &PowerCutTab::runRequested, this, [this](const Experiment &experiment) {
+    connect(page, &DurabilityView::runRequested, this, [this](const Experiment &experiment) {
         showPage(Page::Lab);
-        lend(experiment, Page::PowerCut);
+        lend(experiment, Page::Durability);
         lab().startRun(m_pace());
     });
-    return powerCut;
+    return page;
 }
 
 PageView *PageRouter::makeRetention()

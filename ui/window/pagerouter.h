@@ -28,7 +28,7 @@ class PageRouter : public QObject
 {
     Q_OBJECT
 public:
-    enum class Page { Lessons, Lab, Designs, PowerCut, Retention }; ///< In the order of the tabs.
+    enum class Page { Lessons, Lab, Designs, Durability, Retention }; ///< In the order of the tabs.
 
     /// Sets the central widget of `window`. `pace` returns the speed for the runs that the router starts.
     PageRouter(QMainWindow &window, LabSession &session, MessageBar &messages, QString workerProgram, std::function<int()> pace);
@@ -60,6 +60,7 @@ Q_SIGNALS:
     void labCreated(retrylab::LabView *lab);
     void lessonsCreated(retrylab::LessonsView *lessons);
     void pageShown(retrylab::PageView *page);
+    void addToLectureWanted();
     void manualWanted(const QString &link);
 
 private:
@@ -72,7 +73,7 @@ private:
     static Tab tabOf(Page page);
     PageView *makeLab();
     PageView *makeDesigns();
-    PageView *makePowerCut();
+    PageView *makeDurability();
     PageView *makeRetention();
     PageView *makeLessons();
     void restoreLab();

@@ -15,20 +15,9 @@ struct GridHeadlineText
     Q_DECLARE_TR_FUNCTIONS(LevelGridHeadline)
 };
 
-/// The verdict that each finished cell of the row shows.
-QList<Verdict> shownVerdicts(const LevelGrid::Row &row)
+bool isUnsafeCell(const LevelGrid::Cell &cell)
 {
-    QList<Verdict> verdicts;
-    for (const LevelGrid::Cell &cell : row.cells) {
-        if (cell.isReached && !cell.verdicts.isEmpty())
-            verdicts << cell.verdicts.constFirst();
-    }
-    return verdicts;
-}
-
-qsizetype countUnsafeCells(const LevelGrid::Row &row)
-{
-    return std::ranges::count_if(shownVerdicts(row), [](Verdict verdict) { return isBad(verdict); });
+    return cell.isReached && !cell.verdicts.isEmpty() && isBad(cell.verdicts.constFirst());
 }
 
 /// The worst verdict of some rows' cells, with their number of copies if it is a duplicate.
@@ -47,28 +36,18 @@ Judgement worstOf(const QList<LevelGrid::Row> &rows)
     return worst;
 }
 
-/// The lowest level from which on every harm of a power cut is one that a kill does at the same kill point.
-std::optional<Synchronous> lowestLevelLikeKill(const LevelGrid &grid)
+/// Whether a power cut at the level of this row does harm that a kill at the same place does not.
+bool addsHarm(const LevelGrid::Row &cuts, const LevelGrid::Row &kills)
 {
-    const LevelGrid::Row &kills = *std::ranges::find_if(grid.rows, [](const LevelGrid::Row &row) { return !row.level; });
-    std::optional<Synchronous> lowest;
-    for (const LevelGrid::Row &row : grid.rows) {
-        bool addsHarm = false;
-        for (qsizetype point = 0; point < row.cells.size(); ++point) {
-            for (const Verdict verdict : row.cells[point].verdicts)
-                addsHarm = addsHarm || (isBad(verdict) && !kills.cells[point].verdicts.contains(verdict));
-        }
-        lowest = addsHarm ? std::nullopt : lowest ? lowest : row.level;
+    for (qsizetype point = 0; point < cuts.cells.size(); ++point) {
+        const auto isNew = [&](Verdict verdict) { return isBad(verdict) && !kills.cells[point].verdicts.contains(verdict); };
+        if (std::ranges::any_of(cuts.cells[point].verdicts, isNew))
+            return true;
     }
-    return lowest;
+    return false;
 }
 
 } // namespace
-
-Synchronous durableLevel(const FileSettings &file)
-{
-    return file.journal == Journal::Delete ? Synchronous::Extra : Synchronous::Full;
-}
 
 Headline headlineOf(const LevelGrid &grid, bool cutsPower)
 {
@@ -78,57 +57,57 @@ Headline headlineOf(const LevelGrid &grid, bool cutsPower)
 
     bool isAlwaysSafe = true;
     QStringList unsafeLevels;
-    qsizetype unsafeKills = 0;
-    std::optional<Synchronous> lowestSafe;
+    const LevelGrid::Row &kills = grid.rows.constFirst();
+    const qsizetype unsafeKills = std::ranges::count_if(kills.cells.first(grid.killPointCount()), isUnsafeCell);
+    const Journal journal = grid.columns.constFirst().experiment.file.journal;
+    const Synchronous durable = durableLevel(journal);
     for (const LevelGrid::Row &row : grid.rows) {
         isAlwaysSafe = isAlwaysSafe && std::ranges::all_of(row.cells, [](const LevelGrid::Cell &cell) {
                            return verdictTone({cell.verdicts.constFirst(), cell.qualifier}) == VerdictTone::Good;
                        });
-        if (!row.level) {
-            unsafeKills = countUnsafeCells(row);
-        } else if (countUnsafeCells(row) > 0) {
+        if (row.level && std::ranges::any_of(row.cells, isUnsafeCell))
             unsafeLevels << synchronousWord(*row.level);
-            lowestSafe.reset();
-        } else if (!lowestSafe) {
-            lowestSafe = row.level;
-        }
     }
     if (unsafeKills == 0 && unsafeLevels.isEmpty()) {
         if (!isAlwaysSafe)
             return {kind, GridHeadlineText::tr("No failure, but not every case is shown to be safe."),
                     GridHeadlineText::tr("Click a grey cell to see what is missing.")};
         return {kind, GridHeadlineText::tr("No kill point is unsafe at any level."),
-                GridHeadlineText::tr("Only kills and power cuts between steps were tested."), Verdict::Once};
+                GridHeadlineText::tr("Only kills and power cuts were tested."), Verdict::Once};
     }
     const QString caveat = raceCaveat(grid.columns.constFirst().experiment);
-    const FileSettings &file = grid.columns.constFirst().experiment.file;
-    if (const auto level = lowestLevelLikeKill(grid); unsafeKills > 0 && level && *level != Synchronous::Off) {
-        const QString atLevel = *level >= durableLevel(file)
-                                    ? GridHeadlineText::tr("At %1 in %2 mode, it loses none, and does no more harm than a kill.")
-                                    : GridHeadlineText::tr("At %1 in %2 mode, it does no more harm than a kill.");
+    const auto rowAt = [&grid](int level) {
+        return *std::ranges::find(grid.rows, std::optional(Synchronous(level)), &LevelGrid::Row::level);
+    };
+    const QString level = synchronousWord(durable);
+    const QString aboutWal = journal == Journal::Wal ? QString()
+                                                     : GridHeadlineText::tr("The Durability page compares this mode with WAL.");
+    if (unsafeKills > 0 && addsHarm(rowAt(int(Synchronous::Off)), kills) && !addsHarm(rowAt(int(durable)), kills)) {
+        const QString atLevel = GridHeadlineText::tr("At %1, it loses none, and does no more harm than a kill.");
         const QString ofKills = GridHeadlineText::tr("A kill is unsafe at %1 of %2 kill points, at every level.")
                                     .arg(unsafeKills)
-                                    .arg(grid.columns.size());
-        return {
-            kind, GridHeadlineText::tr("Below %1, a power cut can lose commits.").arg(synchronousWord(*level)),
-            QStringList{atLevel.arg(synchronousWord(*level), journalWord(file.journal)), ofKills, caveat}.join(u' ').trimmed(),
-            worstOf(grid.rows)};
+                                    .arg(grid.killPointCount());
+        return {kind, GridHeadlineText::tr("In %1 mode, a power cut can lose commits below %2.").arg(journalWord(journal), level),
+                QStringList{atLevel.arg(level), ofKills, caveat, aboutWal}.join(u' ').simplified(), worstOf(grid.rows)};
     }
     if (unsafeKills > 0 && (!cutsPower || unsafeLevels.isEmpty())) {
-        const Judgement worst = worstOf({*std::ranges::find_if(grid.rows, [](const LevelGrid::Row &row) { return !row.level; })});
-        return {kind, GridHeadlineText::tr("A kill is unsafe at %1 of %2 kill points.").arg(unsafeKills).arg(grid.columns.size()),
+        const Judgement worst = worstOf({kills});
+        return {kind,
+                GridHeadlineText::tr("A kill is unsafe at %1 of %2 kill points.").arg(unsafeKills).arg(grid.killPointCount()),
                 caveat.isEmpty() ? GridHeadlineText::tr("The synchronous level does not change the outcome of a kill.") : caveat,
                 worst};
     }
+    QString detail = QString(GridHeadlineText::tr("The lowest level that is safe at every cut is %1.").arg(level) + u' ' +
+                             aboutWal)
+                         .trimmed();
+    if (unsafeKills > 0)
+        detail = caveat.isEmpty() ? GridHeadlineText::tr("A kill is unsafe too, and no synchronous level changes that.") : caveat;
+    else if (unsafeLevels.contains(level))
+        detail = GridHeadlineText::tr("No kill point is unsafe for a kill, but even %1 has an unsafe power cut.").arg(level);
     QString levels = unsafeLevels.takeLast();
     if (!unsafeLevels.isEmpty())
         levels = GridHeadlineText::tr("%1 and %2").arg(unsafeLevels.join(QStringLiteral(", ")), levels);
-    return {kind, GridHeadlineText::tr("In %1 mode, a power cut is unsafe at %2.").arg(journalWord(file.journal), levels),
-            unsafeKills > 0 && !caveat.isEmpty() ? caveat
-            : unsafeKills > 0 ? GridHeadlineText::tr("A kill is unsafe too, and no synchronous level changes that.")
-            : lowestSafe
-                ? GridHeadlineText::tr("The lowest level with no unsafe kill point is %1.").arg(synchronousWord(*lowestSafe))
-                : GridHeadlineText::tr("No kill is unsafe, but even the highest level has an unsafe power cut."),
+    return {kind, GridHeadlineText::tr("In %1 mode, a power cut is unsafe at %2.").arg(journalWord(journal), levels), detail,
             worstOf(grid.rows)};
 }
 

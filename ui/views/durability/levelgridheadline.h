@@ -5,9 +5,6 @@
 
 namespace retrylab {
 
-/// The lowest level at which no power cut loses a commit. In DELETE mode, only EXTRA syncs the deletion of the journal.
-Synchronous durableLevel(const FileSettings &file);
-
 /// Summarises the cells of the grid, or reports its progress while it is incomplete.
 /// If both kinds of fault are unsafe and no level makes them alike, it leads with the one that the user has selected.
 Headline headlineOf(const LevelGrid &grid, bool cutsPower);

@@ -1,6 +1,7 @@
 #include "views/durability/levelgridview.h"
 
 #include "export/sheet/levelgridsheet.h"
+#include "widgets/printing.h"
 #include "widgets/theme.h"
 #include "widgets/verdictpainting.h"
 
@@ -54,10 +55,9 @@ QString LevelGridView::footnote() const
     const QString journal = journalWord(base.file.journal);
     QString text = base.clients == 1 ? tr("One client, journal %1.").arg(journal)
                                      : tr("%1 clients in one interleaving, journal %2.").arg(base.clients).arg(journal);
-    text += u' ' + tr("Power cuts are simulated; a cell shows the worst possible outcome, not the most likely one.") + u' ';
-    text += base.file.journal == Journal::Wal
-                ? tr("Cuts inside COMMIT or a checkpoint are not included, and can corrupt the database at OFF.")
-                : tr("Cuts inside COMMIT are not included. At OFF and NORMAL they can also corrupt the database.");
+    text += u' ' + tr("Power cuts are simulated; a cell shows the worst possible outcome, not the most likely one.");
+    if (base.file.journal == Journal::Wal)
+        text += u' ' + tr("The last row includes a checkpoint.");
     const auto isSampled = [](const LevelGrid::Row &row) { return std::ranges::any_of(row.cells, &LevelGrid::Cell::isSampled); };
     if (std::ranges::any_of(m_grid.rows, isSampled))
         text += QStringLiteral(" *\u00A0") + tr("Disk states were sampled.");
@@ -73,15 +73,15 @@ LevelGridView::Margins LevelGridView::marginsAt(qreal width) const
     };
     Margins margins;
     margins.left = metrics.horizontalAdvance(tr("fsyncs per commit"));
-    for (const Case &point : m_grid.columns)
-        margins.left = std::max(margins.left, metrics.horizontalAdvance(point.label()));
+    for (qsizetype column = 0; column < m_grid.columns.size(); ++column)
+        margins.left = std::max(margins.left, metrics.horizontalAdvance(m_grid.columnLabel(column)));
     margins.left = std::min(margins.left + em * 0.5, width * 0.3);
     margins.titles = em * 2.4;
     margins.top = margins.titles + heightOf(tr("fsyncs per commit"), margins.left) + em * 0.2;
     margins.bottom = heightOf(footnote(), width) + em * 0.5;
     margins.leastPitch = em * 1.5;
-    for (const Case &point : m_grid.columns)
-        margins.leastPitch = std::max(margins.leastPitch, heightOf(point.label(), margins.left) + 2);
+    for (qsizetype column = 0; column < m_grid.columns.size(); ++column)
+        margins.leastPitch = std::max(margins.leastPitch, heightOf(m_grid.columnLabel(column), margins.left) + 2);
     return margins;
 }
 
@@ -130,8 +130,8 @@ QString LevelGridView::cellText(int place) const
 QList<QStringList> LevelGridView::cellTexts() const
 {
     QList<QStringList> rows{{QString(), tr("fsyncs per commit")}};
-    for (const Case &column : m_grid.columns)
-        rows.first() << column.label();
+    for (qsizetype column = 0; column < m_grid.columns.size(); ++column)
+        rows.first() << m_grid.columnLabel(column);
     int place = 0;
     for (const LevelGrid::Row &row : m_grid.rows) {
         rows.append({rowTitle(row), row.level ? QString::number(row.syncsPerCommit) : QString()});
@@ -144,7 +144,7 @@ QList<QStringList> LevelGridView::cellTexts() const
 QString LevelGridView::itemText(int place) const
 {
     return QStringLiteral("%1; %2: %3")
-        .arg(rowTitle(m_grid.rows[place / m_grid.columns.size()]), m_grid.columns[place % m_grid.columns.size()].label(),
+        .arg(rowTitle(m_grid.rows[place / m_grid.columns.size()]), m_grid.columnLabel(place % m_grid.columns.size()),
              cellText(place));
 }
 
@@ -220,13 +220,13 @@ void LevelGridView::paintEvent(QPaintEvent *)
     };
     const QRectF syncs(0, margins.titles, margins.left, margins.top - margins.titles);
     write(colors.dim, syncs, Qt::AlignVCenter, tr("fsyncs per commit"));
-    if (isVisible()) // A figure cannot be clicked.
+    if (!isBeingPrinted(*this))
         write(colors.dim, {0, 0, margins.left, margins.titles}, Qt::AlignVCenter, tr("Click a cell to run it"));
     const qreal end = cellRect(margins, 0, columns - 1).bottom();
     write(colors.dim, {0, end, qreal(width()), margins.bottom}, Qt::AlignBottom, footnote());
     for (int column = 0; column < columns; ++column) {
         const QRectF first = cellRect(margins, 0, column);
-        write(colors.text, {0, first.top(), margins.left, first.height()}, Qt::AlignVCenter, m_grid.columns[column].label());
+        write(colors.text, {0, first.top(), margins.left, first.height()}, Qt::AlignVCenter, m_grid.columnLabel(column));
     }
     for (int row = 0; row < m_grid.rows.size(); ++row) {
         const LevelGrid::Row &line = m_grid.rows[row];

@@ -111,10 +111,10 @@ void HeadlineBar::ask(const CrashQuestion &question, bool maySkip, const QString
 
 void HeadlineBar::setNextStep(const QString &text, const QString &toolTip)
 {
+    m_next->setToolTip(toolTip);
     if (text == m_next->text())
         return;
     m_next->setText(text);
-    m_next->setToolTip(toolTip);
     update();
 }
 
@@ -307,6 +307,7 @@ void HeadlineBar::showVerdict()
                                        std::pair<QLabel *, QColor>(m_text, tone == VerdictTone::Good ? colors.text : ink)}) {
         QPalette own;
         own.setColor(QPalette::WindowText, color);
+        own.setColor(QPalette::Text, color); // The role of a label on a Base background.
         if (label->palette().color(QPalette::WindowText) != color)
             label->setPalette(own);
     }

@@ -18,9 +18,11 @@ struct StepList
 
     struct Step
     {
+        enum class Emphasis { None, Strong, StruckOut };
         QString text;
         QString toolTip = {};
         Note note = {};
+        Emphasis emphasis = Emphasis::None;
     };
 
     /// Surrounds the steps from `first` to `last` of its section.
@@ -54,6 +56,8 @@ struct StepList
     };
 
     QList<Section> sections;
+    /// The steps are phrases instead of code. They use the proportional font, and the room of a note that they do not have.
+    bool isProse = false;
 
     /// The steps of all sections. A step's or a cut point's index in these lists is its number.
     QList<Step> steps() const { return joined(&Section::steps); }

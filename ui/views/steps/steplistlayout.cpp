@@ -21,7 +21,7 @@ constexpr qreal kStepTextLeft = 5, kStepTextRight = 2, kStepListEdge = 2;
 } // namespace
 
 StepListLayout::StepListLayout(StepList list, const QFont &font, QSizeF size)
-    : m_list(std::move(list)), m_font(font), m_stepFont(codeFont().resolve(font)), m_width(size.width()),
+    : m_list(std::move(list)), m_font(font), m_stepFont(m_list.isProse ? font : codeFont().resolve(font)), m_width(size.width()),
       m_lineHeight(QFontMetrics(font).height())
 {
     placeRows();
@@ -29,7 +29,7 @@ StepListLayout::StepListLayout(StepList list, const QFont &font, QSizeF size)
     const bool hasStepNotes = std::ranges::any_of(m_list.steps(), [](const auto &step) { return !step.note.text.isEmpty(); });
     m_stepsLeft = hasCutPoints ? m_lineHeight * kCutPointColumn : kStepListEdge;
     m_noteWidth = hasCutPoints || hasStepNotes ? m_lineHeight * kNoteColumn : kStepListEdge;
-    m_minRowHeight = m_lineHeight * (hasCutPoints && hasStepNotes ? kStepRowForTwoNotes : kMinStepRow);
+    m_minRowHeight = m_lineHeight * (hasCutPoints && (hasStepNotes || m_list.isProse) ? kStepRowForTwoNotes : kMinStepRow);
     m_rowHeight = std::min(size.height() / std::max(m_rowCount, 1.0), m_lineHeight * kMaxStepRow);
 }
 
@@ -65,7 +65,7 @@ QSizeF StepListLayout::preferredSize() const
         width = std::max(width, titleMetrics.horizontalAdvance(section.title) + 2 * kStepListEdge);
         for (const StepList::Step &step : section.steps) {
             const qreal text = std::ceil(stepMetrics.horizontalAdvance(step.text));
-            width = std::max(width, m_stepsLeft + kStepTextLeft + text + kStepTextRight + m_noteWidth);
+            width = std::max(width, m_stepsLeft + kStepTextLeft + text + kStepTextRight + roomOfNote(step));
         }
     }
     return {width, m_rowCount * std::max(m_minRowHeight, m_lineHeight * kPreferredStepRow)};
@@ -83,12 +83,19 @@ QRectF StepListLayout::stepRect(int step) const
 
 QRectF StepListLayout::stepTextRect(int step) const
 {
-    return stepRect(step).adjusted(kStepTextLeft, 0, -kStepTextRight, 0);
+    return stepRect(step).adjusted(kStepTextLeft, 0, m_noteWidth - roomOfNote(m_list.steps().at(step)) - kStepTextRight, 0);
+}
+
+qreal StepListLayout::roomOfNote(const StepList::Step &step) const
+{
+    return m_list.isProse ? QFontMetricsF(m_font).horizontalAdvance(step.note.text) + 2 * kStepListEdge : m_noteWidth;
 }
 
 QRect StepListLayout::stepNoteRect(int step) const
 {
-    return noteRect(stepRect(step).center().y());
+    QRect room = noteRect(stepRect(step).center().y());
+    room.setLeft(int(stepTextRect(step).right() + kStepTextRight));
+    return room;
 }
 
 QPointF StepListLayout::pointCentre(int point) const

@@ -41,6 +41,7 @@ public:
 private:
     void placeRows();
     QRect noteRect(qreal centreY) const;
+    qreal roomOfNote(const StepList::Step &step) const;
 
     StepList m_list;
     QFont m_font, m_stepFont;

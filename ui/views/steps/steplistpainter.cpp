@@ -74,8 +74,13 @@ private:
     {
         const QRectF room = m_layout.stepTextRect(number);
         const bool fits = QFontMetricsF(m_layout.stepFont()).horizontalAdvance(step.text) <= room.width();
-        m_painter.setFont(fits ? m_layout.stepFont() : m_layout.font()); // The proportional font is narrower.
-        m_painter.setPen(m_colors.text);
+        QFont font = fits ? m_layout.stepFont() : m_layout.font(); // The proportional font is narrower.
+        if (step.emphasis == StepList::Step::Emphasis::Strong)
+            font.setBold(true);
+        if (step.emphasis == StepList::Step::Emphasis::StruckOut)
+            font.setStrikeOut(true);
+        m_painter.setFont(font);
+        m_painter.setPen(font.strikeOut() ? m_colors.dim : m_colors.text);
         paintElided(step.text, room, Qt::AlignLeft);
         paintNote(step.note, m_layout.stepNoteRect(number), false);
     }

@@ -217,7 +217,7 @@ private Q_SLOTS:
         LessonRun run;
         run.id = QStringLiteral("run");
         run.experiment = LabTest::experiment();
-        LessonStage stage;
+        LessonStage stage(WorkerPool::defaultProgram());
         stage.resize(600, 700);
         stage.show();
         stage.setFindings({run}, {});

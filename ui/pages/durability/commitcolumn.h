@@ -1,0 +1,61 @@
+#pragma once
+
+#include "storage/labfile/settings.h"
+
+#include <QTimer>
+#include <QWidget>
+
+class QLabel;
+class QPushButton;
+class QScrollArea;
+class QToolButton;
+
+namespace retrylab {
+
+class CommitViewer;
+class SegmentedControl;
+
+/// The left column of the Durability page: the journal mode, the level, the steps of the commit, and the button that plays them.
+class CommitColumn : public QWidget
+{
+    Q_OBJECT
+public:
+    /// The viewer must outlive it.
+    explicit CommitColumn(CommitViewer &viewer);
+
+    /// Emits nothing.
+    void setSettings(const FileSettings &settings);
+    /// Whether TRUNCATE and PERSIST are offered too.
+    void setOffersAllModes(bool offers);
+    /// Moves the cut from the top of the list to its end, or stops doing so.
+    void togglePlaying();
+    bool isPlaying() const { return m_player.isActive(); }
+    void stopPlaying();
+
+    /// Otherwise wrapped text would make the preferred height the minimum.
+    bool hasHeightForWidth() const override { return false; }
+    QSize sizeHint() const override { return minimumSizeHint(); }
+    QSize minimumSizeHint() const override;
+
+Q_SIGNALS:
+    void settingsPicked(const retrylab::FileSettings &settings);
+
+protected:
+    void changeEvent(QEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
+
+private:
+    void revealCut();
+    void retranslate();
+
+    CommitViewer &m_viewer;
+    QLabel *m_stepsTitle, *m_walNote;
+    SegmentedControl *m_journal, *m_level;
+    QScrollArea *m_scroll;
+    QToolButton *m_operations;
+    QPushButton *m_play;
+    QTimer m_player;
+};
+
+} // namespace retrylab

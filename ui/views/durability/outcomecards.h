@@ -1,0 +1,46 @@
+#pragma once
+
+#include "session/showncommit.h"
+#include "widgets/accessibleitemlist.h"
+
+#include <QWidget>
+
+namespace retrylab {
+
+/// The outcomes of a power cut during a commit, worst first, each with its explanation. It only reports what the user picks.
+class OutcomeCards : public QWidget, public AccessibleItemList
+{
+    Q_OBJECT
+public:
+    OutcomeCards();
+
+    void setCommit(const ShownCommit &shown);
+    QRectF cardRect(int outcome) const { return cardRects(width()).value(outcome); }
+
+    int itemCount() const override;
+    int currentItem() const override { return m_shown.outcome; }
+    QString itemText(int outcome) const override;
+    int heightForWidth(int width) const override;
+
+Q_SIGNALS:
+    /// With -1 when the chosen one is picked again.
+    void picked(int outcome);
+
+protected:
+    void changeEvent(QEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
+    void mousePressEvent(QMouseEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    Verdict verdictOf(int outcome) const { return m_shown.analysis->cuts[m_shown.cut].outcomes[outcome].verdict; }
+    QString explanationOf(int outcome) const;
+    QString title() const;
+    qreal titleHeight(int width) const;
+    QList<QRectF> cardRects(int width) const;
+    void refresh();
+
+    ShownCommit m_shown;
+};
+
+} // namespace retrylab
