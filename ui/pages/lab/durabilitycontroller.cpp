@@ -2,6 +2,7 @@
 
 #include "model/history/runfacts.h"
 #include "pages/lab/state/experimentmodel.h"
+#include "pages/lab/state/killpointoutcomes.h"
 #include "pages/lab/state/playbackmodel.h"
 #include "pages/lab/tracecolumn.h"
 #include "session/labsession.h"
@@ -15,15 +16,14 @@
 namespace retrylab {
 
 DurabilityController::DurabilityController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback,
-                                           TraceColumn &column)
-    : m_session(session), m_settings(settings), m_playback(playback), m_column(column), m_levels(session.workerProgram())
+                                           const KillPointOutcomes &outcomes, TraceColumn &column)
+    : m_session(session), m_settings(settings), m_playback(playback), m_outcomes(outcomes), m_column(column),
+      m_levels(session.workerProgram()), m_adviser(session.workerProgram())
 {
     m_layersTimer.setInterval(250); // As for the timeline: labels that change more often cannot be read.
     m_layersTimer.callOnTimeout(this, [this] { showLayers(m_playback.moment()); });
     connect(&playback, &PlaybackModel::momentChanged, this, &DurabilityController::showMoment);
     connect(&column.cutOutcomes(), &CutOutcomeList::picked, this, &DurabilityController::runOutcome);
-
-    connect(&m_levels, &LevelController::fixChanged, this, &DurabilityController::fixChanged);
 
     connect(&playback, &PlaybackModel::subjectChanged, this, &DurabilityController::updateGrid);
     connect(&settings, &ExperimentModel::changed, this, &DurabilityController::updateGrid);
@@ -54,7 +54,13 @@ void DurabilityController::showMoment(const Moment &moment)
     else if (!m_layersTimer.isActive())
         m_layersTimer.start();
     m_column.cutOutcomes().setMoment(moment);
-    m_levels.setMoment(moment);
+    m_adviser.setMoment(m_playback.timeline().latest(), !m_outcomes.awaitsAnyPrediction());
+}
+
+void DurabilityController::setPageVisible(bool isVisible)
+{
+    m_levels.setPageVisible(isVisible);
+    m_adviser.setPageVisible(isVisible);
 }
 
 void DurabilityController::showLayers(const Moment &moment)
@@ -85,9 +91,9 @@ void DurabilityController::runOutcome(int outcome)
         m_session.start(experimentToRepeat(run), Run::Unlimited);
 }
 
-void DurabilityController::runFix()
+void DurabilityController::runAtDurableLevel()
 {
-    const std::optional<Experiment> fix = m_levels.fix();
+    const std::optional<Experiment> fix = m_adviser.atDurableLevel();
     if (!fix)
         return;
     m_settings.edit([&fix](Experiment &experiment) {
@@ -95,6 +101,22 @@ void DurabilityController::runFix()
         experiment = *fix;
         experiment.emptyFirst = emptiesFirst;
     });
+    Q_EMIT runWanted();
+}
+
+/// It changes the user's own settings if they can express that cut, so that the level that is chosen next stays too.
+void DurabilityController::runBreakingCut()
+{
+    const std::optional<Experiment> cut = m_adviser.breakingCut();
+    if (!cut)
+        return;
+    Experiment moved = m_settings.current();
+    moved.fault = cut->fault;
+    moved.cutOutcome = 0;
+    if (moved == *cut)
+        m_settings.edit([&moved](Experiment &experiment) { experiment = moved; });
+    else
+        m_settings.tryOut(*cut, [] { return tr("Counterexample"); });
     Q_EMIT runWanted();
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "pages/lab/cutadviser.h"
 #include "pages/lab/levelcontroller.h"
 
 #include <QTimer>
@@ -7,6 +8,7 @@
 namespace retrylab {
 
 class ExperimentModel;
+class KillPointOutcomes;
 class LabSession;
 class PlaybackModel;
 class TraceColumn;
@@ -18,20 +20,22 @@ class DurabilityController : public QObject
     Q_OBJECT
 public:
     /// All arguments must outlive it.
-    DurabilityController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback, TraceColumn &column);
+    DurabilityController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback,
+                         const KillPointOutcomes &outcomes, TraceColumn &column);
 
     /// Empty or incomplete while its runs are in progress.
     const LevelGrid &grid() const { return m_levels.grid(); }
     /// The grid, if it is shown and complete.
     std::optional<LevelGrid> shownGrid() const;
-    const LevelController &levels() const { return m_levels; }
-    LevelController &levels() { return m_levels; }
-    /// Repeats the run at the level that prevents its failure, if one has been found.
-    void runFix();
+    const CutAdviser &adviser() const { return m_adviser; }
+    /// See FailedWork::setPageVisible().
+    void setPageVisible(bool isVisible);
+    /// Each runs that advice of the adviser, if there is any.
+    void runAtDurableLevel();
+    void runBreakingCut();
 
 Q_SIGNALS:
     void gridChanged();
-    void fixChanged();
     /// Asks to run the current settings.
     void runWanted();
 
@@ -44,8 +48,10 @@ private:
     LabSession &m_session;
     ExperimentModel &m_settings;
     PlaybackModel &m_playback;
+    const KillPointOutcomes &m_outcomes;
     TraceColumn &m_column;
     LevelController m_levels;
+    CutAdviser m_adviser;
     QTimer m_layersTimer; ///< Limits updates during traffic, and while another program keeps writing.
 };
 

@@ -133,8 +133,10 @@ std::optional<Experiment> fixFor(const Timeline &run)
         return std::nullopt;
     const bool isRace = used.sharedRequest && used.clients == 2 && !hadFault(end) && !used.schedule.isEmpty();
     std::optional<Experiment> fixed = isRace ? used : withAllFaults(run);
-    if (!fixed || fixed->fault.place.fileOp()) // Another design has other file operations.
+    if (!fixed || (fixed->fault.place.fileOp() && !fixed->fault.cutsPower())) // Another design has other file operations.
         return std::nullopt;
+    if (const FaultPlace place = fixed->fault.place; place.fileOp()) // A harmless cut is followed by a search of all the others.
+        fixed->fault.place = FaultPlace::beforeStep(place.step());
     fixed->fault.place = samePlaceIn(*design, *fixed);
     fixed->design = *design;
     fixed->receiverRecognises = used.receiverRecognises || isByRelay || (used.fault.place.isAnywhere() && design->hasOutbox());

@@ -55,6 +55,7 @@ void LabNarrator::subscribe()
         if (m_playback.subject() == PageSubject::Grid)
             showHeadline(m_playback.moment());
     });
+    connect(&m_durability.adviser(), &CutAdviser::changed, this, [this] { showHeadline(m_playback.moment()); });
     connect(&m_experiment, &ExperimentModel::changed, this, [this] { showHeadline(m_playback.moment()); });
     connect(&m_experiment, &ExperimentModel::edited, this, [this] {
         showHeadline(m_playback.moment());
@@ -82,6 +83,8 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
     using Kind = Headline::Kind;
     const Moment &latest = m_playback.timeline().latest();
     Headline headline = headlineOf(latest, m_playback.selectedRequest());
+    if (m_durability.adviser().breakingCut())
+        headline.markAsLucky(tr("This cut was lucky: the level is durable, but the design fails at another cut."));
     const Kind kind = headline.kind;
     if (kind == Kind::Verdict && m_playback.source() == PlaybackModel::Source::Saved && m_playback.hasUnrevealed())
         return interimHeadline(headline);

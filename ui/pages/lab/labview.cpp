@@ -52,7 +52,7 @@ LabView::LabView(LabSession &session, QWidget *parent)
                                  new TableColumn(session, m_playback, m_viewer.tables()),
                                  new SettingsDrawer(m_settings, m_outcomes)},
       m_tools(new LabTools(this)), m_layout(*this, m_columns, m_settings, m_toggles),
-      m_durability(session, m_settings, m_playback, *m_columns.trace),
+      m_durability(session, m_settings, m_playback, m_outcomes, *m_columns.trace),
       m_traffic(session, m_settings, m_tracker, m_playback, *m_columns.trace),
       m_guarantees(m_settings, m_playback, m_predictions, m_outcomes, m_toggles, m_columns.setup->guarantees()),
       m_narrator(
@@ -194,7 +194,7 @@ void LabView::offerResults()
 
 bool LabView::awaitsResults() const
 {
-    return m_outcomes.isRunning() || m_durability.levels().isLookingForFix() || m_columns.setup->guarantees().isSearching() ||
+    return m_outcomes.isRunning() || m_durability.adviser().isSearching() || m_columns.setup->guarantees().isSearching() ||
            m_rehearsal.isRunning();
 }
 
@@ -282,13 +282,13 @@ QWidget *LabView::tools() const
 void LabView::showEvent(QShowEvent *)
 {
     m_outcomes.setPageVisible(true);
-    m_durability.levels().setPageVisible(true);
+    m_durability.setPageVisible(true);
 }
 
 void LabView::hideEvent(QHideEvent *)
 {
     m_outcomes.setPageVisible(false);
-    m_durability.levels().setPageVisible(false);
+    m_durability.setPageVisible(false);
 }
 
 void LabView::changeEvent(QEvent *event)
@@ -348,7 +348,7 @@ QList<std::pair<QString, Sheet>> LabView::sheets() const
     for (const Sheet &table : tableSheets(m_playback.moment()))
         sheets.append({table.name, table});
     const KillPointResults results = m_outcomes.shown();
-    sheets.append({tr("Outcomes at each kill point, for one request"),
+    sheets.append({tr("Outcomes at each kill point"),
                    casesSheet(QStringLiteral("outcomes"), results.cases, results.outcomes, experiment().file)});
     return sheets;
 }

@@ -76,6 +76,7 @@ public:
     /// A background run has yet to deliver an outcome, a guarantee or the next step.
     bool awaitsResults() const;
     const KillPointOutcomes &outcomes() const { return m_outcomes; }
+    const DurabilityController &durability() const { return m_durability; }
     const PlaybackModel &playback() const { return m_playback; }
     PredictionController &predictions() { return m_predictions; }
     LectureController &lecture() { return m_lecture; }

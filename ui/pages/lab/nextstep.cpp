@@ -9,7 +9,6 @@
 #include "pages/lab/state/experimentmodel.h"
 #include "pages/lab/state/playbackmodel.h"
 #include "pages/lab/state/settingstracker.h"
-#include "views/durability/levelgridheadline.h"
 #include "views/explanation/headlinebar.h"
 
 #include <algorithm>
@@ -45,7 +44,7 @@ void NextStepController::subscribe()
 {
     connect(&m_playback, &PlaybackModel::momentChanged, this, &NextStepController::update);
     connect(&m_settings, &ExperimentModel::changed, this, &NextStepController::update);
-    connect(&m_durability, &DurabilityController::fixChanged, this, &NextStepController::update);
+    connect(&m_durability.adviser(), &CutAdviser::changed, this, &NextStepController::update);
     connect(&m_headline, &HeadlineBar::nextStepWanted, this, &NextStepController::take);
 }
 
@@ -63,12 +62,13 @@ NextStepController::Step NextStepController::choose() const
                              m_playback.subject() != PageSubject::Grid && !m_tracker.differFromShownRun();
     if (!showsResult)
         return Step::None;
-    if (m_durability.levels().fix())
+    if (m_durability.adviser().atDurableLevel())
         return Step::RaiseLevel;
     // A presenter has a plan, and so has a lecture.
-    if (m_durability.levels().isLookingForFix() || m_playback.isPresenting() ||
-        m_playback.source() == PlaybackModel::Source::Saved)
+    if (m_durability.adviser().isSearching() || m_playback.isPresenting() || m_playback.source() == PlaybackModel::Source::Saved)
         return Step::None;
+    if (m_durability.adviser().breakingCut())
+        return Step::RunBreakingCut;
     if (fixFor(m_playback.timeline()))
         return Step::TryFix;
     if (isBad(end.verdict()) && (correctedDesign(end.experiment().design) || faultyDesignBefore(m_settings.own().design)))
@@ -90,11 +90,12 @@ NextStepController::Step NextStepController::chooseForTraffic() const
         return canFix ? Step::TryFix : Step::None;
     if (!now.hasEnded())
         return Step::None;
+    if (m_durability.adviser().breakingCut() && !m_playback.isPresenting())
+        return Step::RunBreakingCut;
     const QList<CauseCount> causes = now.assessment().causeCounts();
     if (now.verdict() != Verdict::Corrupt && !causes.isEmpty() && std::ranges::none_of(causes, isLossInCut, &CauseCount::kind))
         return canFix ? Step::TryFix : Step::None;
-    const FileSettings &file = now.experiment().file;
-    const bool canRaise = losesRows(now.cut()->effect()) && score.harm() && file.synchronous < durableLevel(file);
+    const bool canRaise = losesRows(now.cut()->effect()) && score.harm() && !now.experiment().file.isDurable();
     return canRaise ? Step::RaiseTrafficLevel : Step::None;
 }
 
@@ -114,14 +115,15 @@ void NextStepController::update()
         }
         return;
     case Step::RaiseLevel:
-        if (const auto &fix = m_durability.levels().fix())
-            m_headline.setNextStep(tr("Run again with %1").arg(synchronousWord(fix->file.synchronous)),
-                                   tr("The lowest synchronous level at which a test run did not have this outcome"));
-        return;
-    case Step::RaiseTrafficLevel:
+    case Step::RaiseTrafficLevel: {
+        const Journal journal = m_playback.timeline().experiment().file.journal;
         return m_headline.setNextStep(
-            tr("Run again with %1").arg(synchronousWord(durableLevel(m_settings.current().file))),
-            tr("Repeat the traffic at a higher synchronous level, and cut the power at the same point"));
+            tr("Run again with %1").arg(synchronousWord(durableLevel(journal))),
+            tr("Repeat the power cut at the cheapest level that is durable at every cut in %1 mode").arg(journalWord(journal)));
+    }
+    case Step::RunBreakingCut:
+        return m_headline.setNextStep(tr("Run the cut that breaks it"),
+                                      tr("Run a power cut at which this design fails, with this journal mode and level"));
     case Step::StartTraffic:
         if (const auto faulty = faultyDesignBefore(m_settings.own().design))
             return m_headline.setNextStep(tr("Try traffic without the fix"),
@@ -174,12 +176,13 @@ void NextStepController::take()
     switch (choose()) {
     case Step::None: return;
     case Step::BackToResult: return m_playback.seek(m_playback.timeline().events().size());
-    case Step::RaiseLevel: return m_durability.runFix();
+    case Step::RaiseLevel: return m_durability.runAtDurableLevel();
+    case Step::RunBreakingCut: return m_durability.runBreakingCut();
     case Step::StartLessons: return Q_EMIT lessonsWanted();
     case Step::TryFix: return tryFix();
     case Step::RaiseTrafficLevel: {
         Experiment raised = m_settings.current();
-        raised.file.synchronous = durableLevel(raised.file);
+        raised.file.synchronous = durableLevel(raised.file.journal);
         raised.fault.place = summarizeTraffic(m_playback.timeline().latest()).experiment.fault.place;
         if (!raised.fault.cutsPower() || !raised.fault.place)
             raised.cutAfterRequests = acknowledgedBeforeCut(m_playback.timeline());

@@ -12,8 +12,8 @@ class HeadlineBar;
 class PlaybackModel;
 class SettingsTracker;
 
-/// Offers one next step in the headline after each result: try the fix, raise the synchronous level, try live
-/// traffic, start the course. Before the first run, it offers the course.
+/// Offers one next step in the headline after each result: try the fix, raise the synchronous level, run the cut
+/// that breaks a lucky run, try live traffic, start the course. Before the first run, it offers the course.
 class NextStepController : public QObject
 {
     Q_OBJECT
@@ -31,7 +31,17 @@ Q_SIGNALS:
     void lessonsWanted();
 
 private:
-    enum class Step { None, BackToResult, TryFix, RaiseLevel, RaiseTrafficLevel, StartTraffic, KillAnywhere, StartLessons };
+    enum class Step {
+        None,
+        BackToResult,
+        TryFix,
+        RaiseLevel,
+        RaiseTrafficLevel,
+        RunBreakingCut,
+        StartTraffic,
+        KillAnywhere,
+        StartLessons
+    };
 
     Step choose() const;
     Step chooseForTraffic() const;

@@ -6,7 +6,6 @@
 #include "pages/lab/settings/settingsnotice.h"
 #include "pages/lab/state/experimentmodel.h"
 #include "pages/lab/state/killpointoutcomes.h"
-#include "views/durability/levelgridheadline.h"
 #include "views/guarantees/guaranteerow.h"
 #include "widgets/card.h"
 #include "widgets/reservedplace.h"
@@ -27,13 +26,29 @@ namespace {
 
 constexpr int kLeastSetupWidth = 270; ///< In pixels, with a font of 12 pixels.
 constexpr int kUsualRacers = 2, kUsualTrafficClients = 5;
+const QList<Journal> kUsualJournals{Journal::Delete, Journal::Wal};
+
+bool hasPowerCut(const Experiment &experiment)
+{
+    return (experiment.fault.place && experiment.fault.cutsPower()) || experiment.cutAfterRequests > 0;
+}
+
+/// Keeps the journal mode while this column shows it.
+void resetHiddenSettings(Experiment &experiment)
+{
+    const Journal journal = experiment.file.journal;
+    resetMoreSettings(experiment);
+    if (hasPowerCut(experiment) && kUsualJournals.contains(journal))
+        experiment.file.journal = journal;
+}
 
 } // namespace
 
 SetupColumn::SetupColumn(ExperimentModel &settings, KillPointOutcomes &outcomes, const QString &workerProgram)
     : m_settings(settings), m_outcomes(outcomes), m_clientsTitle(new SectionTitle), m_designTitle(new SectionTitle),
-      m_levelTitle(new SectionTitle), m_levelNote(new NoteLabel), m_count(new QSpinBox),
+      m_levelTitle(new SectionTitle), m_levelNote(new NoteLabel), m_count(new QSpinBox), m_journalRow(new QWidget),
       m_clientMode(new SegmentedControl("clientMode", 3)),
+      m_journal(new SegmentedControl("journalMode", int(kUsualJournals.size()))),
       m_level(new SegmentedControl("synchronous", int(allSynchronous().size()))), m_notice(new SettingsNotice(settings)),
       m_run(new QPushButton), m_levels(new LinkButton("compareLevels")), m_more(new LinkButton("moreSettings")),
       m_reset(new LinkButton("resetMoreSettings")), m_guarantees(new GuaranteeRow(workerProgram))
@@ -59,6 +74,16 @@ SetupColumn::SetupColumn(ExperimentModel &settings, KillPointOutcomes &outcomes,
     auto *clients = new QHBoxLayout;
     clients->addWidget(m_count);
     clients->addWidget(m_clientMode, 1);
+    auto *journalTitle = new SectionTitle;
+    journalTitle->setText(u"journal_mode"_s);
+    m_journal->setAccessibleName(journalTitle->text());
+    auto *journal = new QHBoxLayout(m_journalRow);
+    journal->setContentsMargins({});
+    journal->addWidget(journalTitle);
+    journal->addWidget(m_journal, 1);
+    auto *level = new QHBoxLayout;
+    level->addWidget(m_levelTitle, 1);
+    level->addWidget(m_levels);
     auto *more = new QHBoxLayout;
     more->addWidget(m_more);
     more->addStretch();
@@ -75,8 +100,10 @@ SetupColumn::SetupColumn(ExperimentModel &settings, KillPointOutcomes &outcomes,
     column->addWidget(new KillPointField(settings, outcomes), 1);
     column->addWidget(m_notice);
     column->addSpacing(kPageMargin - 3);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_levelTitle, m_level, m_levelNote, m_levels})
-        column->addWidget(part);
+    column->addWidget(m_journalRow);
+    column->addLayout(level);
+    column->addWidget(m_level);
+    column->addWidget(m_levelNote);
     column->addSpacing(kPageMargin - 3);
     column->addWidget(m_run);
     column->addLayout(more);
@@ -92,6 +119,9 @@ SetupColumn::SetupColumn(ExperimentModel &settings, KillPointOutcomes &outcomes,
                                                            : 1;
         chooseClients(m_count->value() > 1 ? m_count->value() : usual, mode);
     });
+    connect(m_journal, &SegmentedControl::picked, this, [this](int index) {
+        m_settings.edit([index](Experiment &experiment) { experiment.file.journal = kUsualJournals[index]; });
+    });
     connect(m_level, &SegmentedControl::picked, this, [this](int index) {
         m_settings.edit([index](Experiment &experiment) { experiment.file.synchronous = allSynchronous()[index]; });
     });
@@ -100,7 +130,7 @@ SetupColumn::SetupColumn(ExperimentModel &settings, KillPointOutcomes &outcomes,
     connect(m_levels, &QToolButton::clicked, this, &SetupColumn::levelsWanted);
     connect(m_more, &QToolButton::toggled, this, &SetupColumn::showSettings);
     connect(m_more, &QToolButton::toggled, this, &SetupColumn::moreToggled);
-    connect(m_reset, &QToolButton::clicked, this, [this] { m_settings.edit(resetMoreSettings); });
+    connect(m_reset, &QToolButton::clicked, this, [this] { m_settings.edit(resetHiddenSettings); });
     connect(&settings, &ExperimentModel::changed, this, &SetupColumn::showSettings);
     connect(&settings, &ExperimentModel::changed, this, &SetupColumn::showNotes);
     retranslate();
@@ -181,19 +211,17 @@ void SetupColumn::showSettings()
     m_count->setValue(experiment.clients);
     m_clientMode->setCurrent(int(clientModeOf(experiment)));
     m_level->setCurrent(int(allSynchronous().indexOf(experiment.file.synchronous)));
-    const bool cutsPower = (experiment.fault.place && experiment.fault.cutsPower()) || experiment.cutAfterRequests > 0;
-    const QString ofCut = experiment.file.synchronous >= durableLevel(experiment.file)
-                              ? tr("This level syncs every commit completely. The journal mode is %1.")
-                          : experiment.plannedRequests() > 1
-                              ? tr("A power cut can also undo earlier requests. The journal mode is %1.")
-                              : tr("The level decides what a power cut can lose. The journal mode is %1.");
-    m_levelNote->setText(cutsPower ? ofCut.arg(journalWord(experiment.file.journal))
-                                   : tr("The level matters in a power cut. A kill has the same result at every level."));
+    m_journal->setCurrent(int(kUsualJournals.indexOf(experiment.file.journal)));
+    m_journalRow->setVisible(hasPowerCut(experiment));
+    const QString ofCut = experiment.file.journal == Journal::Wal
+                              ? tr("A commit appends pages to a log, the WAL. The level sets its fsyncs.")
+                              : tr("A commit first saves the old pages in a journal. The level sets its fsyncs.");
+    m_levelNote->setText(
+        hasPowerCut(experiment) ? ofCut : tr("The level matters in a power cut. A kill has the same result at every level."));
 
-    Experiment chosen = experiment;
-    chosen.fault = {}; // Its target depends on the number of requests.
-    Experiment usual = chosen;
-    resetMoreSettings(usual);
+    Experiment chosen = experiment, usual = experiment;
+    resetHiddenSettings(usual);
+    chosen.fault = usual.fault = {}; // Its target depends on the number of requests.
     const QStringList changed = differingSettings(chosen, usual);
     m_more->setText(m_more->isChecked() ? tr("Fewer settings")
                     : changed.isEmpty() ? tr("More settings")
@@ -206,7 +234,7 @@ void SetupColumn::showSettings()
 
 void SetupColumn::nameLevelsLink()
 {
-    m_levels->setText(m_outcomes.awaitsAnyPrediction() ? tr("Predict all points to compare levels") : tr("Compare the levels"));
+    m_levels->setText(m_outcomes.awaitsAnyPrediction() ? tr("Predict all points first") : tr("Compare the levels"));
 }
 
 void SetupColumn::retranslate()
@@ -223,6 +251,9 @@ void SetupColumn::retranslate()
     m_clientMode->setSegment(int(ClientMode::Continuous), tr("Traffic"),
                              tr("Each client sends its next order when it has finished the last one, until you click Stop"));
     m_designTitle->setText(tr("Server design"));
+    m_journal->setSegment(0, journalWord(Journal::Delete),
+                          tr("A commit saves the old pages in a journal, writes the database, and deletes the journal"));
+    m_journal->setSegment(1, journalWord(Journal::Wal), tr("A commit appends the new pages to a write-ahead log"));
     m_level->setAccessibleName(m_levelTitle->text());
     for (int index = 0; index < allSynchronous().size(); ++index) {
         m_level->setSegment(index, synchronousWord(allSynchronous()[index]),

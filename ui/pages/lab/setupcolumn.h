@@ -65,7 +65,8 @@ private:
     const KillPointOutcomes &m_outcomes;
     QLabel *m_clientsTitle, *m_designTitle, *m_levelTitle, *m_levelNote;
     QSpinBox *m_count;
-    SegmentedControl *m_clientMode, *m_level;
+    QWidget *m_journalRow;
+    SegmentedControl *m_clientMode, *m_journal, *m_level;
     SettingsNotice *m_notice;
     QPushButton *m_run;
     QToolButton *m_levels, *m_more, *m_reset;

@@ -110,14 +110,14 @@ private Q_SLOTS:
         run();
         QTRY_COMPARE(nextStep(), "Try the fix");
         click<QToolButton>("compareLevels");
-        QTRY_COMPARE(label("headlineText"), "Below EXTRA, a power cut can lose commits.");
+        QTRY_COMPARE(label("headlineText"), "In DELETE mode, a power cut can lose commits below EXTRA.");
     }
 
     void resultsForTrafficSayThatTheyAreReduced()
     {
         chooseClients(u"continuous");
         trigger("showGuarantees");
-        QCOMPARE(label("outcomeCaption"), "outcome for one request");
+        QCOMPARE(label("outcomeCaption"), "too many requests for outcomes");
         showLabTab(TraceColumn::Levels);
         QCOMPARE(m_window->view().subject(), PageSubject::Grid);
         QVERIFY(headlineDetail().startsWith("Tested without traffic"));

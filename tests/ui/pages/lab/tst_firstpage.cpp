@@ -209,7 +209,7 @@ private Q_SLOTS:
         clickGap(6);
         press("run");
         QTRY_COMPARE(killPointOutcomes(), QStringList(7, "once"));
-        QCOMPARE(label("outcomeCaption"), "outcome for one request");
+        QCOMPARE(label("outcomeCaption"), "outcome of a run");
         settle();
         QVERIFY(playFailureUnder(FaultClass::Race));
         QTRY_COMPARE(now().verdict(), Verdict::Duplicate);

@@ -160,7 +160,7 @@ private Q_SLOTS:
         chooseIn("synchronous", "OFF");
         chooseClients(u"5");
         QCOMPARE(settledOutcomes(), ofKills);
-        QCOMPARE(label("outcomeCaption"), "outcome for one request");
+        QCOMPARE(label("outcomeCaption"), "outcome of a run");
 
         chooseDesign(u"one-commit");
         chooseFailure(Fault::Kind::PowerCut);
@@ -182,9 +182,10 @@ private Q_SLOTS:
         openWindow({1366, 768});
         click<QToolButton>("compareLevels");
         QVERIFY(find<LevelGridView>()->isVisible());
-        QTRY_COMPARE(headline().headline().text, "Below EXTRA, a power cut can lose commits.");
-        QVERIFY(headlineDetail().startsWith("At EXTRA in DELETE mode, it loses none"));
-        QVERIFY(find<LevelGridView>()->footnote().contains("NORMAL they can also corrupt"));
+        QTRY_COMPARE(headline().headline().text, "In DELETE mode, a power cut can lose commits below EXTRA.");
+        QVERIFY(headlineDetail().startsWith("At EXTRA, it loses none"));
+        const LevelGrid &grid = find<LevelGridView>()->grid();
+        QCOMPARE(grid.rows[1 + int(Synchronous::Normal)].cells.constLast().verdicts.value(0), Verdict::Corrupt);
         QVERIFY(find<QTableView>("jobs")->isVisible());
     }
 
@@ -246,7 +247,7 @@ private Q_SLOTS:
             menu->close();
             QCOMPARE(killPointOutcomes().at(point), "once");
         }
-        QCOMPARE(label("outcomeCaption"), "one request; you were right at 3 of 4");
+        QCOMPARE(label("outcomeCaption"), "you were right at 3 of 4");
         QVERIFY(find<QToolButton>("compareLevels")->isEnabled());
         runToEnd(); // Its kill point has been predicted.
     }
@@ -263,7 +264,7 @@ private Q_SLOTS:
         settle();
         trigger("hideOutcomes");
         QCOMPARE(settledOutcomes(), QStringList(5, "predict…"));
-        QCOMPARE(find<QToolButton>("compareLevels")->text(), "Predict all points to compare levels");
+        QCOMPARE(find<QToolButton>("compareLevels")->text(), "Predict all points first");
         run();
         QTRY_VERIFY(headline().isAsking());
         QVERIFY(now().jobs().isEmpty());

@@ -243,7 +243,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("after");
         QTest::newRow("power cut") << "cutTraffic"
                                    << "no power cut"
-                                   << "simulated power cut (outcome 1)";
+                                   << "simulated power cut (worst outcome)";
         QTest::newRow("deletion") << "deleteRecords"
                                   << "no records deleted"
                                   << "records deleted: 12";

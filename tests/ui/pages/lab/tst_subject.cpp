@@ -155,14 +155,15 @@ private Q_SLOTS:
         QCOMPARE(lab().figureContent().outcomes.size(), 5);
     }
 
-    void marksAreForOneRequestAndARaceHidesThem()
+    void marksFollowTheClientsAndARaceHidesThem()
     {
         openWith(LabTest::experiment(u"lookup-outside-no-key"));
         showOutcomes();
         const Marks ofOne = marks();
         chooseClients(u"2");
-        QCOMPARE(marks(), ofOne);
-        QCOMPARE(label("outcomeCaption"), "outcome for one request");
+        QTRY_COMPARE(marks().size(), ofOne.size());
+        QCOMPARE(lab().outcomes().shown().cases.constFirst().experiment.clients, 2);
+        QCOMPARE(label("outcomeCaption"), "outcome of a run");
         chooseClients(u"same"); // The race alone can cause a duplicate.
         QVERIFY(marks().isEmpty());
         clickGap(3);
@@ -170,7 +171,7 @@ private Q_SLOTS:
         QVERIFY(marks().isEmpty() && lab().figureContent().outcomes.isEmpty());
         QCOMPARE(label("outcomeCaption"), "a race has no outcome per point");
         chooseClients(u"single");
-        QCOMPARE(marks(), ofOne);
+        QTRY_COMPARE(marks(), ofOne);
     }
 
     void marksLeaveTheLiveRunOnThePage()
@@ -266,12 +267,11 @@ private Q_SLOTS:
         QTest::addColumn<QString>("detail");
         QTest::newRow("wal") << "one-commit"
                              << "In WAL mode, a power cut is unsafe at OFF and NORMAL."
-                             << "The lowest level with no unsafe kill point is FULL.";
-        QTest::newRow("kill")
-            << "effect-first"
-            << "Below FULL, a power cut can lose commits."
-            << "At FULL in WAL mode, it loses none, and does no more harm than a kill. A kill is unsafe at 1 of 5 "
-               "kill points, at every level.";
+                             << "The lowest level that is safe at every cut is FULL.";
+        QTest::newRow("kill") << "effect-first"
+                              << "In WAL mode, a power cut can lose commits below FULL."
+                              << "At FULL, it loses none, and does no more harm than a kill. A kill is unsafe at 1 of 5 "
+                                 "kill points, at every level.";
     }
     SLOW void theGridHasItsOwnHeadline()
     {
@@ -297,7 +297,7 @@ private Q_SLOTS:
         trigger("addToLecture");
         QVERIFY(!m_window->view().lecture().isInLecture() && find<MessageBar>()->isVisible());
         const QString footnote = find<LevelGridView>()->footnote();
-        QVERIFY2(footnote.contains("OFF") && !footnote.contains("NORMAL"), qPrintable(footnote));
+        QVERIFY2(footnote.contains("journal WAL") && footnote.contains("checkpoint"), qPrintable(footnote));
         showLabTab(TraceColumn::Trace);
         QCOMPARE(headline(), ofRun);
     }
@@ -493,13 +493,13 @@ private Q_SLOTS:
     {
         openWith(powerCut(Journal::Wal, Synchronous::Normal));
         showOutcomes();
-        QCOMPARE(killPoints().itemText(6), "Power cut after reply. Worst outcome for one request: lost.");
+        QCOMPARE(killPoints().itemText(6), "Power cut after reply. Worst outcome: lost.");
         showGrid();
         QString csv;
         QTextStream out(&csv);
         print(lab().sheets().value(0).second, Format::Csv, out);
         const QStringList lines = csv.remove(u'\r').split(u'\n');
-        QVERIFY2(lines.value(0).startsWith("design,fault,journal,synchronous,") && lines[0].endsWith("after-reply"),
+        QVERIFY2(lines.value(0).startsWith("design,fault,journal,synchronous,") && lines[0].endsWith("after-reply,inside-commit"),
                  qPrintable(csv));
         QVERIFY2(lines.value(3).startsWith("one-commit,simulated-power-cut,WAL,NORMAL,") && lines[3].contains("lost"),
                  qPrintable(csv));

@@ -136,10 +136,12 @@ void KillPointField::showOutcomes()
     case BeforePrediction: caption = tr("outcomes appear after a run"); break;
     case Covered: caption = tr("outcomes are hidden for now"); break;
     case InRace: caption = tr("a race has no outcome per point"); break;
+    case TooManyRequests: caption = tr("too many requests for outcomes"); break;
+    case NotRepeatable: caption = tr("run it to see the outcome"); break;
     case Shown:
-        caption = predicted > 0 ? tr("one request; you were right at %1 of %2").arg(correct).arg(predicted)
-                  : m_settings.current().fault.cutsPower() ? tr("worst outcome with only one request")
-                                                           : tr("outcome for one request");
+        caption = m_settings.current().fault.cutsPower() ? tr("worst outcome of a run") : tr("outcome of a run");
+        if (predicted > 0)
+            caption = tr("you were right at %1 of %2").arg(correct).arg(predicted);
         break;
     }
     m_caption->setText(caption);

@@ -105,7 +105,7 @@ QString KillPointList::descriptionAt(int point) const
         return tr("%1. Press Enter to predict its outcome.").arg(place);
     if (!result.outcome)
         return place + u'.';
-    QString text = (m_fault.cutsPower() ? tr("%1. Worst outcome for one request: %2.") : tr("%1. Outcome for one request: %2."))
+    QString text = (m_fault.cutsPower() ? tr("%1. Worst outcome: %2.") : tr("%1. Outcome: %2."))
                        .arg(place, verdictWord(*result.outcome));
     if (result.outcome->qualifier == Qualifier::OtherFault)
         text += u' ' + tr("The run did harm, but the other settings can do that without a crash.");

@@ -12,15 +12,34 @@ namespace retrylab {
 
 namespace {
 
-Experiment withOneRequest(const Experiment &settings)
+constexpr int kMaxClientsWithOutcomes = 10, kMaxRequestsWithOutcomes = 20;
+
+/// Why these settings get no outcomes, if they do not.
+std::optional<KillPointOutcomes::Visibility> obstacleToOutcomes(const Experiment &settings)
 {
-    Experiment one = sweepSettings(settings);
-    setClients(one, 1, ClientMode::DifferentRequests);
-    one.requestsEach = 1;
-    one.fault.target = {};
-    one.messages = false;
-    one.askAgain = true;
-    return one;
+    using enum KillPointOutcomes::Visibility;
+    if (settings.sharedRequest && settings.clients > 1)
+        return InRace;
+    if (settings.isTraffic() || settings.clients > kMaxClientsWithOutcomes ||
+        settings.plannedRequests() > kMaxRequestsWithOutcomes)
+        return TooManyRequests;
+    return settings.schedule.isEmpty() ? std::nullopt : std::optional(NotRepeatable);
+}
+
+/// What the cases run. Settings that get no outcomes are reduced to one request, which is enough for its file operations.
+Experiment settingsOfCases(const Experiment &settings)
+{
+    Experiment base = sweepSettings(settings);
+    base.messages = false;
+    if (!obstacleToOutcomes(settings)) {
+        base.script = settings.script;
+        return base;
+    }
+    setClients(base, 1, ClientMode::DifferentRequests);
+    base.requestsEach = 1;
+    base.fault.target = {};
+    base.askAgain = true;
+    return base;
 }
 
 } // namespace
@@ -79,7 +98,7 @@ void KillPointOutcomes::setFileOperationsWanted(bool wanted)
 
 void KillPointOutcomes::takeSettings()
 {
-    const Experiment base = withOneRequest(m_settings.current());
+    const Experiment base = settingsOfCases(m_settings.current());
     if (base == m_base)
         return update();
     m_base = base;
@@ -90,6 +109,8 @@ void KillPointOutcomes::takeSettings()
 void KillPointOutcomes::restart()
 {
     m_results = {killPointCases(m_base)};
+    for (Case &one : m_results.cases)
+        one.experiment.script = m_base.script;
     m_recordings.clear();
     m_failure.clear();
     m_hasStarted = false;
@@ -119,8 +140,10 @@ KillPointOutcomes::Visibility KillPointOutcomes::findVisibility() const
     const Experiment &settings = m_settings.current();
     if (!m_isEnabled || m_results.cases.isEmpty() || !settings.problem().isEmpty())
         return Visibility::Off;
-    if (settings.sharedRequest && settings.clients > 1)
-        return Visibility::InRace;
+    if (const auto obstacle = obstacleToOutcomes(settings))
+        return *obstacle;
+    if (!settings.emptyFirst)
+        return Visibility::NotRepeatable;
     const bool isUnderWay = m_playback.isPresenting() && !m_playback.timeline().latest().hasEnded();
     if (m_questions.isAsking() || m_playback.hasUnrevealed() || isUnderWay)
         return Visibility::Covered;
@@ -149,7 +172,7 @@ KillPointResults KillPointOutcomes::shown() const
 
 bool KillPointOutcomes::appliesTo(const Experiment &run) const
 {
-    return withOneRequest(run) == m_base;
+    return !obstacleToOutcomes(run) && settingsOfCases(run) == m_base;
 }
 
 QList<Recording> KillPointOutcomes::recordings() const
@@ -191,7 +214,8 @@ bool KillPointOutcomes::awaitsAnyPrediction() const
 bool KillPointOutcomes::requiresQuestion() const
 {
     const Experiment &settings = m_settings.current();
-    return m_questions.isRequired() && (settings.plannedRequests() > 1 || awaitsPrediction(rowOfKillPoint(settings)));
+    return m_questions.isRequired() &&
+           (obstacleToOutcomes(settings) || !settings.emptyFirst || awaitsPrediction(rowOfKillPoint(settings)));
 }
 
 QList<Verdict> KillPointOutcomes::predictableVerdicts() const

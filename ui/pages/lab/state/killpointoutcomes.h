@@ -12,7 +12,7 @@ class ExperimentModel;
 class PlaybackModel;
 class PredictionController;
 
-/// The outcome of a crash at each kill point, for one request with the current settings, and which of them the user may see.
+/// The outcome that Run would give at each kill point with the current settings, and which of them the user may see.
 ///
 /// They come from runs of their own on temporary files, so nothing that happens in the live run can change one.
 class KillPointOutcomes : public QObject
@@ -25,7 +25,9 @@ public:
         Off,
         BeforePrediction, ///< No crash of this design has been predicted and watched yet.
         Covered,          ///< A question is open, or a lecture has yet to show its result.
-        InRace,           ///< One request says nothing about several at once.
+        InRace,           ///< One interleaving says little about the others.
+        TooManyRequests,  ///< The runs would take too long.
+        NotRepeatable,    ///< The outcome depends on existing rows, or on a recorded schedule.
     };
 
     /// All arguments must outlive it.
@@ -40,7 +42,7 @@ public:
     Visibility visibility() const { return m_visibility; }
     /// Every case, with the outcomes that may be shown.
     KillPointResults shown() const;
-    /// Whether a run has the settings of the cases, apart from its kill point and its number of requests.
+    /// Whether a run has the settings of the cases, apart from its kill point.
     bool appliesTo(const Experiment &run) const;
     /// The runs behind those outcomes.
     QList<Recording> recordings() const;

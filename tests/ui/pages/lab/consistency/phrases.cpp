@@ -74,14 +74,14 @@ const QList<Phrase> &sentencePhrases()
         {R"([Aa] crash between (an|the|sending) )", because(Cause::Crash)},
         {R"((a commit|a record|sent status) lost in the power cut|that was not durable$)", because(Cause::PowerCut)},
         {R"(not identified|change by another program)", because(Cause::Impossible)},
-        {R"(synchronous=\w+: (the journal rolled|COMMIT returned without|the writes had not|only some writes))",
+        {R"(synchronous=\w+[^:.]*: (the journal rolled|COMMIT returned without|the writes had not|only some writes))",
          because(Cause::PowerCut)},
 
         {R"(A kill is unsafe at (?<n>\d+) of (?<total>\d+) kill points)", {Kind::GridKills}},
         {R"(In \w+ mode, a power cut is unsafe at (?<name>[^.]+)|No kill point is unsafe at any level)", {Kind::GridLevels}},
         {R"(a power cut is no worse than a kill is (?<name>\w+))", {Kind::GridLikeKill}},
 
-        {R"(even the highest level|A kill is unsafe too|not every case is shown|at \d+ of \d+ (kill )?points|unsafe kill point|kill points tested|is it safe to)",
+        {R"(even \w+ has an unsafe|lowest level that is safe|A kill is unsafe too|not every case is shown|at \d+ of \d+ (kill )?points|unsafe kill point|kill points tested|is it safe to)",
          {}},
     };
     return phrases;

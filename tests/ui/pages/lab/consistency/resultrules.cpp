@@ -46,20 +46,11 @@ void PageCheck::checkMarks()
     if (m_page.marks.isEmpty())
         return;
     const Experiment &chosen = m_page.settings;
-    expect(Rule::Marks, m_page.marksCaption.contains("one request"), m_page.marksCaption,
-           "the outcomes are those of one request");
+    expect(Rule::Marks, !chosen.isTraffic() && chosen.emptyFirst, "the outcomes", "a run cannot be repeated");
     expect(Rule::Marks, !m_page.isAsking, "the outcomes", "a question is open");
     expect(Rule::Marks, !chosen.sharedRequest || chosen.clients == 1, "the outcomes", "the clients race");
 
-    Experiment base = withoutTraffic(chosen);
-    base.forgetSchedule();
-    base.clients = base.requestsEach = 1;
-    base.workload = ClientWorkload::Copies;
-    base.workers = Experiment().workers;
-    base.sharedRequest = base.messages = false;
-    base.askAgain = true;
-    base.fault.target = {};
-    const QList<Case> cases = killPointCases(base);
+    const QList<Case> cases = killPointCases(chosen);
     expect(Rule::Marks, m_page.marks.size() == cases.size(), QString("%1 outcomes").arg(m_page.marks.size()),
            QString("the design has %1 kill points").arg(cases.size()));
     for (const VisiblePage::KillPointMark &mark : m_page.marks) {
@@ -73,7 +64,7 @@ void PageCheck::checkMarks()
         for (const QString &text : {mark.word, mark.spoken}) {
             const bool isTrue = text == "inconclusive" ? isHarm(truth.worstEnding())
                                                        : endingsIn(text) == QSet{truth.worstEnding()};
-            expect(Rule::Marks, isTrue, "outcome: " + text, "a fresh run of one request is " + nameOf(truth.worstEnding()));
+            expect(Rule::Marks, isTrue, "outcome: " + text, "a fresh run is " + nameOf(truth.worstEnding()));
         }
     }
 }
@@ -84,7 +75,7 @@ void PageCheck::checkCutOutcomes()
     if (shown.isEmpty())
         return;
     expect(Rule::NothingLater, std::ranges::any_of(m_truth.events(), &Event::powerCut), "cut outcomes", "the power is still on");
-    const auto verdictOf = [](const QString &outcome) { return outcome.section(": ", 0, 0); };
+    const auto verdictOf = [](const QString &outcome) { return outcome.section(QRegularExpression(": |, although"), 0, 0); };
     if (isSameRun(m_page.run, m_previous.run) && m_previous.cutOutcomes.size() == shown.size()) {
         for (qsizetype i = 0; i < shown.size(); ++i)
             expect(Rule::CutOutcomes, shown[i] == m_previous.cutOutcomes[i], verdictOf(shown[i]),
@@ -200,9 +191,9 @@ void PageCheck::checkGrid()
             endings << truth.worstEnding();
             isDecidable &= truth.isDecidable();
         }
-        if (isDecidable)
-            expect(Rule::Grid, endingsIn(cell.text) == endings, cell.text,
-                   "fresh runs are at worst " + nameOf(*std::ranges::max_element(endings)));
+        if (isDecidable) // Inside the commits, the experiment is only the worst of several.
+            expect(Rule::Grid, cell.isInside ? endingsIn(cell.text).contains(endings) : endingsIn(cell.text) == endings,
+                   cell.text, "fresh runs are at worst " + nameOf(*std::ranges::max_element(endings)));
     }
 }
 

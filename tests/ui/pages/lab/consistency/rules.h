@@ -15,7 +15,7 @@ enum class Rule {
     Agreement,    ///< No two statements give different verdicts for the same subject.
     Harmless,     ///< A run without a fault does no harm.
     Cause,        ///< A named cause is real.
-    Marks,        ///< The outcome at a kill point equals a fresh run of one request.
+    Marks,        ///< The outcome at a kill point equals a fresh run with the settings on screen.
     CutOutcomes,  ///< The outcomes of a power cut equal fresh runs, and never change.
     Grid,         ///< A cell of the grid of levels equals fresh runs.
     Score,        ///< The scoreboard of traffic equals the oracle's count, and the headline repeats it.

@@ -44,6 +44,18 @@ bool onlyCountsEffects(const VisiblePage::Statement &statement, const Assertion 
            assertion.kind != Assertion::Kind::RetryWasSafe;
 }
 
+bool hasPowerCut(const VisiblePage &page)
+{
+    return std::ranges::any_of(page.run.events, &Event::powerCut);
+}
+
+bool isLuckyCut(const VisiblePage &page)
+{
+    return hasPowerCut(page) && std::ranges::any_of(page.statements, [](const VisiblePage::Statement &statement) {
+               return statement.text.contains("cut was lucky") || statement.text.contains("a worse one is possible");
+           });
+}
+
 QList<Assertion> assertionsOf(const VisiblePage::Statement &statement)
 {
     return statement.isVerdict ? assertionsInLabel(statement.text) : assertionsIn(statement.text);
@@ -75,6 +87,12 @@ void PageCheck::checkStatements()
                        "no request has that outcome");
                 continue;
             }
+            if (statement.text == "!" && isLuckyCut(m_page)) {
+                expect(Rule::Verdict, !m_truth.isDecidable() || !isHarm(m_truth.worstEnding()), "a lucky cut", "it did harm");
+                continue;
+            }
+            if (statement.text == "✓" && statement.panel == VisiblePage::Panel::Headline && hasPowerCut(m_page))
+                expect(Rule::Verdict, m_page.run.experiment.file.isDurable(), quoted(statement), "another cut can do harm");
             checkAssertion(statement, assertion);
             const bool isOfSeveral = statement.client >= 0 && m_truth.requests(statement.client).size() > 1;
             if ((assertion.kind != Verdict && assertion.kind != Sign) || isOfSeveral || m_truth.isDecidable() ||
@@ -242,9 +260,9 @@ void PageCheck::checkSummary(const QString &text, const Assertion &assertion)
            isOfGrid ? "there is no grid" : "the page shows the grid of levels");
     QStringList results, unsafeLevels;
     for (const VisiblePage::GridCell &cell : m_page.grid) {
-        if (!cell.experiment.fault.cutsPower())
+        if (!cell.experiment.fault.cutsPower() && !cell.isInside)
             results << cell.text;
-        else if (isUnsafe(cell.text))
+        if (cell.experiment.fault.cutsPower() && isUnsafe(cell.text))
             unsafeLevels << synchronousWord(cell.experiment.file.synchronous);
     }
     unsafeLevels.removeDuplicates();

@@ -105,7 +105,7 @@ void readDurability(const QWidget &view, VisiblePage &page)
         int item = 0;
         for (const LevelGrid::Row &row : grid->grid().rows) {
             for (const LevelGrid::Cell &cell : row.cells)
-                page.grid.append({cell.experiment, grid->itemText(item++).section(": ", 1)});
+                page.grid.append({cell.experiment, grid->itemText(item++).section(": ", 1), &cell == &row.cells.constLast()});
         }
     }
 }

@@ -35,6 +35,7 @@ struct VisiblePage
     {
         Experiment experiment;
         QString text;
+        bool isInside = false; ///< It stands for every cut inside the commits.
     };
     struct Row
     {
