@@ -100,7 +100,7 @@ int pageCommand(const Invocation &call, const Options &options)
     const auto runs = loadRuns(path);
     if (!runs)
         return usageError(runs.error().text());
-    const auto steps = withGuaranteeTables(*runs);
+    const auto steps = withComputedSlides(*runs);
     if (!steps)
         return runError(steps.error());
     return saveAndReport({{true, options.page, *steps}}) ? ExitOk : ExitCouldNotRun;

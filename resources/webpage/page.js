@@ -472,6 +472,9 @@ function guarantees({rows, legend}, texts) {
     return [el('div', {className: 'table guarantees', tabIndex: 0, role: 'group', 'aria-label': texts[told().title]}, table), el('p', {}, texts[legend])];
 }
 
+/// A tree of [tag, class, ...children], whose leaves are texts.
+const elements = ([tag, className, ...children]) => el(tag, {className}, ...children.map(child => Array.isArray(child) ? elements(child) : child));
+
 function draw() {
     const {texts, page: words} = spoken(), run = runs[shown.run];
     const focus = document.activeElement.id;
@@ -485,7 +488,8 @@ function draw() {
                                                      lecture: !areOnRail(), traffic: isTraffic()});
     show(parts.head, el('header', {}, el('h1', {}, title), chooser(texts, words), tools(words)),
          caption ? el('p', {className: 'words'}, caption) : null, settingsLine ? el('p', {className: 'settings'}, settingsLine) : null,
-         run.isText ? null : headline(texts, words), ...told().guarantees ? guarantees(told().guarantees, texts) : []);
+         run.isText ? null : headline(texts, words), ...told().guarantees ? guarantees(told().guarantees, texts) : [],
+         told().commit ? elements(told().commit) : null);
     controls.show(texts, words);
     show(parts.foot, ...foot(words));
     if (!run.compared)

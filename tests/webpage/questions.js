@@ -3,7 +3,7 @@
 const assert = require('node:assert');
 const {Page} = require('./browser');
 
-const STEP_COUNT = 29;
+const STEP_COUNT = 31;
 /// By step: the (jobs, records) that a kill before COMMIT, after COMMIT, and after committing only the job leaves.
 const ROWS_AFTER_CRASH = {5: [0, 0], 6: [1, 1], 7: [1, 0]};
 

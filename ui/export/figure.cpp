@@ -13,11 +13,10 @@
 #include "model/history/masked.h"
 #include "model/history/timeline.h"
 #include "narration/headline.h"
+#include "narration/powercuttext.h"
 #include "narration/why.h"
 #include "pages/designs/chaosplot.h"
 #include "pages/designs/searchoutcomelist.h"
-#include "pages/durability/levelsdelegate.h"
-#include "pages/durability/levelsmodel.h"
 #include "views/steps/railrow.h"
 #include "pages/retention/retentionband.h"
 #include "support/i18n/contexts.h"
@@ -31,7 +30,6 @@
 #include <QHeaderView>
 #include <QLayout>
 #include <QPainter>
-#include <QTableView>
 #include <QTableWidget>
 
 #include <algorithm>
@@ -50,7 +48,7 @@ constexpr qreal kNearlyHalfPage = 1.2; ///< A figure that stays higher than so m
 constexpr int kSlideTableRows = 6, kTrafficTableRows = 6;
 constexpr std::array kParts{FigurePart::KillPointResults, FigurePart::Chaos, FigurePart::Periods, FigurePart::Rail, FigurePart::Inside, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix,
                             FigurePart::Why, FigurePart::Order, FigurePart::Endings, FigurePart::Layers,
-                            FigurePart::Grid, FigurePart::Levels, FigurePart::Verdict, FigurePart::Guarantees};
+                            FigurePart::Grid, FigurePart::Levels, FigurePart::Verdict, FigurePart::Guarantees, FigurePart::Commit};
 
 /// "worker 1: PID 4711 · worker 2: PID 4712", since a trace names processes only by their numbers.
 QString processIdsText(const Experiment &experiment, const QList<Event> &events)
@@ -67,21 +65,6 @@ QString processIdsText(const Experiment &experiment, const QList<Event> &events)
 bool hasPageBreaks(const PlacedBlocks &blocks)
 {
     return std::ranges::any_of(blocks, [](const PlacedBlock &one) { return !one.block->pageBreaks().isEmpty(); });
-}
-
-/// The Lab tests the kill points with one request, however many the run has.
-bool outcomesHaveFewerRequests(const FigureContent &content)
-{
-    const auto hasOneRequest = [](const Experiment &e) { return !e.isTraffic() && e.clients <= 1 && e.requestsEach == 1; };
-    return content.run && !hasOneRequest(content.run->experiment) && !content.cases.isEmpty() &&
-           hasOneRequest(content.cases.constFirst().experiment);
-}
-
-std::unique_ptr<FigureBlock> makeOneRequestNote(const FigureLook &look)
-{
-    return std::make_unique<TextBlock>(
-        look, FigureText::tr("The outcomes at each kill point come from separate runs with one client and one request."),
-        TextBlock::Rank::Caption);
 }
 
 qreal halfPageHeight(qreal width)
@@ -107,6 +90,7 @@ QString figurePartId(FigurePart part)
     case FigurePart::Endings: return QStringLiteral("endings");
     case FigurePart::Layers: return QStringLiteral("layers");
     case FigurePart::Grid: return QStringLiteral("grid");
+    case FigurePart::Commit: return QStringLiteral("commit");
     case FigurePart::Levels: return QStringLiteral("levels");
     case FigurePart::Guarantees: return QStringLiteral("guarantees");
     case FigurePart::Chaos: return QStringLiteral("chaos");
@@ -155,6 +139,8 @@ bool isUsualPart(FigurePart part, const FigureContent &content)
         return content.fates.isEmpty() && content.position == kNoPosition && content.outcomes.size() >= content.cases.size();
     if (part == FigurePart::Tables && content.run && content.run->experiment.isTraffic()) // The grid sums up their rows.
         return content.request >= 0;
+    if (part == FigurePart::Levels)
+        return !content.commit.analysis;
     if (part == FigurePart::Layers)
         return content.run && content.showsLayers.value_or(content.run->experiment.fault.cutsPower());
     return part != FigurePart::Inside && part != FigurePart::Why;
@@ -172,6 +158,8 @@ FigureContent figureContentOf(const SavedRun &step)
 {
     FigureContent content;
     content.guarantees = step.guarantees;
+    if (step.commitCut)
+        content.commit = ShownCommit::at(step.commit, *step.commitCut);
     if (!step.isText())
         content.run = step.recording;
     content.request = step.options ? step.options->request : -1;
@@ -193,13 +181,12 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
         add(std::make_unique<TextBlock>(m_look, m_title, TextBlock::Rank::Title));
     const auto isOfRun = [](FigurePart part) { return part == FigurePart::Timeline || part == FigurePart::Tables || part == FigurePart::Layers; };
     const bool showsRun = std::ranges::any_of(parts, isOfRun);
-    if (showsRun && options.namesSettings)
+    const bool explainsPowerCut = content.run && std::ranges::any_of(content.run->events, &Event::powerCut) &&
+                                  (parts.contains(FigurePart::Why) || parts.contains(FigurePart::Verdict));
+    if ((showsRun || explainsPowerCut) && options.namesSettings)
         addSettings(content);
-    if (parts.contains(FigurePart::KillPointResults)) {
+    if (parts.contains(FigurePart::KillPointResults))
         addKillPointResults(content.fates);
-        if (outcomesHaveFewerRequests(content))
-            add(makeOneRequestNote(m_look));
-    }
     if (parts.contains(FigurePart::Chaos))
         addChaos(content.chaos);
     if (parts.contains(FigurePart::Periods))
@@ -219,13 +206,15 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
         add(makeLayersBlock(m_look, *content.run, content.position, options.listsCutOutcomes));
     if (parts.contains(FigurePart::Grid))
         add(makeLevelGridBlock(m_look, *content.grid));
+    if (parts.contains(FigurePart::Commit))
+        add(makeCommitBlock(m_look, content.commit));
     if (parts.contains(FigurePart::Levels))
         addLevels(content.levels, options.masked);
     if (parts.contains(FigurePart::Guarantees))
         addGuarantees(*content.guarantees);
     if (!m_caption.isEmpty())
         add(std::make_unique<TextBlock>(m_look, m_caption, TextBlock::Rank::Caption));
-    layOut(options, showsRun);
+    layOut(options, showsRun || parts.contains(FigurePart::Commit));
 }
 
 Figure::Figure(std::vector<std::unique_ptr<FigureBlock>> blocks, const FigureOptions &options, bool showsRun)
@@ -496,9 +485,11 @@ void Figure::addMatrix(const FigureContent &content)
     auto table = makeOutcomeTable(content.cases, content.outcomes, m_look.colors());
     m_look.dress(*table);
     const QTableWidget *view = table.get();
-    add(std::make_unique<TableBlock>(m_look, std::move(table), view, FigureText::tr("Outcome (jobs · records)")));
-    if (outcomesHaveFewerRequests(content))
-        add(makeOneRequestNote(m_look));
+    const Experiment &tested = content.cases.constFirst().experiment;
+    const QString title = tested.fault.cutsPower()
+                              ? FigureText::tr("Worst outcome of a simulated power cut, %1 (jobs · records)").arg(cutConditions(tested.file, 1, true, false))
+                              : FigureText::tr("Outcome (jobs · records)");
+    add(std::make_unique<TableBlock>(m_look, std::move(table), view, title));
 }
 
 void Figure::addList(std::unique_ptr<QListWidget> list, const QString &title)
@@ -509,20 +500,11 @@ void Figure::addList(std::unique_ptr<QListWidget> list, const QString &title)
     add(std::make_unique<TableBlock>(m_look, std::move(list), view, title));
 }
 
-void Figure::addLevels(const QList<LevelCell> &cells, bool isMasked)
+void Figure::addLevels(QList<SettingResult> cells, bool isMasked)
 {
-    auto table = std::make_unique<QTableView>();
-    m_look.dress(*table);
-    auto *model = new LevelsModel(table.get());
-    for (LevelCell cell : cells) {
-        if (isMasked)
-            cell.commitMicroseconds = 0; // Not told.
-        model->setCell(cell);
-    }
-    table->setModel(model);
-    table->setItemDelegate(new LevelsDelegate(table.get()));
-    const QTableView *view = table.get();
-    add(std::make_unique<TableBlock>(m_look, std::move(table), view, QString()));
+    for (SettingResult &cell : cells)
+        cell.microseconds = isMasked ? 0 : cell.microseconds;
+    add(makeSettingsGridBlock(m_look, cells));
 }
 
 void Figure::addGuarantees(const GuaranteeTable &table)

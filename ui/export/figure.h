@@ -87,7 +87,7 @@ private:
     std::unique_ptr<FigureBlock> tablesBlock(const Moment &moment, int request = -1) const;
     void addList(std::unique_ptr<QListWidget> list, const QString &title);
     void addMatrix(const FigureContent &content);
-    void addLevels(const QList<LevelCell> &cells, bool isMasked);
+    void addLevels(QList<SettingResult> cells, bool isMasked);
     void addGuarantees(const GuaranteeTable &table);
 
     FigureLook m_look;

@@ -4,6 +4,8 @@
 #include "cli/output.h"
 #include "cli/progressline.h"
 #include "export/figurefile.h"
+#include "export/lecture/chapterlecture.h"
+#include "export/lecture/slide.h"
 #include "export/runfile/runfile.h"
 #include "model/design/designfile.h"
 #include "model/experiment/retention.h"
@@ -180,7 +182,10 @@ Result<Drawn> runPowerCutTable(bool timed)
     if (!cells)
         return cells.error();
     Drawn drawn;
-    drawn.content.levels = *cells;
+    for (const LevelCell &cell : *cells) {
+        drawn.content.levels.append({cell.settings, std::max(cell.risk, cell.acrossCheckpoint.value_or(cell.risk)),
+                                     cell.syncsPerCommit + cell.directorySyncsPerCommit, cell.commitMicroseconds});
+    }
     drawn.content.title = FigureText::tr("Data at risk in a power cut");
     drawn.caption = FigureText::tr("Simulated with a disk model in which any part of a write may be lost until fsync.");
     return drawn;
@@ -211,12 +216,17 @@ Result<Drawn> loadSavedRun(const QString &typedPath, int number)
     if (number > runs->size())
         return badArgument(CommandLineText::tr("--%1: expected an integer from %3 to %4, got “%2”")
                                .arg(u"run", QString::number(number), u"1", QString::number(runs->size())));
-    const SavedRun &saved = runs->at(number - 1);
-    if (saved.isText())
+    const auto computed = withCommitPictures({runs->at(number - 1)});
+    if (!computed)
+        return computed.error();
+    const SavedRun &saved = computed->constFirst();
+    if (saved.isText() && !saved.commit)
         return badArgument(CommandLineText::tr("step %1 is a text slide; choose a run with --run").arg(number));
     Drawn drawn;
     drawn.content = figureContentOf(saved);
-    drawn.content.title = saved.name.isEmpty() ? nameOf(saved.recording) : saved.name;
+    drawn.content.title = saved.name;
+    if (saved.name.isEmpty())
+        drawn.content.title = saved.commit ? slideTitle(saved) : nameOf(saved.recording);
     drawn.caption = saved.words;
     return drawn;
 }
@@ -281,6 +291,8 @@ Result<> drawFigure(const Invocation &call, const Experiment &experiment)
     if (call.has(u"kill") && options.parts.isEmpty() && !options.isSlide && !figure.fitsHalfPage()) {
         FigureContent oneKillPoint = drawn->content;
         oneKillPoint.cases.clear();
+        if (call.has(u"power-cut") && !call.has(u"caption")) // It would repeat the settings line.
+            options.caption.clear();
         figure = Figure(oneKillPoint, options);
     }
     const auto data = figureData(figure, format, call.integer(u"scale"));

@@ -170,10 +170,11 @@ QList<Error> writeLecture(const QList<SavedRun> &runs, const QString &kind, cons
     const int scale = kind == u"notes" || preset == FigurePreset::Column ? 3 : 2; // For a projector, or for small print.
     LectureOutput output;
     if (kind == u"figures") {
-        if (std::ranges::all_of(runs, &SavedRun::isText))
+        const auto hasFigure = [](const SavedRun &run) { return !run.isText() || run.commit; };
+        if (std::ranges::none_of(runs, hasFigure))
             return {badArgument(CommandLineText::tr("the lecture has only text slides, so there are no figures"))};
         for (qsizetype number = 1; number <= runs.size(); ++number) {
-            if (!runs[number - 1].isText())
+            if (hasFigure(runs[number - 1]))
                 output.add(QDir(path).filePath(figureFileName(number, runs.size(), format)),
                            figureData(lectureFigure(runs[number - 1], number, scheme, preset), format, scale));
         }
@@ -235,8 +236,10 @@ int lectureCommand(const Invocation &call, const Options &)
     auto runs = call.has(u"file") ? loadRuns(input) : runSuppliedLecture();
     if (!runs)
         return call.has(u"file") ? usageError(runs.error().text()) : runError(runs.error());
-    if (kind == u"slides" || kind == u"notes" || kind == u"page" || isOfficeKind(kind)) // The other kinds leave out text slides.
-        runs = withGuaranteeTables(*runs);
+    if (kind == u"slides" || kind == u"notes" || kind == u"page" || isOfficeKind(kind))
+        runs = withComputedSlides(*runs);
+    else if (kind == u"figures") // The other kinds leave out text slides.
+        runs = withCommitPictures(*runs);
     if (!runs)
         return runError(runs.error());
     const OfficeFormat format = kind == u"word" ? OfficeFormat::Word : OfficeFormat::PowerPoint;

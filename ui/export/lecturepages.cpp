@@ -145,7 +145,7 @@ PageColumn textPage(const PageColumn &empty, const Slide &slide, const QString &
     return page;
 }
 
-Figure guaranteeFigure(const SavedRun &run, Scheme scheme, QSizeF size)
+Figure textSlideFigure(const SavedRun &run, Scheme scheme, QSizeF size)
 {
     FigureOptions options;
     options.scheme = scheme;
@@ -155,13 +155,13 @@ Figure guaranteeFigure(const SavedRun &run, Scheme scheme, QSizeF size)
     return {figureContentOf(run), options};
 }
 
-PageColumn guaranteePage(Scheme scheme, const Slide &slide, const SavedRun &run, const QString &number)
+PageColumn picturePage(Scheme scheme, const Slide &slide, const SavedRun &run, const QString &number)
 {
     PageColumn page(scheme, kSlideWidth);
     page.addText(number, {18, 1});
     page.addText(markedTitle(slide.title, slide.options), {44, 1, QFont::Bold});
-    page.addText(slide.caption, {22, 1});
-    page.addFigure(guaranteeFigure(run, scheme, {kSlideWidth, kSlideBottom - 12 - page.height()}));
+    page.addText(slide.caption, {22, run.commit ? 2 : 1});
+    page.addFigure(textSlideFigure(run, scheme, {kSlideWidth, kSlideBottom - 12 - page.height()}));
     return page;
 }
 
@@ -257,8 +257,8 @@ Document lectureSlides(const QList<SavedRun> &runs, Scheme scheme)
         const Slide slide = printedSlideOf(run);
         const QString number = LecturePagesText::tr("%1 of %2").arg(i + 1).arg(runs.size());
         document.userTexts += userTextsOfRun(run, i + 1);
-        if (run.guarantees) {
-            addPage(guaranteePage(scheme, slide, run, number));
+        if (pictureOfTextSlide(run)) {
+            addPage(picturePage(scheme, slide, run, number));
         } else if (run.isText()) {
             addPage(textPage(empty, slide, number, i == 0));
         } else {
@@ -296,7 +296,7 @@ Document lectureAnswerKey(const QList<SavedRun> &runs)
         }
         if (!slide.answerTitle.isEmpty())
             item.addText(slide.answerTitle, {13, 2, QFont::Bold});
-        item.addText(slide.conclusion, {13, 10});
+        item.addText(slide.fullConclusion(), {13, 10});
         const bool isTraffic = run.recording.experiment.isTraffic(); // Its tables would fill a page.
         if (run.comparedRun) {
             for (const Figure &page : paperFigure(run, FigurePart::Timeline, kNoPosition).pages())
@@ -320,15 +320,17 @@ Figure lectureFigure(const SavedRun &run, qsizetype number, Scheme scheme, Figur
         options.parts << FigurePart::Rail;
     if (slide.options.showsStorage)
         options.parts << FigurePart::Layers;
+    if (run.commit)
+        options.parts = {FigurePart::Commit};
     options.title = slide.title;
-    options.caption = (slide.caption + u'\n' + slide.conclusion).trimmed();
+    options.caption = (slide.caption + u'\n' + slide.fullConclusion()).trimmed();
     return withOrigin({content, options}, run, number);
 }
 
 QList<Figure> slideFigures(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, QSizeF size)
 {
-    if (which == NotesFigure::Guarantees)
-        return {withOrigin(guaranteeFigure(run, scheme, size), run, number)};
+    if (run.isText())
+        return {withOrigin(textSlideFigure(run, scheme, size), run, number)};
     const QStringList settings = size.width() > kHalfSlideSize.width() ? QStringList{settingsText(run)} : stepSettings(run);
     SlidePicture picture = which == NotesFigure::Question ? SlidePicture::ofQuestion(run, scheme, size, settings)
                                                           : SlidePicture::ofAnswer(run, slideAnswerOf(run), scheme, size);
@@ -340,7 +342,7 @@ QList<Figure> slideFigures(const SavedRun &run, qsizetype number, NotesFigure wh
 
 QList<Figure> notesFigures(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, FigurePreset preset)
 {
-    if (which == NotesFigure::Guarantees)
+    if (run.isText())
         return slideFigures(run, number, which, scheme, {kSlideWidth, kHalfSlideSize.height()});
     if (which == NotesFigure::Question || which == NotesFigure::Answer)
         return slideFigures(run, number, which, scheme, kHalfSlideSize);
@@ -351,7 +353,7 @@ QList<Figure> wordFigures(const SavedRun &run, qsizetype number, NotesFigure whi
 {
     // The paper has 180 mm, on which text from 210 has almost 8 pt. A trace reduces its own text if it has to.
     const double widthMm = which == NotesFigure::Timeline ? 180 : 210;
-    if (which == NotesFigure::Guarantees)
+    if (run.isText())
         return slideFigures(run, number, which, Scheme::Light, {kSlideWidth, kSlideSize.height()});
     return handoutFigures(run, number, which, Scheme::Light, FigurePreset::Page, widthMm);
 }

@@ -14,7 +14,7 @@ Document lectureAnswerKey(const QList<SavedRun> &runs);
 /// One run with its title and conclusion. `number` counts from 1, and appears in error messages.
 Figure lectureFigure(const SavedRun &run, qsizetype number, Scheme scheme, FigurePreset preset = FigurePreset::Page);
 
-/// A question, an answer or the table of guarantees, in pixels of a 1280 by 720 slide. These three functions return one
+/// A question, an answer or the picture of a text slide, in pixels of a 1280 by 720 slide. These three functions return one
 /// figure, unless a long trace needs further pages.
 QList<Figure> slideFigures(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, QSizeF size);
 /// The pictures for slides ignore `preset`.

@@ -9,6 +9,8 @@
 #include "support/i18n/contexts.h"
 #include "views/durability/cutoutcomelist.h"
 #include "views/durability/layersview.h"
+#include "views/durability/pagetilesview.h"
+#include "views/durability/settingsgrid.h"
 #include "views/explanation/headlinebar.h"
 #include "views/tables/tablepanel.h"
 #include "views/timeline/timelineview.h"
@@ -105,7 +107,9 @@ std::optional<Figure> figureOfParts(const QList<QWidget *> &parts, const FigureO
     } else {
         std::ranges::move(panels, std::back_inserter(blocks));
     }
-    return blocks.empty() ? std::nullopt : std::optional(Figure(std::move(blocks), options, picture != parts.end()));
+    const bool hasCommit = std::ranges::any_of(parts,
+                                               [](const QWidget *part) { return qobject_cast<const PageTilesView *>(part); });
+    return blocks.empty() ? std::nullopt : std::optional(Figure(std::move(blocks), options, picture != parts.end() || hasCommit));
 }
 
 } // namespace
@@ -120,7 +124,9 @@ std::optional<Figure> figureOfPart(QWidget &part)
 
 std::optional<Figure> figureOfPage(const QWidget &window)
 {
-    const QList<QWidget *> parts = shownPartsOf(window);
+    QList<QWidget *> parts = shownPartsOf(window);
+    // The headline is about only one of its cells.
+    parts.removeIf([](const QWidget *part) { return qobject_cast<const SettingsGrid *>(part); });
     for (const QWidget *part : parts) {
         if (const auto *pair = qobject_cast<const SideBySide *>(part->parentWidget()))
             return figureOfPair(*pair, true);

@@ -3,6 +3,7 @@
 #include "export/sheet/sheet.h"
 #include "export/shownpart.h"
 #include "views/durability/levelgridview.h"
+#include "views/durability/settingsgrid.h"
 #include "views/search/sharelist.h"
 #include "views/tables/tablepanel.h"
 
@@ -74,6 +75,8 @@ PartText PartText::of(QWidget &part)
     PartText text;
     if (const auto *grid = qobject_cast<const LevelGridView *>(&part))
         text = {grid->cellTexts(), true, grid->footnote()};
+    else if (const auto *settings = qobject_cast<const SettingsGrid *>(&part))
+        text = {settings->cellTexts(), true, SettingsGrid::footnote()};
     else if (const QAbstractItemView *view = itemViewOf(part))
         text = textOfItemView(*view);
     if (const auto *panel = qobject_cast<const TablePanel *>(&part))

@@ -7,6 +7,8 @@
 #include "views/durability/cutoutcomelist.h"
 #include "views/durability/layersview.h"
 #include "views/durability/levelgridview.h"
+#include "views/durability/pagetilesview.h"
+#include "views/durability/settingsgrid.h"
 #include "views/tables/tablepanel.h"
 #include "views/timeline/timelineview.h"
 #include "views/trace/traceview.h"
@@ -144,6 +146,10 @@ std::unique_ptr<FigureBlock> makeShownBlock(const FigureLook &look, QWidget &par
         return makeLayersBlock(look, layers->layers());
     if (const auto *levels = qobject_cast<const LevelGridView *>(&part))
         return levels->grid().rows.isEmpty() ? nullptr : makeLevelGridBlock(look, levels->grid());
+    if (const auto *tiles = qobject_cast<const PageTilesView *>(&part))
+        return tiles->shown().analysis ? makeCommitBlock(look, tiles->shown()) : nullptr;
+    if (const auto *grid = qobject_cast<const SettingsGrid *>(&part))
+        return makeSettingsGridBlock(look, grid->results());
     if (const auto *panel = qobject_cast<const TablePanel *>(&part))
         return makeShownTableBlock(look, *panel);
     const QAbstractItemView *view = itemViewOf(part);

@@ -2,6 +2,8 @@
 
 #include "pages/designs/chaosplot.h"
 #include "pages/designs/coveragelist.h"
+#include "views/durability/pagetilesview.h"
+#include "views/durability/settingsgrid.h"
 #include "views/steps/railrow.h"
 #include "pages/course/courselist.h"
 #include "pages/puzzles/puzzleboard.h"
@@ -31,7 +33,8 @@ bool isCopyablePart(const QWidget *widget)
 {
     if (isWidgetOf<TablePanel, RailRow>(widget->parentWidget()) || isWidgetOf<CourseList>(widget))
         return false;
-    return isWidgetOf<TablePanel, QTableView, QTreeView, ShareList, CutOutcomeList, LevelGridView>(widget) ||
+    return isWidgetOf<TablePanel, QTableView, QTreeView, ShareList, CutOutcomeList, LevelGridView, SettingsGrid, PageTilesView>(
+               widget) ||
            isWidgetOf<TimelineView, RailRow, RailView, LayersView, RetentionBand, ChaosPlot, CoverageList, PuzzleBoard>(widget);
 }
 

@@ -1,6 +1,7 @@
 #include "export/lecture/chapterlecture.h"
 
 #include "export/lecture/scenario.h"
+#include "export/runfile/commitstore.h"
 #include "export/runfile/guaranteestore.h"
 #include "guarantees/checkrunner.h"
 #include "model/history/masked.h"
@@ -28,7 +29,7 @@ std::unique_ptr<RunExecutor> recordChapterLecture(const QString &folder, WorkerP
     auto executor = std::make_unique<RunExecutor>(folder, pool);
     const auto runs = std::make_shared<QList<SavedRun>>();
     for (const Scenario &scenario : chapterScenarios()) {
-        runs->append({.recording = {}, .scenario = scenario.id()});
+        runs->append({.recording = {}, .scenario = scenario.id(), .commitCut = scenario.commitCut()});
         if (scenario.isText())
             continue;
         const auto finished = [&self = *executor, runs, done, index = runs->size() - 1](const RunResult &result) {
@@ -48,7 +49,20 @@ std::unique_ptr<RunExecutor> recordChapterLecture(const QString &folder, WorkerP
     return executor;
 }
 
-Result<QList<SavedRun>> withGuaranteeTables(QList<SavedRun> runs)
+Result<QList<SavedRun>> withCommitPictures(QList<SavedRun> runs)
+{
+    for (SavedRun &run : runs) {
+        if (!run.commitCut)
+            continue;
+        const Result<CommitAnalysis> analysis = findCommitAnalysis(run.commitCut->settings());
+        if (!analysis)
+            return analysis.error();
+        run.commit = std::make_shared<const CommitAnalysis>(*analysis);
+    }
+    return runs;
+}
+
+Result<QList<SavedRun>> withComputedSlides(QList<SavedRun> runs)
 {
     for (SavedRun &run : runs) {
         if (!run.isGuaranteeTable())
@@ -58,7 +72,7 @@ Result<QList<SavedRun>> withGuaranteeTables(QList<SavedRun> runs)
             return table.error();
         run.guarantees = *table;
     }
-    return runs;
+    return withCommitPictures(runs);
 }
 
 } // namespace retrylab

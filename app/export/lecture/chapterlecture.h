@@ -11,6 +11,8 @@ std::unique_ptr<RunExecutor> recordChapterLecture(const QString &folder, WorkerP
                                                   const std::function<void(const Result<QList<SavedRun>> &)> &done);
 
 /// Fills in SavedRun::guarantees for each slide that shows them. The search takes seconds, in a local event loop.
-Result<QList<SavedRun>> withGuaranteeTables(QList<SavedRun> runs);
+Result<QList<SavedRun>> withComputedSlides(QList<SavedRun> runs);
+/// Fills in only the pictures of commits.
+Result<QList<SavedRun>> withCommitPictures(QList<SavedRun> runs);
 
 } // namespace retrylab

@@ -121,8 +121,8 @@ QString lectureHandout(const QList<SavedRun> &runs, const NotesFigureSource &fig
             return pages;
         };
         markdown += stepHeading(i, markedTitle(slide.title, slide.options)) + paragraphsOf(slide.caption);
-        if (runs[i].guarantees)
-            markdown += image(NotesFigure::Guarantees);
+        if (const auto picture = pictureOfTextSlide(runs[i]))
+            markdown += image(*picture);
         else if (!runs[i].isText())
             markdown += handoutRun(runs[i], i, slide, image);
         markdown += inWordStyle(u"Step End"_s, u"&#8203;\n"_s);

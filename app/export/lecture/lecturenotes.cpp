@@ -134,6 +134,14 @@ QString wideSlides(qsizetype index, const SavedRun &run, const Slide &slide, con
     return markdown + evidence + textSlides(index, answer.title, answer.explanation, kDeckBodyBox);
 }
 
+/// The picture needs the whole width, so a text that does not fit above it gets slides before it.
+QString commitSlides(qsizetype index, const QString &title, const QString &text, const QString &picture, bool isWide)
+{
+    if (text.isEmpty() || (isWide && kDeckCaptionBox.holds(text)))
+        return stepHeading(index, title) + paragraphsOf(text) + picture;
+    return textSlides(index, title, text, isWide ? kDeckBodyBox : kWholeSlideBox) + stepHeading(index, title) + picture;
+}
+
 QString slidesOf(const QList<SavedRun> &runs, const NotesFigureSource &figureFile, bool isWide)
 {
     QString markdown = titleBlock(runs);
@@ -148,6 +156,8 @@ QString slidesOf(const QList<SavedRun> &runs, const NotesFigureSource &figureFil
         };
         if (runs[i].guarantees) // As text, a table of this size would not fit on a slide.
             markdown += stepHeading(i, title) + picture(NotesFigure::Guarantees).constFirst();
+        else if (runs[i].commit)
+            markdown += commitSlides(i, title, slide.caption, picture(NotesFigure::Commit).constFirst(), isWide);
         else if (runs[i].isText())
             markdown += textSlides(i, title, slide.caption, isWide ? kDeckBodyBox : kWholeSlideBox);
         else

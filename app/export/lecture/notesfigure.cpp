@@ -3,6 +3,7 @@
 #include "export/lecture/slideanswer.h"
 #include "guarantees/guaranteetext.h"
 #include "model/history/masked.h"
+#include "narration/committext.h"
 #include "narration/storagelayers.h"
 #include "trace/runtracebuilder.h"
 
@@ -63,14 +64,24 @@ QString guaranteesDescription(const GuaranteeTable &table)
 
 } // namespace
 
+std::optional<NotesFigure> pictureOfTextSlide(const SavedRun &run)
+{
+    if (run.commit)
+        return NotesFigure::Commit;
+    return run.guarantees ? std::optional(NotesFigure::Guarantees) : std::nullopt;
+}
+
 QString notesFigureId(NotesFigure which)
 {
-    return QStringList{u"steps"_s, u"timeline"_s, u"storage"_s, u"question"_s, u"answer"_s, u"guarantees"_s}.at(int(which));
+    return QStringList{u"steps"_s, u"timeline"_s, u"storage"_s, u"question"_s, u"answer"_s, u"guarantees"_s, u"commit"_s}.at(
+        int(which));
 }
 
 QString alternativeTextOf(const SavedRun &run, NotesFigure which)
 {
     const Experiment &experiment = run.recording.experiment;
+    if (run.commit && run.commitCut)
+        return commitDescription(*run.commit, run.commit->indexOf(*run.commitCut));
     if (run.guarantees)
         return guaranteesDescription(*run.guarantees);
     if (which == NotesFigure::Steps)

@@ -1,9 +1,9 @@
 #include "export/lecture/scenario.h"
 
+#include "export/runfile/experimentjson.h"
 #include "model/experiment/experimentfields.h"
 #include "model/experiment/savedexperiment.h"
 #include "model/history/trafficscore.h"
-#include "support/files/jsonserializer.h"
 #include "support/i18n/language.h"
 
 #include <QFile>
@@ -84,6 +84,12 @@ SlideOptions Scenario::options() const
     readJson(m_json[u"slide"].toObject(), options);
     options.runsLive = !isText();
     return options;
+}
+
+std::optional<CommitCut> Scenario::commitCut() const
+{
+    CommitCut cut;
+    return readJson(m_json[u"commit"], cut) ? std::optional(cut) : std::nullopt;
 }
 
 bool Scenario::isSetUpIn(Experiment experiment) const

@@ -2,6 +2,7 @@
 
 #include "export/runfile/slideoptions.h"
 #include "model/events/event.h"
+#include "model/history/commitanalysis.h"
 
 #include <QJsonObject>
 
@@ -30,6 +31,8 @@ public:
     QString answerTitle() const { return text(u"answerTitle"); }
     QString conclusion() const { return text(u"conclusion"); }
     SlideOptions options() const;
+    /// The picture of a text slide, if it has one.
+    std::optional<CommitCut> commitCut() const;
 
     /// Whether a run uses this scenario's settings.
     bool isSetUpIn(Experiment experiment) const;

@@ -4,6 +4,7 @@
 #include "export/runfile/runfile.h"
 #include "model/experiment/clientmode.h"
 #include "model/history/moment.h"
+#include "narration/powercuttext.h"
 #include "narration/scoretext.h"
 #include "support/i18n/duration.h"
 
@@ -177,8 +178,13 @@ QStringList decidingSettings(const Experiment &experiment)
 
 QStringList runSettings(const Recording &run)
 {
-    return settingLines(settingsWithControls(run.experiment, losesPower(run)) + otherSettings(run.experiment)) +
-           interventionsIn(run);
+    QStringList lines = settingLines(settingsWithControls(run.experiment, losesPower(run)) + otherSettings(run.experiment));
+    for (const Event &event : run.events) {
+        if (event.cut && event.cut->outcomes.size() > 1)
+            lines << SettingsText::tr("Shown: %1")
+                         .arg(shownOutcomeText(event.cut->outcomes.size(), event.cut->shown == 0, event.cut->isSampled));
+    }
+    return lines + interventionsIn(run);
 }
 
 QString durabilitySuffix(const Recording &run)

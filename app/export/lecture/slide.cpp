@@ -8,6 +8,7 @@
 #include "model/history/runfacts.h"
 #include "model/history/timeline.h"
 #include "narration/keymoments.h"
+#include "narration/powercuttext.h"
 #include "narration/prediction.h"
 
 #include <QCoreApplication>
@@ -162,6 +163,8 @@ QString slideTitle(const SavedRun &run)
         return run.name.simplified();
     if (const Scenario *scenario = scenarioOf(run))
         return scenario->title();
+    if (const auto &cut = run.commitCut)
+        return SlideText::tr("A commit in %1 mode at %2").arg(journalWord(cut->journal), synchronousWord(cut->synchronous));
     if (run.isText())
         return SlideText::tr("Untitled slide");
     return nameOf(run.recording) + durabilitySuffix(run.recording);
@@ -184,6 +187,8 @@ Slide slideOf(const SavedRun &run)
         if (slide.answerTitle.isEmpty())
             slide.answerTitle = scenario->answerTitle();
     }
+    if (!slide.conclusion.isEmpty())
+        slide.conditions = cutConditionsSentence(end);
     if (auto question = end.hasEnded() ? questionAbout(run.recording.experiment, slide.options.question) : std::nullopt) {
         question->wording = run.question.simplified();
         // Only the first outcome of a power cut is the worst.
@@ -230,7 +235,7 @@ QString markedTitle(const QString &title, const SlideOptions &options)
 
 bool hasTitleSlide(const QList<SavedRun> &runs)
 {
-    return !runs.isEmpty() && runs.constFirst().isText();
+    return !runs.isEmpty() && runs.constFirst().isText() && !runs.constFirst().commitCut;
 }
 
 QString lectureTitle(const QList<SavedRun> &runs)

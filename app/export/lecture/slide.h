@@ -22,6 +22,10 @@ struct Slide
     qsizetype askedAt = 1;          ///< The number of events before the question. It is 1 or a key moment.
     QStringList interventions = {}; ///< Shown with the settings.
     QString answerTitle = {};       ///< The lesson, which replaces the title at the end. May be empty.
+    QString conditions = {};        ///< Of the power cut that the conclusion is about. Empty if there is none.
+
+    /// The conclusion as a class is shown it.
+    QString fullConclusion() const { return conditions.isEmpty() ? conclusion : conditions + u' ' + conclusion; }
 };
 
 Slide slideOf(const SavedRun &run);

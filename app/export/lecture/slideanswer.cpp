@@ -104,7 +104,7 @@ SlideAnswer slideAnswerOf(const SavedRun &run)
     const Timeline timeline = maskedTimelineOf(run.recording);
     const Moment &end = timeline.latest();
     const Headline headline = headlineOf(end);
-    SlideAnswer answer{slide.answerTitle, slide.conclusion, {}, timeline.events().size(), end, {}};
+    SlideAnswer answer{slide.answerTitle, slide.fullConclusion(), {}, timeline.events().size(), end, {}};
     if (answer.title.isEmpty())
         answer.title = generatedTitle(run, slide, end, headline);
     if (answer.explanation.isEmpty())

@@ -56,7 +56,9 @@ QString cutText(const TrafficSummary &run)
     if (!run.score.hasLostPower)
         return cutOutcomeOf(run) && !cutsPowerAtKillPoint(run.experiment) ? TrafficCaptionText::tr("power cut still to come")
                                                                           : QString();
-    return TrafficCaptionText::tr("simulated power cut (outcome %1)").arg(run.experiment.cutOutcome + 1);
+    const int outcome = run.experiment.cutOutcome;
+    return outcome == 0 ? TrafficCaptionText::tr("simulated power cut (worst outcome)")
+                        : TrafficCaptionText::tr("simulated power cut (outcome %1)").arg(outcome + 1);
 }
 
 /// What one run of a pair has that the other has not, and what they share. Both get the same number of differences.
@@ -80,6 +82,10 @@ PairSide sideOfPair(const TrafficSummary &run, const TrafficSummary &otherRun)
     add(crashText(run) != crashText(otherRun), crashText(run), TrafficCaptionText::tr("no kills"));
     add(cutOutcomeOf(run) != cutOutcomeOf(otherRun) && cutsPowerAtKillPoint(own) == cutsPowerAtKillPoint(other), cutText(run),
         TrafficCaptionText::tr("no power cut"));
+    if (run.score.hasLostPower && own.file.journal == other.file.journal) // differingSettings() names them otherwise.
+        side.shared << QStringLiteral("journal: ") + journalWord(own.file.journal);
+    if (run.score.hasLostPower && own.file.synchronous == other.file.synchronous)
+        side.shared << QStringLiteral("synchronous: ") + synchronousWord(own.file.synchronous);
     const int deleted = run.score.deletedRecords;
     add((deleted > 0) != (otherRun.score.deletedRecords > 0) && !own.keepSeconds && !other.keepSeconds,
         deleted > 0 ? TrafficCaptionText::tr("records deleted: %L1").arg(deleted) : QString(),

@@ -2,6 +2,7 @@
 
 #include "export/runfile/eventjson.h"
 #include "model/experiment/experimentfields.h"
+#include "model/history/commitanalysis.h"
 
 #include <QHash>
 
@@ -63,6 +64,15 @@ void fields(Archive &archive, FileSettings &file)
 {
     tableFields(archive, file);
     archive(u"checkpointsEachCommit", file.checkpointsEachCommit);
+}
+
+template<typename Archive>
+void fields(Archive &archive, CommitCut &cut)
+{
+    archive(u"journal", cut.journal, CommitCut().journal);
+    archive(u"synchronous", cut.synchronous, CommitCut().synchronous);
+    archive(u"after", cut.after, CommitCut().after);
+    archive(u"operations", cut.operations);
 }
 
 template<typename Archive>

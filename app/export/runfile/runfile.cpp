@@ -115,13 +115,16 @@ bool needsVersion9(const Recording &run)
 /// several harms in those and in a baseline, which can also have unanswered requests. Version 9 added the follow-up
 /// "retry-alone", a checkpoint after each commit, and the slide with the table of guarantees. Version 10 added repaired,
 /// uncertain and deleted requests in a baseline. Version 11 added the title of an answer, and compression in a web page.
+/// Version 12 added the picture of a commit.
 QByteArray versionFor(const QList<SavedRun> &runs)
 {
     int version = 2;
     for (const SavedRun &run : runs) {
         const Experiment &experiment = run.recording.experiment;
-        if (!run.answerTitle.isEmpty())
-            version = 11;
+        if (run.commitCut)
+            version = 12;
+        else if (!run.answerTitle.isEmpty())
+            version = std::max(version, 11);
         else if (baselineHas(run.recording, {RequestState::Repaired, RequestState::Uncertain, RequestState::Deleted}))
             version = std::max(version, 10);
         else if (run.isGuaranteeTable() || needsVersion9(run.recording) || (run.comparedRun && needsVersion9(*run.comparedRun)))

@@ -3,6 +3,7 @@
 #include "export/runfile/slideoptions.h"
 #include "guarantees/guarantee.h"
 #include "model/events/event.h"
+#include "model/history/commitanalysis.h"
 #include "support/files/filekind.h"
 
 #include <QByteArray>
@@ -19,7 +20,7 @@ namespace retrylab {
 class Moment;
 
 /// The newest version. A file gets the oldest version, from 2, that can hold it, so that earlier releases can open it.
-inline constexpr int runFileVersion = 11;
+inline constexpr int runFileVersion = 12;
 /// Limits for one file, applied when saving and when opening. The size limit also applies after decompression.
 inline constexpr qsizetype maxRunFileBytes = qsizetype(256) << 20;
 inline constexpr qsizetype maxRunFileRuns = 10'000, maxRunFileEvents = 500'000, maxRunFileValues = 10'000'000;
@@ -38,6 +39,9 @@ struct SavedRun
     /// The results on a slide with the table of guarantees. They are searched for each export, and never saved.
     std::optional<GuaranteeTable> guarantees = {};
     QString answerTitle = {};
+    std::optional<CommitCut> commitCut = {}; ///< Adds the picture of a commit to a text slide.
+    /// The contents of that picture. They are computed for each export, and never saved.
+    std::shared_ptr<const CommitAnalysis> commit = {};
 
     bool isText() const { return recording.events.isEmpty(); }
     bool isGuaranteeTable() const { return isText() && scenario == u"guarantees"; }

@@ -74,6 +74,7 @@ void fields(Archive &archive, StoredTextSlide &slide)
     archive(u"words", slide.step.words);
     archive(u"scenario", slide.step.scenario);
     archive(u"options", slide.step.options);
+    archive(u"commit", slide.step.commitCut);
 }
 
 /// The "powerCut" of an experiment in version 1: a cut before the run, which left the files that the run started from.

@@ -3,6 +3,7 @@
 #include "export/lecture/settingstext.h"
 #include "export/lecture/slide.h"
 #include "export/webpage/jsonpool.h"
+#include "export/webpage/pagecommit.h"
 #include "export/webpage/pageguarantees.h"
 #include "export/webpage/pagequestion.h"
 #include "export/webpage/pagetrace.h"
@@ -235,6 +236,8 @@ QJsonObject textsOfTextSlide(const SavedRun &saved, Texts &texts)
                      {QStringLiteral("caption"), texts(withBullets(slide.caption))}};
     if (saved.guarantees)
         step[u"guarantees"] = guaranteesJson(*saved.guarantees, texts);
+    if (saved.commit && saved.commitCut)
+        step[u"commit"] = commitElements(*saved.commit, saved.commit->indexOf(*saved.commitCut));
     return step;
 }
 
@@ -253,7 +256,7 @@ QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
         {QStringLiteral("panels"), QJsonArray{slide.options.showsTimeline, slide.options.showsTables}},
         {QStringLiteral("caption"), texts(slide.caption)},
         {QStringLiteral("answerTitle"), texts(slide.answerTitle)},
-        {QStringLiteral("conclusion"), texts(slide.conclusion)},
+        {QStringLiteral("conclusion"), texts(slide.conclusion)}, // The headline below it has the conditions.
         {QStringLiteral("steps"), texts(labelsOf(design, design.steps))},
         {QStringLiteral("retrySteps"), texts(labelsOf(retry, retry.steps))},
         {QStringLiteral("relay"), texts(labelsOf(design, design.relay))},

@@ -3,6 +3,7 @@
 #include "export/lecture/settingstext.h"
 #include "export/lecture/slide.h"
 #include "export/lecture/trafficcaption.h"
+#include "export/webpage/pagecommit.h"
 #include "export/webpage/pageguarantees.h"
 #include "export/webpage/pagetrace.h"
 #include "export/webpage/pagetraffic.h"
@@ -108,11 +109,15 @@ QByteArray staticStep(const SavedRun &run, const QString &number)
 {
     const Slide slide = slideOf(run);
     QByteArray html = textElement("h2", number + markedTitle(slide.title, slide.options));
+    if (run.commit && run.commitCut) {
+        return html + textElement("p", withBullets(slide.caption)) +
+               htmlOfElements(commitElements(*run.commit, run.commit->indexOf(*run.commitCut))) + '\n';
+    }
     if (run.isText())
         return html + textElement("p", withBullets(slide.caption)) + (run.guarantees ? staticGuarantees(*run.guarantees) : "");
     html += textElement("p", slide.caption) +
             textElement("p", (decidingSettings(run.recording.experiment) + slide.interventions).join(u" · "));
-    QByteArray answer = textElement("h3", slide.answerTitle) + textElement("p", slide.conclusion);
+    QByteArray answer = textElement("h3", slide.answerTitle) + textElement("p", slide.fullConclusion());
     if (run.comparedRun) {
         const auto titles = pairTitles(endOf(*run.comparedRun), endOf(run.recording));
         const auto heading = [&titles](int side) {

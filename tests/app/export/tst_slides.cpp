@@ -1,3 +1,4 @@
+#include "export/lecture/chapterlecture.h"
 #include "export/lecture/lecturehandout.h"
 #include "export/lecture/lecturenotes.h"
 #include "export/lecture/scenario.h"
@@ -111,9 +112,44 @@ private Q_SLOTS:
         Language::use("en");
         SavedRun step = recordedStep(findScenario(u"delete-full")->experiment(), {});
         step.scenario = "delete-full";
-        QCOMPARE(slideAnswerOf(step).title, "FULL can lose the last commit");
+        QCOMPARE(slideAnswerOf(step).title, "In DELETE mode, FULL can lose the last commit");
         step.recording.events = recordedStep(findScenario(u"delete-extra")->experiment(), {}).recording.events;
         QCOMPARE(slideAnswerOf(step).title, "The worst case leaves 1 job.");
+    }
+
+    void anAnswerAboutAPowerCutNamesItsConditions()
+    {
+        for (const auto &[id, conditions] : {std::pair(u"delete-full", "DELETE with synchronous=FULL, worst of 2 outcomes"),
+                                             std::pair(u"delete-extra", "DELETE with synchronous=EXTRA"),
+                                             std::pair(u"power-cut", "WAL with synchronous=NORMAL, worst of 2 outcomes")}) {
+            SavedRun supplied = recordedStep(findScenario(id)->experiment(), {});
+            SavedRun own = supplied, untitled = supplied;
+            supplied.scenario = QString::fromUtf16(id);
+            own.answerTitle = "Mine";
+            own.conclusion = "My conclusion.";
+            for (const SavedRun &step : {supplied, own, untitled}) {
+                QVERIFY2(slideAnswerOf(step).explanation.contains(conditions), qPrintable(slideAnswerOf(step).explanation));
+                QVERIFY(lectureNotes({step}, figureName).remove('\\').contains(conditions));
+                QVERIFY(lectureHandout({step}, figureName).remove('\\').contains(conditions));
+                QVERIFY(webPage({step})->contains(conditions));
+            }
+        }
+    }
+
+    void thePictureOfACommitIsStoredAsItsCut()
+    {
+        SavedRun step;
+        step.name = "A <commit>";
+        step.commitCut = CommitCut{Journal::Wal, Synchronous::Normal, CommitAction::AppendToWal, 3};
+        const auto computed = withCommitPictures({step});
+        QVERIFY(computed);
+        const auto page = webPage(*computed);
+        QVERIFY(page && page->contains("lab.sqlite-wal") && page->contains("after operation 3 of 6") &&
+                !page->contains("<commit>"));
+        for (const QByteArray &bytes : {writeRuns(*computed), *page}) {
+            const auto read = readRuns(bytes, "runs");
+            QVERIFY(read && read->size() == 1 && read->first().commitCut == step.commitCut && read->first().name == step.name);
+        }
     }
 
     void aTrafficPairIsTitledWithBothResults()

@@ -14,6 +14,7 @@
 #include "ui/export/pairwords.h"
 #include "ui/export/printedfigure.h"
 #include "ui/window/windowtest.h"
+#include "views/durability/pagetilesview.h"
 #include "views/explanation/headlinebar.h"
 #include "views/timeline/overviewview.h"
 #include "views/timeline/timelineview.h"
@@ -307,19 +308,18 @@ private Q_SLOTS:
         QTRY_VERIFY(m_window->view().figureContent().grid);
         copiedWords("grid");
         m_window->view().setExperiment(LabTest::experiment(u"effect-first"));
-        for (const auto page : {MainWindow::Page::Designs, MainWindow::Page::PowerCut, MainWindow::Page::Retention}) {
+        for (const auto page : {MainWindow::Page::Designs, MainWindow::Page::Durability, MainWindow::Page::Retention}) {
             m_window->showPage(page);
             if (page == MainWindow::Page::Designs) {
                 showDesigns(DesignsView::Search);
                 press("run");
             }
             const PageView *shown = find<Pages>()->current();
-            QTRY_VERIFY(!shown->runs().isEmpty() && shown->startAction() != PageView::StartAction::Stop);
-            if (page == MainWindow::Page::PowerCut)
-                QTRY_VERIFY(!PartText::of(*find<QTreeWidget>("phases")).tabSeparated().contains(u'…'));
+            QTRY_VERIFY((shown->commitCut() || !shown->runs().isEmpty()) && shown->startAction() != PageView::StartAction::Stop);
             QVERIFY(copiedWords(QString("page-%1").arg(int(page))).size() > 10);
-            if (page == MainWindow::Page::PowerCut)
-                QCOMPARE(PrintedFigure(*figureOfPage(*m_window)).problem({"journal: DELETE", "synchronous: FULL"}), "");
+            if (page == MainWindow::Page::Durability)
+                QCOMPARE(PrintedFigure(*figureOfPage(*m_window)).problem({"DELETE with synchronous=FULL", "delete the journal"}),
+                         "");
         }
         const QList<QLineEdit *> fields = m_window->findChildren<QLineEdit *>();
         QLineEdit *field = *std::ranges::find_if(fields, [](const QLineEdit *one) { return one->isVisible(); });
@@ -388,21 +388,19 @@ private Q_SLOTS:
 
     void aCutInsideCommitBecomesALectureStep()
     {
-        m_window->showPage(MainWindow::Page::PowerCut);
-        auto *phases = find<QTreeWidget>("phases");
-        QTRY_VERIFY(phases->topLevelItemCount() > 3);
-        phases->setCurrentItem(phases->topLevelItem(phases->topLevelItemCount() - 3)); // The journal still exists.
-        const QList<PageView *> pages = m_window->findChildren<PageView *>();
-        const PageView *page = *std::ranges::find_if(pages, &QWidget::isVisible);
-        QTRY_VERIFY(!page->runs().isEmpty());
-        const Experiment cut = page->runs().constFirst().experiment;
-        trigger("addToLecture");
+        m_window->showPage(MainWindow::Page::Durability);
+        PageView *page = find<Pages>()->current();
+        QTRY_VERIFY(page->commitCut());
+        page->step(-2); // The journal still exists.
+        click<QToolButton>("addCommit");
         QVERIFY(page->isVisible());
         QCOMPARE(find<RunList>()->count(), 1);
-        QCOMPARE(find<RunList>()->current()->recording.experiment, cut);
+        QVERIFY(find<RunList>()->current()->commitCut == (CommitCut{.after = CommitAction::SyncDatabase}));
         m_window->showPage(MainWindow::Page::Lab);
+        const auto *tiles = m_window->view().findChild<PageTilesView *>();
+        QTRY_VERIFY(tiles->isVisible() && tiles->shown().analysis);
         const QString text = copiedWords("inside-commit").join(u' ');
-        QVERIFY2(text.contains("power cut (simulated) inside COMMIT") && text.contains("the journal restores"), qPrintable(text));
+        QVERIFY2(text.contains("lab.sqlite-journal") && text.contains("restores the old pages"), qPrintable(text));
     }
 
     void cellsStayText()

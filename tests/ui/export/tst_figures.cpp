@@ -1,5 +1,6 @@
 #include "export/figurefile.h"
 #include "export/blocks/rowchoice.h"
+#include "export/runfile/commitstore.h"
 #include "export/runfile/runfile.h"
 #include "export/textprobe.h"
 #include "pages/retention/retentionband.h"
@@ -143,14 +144,22 @@ class TestFigures : public QObject
     }
     static FigureContent levels()
     {
-        LevelTableOptions options;
-        options.commits = 3;
-        options.statesPerCut = 40;
-        const auto cells = measureLevels(options);
-        if (!cells)
-            qFatal("%s", qPrintable(cells.error().text()));
         FigureContent content;
-        content.levels = *cells;
+        for (const Synchronous level : allSynchronous()) {
+            const auto commit = findCommitAnalysis({Journal::Wal, level});
+            if (!commit)
+                qFatal("%s", qPrintable(commit.error().text()));
+            content.levels.append({commit->settings, commit->risk(), commit->syncCount(), 1500});
+        }
+        return content;
+    }
+    static FigureContent commit()
+    {
+        const auto analysis = findCommitAnalysis({Journal::Delete, Synchronous::Normal});
+        if (!analysis)
+            qFatal("%s", qPrintable(analysis.error().text()));
+        FigureContent content;
+        content.commit = {std::make_shared<const CommitAnalysis>(*analysis), analysis->worstCut(), 0};
         return content;
     }
     static FigureContent powerCut()
@@ -202,6 +211,7 @@ private Q_SLOTS:
         m_contents["comparison"] = comparison();
         m_contents["schedules"] = schedules();
         m_contents["levels"] = levels();
+        m_contents["commit"] = commit();
         m_contents["power cut"] = powerCut();
         m_contents["level grid"] = levelGrid();
     }
@@ -383,20 +393,26 @@ private Q_SLOTS:
         QVERIFY2(words.contains("+ 4 more rows (2 duplicated or lost)"), qPrintable(words.join('|')));
     }
 
-    void outcomesOfOneRequestSaySoBesideSeveral()
+    void aFigureOfTheLevelsAsksForNoClick()
     {
-        Experiment experiment = killed(u"effect-first", "before-insert-record");
-        FigureContent content = contentOf(experiment);
-        content.fates = {{content.cases, content.outcomes}};
-        const auto hasNote = [&](FigurePart part) {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath("levels.pdf");
+        QCOMPARE(retrylabRun({"figure", "levels", "job-with-key", "-o", path}).code, 0);
+        const QString text = runProgram("pdftotext", {path, "-"}).out.simplified();
+        QVERIFY2(text.contains("inside a commit") && text.contains("journal DELETE") && !text.contains("Click"), qPrintable(text));
+    }
+
+    void everyResultOfAPowerCutNamesItsConditions()
+    {
+        const FigureContent &content = m_contents["power cut"];
+        const FileSettings &file = content.run->experiment.file;
+        for (const FigurePart part : {FigurePart::Timeline, FigurePart::Tables, FigurePart::Layers, FigurePart::Why}) {
             FigureOptions chosen;
             chosen.parts = {part};
-            return wordsOf(Figure(content, chosen)).join(' ').simplified().contains("one client and one request");
-        };
-        QVERIFY(!hasNote(FigurePart::Matrix) && !hasNote(FigurePart::KillPointResults));
-        experiment.clients = 3;
-        content.run = contentOf(experiment).run;
-        QVERIFY(hasNote(FigurePart::Matrix) && hasNote(FigurePart::KillPointResults));
+            const QString text = wordsOf(Figure(content, chosen)).join(' ').simplified();
+            QVERIFY2(text.contains(journalWord(file.journal)) && text.contains(synchronousWord(file.synchronous)) && text.contains("worst of"),
+                     qPrintable(text));
+        }
     }
 
     void retentionLabelsNeverOverlap()

@@ -192,7 +192,7 @@ private Q_SLOTS:
 
     FULL_ONLY void theTableOfGuaranteesIsLegibleInPowerPoint()
     {
-        const auto steps = withGuaranteeTables({*std::ranges::find_if(m_chapter, &SavedRun::isGuaranteeTable)});
+        const auto steps = withComputedSlides({*std::ranges::find_if(m_chapter, &SavedRun::isGuaranteeTable)});
         QVERIFY(steps);
         for (const QString &language : Language::all()) {
             Language::use(language);
@@ -236,7 +236,8 @@ private Q_SLOTS:
         QList<OfficePart> slides;
         for (int i = 1; QFile::exists(m_folder.filePath(QString("all/pptx/ppt/slides/slide%1.xml").arg(i))); ++i)
             slides << OfficePart(read(QString("all/pptx/ppt/slides/slide%1.xml").arg(i)));
-        QCOMPARE(slides.size(), 2 * steps.size() - std::ranges::count_if(steps, &SavedRun::isText));
+        const auto hasOneSlide = [](const SavedRun &step) { return step.isText() && !step.commitCut; };
+        QCOMPARE(slides.size(), 2 * steps.size() - std::ranges::count_if(steps, hasOneSlide));
         const OfficePart word(read("all/docx/word/document.xml"));
         for (qsizetype i = 1; i < steps.size(); ++i) {
             QList<OfficePart> own = slides;
@@ -246,6 +247,8 @@ private Q_SLOTS:
                      qPrintable(slide.title));
             if (steps[i].isGuaranteeTable())
                 QVERIFY(own[0].descriptions.join(u' ').contains("record first, effect later. Kill: fails (lost). Race: holds."));
+            if (steps[i].commitCut)
+                QVERIFY(own.constLast().descriptions.join(u' ').contains("OS page cache, lab.sqlite"));
             if (steps[i].isText())
                 continue;
             QCOMPARE(own.size(), 2);

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "pages/durability/commitview.h"
+#include "pages/durability/durabilityview.h"
 #include "ui/window/windowtest.h"
 
 #include <QListWidget>
@@ -14,14 +14,14 @@ class PagesTest : public WindowTest
 {
 protected:
     QTabBar *tabs() const { return find<QTabBar>("pages"); }
-    CommitView *powerCut() const { return find<CommitView>(); }
+    DurabilityView *powerCut() const { return find<DurabilityView>(); }
     void turnTo(MainWindow::Page page)
     {
         QTest::mouseClick(tabs(), Qt::LeftButton, {}, tabs()->tabRect(int(page)).center());
         QCOMPARE(tabs()->currentIndex(), int(page));
     }
-    /// Waits until the close-up of the commit lists the outcomes of its cut.
-    void waitForCut() const { QTRY_VERIFY(powerCut()->findChild<QListWidget *>("cutOutcomes")->isVisible()); }
+    /// Waits until the Durability page shows its commit.
+    void waitForCut() const { QTRY_VERIFY(powerCut()->shown().analysis); }
 };
 
 } // namespace retrylab

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "export/lecture/scenario.h"
+#include "narration/powercuttext.h"
 #include "ui/window/windowtest.h"
 #include "views/explanation/headlinebar.h"
 #include "window/appearance.h"
@@ -15,6 +16,8 @@ class PresentingTest : protected WindowTest
 protected:
     void key(Qt::Key which, Qt::KeyboardModifiers modifiers = {}) { QTest::keyClick(m_window.get(), which, modifiers); }
     QString caption() const { return find<QLabel>("caption")->isVisible() ? label("caption") : QString(); }
+    /// The caption without the conditions that precede the conclusion of a power cut.
+    QString conclusion() const { return caption().remove(cutConditionsSentence(m_window->view().playback().moment())).trimmed(); }
     static QString placeOf(int step) { return QStringLiteral("%1 of %2").arg(step).arg(chapterScenarios().size()); }
     QString place() const { return find<QToolButton>("lecturePlace")->text(); }
     bool isAsking() const { return m_window->view().findChild<HeadlineBar *>()->isAsking(); }
@@ -98,10 +101,10 @@ protected:
         QTRY_VERIFY(findScenario(id)->isSetUpIn(now().experiment()) && isAsking());
     }
     /// Presses Next until the run has ended, and returns how often.
-    int pressThroughRun(const QString &conclusion)
+    int pressThroughRun(const QString &expected)
     {
         int presses = 0;
-        while (!now().hasEnded() && caption() != conclusion && presses < 20) {
+        while (!now().hasEnded() && conclusion() != expected && presses < 20) {
             const int events = now().eventCount();
             key(Qt::Key_PageDown);
             ++presses;

@@ -1,3 +1,4 @@
+#include "pages/durability/durabilityview.h"
 #include "ui/window/windowtest.h"
 #include "views/durability/levelgridview.h"
 #include "widgets/theme.h"
@@ -89,16 +90,12 @@ private Q_SLOTS:
                 walkDesigns(faults);
             else if (page == int(MainWindow::Page::Lab))
                 walkLab(faults);
+            else if (page == int(MainWindow::Page::Durability))
+                walkDurability(faults);
             else
                 walk(faults);
             if (QTest::currentTestFailed())
                 return;
-            if (auto *all = find<QPushButton>("all"); all && all->isVisible()) { // The power cut's second view.
-                all->click();
-                walk(faults);
-                if (QTest::currentTestFailed())
-                    return;
-            }
         }
         QVERIFY2(faults.isEmpty(), qPrintable('\n' + faults.join('\n')));
     }
@@ -136,6 +133,11 @@ private:
                 QTRY_VERIFY(find<LevelGridView>()->itemCount() > 0 && find<LevelGridView>()->grid().isComplete());
             walk(faults);
         }
+    }
+    void walkDurability(QStringList &faults)
+    {
+        QTRY_VERIFY(!find<DurabilityView>()->isBusy());
+        walk(faults);
     }
     /// The table, each way of searching, and the editor.
     void walkDesigns(QStringList &faults)

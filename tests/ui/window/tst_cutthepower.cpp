@@ -7,7 +7,6 @@
 
 #include <QMenu>
 #include <QSpinBox>
-#include <QTreeWidget>
 
 using namespace retrylab;
 
@@ -18,12 +17,7 @@ class TestCutThePower : public QObject, PagesTest
     QListWidget *outcomes() const { return m_window->view().findChild<QListWidget *>("cutOutcomes"); }
     const StorageLayers &layers() const { return m_window->view().findChild<LayersView *>()->layers(); }
 
-    void chooseJournal(const QString &journal)
-    {
-        click<QToolButton>("moreSettings");
-        chooseIn("journal", journal);
-        click<QToolButton>("moreSettings");
-    }
+    void chooseJournal(const QString &journal) { clickSegment("journalMode", journal == u"WAL" ? 1 : 0); }
     QString chosenIn(const char *name) const
     {
         const auto *control = find<SegmentedControl>(name);
@@ -118,6 +112,22 @@ private Q_SLOTS:
         QCOMPARE(now().verdict(), Verdict::Once);
     }
 
+    void aClientThatGaveUpIsNotBlamedOnTheDisk()
+    {
+        chooseCut("WAL", "NORMAL");
+        Experiment experiment = LabTest::experiment(u"deferred-begin", "before-reply");
+        experiment.fault.kind = Fault::Kind::PowerCut;
+        experiment.file = {Journal::Wal, Synchronous::Normal};
+        experiment.clients = 10;
+        m_window->view().setExperiment(experiment);
+        run();
+        QStringList labels;
+        for (int row = 0; row < outcomes()->count(); ++row)
+            labels << outcomes()->item(row)->text();
+        QVERIFY2(!labels.filter("not done").isEmpty(), qPrintable(labels.join("; ")));
+        QCOMPARE(labels.filter("not done").filter("disk"), QStringList());
+    }
+
     void everyOutcomeIsOneClickAway()
     {
         chooseCut("DELETE", "OFF");
@@ -188,9 +198,11 @@ private Q_SLOTS:
         chooseCut("DELETE", "FULL");
         click<QToolButton>("compareLevels");
         auto *grid = find<LevelGridView>();
-        QTRY_VERIFY(grid->itemCount() == 35 && grid->grid().isComplete());
+        QTRY_VERIFY(grid->itemCount() == 40 && grid->grid().isComplete());
         QCOMPARE(grid->itemText(6), "kill, any level; after reply: once");
-        QCOMPARE(grid->itemText(20), "power cut, NORMAL; after reply: lost, once");
+        QCOMPARE(grid->itemText(22), "power cut, NORMAL; after reply: lost, once");
+        QVERIFY2(grid->itemText(23).startsWith("power cut, NORMAL; inside a commit: corrupt"), qPrintable(grid->itemText(23)));
+        QVERIFY(headlineDetail().contains("is EXTRA") && headlineDetail().contains("WAL"));
         QCOMPARE(m_window->view().figureContent().parts(), QList{FigurePart::Grid});
         quint64 before = now().fold();
         QTest::mouseClick(grid, Qt::LeftButton, {}, grid->cellRect(2, 6).center().toPoint());
@@ -215,7 +227,7 @@ private Q_SLOTS:
         m_window->resize(1280, 690);
         click<QToolButton>("compareLevels");
         auto *grid = find<LevelGridView>();
-        QTRY_VERIFY(grid->itemCount() == 35 && grid->grid().isComplete());
+        QTRY_VERIFY(grid->itemCount() == 40 && grid->grid().isComplete());
         const quint64 before = now().fold();
         QTest::mouseClick(grid, Qt::LeftButton, {}, grid->cellRect(2, 6).center().toPoint());
         waitForNext(before);
@@ -241,17 +253,16 @@ private Q_SLOTS:
         QVERIFY(column("jobs", 0).contains("lost"));
     }
 
-    void theCloseUpLeadsToTheSameRun()
+    void theDurabilityPageLeadsToTheSameRun()
     {
         chooseCut("DELETE", "NORMAL");
-        turnTo(MainWindow::Page::PowerCut);
+        turnTo(MainWindow::Page::Durability);
         waitForCut();
-        auto *phases = find<QTreeWidget>("phases");
-        QTest::keyClick(phases, Qt::Key_Up);
-        QTest::keyClick(phases, Qt::Key_Up);
-        QCOMPARE(phases->currentItem()->text(0), "fsync the database");
+        auto *steps = powerCut()->findChild<CommitStepList *>();
+        QTest::mouseClick(steps, Qt::LeftButton, {}, steps->pointCentre(steps->itemCount() - 3));
+        QVERIFY(headlineDetail().contains("after “fsync the database”"));
         const quint64 before = now().fold();
-        click<QPushButton>("openCut");
+        click<QToolButton>("openCut");
         waitForNext(before);
         QCOMPARE(tabs()->currentIndex(), int(MainWindow::Page::Lab));
         QVERIFY(now().kill() && now().kill()->powerCut);

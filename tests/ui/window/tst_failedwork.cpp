@@ -126,11 +126,11 @@ private Q_SLOTS:
         waitForProblem();
         m_window->showPage(MainWindow::Page::Lessons);
         QTRY_VERIFY(!retryButton()->isVisible());
-        m_window->showPage(MainWindow::Page::PowerCut);
+        m_window->showPage(MainWindow::Page::Durability);
         waitForProblem();
         QTRY_COMPARE(visibleHeadline(), "No verdict: a problem with the computer stopped this run.");
         solveAndRetry();
-        QTRY_VERIFY2(visibleHeadline().contains("the job is lost"), qPrintable(visibleHeadline()));
+        QTRY_VERIFY2(visibleHeadline().contains("the job can be lost"), qPrintable(visibleHeadline()));
         m_window->showPage(MainWindow::Page::Lab);
         QTRY_VERIFY(m_window->view().outcomes().shown().isWhole());
         QVERIFY(!retryButton()->isVisible());

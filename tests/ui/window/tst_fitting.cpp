@@ -168,10 +168,10 @@ class TestFitting : public QObject, private PagesTest
             for (int depth = 0; depth < 8; ++depth) // A layout request climbs one parent at a time.
                 QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
         }
-        if (page != MainWindow::Page::PowerCut)
+        if (page != MainWindow::Page::Durability)
             return;
         waitForCut();
-        QTRY_VERIFY(find<QTreeWidget>("phases")->findItems(QStringLiteral("…"), Qt::MatchStartsWith, 2).isEmpty());
+        QTRY_VERIFY(!powerCut()->isBusy());
     }
 
     void seeColumns()
@@ -303,11 +303,11 @@ private Q_SLOTS:
         look("designs, a failure below the editor");
         showDesigns(DesignsView::Search);
         look("designs, a failure");
-        turnTo(MainWindow::Page::PowerCut);
+        turnTo(MainWindow::Page::Durability);
         look("power cut, at first");
-        waitForContent(MainWindow::Page::PowerCut);
+        waitForContent(MainWindow::Page::Durability);
         look("power cut, after it");
-        click<QAbstractButton>("all");
+        click<QAbstractButton>("otherModes");
         look("power cut, all settings");
         turnTo(MainWindow::Page::Retention);
         look("retention, at first");
@@ -322,14 +322,13 @@ private Q_SLOTS:
     void choicesAreReadByAnAudience()
     {
         openWindow({1920, 1080});
-        turnTo(MainWindow::Page::PowerCut);
+        turnTo(MainWindow::Page::Durability);
         QTest::keyClick(m_window.get(), Qt::Key_F11);
         QTRY_VERIFY(m_window->width() != 1920);
         m_window->resize(1920, 1080);
-        for (const char *name : {"journal", "synchronous"}) {
-            const auto *choice = dynamic_cast<PlainCombo *>(powerCut()->findChild<QComboBox *>(name));
-            QTRY_VERIFY(choice->isVisible());
-            QTRY_COMPARE(choice->shownChoice(), choice->currentText());
+        for (const char *name : {"commitJournal", "commitLevel"}) {
+            const auto *choice = find<SegmentedControl>(name);
+            QTRY_VERIFY(choice->isVisible() && choice->width() >= choice->sizeHint().width());
         }
         QTest::keyClick(m_window.get(), Qt::Key_F11); // The size of the letters is the application's.
     }
@@ -373,8 +372,10 @@ private Q_SLOTS:
                 look("designs, search");
                 QTRY_VERIFY(!area->horizontalScrollBar()->isVisible());
             }
-            if (MainWindow::Page(page) == MainWindow::Page::PowerCut) // The verdicts are in the last column.
-                QTRY_COMPARE(find<QTreeWidget>("phases")->horizontalScrollBar()->maximum(), 0);
+            if (MainWindow::Page(page) == MainWindow::Page::Durability) { // The verdicts are at its right edge.
+                const auto *steps = powerCut()->findChild<CommitStepList *>();
+                QTRY_COMPARE(steps->visibleRegion().boundingRect().width(), steps->width());
+            }
         }
         QVERIFY2(m_cut.isEmpty(), qPrintable(m_cut.join(u'\n')));
     }

@@ -2,6 +2,7 @@
 #include "pages/lab/presentation/answerrow.h"
 #include "pages/lab/presentation/runlist.h"
 #include "ui/window/presentingtest.h"
+#include "views/durability/pagetilesview.h"
 #include "views/guarantees/guaranteeview.h"
 
 #include <QCheckBox>
@@ -27,9 +28,9 @@ class TestImprovising : public QObject, private PresentingTest
     }
     void pressUntilConclusion(const Scenario &step)
     {
-        for (int presses = 0; presses < 20 && caption() != step.conclusion() && !QTest::currentTestFailed(); ++presses)
+        for (int presses = 0; presses < 20 && conclusion() != step.conclusion() && !QTest::currentTestFailed(); ++presses)
             pressNext();
-        QCOMPARE(caption(), step.conclusion());
+        QCOMPARE(conclusion(), step.conclusion());
     }
     QString markedOption() const
     {
@@ -193,6 +194,11 @@ private Q_SLOTS:
         start("retry");
         QStringList marked;
         for (const Scenario &step : chapterScenarios()) {
+            if (step.id() == "journal" || step.id() == "wal") {
+                QCOMPARE(textSlide(), step.title());
+                QTRY_VERIFY(find<PageTilesView>()->isVisible() && find<PageTilesView>()->shown().analysis);
+                key(Qt::Key_PageDown);
+            }
             if (step.isText())
                 continue;
             QTRY_VERIFY(step.isSetUpIn(now().experiment()) && isAsking());

@@ -139,9 +139,9 @@ private Q_SLOTS:
         QTRY_VERIFY(find<SearchOutcomeList>("endings")->count() > 0);
         QTRY_COMPARE(primaryActions(), QStringList{"run"});
         savePicture("break");
-        turnTo(MainWindow::Page::PowerCut);
+        turnTo(MainWindow::Page::Durability);
         waitForCut();
-        QTRY_COMPARE(primaryActions(), QStringList{"run"});
+        QTRY_COMPARE(primaryActions(), QStringList{"playCommit"});
         savePicture("commit");
         turnTo(MainWindow::Page::Retention);
         QTRY_VERIFY(page()->findChild<QTableView *>("jobs")->model()->rowCount() > 0);
@@ -158,7 +158,7 @@ private Q_SLOTS:
         openWindow({1920, 1080});
         const auto zoom = [this] { return qRound(100 * page()->font().pointSizeF() / m_window->font().pointSizeF()); };
         using Which = MainWindow::Page;
-        for (const Which which : {Which::Lessons, Which::Designs, Which::PowerCut, Which::Retention, Which::Lab}) {
+        for (const Which which : {Which::Lessons, Which::Designs, Which::Durability, Which::Retention, Which::Lab}) {
             turnTo(which);
             QTRY_COMPARE(zoom(), 140);
             for (const char *name : {"pages", "tools", "fileStatus"})
@@ -217,15 +217,14 @@ private Q_SLOTS:
         openWindow({1366, 768});
         showDesigns(DesignsView::Search);
         using Page = MainWindow::Page;
-        for (const auto shown : {Page::Designs, Page::Retention, Page::PowerCut}) {
+        for (const auto shown : {Page::Designs, Page::Retention, Page::Durability}) {
             turnTo(shown);
-            if (shown == Page::PowerCut)
+            if (shown == Page::Durability)
                 waitForCut();
-            press("run");
+            trigger("run");
             QCOMPARE(tabs()->currentIndex(), int(shown));
         }
-        QCOMPARE(page()->findChild<QLabel *>("headlineText")->text(), "Simulating the power cut…");
-        waitForCut();
+        QCOMPARE(find<QAbstractButton>("playCommit")->text(), "Pause");
     }
 
     void tenClientsLeaveSixTableRows_data() { addScreens(); }
@@ -255,7 +254,7 @@ private Q_SLOTS:
         Experiment experiment = LabTest::experiment(u"one-commit", QStringLiteral("after-reply"));
         experiment.fault.kind = Fault::Kind::PowerCut;
         experiment.file = {Journal::Delete, Synchronous::Off};
-        m_window->view().borrow(experiment, [] { return QStringLiteral("Inside COMMIT"); });
+        m_window->view().borrow(experiment, [] { return QStringLiteral("Durability"); });
         run();
         QTRY_COMPARE(page()->findChild<QListWidget *>("cutOutcomes")->count(), 5);
         QVERIFY(find<QToolButton>("ownSettings")->isVisible());

@@ -1,5 +1,4 @@
 #include "pages/course/lessonpage.h"
-#include "pages/durability/levelsview.h"
 #include "pages/lab/labview.h"
 #include "ui/window/pagestest.h"
 #include "ui/window/showntrace.h"
@@ -96,13 +95,13 @@ private Q_SLOTS:
             QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
             for (int i = 0; i < 5; ++i)
                 QTest::keyClick(m_window.get(), Qt::Key_Plus, Qt::ControlModifier);
-            for (const auto page : {MainWindow::Page::PowerCut, MainWindow::Page::Lab}) {
+            for (const auto page : {MainWindow::Page::Durability, MainWindow::Page::Lab}) {
                 turnTo(page);
                 QCoreApplication::processEvents(); // The layout's own requests are posted events.
                 QCOMPARE(m_window->size(), QSize(1366, 768));
-                if (page != MainWindow::Page::PowerCut)
+                if (page != MainWindow::Page::Durability)
                     continue;
-                click<QAbstractButton>("all");
+                click<QAbstractButton>("otherModes");
                 QCoreApplication::processEvents();
                 QCOMPARE(m_window->size(), QSize(1366, 768));
             }
@@ -132,7 +131,7 @@ private Q_SLOTS:
     {
         open();
         QVERIFY(!powerCut()); // Made when first turned to.
-        turnTo(MainWindow::Page::PowerCut);
+        turnTo(MainWindow::Page::Durability);
         QVERIFY(powerCut()->isVisible() && !m_window->view().isVisible());
         turnTo(MainWindow::Page::Retention);
         QVERIFY(!powerCut()->isVisible());
@@ -147,7 +146,7 @@ private Q_SLOTS:
         QTest::keyClick(tabs(), Qt::Key_Left);
         QVERIFY(powerCut()->isVisible());
         // The lab's buttons are the lab's.
-        for (const auto page : {MainWindow::Page::PowerCut, MainWindow::Page::Lab}) {
+        for (const auto page : {MainWindow::Page::Durability, MainWindow::Page::Lab}) {
             turnTo(page);
             for (const char *action : {"reset", "step"})
                 QCOMPARE(find<QAction>(action)->isEnabled(), page == MainWindow::Page::Lab);
@@ -158,18 +157,15 @@ private Q_SLOTS:
     void nextButtonTakesTheMessageAway()
     {
         open();
-        turnTo(MainWindow::Page::PowerCut);
-        click<QAbstractButton>("all");
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
-        QTest::keyClick(m_window.get(), Qt::Key_E, Qt::ControlModifier); // There is nothing yet that a figure could show.
+        fullSpeed();
+        QTest::keyClick(m_window.get(), Qt::Key_L, Qt::ControlModifier); // There is no run yet that could be added.
         const auto *bar = m_window->findChild<QWidget *>("messageBar");
         QVERIFY(bar->isVisible());
         press("run");
         QVERIFY(!bar->isVisible());
-        QCOMPARE(find<QAction>("run")->text(), "Stop");
-        press("run");
-        QTRY_VERIFY(canRunPage());
+        settle();
         turnTo(MainWindow::Page::Retention);
         QTest::keyClick(m_window.get(), Qt::Key_E, Qt::ControlModifier | Qt::ShiftModifier);
         QVERIFY(bar->isVisible());
@@ -185,25 +181,9 @@ private Q_SLOTS:
         chooseIn("synchronous", "OFF");
         const FileSettings wanted = m_window->view().experiment().file;
         QVERIFY(wanted.journal == Journal::Wal && wanted.synchronous == Synchronous::Off);
-        turnTo(MainWindow::Page::PowerCut);
-        QCOMPARE(powerCut()->findChild<QComboBox *>("journal")->currentText(), "WAL");
-        QCOMPARE(powerCut()->findChild<QComboBox *>("synchronous")->currentText().section(u' ', 0, 0),
-                 synchronousWord(wanted.synchronous));
-    }
-
-    /// A cell of the table opens the states behind it.
-    void levelsCellOpensItsStates()
-    {
-        open();
-        turnTo(MainWindow::Page::PowerCut);
-        click<QAbstractButton>("all");
-        auto *table = find<QTableView>("levels");
-        const QModelIndex cell = table->model()->index(3, 1); // WAL, NORMAL.
-        QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(cell).center());
-        QVERIFY(powerCut()->isVisible());
-        QCOMPARE(powerCut()->findChild<QComboBox *>("journal")->currentText(), "WAL");
-        QVERIFY(powerCut()->findChild<QComboBox *>("synchronous")->currentText().startsWith("NORMAL"));
-        QTRY_VERIFY(powerCut()->findChild<QListWidget *>("cutOutcomes")->count() > 1);
+        turnTo(MainWindow::Page::Durability);
+        waitForCut();
+        QCOMPARE(powerCut()->shown().analysis->settings, wanted);
     }
 
     void theExplanationLinksToItsLesson()
@@ -241,8 +221,8 @@ private Q_SLOTS:
     SLOW void helpIsReached()
     {
         open();
-        turnTo(MainWindow::Page::PowerCut);
-        click<QPushButton>("model");
+        turnTo(MainWindow::Page::Durability);
+        click<QToolButton>("model");
         auto *help = find<HelpWindow>();
         QVERIFY(help && help->isVisible());
         QCOMPARE(help->page(), "failure-model.md");

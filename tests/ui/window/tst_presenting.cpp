@@ -68,7 +68,7 @@ private Q_SLOTS:
         click<QPushButton>("predict0");
         settle();
         QCOMPARE(countsByShell(file()), "2,1");
-        QCOMPARE(caption(), scenario.conclusion());
+        QCOMPARE(conclusion(), scenario.conclusion());
         QVERIFY2(feedback().startsWith("You predicted (0, 0); the result is (1, 0)."), qPrintable(feedback()));
         QVERIFY(m_window->view().presenter().stepBack());
         QCOMPARE(caption(), scenario.caption());
@@ -214,17 +214,18 @@ private Q_SLOTS:
         QCOMPARE(place(), placeOf(9));
         QTRY_VERIFY(isAsking());
 
-        clickEntry("lecturePlace", [](QMenu &menu) { return menu.actions().value(26); });
+        clickEntry("lecturePlace", [](QMenu &menu) { return menu.actions().value(28); });
         QTRY_COMPARE(QGuiApplication::focusWindow(), m_window->windowHandle());
+        QCOMPARE(place(), placeOf(29));
         QCOMPARE(textSlide(), findScenario(u"guarantees")->title());
         key(Qt::Key_PageDown);
         key(Qt::Key_PageDown); // Only an optional step follows.
-        QCOMPARE(place(), placeOf(28));
+        QCOMPARE(place(), placeOf(30));
         QCOMPARE(textSlide(), findScenario(u"summary")->title());
         QVERIFY(isResting());
         find<QAction>("skipOptional")->trigger();
         key(Qt::Key_PageDown);
-        QCOMPARE(place(), placeOf(29));
+        QCOMPARE(place(), placeOf(31));
     }
 
     void aTeachersLectureDoesWhatTheChapterDoes()
@@ -462,12 +463,12 @@ private Q_SLOTS:
         presentChapter();
         const Scenario &cut = *findScenario(u"power-cut");
         jumpTo(cut.id());
-        QCOMPARE(place(), placeOf(13));
+        QCOMPARE(place(), placeOf(15));
         QVERIFY(pressThroughRun(cut.conclusion()) > 0);
         key(Qt::Key_PageUp);
         QCOMPARE(caption(), cut.caption());
         key(Qt::Key_PageDown);
-        QCOMPARE(caption(), cut.conclusion());
+        QCOMPARE(conclusion(), cut.conclusion());
 
         m_window->view().setAsks(false);
         key(Qt::Key_W);
@@ -479,10 +480,10 @@ private Q_SLOTS:
         QCOMPARE(now().verdict(), Verdict::Once);
         QCOMPARE(caption(), "synchronous: NORMAL → EXTRA · Page Down returns to the lecture.");
         key(Qt::Key_PageDown);
-        QCOMPARE(place(), placeOf(13));
-        QCOMPARE(caption(), cut.conclusion()); // The moment at which the lecture was left.
+        QCOMPARE(place(), placeOf(15));
+        QCOMPARE(conclusion(), cut.conclusion()); // The moment at which the lecture was left.
         key(Qt::Key_PageDown);
-        QCOMPARE(place(), placeOf(14));
+        QCOMPARE(place(), placeOf(16));
     }
 
     SLOW void levelsCanBeComparedDuringALecture()
@@ -501,7 +502,7 @@ private Q_SLOTS:
         savePicture("lecture-levels");
         click<QToolButton>("compareLevelsInLecture");
         QVERIFY(!grid->isVisible() && find<TableColumn>()->isVisible());
-        QCOMPARE(place(), placeOf(13));
+        QCOMPARE(place(), placeOf(15));
     }
 
     void manyClientsLeaveRoomForTheTables()
@@ -531,7 +532,7 @@ private Q_SLOTS:
         presentChapter();
         jumpTo("power-cut-full");
         key(Qt::Key_PageUp);
-        QCOMPARE(place(), placeOf(13));
+        QCOMPARE(place(), placeOf(15));
         const QString result = headline();
         QVERIFY(result != kOutdated);
         QCOMPARE(find<QAction>("run")->iconText(), "Run");

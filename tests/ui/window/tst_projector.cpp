@@ -1,6 +1,7 @@
 #include "export/lecture/scenario.h"
 #include "export/lecture/slide.h"
 #include "model/experiment/clientmode.h"
+#include "narration/powercuttext.h"
 #include "pages/lab/presentation/runlist.h"
 #include "support/samplelecture.h"
 #include "ui/window/legibility.h"
@@ -170,7 +171,7 @@ class TestProjector : public QObject, private WindowTest
                                 waitLimitMs())); // The headline may get a button.
         inspectRun(step + "-end", reveal);
         QCOMPARE(find<QWidget>("slideTitle")->geometry(), titlePlace);
-        QCOMPARE(label("caption"), scenario.conclusion());
+        QCOMPARE(label("caption"), QString(cutConditionsSentence(now()) + u' ' + scenario.conclusion()).trimmed());
         QVERIFY(isShown("caption") && !isShown("headline") && !isShown("slideSettings"));
         QCOMPARE(label("slideTitle"), scenario.answerTitle());
         QCOMPARE(isShown("layers"), scenario.options().showsStorage);

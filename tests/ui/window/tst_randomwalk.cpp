@@ -29,6 +29,16 @@ QList<Start> pageStarts(const QTabBar &tabs)
 {
     QList<Start> starts{{"table of guarantees", showGuaranteeTable, true}};
     for (int page = 0; page < tabs.count(); ++page) {
+        if (page == int(MainWindow::Page::Durability)) { // It fills itself too, and Run only moves its cut.
+            const auto opened = [page](App &app) { app.showPage(page); };
+            const auto playing = [opened](App &app) {
+                opened(app);
+                app.finish();
+                app.run();
+            };
+            starts << Start{"Durability, opened", opened, true} << Start{"Durability, playing", playing};
+            continue;
+        }
         const auto empty = [page](App &app) {
             app.showRunnablePage(page);
             QVERIFY(!app.hasResult());

@@ -188,7 +188,7 @@ private Q_SLOTS:
             s_places.clear();
             QTest::keyClick(&killPoints(), point == 0 ? Qt::Key_Home : Qt::Key_Down);
             QTRY_VERIFY(!s_places.isEmpty());
-            QCOMPARE(s_places.constLast(), QStringLiteral("Kill %1. Outcome for one request: %2.")
+            QCOMPARE(s_places.constLast(), QStringLiteral("Kill %1. Outcome: %2.")
                                                .arg(results.cases[point].label(), verdictWord(*results.outcomes[point].verdict)));
         }
         s_spoken.clear();

@@ -155,7 +155,7 @@ private Q_SLOTS:
             const QList<PageView *> pages = m_window->findChildren<PageView *>();
             return **std::ranges::find_if(pages, &QWidget::isVisible);
         };
-        turnTo(MainWindow::Page::PowerCut);
+        turnTo(MainWindow::Page::Durability);
         waitForCut();
         check(page(), "commit");
         turnTo(MainWindow::Page::Retention);

@@ -2,8 +2,11 @@
 
 #include "model/history/timeline.h"
 #include "narration/powercuttext.h"
+#include "views/durability/commitpicture.h"
 #include "views/durability/layersview.h"
 #include "views/durability/levelgridview.h"
+#include "views/durability/settingsgrid.h"
+#include "widgets/printing.h"
 
 #include <algorithm>
 
@@ -43,8 +46,30 @@ std::unique_ptr<FigureBlock> makeLevelGridBlock(const FigureLook &look, const Le
 {
     auto view = std::make_unique<LevelGridView>();
     view->setGrid(grid);
+    setBeingPrinted(*view, true);
     const auto height = [view = view.get()] { return view->fullHeight(view->width()); };
     return std::make_unique<PanelBlock>(look, std::move(view), height, look.em() * (12 + 4.4 * qreal(grid.columns.size())));
+}
+
+std::unique_ptr<FigureBlock> makeCommitBlock(const FigureLook &look, const ShownCommit &commit)
+{
+    auto picture = std::make_unique<CommitPicture>();
+    look.dress(*picture);
+    picture->viewer().show(commit);
+    const qreal width = picture->minimumSizeHint().width();
+    return std::make_unique<PanelBlock>(look, std::move(picture), nullptr, width);
+}
+
+std::unique_ptr<FigureBlock> makeSettingsGridBlock(const FigureLook &look, const QList<SettingResult> &results)
+{
+    auto grid = std::make_unique<SettingsGrid>();
+    look.dress(*grid);
+    grid->setResults(results);
+    const qreal width = grid->minimumSizeHint().width();
+    std::vector<std::unique_ptr<FigureBlock>> blocks;
+    blocks.push_back(std::make_unique<PanelBlock>(look, std::move(grid), nullptr, width * 2));
+    blocks.push_back(std::make_unique<TextBlock>(look, SettingsGrid::footnote(), TextBlock::Rank::Caption));
+    return std::make_unique<RowBlock>(look, std::move(blocks));
 }
 
 } // namespace retrylab

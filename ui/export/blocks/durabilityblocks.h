@@ -1,6 +1,7 @@
 #pragma once
 
 #include "export/blocks/figureblock.h"
+#include "session/showncommit.h"
 #include "simulation/search/levelgrid.h"
 
 namespace retrylab {
@@ -12,5 +13,7 @@ std::unique_ptr<FigureBlock> makeLayersBlock(const FigureLook &look, const Stora
 std::unique_ptr<FigureBlock> makeLayersBlock(const FigureLook &look, const Recording &run, qsizetype position,
                                              bool listsOutcomes);
 std::unique_ptr<FigureBlock> makeLevelGridBlock(const FigureLook &look, const LevelGrid &grid);
+std::unique_ptr<FigureBlock> makeCommitBlock(const FigureLook &look, const ShownCommit &commit);
+std::unique_ptr<FigureBlock> makeSettingsGridBlock(const FigureLook &look, const QList<SettingResult> &results);
 
 } // namespace retrylab

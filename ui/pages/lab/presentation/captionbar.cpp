@@ -10,6 +10,7 @@
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QMenu>
+#include <QScreen>
 #include <QToolButton>
 #include <QWindow>
 
@@ -95,6 +96,14 @@ void CaptionBar::fillMenu(const QStringList &titles)
     }
     m_menu->addSeparator();
     m_menu->addAction(m_skip);
+    constexpr int leastPixels = 12;
+    m_menu->setFont({});
+    QFont smaller; // A long menu gets more columns, and those beyond the screen cannot be clicked.
+    for (int pixels = m_menu->fontInfo().pixelSize() - 1;
+         pixels >= leastPixels && m_menu->sizeHint().width() > screen()->size().width(); --pixels) {
+        smaller.setPixelSize(pixels);
+        m_menu->setFont(smaller);
+    }
 }
 
 void CaptionBar::setText(const QString &text, bool isConclusion)

@@ -2,7 +2,7 @@
 
 namespace retrylab {
 
-GuaranteePrefetcher::GuaranteePrefetcher(const QString &workerProgram) : m_source(workerProgram)
+GuaranteePrefetcher::GuaranteePrefetcher(const QString &workerProgram) : m_source(workerProgram), m_commits(workerProgram)
 {
     const auto onChange = [this] {
         if (!m_source.isSearching())
@@ -16,7 +16,10 @@ void GuaranteePrefetcher::setSteps(const QList<SavedRun> &steps)
     m_tables.clear();
     if (std::ranges::any_of(steps, &SavedRun::isGuaranteeTable))
         m_tables << chapterTable();
+    QList<FileSettings> commits;
     for (const SavedRun &step : steps) {
+        if (step.commitCut)
+            commits << step.commitCut->settings();
         const Experiment &experiment = step.recording.experiment;
         if (step.isText() || problemOf(experiment.design))
             continue;
@@ -24,6 +27,7 @@ void GuaranteePrefetcher::setSteps(const QList<SavedRun> &steps)
             !m_tables.contains(table))
             m_tables << table;
     }
+    m_commits.setWanted(commits);
     continueWithNext();
 }
 

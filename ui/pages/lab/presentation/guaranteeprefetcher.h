@@ -1,11 +1,12 @@
 #pragma once
 
 #include "export/runfile/runfile.h"
+#include "session/commitsource.h"
 #include "session/guaranteesource.h"
 
 namespace retrylab {
 
-/// Searches in the background for the guarantees that a lecture can show, so that they are ready when their step comes.
+/// Searches in the background for the guarantees and commits that a lecture can show, so that they are ready for their step.
 class GuaranteePrefetcher
 {
 public:
@@ -18,6 +19,7 @@ private:
     void continueWithNext();
 
     GuaranteeSource m_source;
+    CommitSource m_commits;
     QList<GuaranteeTable> m_tables; ///< Those that are still waiting.
 };
 

@@ -5,6 +5,7 @@
 #include "export/lecture/slideanswer.h"
 #include "model/history/runfacts.h"
 #include "pages/lab/presentation/captionbar.h"
+#include "pages/lab/presentation/commitslide.h"
 #include "pages/lab/presentation/lecturestage.h"
 #include "pages/lab/presentation/runlist.h"
 #include "pages/lab/presentation/scenariocontroller.h"
@@ -430,22 +431,35 @@ void LectureController::showTextSlide(const Slide &slide)
         m_textSlide = new TextSlideView;
         m_stage.addTextSlide(m_textSlide);
     }
-    const bool showsTable = m_list->current()->isGuaranteeTable();
-    if (showsTable && !m_textSlide->hasTable()) {
-        auto *table = new GuaranteePanel(m_session.workerProgram(), GuaranteePanel::Fit::Scale);
-        table->source().setTable(chapterTable());
-        connect(&table->view(), &GuaranteeView::counterexampleChosen, this, &LectureController::counterexampleChosen);
-        m_textSlide->addTable(table);
+    QWidget *picture = pictureOf(*m_list->current());
+    m_textSlide->setPicture(picture);
+    m_textSlide->setSlide(markedTitle(slide.title, slide.options), slide.caption, m_list->currentRow() == 0 && !picture);
+}
+
+/// Each kind of picture is created on first use. Null for a slide with only text.
+QWidget *LectureController::pictureOf(const SavedRun &step)
+{
+    if (step.commitCut) {
+        if (!m_commitSlide)
+            m_commitSlide = new CommitSlide(m_session.workerProgram());
+        m_commitSlide->setCut(*step.commitCut);
+        return m_commitSlide;
     }
-    m_textSlide->setTableShown(showsTable);
-    m_textSlide->setSlide(markedTitle(slide.title, slide.options), slide.caption, m_list->currentRow() == 0 && !showsTable);
+    if (!step.isGuaranteeTable())
+        return nullptr;
+    if (!m_guaranteeTable) {
+        m_guaranteeTable = new GuaranteePanel(m_session.workerProgram(), GuaranteePanel::Fit::Scale);
+        m_guaranteeTable->source().setTable(chapterTable());
+        connect(&m_guaranteeTable->view(), &GuaranteeView::counterexampleChosen, this, &LectureController::counterexampleChosen);
+    }
+    return m_guaranteeTable;
 }
 
 void LectureController::showCaption(const Slide &slide)
 {
     const bool isAnswered = !(slide.conclusion.isEmpty() && slide.answerTitle.isEmpty()) && hasReachedConclusion();
     const bool isPresenting = m_playback.isPresenting(), isConcluded = isAnswered && !slide.conclusion.isEmpty();
-    const QString &text = isConcluded ? slide.conclusion : slide.caption;
+    const QString text = isConcluded ? slide.fullConclusion() : slide.caption;
     const int count = isPresenting && m_isOpen ? m_list->count() : 0;
     if (!m_caption && text.isEmpty() && count == 0)
         return;

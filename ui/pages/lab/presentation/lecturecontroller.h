@@ -9,7 +9,9 @@
 namespace retrylab {
 
 class CaptionBar;
+class CommitSlide;
 class ExperimentModel;
+class GuaranteePanel;
 class PredictionController;
 class RunList;
 class ScenarioController;
@@ -102,6 +104,7 @@ private:
     SlideOptions panelsFor(const Slide &slide) const;
     void showMoment();
     void showTextSlide(const Slide &slide);
+    QWidget *pictureOf(const SavedRun &step);
     void showCaption(const Slide &slide);
 
     const LabSession &m_session;
@@ -119,6 +122,8 @@ private:
     RunList *m_list = nullptr;
     CaptionBar *m_caption = nullptr;
     TextSlideView *m_textSlide = nullptr;
+    GuaranteePanel *m_guaranteeTable = nullptr;
+    CommitSlide *m_commitSlide = nullptr;
     std::optional<std::pair<QString, Slide>> m_slide; ///< A cache for the current row, with its language.
     qsizetype m_position = 1;                         ///< The last position in a run of the lecture.
     std::optional<qsizetype> m_returnTo;              ///< Where the next showRun() continues.

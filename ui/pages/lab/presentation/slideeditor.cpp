@@ -51,7 +51,9 @@ void SlideEditor::setStep(const SavedRun *step, bool isFirst)
 {
     const Slide slide = step ? slideOf(*step) : Slide();
     const bool isText = step && step->isText();
-    const QString name = !isText ? tr("Name") : isFirst ? tr("Title of the lecture") : tr("Title of the slide");
+    const QString name = !isText                       ? tr("Name")
+                         : isFirst && !step->commitCut ? tr("Title of the lecture")
+                                                       : tr("Title of the slide");
     const QString caption = isText ? tr("Text of the slide") : tr("Caption for the class");
     m_name->setText(step && (scenarioOf(*step) || !step->name.isEmpty()) ? slide.title : QString());
     m_name->setCursorPosition(0);

@@ -2,7 +2,6 @@
 
 #include "export/lecture/slide.h"
 #include "pages/lab/presentation/slidebody.h"
-#include "views/guarantees/guaranteepanel.h"
 #include "widgets/fittedlabel.h"
 #include "widgets/screenreader.h"
 
@@ -62,31 +61,30 @@ void TextSlideView::setSlide(const QString &title, const QString &text, bool isO
     speak(*this, heading + u'\n' + body, Speak::Debounced);
 }
 
-void TextSlideView::addTable(GuaranteePanel *table)
+void TextSlideView::setPicture(QWidget *picture)
 {
-    m_table = table;
-    table->hide();
-    static_cast<QVBoxLayout *>(layout())->addWidget(table, 18);
-}
-
-void TextSlideView::setTableShown(bool shown)
-{
-    if (!m_table || m_table->isHidden() != shown)
+    if (picture == m_picture)
         return;
-    m_table->setVisible(shown);
+    if (m_picture)
+        m_picture->hide();
+    m_picture = picture;
+    if (picture && layout()->indexOf(picture) < 0)
+        static_cast<QVBoxLayout *>(layout())->addWidget(picture, 18);
+    if (picture)
+        picture->show();
     fit();
 }
 
 void TextSlideView::fit()
 {
-    constexpr int smallest = 10;
+    constexpr int smallest = 10, charactersInOneLine = 80;
     auto *rows = static_cast<QVBoxLayout *>(layout());
-    const bool showsTable = m_table && !m_table->isHidden();
-    const int margin = width() / (showsTable ? 80 : 20);
+    const bool hasPicture = m_picture != nullptr;
+    const int margin = width() / (hasPicture ? 80 : 20);
     rows->setContentsMargins(margin, 0, margin, height() / 30);
-    rows->setSpacing(height() / (showsTable ? 100 : 30));
-    rows->setStretch(0, showsTable ? 2 : m_isOpening ? 5 : 1);
-    rows->setStretch(1, showsTable ? 1 : 6);
+    rows->setSpacing(height() / (hasPicture ? 100 : 30));
+    rows->setStretch(0, hasPicture ? 2 : m_isOpening ? 5 : 1);
+    rows->setStretch(1, hasPicture ? 1 + int(m_text->text().size() > charactersInOneLine) : 6);
     m_title->setAlignment(m_isOpening ? Qt::AlignHCenter | Qt::AlignBottom : Qt::AlignLeft | Qt::AlignVCenter);
     m_text->setAlignment((m_isOpening ? Qt::AlignHCenter : Qt::AlignLeft) | Qt::AlignTop);
     m_title->setPixelRange(smallest, height() / (m_isOpening ? 9 : 12));

@@ -7,7 +7,6 @@ class QLabel;
 namespace retrylab {
 
 class FittedLabel;
-class GuaranteePanel;
 
 /// A slide with a title and plain text, as large as the room allows.
 class TextSlideView : public QWidget
@@ -17,10 +16,8 @@ public:
 
     /// The opening slide of a lecture is centred.
     void setSlide(const QString &title, const QString &text, bool isOpening);
-    /// The table that the slide can show below its text. Takes ownership.
-    void addTable(GuaranteePanel *table);
-    bool hasTable() const { return m_table != nullptr; }
-    void setTableShown(bool shown);
+    /// Shows a table or a picture below the text, or with null only the text. Takes ownership.
+    void setPicture(QWidget *picture);
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -30,7 +27,7 @@ private:
 
     FittedLabel *m_title;
     QLabel *m_text;
-    GuaranteePanel *m_table = nullptr;
+    QWidget *m_picture = nullptr;
     bool m_isOpening = false;
 };
 
