@@ -118,6 +118,8 @@ class TestStoredFormats : public QObject
             QCOMPARE(run.answerTitle, texts["answerTitle"].toString());
             QCOMPARE(run.conclusion, texts["conclusion"].toString());
             QCOMPARE(run.words, texts["words"].toString());
+            QCOMPARE(run.commitCut ? enumNames<CommitAction>.of(run.commitCut->after) : QString(),
+                     texts["commit"]["after"].toString());
             if (!run.isText())
                 QCOMPARE(stepIdsOf(recording.experiment.design.steps),
                          entry["experiment"]["design"]["steps"].toVariant().toStringList());
@@ -356,6 +358,7 @@ private Q_SLOTS:
         const auto lesson = readLesson(path);
         QCOMPARE(errorOf(lesson), "");
         QCOMPARE(lesson->level, raw["level"].toInt());
+        QCOMPARE(lesson->picture.has_value(), raw.contains("picture"));
         QCOMPARE(lesson->claims.size(), raw["claims"].toArray().size());
         for (const QJsonValue run : raw["runs"].toArray())
             QVERIFY(lesson->run(run["id"].toString()));

@@ -27,7 +27,7 @@ struct CourseItem
     int minutes = 0; ///< An estimate.
     /// The lessons that were in its place in version 1.1. They are optional now, and finishing them all finishes this item.
     QStringList replaces = {};
-    bool wasOptional = false; ///< In version 1.1.
+    bool wasOptional = false; ///< In an earlier version.
 };
 
 /// A part of the core path. Its text states what the part shows.

@@ -11,10 +11,7 @@ Experiment LessonRun::illustration() const
 {
     if (kind != Kind::PowerCut)
         return experiment;
-    Experiment cut;
-    cut.design = *findDesign(u"one-commit");
-    cut.file = experiment.file;
-    cut.fault.kind = Fault::Kind::PowerCut;
+    Experiment cut = commitExperiment(experiment.file);
     cut.fault.place = FaultPlace::beforeStep(cut.design.killPointCount() - 1);
     return cut;
 }
@@ -40,7 +37,7 @@ QStringList LessonRun::titleParts() const
     if (kind == Kind::Schedules)
         parts << LessonText::tr("all interleavings of %1 workers").arg(experiment.workers);
     if (experiment.fault.place.step())
-        parts << LessonText::tr("killed %1").arg(killLabel(experiment));
+        parts << (experiment.fault.cutsPower() ? LessonText::tr("power cut %1") : LessonText::tr("killed %1")).arg(killLabel(experiment));
     if (const auto step = experiment.fault.place.relayStep())
         parts << LessonText::tr("killed: %1").arg(relayKillPointLabel(experiment.design, *step));
     if (experiment.retryDesign && *experiment.retryDesign != experiment.design)
@@ -57,7 +54,7 @@ QStringList LessonRun::titleParts() const
     case ServiceFate::DiesBeforeStoring: parts << LessonText::tr("the service crashes before processing the call"); break;
     case ServiceFate::DiesBeforeAnswering: parts << LessonText::tr("the service crashes before replying"); break;
     }
-    if (file.journal != FileSettings().journal || file.synchronous != FileSettings().synchronous)
+    if (experiment.fault.cutsPower() || file.journal != FileSettings().journal || file.synchronous != FileSettings().synchronous)
         parts << settings;
     return parts;
 }

@@ -2,6 +2,7 @@
 
 #include "course/lessons/prose.h"
 #include "course/lessons/puzzlemove.h"
+#include "model/history/commitanalysis.h"
 #include "model/history/faultkind.h"
 
 #include <QList>
@@ -132,6 +133,7 @@ struct Lesson
     QList<Question> questions;
     QList<Condition> claims; ///< What the prose says in words, so that a run can check it. Never shown, never graded by.
     QMap<QString, Prose> prose; ///< By language.
+    std::optional<CommitCut> picture; ///< Shown until the lesson has run.
 
     /// In this language, or in the one that there is.
     const Prose &proseIn(const QString &language) const;

@@ -23,6 +23,7 @@ namespace retrylab {
 namespace {
 
 constexpr qint64 kMostBytes = 200'000;
+constexpr int kFormatWithPicture = 8;
 constexpr qsizetype kMostRuns = 16, kMostQuestions = 30, kMostClaims = 60, kMostOffered = 20, kMostLessons = 500, kMostMistakes = 20;
 
 /// What is run and asked, as it was written before lessons answered mistakes: to answer one more is no other version.
@@ -42,6 +43,7 @@ QJsonObject askedIn(QJsonObject lesson)
     const bool hasSchedule = std::any_of(runs.begin(), runs.end(), [](const QJsonValue &run) { return run[u"schedule"].isString(); });
     lesson[u"questions"] = questions;
     lesson.remove(u"skill");
+    lesson.remove(u"picture");
     lesson[u"format"] = offers || hasSchedule ? 2 : 1;
     return lesson;
 }
@@ -258,6 +260,11 @@ Result<Lesson> lessonFromTexts(const QString &folder, const QByteArray &json, co
     static const QStringList skills = QStringLiteral("commit record race outside retention power").split(u' ');
     if (const QString skill = fields.text(u"skill"); !skill.isEmpty() && !skills.contains(skill))
         fields.refuse(u"skill", LessonText::tr("unknown value “%1”").arg(skill));
+    if (fields.has(u"picture")) {
+        lesson.picture = readPicture(fields.value(u"picture"), QStringLiteral("picture"), problems);
+        if (format < kFormatWithPicture)
+            fields.refuse(u"picture", LessonText::tr("expected format version %1").arg(kFormatWithPicture));
+    }
     for (const auto &[value, place] : fields.list(u"runs", kMostRuns)) {
         const LessonRun run = readRun(value, place, problems);
         if (lesson.run(run.id))

@@ -64,7 +64,7 @@ void LessonRunner::startNext()
         if (!cell)
             return end(cell.error());
         m_findings[run.id].cut = *cell;
-        return cell->corrupt ? findCorruptingCut(0) : startProcesses(run.illustration());
+        return startProcesses(run.illustration());
     }
     if (run.kind == LessonRun::Kind::Attack) {
         m_repairChecker = std::make_unique<RepairChecker>(run.experiment, run.mends.value_or(run.experiment.design), m_pool);
@@ -128,25 +128,6 @@ void LessonRunner::startProcesses(const Experiment &experiment)
         startNext();
     };
     m_executor->submit({.experiment = experiment, .finished = keep, .followUp = [this](Run &run) { return followUp(run); }});
-}
-
-/// Cuts the power before each file operation of COMMIT in turn, so that the picture shows the damage that was measured.
-void LessonRunner::findCorruptingCut(int fileOp)
-{
-    Experiment experiment = present().illustration();
-    experiment.fault.place = FaultPlace::insideStep(int(experiment.design.steps.indexOf(Step::Commit)), fileOp);
-    const auto keep = [this, fileOp](const RunResult &result) {
-        if (result.error)
-            return end(result.error);
-        if (!result.end.cut())
-            return startProcesses(present().illustration());
-        if (result.end.verdict() != Verdict::Corrupt)
-            return findCorruptingCut(fileOp + 1);
-        m_findings[present().id].recording = result.recording;
-        ++m_at;
-        startNext();
-    };
-    m_executor->submit({.experiment = experiment, .finished = keep});
 }
 
 /// Notes the moment at which the run has settled, and starts the lesson's next action on it, if there is one.

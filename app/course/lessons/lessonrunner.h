@@ -32,7 +32,6 @@ Q_SIGNALS:
 private:
     void startNext();
     void startProcesses(const Experiment &experiment);
-    void findCorruptingCut(int fileOp);
     Experiment experimentToShow() const;
     bool followUp(Run &run);
     void note(const Run &run, const QString &moment);

@@ -133,6 +133,17 @@ void readSchedule(JsonFields &fields, LessonRun &run)
 
 } // namespace
 
+CommitCut readPicture(const QJsonValue &value, const QString &place, JsonProblems &problems)
+{
+    JsonFields fields(value, place, problems);
+    CommitCut cut;
+    readName(fields, u"journal", cut.journal);
+    readName(fields, u"synchronous", cut.synchronous);
+    readName(fields, u"after", cut.after);
+    fields.refuseOthers();
+    return cut;
+}
+
 LessonRun readRun(const QJsonValue &value, const QString &place, JsonProblems &problems)
 {
     JsonFields fields(value, place, problems);

@@ -16,7 +16,7 @@ struct HandIn
     Progress progress;           ///< Only the submitted lessons, and the code.
     QMap<QString, QString> sums; ///< Each lesson's checksum (Lesson::sum) at that time, by lesson ID.
     bool isAsWritten = true;     ///< The SHA-256 checksum matched on reading. Not a signature: anyone can recompute it.
-    /// The submitted lessons that were on the core path at that time, but not in version 1.1.
+    /// The submitted lessons that were on the core path at that time, but were optional in an earlier version.
     QSet<QString> promotedLessons = {};
 
     /// Escapes angle brackets and non-ASCII characters, so that the JSON survives embedding in HTML and re-encoding.

@@ -50,8 +50,8 @@ class TestCourseUpdate : public QObject
 private Q_SLOTS:
     void onlyTheNewLessonsAreLeft()
     {
-        QCOMPARE(leftOf(everything()), QStringList());
-        QCOMPARE(leftOf(formerPath()), (QStringList{m_backoff, m_outbox}));
+        QCOMPARE(leftOf(everything()), QStringList{"11-wal"});
+        QCOMPARE(leftOf(formerPath()), (QStringList{"11-wal", m_backoff, m_outbox}));
         QCOMPARE(formerPath().passedStages().size(), 9);
         QCOMPARE(scoreOf(formerPath()), m_releasedScore);
     }

@@ -188,7 +188,7 @@ private Q_SLOTS:
         const auto changed = [](QByteArray from, const char *before, const char *after) { return from.replace(before, after); };
         json("no JSON", "{\"format\": 1,\n \"runs\": [}", "lesson.json, line 2, column ");
         json("no object", "[]", "lesson.json: expected an object");
-        json("newer", "{\"format\": 8, \"unheard\": 1}", "lesson.json requires a newer");
+        json("newer", "{\"format\": 9, \"unheard\": 1}", "lesson.json requires a newer");
         json("no format", "{}", "lesson.json, format: ");
         json("nothing to run", "{\"format\": 1}", "lesson.json, runs: ");
         json("mistyped field", changed(kJson, "\"kill\"", "\"kil\""), "lesson.json, runs[1]: unexpected field “kil”");
@@ -480,7 +480,7 @@ private Q_SLOTS:
             const auto read = Progress::fromJson(json, "p.json");
             return read ? QString() : read.error().text();
         };
-        QVERIFY(errorOf("{\"format\": 8}").contains("newer"));
+        QVERIFY(errorOf("{\"format\": 9}").contains("newer"));
         QVERIFY(errorOf("{\"format\": 1, \"lessons\": 3}").contains("p.json, lessons: "));
         QVERIFY(errorOf("{\"format\": 1, \"lessons\": [{\"lesson\": \"x\", \"answers\": [{\"question\": \"a\"}]}]}").contains("lessons[1].answers[1].at"));
         QVERIFY(errorOf("").contains("empty"));

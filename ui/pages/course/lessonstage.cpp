@@ -1,11 +1,14 @@
 #include "pages/course/lessonstage.h"
 
 #include "model/history/safety.h"
+#include "narration/powercuttext.h"
 #include "narration/stepbranch.h"
+#include "views/durability/commitpicture.h"
 #include "views/durability/layersview.h"
 #include "views/explanation/whypanel.h"
 #include "views/questions/stepguide.h"
 #include "views/steps/railview.h"
+#include "widgets/fieldcolumn.h"
 #include "widgets/plaincombo.h"
 #include "widgets/taborder.h"
 
@@ -41,10 +44,11 @@ QString firstBranchOf(const Design &design)
 
 } // namespace
 
-LessonStage::LessonStage(QWidget *parent)
-    : QWidget(parent), m_choice(new PlainCombo), m_showWhy(new QToolButton), m_sql(new QToolButton), m_wider(new QToolButton),
+LessonStage::LessonStage(const QString &workerProgram)
+    : m_choice(new PlainCombo), m_showWhy(new QToolButton), m_sql(new QToolButton), m_wider(new QToolButton),
       m_lab(new QToolButton), m_rail(new RailView), m_relay(new RailView), m_relayTitle(new QLabel), m_branches(new QLabel),
-      m_guide(new StepGuide), m_why(new WhyPanel), m_layers(new LayersView)
+      m_guide(new StepGuide), m_why(new WhyPanel), m_layers(new LayersView), m_commits(workerProgram),
+      m_commit(new CommitPicture), m_commitArea(new FieldColumn(m_commit))
 {
     m_choice->setObjectName(QStringLiteral("lessonRuns"));
     for (RailView *rail : {m_rail, m_relay}) {
@@ -77,6 +81,7 @@ LessonStage::LessonStage(QWidget *parent)
     layout->addWidget(m_viewer.timelineView(), 6);
     layout->addWidget(m_viewer.slider());
     layout->addWidget(m_layers, 5);
+    layout->addWidget(m_commitArea, 10);
     layout->addWidget(m_viewer.tables());
     layout->addWidget(m_guide, 1);
     layout->addWidget(m_why, 2);
@@ -94,9 +99,12 @@ LessonStage::LessonStage(QWidget *parent)
     connect(m_wider, &QToolButton::toggled, this, &LessonStage::retranslate);
     connect(m_wider, &QToolButton::toggled, this, &LessonStage::widened);
     connect(m_lab, &QToolButton::clicked, this, [this] {
-        Q_EMIT labRequested(currentRun().mends || m_findings.value(currentRun().id).cut ? timeline().experiment()
-                                                                                        : currentRun().illustration());
+        if (const ShownCommit commit = shownCommit(); commit.analysis)
+            Q_EMIT labRequested(commit.analysis->labExperiment(commit.cut));
+        else
+            Q_EMIT labRequested(currentRun().mends ? timeline().experiment() : currentRun().illustration());
     });
+    connect(&m_commits, &CommitSource::changed, this, &LessonStage::showCommit);
     retranslate();
 }
 
@@ -156,9 +164,33 @@ void LessonStage::showRun(const QString &moment)
         m_relay->setRelayOf(run.experiment.design);
         m_relay->setKillGap(place.relayStep());
     }
-    m_showWhy->setChecked(m_wantsWhy || !isSingle); // The diagram shows only one example of a search.
+    m_showWhy->setChecked(m_wantsWhy || !(isSingle || found.cut)); // The diagram shows only one example of a search.
+    showCommit();
     showPosition(found.events.value(m_moment, m_viewer.eventCount()));
     retranslate();
+}
+
+/// The lesson's own picture before the run, and afterwards the worst cut of a run that tests every cut.
+void LessonStage::showCommit()
+{
+    const bool isIntroduction = m_findings.isEmpty() && m_picture;
+    if (!isIntroduction && !m_findings.value(currentRun().id).cut)
+        return m_commits.setWanted({});
+    const FileSettings settings = isIntroduction ? m_picture->settings() : currentRun().experiment.file;
+    m_commits.setWanted({settings});
+    const auto analysis = m_commits.find(settings);
+    ShownCommit shown{analysis, analysis ? analysis->worstCut() : 0};
+    if (isIntroduction) {
+        shown = ShownCommit::at(analysis, *m_picture);
+        shown.outcomes = ShownCommit::Outcomes::Hidden;
+    }
+    if (const ShownCommit &before = m_commit->viewer().shown(); before.analysis != analysis || before.outcomes != shown.outcomes)
+        m_commit->viewer().show(shown);
+}
+
+ShownCommit LessonStage::shownCommit() const
+{
+    return m_commitArea->isHidden() ? ShownCommit() : m_commit->viewer().shown();
 }
 
 void LessonStage::showPosition(qsizetype count)
@@ -173,12 +205,8 @@ void LessonStage::showPosition(qsizetype count)
     const bool isSummary = found.cut || dropsWork || (found.schedules && m_moment == u"all");
     Why why = isSummary ? explainFinding(found, m_moment)
                         : explain(timeline().latest(), m_viewer.timelineView()->openedRequest());
-    if (found.cut) {
-        why.paragraphs.prepend(
-            timeline().experiment().fault.place.fileOp()
-                ? tr("This result covers every cut that was tested. The picture shows one: a cut during COMMIT.")
-                : tr("This result covers every cut that was tested. The picture shows one: a cut after the reply."));
-    }
+    if (const QString conditions = cutConditionsSentence(timeline().latest()); !found.cut && !conditions.isEmpty())
+        why.paragraphs.prepend(conditions);
     why.verdict = isJudged ? std::optional(judgementOf(timeline().latest())) : std::nullopt;
     m_why->show(why);
 }
@@ -186,21 +214,24 @@ void LessonStage::showPosition(qsizetype count)
 void LessonStage::showPanels()
 {
     const bool showsSql = m_sql->isChecked(), showsResults = m_viewer.eventCount() > 0 && !showsSql;
-    const bool hasSteps = currentRun().kind != LessonRun::Kind::PowerCut;
-    m_lab->setVisible(!m_runs.isEmpty());
+    const bool isIntroduction = m_findings.isEmpty() && m_picture;
+    const bool hasSteps = currentRun().kind != LessonRun::Kind::PowerCut && !isIntroduction;
+    const bool showsCommit = !showsSql && (isIntroduction || (showsResults && !hasSteps));
+    m_choice->setVisible(!isIntroduction || showsSql);
+    m_lab->setVisible(!m_runs.isEmpty() && !isIntroduction);
     m_showWhy->setVisible(showsResults);
     m_rail->setVisible(hasSteps && (!showsResults || height() >= kLinesForRailWithRun * fontMetrics().height()));
     m_branches->setVisible(hasSteps && !showsResults && !showsSql && !m_branches->text().isEmpty());
     m_relay->setVisible(hasSteps && !showsResults && !showsSql && !currentRun().experiment.design.relay.isEmpty());
     m_relayTitle->setVisible(!m_relay->isHidden());
     // Before a lesson on power cuts has run, the storage layers explain more than an empty diagram.
-    const bool showsLayers = showsResults
-                                 ? !hasSteps
-                                 : !showsSql && std::ranges::count(m_runs, LessonRun::Kind::PowerCut, &LessonRun::kind) > 0;
-    m_viewer.timelineView()->setVisible(!showsSql && !showsLayers);
+    const bool showsLayers = !showsResults && !showsSql && !showsCommit &&
+                             std::ranges::count(m_runs, LessonRun::Kind::PowerCut, &LessonRun::kind) > 0;
+    m_viewer.timelineView()->setVisible(!showsSql && !showsLayers && !showsCommit);
     m_viewer.slider()->setVisible(showsResults && hasSteps);
     m_layers->setVisible(showsLayers);
-    m_viewer.tables()->setVisible(!showsSql);
+    m_commitArea->setVisible(showsCommit);
+    m_viewer.tables()->setVisible(!showsSql && !showsCommit);
     m_why->setVisible(showsResults && m_showWhy->isChecked());
     m_guide->setVisible(showsSql);
 }

@@ -1,15 +1,19 @@
 #pragma once
 
 #include "course/lessons/finding.h"
+#include "session/commitsource.h"
+#include "session/showncommit.h"
 #include "views/run/runviewer.h"
 
 #include <QWidget>
 
 class QLabel;
+class QScrollArea;
 class QToolButton;
 
 namespace retrylab {
 
+class CommitPicture;
 class LayersView;
 class PlainCombo;
 class RailView;
@@ -21,7 +25,12 @@ class LessonStage : public QWidget
 {
     Q_OBJECT
 public:
-    explicit LessonStage(QWidget *parent = nullptr);
+    explicit LessonStage(const QString &workerProgram);
+
+    /// The commit that is shown until the run. Call it before setFindings().
+    void setPicture(const std::optional<CommitCut> &picture) { m_picture = picture; }
+    /// Without an analysis unless the picture of a commit is shown.
+    ShownCommit shownCommit() const;
 
     /// Whether the lesson refers to the SQL, which is then shown until the run. Call it before setFindings().
     void setNeedsSql(bool needsSql) { m_needsSql = needsSql; }
@@ -52,6 +61,7 @@ private:
     LessonRun currentRun() const;
     void showRun(const QString &moment);
     void showPosition(qsizetype count);
+    void showCommit();
     void showPanels();
     void retranslate();
 
@@ -68,7 +78,11 @@ private:
     QLabel *m_branches; ///< When steps of m_rail are skipped.
     StepGuide *m_guide;
     WhyPanel *m_why;
-    LayersView *m_layers; ///< Replaces the diagram for a power cut.
+    LayersView *m_layers; ///< Replaces the diagram before a lesson on power cuts has run, unless it has a picture.
+    std::optional<CommitCut> m_picture;
+    CommitSource m_commits;
+    CommitPicture *m_commit;
+    QScrollArea *m_commitArea;
 };
 
 } // namespace retrylab

@@ -59,9 +59,10 @@ bool mentionsSql(const Prose &prose)
 
 LessonsView::LessonsView(const QString &workerProgram, const QString &progressFile, QWidget *parent)
     : PageView(parent), m_workerProgram(workerProgram), m_store(progressFile), m_path(new QLabel), m_score(new QLabel),
-      m_list(new CourseList), m_page(new LessonPage), m_stage(new LessonStage), m_milestone(new MilestonePage(workerProgram)),
-      m_columns(new PageSplitter(Qt::Horizontal)), m_reading(new QSplitter(Qt::Horizontal)), m_content(new QWidget),
-      m_session(workerProgram), m_handIn(*this, m_store, m_session)
+      m_list(new CourseList), m_page(new LessonPage), m_stage(new LessonStage(workerProgram)),
+      m_milestone(new MilestonePage(workerProgram)), m_columns(new PageSplitter(Qt::Horizontal)),
+      m_reading(new QSplitter(Qt::Horizontal)), m_content(new QWidget), m_session(workerProgram),
+      m_handIn(*this, m_store, m_session)
 {
     m_path->setObjectName(QStringLiteral("corePath"));
     m_path->setWordWrap(true);
@@ -264,6 +265,7 @@ void LessonsView::showLesson(const QString &id, bool keepsFocusedAnswer)
     Results results = m_found.value(lesson->id);
     if (results.runs != m_page->runs()) // They belong to another repair or kill point than the one shown.
         results = {lesson->runs, {}};
+    m_stage->setPicture(lesson->picture);
     m_stage->setNeedsSql(mentionsSql(lesson->proseIn(Language::current())));
     m_stage->setShowsHistogram(
         std::ranges::any_of(lesson->questions, [](const Question &one) { return one.fact.fact == u"burst"; }));
@@ -498,6 +500,10 @@ void LessonsView::step(int by)
 /// The run of the lesson or its puzzle. That of a student's program cannot be saved.
 FigureContent LessonsView::figureContent() const
 {
+    FigureContent picture;
+    picture.commit = m_stage->shownCommit();
+    if (m_stage->isVisibleTo(this) && picture.commit.analysis)
+        return picture;
     for (const QWidget *area : std::initializer_list<const QWidget *>{m_stage, m_puzzle}) {
         if (area && area->isVisibleTo(this))
             return figureContentOf(*area->findChild<TimelineView *>());

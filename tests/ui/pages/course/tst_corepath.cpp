@@ -58,7 +58,7 @@ private Q_SLOTS:
     void nextFollowsThePathAndAStageCanBeSkipped()
     {
         openItem("01-first-request");
-        QCOMPARE(textOf("corePath"), "Core path: 0 of 23 done\nAbout 168 min left");
+        QCOMPARE(textOf("corePath"), "Core path: 0 of 24 done\nAbout 175 min left");
         QCOMPARE(list().currentItem()->text(1), "4 min");
         QVERIFY(!find<CodingPage>());
         picture("start");
@@ -197,7 +197,7 @@ private Q_SLOTS:
 
         m_window.reset();
         openItem("summary");
-        QTRY_COMPARE(textOf("milestoneTitle"), "Core path: 3 of 23 done");
+        QTRY_COMPARE(textOf("milestoneTitle"), "Core path: 3 of 24 done");
         QSignalSpy saved(&find<LessonsView>()->handIn(), &HandInWriter::saved);
         const QString path = m_folder->filePath("mine.pdf");
         find<LessonsView>()->handIn().write(path);
@@ -256,12 +256,12 @@ private Q_SLOTS:
         QCOMPARE(textOf("codingDetail"), "Assignment: Payment. Press F5 to see its warnings.");
     }
 
-    void aPathFinishedInVersion11StaysFinished()
+    void aPathFinishedInVersion11LacksOnlyTheLessonOnWal()
     {
         QVERIFY(QDir().mkpath(dataFolder()));
         QVERIFY(QFile::copy(RETRYLAB_SOURCE_DIR "/tests/data/core-path-1.1/progress.json", progressPath()));
         openItem("80-where-did-it-crash");
-        QTRY_COMPARE(textOf("corePath"), "Core path: 23 of 23 done");
+        QTRY_COMPARE(textOf("corePath"), "Core path: 23 of 24 done\nAbout 6 min left");
         QCOMPARE(list().currentItem()->text(1), "✓");
         QCOMPARE(list().currentItem()->parent()->text(1), "4/4");
         openItem("06-killed-after-commit");

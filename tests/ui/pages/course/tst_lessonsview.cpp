@@ -5,6 +5,7 @@
 #include "pages/course/lessonsview.h"
 #include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
+#include "views/durability/commitpicture.h"
 #include "views/durability/layersview.h"
 #include "views/questions/answerfield.h"
 #include "views/questions/questionbox.h"
@@ -241,12 +242,19 @@ private Q_SLOTS:
         QVERIFY(find<QWidget>("lessonRelay")->isVisible());
         choose("10-power-cut");
         auto *stage = find<LessonStage>();
-        QVERIFY(stage->findChild<LayersView *>()->isVisible() && !find<QWidget>("lessonRelay")->isVisible());
+        auto *picture = stage->findChild<CommitPicture *>();
+        const CommitViewer &viewer = picture->viewer();
+        QTRY_VERIFY(viewer.shown().analysis);
+        QVERIFY(picture->isVisible() && !find<QWidget>("lessonRelay")->isVisible());
+        QVERIFY(viewer.outcomes()->itemCount() == 0 &&
+                viewer.steps()->noteText(viewer.steps()->currentItem()).isEmpty()); // They are asked for.
         runLesson();
         for (const auto &[run, verdict] :
              {std::pair("normal", Verdict::Corrupt), {"full", Verdict::Lost}, {"extra", Verdict::Once}}) {
             stage->show(run, {});
-            QCOMPARE(stage->timeline().latest().verdict(), verdict);
+            QTRY_VERIFY(viewer.shown().analysis);
+            QVERIFY(picture->isVisible());
+            QCOMPARE(viewer.shown().analysis->cuts[viewer.shown().cut].worst(), verdict);
         }
     }
 
@@ -558,7 +566,7 @@ private Q_SLOTS:
         QTest::keyClick(menu, Qt::Key_Down);
         QTest::keyClick(menu, Qt::Key_Return);
         QTRY_COMPARE(killPointOutcomes().at(4), "once");
-        QCOMPARE(label("outcomeCaption"), "one request; you were right at 1 of 1");
+        QCOMPARE(label("outcomeCaption"), "you were right at 1 of 1");
         QCOMPARE(killPointOutcomes().at(3), "predict…");
         find<QAction>("hideOutcomes")->trigger();
         QTRY_COMPARE(killPointOutcomes().at(3), "once");
