@@ -2096,78 +2096,385 @@
     </message>
 </context>
 <context>
-    <name>CommitPhase</name>
+    <name>CommitScene</name>
     <message>
-        <source>%1, then fsync the directory</source>
-        <translation>%1, 이어서 디렉터리 fsync</translation>
+        <source>mark</source>
+        <translation>유효 표시</translation>
     </message>
     <message>
-        <source>create the WAL</source>
-        <translation>WAL 생성</translation>
+        <source>schema</source>
+        <translation>스키마</translation>
     </message>
     <message>
-        <source>start the journal</source>
-        <translation>저널 시작</translation>
+        <source>index</source>
+        <translation>인덱스</translation>
     </message>
     <message>
-        <source>copy 1 page to the journal</source>
-        <translation>페이지 1개를 저널에 복사</translation>
+        <source>old</source>
+        <translation>이전 내용</translation>
     </message>
     <message>
-        <source>copy %1 pages to the journal</source>
-        <translation>페이지 %1개를 저널에 복사</translation>
+        <source>valid</source>
+        <translation>있음</translation>
+    </message>
+    <message>
+        <source>new</source>
+        <translation>새 내용</translation>
+    </message>
+    <message>
+        <source>torn</source>
+        <translation>찢어짐</translation>
+    </message>
+    <message>
+        <source>maybe</source>
+        <translation>불확실</translation>
+    </message>
+    <message>
+        <source>wiped by the cut</source>
+        <translation>전원이 끊기면 사라짐</translation>
+    </message>
+    <message>
+        <source>partial</source>
+        <translation>쓰는 중</translation>
+    </message>
+    <message>
+        <source>written, but not synced</source>
+        <translation>썼지만 fsync하지 않음</translation>
+    </message>
+    <message>
+        <source>no unsynced pages</source>
+        <translation>fsync를 기다리는 페이지 없음</translation>
+    </message>
+    <message>
+        <source>deleted, but the directory is not synced</source>
+        <translation>삭제했지만 디스크에 확정되지 않음</translation>
+    </message>
+    <message>
+        <source>cleared, but not synced</source>
+        <translation>비웠지만 fsync하지 않음</translation>
+    </message>
+    <message>
+        <source>created, but the directory is not synced</source>
+        <translation>만들었지만 디스크에 확정되지 않음</translation>
+    </message>
+    <message>
+        <source>no such file</source>
+        <translation>파일 없음</translation>
+    </message>
+    <message>
+        <source>the journal is still there</source>
+        <translation>저널이 아직 남아 있음</translation>
+    </message>
+    <message>
+        <source>may still be there</source>
+        <translation>아직 남아 있을 수 있음</translation>
+    </message>
+    <message>
+        <source>may not exist yet</source>
+        <translation>아직 없을 수 있음</translation>
+    </message>
+    <message>
+        <source>no pages</source>
+        <translation>페이지 없음</translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <translation>디스크</translation>
+    </message>
+    <message>
+        <source>survives the cut</source>
+        <translation>전원이 끊겨도 남음</translation>
+    </message>
+    <message>
+        <source>not set</source>
+        <translation>없음</translation>
+    </message>
+    <message>
+        <source>missing</source>
+        <translation>누락</translation>
+    </message>
+    <message>
+        <source>The write-ahead log (WAL) collects new pages, and a checkpoint copies them to the database.</source>
+        <translation>새 페이지는 WAL(미리 쓰기 로그)에 쌓이고, 체크포인트가 이를 데이터베이스로 복사합니다.</translation>
+    </message>
+    <message>
+        <source>The journal holds the old pages, so that an unfinished commit can be undone.</source>
+        <translation>저널은 끝나지 않은 커밋을 되돌릴 수 있도록 이전 페이지를 보관합니다.</translation>
+    </message>
+    <message>
+        <source>Only after fsync is a write certain to be on the disk.</source>
+        <translation>쓴 내용은 fsync가 끝나야 디스크에 있다고 확신할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>OS page cache</source>
+        <translation>OS 페이지 캐시</translation>
+    </message>
+    <message>
+        <source>Deleting it completes the commit.</source>
+        <translation>저널을 삭제하면 커밋이 끝납니다.</translation>
+    </message>
+</context>
+<context>
+    <name>CommitText</name>
+    <message>
+        <source>delete the journal</source>
+        <translation>저널 삭제</translation>
+    </message>
+    <message>
+        <source>truncate the journal</source>
+        <translation>저널 비우기</translation>
+    </message>
+    <message>
+        <source>clear the journal’s mark</source>
+        <translation>저널의 유효 표시 지우기</translation>
+    </message>
+    <message>
+        <source>Only part of the checkpoint reached the database, and the WAL is incomplete too.</source>
+        <translation>체크포인트가 데이터베이스에 일부만 반영되었고, WAL도 불완전합니다.</translation>
+    </message>
+    <message>
+        <source>Only part of the new pages reached the database, and no complete journal can undo them.</source>
+        <translation>새 페이지가 데이터베이스에 일부만 반영되었는데, 이를 되돌릴 온전한 저널이 없습니다.</translation>
+    </message>
+    <message>
+        <source>The journal is marked as valid but is incomplete, so the rollback damages the database.</source>
+        <translation>저널이 불완전한데도 유효하다고 표시되어 있어서, 롤백이 데이터베이스를 손상시킵니다.</translation>
+    </message>
+    <message>
+        <source>The WAL lacks part or all of the commit, so SQLite ignores it. The database is intact.</source>
+        <translation>WAL에 커밋의 일부 또는 전부가 빠져 있어서 SQLite가 그 커밋을 무시합니다. 데이터베이스는 손상되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The journal is still on the disk, so SQLite rolls the commit back.</source>
+        <translation>저널이 디스크에 남아 있어서 SQLite가 커밋을 롤백합니다.</translation>
+    </message>
+    <message>
+        <source>The new pages had not reached the disk.</source>
+        <translation>새 페이지가 디스크에 반영되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>%1 never calls fsync, so writes arrive in any order, or not at all.</source>
+        <translation>%1 수준은 fsync를 전혀 호출하지 않으므로, 쓰기가 임의의 순서로 반영되거나 아예 반영되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>%1 omits the fsync before the mark, so the mark can arrive first.</source>
+        <translation>%1 수준은 유효 표시 전의 fsync를 생략하므로, 표시가 페이지보다 먼저 반영될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>%1 omits the fsync that makes the journal’s removal durable.</source>
+        <translation>%1 수준은 저널 제거를 디스크에 확정하는 fsync를 생략합니다.</translation>
+    </message>
+    <message>
+        <source>%1 omits the fsync of the WAL before the reply.</source>
+        <translation>%1 수준은 응답 전에 WAL을 fsync하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Nothing is committed, and the database is intact. The client’s retry creates the job.</source>
+        <translation>커밋된 것이 없고 데이터베이스도 온전합니다. 클라이언트가 재시도하면 작업이 만들어집니다.</translation>
+    </message>
+    <message>
+        <source>The commit survives, and the client’s retry gets %1.</source>
+        <translation>커밋이 남아 있어서 클라이언트가 재시도하면 %1 응답을 받습니다.</translation>
+    </message>
+    <message>
+        <source>By luck, the OS had already written the commit to the disk.</source>
+        <translation>운 좋게도 운영체제가 이미 커밋을 디스크에 반영했습니다.</translation>
+    </message>
+    <message>
+        <source>The commit is on the disk.</source>
+        <translation>커밋이 디스크에 있습니다.</translation>
+    </message>
+    <message>
+        <source>The database can be corrupted.</source>
+        <translation>데이터베이스가 손상될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The client was told “done”, but the job can be lost.</source>
+        <translation>“완료” 응답을 받은 작업이 유실될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Part of the commit can be lost.</source>
+        <translation>커밋의 일부가 유실될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>copy %1 old pages to the journal</source>
+        <translation>이전 페이지 %1개를 저널에 복사</translation>
     </message>
     <message>
         <source>mark the journal as valid</source>
         <translation>저널을 유효로 표시</translation>
     </message>
     <message>
-        <source>write the WAL header</source>
-        <translation>WAL 헤더 쓰기</translation>
+        <source>write %1 new pages to the database</source>
+        <translation>새 페이지 %1개를 데이터베이스에 쓰기</translation>
     </message>
     <message>
-        <source>append 1 page to the WAL (the commit point)</source>
-        <translation>페이지 1개를 WAL에 추가 (커밋 시점)</translation>
+        <source>append %1 new pages to the WAL</source>
+        <translation>새 페이지 %1개를 WAL에 추가</translation>
     </message>
     <message>
-        <source>append %1 pages to the WAL (the commit point)</source>
-        <translation>페이지 %1개를 WAL에 추가 (커밋 시점)</translation>
+        <source>reply “done”</source>
+        <translation>“완료” 응답</translation>
     </message>
     <message>
-        <source>write 1 page to the database</source>
-        <translation>페이지 1개를 데이터베이스에 쓰기</translation>
+        <source>copy %1 pages to the database</source>
+        <translation>페이지 %1개를 데이터베이스로 복사</translation>
     </message>
     <message>
-        <source>write %1 pages to the database</source>
-        <translation>페이지 %1개를 데이터베이스에 쓰기</translation>
+        <source>write %L1 bytes to the journal</source>
+        <translation>저널에 %L1바이트 쓰기</translation>
     </message>
     <message>
-        <source>fsync the journal</source>
-        <translation>저널 fsync</translation>
+        <source>write %L1 bytes to the WAL</source>
+        <translation>WAL에 %L1바이트 쓰기</translation>
     </message>
     <message>
-        <source>fsync the WAL</source>
-        <translation>WAL fsync</translation>
+        <source>write %L1 bytes to the database</source>
+        <translation>데이터베이스에 %L1바이트 쓰기</translation>
     </message>
     <message>
-        <source>fsync the database</source>
-        <translation>데이터베이스 fsync</translation>
+        <source>before the commit</source>
+        <translation>커밋 전</translation>
     </message>
     <message>
-        <source>delete the journal (the commit point)</source>
-        <translation>저널 삭제 (커밋 시점)</translation>
+        <source>after the reply</source>
+        <translation>응답 뒤</translation>
     </message>
     <message>
-        <source>truncate the journal (the commit point)</source>
-        <translation>저널 비우기 (커밋 시점)</translation>
+        <source>after “%1”</source>
+        <translation>‘%1’ 뒤</translation>
     </message>
     <message>
-        <source>zero the journal header (the commit point)</source>
-        <translation>저널 헤더를 0으로 덮어쓰기 (커밋 시점)</translation>
+        <source>after operation %1 of %2 in “%3”</source>
+        <translation>‘%3’의 파일 연산 %2개 중 %1개를 마친 뒤</translation>
     </message>
     <message>
-        <source>fsync the WAL header</source>
-        <translation>WAL 헤더 fsync</translation>
+        <source>Simulated power cut %1. %2.</source>
+        <translation>%1 전원 차단(시뮬레이션). %2.</translation>
+    </message>
+    <message>
+        <source>This cut does no harm, but another can.</source>
+        <translation>이 시점은 괜찮지만, 다른 시점은 위험합니다.</translation>
+    </message>
+    <message>
+        <source>The job is done once, at every cut.</source>
+        <translation>어느 시점에 끊겨도 작업은 한 번 처리됩니다.</translation>
+    </message>
+    <message>
+        <source>After a simulated power cut here, one of these</source>
+        <translation>여기서 전원 차단을 시뮬레이션하면 나올 수 있는 결과</translation>
+    </message>
+    <message>
+        <source>After a simulated power cut here</source>
+        <translation>여기서 전원 차단을 시뮬레이션한 결과</translation>
+    </message>
+    <message>
+        <source>%1 (sampled)</source>
+        <translation>%1(표본 검사)</translation>
+    </message>
+    <message>
+        <source>The retry gets %1.</source>
+        <translation>재시도하면 %1 응답을 받습니다.</translation>
+    </message>
+    <message>
+        <source>The steps: %1.</source>
+        <translation>단계: %1.</translation>
+    </message>
+    <message>
+        <source>SQLite restores the old pages from the journal. The client’s retry creates the job.</source>
+        <translation>SQLite가 저널로 이전 페이지를 복원합니다. 클라이언트가 재시도하면 작업이 만들어집니다.</translation>
+    </message>
+    <message>
+        <source>Later, a checkpoint</source>
+        <translation>나중에 실행되는 체크포인트</translation>
+    </message>
+    <message>
+        <source>power cut</source>
+        <translation>전원 차단</translation>
+    </message>
+    <message>
+        <source>fsync the journal’s pages</source>
+        <translation>저널의 페이지 fsync</translation>
+    </message>
+    <message>
+        <source>A page is a block of the file. At OFF, the journal is marked as valid from the start.</source>
+        <translation>페이지는 파일을 이루는 블록입니다. OFF 수준에서는 저널이 처음부터 유효로 표시됩니다.</translation>
+    </message>
+    <message>
+        <source>Puts the pages on the disk before the mark can get there.</source>
+        <translation>유효 표시보다 페이지가 먼저 디스크에 기록되게 합니다.</translation>
+    </message>
+    <message>
+        <source>After a restart, SQLite rolls back only if the journal’s header has this mark.</source>
+        <translation>재시작한 SQLite는 저널 헤더에 이 표시가 있을 때만 롤백합니다.</translation>
+    </message>
+    <message>
+        <source>Puts the journal on the disk before the database changes.</source>
+        <translation>데이터베이스를 고치기 전에 저널을 디스크에 기록합니다.</translation>
+    </message>
+    <message>
+        <source>A new file is certain to exist only after an fsync of its directory.</source>
+        <translation>새 파일은 그 파일이 든 디렉터리를 fsync해야 확실히 남습니다.</translation>
+    </message>
+    <message>
+        <source>Overwrites the old pages.</source>
+        <translation>이전 페이지를 덮어씁니다.</translation>
+    </message>
+    <message>
+        <source>Puts the new pages on the disk before the journal is removed.</source>
+        <translation>저널을 제거하기 전에 새 페이지를 디스크에 기록합니다.</translation>
+    </message>
+    <message>
+        <source>Makes the journal’s removal durable. Without it, the journal can reappear.</source>
+        <translation>저널 제거를 디스크에 확정합니다. 이를 생략하면 저널이 되살아날 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>A page is a block of the file. The commit counts only if all of its pages are in the WAL.</source>
+        <translation>페이지는 파일을 이루는 블록입니다. 커밋은 그 페이지가 모두 WAL에 있어야 유효합니다.</translation>
+    </message>
+    <message>
+        <source>Puts the commit on the disk before the client is told.</source>
+        <translation>클라이언트에 응답하기 전에 커밋을 디스크에 기록합니다.</translation>
+    </message>
+    <message>
+        <source>From here on, the client does not retry.</source>
+        <translation>이 응답을 받은 클라이언트는 재시도하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Puts the WAL on the disk before the database changes.</source>
+        <translation>데이터베이스를 고치기 전에 WAL을 디스크에 기록합니다.</translation>
+    </message>
+    <message>
+        <source>Puts the new pages on the disk before the WAL is reused.</source>
+        <translation>WAL을 재사용하기 전에 새 페이지를 디스크에 기록합니다.</translation>
+    </message>
+    <message>
+        <source>only %1</source>
+        <translation>%1만 실행</translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>%1부터 실행</translation>
+    </message>
+    <message>
+        <source>Completes the commit. Without a valid journal, SQLite does not roll back.</source>
+        <translation>커밋을 마칩니다. 유효한 저널이 없으면 SQLite는 롤백하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The commit is only partly applied: the job is there, but its record is not.</source>
+        <translation>커밋이 일부만 반영되어, 작업은 있지만 완료 기록은 없습니다.</translation>
+    </message>
+    <message>
+        <source>The commit is only partly applied: the record is there, but its job is not.</source>
+        <translation>커밋이 일부만 반영되어, 완료 기록은 있지만 작업은 없습니다.</translation>
+    </message>
+    <message>
+        <source>A deletion is durable only after another fsync of the directory, which %1 omits.</source>
+        <translation>파일 삭제는 디렉터리를 한 번 더 fsync해야 디스크에 확정되는데, %1 수준은 이를 생략합니다.</translation>
+    </message>
+    <message>
+        <source>The commit is on the disk. Until a checkpoint, SQLite reads its pages from the WAL.</source>
+        <translation>커밋이 디스크에 있습니다. 체크포인트 전까지 SQLite는 그 페이지를 WAL에서 읽습니다.</translation>
     </message>
 </context>
 <context>
@@ -3767,8 +4074,12 @@ email</source>
         <translation>별도의 전달 프로세스</translation>
     </message>
     <message>
-        <source>The outcomes at each kill point come from separate runs with one client and one request.</source>
-        <translation>종료 지점별 결과는 클라이언트 하나가 요청 하나를 보내는 별도 실행에서 얻은 것입니다.</translation>
+        <source>Worst outcome of a simulated power cut, %1 (jobs · records)</source>
+        <translation>전원 차단 시뮬레이션의 최악의 결과, %1 (작업 · 기록)</translation>
+    </message>
+    <message>
+        <source>Steps and pages of the commit</source>
+        <translation>커밋의 단계와 페이지</translation>
     </message>
 </context>
 <context>
@@ -4473,10 +4784,6 @@ email</source>
         <translation>클라이언트는 “완료” 응답을 받았지만 작업은 유실되었습니다.</translation>
     </message>
     <message>
-        <source>Each marker shows the worst outcome of a simulated power cut.</source>
-        <translation>각 표시는 전원 차단 시뮬레이션의 최악의 결과입니다.</translation>
-    </message>
-    <message>
         <source>How many emails will be delivered?</source>
         <translation>메일은 몇 통 전달될까요?</translation>
     </message>
@@ -4923,6 +5230,18 @@ email</source>
     <message>
         <source>No verdict: a problem with the computer stopped this run.</source>
         <translation>판정 없음: 컴퓨터에 문제가 생겨 실행이 중단되었습니다.</translation>
+    </message>
+    <message>
+        <source>This cut was lucky: another can do harm at %1.</source>
+        <translation>이번에는 운이 좋았습니다. %1 수준에서는 다른 시점의 전원 차단이 피해를 줄 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The level is durable, but that is not enough here.</source>
+        <translation>이 수준은 지속성을 보장하지만, 여기서는 그것만으로 부족합니다.</translation>
+    </message>
+    <message>
+        <source>Each marker shows the worst outcome of a simulated power cut, in %1 mode with synchronous=%2.</source>
+        <translation>각 표시는 %1 모드, synchronous=%2에서 전원 차단을 시뮬레이션한 최악의 결과입니다.</translation>
     </message>
 </context>
 <context>
@@ -6219,6 +6538,17 @@ email</source>
         <source>expected distinct warnings about stages that passed</source>
         <translation>통과한 단계에 대한 서로 다른 경고가 필요합니다</translation>
     </message>
+    <message>
+        <source>power cut %1</source>
+        <translation>%1 전원 차단</translation>
+    </message>
+</context>
+<context>
+    <name>LevelGrid</name>
+    <message>
+        <source>inside a commit</source>
+        <translation>커밋 도중</translation>
+    </message>
 </context>
 <context>
     <name>LevelGridHeadline</name>
@@ -6231,10 +6561,6 @@ email</source>
         <translation>어느 수준에서도 실패하는 종료 지점이 없습니다.</translation>
     </message>
     <message>
-        <source>Only kills and power cuts between steps were tested.</source>
-        <translation>단계 사이의 강제 종료와 전원 차단만 테스트했습니다.</translation>
-    </message>
-    <message>
         <source>A kill is unsafe at %1 of %2 kill points.</source>
         <translation>강제 종료 시 종료 지점 %2개 중 %1개가 안전하지 않습니다.</translation>
     </message>
@@ -6245,14 +6571,6 @@ email</source>
     <message>
         <source>%1 and %2</source>
         <translation>%1, %2</translation>
-    </message>
-    <message>
-        <source>The lowest level with no unsafe kill point is %1.</source>
-        <translation>모든 종료 지점에서 안전한 가장 낮은 수준은 %1입니다.</translation>
-    </message>
-    <message>
-        <source>No kill is unsafe, but even the highest level has an unsafe power cut.</source>
-        <translation>강제 종료에는 안전하지만, 전원 차단에는 가장 높은 수준에서도 안전하지 않습니다.</translation>
     </message>
     <message>
         <source>No failure, but not every case is shown to be safe.</source>
@@ -6271,20 +6589,32 @@ email</source>
         <translation>%1 모드의 %2 수준은 전원 차단에 안전하지 않습니다.</translation>
     </message>
     <message>
-        <source>At %1 in %2 mode, it loses none, and does no more harm than a kill.</source>
-        <translation>%2 모드의 %1에서는 커밋을 잃지 않으며, 피해가 강제 종료보다 크지 않습니다.</translation>
-    </message>
-    <message>
-        <source>At %1 in %2 mode, it does no more harm than a kill.</source>
-        <translation>%2 모드의 %1에서는 피해가 강제 종료보다 크지 않습니다.</translation>
-    </message>
-    <message>
         <source>A kill is unsafe at %1 of %2 kill points, at every level.</source>
         <translation>강제 종료는 수준과 관계없이 종료 지점 %2곳 중 %1곳에서 위험합니다.</translation>
     </message>
     <message>
-        <source>Below %1, a power cut can lose commits.</source>
-        <translation>%1 미만에서는 전원 차단으로 커밋을 잃을 수 있습니다.</translation>
+        <source>Only kills and power cuts were tested.</source>
+        <translation>강제 종료와 전원 차단만 테스트했습니다.</translation>
+    </message>
+    <message>
+        <source>The lowest level that is safe at every cut is %1.</source>
+        <translation>어느 시점에 전원이 끊겨도 안전한 가장 낮은 수준은 %1입니다.</translation>
+    </message>
+    <message>
+        <source>No kill point is unsafe for a kill, but even %1 has an unsafe power cut.</source>
+        <translation>강제 종료에는 모든 지점에서 안전하지만, 전원 차단에는 %1 수준에서도 안전하지 않은 지점이 있습니다.</translation>
+    </message>
+    <message>
+        <source>The Durability page compares this mode with WAL.</source>
+        <translation>지속성 페이지에서 이 모드를 WAL과 비교할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>At %1, it loses none, and does no more harm than a kill.</source>
+        <translation>%1 수준에서는 커밋이 유실되지 않고, 강제 종료보다 큰 피해도 없습니다.</translation>
+    </message>
+    <message>
+        <source>In %1 mode, a power cut can lose commits below %2.</source>
+        <translation>%1 모드의 %2 미만에서는 전원 차단으로 커밋이 유실될 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -6681,10 +7011,6 @@ email</source>
         <translation>가능한 결과를 나열한 것이며 확률이 아닙니다.</translation>
     </message>
     <message>
-        <source>Simulated power cut, %1 with synchronous=%2: %3.</source>
-        <translation>전원 차단 시뮬레이션(%1, synchronous=%2): %3.</translation>
-    </message>
-    <message>
         <source>this outcome is fine, but a worse one is possible</source>
         <translation>이 결과는 문제없지만 더 나쁜 결과도 가능함</translation>
     </message>
@@ -6739,6 +7065,38 @@ email</source>
     <message>
         <source>Nothing had been committed yet, so durability was not tested.</source>
         <translation>아직 커밋된 내용이 없어 지속성은 테스트하지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>%1, although %2</source>
+        <translation>%1(단, %2)</translation>
+    </message>
+    <message>
+        <source>worst of %1 outcomes found</source>
+        <translation>발견한 결과 %1가지 중 최악</translation>
+    </message>
+    <message>
+        <source>worst of %1 outcomes</source>
+        <translation>결과 %1가지 중 최악</translation>
+    </message>
+    <message>
+        <source>one of %1 outcomes found</source>
+        <translation>발견한 결과 %1가지 중 하나</translation>
+    </message>
+    <message>
+        <source>one of %1 outcomes</source>
+        <translation>결과 %1가지 중 하나</translation>
+    </message>
+    <message>
+        <source>%1 with synchronous=%2</source>
+        <translation>%1 모드, synchronous=%2</translation>
+    </message>
+    <message>
+        <source>Simulated power cut, %1.</source>
+        <translation>전원 차단 시뮬레이션(%1).</translation>
+    </message>
+    <message>
+        <source>Simulated power cut, %1: %2.</source>
+        <translation>전원 차단 시뮬레이션(%1): %2.</translation>
     </message>
 </context>
 <context>
@@ -10219,6 +10577,10 @@ email</source>
         <source>Shown: one of several possible outcomes</source>
         <translation>이 실행은 가능한 여러 결과 중 하나</translation>
     </message>
+    <message>
+        <source>Shown: %1</source>
+        <translation>표시한 결과: %1</translation>
+    </message>
 </context>
 <context>
     <name>Slide</name>
@@ -10249,6 +10611,10 @@ email</source>
     <message>
         <source>Automatic retry: only if no reply arrives</source>
         <translation>자동 재시도: 응답이 없을 때만</translation>
+    </message>
+    <message>
+        <source>A commit in %1 mode at %2</source>
+        <translation>%1 모드, %2 수준의 커밋</translation>
     </message>
 </context>
 <context>
@@ -12120,6 +12486,10 @@ email</source>
         <source>one power cut (target: %1), %2, or earlier after the chosen reply</source>
         <translation>전원 차단 1회(대상: %1), %2 또는 그보다 먼저 오는 지정한 응답 뒤</translation>
     </message>
+    <message>
+        <source>simulated power cut (worst outcome)</source>
+        <translation>전원 차단 시뮬레이션(최악의 결과)</translation>
+    </message>
 </context>
 <context>
     <name>TryHeadline</name>
@@ -12550,6 +12920,10 @@ email</source>
     <message>
         <source>half done</source>
         <translation>일부만 처리</translation>
+    </message>
+    <message>
+        <source>once, by luck</source>
+        <translation>운 좋게 한 번</translation>
     </message>
 </context>
 <context>
@@ -14197,46 +14571,82 @@ email</source>
     </message>
 </context>
 <context>
-    <name>retrylab::CommitView</name>
-    <message>
-        <source>Simulating the power cut…</source>
-        <translation>전원 차단을 시뮬레이션하는 중…</translation>
-    </message>
-    <message>
-        <source>Power-cut outcomes</source>
-        <translation>전원 차단 결과</translation>
-    </message>
+    <name>retrylab::CommitColumn</name>
     <message>
         <source>PRAGMA journal_mode: how SQLite makes a commit atomic</source>
         <translation>PRAGMA journal_mode: SQLite가 커밋의 원자성을 보장하는 방식입니다</translation>
     </message>
     <message>
-        <source>PRAGMA synchronous: controls when SQLite calls fsync</source>
-        <translation>PRAGMA synchronous: SQLite가 언제 fsync를 호출할지 정합니다</translation>
+        <source>PRAGMA synchronous: when SQLite calls fsync</source>
+        <translation>PRAGMA synchronous: SQLite가 fsync를 언제 호출할지 정합니다</translation>
     </message>
     <message>
-        <source>All 16 settings</source>
-        <translation>16가지 설정 모두 보기</translation>
+        <source>Cut the power during a commit</source>
+        <translation>커밋 도중에 전원 끊기</translation>
     </message>
     <message>
-        <source>Compare the cost and the risk of every journal mode and synchronous level</source>
-        <translation>모든 저널 모드와 synchronous 수준의 비용과 위험을 비교합니다</translation>
+        <source>Starting or restarting a WAL also syncs its header.</source>
+        <translation>WAL을 새로 시작하거나 다시 시작할 때는 헤더도 fsync합니다.</translation>
     </message>
     <message>
-        <source>Read what the simulation assumes about the disk</source>
-        <translation>시뮬레이션이 디스크에 대해 가정하는 내용을 읽습니다</translation>
+        <source>Group the operations into steps</source>
+        <translation>파일 연산을 단계로 묶기</translation>
     </message>
     <message>
-        <source>The model</source>
-        <translation>모델 설명</translation>
+        <source>Show each file operation</source>
+        <translation>파일 연산을 하나씩 보기</translation>
     </message>
     <message>
-        <source>Open in the Lab</source>
-        <translation>실험실에서 열기</translation>
+        <source>Pause</source>
+        <translation>일시 정지</translation>
     </message>
     <message>
-        <source>Run this power cut in the Lab, with the trace and the tables</source>
-        <translation>이 전원 차단을 실험실에서 트레이스, 테이블과 함께 실행합니다</translation>
+        <source>Play the commit</source>
+        <translation>커밋 재생</translation>
+    </message>
+    <message>
+        <source>Move the cut from the first step to the last</source>
+        <translation>차단 시점을 첫 단계부터 마지막 단계까지 옮깁니다</translation>
+    </message>
+    <message>
+        <source>With single operations, the power can also be cut inside a step</source>
+        <translation>파일 연산을 하나씩 보면 단계 도중에도 전원을 끊을 수 있습니다</translation>
+    </message>
+    <message>
+        <source>In WAL mode, EXTRA is the same as FULL.</source>
+        <translation>WAL 모드에서 EXTRA는 FULL과 같습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::CommitStepList</name>
+    <message>
+        <source>Power cut %1.</source>
+        <translation>%1 전원 차단.</translation>
+    </message>
+    <message>
+        <source>Worst outcome: %1.</source>
+        <translation>최악의 결과: %1.</translation>
+    </message>
+    <message>
+        <source>%1 omits this fsync.</source>
+        <translation>%1 수준은 이 fsync를 생략합니다.</translation>
+    </message>
+    <message>
+        <source>Omitted next: %1 (%2).</source>
+        <translation>바로 뒤에 생략된 단계: %1(%2).</translation>
+    </message>
+    <message>
+        <source>Steps of the commit</source>
+        <translation>커밋의 단계</translation>
+    </message>
+    <message>
+        <source>Click between two steps, or use the arrow keys, to choose where the power is cut.</source>
+        <translation>단계 사이를 클릭하거나 화살표 키로 전원을 끊을 시점을 고르세요.</translation>
+    </message>
+    <message>
+        <source>done once</source>
+        <extracomment>It stands between fsyncs, and must not read as their count.</extracomment>
+        <translation>한 번 처리</translation>
     </message>
 </context>
 <context>
@@ -14768,6 +15178,37 @@ email</source>
     <message>
         <source>Compare the levels</source>
         <translation>수준 비교</translation>
+    </message>
+    <message>
+        <source>Counterexample</source>
+        <translation>반례</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::DurabilityView</name>
+    <message>
+        <source>Recording a commit…</source>
+        <translation>커밋을 기록하는 중…</translation>
+    </message>
+    <message>
+        <source>Power-cut outcomes</source>
+        <translation>전원 차단 결과</translation>
+    </message>
+    <message>
+        <source>Run this cut in the Lab</source>
+        <translation>이 전원 차단을 실험실에서 실행</translation>
+    </message>
+    <message>
+        <source>Run the nearest power cut that the Lab can make, with the trace and the tables</source>
+        <translation>실험실에서 가능한 가장 가까운 시점의 전원 차단을 실행해 트레이스와 테이블을 봅니다</translation>
+    </message>
+    <message>
+        <source>Add to lecture</source>
+        <translation>강의에 추가</translation>
+    </message>
+    <message>
+        <source>Add this picture to the open lecture, or start a new lecture with it</source>
+        <translation>이 그림을 열려 있는 강의에 추가하거나, 이 그림으로 새 강의를 시작합니다</translation>
     </message>
 </context>
 <context>
@@ -15529,14 +15970,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>결과를 잠시 가렸습니다</translation>
     </message>
     <message>
-        <source>one request; you were right at %1 of %2</source>
-        <translation>요청 하나 기준, 예측 %2개 중 %1개 적중</translation>
-    </message>
-    <message>
-        <source>outcome for one request</source>
-        <translation>요청 하나일 때의 결과</translation>
-    </message>
-    <message>
         <source>Outcome after the retry:</source>
         <translation>재시도한 뒤의 결과 예측:</translation>
     </message>
@@ -15577,12 +16010,28 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>종료 지점 없이 실행합니다</translation>
     </message>
     <message>
-        <source>worst outcome with only one request</source>
-        <translation>요청이 하나뿐일 때 최악의 결과</translation>
-    </message>
-    <message>
         <source>a race has no outcome per point</source>
         <translation>경쟁에는 지점별 결과가 없습니다</translation>
+    </message>
+    <message>
+        <source>too many requests for outcomes</source>
+        <translation>요청이 많아 결과 생략</translation>
+    </message>
+    <message>
+        <source>run it to see the outcome</source>
+        <translation>실행하면 결과를 볼 수 있음</translation>
+    </message>
+    <message>
+        <source>worst outcome of a run</source>
+        <translation>실행했을 때 최악의 결과</translation>
+    </message>
+    <message>
+        <source>outcome of a run</source>
+        <translation>실행했을 때의 결과</translation>
+    </message>
+    <message>
+        <source>you were right at %1 of %2</source>
+        <translation>예측 %2개 중 %1개 적중</translation>
     </message>
 </context>
 <context>
@@ -15602,14 +16051,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>%1. Press Enter to predict its outcome.</source>
         <translation>%1. 결과를 예측하려면 Enter를 누르세요.</translation>
-    </message>
-    <message>
-        <source>%1. Worst outcome for one request: %2.</source>
-        <translation>%1. 요청 하나일 때 최악의 결과: %2.</translation>
-    </message>
-    <message>
-        <source>%1. Outcome for one request: %2.</source>
-        <translation>%1. 요청 하나일 때의 결과: %2.</translation>
     </message>
     <message>
         <source>The run did harm, but the other settings can do that without a crash.</source>
@@ -15646,6 +16087,14 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>Relay</source>
         <translation>전달 프로세스</translation>
+    </message>
+    <message>
+        <source>%1. Worst outcome: %2.</source>
+        <translation>%1. 최악의 결과: %2.</translation>
+    </message>
+    <message>
+        <source>%1. Outcome: %2.</source>
+        <translation>%1. 결과: %2.</translation>
     </message>
 </context>
 <context>
@@ -15777,6 +16226,10 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <source>Viewing an earlier point. The rows shown are from before the cut.</source>
         <translation>이전 시점을 보고 있습니다. 표시된 행은 전원 차단 전의 상태입니다.</translation>
     </message>
+    <message>
+        <source>This cut was lucky: the level is durable, but the design fails at another cut.</source>
+        <translation>이번에는 운이 좋았습니다. 이 수준은 지속성을 보장하지만, 다른 시점에 전원이 끊기면 이 설계는 실패합니다.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::LabTools</name>
@@ -15812,8 +16265,8 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>수준 비교</translation>
     </message>
     <message>
-        <source>Outcomes at each kill point, for one request</source>
-        <translation>종료 지점별 결과(요청 하나)</translation>
+        <source>Outcomes at each kill point</source>
+        <translation>종료 지점별 결과</translation>
     </message>
 </context>
 <context>
@@ -16170,14 +16623,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>결과와 그 원인을 설명합니다</translation>
     </message>
     <message>
-        <source>This result covers every cut that was tested. The picture shows one: a cut after the reply.</source>
-        <translation>이 결과는 테스트한 모든 전원 차단을 종합한 것입니다. 그림은 그중 응답 뒤에 차단한 경우입니다.</translation>
-    </message>
-    <message>
-        <source>This result covers every cut that was tested. The picture shows one: a cut during COMMIT.</source>
-        <translation>이 결과는 테스트한 모든 전원 차단을 종합한 것입니다. 그림은 그중 COMMIT 도중의 차단 하나를 보여 줍니다.</translation>
-    </message>
-    <message>
         <source>The relay, a separate process:</source>
         <translation>별도로 실행되는 전달 프로세스:</translation>
     </message>
@@ -16367,10 +16812,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>전원 차단은 시뮬레이션이며, 각 칸은 가장 흔한 결과가 아니라 가능한 최악의 결과입니다.</translation>
     </message>
     <message>
-        <source>Cuts inside COMMIT or a checkpoint are not included, and can corrupt the database at OFF.</source>
-        <translation>COMMIT이나 체크포인트 도중의 전원 차단은 포함하지 않으며, OFF에서는 그때 데이터베이스가 손상될 수 있습니다.</translation>
-    </message>
-    <message>
         <source>power cut
 %1</source>
         <translation>전원 차단
@@ -16383,150 +16824,12 @@ any level</source>
 모든 수준</translation>
     </message>
     <message>
-        <source>Cuts inside COMMIT are not included. At OFF and NORMAL they can also corrupt the database.</source>
-        <translation>COMMIT 도중의 전원 차단은 포함하지 않습니다. OFF와 NORMAL에서는 그때 데이터베이스가 손상될 수도 있습니다.</translation>
-    </message>
-    <message>
         <source>Click a cell to run it</source>
         <translation>칸을 클릭해 실행</translation>
     </message>
-</context>
-<context>
-    <name>retrylab::LevelsModel</name>
     <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>across a checkpoint: %1</source>
-        <translation>체크포인트 포함: %1</translation>
-    </message>
-    <message>
-        <source>measuring…</source>
-        <translation>측정 중…</translation>
-    </message>
-    <message>
-        <source>not measured yet</source>
-        <translation>아직 측정하지 않음</translation>
-    </message>
-    <message>
-        <source>fsyncs: %1</source>
-        <translation>fsync %1번</translation>
-    </message>
-    <message>
-        <source>fsyncs: %1, dir: %2</source>
-        <translation>fsync %1번, 디렉터리 %2번</translation>
-    </message>
-    <message>
-        <source>fsync calls per commit: %1 on files, %2 on the directory</source>
-        <translation>커밋당 fsync: 파일 %1번, 디렉터리 %2번</translation>
-    </message>
-    <message>
-        <source>COMMIT: %1 (median of %2); interquartile range %3 to %4</source>
-        <translation>COMMIT: %1(%2회 측정의 중앙값), 사분위 범위 %3~%4</translation>
-    </message>
-    <message>
-        <source>Power cut: %1</source>
-        <translation>전원 차단: %1</translation>
-    </message>
-    <message>
-        <source>Power cut %1</source>
-        <translation>전원 차단, %1</translation>
-    </message>
-    <message>
-        <source>A transaction may be partially applied</source>
-        <translation>트랜잭션이 일부만 반영될 수 있음</translation>
-    </message>
-    <message>
-        <source>The database may be corrupted</source>
-        <translation>데이터베이스가 손상될 수 있음</translation>
-    </message>
-    <message>
-        <source>Disk states tested: %1 (all that the model allows)</source>
-        <translation>테스트한 디스크 상태: %1개(모델이 허용하는 상태 전체)</translation>
-    </message>
-    <message>
-        <source>Disk states tested: %1 (a sample of those the model allows)</source>
-        <translation>테스트한 디스크 상태: %1개(모델이 허용하는 상태의 표본)</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::LevelsView</name>
-    <message>
-        <source>The longest bar is %1.</source>
-        <translation>가장 긴 막대는 %1입니다.</translation>
-    </message>
-    <message>
-        <source>Commits will be timed on the disk that holds %1.</source>
-        <translation>커밋 시간은 %1 폴더가 있는 디스크에서 측정합니다.</translation>
-    </message>
-    <message>
-        <source>%v of %m</source>
-        <translation>%v / %m</translation>
-    </message>
-    <message>
-        <source>Cells measured</source>
-        <translation>측정한 칸 수</translation>
-    </message>
-    <message>
-        <source>The model</source>
-        <translation>모델</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>돌아가기</translation>
-    </message>
-    <message>
-        <source>Select a cell to see its possible disk states.</source>
-        <translation>칸을 고르면 가능한 디스크 상태를 볼 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Fastest with no data loss: %1.</source>
-        <translation>데이터 유실이 없는 가장 빠른 설정: %1.</translation>
-    </message>
-    <message>
-        <source>Fastest with no data loss (too close to rank): %1.</source>
-        <translation>데이터 유실이 없는 가장 빠른 설정(차이가 작아 순위 없음): %1.</translation>
-    </message>
-    <message>
-        <source>Times: median of %1 commits on the disk that holds %2, measured at %3. Thin lines show the middle 50% of times; where two overlap, the difference may be noise.</source>
-        <translation>시간: %2 폴더가 있는 디스크에서 %3에 측정한 커밋 %1회의 중앙값입니다. 가는 선은 사분위 범위이며, 두 선이 겹치면 그 차이는 측정 오차일 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Power cuts: at any point during two transactions. %1</source>
-        <translation>전원 차단: 트랜잭션 두 개를 실행하는 동안의 모든 시점. %1</translation>
-    </message>
-    <message>
-        <source>Return to the power-cut outcomes for a single setting</source>
-        <translation>설정 하나의 전원 차단 결과로 돌아갑니다</translation>
-    </message>
-    <message>
-        <source>Cost and risk of each journal mode and synchronous level</source>
-        <translation>저널 모드와 synchronous 수준별 비용과 위험</translation>
-    </message>
-    <message>
-        <source>Each cell shows the commit latency on this machine and, below it, the worst outcome of a power cut. Press Enter to see the cell’s disk states.</source>
-        <translation>각 칸의 위쪽은 이 컴퓨터의 커밋 지연 시간, 아래쪽은 전원 차단 시 최악의 결과입니다. Enter를 누르면 그 칸의 디스크 상태를 볼 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>What the simulation does and does not cover</source>
-        <translation>시뮬레이션의 범위와 한계</translation>
-    </message>
-    <message>
-        <source>What does durability cost?</source>
-        <translation>지속성의 비용은 얼마일까요?</translation>
-    </message>
-    <message>
-        <source>Commit latency, fsync calls and the worst outcome of a power cut, for each setting.</source>
-        <translation>설정별 커밋 지연 시간, fsync 호출 수, 전원 차단 시 최악의 결과입니다.</translation>
-    </message>
-    <message>
-        <source>Press Run to time real commits and simulate power cuts.</source>
-        <translation>실행을 누르면 실제 커밋 시간을 재고 전원 차단을 시뮬레이션합니다.</translation>
-    </message>
-    <message>
-        <source>In %1 of %2 cells, only a sample of the disk states was tested.</source>
-        <translation>%2칸 중 %1칸은 디스크 상태를 표본으로만 검사했습니다.</translation>
+        <source>The last row includes a checkpoint.</source>
+        <translation>마지막 행에는 체크포인트도 포함됩니다.</translation>
     </message>
 </context>
 <context>
@@ -16646,6 +16949,10 @@ any level</source>
     <message>
         <source>Export</source>
         <translation>내보내기</translation>
+    </message>
+    <message>
+        <source>The picture was added to the lecture, which is in the Lab.</source>
+        <translation>그림을 강의에 추가했습니다. 강의는 실험실에 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -16805,10 +17112,6 @@ any level</source>
         <translation>%1 수준으로 다시 실행</translation>
     </message>
     <message>
-        <source>The lowest synchronous level at which a test run did not have this outcome</source>
-        <translation>테스트 실행에서 이 결과가 나오지 않은 가장 낮은 synchronous 수준입니다</translation>
-    </message>
-    <message>
         <source>Repeat the fault with the design “%1” and a receiver that deduplicates</source>
         <translation>“%1” 설계에서 받는 쪽의 중복 제거를 켜고 같은 장애를 재현합니다</translation>
     </message>
@@ -16849,10 +17152,6 @@ any level</source>
         <translation>결함이 있는 ‘%1’ 설계로 실시간 트래픽을 실행합니다</translation>
     </message>
     <message>
-        <source>Repeat the traffic at a higher synchronous level, and cut the power at the same point</source>
-        <translation>더 높은 synchronous 수준에서 트래픽을 반복하고 같은 시점에 전원을 끊습니다</translation>
-    </message>
-    <message>
         <source>Start the course</source>
         <translation>학습 과정 시작</translation>
     </message>
@@ -16860,12 +17159,35 @@ any level</source>
         <source>Learn when it is safe to retry, step by step</source>
         <translation>언제 재시도해도 안전한지 차근차근 배웁니다</translation>
     </message>
+    <message>
+        <source>Repeat the power cut at the cheapest level that is durable at every cut in %1 mode</source>
+        <translation>%1 모드에서 어느 시점에 끊겨도 지속성이 보장되는 수준 중 비용이 가장 적은 것으로 전원 차단을 반복합니다</translation>
+    </message>
+    <message>
+        <source>Run the cut that breaks it</source>
+        <translation>실패하는 시점으로 실행</translation>
+    </message>
+    <message>
+        <source>Run a power cut at which this design fails, with this journal mode and level</source>
+        <translation>같은 저널 모드와 수준에서 이 설계가 실패하는 전원 차단을 실행합니다</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::NoticeBar</name>
     <message>
         <source>Close</source>
         <translation>닫기</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::OutcomeCards</name>
+    <message>
+        <source>Outcomes of the power cut</source>
+        <translation>전원 차단의 결과</translation>
+    </message>
+    <message>
+        <source>Click an outcome to see a disk state that leads to it</source>
+        <translation>결과를 클릭하면 그 결과로 이어지는 디스크 상태를 볼 수 있습니다</translation>
     </message>
 </context>
 <context>
@@ -16914,14 +17236,6 @@ any level</source>
         <translation>원하는 단계에서 worker를 강제 종료하거나 전원을 차단하고, 클라이언트가 재시도하게 합니다</translation>
     </message>
     <message>
-        <source>Inside COMMIT</source>
-        <translation>COMMIT 내부</translation>
-    </message>
-    <message>
-        <source>See the file operations of a commit, and cut the power between them</source>
-        <translation>커밋의 파일 연산을 살펴보고 그 사이에서 전원을 차단합니다</translation>
-    </message>
-    <message>
         <source>Course</source>
         <translation>학습 과정</translation>
     </message>
@@ -16936,6 +17250,25 @@ any level</source>
     <message>
         <source>Compare what the designs survive, search one for failures, or build your own</source>
         <translation>설계별로 견디는 장애를 비교하거나, 실패를 탐색하거나, 설계를 직접 만듭니다</translation>
+    </message>
+    <message>
+        <source>Durability</source>
+        <translation>지속성</translation>
+    </message>
+    <message>
+        <source>See which synchronous level is safe in a power cut, and why</source>
+        <translation>전원이 끊겨도 안전한 synchronous 수준과 그 이유를 알아봅니다</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::PageTilesView</name>
+    <message>
+        <source>Pages in the OS cache and on the disk</source>
+        <translation>OS 캐시와 디스크에 있는 페이지</translation>
+    </message>
+    <message>
+        <source>Each tile is a page, a block of the file. “Maybe” means that the cut can leave it written, unwritten or torn.</source>
+        <translation>타일 하나가 파일을 이루는 블록인 페이지 하나입니다. ‘불확실’은 전원이 끊겼을 때 기록되었을 수도, 기록되지 않았을 수도, 일부만 기록되었을(찢어짐) 수도 있다는 뜻입니다.</translation>
     </message>
 </context>
 <context>
@@ -16994,41 +17327,6 @@ any level</source>
     <message>
         <source>Test the design in the background, and show its outcome at each kill point and the faults that it survives</source>
         <translation>설계를 백그라운드에서 테스트해 종료 지점별 결과와 견디는 장애를 보여 줍니다</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::PhaseTree</name>
-    <message>
-        <source>What SQLite does</source>
-        <translation>SQLite가 하는 일</translation>
-    </message>
-    <message>
-        <source>Step</source>
-        <translation>단계</translation>
-    </message>
-    <message>
-        <source>If the power is cut just after it</source>
-        <translation>직후에 전원이 차단되면</translation>
-    </message>
-    <message>
-        <source>The phases of the commit</source>
-        <translation>커밋의 진행 과정</translation>
-    </message>
-    <message>
-        <source>Select a row to cut the power just after it. Expand a row to see its file operations and their offsets.</source>
-        <translation>행을 선택하면 그 직후에 전원을 차단합니다. 행을 펼치면 파일 연산과 오프셋이 나옵니다.</translation>
-    </message>
-    <message>
-        <source>the client receives the reply</source>
-        <translation>클라이언트가 응답을 받음</translation>
-    </message>
-    <message>
-        <source>%1 (sampled)</source>
-        <translation>%1 (표본 검사)</translation>
-    </message>
-    <message>
-        <source>If cut here</source>
-        <translation>여기서 차단되면</translation>
     </message>
 </context>
 <context>
@@ -18941,6 +19239,73 @@ any level</source>
     </message>
 </context>
 <context>
+    <name>retrylab::SafetyColumn</name>
+    <message>
+        <source>%1 for %2</source>
+        <translation>%2 모드는 %1</translation>
+    </message>
+    <message>
+        <source>The cheapest safe level: %1.</source>
+        <translation>비용이 가장 적은 안전한 수준: %1.</translation>
+    </message>
+    <message>
+        <source>Measured %1 of %2 settings.</source>
+        <translation>설정 %2가지 중 %1가지를 측정했습니다.</translation>
+    </message>
+    <message>
+        <source>The median time of COMMIT on the disk that holds %1.</source>
+        <translation>COMMIT 시간의 중앙값입니다. 측정한 디스크: %1.</translation>
+    </message>
+    <message>
+        <source>Which setting is safe?</source>
+        <translation>어느 설정이 안전할까요?</translation>
+    </message>
+    <message>
+        <source>Click a cell to see its worst cut. A killed process loses no commit at any setting.</source>
+        <translation>칸을 클릭하면 최악의 차단 시점을 볼 수 있습니다. 프로세스만 강제 종료될 때는 어느 설정에서도 커밋이 유실되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Hide TRUNCATE and PERSIST</source>
+        <translation>TRUNCATE와 PERSIST 숨기기</translation>
+    </message>
+    <message>
+        <source>TRUNCATE and PERSIST</source>
+        <translation>TRUNCATE와 PERSIST</translation>
+    </message>
+    <message>
+        <source>Stop measuring</source>
+        <translation>측정 중지</translation>
+    </message>
+    <message>
+        <source>Measure the cost on this disk</source>
+        <translation>이 디스크에서 비용 측정</translation>
+    </message>
+    <message>
+        <source>Time real commits with every setting. The disk should be idle.</source>
+        <translation>모든 설정에서 실제 커밋 시간을 잽니다. 디스크를 쓰는 다른 작업이 없어야 합니다.</translation>
+    </message>
+    <message>
+        <source>What the simulation assumes</source>
+        <translation>시뮬레이션의 가정</translation>
+    </message>
+    <message>
+        <source>Two more journal modes, which clear the journal instead of deleting it</source>
+        <translation>저널을 삭제하는 대신 비우는 두 가지 저널 모드입니다</translation>
+    </message>
+    <message>
+        <source>Open the disk model in the manual</source>
+        <translation>설명서에서 디스크 모델을 엽니다</translation>
+    </message>
+    <message>
+        <source>Times vary between runs, so the number of fsyncs is the better guide.</source>
+        <translation>시간은 잴 때마다 달라지므로 fsync 횟수를 기준으로 삼는 편이 낫습니다.</translation>
+    </message>
+    <message>
+        <source>The worst outcome of any cut, and the fsyncs per commit. The job and its record are in one COMMIT.</source>
+        <translation>모든 차단 시점 중 최악의 결과와 커밋당 fsync 횟수입니다. 작업과 완료 기록은 단일 COMMIT으로 저장합니다.</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::SaveBeforeClosing</name>
     <message>
         <source>Discard the grades?</source>
@@ -19078,6 +19443,41 @@ any level</source>
     </message>
 </context>
 <context>
+    <name>retrylab::SettingsGrid</name>
+    <message>
+        <source>durable</source>
+        <translation>지속성 보장</translation>
+    </message>
+    <message>
+        <source>can lose a commit</source>
+        <translation>커밋 유실 가능</translation>
+    </message>
+    <message>
+        <source>can corrupt</source>
+        <translation>손상 가능</translation>
+    </message>
+    <message>
+        <source>1 fsync</source>
+        <translation>fsync 1번</translation>
+    </message>
+    <message>
+        <source>%1 fsyncs</source>
+        <translation>fsync %1번</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>The worst outcome of each setting</source>
+        <translation>설정별 최악의 결과</translation>
+    </message>
+    <message>
+        <source>The worst outcome of a simulated power cut at any point, and the fsyncs of one commit.</source>
+        <translation>모든 시점의 전원 차단을 시뮬레이션한 최악의 결과와 커밋 한 번의 fsync 횟수입니다.</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::SettingsNotice</name>
     <message>
         <source>crash %1</source>
@@ -19106,10 +19506,6 @@ any level</source>
 </context>
 <context>
     <name>retrylab::SetupColumn</name>
-    <message>
-        <source>The level decides what a power cut can lose. The journal mode is %1.</source>
-        <translation>전원 차단으로 잃는 범위는 이 수준이 정합니다. 저널 모드는 %1입니다.</translation>
-    </message>
     <message>
         <source>The level matters in a power cut. A kill has the same result at every level.</source>
         <translation>전원 차단에서만 차이가 납니다. 강제 종료의 결과는 모든 수준에서 같습니다.</translation>
@@ -19199,16 +19595,24 @@ any level</source>
         <translation>추가 설정을 기본값으로 되돌립니다</translation>
     </message>
     <message>
-        <source>A power cut can also undo earlier requests. The journal mode is %1.</source>
-        <translation>전원 차단은 앞선 요청도 되돌릴 수 있습니다. 저널 모드는 %1입니다.</translation>
+        <source>A commit appends pages to a log, the WAL. The level sets its fsyncs.</source>
+        <translation>커밋은 페이지를 로그(WAL)에 덧붙입니다. fsync 시점은 수준이 정합니다.</translation>
     </message>
     <message>
-        <source>This level syncs every commit completely. The journal mode is %1.</source>
-        <translation>이 수준은 모든 커밋을 끝까지 동기화합니다. 저널 모드는 %1입니다.</translation>
+        <source>A commit first saves the old pages in a journal. The level sets its fsyncs.</source>
+        <translation>커밋은 먼저 이전 페이지를 저널에 저장합니다. fsync 시점은 수준이 정합니다.</translation>
     </message>
     <message>
-        <source>Predict all points to compare levels</source>
-        <translation>모든 지점을 예측하면 수준 비교 가능</translation>
+        <source>A commit saves the old pages in a journal, writes the database, and deletes the journal</source>
+        <translation>커밋할 때 이전 페이지를 저널에 저장하고, 데이터베이스에 쓴 다음, 저널을 삭제합니다</translation>
+    </message>
+    <message>
+        <source>A commit appends the new pages to a write-ahead log</source>
+        <translation>커밋할 때 새 페이지를 미리 쓰기 로그(WAL)에 덧붙입니다</translation>
+    </message>
+    <message>
+        <source>Predict all points first</source>
+        <translation>모든 지점을 먼저 예측하세요</translation>
     </message>
 </context>
 <context>
