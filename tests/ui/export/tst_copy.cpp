@@ -14,6 +14,7 @@
 #include "ui/export/pairwords.h"
 #include "ui/export/printedfigure.h"
 #include "ui/window/windowtest.h"
+#include "views/durability/commitsteplist.h"
 #include "views/durability/pagetilesview.h"
 #include "views/explanation/headlinebar.h"
 #include "views/timeline/overviewview.h"
@@ -399,6 +400,15 @@ private Q_SLOTS:
         m_window->showPage(MainWindow::Page::Lab);
         const auto *tiles = m_window->view().findChild<PageTilesView *>();
         QTRY_VERIFY(tiles->isVisible() && tiles->shown().analysis);
+        const int saved = tiles->shown().cut;
+        auto *steps = m_window->view().findChild<CommitStepList *>();
+        for (const bool isPresenting : {true, false}) {
+            m_window->setPresenting(isPresenting);
+            QTRY_VERIFY(steps->isVisible());
+            QCOMPARE(tiles->shown().cut, saved);
+            QTest::mouseClick(steps, Qt::LeftButton, {}, steps->pointCentre(0));
+            QCOMPARE(tiles->shown().cut, isPresenting ? 0 : saved);
+        }
         const QString text = copiedWords("inside-commit").join(u' ');
         QVERIFY2(text.contains("lab.sqlite-journal") && text.contains("restores the old pages"), qPrintable(text));
     }

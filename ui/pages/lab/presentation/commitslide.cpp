@@ -9,11 +9,16 @@ CommitSlide::CommitSlide(const QString &workerProgram) : m_source(workerProgram)
     m_picture->setParent(this);
     connect(&m_source, &CommitSource::changed, this, &CommitSlide::showCut);
     connect(&m_picture->viewer(), &CommitViewer::changed, this, &CommitSlide::fit);
+    connect(m_picture->viewer().steps(), &CommitStepList::cutPicked, this, [this] {
+        if (!m_isPresenting)
+            showCut();
+    });
 }
 
-void CommitSlide::setCut(const CommitCut &cut)
+void CommitSlide::setCut(const CommitCut &cut, bool isPresenting)
 {
-    if (std::exchange(m_cut, cut) == cut)
+    const bool wasPresenting = std::exchange(m_isPresenting, isPresenting);
+    if (std::exchange(m_cut, cut) == cut && wasPresenting == isPresenting)
         return;
     m_source.setWanted({cut.settings()});
     showCut();

@@ -442,7 +442,7 @@ QWidget *LectureController::pictureOf(const SavedRun &step)
     if (step.commitCut) {
         if (!m_commitSlide)
             m_commitSlide = new CommitSlide(m_session.workerProgram());
-        m_commitSlide->setCut(*step.commitCut);
+        m_commitSlide->setCut(*step.commitCut, m_playback.isPresenting());
         return m_commitSlide;
     }
     if (!step.isGuaranteeTable())
