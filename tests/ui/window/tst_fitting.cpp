@@ -339,7 +339,7 @@ private Q_SLOTS:
         QTest::addColumn<QSize>("size");
         Sample sample = Sample::of({"en 1024", "ko 1366"});
         for (const char *language : {"en", "ko"}) {
-            for (const QSize size : {QSize(1024, 768), QSize(1366, 768)})
+            for (const QSize size : {QSize(1024, 768), QSize(1280, 720), QSize(1366, 768)})
                 sample.newRow(QString::asprintf("%s %d", language, size.width())) << language << size;
         }
     }

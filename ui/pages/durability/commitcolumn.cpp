@@ -21,7 +21,7 @@ namespace retrylab {
 namespace {
 
 constexpr std::array kJournalSegments{Journal::Delete, Journal::Wal, Journal::Truncate, Journal::Persist};
-constexpr int kCommitColumnWidth = 285; ///< In pixels, with a font of 12 pixels.
+constexpr int kCommitColumnWidth = 285, kLeastCommitColumnWidth = 255; ///< In pixels, with a font of 12 pixels.
 constexpr int kPlayedStepMs = 1200, kPlayedOperationMs = 500;
 
 } // namespace
@@ -32,7 +32,7 @@ CommitColumn::CommitColumn(CommitViewer &viewer)
       m_level(new SegmentedControl("commitLevel", int(allSynchronous().size()))), m_scroll(new QScrollArea),
       m_operations(new LinkButton("singleOperations")), m_play(new QPushButton)
 {
-    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
+    setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
     m_scroll->setWidget(viewer.steps());
     m_scroll->setWidgetResizable(true);
     m_scroll->setFrameShape(QFrame::NoFrame);
@@ -138,10 +138,15 @@ void CommitColumn::retranslate()
     m_play->setFont(bold);
 }
 
+QSize CommitColumn::sizeHint() const
+{
+    return minimumSizeHint().expandedTo({kCommitColumnWidth * fontInfo().pixelSize() / 12, 0});
+}
+
 QSize CommitColumn::minimumSizeHint() const
 {
     const int needed = std::max(m_journal->sizeHint().width(), m_level->sizeHint().width()) + 2 * kPageMargin;
-    return {std::max(needed, kCommitColumnWidth * fontInfo().pixelSize() / 12), layout()->minimumSize().height()};
+    return {std::max(needed, kLeastCommitColumnWidth * fontInfo().pixelSize() / 12), layout()->minimumSize().height()};
 }
 
 void CommitColumn::changeEvent(QEvent *event)

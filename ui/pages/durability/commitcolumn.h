@@ -34,7 +34,7 @@ public:
 
     /// Otherwise wrapped text would make the preferred height the minimum.
     bool hasHeightForWidth() const override { return false; }
-    QSize sizeHint() const override { return minimumSizeHint(); }
+    QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:

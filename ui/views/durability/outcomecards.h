@@ -17,7 +17,7 @@ public:
     void setCommit(const ShownCommit &shown);
     QRectF cardRect(int outcome) const { return cardRects(width()).value(outcome); }
 
-    int itemCount() const override;
+    int itemCount() const final;
     int currentItem() const override { return m_shown.outcome; }
     QString itemText(int outcome) const override;
     int heightForWidth(int width) const override;
