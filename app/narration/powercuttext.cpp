@@ -70,7 +70,7 @@ QString cutOutcomeLabel(const CutOutcome &outcome, bool isQueue)
     const Judgement judgement = outcome.result.judgement().value_or(Verdict::Nothing);
     // The verdict is that of the worst request.
     const bool isPartlyDone = judgement == Verdict::Nothing && outcome.result.atEnd().value_or(Counts()).jobs > 0;
-    const QString verdict = isPartlyDone ? CutText::tr("at least one request not done") : verdictWord(judgement);
+    QString verdict = isPartlyDone ? CutText::tr("at least one request not done") : verdictWord(judgement);
     const auto because = [&verdict](const QString &cause) { return verdict + QStringLiteral(": ") + cause; };
     if (judgement.verdict == Verdict::Nothing) // Its client gave up, whatever the disk holds.
         return verdict;

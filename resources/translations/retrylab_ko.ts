@@ -2171,7 +2171,7 @@
     </message>
     <message>
         <source>may not exist yet</source>
-        <translation>아직 없을 수 있음</translation>
+        <translation>파일이 아직 없을 수 있음</translation>
     </message>
     <message>
         <source>no pages</source>
@@ -2302,7 +2302,7 @@
     </message>
     <message>
         <source>mark the journal as valid</source>
-        <translation>저널을 유효로 표시</translation>
+        <translation>저널에 유효 표시 기록</translation>
     </message>
     <message>
         <source>write %1 new pages to the database</source>
@@ -2394,7 +2394,7 @@
     </message>
     <message>
         <source>fsync the journal’s pages</source>
-        <translation>저널의 페이지 fsync</translation>
+        <translation>저널 내용 fsync</translation>
     </message>
     <message>
         <source>A page is a block of the file. At OFF, the journal is marked as valid from the start.</source>
@@ -6541,6 +6541,10 @@ email</source>
     <message>
         <source>power cut %1</source>
         <translation>%1 전원 차단</translation>
+    </message>
+    <message>
+        <source>power cut</source>
+        <translation>전원 차단</translation>
     </message>
 </context>
 <context>
@@ -16932,7 +16936,7 @@ any level</source>
     </message>
     <message>
         <source>The run was added to the lecture, which is in the Lab.</source>
-        <translation>실행을 강의에 추가했습니다. 강의는 실험실에 있습니다.</translation>
+        <translation>실행을 강의에 추가했습니다. ‘실험실’ 탭에서 편집할 수 있습니다.</translation>
     </message>
     <message>
         <source>This page as a figure…</source>
@@ -16952,7 +16956,7 @@ any level</source>
     </message>
     <message>
         <source>The picture was added to the lecture, which is in the Lab.</source>
-        <translation>그림을 강의에 추가했습니다. 강의는 실험실에 있습니다.</translation>
+        <translation>그림을 강의에 추가했습니다. ‘실험실’ 탭에서 편집할 수 있습니다.</translation>
     </message>
 </context>
 <context>

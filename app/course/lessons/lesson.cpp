@@ -26,7 +26,7 @@ QStringList LessonRun::titleParts() const
     const FileSettings &file = experiment.file;
     const QString settings = LessonText::tr("journal %1, synchronous %2").arg(journalWord(file.journal), synchronousWord(file.synchronous));
     if (kind == Kind::PowerCut)
-        return {LessonText::tr("journal %1").arg(journalWord(file.journal)), QStringLiteral("synchronous ") + synchronousWord(file.synchronous)};
+        return {LessonText::tr("power cut"), LessonText::tr("journal %1").arg(journalWord(file.journal)), QStringLiteral("synchronous ") + synchronousWord(file.synchronous)};
     const Design &design = experiment.design;
     const bool isNameless = design.id == u"server" && design.ownTitle.isEmpty();
     QStringList parts{isNameless ? LessonText::tr("this server") : design.title()};

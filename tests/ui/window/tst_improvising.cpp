@@ -1,6 +1,7 @@
 #include "export/runfile/guaranteestore.h"
 #include "pages/lab/presentation/answerrow.h"
 #include "pages/lab/presentation/runlist.h"
+#include "support/tools.h"
 #include "ui/window/presentingtest.h"
 #include "views/durability/pagetilesview.h"
 #include "views/guarantees/guaranteeview.h"
