@@ -187,7 +187,7 @@ protected:
     void settle()
     {
         QTRY_VERIFY(m_window->session().state() == LabSession::State::Idle && now().hasEnded());
-        QTRY_VERIFY(!m_window->view().outcomes().isRunning());
+        QTRY_VERIFY(!m_window->view().outcomes().isRunning() && !m_window->view().durability().adviser().isSearching());
     }
     /// Waits for this guarantee of the run on the lab page, and plays its counterexample. Returns false if there is none.
     bool playFailureUnder(FaultClass fault)

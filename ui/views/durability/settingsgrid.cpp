@@ -179,11 +179,11 @@ void SettingsGrid::paintCell(QPainter &painter, int item) const
         painter.setBrush(palette().color(QPalette::Midlight));
     painter.drawRoundedRect(box, 4, 4);
 
-    const QRectF inside = box.adjusted(kGridCellGap, 0, -kGridCellGap, 0);
+    const QRectF inside = box.adjusted(kGridCellGap, 0, -kGridCellGap, 0).toRect(); // Text is measured in whole pixels.
     const QString words = riskWords(result.risk);
     const QStringList cost = costLines(result);
     painter.setFont(gridTitleFont(font()));
-    const qreal wordsHeight = painter.boundingRect(inside, Qt::TextWordWrap, words).height();
+    const qreal wordsHeight = painter.fontMetrics().boundingRect(inside.toRect(), Qt::TextWordWrap, words).height();
     const qreal top = (inside.height() - wordsHeight - qreal(cost.size() * fontMetrics().height())) / 2;
     painter.setPen(isSafe ? colors.good : colors.bad);
     if (!result.risk)

@@ -1,5 +1,4 @@
 #include "export/runfile/guaranteestore.h"
-#include "pages/lab/durabilitycontroller.h"
 #include "ui/window/windowtest.h"
 
 #include <QRandomGenerator>
@@ -24,7 +23,6 @@ class TestSuggestions : public QObject, WindowTest
     {
         QTRY_VERIFY(now().fold() != before);
         settle();
-        QTRY_VERIFY(!m_window->view().durability().adviser().isSearching());
     }
     void run(const Experiment &experiment)
     {
