@@ -116,11 +116,11 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
     connect(m_files, &LabFiles::startFileFound, this, [this](const QString &path, const QString &notice) {
         m_session.open(path);
         if (!notice.isEmpty())
-            m_messages->hint(notice);
+            m_messages->notify(notice);
     });
     connect(m_files, &LabFiles::openElsewhere, this, [this] {
-        m_messages->hint(tr("This lab file is also open in another Retry Lab window, so changes appear in both. To work "
-                            "independently, create a new lab file."));
+        m_messages->notify(tr("This lab file is also open in another Retry Lab window, so changes appear in both. To work "
+                              "independently, create a new lab file."));
     });
     connect(&m_session, &LabSession::stateChanged, this, &MainWindow::refresh);
     connect(

@@ -107,6 +107,11 @@ void MessageBar::showUntilClosed(const Error &error)
 void MessageBar::hint(const QString &text)
 {
     m_errors.remove(0, std::exchange(m_seenErrors, 0));
+    notify(text);
+}
+
+void MessageBar::notify(const QString &text)
+{
     m_hint = text;
     m_hintsExpire ? m_hintTimer->start(kHintDurationMs) : m_hintTimer->stop();
     speak(*this, {});

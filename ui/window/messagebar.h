@@ -29,6 +29,8 @@ public:
     void showUntilClosed(const Error &error);
     /// Replaces the previous hint, and the errors from before the user's last input. A change of language removes it.
     void hint(const QString &text);
+    /// A hint that no action of the user has caused, and that therefore replaces no error.
+    void notify(const QString &text);
     /// Unlike a hint, this message stays while the user does something else.
     void setExporting(bool isExporting);
     void clear();

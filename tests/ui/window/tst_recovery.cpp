@@ -549,6 +549,17 @@ private Q_SLOTS:
         QCOMPARE(captionOf(*loadRuns(elsewhere)), "caption edited");
     }
 
+    void typingDoesNotHideWhyTheLabFileIsTemporary()
+    {
+        m_window = std::make_unique<MainWindow>(WorkerPool::defaultProgram());
+        m_window->show();
+        connect(&m_window->session(), &LabSession::failed, m_window.get(),
+                [this] { QTest::keyClick(m_window.get(), Qt::Key_Shift); });
+        m_window->openLastFile(stored::write(m_folder->filePath("notes.sqlite"), "not a database"));
+        QTRY_VERIFY(messages().contains("temporary lab file"));
+        QVERIFY2(messages().contains("notes.sqlite"), qPrintable(messages()));
+    }
+
     void manyErrorsLeaveRoomForThePage()
     {
         start();
