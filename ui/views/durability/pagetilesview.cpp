@@ -118,7 +118,7 @@ void PageTilesView::paintLayer(QPainter &painter, const CommitScene::Layer &laye
 {
     const Colors &colors = colorsOf(palette());
     const qreal em = fontMetrics().height();
-    painter.setPen(QPen(isWiped ? colors.bad : colors.dim, 1, isWiped ? Qt::DashLine : Qt::SolidLine));
+    painter.setPen(isWiped ? QPen(colors.bad, 1, Qt::DashLine) : QPen(colors.dim));
     painter.setBrush(Qt::NoBrush);
     painter.drawRoundedRect(box, 6, 6);
     QRectF inside = box.adjusted(em * kCacheBoxPadding, em * kCacheBoxPadding / 2, -em * kCacheBoxPadding,

@@ -172,8 +172,8 @@ void SettingsGrid::paintCell(QPainter &painter, int item) const
     const bool isSafe = result.risk == PowerCutRisk::NothingLost;
     const QRectF box = cellRect(item).adjusted(kGridCellGap, kGridCellGap, -kGridCellGap, -kGridCellGap);
     const bool hasCursor = hasFocus() && item == m_current;
-    painter.setPen(item == m_chosen || hasCursor ? QPen(colors.transaction, 2.5, hasCursor ? Qt::DotLine : Qt::SolidLine)
-                                                 : QPen(Qt::NoPen));
+    const QPen frame(colors.transaction, 2.5, hasCursor ? Qt::DotLine : Qt::SolidLine);
+    painter.setPen(item == m_chosen || hasCursor ? frame : QPen(Qt::NoPen));
     painter.setBrush(isSafe ? colors.goodFill : colors.badFill);
     if (!result.risk)
         painter.setBrush(palette().color(QPalette::Midlight));

@@ -83,7 +83,8 @@ void TextSlideView::fit()
     const int margin = width() / (hasPicture ? 80 : 20);
     rows->setContentsMargins(margin, 0, margin, height() / 30);
     rows->setSpacing(height() / (hasPicture ? 100 : 30));
-    rows->setStretch(0, hasPicture ? 2 : m_isOpening ? 5 : 1);
+    const int titleStretch = m_isOpening ? 5 : 1;
+    rows->setStretch(0, hasPicture ? 2 : titleStretch);
     rows->setStretch(1, hasPicture ? 1 + int(m_text->text().size() > charactersInOneLine) : 6);
     m_title->setAlignment(m_isOpening ? Qt::AlignHCenter | Qt::AlignBottom : Qt::AlignLeft | Qt::AlignVCenter);
     m_text->setAlignment((m_isOpening ? Qt::AlignHCenter : Qt::AlignLeft) | Qt::AlignTop);
