@@ -200,6 +200,19 @@ private Q_SLOTS:
             QCOMPARE(now().experiment().file.synchronous, Synchronous::Off);
             QCOMPARE(label("slideTitle"), "What if?");
         }
+
+        for (const bool isStepReady : {false, true}) {
+            find<RunList>()->start(5);
+            if (isStepReady)
+                QTRY_VERIFY(hasStarted());
+            const Synchronous planned = m_window->view().experiment().file.synchronous;
+            m_window->view().settings().edit([](Experiment &e) { e.file.synchronous = Synchronous::Off; });
+            m_window->view().presenter().previous();
+            QCOMPARE(place(), placeOf(6));
+            QTRY_VERIFY(hasStarted());
+            QCOMPARE(place(), placeOf(6));
+            QCOMPARE(now().experiment().file.synchronous, planned);
+        }
     }
 
     void optionalStepsCanBeSkipped()

@@ -404,11 +404,11 @@ void LectureController::showMoment()
     if (showsText())
         showTextSlide(slide);
     using View = LectureStage::View;
-    const bool isAtStart = m_playback.position() <= 1 || m_liveRow == LiveRow::Starting || !m_playback.isOfRun();
+    const bool isBeforeRun = isAtStart() || !m_playback.isOfRun();
     const View view = showsText()                 ? View::Text
                       : m_comparisons.showsStep() ? View::Comparison
                       : !isPresenting             ? View::None
-                      : isAtStart                 ? View::Question
+                      : isBeforeRun               ? View::Question
                       : m_isOpen                  ? View::Run
                                                   : View::None;
     m_stage.setLectureView(view, panelsFor(isInLecture() ? slideOfRow(*m_list->current()) : slide));
@@ -538,10 +538,18 @@ bool LectureController::canReturn() const
 
 void LectureController::returnToLecture()
 {
-    if (!canReturn())
+    if (!canReturn() && !isWhatIf())
         return;
     m_returnTo = m_position;
-    m_list->returnToLastRun();
+    if (isInLecture())
+        m_list->start(m_list->currentRow());
+    else
+        m_list->returnToLastRun();
+}
+
+bool LectureController::isAtStart() const
+{
+    return m_playback.position() <= 1 || m_liveRow == LiveRow::Starting;
 }
 
 } // namespace retrylab

@@ -58,6 +58,10 @@ public:
     bool go(int by);
     /// Whether the user has left the lecture for another run and can return to it.
     bool canReturn() const;
+    /// A presentation has left its step, or a changed setting is waiting to be run.
+    bool isWhatIf() const;
+    /// Nothing has happened yet. While a step is starting, the page still has the previous run.
+    bool isAtStart() const;
     /// Shows the step as it was planned, at the moment at which the user left.
     void returnToLecture();
 
@@ -97,8 +101,6 @@ private:
     void askIfDue();
     void followManualActions();
     QString whatIfText(const SavedRun &planned) const;
-    /// A presentation has left its step, or a changed setting is waiting to be run.
-    bool isWhatIf() const;
     Slide shownSlide();
     bool hasReachedConclusion() const;
     SlideOptions panelsFor(const Slide &slide) const;

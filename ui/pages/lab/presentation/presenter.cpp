@@ -97,11 +97,11 @@ bool Presenter::previous()
     m_playback.setGridShown(false);
     if (m_lecture.comparison() || m_lecture.showsText())
         return stepBack();
-    if (m_playback.position() <= 1 && m_lecture.canReturn()) {
+    if (m_lecture.isAtStart() && (m_lecture.canReturn() || m_lecture.isWhatIf())) {
         m_lecture.returnToLecture();
         return true;
     }
-    if (m_playback.position() <= 1)
+    if (m_lecture.isAtStart())
         return m_lecture.go(-1);
     const QList<qsizetype> moments = keyMoments();
     const auto current = std::ranges::lower_bound(moments, m_playback.position());
