@@ -335,7 +335,7 @@ private Q_SLOTS:
                 jumpTo("payload-conflict");
                 key(Qt::Key_PageUp);
             }
-            for (int presses = 0; presses < 20 && find<TimelineView>()->position() > 1; ++presses)
+            for (int presses = 0; presses < 20 && !m_window->view().lecture().isAtStart(); ++presses)
                 key(Qt::Key_PageUp);
             QCOMPARE(place(), placeOf(3));
             QTRY_VERIFY(isAsking() && find<QPushButton>("predict0")->isVisible());
