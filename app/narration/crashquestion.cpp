@@ -7,6 +7,50 @@
 
 namespace retrylab {
 
+namespace {
+
+/// The client of the first killed request, which the trace follows, if its retry is still to come. Otherwise that of the last
+/// kill.
+int clientInQuestion(const Moment &now, const Moment::Kill &kill)
+{
+    const QList<RequestAssessment> &requests = now.assessment().requests();
+    const auto first = std::ranges::find_if(requests, &RequestAssessment::wasKilled);
+    if (kill.powerCut || now.experiment().sharedRequest || kill.tryNo > 1 || first == requests.end() || first->wasRetried)
+        return kill.client;
+    const Moment::Client client = now.clients().value(first->client);
+    const bool willRetry = client.state == Moment::Client::State::Waiting || client.state == Moment::Client::State::BackingOff;
+    return willRetry && client.request == first->request ? first->client : kill.client;
+}
+
+/// The question about a power cut names that itself.
+QString crashSentence(const CrashQuestion &question)
+{
+    if (question.powerCut)
+        return {};
+    if (question.relay)
+        return HeadlineText::tr("The relay crashed.");
+    return question.isQueue ? HeadlineText::tr("The consumer crashed.") : HeadlineText::tr("The server crashed.");
+}
+
+QString nextMoveSentence(const CrashQuestion &question)
+{
+    if (question.wasReplied) {
+        return question.isQueue ? HeadlineText::tr("The queue has its ack and will not redeliver.")
+                                : HeadlineText::tr("The client has its reply and will not retry.");
+    }
+    if (question.late) {
+        return (question.isQueue ? HeadlineText::tr("The queue will redeliver after %1. Records are kept for %2.")
+                                 : HeadlineText::tr("The client will retry after %1. Records are kept for %2."))
+            .arg(durationText(question.late->first * 1000), durationText(question.late->second * 1000));
+    }
+    if (question.isQueue)
+        return HeadlineText::tr("The queue got no ack and will redeliver.");
+    return question.relay ? HeadlineText::tr("Another relay will take over.")
+                          : HeadlineText::tr("The client got no reply and will retry.");
+}
+
+} // namespace
+
 bool offersCorruption(const Experiment &experiment)
 {
     return experiment.fault.cutsPower() || experiment.cutAfterRequests > 0;
@@ -51,10 +95,12 @@ std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
         return std::nullopt; // Each item has its own count.
     const Counted of = design.sendsMail() ? Counted::Mails : design.charges() ? Counted::Charges : Counted::Jobs;
     const bool hasResult = kill->replied && now.clients()[kill->client].state == Moment::Client::State::Answered;
-    CrashQuestion question{of, now.workers()[kill->worker].request, false, {}, kill->powerCut, hasResult};
+    const int client = clientInQuestion(now, *kill);
+    const Request &request = client == kill->client ? now.workers()[kill->worker].request : now.clients()[client].request;
+    CrashQuestion question{of, request, false, {}, kill->powerCut, hasResult};
     question.isQueue = design.isQueue();
     question.mayCorrupt = offersCorruption(now.experiment());
-    question.client = now.clients().size() > 1 ? kill->client : -1;
+    question.client = now.clients().size() > 1 ? client : -1;
     if (const Experiment &e = now.experiment(); e.retryAfterSeconds && e.keepSeconds && kill->tryNo == 1)
         question.late = {*e.retryAfterSeconds, *e.keepSeconds};
     return unlessAnswered(question);
@@ -99,13 +145,13 @@ std::pair<QString, QString> wordsOf(const CrashQuestion &question)
         }
         switch (question.of) {
         case Counted::Mails:
-            return question.relay ? HeadlineText::tr("The relay crashed. How many emails in total for this request?")
-                                  : HeadlineText::tr("The server crashed. How many emails in total for this request?");
-        case Counted::Charges: return HeadlineText::tr("The server crashed. How many charges in total for this request?");
+            return question.relay ? HeadlineText::tr("In the end, how many emails for this request?")
+                                  : HeadlineText::tr("After the retry, how many emails for this request?");
+        case Counted::Charges: return HeadlineText::tr("After the retry, how many charges for this request?");
         case Counted::Jobs: break;
         }
-        return question.isQueue ? HeadlineText::tr("The consumer crashed. How many jobs in total for this message?")
-                                : HeadlineText::tr("The server crashed. How many jobs in total for this request?");
+        return question.isQueue ? HeadlineText::tr("After the redelivery, how many jobs for this message?")
+                                : HeadlineText::tr("After the retry, how many jobs for this request?");
     };
     const auto text = [&] {
         if (question.client < 0)
@@ -113,22 +159,7 @@ std::pair<QString, QString> wordsOf(const CrashQuestion &question)
         return (question.isQueue ? HeadlineText::tr("Queue %1: %2") : HeadlineText::tr("Client %1: %2"))
             .arg(QString::number(question.client + 1), aboutOne());
     };
-    if (question.isQueue && question.wasReplied)
-        return {text(), HeadlineText::tr("The queue has its ack and will not redeliver.")};
-    if (question.isQueue && question.late) {
-        return {text(), HeadlineText::tr("The queue will redeliver after %1. Records are kept for %2.")
-                            .arg(durationText(question.late->first * 1000), durationText(question.late->second * 1000))};
-    }
-    if (question.isQueue)
-        return {text(), HeadlineText::tr("The queue got no ack and will redeliver.")};
-    if (question.wasReplied)
-        return {text(), HeadlineText::tr("The client has its reply and will not retry.")};
-    if (question.late) {
-        return {text(), HeadlineText::tr("The client will retry after %1. Records are kept for %2.")
-                            .arg(durationText(question.late->first * 1000), durationText(question.late->second * 1000))};
-    }
-    return {text(), question.relay ? HeadlineText::tr("Another relay will take over.")
-                                   : HeadlineText::tr("The client got no reply and will retry.")};
+    return {text(), joinedSentences({crashSentence(question), nextMoveSentence(question)})};
 }
 
 qint64 answerTo(const CrashQuestion &question, const Moment &now)

@@ -34,8 +34,8 @@ QString countsSoFar(const Moment &now)
     }
     rows.jobs = std::min(rows.jobs, now.counts().jobs); // A value that was replaced has no row any more.
     QStringList parts;
-    if (requests.size() > 1)
-        parts << HeadlineText::tr("%1 requests").arg(requests.size());
+    if (const int count = now.assessment().judgedCount(); count > 1)
+        parts << HeadlineText::tr("%1 requests").arg(count);
     parts << countWithUnit(rows.jobs, HeadlineText::tr("1 job"), HeadlineText::tr("%1 jobs"))
           << countWithUnit(rows.records, HeadlineText::tr("1 record"), HeadlineText::tr("%1 records"));
     if (wantsMail || mails > 0)
@@ -85,6 +85,13 @@ QString causeOfRequest(const Moment &now, int request)
                          run.requestCount() > 1 ? nameAmongRequests(now, run.at(request)) : QString());
 }
 
+/// Whether the harm has a tested cause that a run without a fault would not show.
+bool needsCrash(const Moment &end)
+{
+    const QList<CauseCount> causes = testedCauseCounts(end);
+    return !causes.isEmpty() && std::ranges::count(causes, CauseKind::SkippedByDesign, &CauseCount::kind) == 0;
+}
+
 /// Every result of a power cut names its conditions, and says what the level has to do with it.
 Headline withCutConditions(Headline headline, const Moment &end)
 {
@@ -97,10 +104,12 @@ Headline withCutConditions(Headline headline, const Moment &end)
         return headline;
     const Judgement judgement = withLuckOfCut(*headline.verdict, end);
     headline.verdict = judgement;
-    if (judgement.qualifier == Qualifier::Lucky && survivesEveryOutcome(end)) // Otherwise the summary says so.
-        headline.addNote(
-            HeadlineText::tr("This cut was lucky: another can do harm at %1.").arg(synchronousWord(file.synchronous)));
-    if (file.isDurable() && isBad(judgement.verdict) && !end.cutResults().isRunExtended())
+    if (judgement.qualifier == Qualifier::Lucky && survivesEveryOutcome(end))
+        headline.addNote(HeadlineText::tr("This cut was lucky: one at another point can do harm at %1.")
+                             .arg(synchronousWord(file.synchronous)));
+    else if (judgement.qualifier == Qualifier::Lucky && !headline.detail.contains(cutSummary(end)))
+        headline.addNote(HeadlineText::tr("This cut has a worse outcome than the one shown."));
+    if (file.isDurable() && isBad(judgement.verdict) && !end.cutResults().isRunExtended() && needsCrash(end))
         headline.detail = joinedSentences(
             {headline.detail, HeadlineText::tr("The level is durable, but that is not enough here.")});
     return headline;

@@ -17,6 +17,8 @@ Headline headlineOfVerdict(const Moment &now, const QString &cause);
 Headline headlineOfTraffic(const Moment &now);
 /// How many clients or requests reached the attempt limit without a result; empty if none did.
 QString gaveUpText(const Moment &now);
+/// Names the fault that was set and did not act.
+QString untestedText(const Moment &now);
 /// Leaves out the empty ones.
 QString joinedSentences(QStringList sentences);
 

@@ -47,10 +47,7 @@ QString unsyncedText(const Moment &now)
 /// An outbox alone would have duplicated these.
 QString deduplicatedText(const Moment &now)
 {
-    int ignored = 0;
-    for (int request = 0; request < now.assessment().requestCount(); ++request)
-        ignored += int(now.assessment().history(request).ignoredAt >= 0);
-    return sentenceWithCount(HeadlineText::tr("Repeated emails that the receiver discarded: %L1."), ignored);
+    return sentenceWithCount(HeadlineText::tr("Repeated emails that the receiver discarded: %L1."), now.totals().discardedEmails);
 }
 
 /// What the kills have tested.

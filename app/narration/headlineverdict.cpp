@@ -260,15 +260,31 @@ Text outcomeText(const Moment &now, const Judgement &judgement)
     return text;
 }
 
-QString untestedText(const Moment &now)
+/// A harm says nothing about a crash that never happened.
+QString missedCrashText(const Moment &now)
 {
-    if (!hasMissedKillPoint(now))
-        return HeadlineText::tr("Not tested: the chosen fault did not happen.");
-    return now.totals().killsAfterSkipping > 0 ? HeadlineText::tr("Not tested: the attempt that crashed had skipped the work.")
-                                               : HeadlineText::tr("Not tested: nothing crashed at the kill point.");
+    const Fault &fault = now.experiment().fault;
+    if (fault.cutsPower())
+        return fault.place && !now.hasLostPower() ? HeadlineText::tr("The power cut did not happen.") : QString();
+    return fault.place && now.totals().kills == 0 ? HeadlineText::tr("No process was killed.") : QString();
 }
 
 } // namespace
+
+QString untestedText(const Moment &now)
+{
+    switch (missedFaultOf(now)) {
+    case MissedFault::RandomKill: return HeadlineText::tr("Not tested: no random kill happened.");
+    case MissedFault::Schedule: return HeadlineText::tr("Not tested: the run left its recorded schedule.");
+    case MissedFault::PowerCut: return HeadlineText::tr("Not tested: the traffic ended before the power cut.");
+    case MissedFault::LostReply: return HeadlineText::tr("Not tested: no reply was lost.");
+    case MissedFault::FailedCall: return HeadlineText::tr("Not tested: no call to the service failed.");
+    case MissedFault::KillPoint:
+    case MissedFault::None: break;
+    }
+    return now.totals().killsAfterSkipping > 0 ? HeadlineText::tr("Not tested: the attempt that crashed had skipped the work.")
+                                               : HeadlineText::tr("Not tested: nothing crashed at the kill point.");
+}
 
 QString gaveUpText(const Moment &now)
 {
@@ -314,10 +330,8 @@ Headline headlineOfVerdict(const Moment &now, const QString &cause)
             {HeadlineText::tr("They have no request ID, so they may be duplicates. Empty the tables and run again.")});
     }
     const auto [text, explanation] = outcomeText(now, judgement);
-    const bool hasMissedCut = now.experiment().fault.cutsPower() && now.experiment().fault.place && !now.hasLostPower();
     const QString gaveUp = now.experiment().isTraffic() ? QString() : gaveUpText(now);
-    const QString caveat = joinedSentences({hasMissedCut ? HeadlineText::tr("The power cut did not happen.") : QString(),
-                                            caveatOf(now, judgement.qualifier), gaveUp}),
+    const QString caveat = joinedSentences({missedCrashText(now), caveatOf(now, judgement.qualifier), gaveUp}),
                   rejection = rejectionText(now);
     if (judgement.qualifier == Qualifier::FaultMissed)
         return headline(untestedText(now), {text, rejection, gaveUp});

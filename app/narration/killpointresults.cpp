@@ -1,6 +1,5 @@
 #include "narration/killpointresults.h"
 
-#include "model/history/testedcauses.h"
 #include "narration/headlineparts.h"
 
 #include <algorithm>
@@ -11,11 +10,12 @@ namespace {
 
 using Kind = Headline::Kind;
 
-/// Whether the case did harm that the other settings could also have done without the kill.
+/// Whether the case did a harm that the run without a kill did too.
 bool isInconclusive(const KillPointResults &fates, int index)
 {
     const auto verdict = fates.outcomes.value(index).verdict;
-    return verdict && isBad(*verdict) && mayHarmWithoutKill(fates.cases[index].experiment, *verdict);
+    return verdict && isBad(*verdict) &&
+           (fates.withoutKill.verdict == verdict || fates.withoutKill.detail.otherHarms.contains(*verdict));
 }
 
 bool hasInconclusiveCase(const KillPointResults &fates)
@@ -25,7 +25,7 @@ bool hasInconclusiveCase(const KillPointResults &fates)
 
 QString otherFaultText()
 {
-    return HeadlineText::tr("Another injected fault, or the design itself, can do this harm without a kill.");
+    return HeadlineText::tr("A run without a kill did the same harm.");
 }
 
 QString countOf(const KillPointResults &fates)
@@ -158,6 +158,13 @@ QHash<int, Judgement> KillPointResults::from(int first, int count) const
                                                                      : *it->judgement();
     }
     return gaps;
+}
+
+Case caseWithoutKill(const Case &killed)
+{
+    Case unkilled{QStringLiteral("no-kill"), killed.experiment};
+    unkilled.experiment.fault.place = {};
+    return unkilled;
 }
 
 QString reductionCaveat(const Experiment &settings)

@@ -11,10 +11,11 @@ struct KillPointResults
 {
     QList<Case> cases;                 ///< In the order of killPointCases(), with the relay's last.
     QHash<int, Outcome> outcomes = {}; ///< By case index. Cases that have not run yet are missing.
+    Outcome withoutKill = {};          ///< Of caseWithoutKill(). Empty if it was not run.
 
     const Design &design() const { return cases.constFirst().experiment.design; }
     bool isWhole() const { return !cases.isEmpty() && outcomes.size() == cases.size(); }
-    /// The markers, by kill point. Harm that may happen without the kill too has Qualifier::OtherFault instead of its verdict.
+    /// The markers, by kill point. Harm that also happened without the kill has Qualifier::OtherFault instead of its verdict.
     QHash<int, Judgement> ofSteps() const { return from(0, design().killPointCount()); }
     QHash<int, Judgement> ofRelay() const { return from(design().killPointCount(), design().relayKillPointCount()); }
     QList<int> fatal() const; ///< Indices of the cases with a bad verdict.
@@ -23,6 +24,8 @@ private:
     QHash<int, Judgement> from(int first, int count) const; ///< By kill point.
 };
 
+/// The same run without its kill point. It decides whether a harm needs the kill.
+Case caseWithoutKill(const Case &killed);
 /// What the runs at each kill point leave out of these settings; empty if they test them in full.
 QString reductionCaveat(const Experiment &settings);
 /// A warning that failures at kill points may come from a race between the clients; empty if they cannot.

@@ -74,16 +74,15 @@ QString cutOutcomeLabel(const CutOutcome &outcome, bool isQueue)
     const auto because = [&verdict](const QString &cause) { return verdict + QStringLiteral(": ") + cause; };
     if (judgement.verdict == Verdict::Nothing) // Its client gave up, whatever the disk holds.
         return verdict;
-    if (!isBad(judgement.verdict) && isEmptyAndDurable(outcome))
-        return because(CutText::tr("nothing had been committed before the cut"));
-    if (!isBad(judgement.verdict)) {
-        return losesRows(outcome.effect) ? CutText::tr("%1, although %2").arg(verdict, cutEffectClause(outcome.effect))
-                                         : because(cutEffectClause(outcome.effect));
+    if (!isBad(judgement.verdict)) { // Two facts, of which neither is known to explain the other.
+        return verdict + QStringLiteral("; ") +
+               (isEmptyAndDurable(outcome) ? CutText::tr("nothing had been committed before the cut")
+                                           : cutEffectClause(outcome.effect));
     }
     const bool isDamage = outcome.effect == CutEffect::Corrupt ||
                           (judgement.verdict == Verdict::Half && outcome.effect == CutEffect::PartlyWritten);
     if (!isDamage && outcome.causes.isEmpty())
-        return losesRows(outcome.effect) ? verdict : because(CutText::tr("even though every committed row survived"));
+        return losesRows(outcome.effect) ? verdict : verdict + QStringLiteral("; ") + cutEffectClause(CutEffect::Durable);
     if (isDamage || (losesRows(outcome.effect) && std::ranges::all_of(outcome.causes, isLossInCut, &CauseCount::kind)))
         return because(cutEffectClause(outcome.effect));
     return because(causeList(outcome.causes, isQueue));

@@ -34,6 +34,7 @@ StateLook lookOfState(RequestState state)
     case RequestState::InProgress: return {QT_TRANSLATE_NOOP("RequestState", "attempt under way"), u"·", Neutral};
     case RequestState::AwaitingRetry: return {QT_TRANSLATE_NOOP("RequestState", "retry not finished"), u"?", Neutral};
     case RequestState::Unsent: return {QT_TRANSLATE_NOOP("RequestState", "still in the outbox"), u"…", Neutral};
+    case RequestState::Rejected: return {QT_TRANSLATE_NOOP("RequestState", "rejected"), u"≠", Neutral};
     case RequestState::NotDone: return {QT_TRANSLATE_NOOP("RequestState", "not done"), u"○", Neutral};
     case RequestState::GaveUp: return {QT_TRANSLATE_NOOP("RequestState", "gave up with no effect"), u"–", Neutral};
     case RequestState::AtRisk: return {QT_TRANSLATE_NOOP("RequestState", "at risk"), u"!", Warning};

@@ -47,7 +47,7 @@ QString distinguishingSettings(const TrafficSummary &row, const QList<TrafficSum
     if (own.fault.place)
         parts << ScoreText::tr("kill: %1").arg(killLabel(own));
     if (own.fault.place && differs([](const Experiment &one) { return one.target(); }))
-        parts << targetText(own.target());
+        parts << targetText(own);
     return parts.join(u", ");
 }
 
@@ -56,14 +56,31 @@ QString shareText(int perMillion)
     return QString::number(100.0 * perMillion / FaultTarget::million) + u'%';
 }
 
-QString targetText(const FaultTarget &target)
+QString targetText(const Experiment &experiment)
 {
+    const FaultTarget target = experiment.target();
+    const bool isRelay = experiment.fault.place.relayStep() && !experiment.fault.place.step();
     switch (target.kind) {
-    case FaultTarget::Kind::FirstAttempts: return ScoreText::tr("every first attempt");
-    case FaultTarget::Kind::OneRequest: return ScoreText::tr("request %1").arg(target.request);
+    case FaultTarget::Kind::FirstAttempts:
+        if (isRelay && experiment.isTraffic() && !experiment.fault.cutsPower())
+            return ScoreText::tr("every second relay pass");
+        if (isRelay)
+            return ScoreText::tr("the first relay pass");
+        if (experiment.fault.cutsPower())
+            return ScoreText::tr("one first attempt");
+        return experiment.requestsEach > 1 && !experiment.sendsOrders() ? ScoreText::tr("each client’s first attempt")
+                                                                        : ScoreText::tr("every first attempt");
+    case FaultTarget::Kind::OneRequest:
+        if (isRelay)
+            return ScoreText::tr("relay pass %1").arg(target.request);
+        if (experiment.sharedRequest && target.request <= experiment.clients)
+            return ScoreText::tr("client %1").arg(target.request);
+        return (experiment.sharedRequest ? ScoreText::tr("request %1 in sending order") : ScoreText::tr("request %1"))
+            .arg(target.request);
     case FaultTarget::Kind::Share: break;
     }
-    return ScoreText::tr("%1 of the attempts").arg(shareText(target.perMillion));
+    return (isRelay ? ScoreText::tr("%1 of the relay passes") : ScoreText::tr("%1 of the attempts"))
+        .arg(shareText(target.perMillion));
 }
 
 QString killRateCaveat()

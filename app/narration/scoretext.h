@@ -20,8 +20,8 @@ QList<ScoreColumn> scoreColumns(const TrafficScore &score);
 QString distinguishingSettings(const TrafficSummary &row, const QList<TrafficSummary> &all);
 /// "20%"
 QString shareText(int perMillion);
-/// "every first attempt", "request 3" or "20% of the attempts".
-QString targetText(const FaultTarget &target);
+/// What the kill point is aimed at: "every first attempt", "request 3", "20% of the attempts" or "the first relay pass".
+QString targetText(const Experiment &experiment);
 /// A reminder that the counts are not probabilities.
 QString killRateCaveat();
 

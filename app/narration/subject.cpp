@@ -20,32 +20,6 @@ QString keyText(const QString &scope, const QString &rid, const Moment &now)
     return now.clients().size() > 1 ? inOneLine(scope, 20) + u' ' + inOneLine(rid, 20) : inOneLine(rid, 20);
 }
 
-QString deliveryText(const Moment::Client &client)
-{
-    using State = Moment::Client::State;
-    const bool isInFlight = client.state == State::Waiting || client.state == State::BackingOff; // Any reply is an older one.
-    if (!isInFlight && client.reply && client.reply->acknowledges())
-        return client.tryNo == 1 ? SubjectText::tr("acknowledged and removed")
-                                 : SubjectText::tr("acknowledged and removed after %1 deliveries").arg(client.tryNo);
-    switch (client.state) {
-    case State::Idle: return SubjectText::tr("waiting in the queue");
-    case State::Waiting:
-        return client.tryNo == 1 ? SubjectText::tr("delivered, no ack yet") : SubjectText::tr("redelivered, no ack yet");
-    case State::BackingOff: return SubjectText::tr("no ack, so it will be redelivered");
-    case State::Answered:
-    case State::GaveUp: break;
-    }
-    return SubjectText::tr("never acknowledged; deliveries: %1").arg(client.tryNo);
-}
-
-Subject queueOf(const Moment &now)
-{
-    Subject subject{SubjectText::tr("Queue"), {}};
-    for (const Moment::Client &client : now.clients())
-        subject.lines << keyText(client.request.scope, client.request.rid, now) + QStringLiteral(": ") + deliveryText(client);
-    return subject;
-}
-
 Subject valuesOf(const Moment &now)
 {
     Subject subject{SubjectText::tr("Current value"), {}};
@@ -96,8 +70,6 @@ Subject subjectAt(const Timeline &timeline, qsizetype count, const Moment &now)
     count = std::min(count, timeline.events().size());
     if (now.clients().isEmpty() || count == 0)
         return {};
-    if (design.isQueue())
-        return now.experiment().isTraffic() ? Subject() : queueOf(now); // The picture of traffic has the queue.
     if (design.steps.contains(Step::SetValue))
         return valuesOf(now);
     return design.leaseSeconds > 0 ? leasesOf(timeline, count, now) : Subject();

@@ -4,11 +4,11 @@
 
 namespace retrylab {
 
-/// The thing that a design is about, if no table shows it directly: a queue, a value or a lease.
+/// The thing that a design is about, if no table shows it directly: a value or a lease.
 struct Subject
 {
     QString title;     ///< Empty for other designs.
-    QStringList lines; ///< One for each message, value or key.
+    QStringList lines; ///< One for each value or key.
     bool operator==(const Subject &) const = default;
 };
 

@@ -5,6 +5,7 @@
 #include "model/history/testedcauses.h"
 #include "narration/headlineparts.h"
 #include "narration/powercuttext.h"
+#include "narration/requestaccount.h"
 #include "narration/whytopics.h"
 
 #include <algorithm>
@@ -50,7 +51,7 @@ QList<WhyTopic> topicsOfResult(const Moment &moment, int index, const Judgement 
     QList<CauseKind> kinds;
     for (const Cause &cause : testedCauses(moment, index)) {
         if (!kinds.contains(cause.kind))
-            topics << topicOfCause(cause);
+            topics << topicOfCause(cause, moment.experiment());
         kinds << cause.kind;
     }
     if (!topics.isEmpty())
@@ -72,24 +73,29 @@ QList<WhyTopic> topicsOfResult(const Moment &moment, int index, const Judgement 
                  WhyText::tr("Rows that another program deletes after the success reply do not count against the design.")}};
     }
     WhyTopic topic = topicOfOutcome(judgement);
-    if (!request.harms().isEmpty() && request.verdict() != Verdict::Corrupt && judgement.qualifier == Qualifier::None) {
-        topic.paragraph += u' ' + WhyText::tr("A cause is named only where removing it is known to remove the harm. With several "
-                                              "faults or rows from elsewhere, that may not be known. To find the cause, start "
-                                              "with empty tables and try one fault at a time.");
-    }
+    if (judgement.qualifier == Qualifier::FaultMissed)
+        topic.title = untestedText(moment).chopped(1);
+    if (judgement.verdict == Verdict::Corrupt && moment.hasLostPower())
+        topic.title = WhyText::tr("The simulated copy is corrupt");
+    if (tookEffectOnce(judgement.verdict) && judgement.qualifier == Qualifier::None && moment.assessment().judgedCount() > 1)
+        topic.title = WhyText::tr("This request took effect once");
+    if (request.harms().isEmpty() || request.verdict() == Verdict::Corrupt || judgement.qualifier != Qualifier::None)
+        return {topic};
+    const bool hasForeignRows = moment.interfered() || moment.assessment().history(index).hasEarlierEffects;
+    topic.paragraph = hasForeignRows
+                          ? WhyText::tr("Rows from elsewhere are involved, so no cause is named. Empty the tables and run again.")
+                          : WhyText::tr("This run does not isolate one cause, so none is named.");
     return {topic};
 }
 
-/// The limits of what a finished run shows.
-QString noteOnCoverage(const Moment &moment)
+/// What happened to the request. May be empty.
+QString accountOf(const Moment &moment, int request)
 {
-    if (moment.cut())
-        return cutCoverageText(*moment.cut());
-    if (!moment.kill() || moment.experiment().file.synchronous == FileSettings().synchronous)
+    if (request < 0 || moment.verdict() == Verdict::Corrupt)
         return {};
-    return WhyText::tr("When a process is killed, the outcome is the same at every synchronous level: the writes survive "
-                       "in the operating system's page cache. The level affects the outcome only in an OS crash or power "
-                       "cut.");
+    if (const QList<Cause> causes = testedCauses(moment, request); !causes.isEmpty())
+        return harmAccount(moment, request, causes);
+    return joinedSentences({effectAccount(moment, request), safeguardAccount(moment, request)});
 }
 
 /// In running traffic, a request has its result long before the run ends.
@@ -111,6 +117,10 @@ int keyRequest(const Moment &moment)
     if (cells.isEmpty())
         return -1;
     const auto notable = std::ranges::max_element(cells, {}, &RequestCell::state);
+    for (int index = 0; index < cells.size(); ++index) { // As defaultRequest() while the run is under way.
+        if (cells[index].state == notable->state && moment.assessment().requests()[index].wasKilled)
+            return index;
+    }
     const int hit = moment.kill() ? moment.assessment().indexOfWorker(moment.kill()->worker) : -1;
     return hit >= 0 && cells[hit].state == notable->state ? hit : int(notable - cells.begin());
 }
@@ -126,24 +136,22 @@ Why explain(const Moment &moment, int request)
         why.verdict = isChosen ? judgementOf(moment, run.at(request)) : judgementOf(moment);
         topics = topicsOfResult(moment, why.request, *why.verdict);
         why.verdict = withLuckOfCut(*why.verdict, moment);
-        why.note = noteOnCoverage(moment);
+        why.note = moment.cut() ? cutCoverageText(*moment.cut()) : QString();
+        why.paragraphs << accountOf(moment, why.request);
     } else {
         topics << topicWithoutResult(moment);
     }
     why.title = topics.size() == 1 ? topics.constFirst().title : WhyText::tr("More than one cause");
     why.lesson = topics.constFirst().lesson;
     if (moment.error())
-        why.paragraphs << moment.error()->text();
+        why.paragraphs.prepend(moment.error()->text());
     for (const WhyTopic &topic : std::as_const(topics))
         why.paragraphs << topic.paragraph;
+    why.paragraphs.removeAll(QString());
+    why.paragraphs.removeDuplicates();
     if (moment.interfered())
         why.paragraphs << WhyText::tr(
             "Another program changed the file. Its changes are counted too, so the result reflects both.");
-    if (moment.experiment().design.isQueue()) {
-        why.note = joinedSentences({WhyText::tr("With a queue, the queue is the client, a consumer is the worker, an ack is the "
-                                                "reply, and a redelivery is the retry."),
-                                    why.note});
-    }
     return why;
 }
 

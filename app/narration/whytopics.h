@@ -5,6 +5,8 @@
 // The fixed texts of explanations, in the current language.
 namespace retrylab {
 
+struct Experiment;
+
 struct WhyTopic
 {
     QString title;
@@ -12,8 +14,8 @@ struct WhyTopic
     QString lesson = {}; ///< The ID of a built-in lesson.
 };
 
-/// The text depends only on the kind of cause. Empty for a kind that is never stated.
-WhyTopic topicOfCause(const Cause &cause);
+/// A general rule, which says nothing about the run. Empty for a kind that is never stated.
+WhyTopic topicOfCause(const Cause &cause, const Experiment &experiment);
 /// For an outcome without harm, or with harm that has no tested cause.
 WhyTopic topicOfOutcome(const Judgement &judgement);
 

@@ -1,6 +1,7 @@
 #include "trace/harmproof.h"
 
 #include "model/history/requeststate.h"
+#include "model/history/safeguards.h"
 #include "support/i18n/contexts.h"
 
 #include <algorithm>
@@ -14,6 +15,47 @@ QString missingEffectWords(Counted effect)
     return effect == Counted::Jobs    ? TimelineText::tr("but a job is missing")
            : effect == Counted::Mails ? TimelineText::tr("but the email is missing")
                                       : TimelineText::tr("but the charge is missing");
+}
+
+/// An email or a charge may stand in the row of the service's crash, and the record is not the service's.
+QString unrecordedEffectWords(Counted effect)
+{
+    return effect == Counted::Jobs ? TimelineText::tr("without its record") : TimelineText::tr("and the worker never records it");
+}
+
+QString safeguardWords(Safeguard::Kind kind, bool isRelay)
+{
+    switch (kind) {
+    case Safeguard::Kind::NothingStored: return TimelineText::tr("it had stored nothing");
+    case Safeguard::Kind::RolledBack: return TimelineText::tr("so its job is undone");
+    case Safeguard::Kind::KeyTaken:
+    case Safeguard::Kind::FoundRecord: return TimelineText::tr("so no duplicate job");
+    case Safeguard::Kind::FoundInProgress: return TimelineText::tr("so it does not start");
+    case Safeguard::Kind::TookOver: return TimelineText::tr("so the work goes on");
+    case Safeguard::Kind::Deduplicated:
+        return isRelay ? TimelineText::tr("so no second email") : TimelineText::tr("so no second charge");
+    case Safeguard::Kind::SameValue: return TimelineText::tr("the same value again");
+    case Safeguard::Kind::StayedInOutbox: break;
+    }
+    return TimelineText::tr("the email stays in the outbox");
+}
+
+QList<HarmProof> safeguardProofs(const QList<Event> &events, const Moment &now, int request)
+{
+    const RequestHistory &history = now.assessment().history(request);
+    QList<HarmProof> proofs;
+    for (const Safeguard &safeguard : safeguardsOf(now.assessment(), request)) {
+        HarmProof proof{safeguard.event, safeguardWords(safeguard.kind, history.attempts[safeguard.attempt].message.has_value()),
+                        now.assessment().eventCount(), true};
+        if (events[safeguard.event].powerCut && safeguard.kind == Safeguard::Kind::NothingStored) // The row is everyone's.
+            continue;
+        if (events[safeguard.event].powerCut && safeguard.kind == Safeguard::Kind::RolledBack) { // The restart shows that.
+            proof.event = std::max(history.powerCutAt, safeguard.event);
+            proof.words = TimelineText::tr("the uncommitted job is gone");
+        }
+        proofs << proof;
+    }
+    return proofs;
 }
 
 QString finalStateWords(const RequestAssessment &request)
@@ -135,7 +177,7 @@ private:
         const bool isRelay = m_history.attempts[attempt].message.has_value();
         for (const RequestHistory::Effect &effect : m_history.effects) {
             if (effect.what == m_cause.effect && (isRelay ? effect.relay : effect.attempt) == attempt && effect.causes.isEmpty())
-                add(effect.seenAt, isRelay ? TimelineText::tr("not marked as sent") : TimelineText::tr("without its record"));
+                add(effect.seenAt, isRelay ? TimelineText::tr("not marked as sent") : unrecordedEffectWords(effect.what));
         }
     }
 
@@ -151,11 +193,11 @@ private:
 QList<HarmProof> harmProofs(const QList<Event> &events, const Moment &now, int request)
 {
     const RequestAssessment assessed = now.assessment().at(request);
+    const bool isSettled = now.hasEnded() || (now.experiment().isTraffic() && !pendingRequests(now).contains(request));
     QList<HarmProof> proofs;
     if (!isBad(assessed.verdict()) || assessed.verdict() == Verdict::Corrupt)
-        return proofs;
+        return isSettled ? safeguardProofs(events, now, request) : proofs;
     const RequestHistory &history = now.assessment().history(request);
-    const bool isSettled = now.hasEnded() || (now.experiment().isTraffic() && !pendingRequests(now).contains(request));
     for (const Cause &cause : assessed.causes) {
         CauseProof proof(proofs, events, history, cause);
         if (cause.harm == Verdict::Duplicate || cause.harm == Verdict::ReusedId)

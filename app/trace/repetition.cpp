@@ -17,7 +17,7 @@ using RowSpan = std::span<const TraceRow>;
 
 bool mayBeShortened(const TraceRow &row)
 {
-    return row.provenAt < 0 && row.kind != TraceRow::Kind::Kill &&
+    return !row.isHighlighted() && row.kind != TraceRow::Kind::Kill &&
            (row.change.isEmpty() || row.changeKind == TraceRow::Change::Unchanged);
 }
 
@@ -98,7 +98,9 @@ void groupRepeatedAttempts(RunTrace &trace, bool isQueue)
 void mergeOtherClients(RunTrace &trace)
 {
     const auto isOthers = [&trace](const TraceRow &row) { return trace.lanes[row.lane].owner == TraceLane::otherClients; };
-    const auto content = [](const TraceRow &row) { return std::tie(row.kind, row.lane, row.caption, row.detail, row.change); };
+    const auto content = [](const TraceRow &row) {
+        return std::tie(row.kind, row.lane, row.caption, row.detail, row.change, row.proof);
+    };
     QList<TraceRow> kept;
     QList<int> clients; // Of the last row.
     kept.reserve(trace.rows.size());

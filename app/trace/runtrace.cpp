@@ -23,9 +23,25 @@ QString withActor(const QString &actor, const QString &text)
 
 } // namespace
 
+QString TraceLane::shortTitle() const
+{
+    if (kind == Kind::Database)
+        return QStringLiteral("DB");
+    if (kind == Kind::Service)
+        return title.section(u' ', 0, 0);
+    QString number = title;
+    number.removeIf([](QChar character) { return !character.isDigit(); });
+    return (owner == otherClients ? QStringLiteral("+") : title.left(1).toUpper()) + number;
+}
+
+QString TraceRow::summary() const
+{
+    return detail.isEmpty() ? caption : caption + QStringLiteral(", ") + detail;
+}
+
 QString TraceRow::text(qsizetype position) const
 {
-    QStringList parts{caption, detail, isHighlighted(position) ? proof : QString()};
+    QStringList parts{caption, detail, position >= provenAt ? proof : QString()};
     if (line > 0)
         parts.prepend(lineText(line));
     parts.removeAll(QString());
@@ -46,7 +62,7 @@ int RunTrace::firstRowFrom(int event) const
 
 int RunTrace::firstHighlightedRow() const
 {
-    const auto found = std::ranges::find_if(rows, [](const TraceRow &row) { return row.isHighlighted(end); });
+    const auto found = std::ranges::find_if(rows, [](const TraceRow &row) { return row.isHighlighted(); });
     return found == rows.end() ? -1 : int(found - rows.begin());
 }
 
@@ -56,11 +72,11 @@ RunTrace RunTrace::proofOnly() const
     qsizetype proofCount = 0;
     for (TraceRow row : rows) {
         const bool isCrash = row.kind == TraceRow::Kind::Kill || row.kind == TraceRow::Kind::PowerCut;
-        if (!row.isHighlighted(end) && (!isCrash || excerpt.rows.isEmpty()))
+        if (!row.isHighlighted() && (!isCrash || excerpt.rows.isEmpty()))
             continue;
         row.bars.clear();
         excerpt.rows << row;
-        proofCount = row.isHighlighted(end) ? excerpt.rows.size() : proofCount;
+        proofCount = row.isHighlighted() ? excerpt.rows.size() : proofCount;
     }
     excerpt.rows.resize(proofCount);
     return excerpt;

@@ -19,6 +19,8 @@ struct TraceLane
     QString title = {};
     bool isShown = true; ///< False if it only reserves room for later rows.
 
+    /// "C2", "W" or "DB": what stands above the lane if it is thin.
+    QString shortTitle() const;
     bool storesData() const { return kind == Kind::Database || kind == Kind::Service; }
 };
 
@@ -76,16 +78,20 @@ struct TraceRow
     QString change = {}; ///< What the database or service in `target` has afterwards.
     Change changeKind = Change::Stored;
 
-    QString proof = {};      ///< What the row contributes to the harm.
-    qsizetype provenAt = -1; ///< It is highlighted from this position on. -1: never.
+    QString proof = {};       ///< What the row contributes to the harm, or to preventing it.
+    qsizetype provenAt = -1;  ///< The proof is complete at this position. -1 without one.
+    bool isSafeguard = false; ///< The proof is of the second kind.
     QList<TraceBar> bars = {};
 
     bool isMessage() const { return kind == Kind::Request || kind == Kind::Reply; }
-    bool isHighlighted(qsizetype position) const { return provenAt >= 0 && position >= provenAt; }
+    /// It proves a harm. A trace has only the proofs that are complete at its end, and rewinding keeps them.
+    bool isHighlighted() const { return provenAt >= 0 && !isSafeguard; }
     /// Where selecting the row rewinds to. A message is then still in flight, so that it can be dropped or delayed.
     qsizetype position() const { return (isMessage() && count == 1 ? event : lastEvent) + 1; }
-    /// The whole row as a line of text, for a screen reader.
-    QString text(qsizetype position) const;
+    /// The whole row as a line of text. At an earlier position than `provenAt`, it leaves out the proof.
+    QString text(qsizetype position = std::numeric_limits<qsizetype>::max()) const;
+    /// Only the caption and the detail.
+    QString summary() const;
 };
 
 /// Everything that happened to one operation, in order. Its texts are in the language that was current when it was built.

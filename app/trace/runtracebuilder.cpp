@@ -9,6 +9,7 @@
 #include "trace/tracescope.h"
 
 #include <algorithm>
+#include <numeric>
 #include <tuple>
 
 #include <QSet>
@@ -16,17 +17,28 @@
 namespace retrylab {
 
 namespace {
+
 constexpr qint64 kRoundedBelowSeconds = 60; ///< With a shorter retention period, a second more or less is noticeable.
+
+QList<int> requestsToTrace(const Moment &now, const TraceOptions &options)
+{
+    if (!options.tracesAllRequests)
+        return tracedRequests(now, options.request < 0 ? defaultRequest(now) : options.request);
+    QList<int> all(now.assessment().requestCount());
+    std::iota(all.begin(), all.end(), 0);
+    return all;
 }
+
+} // namespace
 
 /// Turns the events of the traced requests into rows.
 class RunTraceBuilder
 {
 public:
     RunTraceBuilder(const QList<Event> &events, const TraceIndex &index, const Moment &now, const TraceOptions &options)
-        : m_events(events), m_index(index), m_now(now), m_experiment(now.experiment()),
-          m_requests(tracedRequests(now, options.request < 0 ? defaultRequest(now) : options.request)),
-          m_isWholeRun(!hasSeveralOperations(now) && (options.request < 0 || !m_requests.isEmpty()))
+        : m_events(events), m_index(index), m_now(now), m_experiment(now.experiment()), m_requests(requestsToTrace(now, options)),
+          m_isWholeRun(options.tracesAllRequests ||
+                       (!hasSeveralOperations(now) && (options.request < 0 || !m_requests.isEmpty())))
     {
         addPlannedLanes(options);
         m_plan = QStringList{QString::number(m_isWholeRun), QString::number(now.hasLostPower())};
@@ -56,9 +68,14 @@ public:
         RunTrace trace = m_writer.finish();
         trace.requests = m_requests;
         for (const HarmProof &proof : harm) {
-            const int row = proof.event < 0 ? rowOfFinalState() : m_rowOfEvent.value(proof.event, -1);
-            if (row >= 0 && trace.rows[row].provenAt < 0)
-                std::tie(trace.rows[row].proof, trace.rows[row].provenAt) = std::tie(proof.words, proof.provenAt);
+            int row = proof.event < 0 ? rowOfFinalState() : m_rowOfEvent.value(proof.event, -1);
+            if (proof.isSafeguard && row > 0 && trace.rows[row - 1].event == proof.event) // A failed step, and not its reply.
+                --row;
+            if (row < 0 || trace.rows[row].isHighlighted())
+                continue;
+            TraceRow &proving = trace.rows[row];
+            std::tie(proving.proof, proving.provenAt, proving.isSafeguard) = std::tie(proof.words, proof.provenAt,
+                                                                                      proof.isSafeguard);
         }
         // Without a network, only a busy server keeps a request from arriving at once.
         const QString unarrived = m_experiment.messages ? TimelineText::tr("sent") : queuedText();
@@ -222,14 +239,10 @@ private:
                               ? TimelineText::tr("expired records stay until the next request")
                               : QString();
             break;
-        case EventKind::FileChanged: showRows(addState(TimelineText::tr("another program changes the file"))); break;
+        case EventKind::FileChanged: addForeignChange(event); break;
         case EventKind::Failed: addError(event); break;
-        case EventKind::RunStarted: addIntegrityCheck(event); break;
-        case EventKind::RunEnded:
-            addIntegrityCheck(event);
-            for (int client = 0; m_experiment.script.followUps.isEmpty() && client < m_experiment.clients; ++client)
-                m_idleClients << client;
-            break;
+        case EventKind::RunStarted:
+        case EventKind::RunEnded: addIntegrityCheck(event); break;
         // These have no row of their own.
         case EventKind::FileOpReached: m_processes[event.worker].nextFileOp = fileOpLabel(event.ops.value(0)); break;
         case EventKind::WorkFinished: endAttempt(m_processes[event.worker]); break;
@@ -383,7 +396,7 @@ private:
             showEffects(addState(TimelineText::tr("effects of an earlier run")), false);
         if (stored.charges > before.charges)
             showEffects(addState(TimelineText::tr("effects of an earlier run")), true);
-        const bool isManual = m_idleClients.remove(event.client);
+        const bool isManual = m_index.isSentByUser(m_at);
         TraceRow &row = addForClient(
             Kind::Request, event, isManual ? TimelineText::tr("%1 (sent by the user)").arg(captionOf(event)) : captionOf(event));
         row.request = event.request->reference() + u'\n' + event.request->payload;
@@ -464,7 +477,7 @@ private:
         TraceRow &row = isSameRow ? extendLastRow() : addForClient(Kind::Reply, event, {});
         row.caption = replyCaption(m_experiment, *event.reply);
         const bool isAck = m_experiment.design.isQueue() && event.reply->acknowledges(); // Its caption names no job.
-        row.detail = event.lost   ? (isAck ? TimelineText::tr("lost in the network") : TimelineText::tr("reply lost"))
+        row.detail = event.lost   ? (isAck ? TimelineText::tr("ack lost") : TimelineText::tr("reply lost"))
                      : event.late ? TimelineText::tr("too late, ignored")
                      : isSameRow  ? QString()
                                   : TimelineText::tr("arrives");
@@ -696,9 +709,9 @@ private:
     {
         TraceRow &row = append(Kind::PowerCut, m_database, {}, TimelineText::tr("power cut (simulated)"));
         const int hit = event.client < 0 ? -1 : m_now.assessment().indexOfWorker(event.worker);
-        const QString place = hit < 0 || m_requests.contains(hit) ? placeOfCrash(event)
-                                                                  : TimelineText::tr("during %1").arg(nameOfOther(hit));
-        row.detail = joinedDetails(place, m_queued > 0 ? TimelineText::tr("waiting requests are lost") : QString());
+        const QString other = event.step >= stepsOf(event).size() ? TimelineText::tr("after %1") : TimelineText::tr("during %1");
+        const QString place = hit < 0 || m_requests.contains(hit) ? placeOfCrash(event) : other.arg(nameOfOther(hit));
+        row.detail = joinedDetails(place, m_queued > 0 ? TimelineText::tr("waiting requests are dropped") : QString());
         m_writer.endAllBars();
         m_processes.clear();
         m_queued = 0;
@@ -749,6 +762,14 @@ private:
         }
     }
 
+    void addForeignChange(const Event &event)
+    {
+        TraceRow &row = addState(TimelineText::tr("another program changes the file"));
+        if (event.times > 1)
+            row.detail = TimelineText::tr("%L1 times; only the final state is recorded").arg(event.times);
+        showRows(row);
+    }
+
     void addError(const Event &event)
     {
         constexpr qsizetype maxLength = 200;
@@ -795,7 +816,6 @@ private:
     int m_at = 0;                      ///< The current event.
     QHash<int, int> m_rowOfEvent;
     QHash<int, Process> m_processes;
-    QSet<int> m_idleClients; ///< The run has ended since their last request, so only the user can send another.
     std::optional<std::pair<MessageKey, int>> m_lastSent; ///< With its row.
     int m_queued = 0;                                     ///< Requests that wait for a worker.
     struct LastKill
@@ -831,6 +851,13 @@ RunTrace buildTrace(const Recording &run, const TraceOptions &options)
         index.add(event, now);
     }
     return buildTrace(run.events, index, now, options);
+}
+
+QList<TraceRow> rowsSince(const Recording &run, qsizetype first)
+{
+    QList<TraceRow> rows = buildTrace(run, {.tracesAllRequests = true}).rows;
+    rows.removeIf([first](const TraceRow &row) { return row.lastEvent < first; });
+    return rows;
 }
 
 } // namespace retrylab

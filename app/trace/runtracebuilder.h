@@ -15,6 +15,7 @@ struct TraceOptions
     QString fileName = {}; ///< The title of the database's lane.
     /// Those of the trace that the run is expected to have. They keep their places, so that nothing moves while it is revealed.
     QList<TraceLane> reservedLanes = {};
+    bool tracesAllRequests = false; ///< Instead of `request`. Only for short runs.
 };
 
 /// The trace up to the moment `now`. `index` has seen at least the same events.
@@ -31,5 +32,7 @@ private:
 
 /// The trace of all events.
 RunTrace buildTrace(const Recording &run, const TraceOptions &options = {});
+/// The rows of all requests that have the event `first` or a later one. Whatever puts events into words takes them from here.
+QList<TraceRow> rowsSince(const Recording &run, qsizetype first = 0);
 
 } // namespace retrylab

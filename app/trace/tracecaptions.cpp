@@ -31,11 +31,11 @@ QString clientName(const Experiment &experiment, int client)
     return (isQueue ? TimelineText::tr("queue %1") : TimelineText::tr("client %1")).arg(client + 1);
 }
 
-QString processName(const Experiment &experiment, const Event &event)
+QString processName(const Experiment &experiment, int worker, bool isRelay)
 {
-    if (event.relay)
+    if (isRelay)
         return TimelineText::tr("relay");
-    return (experiment.design.isQueue() ? TimelineText::tr("consumer %1") : TimelineText::tr("worker %1")).arg(event.worker + 1);
+    return (experiment.design.isQueue() ? TimelineText::tr("consumer %1") : TimelineText::tr("worker %1")).arg(worker + 1);
 }
 
 QString serviceName(StepTarget service)
@@ -68,7 +68,7 @@ QString stepResult(Step step, const protocol::StepDone &facts)
 {
     if (facts.called && !facts.called->error.isEmpty())
         return failedCallResult(*facts.called);
-    if (facts.error.startsWith(u"UNIQUE constraint failed"))
+    if (facts.wasKeyTaken())
         return TimelineText::tr("key taken");
     if (!facts.error.isEmpty())
         return TimelineText::tr("failed: %1").arg(inOneLine(facts.error, kMaxErrorText));

@@ -8,7 +8,11 @@ namespace retrylab {
 /// "client", "client 2", or the same for a queue.
 QString clientName(const Experiment &experiment, int client);
 /// "worker 2", or "relay".
-QString processName(const Experiment &experiment, const Event &event);
+QString processName(const Experiment &experiment, int worker, bool isRelay);
+inline QString processName(const Experiment &experiment, const Event &event)
+{
+    return processName(experiment, event.worker, event.relay);
+}
 QString serviceName(StepTarget service);
 
 /// "request-7, attempt 2". It names the scope or the payload if that differs from `first`, the trace's first request.

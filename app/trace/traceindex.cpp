@@ -26,6 +26,8 @@ void TraceIndex::add(const Event &event, const Moment &after)
     m_requests.resize(assessment.requestCount());
     const int request = attribute(event, after);
     m_requestOfEvent << request;
+    if (isRetry(m_actions.read(event, after.experiment())))
+        m_manualRetries << index;
     if (request >= 0)
         m_requests[request].events << index;
     else if (event.kind != EventKind::WorkerStarted && event.kind != EventKind::FilesSeen) // Frequent, and without a row.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "model/history/moment.h"
+#include "model/history/useractions.h"
 
 #include <QHash>
 
@@ -37,6 +38,8 @@ public:
     QList<int> eventsOf(int request) const { return m_requests.value(request).events; }
     /// The events that are about no single request, such as a power cut.
     const QList<int> &sharedEvents() const { return m_sharedEvents; }
+    /// Whether the event is a retry that the user has sent.
+    bool isSentByUser(int event) const { return m_manualRetries.contains(event); }
     Stored storedAt(int request, qsizetype position) const;
 
 private:
@@ -53,6 +56,8 @@ private:
     QList<int> m_requestOfEvent;
     QList<int> m_sharedEvents;
     QHash<int, int> m_requestOfClient, m_requestOfWorker;
+    UserActionTracker m_actions;
+    QSet<int> m_manualRetries;
     int m_requestOfLastKill = -1;
     qsizetype m_sentMessages = 0; ///< The outbox begins with at least this many.
 };

@@ -8,7 +8,7 @@ namespace retrylab {
 
 namespace {
 
-constexpr int kMaxTracedRequests = 3, kMaxClientLanes = 4;
+constexpr int kMaxTracedRequests = 3, kMaxClientLanes = 6;
 
 bool tracesValuesTogether(const Experiment &experiment)
 {

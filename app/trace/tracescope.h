@@ -11,7 +11,7 @@ bool hasSeveralOperations(const Experiment &experiment);
 bool hasSeveralOperations(const Moment &now);
 /// The request and the few others that it cannot be understood without: those that share its key, or replace its value.
 QList<int> tracedRequests(const Moment &now, int request);
-/// The clients that have their own lanes: at most four, first those that made an effect or crashed.
+/// The clients that have their own lanes: at most six, first those that made an effect or crashed.
 QList<int> clientsWithLanes(const Moment &now, const QList<int> &requests);
 /// The request that every panel shows until the user selects one. -1 before the first is sent.
 int defaultRequest(const Moment &now);

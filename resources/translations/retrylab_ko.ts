@@ -246,10 +246,6 @@
         <translation>효과를 내기 전에 중복을 확인하지 않음</translation>
     </message>
     <message>
-        <source>deduplication in memory, which processes do not share</source>
-        <translation>프로세스끼리 공유하지 않는 메모리에 의존한 중복 제거</translation>
-    </message>
-    <message>
         <source>a lookup in a place where the design stores no key</source>
         <translation>설계가 키를 저장하지 않는 곳을 조회함</translation>
     </message>
@@ -312,6 +308,10 @@
     <message>
         <source>a deleted or expired record</source>
         <translation>완료 기록이 삭제되거나 만료됨</translation>
+    </message>
+    <message>
+        <source>keys kept only in one process’s memory</source>
+        <translation>한 프로세스의 메모리에만 보관한 키</translation>
     </message>
 </context>
 <context>
@@ -615,10 +615,6 @@
         <translation>이 단계(예: commit)의 각 파일 연산 직전에 강제 종료합니다.</translation>
     </message>
     <message>
-        <source>worker %1: %2</source>
-        <translation>worker %1: %2</translation>
-    </message>
-    <message>
         <source>deadlock</source>
         <translation>교착 상태</translation>
     </message>
@@ -719,20 +715,12 @@
         <translation>시드</translation>
     </message>
     <message>
-        <source>relay: %1</source>
-        <translation>전달 프로세스: %1</translation>
-    </message>
-    <message>
         <source>%1 done</source>
         <translation>처리됨 %1</translation>
     </message>
     <message>
         <source>charges %1</source>
         <translation>결제 %1</translation>
-    </message>
-    <message>
-        <source>relay %1: %2</source>
-        <translation>전달 프로세스 %1: %2</translation>
     </message>
     <message>
         <source>HTTP</source>
@@ -1331,10 +1319,6 @@
         <translation>실행 순서 수</translation>
     </message>
     <message>
-        <source>worker %1: receives client %2&apos;s request, attempt %3</source>
-        <translation>worker %1: 클라이언트 %2의 요청 수신, %3 번째 시도</translation>
-    </message>
-    <message>
         <source>emails %1</source>
         <translation>메일 %1</translation>
     </message>
@@ -1767,10 +1751,6 @@
         <translation>직접 만든 프로그램을 재시도, 비정상 종료, 경쟁 조건으로 테스트합니다</translation>
     </message>
     <message>
-        <source>consumer %1: %2</source>
-        <translation>소비자 %1: %2</translation>
-    </message>
-    <message>
         <source>warning: %1 also contains figures that are not part of this export, and they were kept: %2</source>
         <translation>경고: %1에 이번 내보내기에 속하지 않는 그림이 있으며, 그대로 두었습니다: %2</translation>
     </message>
@@ -1941,10 +1921,6 @@
     <message>
         <source>To finish, grade a folder with these students: %1</source>
         <translation>마저 채점하려면 다음 학생만 모은 폴더를 채점하세요: %1</translation>
-    </message>
-    <message>
-        <source>worker %1: receives %4 “%5” from client %2, attempt %3</source>
-        <translation>worker %1: 클라이언트 %2의 %4 “%5” 수신, %3 번째 시도</translation>
     </message>
     <message>
         <source>Built-in designs or design files. The default is every built-in design.</source>
@@ -3401,401 +3377,6 @@ email</source>
     </message>
 </context>
 <context>
-    <name>Event</name>
-    <message>
-        <source>%1 failed: %2</source>
-        <translation>%1 실패: %2</translation>
-    </message>
-    <message>
-        <source>%1: found, result %2</source>
-        <translation>%1: 기록 있음, 결과 %2</translation>
-    </message>
-    <message>
-        <source>%1: no record</source>
-        <translation>%1: 기록 없음</translation>
-    </message>
-    <message>
-        <source>%1: job %2, not committed yet</source>
-        <translation>%1: 작업 %2, 아직 커밋 전</translation>
-    </message>
-    <message>
-        <source>%1: job %2, committed</source>
-        <translation>%1: 작업 %2, 커밋됨</translation>
-    </message>
-    <message>
-        <source>%1: not committed yet</source>
-        <translation>%1: 아직 커밋 전</translation>
-    </message>
-    <message>
-        <source>%1: committed</source>
-        <translation>%1: 커밋됨</translation>
-    </message>
-    <message>
-        <source>%1: done</source>
-        <translation>%1: 완료</translation>
-    </message>
-    <message>
-        <source>The run starts.</source>
-        <translation>실행을 시작합니다.</translation>
-    </message>
-    <message>
-        <source>%1 reaches client %2.</source>
-        <translation>%1: 클라이언트 %2에 도착.</translation>
-    </message>
-    <message>
-        <source>Client %1 gives up.</source>
-        <translation>클라이언트 %1: 포기함.</translation>
-    </message>
-    <message>
-        <source>The completion records were deleted.</source>
-        <translation>완료 기록이 삭제되었습니다.</translation>
-    </message>
-    <message>
-        <source>Another program changed the lab file.</source>
-        <translation>다른 프로그램이 실험 파일을 변경했습니다.</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>, </translation>
-    </message>
-    <message>
-        <source>Worker %1, inside %2, before file operation %3: %4.</source>
-        <translation>worker %1: %2 도중, 파일 연산 %3 직전: %4.</translation>
-    </message>
-    <message>
-        <source>%1 cannot be read: corrupt</source>
-        <translation>%1 읽을 수 없음(손상)</translation>
-    </message>
-    <message>
-        <source>jobs</source>
-        <translation>작업</translation>
-    </message>
-    <message>
-        <source>records</source>
-        <translation>완료 기록</translation>
-    </message>
-    <message>
-        <source>%1: found, in progress</source>
-        <translation>%1: 기록 있음, 처리 중</translation>
-    </message>
-    <message>
-        <source>send message %1 to %2</source>
-        <translation>%2에게 메시지 %1 발송</translation>
-    </message>
-    <message>
-        <source>%1; nothing was done</source>
-        <translation>%1. 아무것도 처리되지 않음</translation>
-    </message>
-    <message>
-        <source>%1: message %2</source>
-        <translation>%1: 메시지 %2</translation>
-    </message>
-    <message>
-        <source>%1: message %2, not committed yet</source>
-        <translation>%1: 메시지 %2, 아직 커밋 전</translation>
-    </message>
-    <message>
-        <source>%1: message %2, committed</source>
-        <translation>%1: 메시지 %2, 커밋됨</translation>
-    </message>
-    <message>
-        <source>Worker %1 was killed at the kill point (%2).</source>
-        <translation>worker %1: 종료 지점에서 강제 종료됨(%2).</translation>
-    </message>
-    <message>
-        <source>send an email to %1</source>
-        <translation>%1에게 메일 발송</translation>
-    </message>
-    <message>
-        <source>look up %1 in the cache</source>
-        <translation>캐시에서 키 확인: %1</translation>
-    </message>
-    <message>
-        <source>store %1 in the cache with result %2</source>
-        <translation>캐시에 키 저장: %1, 결과 %2</translation>
-    </message>
-    <message>
-        <source>charge for %1 without a key</source>
-        <translation>%1 결제, 키 없음</translation>
-    </message>
-    <message>
-        <source>charge for %1 with key %2</source>
-        <translation>%1 결제, 키 %2</translation>
-    </message>
-    <message>
-        <source>cache hit, result %1</source>
-        <translation>캐시에 있음, 결과 %1</translation>
-    </message>
-    <message>
-        <source>cache miss</source>
-        <translation>캐시에 없음</translation>
-    </message>
-    <message>
-        <source>key cached with result %1</source>
-        <translation>캐시에 키 저장됨, 결과 %1</translation>
-    </message>
-    <message>
-        <source>duplicate of ID %1, ignored</source>
-        <translation>%1번과 중복, 무시됨</translation>
-    </message>
-    <message>
-        <source>processed, ID %1</source>
-        <translation>처리됨(번호 %1)</translation>
-    </message>
-    <message>
-        <source>%1; outcome unknown</source>
-        <translation>%1. 처리 여부 알 수 없음</translation>
-    </message>
-    <message>
-        <source>%1 failed: %2. The server rolled back the whole transaction.</source>
-        <translation>%1 실패: %2. 서버가 트랜잭션 전체를 롤백했습니다.</translation>
-    </message>
-    <message>
-        <source>%1: no pending message</source>
-        <translation>%1: 대기 중인 메시지 없음</translation>
-    </message>
-    <message>
-        <source>%1: lease expired, key taken over</source>
-        <translation>%1: 임대 기간이 끝나 키를 넘겨받음</translation>
-    </message>
-    <message>
-        <source>%1: already reserved by another attempt</source>
-        <translation>%1: 다른 시도가 먼저 예약함</translation>
-    </message>
-    <message>
-        <source>%1: not set by this request</source>
-        <translation>%1: 이 요청이 설정한 값이 아님</translation>
-    </message>
-    <message>
-        <source>restore database pages (%1)</source>
-        <translation>데이터베이스 페이지 복원(%1)</translation>
-    </message>
-    <message>
-        <source>Client %1 sends %2 “%3”, attempt %4.</source>
-        <translation>클라이언트 %1: %2 “%3” 전송, %4 번째 시도.</translation>
-    </message>
-    <message>
-        <source>It will be in flight for %1 ms.</source>
-        <translation>전송에 %1 ms가 걸립니다.</translation>
-    </message>
-    <message>
-        <source>Client %1&apos;s request (attempt %2) is waiting for a worker.</source>
-        <translation>클라이언트 %1의 요청(%2 번째 시도)이 worker를 기다립니다.</translation>
-    </message>
-    <message>
-        <source>Client %1&apos;s request (attempt %2) is lost in flight.</source>
-        <translation>클라이언트 %1의 요청(%2 번째 시도)이 전송 중에 유실되었습니다.</translation>
-    </message>
-    <message>
-        <source>The reply to client %1 (attempt %2) is delayed.</source>
-        <translation>클라이언트 %1에 보낸 응답(%2 번째 시도)이 지연됩니다.</translation>
-    </message>
-    <message>
-        <source>Client %1&apos;s request (attempt %2) is delayed.</source>
-        <translation>클라이언트 %1의 요청(%2 번째 시도)이 지연됩니다.</translation>
-    </message>
-    <message>
-        <source>The reply to client %1 (attempt %2) is duplicated and will arrive twice.</source>
-        <translation>클라이언트 %1에 보낸 응답(%2 번째 시도)이 중복되어 두 번 도착합니다.</translation>
-    </message>
-    <message>
-        <source>Client %1&apos;s request (attempt %2) is duplicated and will arrive twice.</source>
-        <translation>클라이언트 %1의 요청(%2 번째 시도)이 중복되어 두 번 도착합니다.</translation>
-    </message>
-    <message>
-        <source>Relay process %1 is ready.</source>
-        <translation>전달 프로세스 %1: 준비됨.</translation>
-    </message>
-    <message>
-        <source>Worker %1 receives client %2&apos;s request.</source>
-        <translation>worker %1: 클라이언트 %2의 요청 수신.</translation>
-    </message>
-    <message>
-        <source>Relay %1, next step: %2.</source>
-        <translation>전달 프로세스 %1: %2 직전.</translation>
-    </message>
-    <message>
-        <source>Worker %1, next step: %2.</source>
-        <translation>worker %1: %2 직전.</translation>
-    </message>
-    <message>
-        <source>Relay %1 is waiting for the write lock: %2.</source>
-        <translation>전달 프로세스 %1: 쓰기 잠금 대기 중(%2).</translation>
-    </message>
-    <message>
-        <source>Worker %1 is waiting for the write lock: %2.</source>
-        <translation>worker %1: 쓰기 잠금 대기 중(%2).</translation>
-    </message>
-    <message>
-        <source> (lease expires in %1 s)</source>
-        <translation> (임대 기간 %1초 남음)</translation>
-    </message>
-    <message>
-        <source>%1 reaches client %2 after it has stopped waiting.</source>
-        <translation>%1: 클라이언트 %2의 대기가 끝난 뒤에 도착.</translation>
-    </message>
-    <message>
-        <source>Worker %1 finished the steps that follow its reply.</source>
-        <translation>worker %1: 응답 이후의 단계를 마침.</translation>
-    </message>
-    <message>
-        <source>Relay %1 was killed (%2).</source>
-        <translation>전달 프로세스 %1: 강제 종료됨(%2).</translation>
-    </message>
-    <message>
-        <source>Worker %1 was killed manually (%2).</source>
-        <translation>worker %1: 사용자가 강제 종료함(%2).</translation>
-    </message>
-    <message>
-        <source>Worker %1 was killed as scheduled (%2).</source>
-        <translation>worker %1: 실행 순서에 따라 강제 종료됨(%2).</translation>
-    </message>
-    <message>
-        <source>Worker %1 exited on its own.</source>
-        <translation>worker %1: 스스로 종료함.</translation>
-    </message>
-    <message>
-        <source>Client %1 timed out.</source>
-        <translation>클라이언트 %1: 타임아웃.</translation>
-    </message>
-    <message>
-        <source>Client %1 backs off for %2 before retrying.</source>
-        <translation>클라이언트 %1: %2 백오프 뒤 재시도함.</translation>
-    </message>
-    <message>
-        <source>Expired records deleted: %1.</source>
-        <translation>만료된 완료 기록 %1개를 삭제했습니다.</translation>
-    </message>
-    <message>
-        <source>The external services (process %1) are ready.</source>
-        <translation>외부 서비스(프로세스 %1): 준비됨.</translation>
-    </message>
-    <message>
-        <source>Relay %1 calls the service: %2.</source>
-        <translation>전달 프로세스 %1: 외부 서비스 호출(%2).</translation>
-    </message>
-    <message>
-        <source>Worker %1 calls the service: %2.</source>
-        <translation>worker %1: 외부 서비스 호출(%2).</translation>
-    </message>
-    <message>
-        <source>Service call result: %1.</source>
-        <translation>외부 서비스 호출 결과: %1.</translation>
-    </message>
-    <message>
-        <source>The external services (process %1) were killed (%2).</source>
-        <translation>외부 서비스(프로세스 %1): 강제 종료됨(%2).</translation>
-    </message>
-    <message>
-        <source>The external services (process %1) exited on their own.</source>
-        <translation>외부 서비스(프로세스 %1): 스스로 종료함.</translation>
-    </message>
-    <message>
-        <source>A charge was refunded.</source>
-        <translation>결제 한 건을 환불했습니다.</translation>
-    </message>
-    <message>
-        <source>The lab clock was set back by %1.</source>
-        <translation>실험 시계를 %1 전으로 되돌렸습니다.</translation>
-    </message>
-    <message>
-        <source>The lab clock was advanced by %1.</source>
-        <translation>실험 시계를 %1 앞으로 돌렸습니다.</translation>
-    </message>
-    <message>
-        <source>Another program changed the lab file %1 times. Only the final state is recorded.</source>
-        <translation>다른 프로그램이 실험 파일을 %1번 변경했습니다. 최종 상태만 기록됩니다.</translation>
-    </message>
-    <message>
-        <source>The relay finished its pass without reaching the kill point.</source>
-        <translation>전달 프로세스가 종료 지점에 도달하지 않고 처리를 마쳤습니다.</translation>
-    </message>
-    <message>
-        <source>The worker never reached the kill point: it returned early, or the step had fewer file operations.</source>
-        <translation>worker가 종료 지점에 도달하지 않았습니다. 그 전에 반환했거나 해당 단계의 파일 연산 수가 더 적었습니다.</translation>
-    </message>
-    <message>
-        <source>The worker returned early and never reached the kill point.</source>
-        <translation>worker가 일찍 반환해 종료 지점에 도달하지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>The run has finished.</source>
-        <translation>실행이 끝났습니다.</translation>
-    </message>
-    <message>
-        <source>Recovery steps: %1.</source>
-        <translation>SQLite의 복구 과정: %1.</translation>
-    </message>
-    <message>
-        <source>Simulated power cut: every worker dies, and unsynced writes may be lost.</source>
-        <translation>전원 차단(시뮬레이션): 모든 worker가 종료되고, 동기화되지 않은 쓰기는 유실될 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>After the restart, the database contains: %1.</source>
-        <translation>재시작 후 데이터베이스의 내용: %1.</translation>
-    </message>
-    <message>
-        <source>Worker %1 is ready.</source>
-        <translation>worker %1: 준비됨.</translation>
-    </message>
-    <message>
-        <source>After the restart, the simulated copy of the database is corrupt.</source>
-        <translation>재시작해 보니 시뮬레이션용 데이터베이스 사본이 손상되었습니다.</translation>
-    </message>
-    <message>
-        <source>The run has finished. The simulated copy is corrupt.</source>
-        <translation>실행이 끝났습니다. 시뮬레이션용 사본이 손상되었습니다.</translation>
-    </message>
-    <message>
-        <source>The clients stop sending new requests.</source>
-        <translation>클라이언트가 새 요청을 더 보내지 않습니다.</translation>
-    </message>
-    <message>
-        <source>Worker %1 was killed at a random kill point (%2).</source>
-        <translation>worker %1: 무작위로 고른 종료 지점에서 강제 종료되었습니다(%2).</translation>
-    </message>
-    <message>
-        <source>The reply “%1” is lost on its way to client %2.</source>
-        <translation>‘%1’ 응답이 클라이언트 %2에 가는 도중 유실됩니다.</translation>
-    </message>
-    <message>
-        <source>The completion records were deleted, and the cache was cleared.</source>
-        <translation>완료 기록을 삭제하고 캐시를 비웠습니다.</translation>
-    </message>
-    <message>
-        <source>The cache was cleared.</source>
-        <translation>캐시를 비웠습니다.</translation>
-    </message>
-    <message>
-        <source>The keys in the cache have expired.</source>
-        <translation>캐시의 키가 만료됐습니다.</translation>
-    </message>
-    <message>
-        <source>The keys in the worker’s memory have expired.</source>
-        <translation>worker 메모리의 키가 만료됐습니다.</translation>
-    </message>
-    <message>
-        <source>Relay %1 starts a pass over the outbox.</source>
-        <translation>전달 프로세스 %1: 아웃박스를 확인하기 시작합니다.</translation>
-    </message>
-    <message>
-        <source>Recovery has not run yet. The committed rows shown are from before the crash.</source>
-        <translation>아직 복구하기 전입니다. 커밋된 행은 장애 이전의 모습으로 표시됩니다.</translation>
-    </message>
-    <message>
-        <source>The database could not be read.</source>
-        <translation>데이터베이스를 읽을 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>The database contains: %1.</source>
-        <translation>데이터베이스에서 읽은 내용: %1.</translation>
-    </message>
-    <message>
-        <source>The run has finished. The database is corrupt.</source>
-        <translation>실행이 끝났습니다. 데이터베이스가 손상됐습니다.</translation>
-    </message>
-</context>
-<context>
     <name>Experiment</name>
     <message>
         <source>inside %1, before file operation %2</source>
@@ -4652,22 +4233,6 @@ email</source>
         <translation>‘실행’을 눌러 확인해 보세요.</translation>
     </message>
     <message>
-        <source>The relay crashed. How many emails in total for this request?</source>
-        <translation>전달 프로세스가 비정상 종료됐습니다. 이 요청의 메일은 총 몇 통일까요?</translation>
-    </message>
-    <message>
-        <source>The server crashed. How many emails in total for this request?</source>
-        <translation>서버가 비정상 종료됐습니다. 이 요청의 메일은 총 몇 통일까요?</translation>
-    </message>
-    <message>
-        <source>The server crashed. How many charges in total for this request?</source>
-        <translation>서버가 비정상 종료됐습니다. 이 요청의 결제는 총 몇 건일까요?</translation>
-    </message>
-    <message>
-        <source>The server crashed. How many jobs in total for this request?</source>
-        <translation>서버가 비정상 종료됐습니다. 이 요청의 작업은 총 몇 개일까요?</translation>
-    </message>
-    <message>
         <source>The client will retry after %1. Records are kept for %2.</source>
         <translation>클라이언트는 %1 뒤에 재시도합니다. 기록은 %2 동안 보관됩니다.</translation>
     </message>
@@ -4808,10 +4373,6 @@ email</source>
         <translation>메시지에 ack가 없으면 재전달해도 안전할까요?</translation>
     </message>
     <message>
-        <source>The consumer crashed. How many jobs in total for this message?</source>
-        <translation>소비자가 비정상 종료됐습니다. 이 메시지의 작업은 총 몇 개일까요?</translation>
-    </message>
-    <message>
         <source>The queue has its ack and will not redeliver.</source>
         <translation>큐는 이미 ack를 받았으므로 재전달하지 않습니다.</translation>
     </message>
@@ -4906,10 +4467,6 @@ email</source>
     <message>
         <source>Not finished: the relay gave up before the outbox was empty.</source>
         <translation>미완료: 아웃박스를 다 비우기 전에 전달 프로세스가 포기했습니다.</translation>
-    </message>
-    <message>
-        <source>Not tested: the chosen fault did not happen.</source>
-        <translation>테스트하지 못함: 선택한 장애가 일어나지 않았습니다.</translation>
     </message>
     <message>
         <source>No duplicate so far.</source>
@@ -5200,10 +4757,6 @@ email</source>
         <translation>그중 %L1건은 강제 종료를 겪지 않았습니다.</translation>
     </message>
     <message>
-        <source>Another injected fault, or the design itself, can do this harm without a kill.</source>
-        <translation>설정에 있는 다른 장애나 설계의 결함 때문에 강제 종료 없이도 이 피해가 생길 수 있습니다.</translation>
-    </message>
-    <message>
         <source>Requests with an unfinished retry: %L1.</source>
         <translation>재시도가 끝나지 않은 요청이 %L1건 있습니다.</translation>
     </message>
@@ -5232,16 +4785,80 @@ email</source>
         <translation>판정 없음: 컴퓨터에 문제가 생겨 실행이 중단되었습니다.</translation>
     </message>
     <message>
-        <source>This cut was lucky: another can do harm at %1.</source>
-        <translation>이번에는 운이 좋았습니다. %1 수준에서는 다른 시점의 전원 차단이 피해를 줄 수 있습니다.</translation>
-    </message>
-    <message>
         <source>The level is durable, but that is not enough here.</source>
         <translation>이 수준은 지속성을 보장하지만, 여기서는 그것만으로 부족합니다.</translation>
     </message>
     <message>
         <source>Each marker shows the worst outcome of a simulated power cut, in %1 mode with synchronous=%2.</source>
         <translation>각 표시는 %1 모드, synchronous=%2에서 전원 차단을 시뮬레이션한 최악의 결과입니다.</translation>
+    </message>
+    <message>
+        <source>A run without a kill did the same harm.</source>
+        <translation>강제 종료 없이 실행해도 같은 피해가 생겼습니다.</translation>
+    </message>
+    <message>
+        <source>The relay crashed.</source>
+        <translation>전달 프로세스가 비정상 종료됐습니다.</translation>
+    </message>
+    <message>
+        <source>The consumer crashed.</source>
+        <translation>소비자가 비정상 종료됐습니다.</translation>
+    </message>
+    <message>
+        <source>The server crashed.</source>
+        <translation>서버가 비정상 종료됐습니다.</translation>
+    </message>
+    <message>
+        <source>In the end, how many emails for this request?</source>
+        <translation>이 요청의 메일은 결국 몇 통일까요?</translation>
+    </message>
+    <message>
+        <source>After the retry, how many emails for this request?</source>
+        <translation>재시도 후 이 요청의 메일은 몇 통일까요?</translation>
+    </message>
+    <message>
+        <source>After the retry, how many charges for this request?</source>
+        <translation>재시도 후 이 요청의 결제는 몇 건일까요?</translation>
+    </message>
+    <message>
+        <source>After the redelivery, how many jobs for this message?</source>
+        <translation>재전달 후 이 메시지의 작업은 몇 개일까요?</translation>
+    </message>
+    <message>
+        <source>After the retry, how many jobs for this request?</source>
+        <translation>재시도 후 이 요청의 작업은 몇 개일까요?</translation>
+    </message>
+    <message>
+        <source>Not tested: the run left its recorded schedule.</source>
+        <translation>테스트하지 못함: 실행이 기록된 실행 순서를 벗어났습니다.</translation>
+    </message>
+    <message>
+        <source>Not tested: the traffic ended before the power cut.</source>
+        <translation>테스트하지 못함: 전원 차단 전에 트래픽이 끝났습니다.</translation>
+    </message>
+    <message>
+        <source>Not tested: no reply was lost.</source>
+        <translation>테스트하지 못함: 유실된 응답이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Not tested: no call to the service failed.</source>
+        <translation>테스트하지 못함: 실패한 서비스 호출이 없습니다.</translation>
+    </message>
+    <message>
+        <source>This cut was lucky: one at another point can do harm at %1.</source>
+        <translation>이번 차단은 운이 좋았습니다. %1에서는 다른 시점의 차단이 피해를 낼 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>No process was killed.</source>
+        <translation>강제 종료된 프로세스는 없습니다.</translation>
+    </message>
+    <message>
+        <source>Not tested: no random kill happened.</source>
+        <translation>테스트하지 못함: 임의 강제 종료가 일어나지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>This cut has a worse outcome than the one shown.</source>
+        <translation>이 차단에는 지금 보는 것보다 나쁜 결과도 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -7043,10 +6660,6 @@ email</source>
         <translation>처리되지 않은 요청 있음</translation>
     </message>
     <message>
-        <source>even though every committed row survived</source>
-        <translation>커밋된 행은 모두 남았는데도 발생</translation>
-    </message>
-    <message>
         <source>Earlier result: the power cut, before the later actions</source>
         <translation>이전 결과: 추가 조작 전의 전원 차단</translation>
     </message>
@@ -7069,10 +6682,6 @@ email</source>
     <message>
         <source>Nothing had been committed yet, so durability was not tested.</source>
         <translation>아직 커밋된 내용이 없어 지속성은 테스트하지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>%1, although %2</source>
-        <translation>%1(단, %2)</translation>
     </message>
     <message>
         <source>worst of %1 outcomes found</source>
@@ -9630,137 +9239,6 @@ email</source>
     </message>
 </context>
 <context>
-    <name>Queue</name>
-    <message>
-        <source>Queue %1 sends message %2 “%3”, delivery %4.</source>
-        <translation>큐 %1: 메시지 %2 “%3” 전송, %4 번째 전달.</translation>
-    </message>
-    <message>
-        <source>It will be in flight for %1 ms.</source>
-        <translation>전송에 %1 ms가 걸립니다.</translation>
-    </message>
-    <message>
-        <source>Queue %1&apos;s message (delivery %2) is waiting for a consumer.</source>
-        <translation>큐 %1의 메시지(%2 번째 전달)가 소비자를 기다립니다.</translation>
-    </message>
-    <message>
-        <source>Queue %1&apos;s message (delivery %2) is lost in flight.</source>
-        <translation>큐 %1의 메시지(%2 번째 전달)가 전송 중에 유실되었습니다.</translation>
-    </message>
-    <message>
-        <source>The %1 to queue %2 (delivery %3) is delayed.</source>
-        <translation>큐 %2에 보낸 %1 응답(%3 번째 전달)이 지연됩니다.</translation>
-    </message>
-    <message>
-        <source>Queue %1&apos;s message (delivery %2) is delayed.</source>
-        <translation>큐 %1의 메시지(%2 번째 전달)가 지연됩니다.</translation>
-    </message>
-    <message>
-        <source>The %1 to queue %2 (delivery %3) will arrive twice.</source>
-        <translation>큐 %2에 보낸 %1 응답(%3 번째 전달)이 두 번 도착합니다.</translation>
-    </message>
-    <message>
-        <source>Queue %1&apos;s message (delivery %2) will arrive twice.</source>
-        <translation>큐 %1의 메시지(%2 번째 전달)가 두 번 도착합니다.</translation>
-    </message>
-    <message>
-        <source>The %1 is lost on its way to queue %2.</source>
-        <translation>%1: 큐 %2에 전송 중 유실됨.</translation>
-    </message>
-    <message>
-        <source>The %1 reaches queue %2 after it has stopped waiting.</source>
-        <translation>%1: 큐 %2의 대기가 끝난 뒤에 도착.</translation>
-    </message>
-    <message>
-        <source>The %1 reaches queue %2.</source>
-        <translation>%1: 큐 %2에 도착.</translation>
-    </message>
-    <message>
-        <source>Queue %1 timed out waiting for the ack.</source>
-        <translation>큐 %1: ack를 기다리다 타임아웃.</translation>
-    </message>
-    <message>
-        <source>Queue %1 waits for %2 before redelivering.</source>
-        <translation>큐 %1: %2 기다린 뒤 재전달함.</translation>
-    </message>
-    <message>
-        <source>Queue %1 stops redelivering.</source>
-        <translation>큐 %1: 재전달을 중단함.</translation>
-    </message>
-    <message>
-        <source>Consumer %1 is ready.</source>
-        <translation>소비자 %1: 준비됨.</translation>
-    </message>
-    <message>
-        <source>Consumer %1 receives queue %2&apos;s message.</source>
-        <translation>소비자 %1: 큐 %2의 메시지 수신.</translation>
-    </message>
-    <message>
-        <source>Consumer %1, next step: %2.</source>
-        <translation>소비자 %1: %2 직전.</translation>
-    </message>
-    <message>
-        <source>Consumer %1, inside %2, before file operation %3: %4.</source>
-        <translation>소비자 %1: %2 도중, 파일 연산 %3 직전: %4.</translation>
-    </message>
-    <message>
-        <source>Consumer %1 is waiting for the write lock: %2.</source>
-        <translation>소비자 %1: 쓰기 잠금 대기 중(%2).</translation>
-    </message>
-    <message>
-        <source>Consumer %1 finished the steps that follow its ack.</source>
-        <translation>소비자 %1: ack 이후의 단계를 마침.</translation>
-    </message>
-    <message>
-        <source>Simulated power cut: every consumer dies, and unsynced writes may be lost.</source>
-        <translation>전원 차단(시뮬레이션): 모든 소비자가 종료되고, 동기화되지 않은 쓰기는 유실될 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Consumer %1 was killed (%2).</source>
-        <translation>소비자 %1: 강제 종료됨(%2).</translation>
-    </message>
-    <message>
-        <source>Consumer %1 exited on its own.</source>
-        <translation>소비자 %1: 스스로 종료함.</translation>
-    </message>
-    <message>
-        <source>The consumer never reached the kill point.</source>
-        <translation>소비자가 종료 지점에 도달하지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>%1: done</source>
-        <translation>%1: 완료</translation>
-    </message>
-    <message>
-        <source>The queue sends %1, delivery %2.</source>
-        <translation>큐가 %1 메시지를 보냅니다(%2 전달).</translation>
-    </message>
-    <message>
-        <source>Consumer %1 receives %2.</source>
-        <translation>소비자 %1: %2 메시지를 받습니다.</translation>
-    </message>
-    <message>
-        <source>The %1 for %2 is lost.</source>
-        <translation>%2의 %1 응답이 유실됩니다.</translation>
-    </message>
-    <message>
-        <source>The %1 for %2 reaches the queue.</source>
-        <translation>%2의 %1 응답이 큐에 도착합니다.</translation>
-    </message>
-    <message>
-        <source>The queue timed out waiting for an ack.</source>
-        <translation>큐가 ack를 기다리다 타임아웃되었습니다.</translation>
-    </message>
-    <message>
-        <source>The queue will redeliver a message in %1.</source>
-        <translation>큐가 %1 뒤에 메시지를 재전달합니다.</translation>
-    </message>
-    <message>
-        <source>The queue stops redelivering a message.</source>
-        <translation>큐가 메시지 하나의 재전달을 중단합니다.</translation>
-    </message>
-</context>
-<context>
     <name>RailView</name>
     <message>
         <source>Done.</source>
@@ -9842,6 +9320,261 @@ email</source>
     <message>
         <source>%1 contains a character that SQLite would alter: an unpaired surrogate, U+FFFE, U+FFFF or a leading U+FEFF.</source>
         <translation>%1: SQLite가 그대로 저장하지 못하는 문자가 있습니다(짝이 없는 서로게이트, U+FFFE, U+FFFF 또는 맨 앞의 U+FEFF).</translation>
+    </message>
+</context>
+<context>
+    <name>RequestAccount</name>
+    <message>
+        <source>The email is missing.</source>
+        <translation>메일이 없습니다.</translation>
+    </message>
+    <message>
+        <source>The charge is missing.</source>
+        <translation>결제가 없습니다.</translation>
+    </message>
+    <message>
+        <source>A job is missing.</source>
+        <translation>작업이 없습니다.</translation>
+    </message>
+    <message>
+        <source>A relay</source>
+        <translation>전달 프로세스</translation>
+    </message>
+    <message>
+        <source>Delivery %1</source>
+        <translation>%1 번째 전달</translation>
+    </message>
+    <message>
+        <source>Attempt %1</source>
+        <translation>%1 번째 시도</translation>
+    </message>
+    <message>
+        <source>Queue %1’s delivery %2</source>
+        <translation>큐 %1의 %2 번째 전달</translation>
+    </message>
+    <message>
+        <source>Client %1’s attempt %2</source>
+        <translation>클라이언트 %1의 %2 번째 시도</translation>
+    </message>
+    <message>
+        <source>%1 committed job %2.</source>
+        <translation>%1에서 %2번 작업을 커밋했습니다.</translation>
+    </message>
+    <message>
+        <source>%1 made a charge.</source>
+        <translation>%1에서 결제했습니다.</translation>
+    </message>
+    <message>
+        <source>%1 added an email to the outbox.</source>
+        <translation>%1에서 아웃박스에 메일을 넣었습니다.</translation>
+    </message>
+    <message>
+        <source>%1 sent an email.</source>
+        <translation>%1에서 메일을 보냈습니다.</translation>
+    </message>
+    <message>
+        <source>The same message was sent again.</source>
+        <translation>같은 메시지가 다시 발송됐습니다.</translation>
+    </message>
+    <message>
+        <source>%1 did not look for a record before the effect.</source>
+        <translation>%1에서는 효과를 내기 전에 완료 기록을 조회하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>That left no record for a lookup to find.</source>
+        <translation>조회로 찾을 수 있는 완료 기록은 남기지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>%1 looked for the key in a different place.</source>
+        <translation>%1에서는 키를 다른 곳에서 찾았습니다.</translation>
+    </message>
+    <message>
+        <source>%1 had a different ID.</source>
+        <translation>%1에서는 번호가 달랐습니다.</translation>
+    </message>
+    <message>
+        <source>Its process died, and its memory was lost.</source>
+        <translation>그 프로세스가 종료되면서 메모리 내용이 사라졌습니다.</translation>
+    </message>
+    <message>
+        <source>%1 ran in another process, which has its own memory.</source>
+        <translation>%1에서는 메모리가 따로인 다른 프로세스를 사용했습니다.</translation>
+    </message>
+    <message>
+        <source>Another relay picked the message before it was marked as sent.</source>
+        <translation>발송 완료로 표시되기 전에 다른 전달 프로세스가 그 메시지를 가져갔습니다.</translation>
+    </message>
+    <message>
+        <source>%1 did its lookup before there was a record to find.</source>
+        <translation>%1에서 조회했을 때는 아직 완료 기록이 없었습니다.</translation>
+    </message>
+    <message>
+        <source>%1 took over the key, whose lease had expired.</source>
+        <translation>%1에서 임대가 만료된 키를 넘겨받았습니다.</translation>
+    </message>
+    <message>
+        <source>The key expired or was deleted.</source>
+        <translation>키가 만료되거나 삭제됐습니다.</translation>
+    </message>
+    <message>
+        <source>The cache lost the key.</source>
+        <translation>캐시에서 키가 사라졌습니다.</translation>
+    </message>
+    <message>
+        <source>After the power cut, the message was no longer marked as sent.</source>
+        <translation>전원 차단 후에는 메시지의 발송 완료 표시가 남아 있지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The record did not survive the power cut.</source>
+        <translation>완료 기록이 전원 차단으로 사라졌습니다.</translation>
+    </message>
+    <message>
+        <source>It crashed before the message was marked as sent.</source>
+        <translation>메시지를 발송 완료로 표시하기 전에 비정상 종료됐습니다.</translation>
+    </message>
+    <message>
+        <source>It crashed before its work was recorded.</source>
+        <translation>완료 기록을 남기기 전에 비정상 종료됐습니다.</translation>
+    </message>
+    <message>
+        <source>It got an error before the message was marked as sent.</source>
+        <translation>메시지를 발송 완료로 표시하기 전에 오류가 났습니다.</translation>
+    </message>
+    <message>
+        <source>It got an error before its work was recorded.</source>
+        <translation>완료 기록을 남기기 전에 오류가 났습니다.</translation>
+    </message>
+    <message>
+        <source>An older request replaced this request’s value.</source>
+        <translation>더 오래된 요청이 이 요청의 값을 덮어썼습니다.</translation>
+    </message>
+    <message>
+        <source>Reconciliation refunded the charge.</source>
+        <translation>대사 과정에서 결제가 환불됐습니다.</translation>
+    </message>
+    <message>
+        <source>The receiver had seen the message ID, and discarded the email.</source>
+        <translation>수신 측이 이미 본 메시지 번호여서 메일을 버렸습니다.</translation>
+    </message>
+    <message>
+        <source>%1 replayed the result of a different payload.</source>
+        <translation>%1에서 내용이 다른 요청의 결과를 돌려줬습니다.</translation>
+    </message>
+    <message>
+        <source>Then it crashed.</source>
+        <translation>그 뒤 비정상 종료됐습니다.</translation>
+    </message>
+    <message>
+        <source>Then it got an error.</source>
+        <translation>그 뒤 오류가 났습니다.</translation>
+    </message>
+    <message>
+        <source>%1 found the record, and replayed its result.</source>
+        <translation>%1에서 완료 기록을 찾아 그 결과를 돌려줬습니다.</translation>
+    </message>
+    <message>
+        <source>%1 reserved the key.</source>
+        <translation>%1에서 키를 예약했습니다.</translation>
+    </message>
+    <message>
+        <source>%1 sent the ack.</source>
+        <translation>%1에서 ack를 보냈습니다.</translation>
+    </message>
+    <message>
+        <source>%1 sent a success reply.</source>
+        <translation>%1에서 성공 응답을 보냈습니다.</translation>
+    </message>
+    <message>
+        <source>%1 marked the message as sent.</source>
+        <translation>%1에서 메시지를 발송 완료로 표시했습니다.</translation>
+    </message>
+    <message>
+        <source>%1 stored the record.</source>
+        <translation>%1에서 완료 기록을 저장했습니다.</translation>
+    </message>
+    <message>
+        <source>Success was reported before the power cut.</source>
+        <translation>전원 차단 전에 이미 성공했다고 알렸습니다.</translation>
+    </message>
+    <message>
+        <source>The record is still in progress.</source>
+        <translation>기록이 아직 처리 중 상태입니다.</translation>
+    </message>
+    <message>
+        <source>%1 crashed before storing anything.</source>
+        <translation>%1에서는 아무것도 저장하기 전에 비정상 종료됐습니다.</translation>
+    </message>
+    <message>
+        <source>%1 crashed inside a transaction, so SQLite rolled the job back.</source>
+        <translation>%1에서는 트랜잭션 도중에 비정상 종료되어 SQLite가 작업을 롤백했습니다.</translation>
+    </message>
+    <message>
+        <source>%1 got an error inside a transaction, so the job was rolled back.</source>
+        <translation>%1에서는 트랜잭션 도중에 오류가 나서 작업이 롤백됐습니다.</translation>
+    </message>
+    <message>
+        <source>%1 found the key in progress, and did not start the work.</source>
+        <translation>%1에서는 키가 처리 중이어서 작업을 시작하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>%1 took over the expired lease, and finished the work.</source>
+        <translation>%1에서 만료된 임대를 넘겨받아 작업을 마쳤습니다.</translation>
+    </message>
+    <message>
+        <source>%1 sent the message again, and the receiver discarded it by its ID.</source>
+        <translation>%1에서 메시지를 다시 보냈지만, 수신 측이 번호를 보고 버렸습니다.</translation>
+    </message>
+    <message>
+        <source>%1 called with the same key, so the payment service did not charge again.</source>
+        <translation>%1에서 같은 키로 호출해 결제 서비스가 다시 결제하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>%1 did not get the email sent, so it stayed in the outbox for the next pass.</source>
+        <translation>%1에서 보내지 못한 메일은 다음 회차를 위해 아웃박스에 남았습니다.</translation>
+    </message>
+    <message>
+        <source>%1 used a design that sends no email.</source>
+        <translation>%1에서는 메일을 보내지 않는 설계를 사용했습니다.</translation>
+    </message>
+    <message>
+        <source>%1 used a design that makes no charge.</source>
+        <translation>%1에서는 결제하지 않는 설계를 사용했습니다.</translation>
+    </message>
+    <message>
+        <source>The record is missing.</source>
+        <translation>완료 기록이 없습니다.</translation>
+    </message>
+    <message>
+        <source>%1 more did the same.</source>
+        <translation>그 밖의 %1건도 마찬가지였습니다.</translation>
+    </message>
+    <message>
+        <source>%1 set the same value again, which is idempotent.</source>
+        <translation>%1에서 같은 값을 다시 설정했고, 이 연산은 멱등합니다.</translation>
+    </message>
+    <message>
+        <source>Several deliveries</source>
+        <translation>여러 전달</translation>
+    </message>
+    <message>
+        <source>Several attempts</source>
+        <translation>여러 시도</translation>
+    </message>
+    <message>
+        <source>The journal was still on disk at the restart, so SQLite rolled a commit back.</source>
+        <translation>재시작할 때 저널이 디스크에 남아 있어 SQLite가 커밋을 롤백했습니다.</translation>
+    </message>
+    <message>
+        <source>A commit did not survive the power cut.</source>
+        <translation>커밋이 전원 차단으로 사라졌습니다.</translation>
+    </message>
+    <message>
+        <source>%1 found the unique key taken, so the duplicate job was rolled back.</source>
+        <translation>%1에서는 고유 키가 이미 있어서 중복 작업이 롤백됐습니다.</translation>
+    </message>
+    <message>
+        <source>%1 found the record, and inserted no job.</source>
+        <translation>%1에서는 완료 기록을 찾아 작업을 넣지 않았습니다.</translation>
     </message>
 </context>
 <context>
@@ -9942,6 +9675,10 @@ email</source>
     <message>
         <source>retry not finished</source>
         <translation>재시도 미완료</translation>
+    </message>
+    <message>
+        <source>rejected</source>
+        <translation>거부됨</translation>
     </message>
 </context>
 <context>
@@ -10176,6 +9913,38 @@ email</source>
     <message>
         <source>pending</source>
         <translation>발송 대기</translation>
+    </message>
+    <message>
+        <source>every second relay pass</source>
+        <translation>전달 회차 하나 걸러 하나</translation>
+    </message>
+    <message>
+        <source>the first relay pass</source>
+        <translation>첫 전달 회차</translation>
+    </message>
+    <message>
+        <source>each client’s first attempt</source>
+        <translation>클라이언트마다 맨 처음 시도</translation>
+    </message>
+    <message>
+        <source>relay pass %1</source>
+        <translation>%1번 전달 회차</translation>
+    </message>
+    <message>
+        <source>client %1</source>
+        <translation>클라이언트 %1</translation>
+    </message>
+    <message>
+        <source>request %1 in sending order</source>
+        <translation>보낸 순서로 %1번 요청</translation>
+    </message>
+    <message>
+        <source>%1 of the relay passes</source>
+        <translation>전달 회차의 %1</translation>
+    </message>
+    <message>
+        <source>one first attempt</source>
+        <translation>첫 시도 하나</translation>
     </message>
 </context>
 <context>
@@ -10422,10 +10191,6 @@ email</source>
         <translation>요청 수</translation>
     </message>
     <message>
-        <source>The failure hits</source>
-        <translation>장애 대상</translation>
-    </message>
-    <message>
         <source>Replies before the simulated power cut</source>
         <translation>전원 차단(시뮬레이션) 전까지의 응답 수</translation>
     </message>
@@ -10584,6 +10349,10 @@ email</source>
     <message>
         <source>Shown: %1</source>
         <translation>표시한 결과: %1</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>대상</translation>
     </message>
 </context>
 <context>
@@ -11418,38 +11187,6 @@ email</source>
 <context>
     <name>Subject</name>
     <message>
-        <source>acknowledged and removed</source>
-        <translation>ack를 받아 큐에서 제거됨</translation>
-    </message>
-    <message>
-        <source>acknowledged and removed after %1 deliveries</source>
-        <translation>%1번 전달한 뒤 ack를 받아 큐에서 제거됨</translation>
-    </message>
-    <message>
-        <source>waiting in the queue</source>
-        <translation>큐에서 대기 중</translation>
-    </message>
-    <message>
-        <source>delivered, no ack yet</source>
-        <translation>전달됨, 아직 ack 없음</translation>
-    </message>
-    <message>
-        <source>redelivered, no ack yet</source>
-        <translation>재전달됨, 아직 ack 없음</translation>
-    </message>
-    <message>
-        <source>no ack, so it will be redelivered</source>
-        <translation>ack가 없어 재전달 예정</translation>
-    </message>
-    <message>
-        <source>never acknowledged; deliveries: %1</source>
-        <translation>끝내 ack 없음, 전달 %1번</translation>
-    </message>
-    <message>
-        <source>Queue</source>
-        <translation>큐</translation>
-    </message>
-    <message>
         <source>Current value</source>
         <translation>현재 값</translation>
     </message>
@@ -11993,7 +11730,7 @@ email</source>
     </message>
     <message>
         <source>still unsent</source>
-        <translation>아직 미발송</translation>
+        <translation>발송 표시 없음</translation>
     </message>
     <message>
         <source>so it looks new</source>
@@ -12045,7 +11782,7 @@ email</source>
     </message>
     <message>
         <source>not marked as sent</source>
-        <translation>발송 표시 없이</translation>
+        <translation>발송 표시 전</translation>
     </message>
     <message>
         <source>deliveries %1 to %2: %3</source>
@@ -12186,10 +11923,6 @@ email</source>
     <message>
         <source>killed manually</source>
         <translation>수동 강제 종료</translation>
-    </message>
-    <message>
-        <source>waiting requests are lost</source>
-        <translation>대기 중인 요청 유실</translation>
     </message>
     <message>
         <source>restart</source>
@@ -12406,6 +12139,74 @@ email</source>
     <message>
         <source>lost in the network</source>
         <translation>네트워크에서 메시지 유실</translation>
+    </message>
+    <message>
+        <source>and the worker never records it</source>
+        <translation>worker는 이를 기록하지 못함</translation>
+    </message>
+    <message>
+        <source>so it does not start</source>
+        <translation>작업을 시작하지 않음</translation>
+    </message>
+    <message>
+        <source>so the work goes on</source>
+        <translation>작업을 이어서 진행</translation>
+    </message>
+    <message>
+        <source>so no second email</source>
+        <translation>메일 중복 없음</translation>
+    </message>
+    <message>
+        <source>so no second charge</source>
+        <translation>결제 중복 없음</translation>
+    </message>
+    <message>
+        <source>the email stays in the outbox</source>
+        <translation>메일은 아웃박스에 남음</translation>
+    </message>
+    <message>
+        <source>the uncommitted job is gone</source>
+        <translation>커밋 전의 작업은 사라짐</translation>
+    </message>
+    <message>
+        <source>%L1 times; only the final state is recorded</source>
+        <translation>%L1회, 마지막 상태만 기록됨</translation>
+    </message>
+    <message>
+        <source>%1 + %2 rejected</source>
+        <translation>%1 + 거부 %2개</translation>
+    </message>
+    <message>
+        <source>the same value again</source>
+        <translation>같은 값을 다시 설정</translation>
+    </message>
+    <message>
+        <source>waiting requests are dropped</source>
+        <translation>대기 중이던 요청은 버려짐</translation>
+    </message>
+    <message>
+        <source>%1 (also killed: %2)</source>
+        <translation>%1 (앞서 강제 종료: %2)</translation>
+    </message>
+    <message>
+        <source>%1 (%2 crashes in all)</source>
+        <translation>%1 (모두 %2회)</translation>
+    </message>
+    <message>
+        <source>it had stored nothing</source>
+        <translation>이 시도는 저장한 것이 없음</translation>
+    </message>
+    <message>
+        <source>so its job is undone</source>
+        <translation>이 시도의 작업은 취소됨</translation>
+    </message>
+    <message>
+        <source>so no duplicate job</source>
+        <translation>작업 중복 없음</translation>
+    </message>
+    <message>
+        <source>after %1</source>
+        <translation>%1 뒤</translation>
     </message>
 </context>
 <context>
@@ -13272,6 +13073,10 @@ email</source>
         <source>your prediction, which was wrong</source>
         <translation>틀린 예측</translation>
     </message>
+    <message>
+        <source>Harm in %1 of %2 runs.</source>
+        <translation>실행 %2회 중 %1회에서 피해가 생겼습니다.</translation>
+    </message>
 </context>
 <context>
     <name>WholeFile</name>
@@ -13309,10 +13114,6 @@ email</source>
     <message>
         <source>The run is in progress</source>
         <translation>실행이 진행 중입니다</translation>
-    </message>
-    <message>
-        <source>When a process is killed, the outcome is the same at every synchronous level: the writes survive in the operating system&apos;s page cache. The level affects the outcome only in an OS crash or power cut.</source>
-        <translation>프로세스가 강제 종료될 때는 synchronous 수준과 관계없이 결과가 같습니다. 이미 쓴 내용은 운영체제의 페이지 캐시에 남기 때문입니다. 이 수준은 운영체제가 비정상 종료되거나 전원이 끊길 때만 결과에 영향을 줍니다.</translation>
     </message>
     <message>
         <source>No effect was duplicated or lost</source>
@@ -13383,16 +13184,8 @@ email</source>
         <translation>성공 응답 뒤에 다른 프로그램이 삭제한 행은 설계의 결함으로 보지 않습니다.</translation>
     </message>
     <message>
-        <source>A cause is named only where removing it is known to remove the harm. With several faults or rows from elsewhere, that may not be known. To find the cause, start with empty tables and try one fault at a time.</source>
-        <translation>없앴을 때 피해도 사라진다고 확인된 원인만 표시합니다. 장애가 여러 개이거나 다른 곳에서 생긴 행이 있으면 확인하지 못할 수 있습니다. 원인을 찾으려면 빈 테이블에서 시작해 장애를 하나씩 테스트하세요.</translation>
-    </message>
-    <message>
         <source>More than one cause</source>
         <translation>여러 가지 원인</translation>
-    </message>
-    <message>
-        <source>With a queue, the queue is the client, a consumer is the worker, an ack is the reply, and a redelivery is the retry.</source>
-        <translation>큐를 쓰는 설계에서는 큐가 클라이언트, 소비자가 worker, ack가 응답, 재전달이 재시도에 해당합니다.</translation>
     </message>
     <message>
         <source>Done once, with no record</source>
@@ -13419,22 +13212,6 @@ email</source>
         <translation>일부만 처리됨</translation>
     </message>
     <message>
-        <source>A request is half done if some of its effects and its record exist without the others.</source>
-        <translation>요청의 효과와 완료 기록 중 일부만 있고 나머지는 없으면 ‘일부만 처리’로 판정합니다.</translation>
-    </message>
-    <message>
-        <source>A request ID that comes with a different payload is another request, not a retry. The server should reject it.</source>
-        <translation>요청 번호가 같아도 내용이 다르면 재시도가 아니라 다른 요청입니다. 서버는 이런 요청을 거절해야 합니다.</translation>
-    </message>
-    <message>
-        <source>A request is duplicated if it has one of its effects more than once: a job, an email or a charge.</source>
-        <translation>요청 하나의 효과(작업, 메일, 결제) 중 어느 하나라도 두 번 이상 일어나면 중복입니다.</translation>
-    </message>
-    <message>
-        <source>A request is lost if an effect is missing although the client received a success reply, if an older write replaced its value, or if its key is blocked for good.</source>
-        <translation>클라이언트가 성공 응답을 받았는데 효과가 없거나, 이전 쓰기가 값을 덮어썼거나, 키가 영구히 막힌 요청은 유실된 것입니다.</translation>
-    </message>
-    <message>
         <source>No deduplication</source>
         <translation>중복 제거 없음</translation>
     </message>
@@ -13447,24 +13224,12 @@ email</source>
         <translation>다른 곳에 저장된 키</translation>
     </message>
     <message>
-        <source>Deduplication works only if every attempt looks for the idempotency key where the others store it. If one version of a server keeps its keys in memory or in a cache and another reads a table, neither sees the other’s work.</source>
-        <translation>중복 제거가 동작하려면 모든 시도가 같은 곳에 멱등성 키를 저장하고 조회해야 합니다. 서버의 한 버전은 키를 메모리나 캐시에 두고 다른 버전은 테이블을 읽는다면, 서로가 처리한 일을 알 수 없습니다.</translation>
-    </message>
-    <message>
         <source>A retry with a new request ID</source>
         <translation>새 요청 번호로 보낸 재시도</translation>
     </message>
     <message>
-        <source>The request ID is the idempotency key: it is how the server tells a retry from a new request. A retry with another ID, even one that differs only in case, is processed again. The client must create the ID once and send it unchanged with every attempt.</source>
-        <translation>요청 번호는 멱등성 키입니다. 서버는 이것으로 재시도와 새 요청을 구별합니다. 대소문자만 다르더라도 번호가 다른 재시도는 다시 처리됩니다. 클라이언트는 번호를 한 번만 만들고 모든 시도에 그대로 보내야 합니다.</translation>
-    </message>
-    <message>
         <source>The record was deleted</source>
         <translation>삭제된 완료 기록</translation>
-    </message>
-    <message>
-        <source>A request is idempotent only while its record is retained. Once the record has been deleted or has expired, the server treats the same request ID as new. Keep records for longer than any client may retry, or reject requests that are older than the retention period.</source>
-        <translation>요청은 완료 기록이 보관되는 동안에만 멱등합니다. 기록이 삭제되거나 만료되면 서버는 같은 요청 번호를 새 요청으로 취급합니다. 클라이언트가 재시도할 수 있는 기간보다 기록을 오래 보관하거나, 보관 기간보다 오래된 요청을 거절하세요.</translation>
     </message>
     <message>
         <source>A record that was not durable</source>
@@ -13475,80 +13240,40 @@ email</source>
         <translation>캐시에서 사라진 키</translation>
     </message>
     <message>
-        <source>A cache keeps its keys in memory and loses them when it restarts. The effects remain in the database, but nothing shows which requests made them. Store the idempotency key in the same database and transaction as the effect.</source>
-        <translation>캐시는 키를 메모리에 두므로 재시작하면 키가 사라집니다. 효과는 데이터베이스에 남지만 어느 요청의 효과인지는 알 수 없습니다. 멱등성 키는 효과와 같은 데이터베이스에, 같은 트랜잭션으로 저장하세요.</translation>
-    </message>
-    <message>
         <source>Deduplication in memory</source>
         <translation>메모리에 의존한 중복 제거</translation>
-    </message>
-    <message>
-        <source>Each process has its own memory, and loses it when it ends. A retry that reaches another worker, or the same worker after a restart, finds no key. Store the idempotency key in the database, in the same transaction as the effect.</source>
-        <translation>메모리는 프로세스마다 따로 있고 프로세스가 종료되면 사라집니다. 재시도가 다른 worker나 재시작한 worker에 도착하면 키를 찾지 못합니다. 멱등성 키는 효과와 같은 트랜잭션으로 데이터베이스에 저장하세요.</translation>
     </message>
     <message>
         <source>A race condition</source>
         <translation>경쟁 조건</translation>
     </message>
     <message>
-        <source>This is a check-then-act race: two processes both check whether the work is done before either has recorded it, so both do it. The check and the write must be atomic. Take the write lock before the lookup, or let a unique key reject the second write before its effect is committed.</source>
-        <translation>‘확인 후 행동’ 경쟁 조건입니다. 두 프로세스가 모두 아직 기록이 없을 때 처리 여부를 확인하므로, 둘 다 같은 일을 처리합니다. 확인과 쓰기는 원자적이어야 합니다. 조회하기 전에 쓰기 잠금을 얻거나, 효과가 커밋되기 전에 고유 키로 두 번째 쓰기를 거절하세요.</translation>
-    </message>
-    <message>
         <source>A lease expired too early</source>
         <translation>너무 일찍 만료된 임대</translation>
-    </message>
-    <message>
-        <source>A lease lets a retry take over a key whose holder seems to have crashed. If the holder is only slow, both attempts do the work. Fencing rejects the old holder’s commit, but it cannot undo an email or a charge, so those need an idempotency key of their own.</source>
-        <translation>임대를 쓰면 키를 예약한 시도가 비정상 종료된 것으로 보일 때 재시도가 그 키를 넘겨받을 수 있습니다. 그 시도가 느렸을 뿐이라면 두 시도가 모두 일을 처리합니다. 펜싱은 이전 시도의 커밋을 거절하지만 메일이나 결제를 취소하지는 못하므로, 여기에는 별도의 멱등성 키가 필요합니다.</translation>
     </message>
     <message>
         <source>A crash between an effect and its record</source>
         <translation>효과 발생 후 기록 전의 비정상 종료</translation>
     </message>
     <message>
-        <source>If an effect becomes permanent before its record, a crash between them leaves work that nothing remembers, and a retry repeats it: at-least-once. Two rows of one database can be committed atomically in one transaction. An email or a charge cannot join that transaction, so its receiver must deduplicate.</source>
-        <translation>효과가 완료 기록보다 먼저 확정되면, 그 사이에 비정상 종료될 때 기록 없는 효과가 남고 재시도가 이를 반복합니다(최소 한 번). 같은 데이터베이스의 두 행은 한 트랜잭션으로 원자적으로 커밋할 수 있습니다. 메일이나 결제는 그 트랜잭션에 넣을 수 없으므로 받는 쪽이 중복을 제거해야 합니다.</translation>
-    </message>
-    <message>
         <source>An error between an effect and its record</source>
         <translation>효과 발생 후 기록 전의 오류</translation>
-    </message>
-    <message>
-        <source>An error does not mean that nothing happened. A service can act and then fail to answer, and a statement can fail after an earlier one was committed. The effect then has no record, and a retry repeats it. Commit both in one transaction, and send an idempotency key with each external call.</source>
-        <translation>오류가 났다고 해서 아무 일도 일어나지 않은 것은 아닙니다. 서비스가 처리를 마치고도 응답하지 못할 수 있고, 앞의 SQL 문이 커밋된 뒤에 다음 문이 실패할 수도 있습니다. 그러면 효과만 있고 완료 기록은 없어 재시도가 효과를 반복합니다. 둘을 한 트랜잭션으로 커밋하고, 외부 호출마다 멱등성 키를 보내세요.</translation>
     </message>
     <message>
         <source>A crash between the record and its effect</source>
         <translation>기록 후 효과 발생 전의 비정상 종료</translation>
     </message>
     <message>
-        <source>If the record becomes permanent before its effect, a crash between them leaves a record of work that was never done. A retry finds the record and skips the work: at-most-once. Commit both in one transaction. For an external effect, record only the intent, as an outbox does, and mark it as done after the call.</source>
-        <translation>완료 기록이 효과보다 먼저 확정되면, 그 사이에 비정상 종료될 때 하지 않은 일의 기록이 남습니다. 재시도는 이 기록을 찾고 처리를 건너뜁니다(최대 한 번). 둘을 한 트랜잭션으로 커밋하세요. 외부 효과라면 아웃박스처럼 할 일만 기록해 두고, 호출한 뒤에 완료로 표시하세요.</translation>
-    </message>
-    <message>
         <source>An error between the record and its effect</source>
         <translation>기록 후 효과 발생 전의 오류</translation>
-    </message>
-    <message>
-        <source>If the record is committed before its effect, an error in between leaves a record of work that was never done. A retry finds the record and skips the work. Mark work as done only after it has succeeded.</source>
-        <translation>완료 기록을 효과보다 먼저 커밋하면, 그 사이에 오류가 날 때 하지 않은 일의 기록이 남습니다. 재시도는 이 기록을 찾고 처리를 건너뜁니다. 처리에 성공한 뒤에만 완료로 표시하세요.</translation>
     </message>
     <message>
         <source>Success reported too early</source>
         <translation>너무 일찍 보낸 성공 응답</translation>
     </message>
     <message>
-        <source>A success reply or an ack is a promise: whoever receives it stops retrying. If it is sent before the work is committed, anything that stops the worker afterwards loses the work. Commit first, then reply.</source>
-        <translation>성공 응답이나 ack는 약속입니다. 받은 쪽은 더 이상 재시도하지 않습니다. 커밋하기 전에 보내면, 그 뒤 어떤 이유로든 worker가 멈출 때 작업이 유실됩니다. 먼저 커밋하고 나서 응답하세요.</translation>
-    </message>
-    <message>
         <source>A key that is stuck in progress</source>
         <translation>‘처리 중’에 머무는 키</translation>
-    </message>
-    <message>
-        <source>Reserving the key keeps other attempts out while one does the work. If that attempt ends early, the record stays in progress, and retries get IN_PROGRESS. A lease lets a later attempt take over the key, provided that the client is still retrying when the lease expires.</source>
-        <translation>키를 예약하면 한 시도가 처리하는 동안 다른 시도가 끼어들지 못합니다. 그 시도가 도중에 끝나면 기록이 ‘처리 중’으로 남고, 재시도는 IN_PROGRESS를 받습니다. 임대를 쓰면 이후의 시도가 키를 넘겨받을 수 있습니다. 단, 임대가 만료될 때까지 클라이언트가 재시도하고 있어야 합니다.</translation>
     </message>
     <message>
         <source>A commit that was not durable</source>
@@ -13559,48 +13284,24 @@ email</source>
         <translation>뒤늦게 도착한 이전 쓰기</translation>
     </message>
     <message>
-        <source>Setting a value is idempotent, but the order of writes still matters. A delayed or repeated older request can arrive after a newer one and overwrite its value. A version check rejects a write that is not based on the current value.</source>
-        <translation>값을 설정하는 연산은 멱등하지만 쓰기 순서는 여전히 중요합니다. 지연되거나 반복된 이전 요청이 새 요청보다 늦게 도착해 값을 덮어쓸 수 있습니다. 버전을 확인하면 현재 값을 기준으로 하지 않은 쓰기를 거절할 수 있습니다.</translation>
-    </message>
-    <message>
         <source>The payload was not compared</source>
         <translation>요청 내용을 비교하지 않음</translation>
-    </message>
-    <message>
-        <source>A request ID that comes with a different payload is another request, not a retry. A lookup that compares only the ID replays the old result, so the new request is acknowledged but never carried out. Store the payload with the key, and reject a mismatch.</source>
-        <translation>요청 번호가 같아도 내용이 다르면 재시도가 아니라 다른 요청입니다. 번호만 비교하는 조회는 이전 결과를 그대로 반환하므로, 새 요청은 성공 응답을 받고도 처리되지 않습니다. 요청 내용을 키와 함께 저장하고, 내용이 다르면 거절하세요.</translation>
     </message>
     <message>
         <source>A refund by reconciliation</source>
         <translation>대사에 따른 환불</translation>
     </message>
     <message>
-        <source>Reconciliation compares the payment service’s charges with the records, and refunds each charge that has no record. If the record of a valid charge was deleted or never stored, that charge is refunded too. Keep records until their charges have been reconciled.</source>
-        <translation>대사는 결제 서비스의 결제를 완료 기록과 대조해 기록이 없는 결제를 환불합니다. 정상 결제라도 기록이 삭제되었거나 저장된 적이 없으면 함께 환불됩니다. 해당 결제의 대사가 끝날 때까지 완료 기록을 보관하세요.</translation>
-    </message>
-    <message>
         <source>A message ID was reused</source>
         <translation>재사용된 메시지 번호</translation>
-    </message>
-    <message>
-        <source>A power cut can undo an outbox row whose email has already been sent. The next message then gets the same row ID, and a receiver that deduplicates by ID discards it. Make the commit durable before the relay sends the message.</source>
-        <translation>전원이 끊기면 이미 메일을 발송한 아웃박스 행이 사라질 수 있습니다. 그러면 다음 메시지가 같은 행 번호를 받고, 번호로 중복을 제거하는 수신 측은 이 메시지를 버립니다. 전달 프로세스가 메시지를 보내기 전에 커밋의 지속성을 보장하세요.</translation>
     </message>
     <message>
         <source>The steps skip an effect</source>
         <translation>효과를 건너뛰는 단계 구성</translation>
     </message>
     <message>
-        <source>A design can lose work without any fault. It may have no step for the effect, or a lookup may find the record that the same attempt has just stored and skip the rest. Look up the request ID before writing anything.</source>
-        <translation>장애가 없어도 설계 때문에 효과가 유실될 수 있습니다. 효과를 내는 단계가 아예 없거나, 같은 시도가 방금 저장한 기록을 조회 단계가 찾아 나머지를 건너뛰는 경우입니다. 쓰기를 시작하기 전에 요청 번호를 조회하세요.</translation>
-    </message>
-    <message>
         <source>Recorded before the call succeeded</source>
         <translation>호출이 성공하기 전에 기록함</translation>
-    </message>
-    <message>
-        <source>If work is recorded as done before the external call, nothing repeats a call that fails or is never made. While the service is down, every such effect is lost, with or without a crash. Mark work as done only after the service has confirmed it.</source>
-        <translation>외부 호출 전에 완료로 기록하면, 호출이 실패하거나 아예 이루어지지 않아도 다시 호출하지 않습니다. 서비스가 중단된 동안에는 비정상 종료 여부와 관계없이 이런 효과가 모두 유실됩니다. 서비스가 성공을 확인해 준 뒤에만 완료로 표시하세요.</translation>
     </message>
     <message>
         <source>Repaired afterwards</source>
@@ -13627,10 +13328,6 @@ email</source>
         <translation>지연된 메시지나 아웃박스에 남은 메일 때문에 결과가 바뀔 수 있어, 아직 최종 판정을 내릴 수 없습니다.</translation>
     </message>
     <message>
-        <source>The fault was not tested</source>
-        <translation>테스트하지 못한 장애</translation>
-    </message>
-    <message>
         <source>Some kill points are untested</source>
         <translation>일부 종료 지점은 테스트 안 됨</translation>
     </message>
@@ -13651,36 +13348,140 @@ email</source>
         <translation>비정상 종료도 재시도도 경쟁도 없으면 안전하지 않은 설계도 일을 한 번만 처리합니다. 종료 지점을 고르고 다시 실행하세요.</translation>
     </message>
     <message>
-        <source>A lookup can find only the requests that left a record. Work that was committed without one, for example by an older version of the server, looks as if it had never been done. Every version that handles requests must store the record together with the effect.</source>
-        <translation>조회로는 완료 기록을 남긴 요청만 찾을 수 있습니다. 이전 버전의 서버가 처리한 경우처럼 기록 없이 커밋된 작업은 처리한 적이 없는 것처럼 보입니다. 요청을 처리하는 모든 버전이 효과와 함께 완료 기록을 저장해야 합니다.</translation>
-    </message>
-    <message>
-        <source>A run tests a fault only if that fault hits an attempt that is doing the work. An attempt passes the kill point unharmed if it is not targeted: retries usually are not, and with a percentage, chance decides. One that finds its record, or fails earlier, may skip the work or the kill point.</source>
-        <translation>장애는 실제로 일을 처리하는 시도에서 일어나야 테스트됩니다. 대상이 아닌 시도는 종료 지점을 그대로 지나갑니다. 재시도는 보통 대상이 아니고, 비율을 지정하면 대상이 무작위로 정해집니다. 완료 기록을 찾았거나 그 전에 실패한 시도는 처리나 종료 지점을 건너뛸 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>A request may be delivered several times and still take effect exactly once. One run tests only the faults and the interleaving that occurred in it, so try other kill points and interleavings too.</source>
-        <translation>요청이 여러 번 전달되더라도 효과는 정확히 한 번만 일어날 수 있습니다. 실행 한 번으로는 그 실행에서 일어난 장애와 실행 순서만 테스트하므로, 다른 종료 지점과 실행 순서도 테스트해 보세요.</translation>
-    </message>
-    <message>
         <source>Without a durable record, the server cannot reliably detect a retry. A request is then done once only as long as no further attempt is processed.</source>
         <translation>완료 기록이 지속적으로 저장되지 않으면 서버는 재시도를 확실히 식별할 수 없습니다. 지금은 한 번만 처리되었지만, 재시도가 오면 다시 처리될 수 있습니다.</translation>
     </message>
     <message>
-        <source>A client that gives up or is rejected has no result that it can use, even if a reply arrives later. It cannot tell whether its request took effect, and must find out in another way.</source>
-        <translation>포기했거나 거절당한 클라이언트에는 나중에 응답이 도착하더라도 쓸 수 있는 결과가 없습니다. 요청이 반영되었는지 알 수 없어 다른 방법으로 확인해야 합니다.</translation>
+        <source>Until its last fsync, a power cut can undo a commit. With synchronous=EXTRA, or FULL in WAL mode, a commit is durable when COMMIT returns.</source>
+        <translation>마지막 fsync 전에는 전원 차단으로 커밋이 취소될 수 있습니다. synchronous=EXTRA이거나 WAL 모드의 FULL이면 COMMIT이 반환될 때 지속성이 보장됩니다.</translation>
     </message>
     <message>
-        <source>A server that does not look up the request ID before it acts treats every attempt as new work, whatever the reason for the retry. To make the request idempotent, look up its ID first, and commit the effect and its record in one transaction.</source>
-        <translation>처리하기 전에 요청 번호를 조회하지 않는 서버는 재시도의 이유와 상관없이 모든 시도를 새 작업으로 처리합니다. 요청을 멱등하게 만들려면 요청 번호를 먼저 조회하고, 효과와 완료 기록을 한 트랜잭션으로 커밋하세요.</translation>
+        <source>An effect that is permanent before its record happens at least once. A job and its record can be committed atomically, in one transaction.</source>
+        <translation>완료 기록보다 먼저 확정되는 효과는 최소 한 번 일어납니다. 작업과 완료 기록은 한 트랜잭션으로 원자적으로 커밋할 수 있습니다.</translation>
     </message>
     <message>
-        <source>Until its last fsync, a power cut can undo a commit. An earlier commit or an external effect is not undone with it, so the work can remain while its record is gone, and a retry would repeat it. With synchronous=EXTRA, or FULL in WAL mode, a commit is durable when COMMIT returns.</source>
-        <translation>마지막 fsync 전에는 전원이 끊기면 커밋이 취소될 수 있습니다. 앞선 커밋이나 외부 효과는 함께 취소되지 않으므로, 처리한 일은 남고 완료 기록만 사라질 수 있습니다. 이때 재시도하면 같은 일이 반복됩니다. synchronous=EXTRA 또는 WAL 모드의 FULL에서는 COMMIT이 반환될 때 지속성이 보장됩니다.</translation>
+        <source>An effect that is permanent before its record happens at least once. An email or a charge cannot join a transaction, so its receiver must deduplicate by an ID or key.</source>
+        <translation>완료 기록보다 먼저 확정되는 효과는 최소 한 번 일어납니다. 메일이나 결제는 트랜잭션에 넣을 수 없으므로, 받는 쪽이 번호나 키로 중복을 제거해야 합니다.</translation>
     </message>
     <message>
-        <source>Until its last fsync, part of a commit is only in the page cache. It survives a killed process,  but a power cut can undo it, and a client that has its success reply does not retry. With synchronous=EXTRA, or FULL in WAL mode, a commit is durable when COMMIT returns.</source>
-        <translation>마지막 fsync 전에는 커밋의 일부가 페이지 캐시에만 있습니다. 프로세스가 강제 종료되어도 남지만 전원이 끊기면 사라질 수 있고, 이미 성공 응답을 받은 클라이언트는 재시도하지 않습니다. synchronous=EXTRA 또는 WAL 모드의 FULL에서는 COMMIT이 반환될 때 지속성이 보장됩니다.</translation>
+        <source>An effect that comes after its record happens at most once. Commit the job and its record atomically, in one transaction.</source>
+        <translation>완료 기록보다 나중에 오는 효과는 최대 한 번 일어납니다. 작업과 완료 기록을 한 트랜잭션으로 원자적으로 커밋하세요.</translation>
+    </message>
+    <message>
+        <source>An effect that comes after its record happens at most once. Record only the intent first, and mark it as done after the call has succeeded.</source>
+        <translation>완료 기록보다 나중에 오는 효과는 최대 한 번 일어납니다. 먼저 할 일만 기록해 두고, 호출이 성공한 뒤에 완료로 표시하세요.</translation>
+    </message>
+    <message>
+        <source>This is a check-then-act race. Let only one relay claim a message, or let the receiver deduplicate by its ID.</source>
+        <translation>확인 후 행동 경쟁 조건입니다. 전달 프로세스 하나만 메시지를 가져가게 하거나, 수신 측이 번호로 중복을 제거하게 하세요.</translation>
+    </message>
+    <message>
+        <source>This is a check-then-act race. Take the write lock before the lookup, or let a unique key reject the second attempt before its effect is permanent.</source>
+        <translation>확인 후 행동 경쟁 조건입니다. 조회 전에 쓰기 잠금을 잡거나, 효과가 확정되기 전에 고유 키가 두 번째 시도를 거부하게 하세요.</translation>
+    </message>
+    <message>
+        <source>A lease frees a key only if a retry with the same payload arrives after it has expired.</source>
+        <translation>임대는 만료된 뒤에 내용이 같은 재시도가 와야 키를 풀어 줍니다.</translation>
+    </message>
+    <message>
+        <source>A reserved key keeps other attempts out, even if its holder has ended. A lease would let a later attempt take it over.</source>
+        <translation>예약된 키는 예약한 시도가 끝난 뒤에도 다른 시도를 막습니다. 임대가 있으면 나중 시도가 키를 넘겨받을 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>One run tests only the faults and the interleaving that occurred in it.</source>
+        <translation>한 번의 실행은 그때 일어난 장애와 실행 순서만 테스트합니다.</translation>
+    </message>
+    <message>
+        <source>To make a request idempotent, look up its ID before the effect, and store a record with the effect.</source>
+        <translation>요청을 멱등하게 만들려면 효과를 내기 전에 요청 번호를 조회하고, 완료 기록을 효과와 함께 저장하세요.</translation>
+    </message>
+    <message>
+        <source>Every version of a server must store the record together with the effect.</source>
+        <translation>서버의 모든 버전이 완료 기록을 효과와 함께 저장해야 합니다.</translation>
+    </message>
+    <message>
+        <source>Deduplication works only if every attempt looks for the idempotency key where the others store it.</source>
+        <translation>중복 제거는 모든 시도가 같은 곳에 멱등성 키를 저장하고 조회할 때만 작동합니다.</translation>
+    </message>
+    <message>
+        <source>The request ID is the idempotency key. A client must create it once, and send it unchanged with every attempt.</source>
+        <translation>요청 번호가 곧 멱등성 키입니다. 클라이언트는 번호를 한 번만 만들고 모든 시도에 그대로 보내야 합니다.</translation>
+    </message>
+    <message>
+        <source>A request is idempotent only while its key is retained. Keep keys for longer than any client may retry, or reject older requests.</source>
+        <translation>요청은 키를 보관하는 동안에만 멱등합니다. 클라이언트가 재시도할 수 있는 기간보다 오래 보관하거나, 그보다 오래된 요청은 거부하세요.</translation>
+    </message>
+    <message>
+        <source>A cache loses its keys when it restarts. Store the idempotency key in the same database and transaction as the effect.</source>
+        <translation>캐시는 재시작하면 키를 잃습니다. 멱등성 키는 효과와 같은 데이터베이스, 같은 트랜잭션에 저장하세요.</translation>
+    </message>
+    <message>
+        <source>Memory ends with its process, and other processes cannot read it. Store the idempotency key in the database, in the same transaction as the effect.</source>
+        <translation>메모리는 프로세스와 함께 사라지고, 다른 프로세스는 읽을 수 없습니다. 멱등성 키는 효과와 같은 트랜잭션으로 데이터베이스에 저장하세요.</translation>
+    </message>
+    <message>
+        <source>If the holder of an expired lease is only slow, two attempts do the work. Fencing rejects its commit, but cannot undo an email or a charge.</source>
+        <translation>임대가 만료된 시도가 느렸을 뿐이라면 두 시도가 같은 일을 합니다. 펜싱은 그 시도의 커밋을 거부하지만, 메일이나 결제는 되돌리지 못합니다.</translation>
+    </message>
+    <message>
+        <source>An error does not mean that nothing happened.</source>
+        <translation>오류가 났다고 아무 일도 없었던 것은 아닙니다.</translation>
+    </message>
+    <message>
+        <source>A success reply or an ack is a promise: whoever receives it stops retrying. Finish the work first, and then reply.</source>
+        <translation>성공 응답이나 ack는 약속입니다. 받은 쪽은 재시도를 멈춥니다. 일을 먼저 끝낸 뒤에 응답하세요.</translation>
+    </message>
+    <message>
+        <source>Setting a value is idempotent, but the order of writes still matters. A version check rejects a write that is not based on the current value.</source>
+        <translation>값 설정은 멱등하지만 쓰기 순서는 여전히 중요합니다. 버전 확인은 현재 값에 기반하지 않은 쓰기를 거부합니다.</translation>
+    </message>
+    <message>
+        <source>The same ID with a different payload is another request, not a retry. Store the payload with the key, and reject a mismatch.</source>
+        <translation>번호가 같아도 내용이 다르면 재시도가 아니라 다른 요청입니다. 내용을 키와 함께 저장하고, 다르면 거부하세요.</translation>
+    </message>
+    <message>
+        <source>Reconciliation refunds each charge that has no record, even a valid one. Keep records until their charges have been reconciled.</source>
+        <translation>대사는 완료 기록이 없는 결제를 정상 결제까지 모두 환불합니다. 대사가 끝날 때까지 완료 기록을 보관하세요.</translation>
+    </message>
+    <message>
+        <source>A power cut can undo an outbox row whose email was sent, and the next message then gets its ID. Make the commit durable before the relay sends.</source>
+        <translation>메일을 이미 보낸 아웃박스 행이 전원 차단으로 사라지면 다음 메시지가 그 번호를 받습니다. 전달 프로세스가 보내기 전에 커밋의 지속성을 보장하세요.</translation>
+    </message>
+    <message>
+        <source>A design loses work without any fault if it has no step for the effect, or if a lookup finds the record that the same attempt has just stored.</source>
+        <translation>효과를 내는 단계가 없거나, 같은 시도가 방금 저장한 기록을 조회에서 찾는 설계는 장애 없이도 작업을 잃습니다.</translation>
+    </message>
+    <message>
+        <source>Nothing repeats a call once the work is recorded as done. Record it only after the service has confirmed it.</source>
+        <translation>완료로 기록한 뒤에는 아무도 호출을 반복하지 않습니다. 서비스가 확인해 준 뒤에만 기록하세요.</translation>
+    </message>
+    <message>
+        <source>A run tests a fault only if that fault hits an attempt that is doing the work.</source>
+        <translation>장애가 실제로 일하는 시도에 일어나야 그 장애를 테스트한 것입니다.</translation>
+    </message>
+    <message>
+        <source>A client that gives up or is rejected cannot tell from that whether its request took effect.</source>
+        <translation>포기했거나 거부당한 클라이언트는 그것만으로 요청이 반영됐는지 알 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>The simulated copy is corrupt</source>
+        <translation>시뮬레이션용 사본이 손상됐습니다</translation>
+    </message>
+    <message>
+        <source>This request took effect once</source>
+        <translation>이 요청은 한 번 반영됐습니다</translation>
+    </message>
+    <message>
+        <source>Rows from elsewhere are involved, so no cause is named. Empty the tables and run again.</source>
+        <translation>다른 곳에서 온 행이 섞여 있어 원인을 밝히지 않습니다. 테이블을 비우고 다시 실행하세요.</translation>
+    </message>
+    <message>
+        <source>A fault that was set did not act</source>
+        <translation>설정한 장애가 일어나지 않았습니다</translation>
+    </message>
+    <message>
+        <source>This run does not isolate one cause, so none is named.</source>
+        <translation>이 실행만으로는 원인을 하나로 가려낼 수 없어 밝히지 않습니다.</translation>
     </message>
 </context>
 <context>
@@ -14395,6 +14196,10 @@ email</source>
     <message>
         <source>The design as server code. Highlighted lines are executing; a cross marks where a server was killed.</source>
         <translation>설계를 서버 코드로 보여 줍니다. 강조된 줄은 실행 중인 위치이고, × 표시는 서버가 강제 종료된 위치입니다.</translation>
+    </message>
+    <message>
+        <source>Design: %1</source>
+        <translation>설계: %1</translation>
     </message>
 </context>
 <context>
@@ -16037,6 +15842,10 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <source>you were right at %1 of %2</source>
         <translation>예측 %2개 중 %1개 적중</translation>
     </message>
+    <message>
+        <source>traffic has no outcome per point</source>
+        <translation>트래픽에는 지점별 결과가 없습니다</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::KillPointList</name>
@@ -16055,10 +15864,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>%1. Press Enter to predict its outcome.</source>
         <translation>%1. 결과를 예측하려면 Enter를 누르세요.</translation>
-    </message>
-    <message>
-        <source>The run did harm, but the other settings can do that without a crash.</source>
-        <translation>피해가 생겼지만, 다른 설정만으로도 같은 피해가 생길 수 있습니다.</translation>
     </message>
     <message>
         <source>You predicted: %1.</source>
@@ -16099,6 +15904,14 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>%1. Outcome: %2.</source>
         <translation>%1. 결과: %2.</translation>
+    </message>
+    <message>
+        <source>no result</source>
+        <translation>결과 못 받음</translation>
+    </message>
+    <message>
+        <source>The run did harm, and so did a run without any kill point.</source>
+        <translation>피해가 생겼지만, 종료 지점 없이 실행해도 마찬가지였습니다.</translation>
     </message>
 </context>
 <context>
@@ -16195,10 +16008,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>설정이 바뀌었습니다. 다시 실행해 보세요.</translation>
     </message>
     <message>
-        <source>Last run: %1</source>
-        <translation>지난 실행: %1</translation>
-    </message>
-    <message>
         <source>Viewing an earlier point in the run.</source>
         <translation>실행의 이전 시점을 보고 있습니다.</translation>
     </message>
@@ -16233,6 +16042,10 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>This cut was lucky: the level is durable, but the design fails at another cut.</source>
         <translation>이번에는 운이 좋았습니다. 이 수준은 지속성을 보장하지만, 다른 시점에 전원이 끊기면 이 설계는 실패합니다.</translation>
+    </message>
+    <message>
+        <source>What is shown below is the last run. %1</source>
+        <translation>아래에는 지난 실행이 표시되어 있습니다. %1</translation>
     </message>
 </context>
 <context>
@@ -17293,10 +17106,6 @@ any level</source>
         <translation>이유</translation>
     </message>
     <message>
-        <source>Explain the result and its cause</source>
-        <translation>결과와 그 원인을 설명합니다</translation>
-    </message>
-    <message>
         <source>Code</source>
         <translation>코드</translation>
     </message>
@@ -17331,6 +17140,10 @@ any level</source>
     <message>
         <source>Test the design in the background, and show its outcome at each kill point and the faults that it survives</source>
         <translation>설계를 백그라운드에서 테스트해 종료 지점별 결과와 견디는 장애를 보여 줍니다</translation>
+    </message>
+    <message>
+        <source>Explain the result, under its trace</source>
+        <translation>트레이스 아래에 결과 설명 표시</translation>
     </message>
 </context>
 <context>
@@ -17642,14 +17455,6 @@ any level</source>
 </context>
 <context>
     <name>retrylab::PuzzleView</name>
-    <message>
-        <source>relay %1, %2</source>
-        <translation>전달 프로세스 %1, %2</translation>
-    </message>
-    <message>
-        <source>worker %1, %2</source>
-        <translation>worker %1, %2</translation>
-    </message>
     <message>
         <source>Last move: %1</source>
         <translation>마지막 조작: %1</translation>
@@ -19488,10 +19293,6 @@ any level</source>
         <translation>장애: %1</translation>
     </message>
     <message>
-        <source>Also in this run: %1</source>
-        <translation>함께 적용: %1</translation>
-    </message>
-    <message>
         <source>Using temporary settings from “%1”.</source>
         <translation>‘%1’의 설정을 임시로 사용 중입니다.</translation>
     </message>
@@ -19506,6 +19307,10 @@ any level</source>
     <message>
         <source>Restore all your previous settings</source>
         <translation>모든 설정을 이전 값으로 복원합니다</translation>
+    </message>
+    <message>
+        <source>Also set: %1</source>
+        <translation>함께 설정됨: %1</translation>
     </message>
 </context>
 <context>
@@ -20024,8 +19829,8 @@ any level</source>
 <context>
     <name>retrylab::SubjectPanel</name>
     <message>
-        <source>The state of the queue, value or lease at this point in the run.</source>
-        <translation>실행의 이 시점에서 큐, 값 또는 임대의 상태입니다.</translation>
+        <source>The state of the value or lease at this point in the run.</source>
+        <translation>실행의 이 시점에서 값 또는 임대의 상태입니다.</translation>
     </message>
 </context>
 <context>
@@ -20122,10 +19927,6 @@ any level</source>
         <translation>선택한 요청의 행만 표시하고 있습니다</translation>
     </message>
     <message>
-        <source>not used by this design</source>
-        <translation>이 설계에서는 사용하지 않음</translation>
-    </message>
-    <message>
         <source>The jobs table: the work that the server did, ideally one row per request</source>
         <translation>jobs 테이블: 서버가 수행한 작업으로, 요청마다 한 행이어야 합니다</translation>
     </message>
@@ -20185,44 +19986,52 @@ any level</source>
         <source>%1, uncommitted: %2</source>
         <translation>%1, 커밋 전: %2</translation>
     </message>
+    <message>
+        <source>not written by this design</source>
+        <translation>이 설계는 기록하지 않음</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::TargetButton</name>
-    <message>
-        <source>Every first attempt</source>
-        <translation>모든 첫 시도</translation>
-    </message>
-    <message>
-        <source>Only request %1…</source>
-        <translation>%1번 요청만…</translation>
-    </message>
-    <message>
-        <source>Only one request…</source>
-        <translation>요청 하나만…</translation>
-    </message>
-    <message>
-        <source>Hit the first attempt of this request:</source>
-        <translation>몇 번째 요청의 첫 시도에 적용할까요?</translation>
-    </message>
-    <message>
-        <source>The kill point hits: %1</source>
-        <translation>강제 종료 대상: %1</translation>
-    </message>
     <message>
         <source>At any kill point</source>
         <translation>모든 종료 지점에서</translation>
     </message>
     <message>
-        <source>Choose a request</source>
-        <translation>요청 선택</translation>
-    </message>
-    <message>
-        <source>The crash hits %1</source>
-        <translation>장애 대상: %1</translation>
-    </message>
-    <message>
         <source>%1, anywhere</source>
         <translation>%1, 모든 지점</translation>
+    </message>
+    <message>
+        <source>Only %1…</source>
+        <translation>%1만…</translation>
+    </message>
+    <message>
+        <source>Only one, by its number…</source>
+        <translation>번호로 하나만…</translation>
+    </message>
+    <message>
+        <source>Choose a target</source>
+        <translation>대상 선택</translation>
+    </message>
+    <message>
+        <source>Aim at this pass of the relay:</source>
+        <translation>대상으로 삼을 전달 회차:</translation>
+    </message>
+    <message>
+        <source>Aim at the first attempt of this request, in sending order:</source>
+        <translation>첫 시도를 대상으로 삼을 요청(보낸 순서):</translation>
+    </message>
+    <message>
+        <source>Target: %1</source>
+        <translation>대상: %1</translation>
+    </message>
+    <message>
+        <source>The power is cut once, when a target reaches the kill point.</source>
+        <translation>대상이 종료 지점에 도달하면 한 번만 전원을 차단합니다.</translation>
+    </message>
+    <message>
+        <source>A target is killed if it reaches the kill point.</source>
+        <translation>대상이 종료 지점에 도달하면 강제 종료됩니다.</translation>
     </message>
 </context>
 <context>
@@ -20273,6 +20082,18 @@ any level</source>
     <message>
         <source>Click to drop, duplicate or delay this message.</source>
         <translation>클릭하면 이 메시지를 유실, 복제 또는 지연시킬 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Before the first row.</source>
+        <translation>첫 행 이전입니다.</translation>
+    </message>
+    <message>
+        <source>Process ID: %1</source>
+        <translation>프로세스 ID: %1</translation>
+    </message>
+    <message>
+        <source>Cause of exit: %1</source>
+        <translation>종료 원인: %1</translation>
     </message>
 </context>
 <context>
@@ -20351,6 +20172,10 @@ any level</source>
     <message>
         <source>Everything that happened to the request, from top to bottom. Click a row, or use Up and Down, to rewind the tables to it. Enter outlines what that attempt wrote to the tables.</source>
         <translation>요청에 일어난 모든 일을 위에서 아래로 보여 줍니다. 항목을 클릭하거나 위아래 화살표 키를 누르면 테이블을 그 시점으로 되감습니다. Enter 키를 누르면 그 시도가 쓴 테이블 행을 표시합니다.</translation>
+    </message>
+    <message>
+        <source>explanation below ↓</source>
+        <translation>아래에 설명 ↓</translation>
     </message>
 </context>
 <context>
@@ -20443,133 +20268,6 @@ any level</source>
     </message>
 </context>
 <context>
-    <name>retrylab::TurnDescription</name>
-    <message>
-        <source>still waiting for the lock</source>
-        <translation>아직 잠금을 기다림</translation>
-    </message>
-    <message>
-        <source>killed</source>
-        <translation>강제 종료</translation>
-    </message>
-    <message>
-        <source>killed mid-step, before file operation %1</source>
-        <translation>단계 도중, 파일 연산 %1 직전에 강제 종료</translation>
-    </message>
-    <message>
-        <source>killed just before</source>
-        <translation>직전에 종료</translation>
-    </message>
-    <message>
-        <source>client %1 times out</source>
-        <translation>클라이언트 %1: 타임아웃</translation>
-    </message>
-    <message>
-        <source>client %1 retries</source>
-        <translation>클라이언트 %1: 재시도</translation>
-    </message>
-    <message>
-        <source>reply to client %1 arrives</source>
-        <translation>클라이언트 %1에 보낸 응답 도착</translation>
-    </message>
-    <message>
-        <source>request from client %1 arrives</source>
-        <translation>클라이언트 %1의 요청 도착</translation>
-    </message>
-    <message>
-        <source>reply to client %1 is dropped</source>
-        <translation>클라이언트 %1에 보낸 응답 유실</translation>
-    </message>
-    <message>
-        <source>request from client %1 is dropped</source>
-        <translation>클라이언트 %1의 요청 유실</translation>
-    </message>
-    <message>
-        <source>reply to client %1 is duplicated</source>
-        <translation>클라이언트 %1에 보낸 응답 중복</translation>
-    </message>
-    <message>
-        <source>request from client %1 is duplicated</source>
-        <translation>클라이언트 %1의 요청 중복</translation>
-    </message>
-    <message>
-        <source>lock wait times out</source>
-        <translation>잠금 대기 타임아웃</translation>
-    </message>
-    <message>
-        <source>done, but the service crashed before replying</source>
-        <translation>처리됨, 응답 전에 서비스 비정상 종료</translation>
-    </message>
-    <message>
-        <source>not done: the service crashed</source>
-        <translation>처리 안 됨: 서비스 비정상 종료</translation>
-    </message>
-    <message>
-        <source>started, up to file operation %1</source>
-        <translation>시작함, 파일 연산 %1 직전까지</translation>
-    </message>
-    <message>
-        <source>waiting for the lock</source>
-        <translation>잠금을 기다림</translation>
-    </message>
-    <message>
-        <source>failed, rolled back</source>
-        <translation>실패, 롤백</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>실패</translation>
-    </message>
-    <message>
-        <source>found</source>
-        <translation>기록 있음</translation>
-    </message>
-    <message>
-        <source>no record</source>
-        <translation>기록 없음</translation>
-    </message>
-    <message>
-        <source>job %1</source>
-        <translation>작업 #%1</translation>
-    </message>
-    <message>
-        <source>ack to queue %1 arrives</source>
-        <translation>큐 %1에 보낸 ack 도착</translation>
-    </message>
-    <message>
-        <source>message from queue %1 arrives</source>
-        <translation>큐 %1의 메시지 도착</translation>
-    </message>
-    <message>
-        <source>ack to queue %1 is dropped</source>
-        <translation>큐 %1에 보낸 ack 유실</translation>
-    </message>
-    <message>
-        <source>message from queue %1 is dropped</source>
-        <translation>큐 %1의 메시지 유실</translation>
-    </message>
-    <message>
-        <source>ack to queue %1 is duplicated</source>
-        <translation>큐 %1에 보낸 ack 중복</translation>
-    </message>
-    <message>
-        <source>message from queue %1 is duplicated</source>
-        <translation>큐 %1의 메시지 중복</translation>
-    </message>
-    <message>
-        <source>queue %1 times out</source>
-        <translation>큐 %1: 타임아웃</translation>
-    </message>
-    <message>
-        <source>queue %1 redelivers</source>
-        <translation>큐 %1: 재전달</translation>
-    </message>
-    <message>
-        <source>overwrites a newer value</source>
-        <translation>더 새로운 값을 덮어씀</translation>
-    </message>
-</context>
-<context>
     <name>retrylab::VersionDialog</name>
     <message>
         <source>Earlier versions</source>
@@ -20618,8 +20316,8 @@ any level</source>
         <translation>선택한 요청의 결과를 설명하고, 원인이 확인되었으면 원인도 설명합니다.</translation>
     </message>
     <message>
-        <source>Open the lesson on this topic</source>
-        <translation>이 주제의 수업 열기</translation>
+        <source>Open the lesson</source>
+        <translation>수업 열기</translation>
     </message>
 </context>
 <context>

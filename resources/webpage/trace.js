@@ -9,22 +9,22 @@ const BARS = ['idle', 'working', 'in-transaction'];
 
 // In units of the font size.
 const CAPTION_ROOM = {least: 13, roomy: 21}, STORE_WIDTHS = {database: 10, service: 6.4};
-const MIN_LANE_WIDTH = 2.2, MAX_LANE_SPREAD = 2.2, THIN_LANE_PITCH = 1.05;
+const MIN_LANE_WIDTH = 2.2, MAX_LANE_SPREAD = 2.2, THIN_LANE_PITCH = 1.05, SHORT_TITLE_SCALE = 0.8;
 
 const storesData = lane => lane.kind in STORE_WIDTHS;
 const isMessage = row => row.kind === 'request' || row.kind === 'reply';
-const isHighlighted = (row, position) => row.provenAt >= 0 && position >= row.provenAt;
-const textOfRow = (row, position) => isHighlighted(row, position) ? row.highlightedText : row.text;
+const isProven = (row, position) => row.provenAt >= 0 && position >= row.provenAt;
+const textOfRow = (row, position) => isProven(row, position) ? row.highlightedText : row.text;
 
 function decodeTrace({lanes, rows, differs}, texts) {
     let event = 0;
     return {
-        lanes: lanes.map(([kind, title]) => ({kind: LANE_KINDS[kind], title: texts[title]})),
-        rows: rows.map(([kind, distance, length, lane, target, arrow, changeKind, provenAt, bars, words], index) => {
+        lanes: lanes.map(([kind, title, shortTitle]) => ({kind: LANE_KINDS[kind], title: texts[title], shortTitle: texts[shortTitle]})),
+        rows: rows.map(([kind, distance, length, lane, target, arrow, changeKind, provenAt, bars, words, isSafeguard], index) => {
             const [actor, caption, detail, change, proof, text, highlightedText] = words.map(i => texts[i]);
             event += distance;
             return {kind: ROW_KINDS[kind], event, position: event + length, lane, target, arrow: ARROWS[arrow], changeKind: CHANGES[changeKind],
-                    provenAt, bars, actor, caption, detail, change, proof, text, highlightedText, differs: index === differs};
+                    provenAt, isSafeguard, bars, actor, caption, detail, change, proof, text, highlightedText, differs: index === differs};
         }),
     };
 }
@@ -48,16 +48,18 @@ function placeLanes(element, lanes, pixels) {
     const total = (first, end) => widths.slice(first, end).reduce((sum, one) => sum + one, 0);
     const isThin = width < total(0) + CAPTION_ROOM.least, actors = lanes.filter(lane => !storesData(lane)).length;
     const spread = Math.min(Math.max(0, (width - total(0) - CAPTION_ROOM.roomy) / actors), MAX_LANE_SPREAD);
-    const pitch = Math.min(THIN_LANE_PITCH, 0.4 * width / lanes.length);
+    const thin = lanes.map(lane => Math.max(THIN_LANE_PITCH, SHORT_TITLE_SCALE * ruler.measureText(lane.shortTitle).width / unit + 0.25));
+    const thinUpTo = end => thin.slice(0, end).reduce((sum, one) => sum + one, 0), squeeze = Math.min(1, 0.45 * width / thinUpTo());
     element.classList.toggle('thin', isThin);
     element.classList.toggle('names-actors', isThin && actors > 2);
     lanes.forEach((lane, i) => {
         const fromRight = total(i) - widths[i] / 2;
-        const x = isThin ? `${0.9 + i * pitch}em` : storesData(lane) ? `calc(100% - ${fromRight}em)`
+        const x = isThin ? `${0.4 + (thinUpTo(i) + thin[i] / 2) * squeeze}em` : storesData(lane) ? `calc(100% - ${fromRight}em)`
             : `${0.3 + total(0, i) + widths[i] / 2 + i * spread}em`;
         styled(element, {[`x${i}`]: x, [`right${i}`]: `${fromRight}em`, [`width${i}`]: `${widths[i] - 0.5}em`});
     });
-    styled(element, {'last-x': laneX(lanes.length - 1)});
+    styled(element, {'last-x': laneX(lanes.length - 1), 'title-scale': SHORT_TITLE_SCALE * squeeze});
+    element.querySelectorAll('.lane').forEach((title, i) => { title.textContent = isThin ? lanes[i].shortTitle : lanes[i].title; });
 }
 
 /// The lines, bars, arrow and marker of a row.
@@ -98,7 +100,7 @@ class TraceView {
     constructor(id, trace, words, onSelect) {
         Object.assign(this, {trace, words, onSelect, cursor: null, items: []});
         this.header = el('div', {className: 'lanes', 'aria-hidden': 'true'},
-                         ...trace.lanes.map((lane, i) => styled(el('span', {className: 'lane'}, lane.title), {x: laneX(i)})));
+                         ...trace.lanes.map((lane, i) => styled(el('span', {className: 'lane', title: lane.title}, lane.title), {x: laneX(i)})));
         this.list = el('ol', {id, tabIndex: 0, role: 'listbox', 'aria-label': words.trace, onkeydown: event => this.handleKey(event),
                               onscroll: () => this.countHiddenRows()});
         this.more = el('p', {className: 'more', 'aria-hidden': 'true'});
@@ -131,9 +133,9 @@ class TraceView {
         }
         this.items.forEach((item, i) => {
             item.classList.toggle('later', i > cursor);
-            item.classList.toggle('highlighted', isHighlighted(rows[i], position));
+            item.classList.toggle(rows[i].isSafeguard ? 'safeguard' : 'highlighted', isProven(rows[i], reached));
             item.setAttribute('aria-selected', i === cursor);
-            item.firstChild.textContent = textOfRow(rows[i], position) + (rows[i].differs ? ` (${this.words.firstDifference})` : '');
+            item.firstChild.textContent = textOfRow(rows[i], reached) + (rows[i].differs ? ` (${this.words.firstDifference})` : '');
         });
         this.list.hidden = count === 0;
         if (cursor >= 0)

@@ -11,8 +11,7 @@
 #include "fuzz/corpus.h"
 #include "fuzz/mutation.h"
 #include "model/design/designfile.h"
-#include "narration/eventtext.h"
-#include "narration/runalignment.h"
+#include "trace/runalignment.h"
 #include "narration/why.h"
 #include "simulation/engine/replayer.h"
 #include "simulation/lab/lab.h"
@@ -24,6 +23,7 @@
 #include "support/storedfiles.h"
 #include "support/theory.h"
 #include "support/zipwriter.h"
+#include "trace/runtracebuilder.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -425,8 +425,7 @@ void runWithUnrulyWorkers(Chance &chance)
     // Whatever it was told, the lab can show it, at every moment.
     for (qsizetype i = 0; i <= run.timeline().events().size(); ++i)
         demand(!explain(run.timeline().at(i)).title.isEmpty(), "nothing to say");
-    for (const Event &event : run.timeline().events())
-        describe(event, experiment);
+    rowsSince({experiment, {}, run.timeline().events()});
 }
 
 } // namespace

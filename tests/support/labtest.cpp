@@ -1,10 +1,12 @@
 #include "support/labtest.h"
 
-#include "narration/eventtext.h"
+#include "export/sheet/story.h"
+#include "model/events/eventkinds.h"
 #include "support/answerfirst.h"
 #include "support/terminal.h"
 
 #include <QCoreApplication>
+#include <QDebug>
 #include <QDir>
 #include <QFile>
 #include <QSignalSpy>
@@ -71,10 +73,28 @@ Event lastEventOfKind(const Timeline &timeline, EventKind kind)
 
 QString describedEvents(const Timeline &timeline)
 {
-    QStringList lines;
-    for (const Event &event : timeline.events())
-        lines << describe(event, timeline.experiment());
-    return lines.join(u'\n');
+    return storyOf({timeline.experiment(), {}, timeline.events()}).join(u'\n');
+}
+
+QString fieldsOf(const Event &event)
+{
+    QString text = eventKindName(event.kind);
+    QDebug out(&text);
+    out.noquote() << "client" << event.client << "worker" << event.worker << "attempt" << event.tryNo << "step" << event.step << "op"
+                  << event.op << "ms" << event.ms << "lost" << event.lost << "late" << event.late;
+    if (event.request)
+        out << event.request->reference() << event.request->payload;
+    if (event.reply)
+        out << event.reply->text() << event.reply->retryAfterSeconds;
+    if (event.facts)
+        out << "job" << event.facts->job.value_or(-1) << "found" << event.facts->foundResult.value_or(-1) << event.facts->error;
+    if (event.call)
+        out << event.call->number << event.call->text;
+    if (event.callAnswer)
+        out << event.callAnswer->id << event.callAnswer->known << event.callAnswer->error;
+    if (event.changes && event.kind == EventKind::FileRead)
+        out << "jobs" << event.changes->rows.counts.jobs << "records" << event.changes->rows.counts.records;
+    return text;
 }
 
 QList<Reply> repliesOf(const Timeline &timeline)

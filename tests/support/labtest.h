@@ -41,8 +41,10 @@ struct UnforkedLabTest : LabTest
 int countOf(const Timeline &timeline, EventKind kind);
 /// The last event of this kind. Fails the test if there is none.
 Event lastEventOfKind(const Timeline &timeline, EventKind kind);
-/// The description of each event, one to a line.
+/// The rows of the trace of all requests, one to a line.
 QString describedEvents(const Timeline &timeline);
+/// The fields of an event that are the same whenever the run is repeated, to compare events and to report a difference.
+QString fieldsOf(const Event &event);
 QList<Reply> repliesOf(const Timeline &timeline);
 
 /// What another program does to the file; a failure fails the test.

@@ -88,7 +88,7 @@ const tests = {
     async asksBeforeItTells() {
         const page = await Page.open(file);
         await toQuestion(page);
-        assert.match(await said(page), /How many jobs/);
+        assert.match(await said(page), /how many jobs/);
         assert.ok(!await page.run(`document.body.innerText.includes('×2')`));
         assert.strictEqual(await page.run(`document.activeElement.className`), 'answer');
         await page.press('1', '1');

@@ -14,7 +14,7 @@ function readPaintedTrace() {
         return null;
     const visible = (parent, selector) => [...parent.querySelectorAll(selector)].filter(one => one.checkVisibility());
     const middle = element => (box(element).left + box(element).right) / 2;
-    const titles = visible(trace, '.lane'), isThin = trace.classList.contains('thin'), list = trace.querySelector('ol');
+    const titles = visible(trace, '.lane'), list = trace.querySelector('ol');
     const probe = list.appendChild(document.createElement('i'));
     const places = titles.map((_, lane) => {
         Object.assign(probe.style, {position: 'absolute', left: `var(--x${lane})`});
@@ -24,7 +24,7 @@ function readPaintedTrace() {
     const faults = [], laneAt = x => places.findIndex(place => Math.abs(place - x) < 4);
     if (places.some((x, lane) => lane > 0 && x <= places[lane - 1]))
         faults.push('the lanes are not in order');
-    if (!isThin && list.checkVisibility() && titles.some((title, lane) => laneAt(middle(title)) !== lane))
+    if (list.checkVisibility() && titles.some((title, lane) => laneAt(middle(title)) !== lane))
         faults.push('a title is not above its lane');
     const rows = visible(trace, '.row').map((row, index) => {
         const textOf = selector => visible(row, selector).map(one => one.textContent).join();
@@ -46,7 +46,7 @@ function readPaintedTrace() {
     });
     if (document.documentElement.scrollWidth > document.documentElement.clientWidth)
         faults.push('the page scrolls sideways');
-    return {lanes: titles.map(title => title.textContent), rows, faults};
+    return {lanes: titles.map(title => title.title), rows, faults};
 }
 
 async function checkKeyboard(page, {rows}, where) {
@@ -63,7 +63,7 @@ async function checkKeyboard(page, {rows}, where) {
         assert.deepStrictEqual([await count('.row'), await count('.row.later')], [rows.length, rows.length - 1 - row], where);
         assert.strictEqual(await verdict(), atEnd, where);
     }
-    assert.strictEqual(await count('.row.highlighted'), 0, where);
+    assert.strictEqual(await count('.row.highlighted'), rows.filter(row => row.isHighlighted).length, `${where}: rewinding keeps the proof`);
 }
 
 async function checkStep(page, {atQuestion, atEnd}, where) {

@@ -111,10 +111,11 @@ Result<Drawn> runComparison(const QList<Design> &designs)
         Experiment experiment;
         experiment.design = design;
         const QList<Case> cases = killPointCases(experiment);
-        auto drawn = runCases(cases, 0, true);
+        auto drawn = runCases(cases + QList{caseWithoutKill(cases.constFirst())}, 0, true);
         if (!drawn)
             return drawn;
-        whole.content.fates << KillPointResults{cases, drawn->content.outcomes};
+        const Outcome withoutKill = drawn->content.outcomes.take(int(cases.size()));
+        whole.content.fates << KillPointResults{cases, drawn->content.outcomes, withoutKill};
         whole.caption = drawn->caption;
     }
     whole.content.title = headlineOf(whole.content.fates).text;

@@ -5,7 +5,7 @@
 #include "model/experiment/retention.h"
 #include "model/history/trafficscore.h"
 #include "narration/killpointresults.h"
-#include "narration/runalignment.h"
+#include "trace/runalignment.h"
 #include "session/showncommit.h"
 #include "simulation/search/levelgrid.h"
 #include "simulation/search/searchoutcome.h"

@@ -26,9 +26,15 @@ public:
     {
         return what == QAccessible::Name && m_place < m_places.itemCount() ? m_places.itemText(m_place) : QString();
     }
+    QRect rect() const override
+    {
+        const QRect own = m_place < m_places.itemCount() ? m_places.itemRect(m_place) : QRect();
+        return own.isEmpty() ? QRect() : QRect(m_in.mapToGlobal(own.topLeft()), own.size());
+    }
     QAccessible::State state() const override
     {
         QAccessible::State state = AccessibleItem::state();
+        state.offscreen = rect().isEmpty();
         state.selectable = state.focusable = true;
         state.selected = m_place == m_places.currentItem();
         state.focused = state.selected && m_in.hasFocus();
@@ -150,6 +156,12 @@ AccessibleItemList::AccessibleItemList()
         return true;
     }();
     Q_UNUSED(isInstalled)
+}
+
+QRect AccessibleItemList::itemRect(int) const
+{
+    const auto *widget = dynamic_cast<const QWidget *>(this);
+    return widget ? widget->rect() : QRect();
 }
 
 void AccessibleItemList::announceCurrentItem() const

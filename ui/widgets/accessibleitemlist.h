@@ -1,5 +1,6 @@
 #pragma once
 
+#include <QRect>
 #include <QString>
 
 namespace retrylab {
@@ -17,6 +18,8 @@ public:
     /// The item that has the keyboard cursor, or -1.
     virtual int currentItem() const = 0;
     virtual QString itemText(int place) const = 0;
+    /// In the widget. Empty if the item is out of view. By default, it is the whole widget.
+    virtual QRect itemRect(int place) const;
 
     /// Call when the user has moved to another item or changed the current one. Announces it once if the widget has the focus.
     void announceCurrentItem() const;

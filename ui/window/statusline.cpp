@@ -23,9 +23,10 @@ void StatusLine::setTexts(const QString &status, const QString &file)
     if (status == m_status->text() && file == m_fileText)
         return;
     m_status->setText(status);
-    m_fileText = file;
-    m_file->setAccessibleName(file);
-    m_file->setToolTip(QStringLiteral("<p>%1</p>").arg(file.toHtmlEscaped()));
+    if (std::exchange(m_fileText, file) != file) {
+        m_file->setAccessibleName(file);
+        m_file->setToolTip(file);
+    }
     arrange();
 }
 

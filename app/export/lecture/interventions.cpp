@@ -18,6 +18,13 @@ struct InterventionText
     Q_DECLARE_TR_FUNCTIONS(InterventionText)
 };
 
+/// Faults of messages have lines of their own.
+bool decidesResult(UserAction action)
+{
+    return isRetry(action) || action == UserAction::Kill || action == UserAction::DeleteRecords ||
+           action == UserAction::MoveClock;
+}
+
 QStringList messageFaultLines(const Recording &run)
 {
     const Experiment &experiment = run.experiment;
@@ -43,13 +50,13 @@ QStringList messageFaultLines(const Recording &run)
 
 QStringList interventionsIn(const Recording &run)
 {
-    ManualActionReader reader(run.experiment);
+    UserActionTracker tracker;
     QStringList during, after;
     bool hasEnded = false;
     for (const Event &event : run.events) {
         hasEnded = hasEnded || event.kind == EventKind::RunEnded;
-        if (const QString action = reader.read(event); !action.isEmpty())
-            (hasEnded ? after : during) << action;
+        if (const UserAction action = tracker.read(event, run.experiment); decidesResult(action))
+            (hasEnded ? after : during) << userActionText(action, event, run.experiment);
     }
     QStringList lines = messageFaultLines(run);
     if (!during.isEmpty())

@@ -6,7 +6,7 @@
 #include "export/sheet/labsheets.h"
 #include "export/sheet/rowstatus.h"
 #include "narration/prediction.h"
-#include "narration/runalignment.h"
+#include "trace/runalignment.h"
 
 #include <QCoreApplication>
 

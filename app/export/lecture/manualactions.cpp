@@ -27,112 +27,46 @@ FaultPlace placeOfKill(const Event &kill, const Experiment &experiment)
     return kill.op < 0 ? FaultPlace::beforeStep(kill.step) : FaultPlace::insideStep(kill.step, kill.op);
 }
 
-/// A schedule makes the same choices as a user, but it is among the settings.
-QString manualMessageFault(const Event &event, const Experiment &experiment)
+QString killText(const Event &event, const Experiment &experiment)
 {
-    if (!experiment.schedule.isEmpty() || !experiment.messages)
-        return {};
-    if (event.kind == EventKind::RequestLost)
-        return ManualActionText::tr("drop the request");
-    if (event.kind == EventKind::Replied && event.lost && event.instead)
-        return experiment.design.isQueue() ? ManualActionText::tr("drop the ack") : ManualActionText::tr("drop the reply");
-    return event.kind == EventKind::MessageDoubled ? ManualActionText::tr("duplicate a message")
-           : event.kind == EventKind::MessageHeld  ? ManualActionText::tr("delay a message")
-                                                   : QString();
+    if (event.powerCut && experiment.isTraffic())
+        return ManualActionText::tr("simulated power cut, which ends the traffic");
+    const QString action = event.powerCut ? ManualActionText::tr("simulated power cut") : ManualActionText::tr("kill");
+    Experiment killed = experiment;
+    killed.fault.place = placeOfKill(event, experiment);
+    return killed.fault.place ? u"%1 (%2)"_s.arg(action, killLabel(killed)) : action;
 }
 
 } // namespace
 
-QString ManualActionReader::read(const Event &event)
+QString userActionText(UserAction action, const Event &event, const Experiment &experiment)
 {
-    switch (event.kind) {
-    case EventKind::ClientBacksOff:
-        m_backingOff << event.client;
-        m_waiting.remove(event.client);
-        break;
-    case EventKind::ClientGaveUp: m_waiting.remove(event.client); break;
-    case EventKind::Replied:
-        if (!event.lost && !event.late)
-            m_waiting.remove(event.client);
-        break;
-    case EventKind::RunEnded:
-        m_backingOff.clear();
-        m_waiting.clear();
-        m_hasEnded = true;
-        break;
-    case EventKind::RequestSent: return event.request ? readRequest(event) : QString();
-    case EventKind::Killed: return readKill(event);
-    case EventKind::RecordsDeleted: return readDeletion();
-    case EventKind::ClockMoved:
+    switch (action) {
+    case UserAction::Retry: return ManualActionText::tr("retry");
+    case UserAction::RetryWithOtherId: return ManualActionText::tr("retry with another ID");
+    case UserAction::RetryWithOtherPayload: return ManualActionText::tr("retry with another payload");
+    case UserAction::Kill: return killText(event, experiment);
+    case UserAction::DeleteRecords: return ManualActionText::tr("delete records");
+    case UserAction::MoveClock:
         return ManualActionText::tr("clock %1").arg((event.ms < 0 ? u'−' : u'+') + durationText(std::abs(event.ms)));
-    default: break;
+    case UserAction::Reconcile: return ManualActionText::tr("reconcile");
+    case UserAction::StopTraffic: return ManualActionText::tr("stop the traffic");
+    case UserAction::ChangeFile: return ManualActionText::tr("change the file with another program");
+    case UserAction::DropRequest: return ManualActionText::tr("drop the request");
+    case UserAction::DropReply:
+        return experiment.design.isQueue() ? ManualActionText::tr("drop the ack") : ManualActionText::tr("drop the reply");
+    case UserAction::DuplicateMessage: return ManualActionText::tr("duplicate a message");
+    case UserAction::DelayMessage: return ManualActionText::tr("delay a message");
+    case UserAction::None: break;
     }
     return {};
 }
 
-QString ManualActionReader::readKill(const Event &event) const
-{
-    if (!event.byHand)
-        return {};
-    if (event.powerCut && m_experiment.isTraffic())
-        return ManualActionText::tr("simulated power cut, which ends the traffic");
-    const QString action = event.powerCut ? ManualActionText::tr("simulated power cut") : ManualActionText::tr("kill");
-    Experiment killed = m_experiment;
-    killed.fault.place = placeOfKill(event, m_experiment);
-    return killed.fault.place ? u"%1 (%2)"_s.arg(action, killLabel(killed)) : action;
-}
-
-/// The script acts only while no client is busy. It skips its deletion if the user has just made one.
-QString ManualActionReader::readDeletion()
-{
-    const bool isDue = m_experiment.script.followUps.value(m_scriptPosition, FollowUp::Retry) == FollowUp::DeleteRecords;
-    m_scriptPosition += isDue ? 1 : 0;
-    const bool isAtRest = !m_firstRequests.isEmpty() && m_waiting.isEmpty() && m_backingOff.isEmpty();
-    return isDue && isAtRest ? QString() : ManualActionText::tr("delete records");
-}
-
-QString ManualActionReader::readRequest(const Event &event)
-{
-    const bool isAutomatic = m_backingOff.remove(event.client), wasWaiting = m_waiting.contains(event.client);
-    m_waiting << event.client;
-    if (event.tryNo == 1)
-        m_firstRequests[event.client] = *event.request;
-    if (event.tryNo == 1 || isAutomatic)
-        return {};
-    const FollowUp due = m_experiment.script.followUps.value(m_scriptPosition, FollowUp::DeleteRecords);
-    if (due != FollowUp::DeleteRecords && !wasWaiting && !m_hasEnded) {
-        m_retriedByScript << event.client;
-        if (due != FollowUp::RetryAlone && m_retriedByScript.size() >= m_experiment.clients) {
-            m_retriedByScript.clear();
-            ++m_scriptPosition;
-        }
-        return {};
-    }
-    const Request usual = m_experiment.policy.asTry(m_firstRequests[event.client], event.client, event.tryNo);
-    return !event.request->hasSameKey(usual)         ? ManualActionText::tr("retry with another ID")
-           : event.request->payload != usual.payload ? ManualActionText::tr("retry with another payload")
-                                                     : ManualActionText::tr("retry");
-}
-
 const QStringList &ManualActionLog::update(const Experiment &experiment, const QList<Event> &events)
 {
-    if (!m_reader)
-        m_reader.emplace(experiment);
     for (; m_seen < events.size(); ++m_seen) {
-        const Event &event = events[m_seen];
-        const bool isReconciliation = event.kind == EventKind::Refunded ||
-                                      (event.kind == EventKind::CallAnswered && event.worker < 0);
-        QString action = m_reader->read(event);
-        if (event.kind == EventKind::TrafficStopped && event.byHand)
-            action = ManualActionText::tr("stop the traffic");
-        else if (event.kind == EventKind::FileChanged)
-            action = ManualActionText::tr("change the file with another program");
-        else if (isReconciliation)
-            action = ManualActionText::tr("reconcile");
-        else if (action.isEmpty())
-            action = manualMessageFault(event, experiment);
-        if (!action.isEmpty())
-            m_actions << action;
+        if (const UserAction action = m_tracker.read(events[m_seen], experiment); action != UserAction::None)
+            m_actions << userActionText(action, events[m_seen], experiment);
     }
     return m_actions;
 }

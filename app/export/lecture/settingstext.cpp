@@ -133,7 +133,7 @@ QList<NamedSetting> otherSettings(const Experiment &e)
         {SettingsText::tr("Requests"), number(e.plannedRequests()), !e.isTraffic() && e.requestsEach > 1},
         {SettingsText::tr("Request limit"), number(e.trafficRequests),
          e.isTraffic() && e.trafficRequests != usual.trafficRequests},
-        {SettingsText::tr("The failure hits"), targetText(e.target()), e.fault.place && e.plannedRequests() > 1},
+        {SettingsText::tr("Target"), targetText(e), e.fault.place && e.plannedRequests() > 1},
         {SettingsText::tr("Replies before the simulated power cut"), number(e.cutAfterRequests), cutsPowerLater(e)},
         {SettingsText::tr("Primary key on requests"), yesNo(e.design.recordKey), !e.design.recordKey || e.sharedRequest},
         {SettingsText::tr("Records are kept for"), period(e.keepSeconds, SettingsText::tr("no limit")), bool(e.keepSeconds)},

@@ -40,7 +40,7 @@ QString crashText(const TrafficSummary &run)
                          : experiment.isTraffic() && experiment.cutAfterRequests > 0
                              ? TrafficCaptionText::tr("one power cut (target: %1), %2, or earlier after the chosen reply")
                              : TrafficCaptionText::tr("one power cut (target: %1), %2");
-    return text.arg(targetText(experiment.target()), killLabel(experiment));
+    return text.arg(targetText(experiment), killLabel(experiment));
 }
 
 /// The outcome of the power cut that has happened or is still to come.

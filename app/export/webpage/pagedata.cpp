@@ -10,15 +10,15 @@
 #include "export/webpage/pagetraffic.h"
 #include "guarantees/guaranteetext.h"
 #include "model/experiment/tellinggap.h"
+#include "model/history/designrisks.h"
 #include "model/history/runfacts.h"
 #include "model/history/safety.h"
 #include "model/history/timeline.h"
-#include "narration/eventtext.h"
 #include "narration/keymoments.h"
 #include "narration/killpointresults.h"
 #include "narration/scoretext.h"
 #include "narration/storagelayers.h"
-#include "narration/runalignment.h"
+#include "trace/runalignment.h"
 #include "narration/why.h"
 #include "support/i18n/contexts.h"
 #include "trace/tracecaptions.h"
@@ -291,8 +291,8 @@ QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
     } else if (const auto &kill = end.kill(); kill && kill->op < 0) {
         words[u"kill"] = QJsonObject{{kill->relay ? QStringLiteral("relay") : QStringLiteral("gap"), kill->step}};
     }
-    if (const FaultTarget target = run.experiment.target(); target != FaultTarget())
-        words[u"target"] = texts(targetText(target));
+    if (run.experiment.target() != FaultTarget())
+        words[u"target"] = texts(targetText(run.experiment));
     const Judgement judgement = judgementOf(end);
     words[u"end"] = QJsonObject{{QStringLiteral("id"), verdictId(judgement.verdict)},
                                 {QStringLiteral("tone"), classOf(judgement)},
@@ -319,7 +319,15 @@ std::optional<Headline> summaryOf(const QList<SavedRun> &runs)
             return std::nullopt;
         results.outcomes[kill->relay ? base.design.killPointCount() + kill->step : kill->step] = outcomeOf(end);
     }
-    return results.isWhole() ? std::optional(headlineOf({results})) : std::nullopt;
+    if (!results.isWhole())
+        return std::nullopt;
+    // The file has no run without a kill, which would show whether another fault does the same harm.
+    if (!results.fatal().isEmpty() && (!otherFaults(base).isEmpty() || isAlwaysIncomplete(base.design))) {
+        return Headline{Headline::Kind::KillPointResults,
+                        WebPageText::tr("Harm in %1 of %2 runs.").arg(results.fatal().size()).arg(results.cases.size()),
+                        raceCaveat(base), results.outcomes[results.fatal().constFirst()].judgement()};
+    }
+    return headlineOf({results});
 }
 
 } // namespace

@@ -24,7 +24,7 @@ QJsonObject traceJson(const RunTrace &trace, int differingEvent, JsonPool<QStrin
 {
     QJsonArray lanes, rows;
     for (const TraceLane &lane : trace.lanes)
-        lanes.append(QJsonArray{int(lane.kind), texts(lane.title)});
+        lanes.append(QJsonArray{int(lane.kind), texts(lane.title), texts(lane.shortTitle())});
     int previous = 0;
     for (const TraceRow &row : trace.rows) {
         QJsonArray bars;
@@ -32,7 +32,8 @@ QJsonObject traceJson(const RunTrace &trace, int differingEvent, JsonPool<QStrin
             bars.append(QJsonArray{bar.lane, int(bar.above), int(bar.below)});
         const QStringList words{row.actor, row.caption, row.detail, row.change, row.proof, row.text(0), row.text(RunTrace::end)};
         rows.append(QJsonArray{int(row.kind), row.event - std::exchange(previous, row.event), row.position() - row.event,
-                               row.lane, row.target, int(row.arrow), int(row.changeKind), row.provenAt, bars, texts(words)});
+                               row.lane, row.target, int(row.arrow), int(row.changeKind), row.provenAt, bars, texts(words),
+                               int(row.isSafeguard)});
     }
     return {{u"lanes"_s, lanes}, {u"rows"_s, rows}, {u"differs"_s, trace.firstRowFrom(differingEvent)}};
 }

@@ -10,7 +10,7 @@
 #include "guarantees/guaranteetext.h"
 #include "narration/prediction.h"
 #include "narration/requeststatetext.h"
-#include "narration/runalignment.h"
+#include "trace/runalignment.h"
 #include "narration/why.h"
 #include "support/i18n/contexts.h"
 

@@ -57,6 +57,10 @@ struct StepDone
     bool rolledBack = false;            ///< The step failed or came too late, and its transaction was rolled back.
     QString error;                      ///< The message from SQLite or the worker, if the step failed.
     QList<FileOp> ops;                  ///< The step's file operations; see Open::reportsData.
+
+    bool wasLocked() const { return error.contains(u"database is locked"); }
+    /// A unique key rejected the row.
+    bool wasKeyTaken() const { return error.startsWith(u"UNIQUE constraint failed"); }
     bool operator==(const StepDone &) const = default;
 };
 

@@ -139,9 +139,14 @@ void HistoryBuilder::start(const Input &input, const Position &position, const R
     own = position;
     if (own.request < 0)
         return;
-    QList<RequestHistory::Attempt> &attempts = m_requests[own.request].history.attempts;
-    own.attempt = int(attempts.size());
-    attempts.append(attempt);
+    RequestHistory &history = m_requests[own.request].history;
+    const auto hasSameMessage = [&attempt](const RequestHistory::Attempt &other) {
+        return other.message == attempt.message && !other.isFinished && other.interruptedAt < 0;
+    };
+    history.hasOverlap |= !attempt.message && m_requests[own.request].activeAttempts > 0;
+    history.hasRelayOverlap |= attempt.message && std::ranges::any_of(history.attempts, hasSameMessage);
+    own.attempt = int(history.attempts.size());
+    history.attempts.append(attempt);
 }
 
 void HistoryBuilder::startRelayPass(const Input &input)
@@ -170,14 +175,19 @@ void HistoryBuilder::applyStep(const Input &input)
     RequestHistory::Attempt *attempt = attemptAt(positionOf(event.worker));
     if (!attempt)
         return;
+    attempt->wasKeyTaken = facts.wasKeyTaken();
     if (!facts.error.isEmpty())
         return interrupt(input, event.worker, false);
+    attempt->hasUncommittedJob = facts.inTransaction && (attempt->hasUncommittedJob || facts.job);
+    if (facts.called && facts.called->known && targetOf(step) != StepTarget::Cache)
+        attempt->deduplicatedAt = input.index;
     const bool isWeakerCheck = facts.found == false && attempt->check.at >= 0 && !canFindEarlierAttempt(*attempt, step) &&
                                canFindEarlierAttempt(*attempt, attempt->check.step);
     if ((facts.found && !isWeakerCheck) || claimsKey(step, input.now.experiment().designOfTry(event.tryNo))) {
         const bool hasResult = facts.found.value_or(false) && facts.foundResult;
         attempt->check = {input.index, step, hasResult, facts.tookOver,
                           facts.found || attempt->check.at < 0 ? input.index : attempt->check.lookupAt};
+        attempt->check.foundInProgress = facts.found == true && !hasResult && !facts.tookOver;
     }
     if (facts.job) {
         const auto check = step == Step::SetValue ? checkOfIdempotentStep(*attempt, step, input.index) : attempt->check;
@@ -232,6 +242,7 @@ void HistoryBuilder::updateActivity(const Input &input, int worker)
         return;
     TrackedRequest &request = m_requests[position.request];
     request.activeAttempts += isActive ? 1 : -1;
+    request.history.hasOverlap |= request.activeAttempts > 1;
     if (request.tally.inProgress > 0) // Only then does the verdict depend on it.
         input.changed.append(position.request);
 }

@@ -118,7 +118,9 @@ QList<Cause> diagnoseIncomplete(const RequestHistory &history, const Evidence &e
     if (!other)
         return {cause};
     // Had the commit survived, its record would have promised an external effect that the attempt had not made yet.
-    cause.isAlternative = other->kind == CauseKind::CommitLost && interrupted->recordedAt >= 0 && evidence.lacksOutside();
+    const bool wroteOutbox = std::ranges::count(interrupted->writes, Counted::Mails, &RequestHistory::Write::what) > 0;
+    cause.isAlternative = other->kind == CauseKind::CommitLost && interrupted->recordedAt >= 0 && evidence.lacksOutside() &&
+                          !(wroteOutbox && missingEffects(evidence).count(Counted::Charges) == 0);
     return cause.isAlternative ? QList{*other, cause} : QList{*other};
 }
 

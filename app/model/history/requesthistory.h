@@ -19,6 +19,7 @@ struct RequestHistory
         bool foundResult = false;
         bool tookOver = false;
         int lookupAt = -1; ///< The latest lookup, if a successful claim of the key has followed it; otherwise `at`.
+        bool foundInProgress = false;
     };
     /// A job or outbox message that an attempt inserted. It may never be committed.
     struct Write
@@ -47,6 +48,9 @@ struct RequestHistory
         int nextStep = 0;         ///< The index of the step after the last one that succeeded.
         int interruptedAt = -1;   ///< Its worker died, or a step failed.
         int memoryExpiredAt = -1; ///< The keys in its worker's memory expired.
+        int deduplicatedAt = -1;  ///< A service recognised the ID or key of its call, and did nothing.
+        bool hasUncommittedJob = false;
+        bool wasKeyTaken = false; ///< That is why its step failed.
         bool crashed = false;
         bool isFinished = false; ///< It had done all its steps before any interruption.
 
@@ -78,6 +82,8 @@ struct RequestHistory
     QList<Effect> effects = {};
     QList<RecordLoss> recordLosses = {};
     bool hasEarlierEffects = false; ///< An earlier run left some, which are not in `effects`.
+    bool hasOverlap = false;        ///< Two workers handled it at the same time.
+    bool hasRelayOverlap = false;   ///< Two relays picked its message before either had finished.
     int powerCutAt = -1;            ///< The restart after a power cut.
     int lostInPowerCutAt = -1;      ///< The same, if it lost one of the request's jobs or messages.
     int overwrittenAt = -1;

@@ -10,8 +10,8 @@ namespace retrylab {
 
 namespace {
 
-/// By RequestState. A duplicate is stored as its number of copies instead.
-constexpr QStringView kCellCodes = u"osfqapwundgrhi2lbc";
+/// By RequestState. A duplicate is stored as its number of copies instead, and Rejected as NotDone.
+constexpr QStringView kCellCodes = u"osfqapwunndgrhi2lbc";
 static_assert(kCellCodes.size() == requestStateCount);
 
 bool isTrying(const Moment::Client &client)
@@ -58,11 +58,13 @@ RequestState stateOfCompleted(const RequestAssessment &request, bool isShared)
     }
 }
 
-RequestCell finishedCell(const RequestAssessment &request, bool isShared)
+RequestCell finishedCell(const RequestAssessment &request, const Experiment &experiment)
 {
+    if (request.isCorrectlyRefused() && !experiment.isTraffic())
+        return {RequestState::Rejected};
     switch (request.verdict()) {
     case Verdict::Once:
-    case Verdict::OnceNoRecord: return {stateOfCompleted(request, isShared)};
+    case Verdict::OnceNoRecord: return {stateOfCompleted(request, experiment.sharedRequest)};
     case Verdict::Nothing:
         return {request.evidence.robbed ? RequestState::Deleted
                 : request.hasGivenUp    ? RequestState::GaveUp
@@ -142,9 +144,8 @@ QList<RequestCell> requestCells(const Moment &moment)
     QList<RequestCell> cells(assessment.requestCount(), {RequestState::Corrupt});
     if (moment.verdict() == Verdict::Corrupt)
         return cells;
-    const bool isShared = moment.experiment().sharedRequest;
     std::ranges::transform(assessment.requests(), cells.begin(),
-                           [isShared](const RequestAssessment &one) { return finishedCell(one, isShared); });
+                           [&moment](const RequestAssessment &one) { return finishedCell(one, moment.experiment()); });
     for (const int index : moment.hasEnded() ? QList<int>() : activeRequests(moment)) {
         if (cells[index].state == RequestState::DuplicatedAndLost) // Its missing effect may still come.
             cells[index] = duplicatedCell(assessment.requests()[index]);
@@ -183,7 +184,7 @@ std::optional<QList<RequestCell>> decodeCells(QStringView text)
         if (code >= u'2' && code <= u'9')
             cells.append({RequestState::Duplicated, quint8(code.digitValue())});
         else if (kCellCodes.contains(code))
-            cells.append({RequestState(kCellCodes.indexOf(code))});
+            cells.append({RequestState(kCellCodes.lastIndexOf(code))});
         else
             return std::nullopt;
     }

@@ -19,11 +19,12 @@ enum class RequestState : quint8 {
     Unanswered, ///< Done once, but its client never got the result.
     InProgress,
     AwaitingRetry,
-    Unsent,  ///< Its email is still in the outbox.
-    NotDone, ///< It was rejected, or nothing is left of it.
-    Deleted, ///< It was acknowledged, and another program deleted its rows.
-    GaveUp,  ///< Its client used all its attempts, and nothing was done.
-    AtRisk,  ///< It awaits a retry, and its effects and its record disagree.
+    Unsent,   ///< Its email is still in the outbox.
+    Rejected, ///< It reused the ID of another request, and was correctly refused. Traffic has NotDone instead.
+    NotDone,  ///< It was refused for another reason, or nothing is left of it.
+    Deleted,  ///< It was acknowledged, and another program deleted its rows.
+    GaveUp,   ///< Its client used all its attempts, and nothing was done.
+    AtRisk,   ///< It awaits a retry, and its effects and its record disagree.
     HalfDone,
     ReusedId,
     Duplicated,

@@ -10,16 +10,6 @@ namespace retrylab {
 
 namespace {
 
-bool hasMissedFault(const Moment &moment)
-{
-    const Experiment &experiment = moment.experiment();
-    const auto &error = moment.error();
-    return hasMissedKillPoint(moment) || (error && error->code == ErrorCode::ScheduleMismatch) ||
-           (experiment.isTraffic() && experiment.cutAfterRequests > 0 && !moment.hasLostPower()) ||
-           (experiment.script.dropsFirstReply && moment.totals().messageFaults + moment.totals().retries == 0) ||
-           (experiment.service != ServiceFate::Up && moment.reachesOutside() && moment.totals().failedCalls == 0);
-}
-
 bool endedWithoutResult(const Moment::Client &client, const Assessment &run)
 {
     const bool hasFinished = client.state == Moment::Client::State::GaveUp || client.state == Moment::Client::State::Answered;
@@ -32,7 +22,7 @@ Qualifier missingEvidence(const Moment &moment, bool hasEnded, bool isUnanswered
         return Qualifier::Pending;
     if (moment.experiment().fault.place.isAnywhere() && moment.totals().kills > 0 && hasMissedKillPoint(moment))
         return Qualifier::PartlyTested;
-    if (hasMissedFault(moment))
+    if (missedFaultOf(moment) != MissedFault::None)
         return Qualifier::FaultMissed;
     if (isUnanswered)
         return Qualifier::Unanswered;
@@ -58,6 +48,24 @@ bool hasMissedKillPoint(const Moment &moment)
     if (const Design &design = moment.experiment().design; place.isAnywhere())
         return totals.killPointsHit.size() < design.killPointCount() + design.relayKillPointCount();
     return (place.step() && totals.killsAtKillPoint == 0) || (place.relayStep() && totals.killsAtRelayKillPoint == 0);
+}
+
+MissedFault missedFaultOf(const Moment &moment)
+{
+    const Experiment &experiment = moment.experiment();
+    const Moment::Totals &totals = moment.totals();
+    if (hasMissedKillPoint(moment))
+        return experiment.fault.place.isAnywhere() && !experiment.fault.cutsPower() ? MissedFault::RandomKill
+                                                                                    : MissedFault::KillPoint;
+    if (const auto &error = moment.error(); error && error->code == ErrorCode::ScheduleMismatch)
+        return MissedFault::Schedule;
+    if (experiment.isTraffic() && experiment.cutAfterRequests > 0 && !moment.hasLostPower())
+        return MissedFault::PowerCut;
+    if (experiment.script.dropsFirstReply && totals.messageFaults + totals.retries == 0)
+        return MissedFault::LostReply;
+    if (experiment.service != ServiceFate::Up && moment.reachesOutside() && totals.failedCalls == 0)
+        return MissedFault::FailedCall;
+    return MissedFault::None;
 }
 
 Judgement withSafetyRule(Judgement judgement, const Moment &moment, bool hasEnded)

@@ -2,6 +2,7 @@
 
 #include "model/history/designrisks.h"
 #include "model/history/moment.h"
+#include "model/state/requestledger.h"
 
 #include <numeric>
 
@@ -9,7 +10,7 @@ namespace retrylab {
 
 namespace {
 
-/// The faults that are armed in a run, or were applied by hand.
+/// The faults that have acted in a run.
 struct Hazards
 {
     bool killsWorker = false, killsRelay = false; ///< At their kill points.
@@ -43,24 +44,13 @@ bool defersLock(const Experiment &experiment)
     return experiment.design.steps.contains(Step::BeginDeferred) || experiment.designOfTry(2).steps.contains(Step::BeginDeferred);
 }
 
-Hazards hazardsOfSettings(const Experiment &experiment)
+/// Whether a request arrived more often than its crashes and errors explain.
+bool wasResent(const RequestHistory &history)
 {
-    constexpr int shortLockWaitMs = 1000, trafficRoundMs = 20;
-    const Design &design = experiment.design;
-    const QList<FollowUp> &followUps = experiment.script.followUps;
-    const bool timesOut = experiment.firstTryDelayMs >= experiment.policy.timeoutMs ||
-                          (experiment.isTraffic() && experiment.policy.timeoutMs < trafficRoundMs * (design.steps.size() + 5));
-    Hazards hazards;
-    hazards.failsCalls = experiment.service != ServiceFate::Up;
-    hazards.overlaps = (experiment.sharedRequest && experiment.clients > 1) || experiment.messages || timesOut;
-    hazards.racesRelays = experiment.relays > 1;
-    hazards.failsLocks = (experiment.clients > 1 || hazards.overlaps || design.hasOutbox()) &&
-                         (experiment.file.lockWaitMs < shortLockWaitMs || defersLock(experiment));
-    hazards.resends = hazards.overlaps || experiment.script.dropsFirstReply || followUps.contains(FollowUp::Retry);
-    hazards.changesIds = experiment.policy.retryAs == RetryAs::NewNumber || experiment.policy.retryAs == RetryAs::UpperCase;
-    hazards.deletesRecords = experiment.keepSeconds || followUps.contains(FollowUp::DeleteRecords);
-    hazards.sharesScopes = experiment.requestsEach > 1 || experiment.isTraffic();
-    return hazards;
+    const auto ranToItsEnd = [](const RequestHistory::Attempt &one) {
+        return !one.message && (one.interruptedAt < 0 || one.isFinished);
+    };
+    return std::ranges::count_if(history.attempts, ranToItsEnd) > 1;
 }
 
 /// `requests` are those whose harm is in question.
@@ -69,24 +59,29 @@ Hazards hazardsOfRun(const Moment &moment, const QList<int> &requests)
     const Experiment &experiment = moment.experiment();
     const Assessment &run = moment.assessment();
     const Moment::Totals &totals = moment.totals();
-    const FaultPlace &place = experiment.fault.place;
-    Hazards hazards = hazardsOfSettings(experiment);
-    hazards.cutsPower = moment.hasLostPower() || (experiment.fault.cutsPower() && place) ||
-                        (experiment.isTraffic() && experiment.cutAfterRequests > 0);
-    hazards.losesCommits = moment.cut() && losesRows(moment.cut()->effect());
     const bool kills = !experiment.fault.cutsPower();
-    const int plannedKills = kills ? totals.killsAtKillPoint + totals.killsAtRelayKillPoint + totals.killsAfterSkipping : 0;
-    hazards.killsWorker = kills && place.step();
-    hazards.killsRelay = kills && place.relayStep();
-    hazards.killsAnywhere = (kills && place.isAnywhere()) || totals.kills > plannedKills;
-    hazards.overlaps |= totals.delays > 0;
+    const int workerKills = kills ? totals.killsAtKillPoint + totals.killsAfterSkipping : 0;
+    const int relayKills = kills ? totals.killsAtRelayKillPoint : 0;
+
+    Hazards hazards;
+    hazards.killsWorker = workerKills > 0;
+    hazards.killsRelay = relayKills > 0;
+    hazards.killsAnywhere = totals.kills > workerKills + relayKills;
+    hazards.cutsPower = moment.hasLostPower();
+    hazards.losesCommits = moment.cut() && losesRows(moment.cut()->effect());
+    hazards.failsCalls = totals.failedCalls + totals.serviceCrashes > 0;
+    hazards.failsLocks = totals.lockTimeouts > 0;
     hazards.resendsByHand = totals.resends > 0;
-    hazards.resends |= hazards.overlaps || hazards.resendsByHand;
-    hazards.deletesRecords |= totals.deletions + moment.deletedRecords() > 0;
+    hazards.resends = hazards.resendsByHand || totals.messageFaults + totals.delays > 0 ||
+                      (experiment.sharedRequest && experiment.clients > 1);
+    hazards.deletesRecords = totals.deletions + totals.expiries + moment.deletedRecords() > 0;
     hazards.reconciles = run.refunds() + run.addedCharges() > 0;
-    hazards.sharesScopes |= run.requestCount() > (experiment.sharedRequest ? 1 : experiment.clients);
+    hazards.sharesScopes = run.requestCount() > (experiment.sharedRequest ? 1 : experiment.clients);
     for (const int request : requests) {
         const RequestHistory &history = run.history(request);
+        hazards.overlaps |= history.hasOverlap;
+        hazards.racesRelays |= history.hasRelayOverlap;
+        hazards.resends |= history.hasOverlap || wasResent(history);
         hazards.reusesIds |= run.requests()[request].evidence.sharesKey;
         hazards.changesIds |= std::ranges::any_of(
             history.attempts, [&history](const RequestHistory::Attempt &one) { return !one.message && one.rid != history.rid; });
@@ -272,6 +267,16 @@ std::optional<QList<RequestHistory::Attempt>> attemptsAtCut(const Moment &moment
     return attempts;
 }
 
+/// Such a cause would speak of a record that the design never writes.
+bool namesAbsentRecord(const CauseCount &cause, const Experiment &experiment)
+{
+    const auto storesKey = [](const Design &design) {
+        return storesRecord(design) || design.hasKeyedJobs() || design.steps.contains(Step::Remember);
+    };
+    const bool precedesRecord = cause.kind == CauseKind::CrashBeforeRecord || cause.kind == CauseKind::FailureBeforeRecord;
+    return precedesRecord && !cause.byRelay && !storesKey(experiment.design) && !storesKey(experiment.designOfTry(2));
+}
+
 /// Whether the requests would have none of the harms without all of the causes.
 bool removesHarms(const Moment &moment, const QList<int> &requests, const QList<CauseCount> &causes, const QList<Verdict> &harms,
                   std::optional<CutEffect> otherOutcome = {})
@@ -280,6 +285,8 @@ bool removesHarms(const Moment &moment, const QList<int> &requests, const QList<
     const bool isDeletion = causes.size() == 1 && causes.constFirst().kind == CauseKind::RecordDeleted; // Whoever made it.
     if (causes.isEmpty() || !std::ranges::all_of(causes, isTestable, &CauseCount::kind) || (moment.interfered() && !isDeletion) ||
         std::ranges::any_of(requests, hasEarlierEffects))
+        return false;
+    if (std::ranges::any_of(causes, [&moment](const CauseCount &one) { return namesAbsentRecord(one, moment.experiment()); }))
         return false;
     Hazards hazards = hazardsOfRun(moment, requests);
     hazards.attemptsAtCut = attemptsAtCut(moment, requests);
@@ -329,11 +336,6 @@ bool areCausesTested(const Moment &end, const CutOutcome &outcome)
 {
     return outcome.result.verdict && removesHarms(end, allRequestsOf(end), outcome.causes,
                                                   QList{*outcome.result.verdict} + outcome.otherHarms, outcome.effect);
-}
-
-bool mayHarmWithoutKill(const Experiment &experiment, Verdict harm)
-{
-    return harm != Verdict::Corrupt && mayRemain(experiment, hazardsOfSettings(experiment), harm);
 }
 
 } // namespace retrylab

@@ -3,11 +3,11 @@
 #include "model/events/outcome.h"
 
 // Which of the diagnosed causes may be stated to the user. Causes are stated only if removing them removes the harm, so they are
-// left out wherever another fault of the run could do the same harm. tst_causes checks this by running again without them.
+// left out wherever another fault that acted in the run could do the same harm. A setting that never acted is not a fault.
+// tst_causes checks this by running again without the causes.
 namespace retrylab {
 
 class Moment;
-struct Experiment;
 
 /// False for the kinds that no test can remove.
 bool isTestable(CauseKind kind);
@@ -17,7 +17,5 @@ QList<Cause> testedCauses(const Moment &moment, int request);
 QList<CauseCount> testedCauseCounts(const Moment &moment, std::optional<Verdict> harm = {});
 /// The same rule for another outcome of the run's power cut.
 bool areCausesTested(const Moment &end, const CutOutcome &outcome);
-/// Whether the other settings of an experiment could do this harm if it had no kill point.
-bool mayHarmWithoutKill(const Experiment &experiment, Verdict harm);
 
 } // namespace retrylab

@@ -46,8 +46,9 @@ FaultLog::Kill describeKill(const Event &event, const Experiment &experiment, co
 bool hasSkippedWork(const Experiment &experiment, const WorkerStatus &worker, int nextStep)
 {
     const bool hasMadeJob = worker.hasDone(experiment, [](Step step) { return storesJob(step) && step != Step::InsertKeyedJob; });
-    return !worker.relay &&
-           ((worker.found == true && !hasMadeJob) || (worker.failed < 0 && worker.done.mid(0, nextStep).contains(false)));
+    if (worker.relay || hasMadeJob || worker.hasMadeExternalEffect)
+        return false;
+    return worker.found == true || (worker.failed < 0 && worker.done.mid(0, nextStep).contains(false));
 }
 
 } // namespace
@@ -58,6 +59,9 @@ void FaultLog::apply(const Event &event, const Experiment &experiment, const Wor
     switch (event.kind) {
     case EventKind::MessageHeld: ++m_totals.delays; break;
     case EventKind::RecordsDeleted: ++m_totals.deletions; break;
+    case EventKind::RecordsPurged: ++m_totals.expiries; break;
+    case EventKind::ServiceEnded: m_totals.serviceCrashes += int(event.signal != 0); break;
+    case EventKind::StepDone: m_totals.lockTimeouts += int(event.facts->wasLocked()); break;
     case EventKind::RequestSent:
         m_totals.retries += event.tryNo > 1 ? 1 : 0;
         m_wasRetried = m_kill.has_value();
@@ -67,6 +71,7 @@ void FaultLog::apply(const Event &event, const Experiment &experiment, const Wor
     case EventKind::Replied: m_totals.messageFaults += event.lost ? 1 : 0; break;
     case EventKind::CallAnswered:
         m_totals.failedCalls += int(!event.callAnswer->error.isEmpty() && event.callAnswer->error != protocol::keyConflictError);
+        m_totals.discardedEmails += int(event.call->kind == protocol::Call::Kind::Mail && event.callAnswer->known);
         break;
     case EventKind::Killed:
         m_kill = describeKill(event, experiment, worker);

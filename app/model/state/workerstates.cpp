@@ -15,6 +15,7 @@ void beginAttempt(WorkerStatus &worker, const Event &event, const Experiment &ex
     worker.failed = -1;
     worker.found.reset();
     worker.replied = false;
+    worker.hasMadeExternalEffect = false;
 }
 
 void endAttempt(WorkerStatus &worker)
@@ -63,6 +64,8 @@ void completeStep(WorkerStatus &worker, const Event &event, const Experiment &ex
         worker.failed = event.step;
     if (step == Step::Remember)
         worker.remembered.append(worker.request.rid);
+    if (facts.called && !hasFailed && !facts.called->known && targetOf(step) != StepTarget::Cache)
+        worker.hasMadeExternalEffect = true;
     if (facts.found)
         worker.found = facts.found;
 }

@@ -23,11 +23,12 @@ struct WorkerStatus
     QList<FileOp> opsDone;        ///< The step's earlier file operations.
     bool inTransaction = false;
     protocol::TxnState txn = protocol::TxnState::None;
-    QList<bool> done;          ///< For each step, whether this attempt has completed it.
-    int failed = -1;           ///< The step that returned an error.
-    std::optional<bool> found; ///< The result of this attempt's latest lookup.
-    bool replied = false;      ///< The client has received this attempt's reply.
-    QList<JobRow> ghostJobs;   ///< Inserted but not committed, as are the next two.
+    QList<bool> done;                   ///< For each step, whether this attempt has completed it.
+    int failed = -1;                    ///< The step that returned an error.
+    std::optional<bool> found;          ///< The result of this attempt's latest lookup.
+    bool replied = false;               ///< The client has received this attempt's reply.
+    bool hasMadeExternalEffect = false; ///< A service has sent an email or made a charge for this attempt.
+    QList<JobRow> ghostJobs;            ///< Inserted but not committed, as are the next two.
     QList<RecordRow> ghostRecords;
     QList<OutboxRow> ghostMessages;
     bool relay = false;                 ///< Its steps are those of Design::relay.

@@ -1,7 +1,6 @@
 // Runs as files: what was kept is what is seen again.
 #include "export/runfile/runfile.h"
 #include "export/runfile/runjson.h"
-#include "narration/eventtext.h"
 #include "narration/headline.h"
 #include "narration/why.h"
 #include "support/answerfirst.h"
@@ -22,7 +21,7 @@ QStringList toldAt(const Timeline &timeline, qsizetype position)
     QStringList told{headlineOf(moment).text, explain(moment).title};
     told << explain(moment).paragraphs;
     if (position > 0)
-        told << describe(timeline.events()[position - 1], timeline.experiment());
+        told << fieldsOf(timeline.events()[position - 1]);
     for (const Moment::Job &job : moment.jobs())
         told << QStringLiteral("%1 %2 %3").arg(job.row.id).arg(job.row.payload).arg(job.origin.worker);
     for (const Moment::Record &record : moment.records())

@@ -121,9 +121,11 @@ class TestCauses : public QObject
         return ids.join(" + ");
     }
 
-    /// Plays the plan without the causes. A power cut has its worst outcome, but loses rows only if the original one did.
+    /// Plays the plan without the causes and the faults that never acted. A power cut has its worst outcome, but loses rows only
+    /// if the original one did.
     Moment endWithout(RunPlan plan, const QList<Cause> &causes, const Timeline &original)
     {
+        removeIdleFaults(plan, original.events());
         for (const Cause &cause : causes) {
             if (!removeCause(plan, cause, original.events()))
                 qFatal("%s is stated, but cannot be removed", qPrintable(causeId(cause.kind)));
@@ -206,20 +208,19 @@ class TestCauses : public QObject
         checkMarker(plan, run, name, results);
     }
 
-    /// A kill point's marker shows a harm only if the same settings do not do that harm without the kill.
+    /// A kill point's marker shows a harm exactly if the same settings do not do that harm without the kill.
     void checkMarker(const RunPlan &plan, const Timeline &run, const QString &name, Results &results)
     {
         const Experiment &experiment = plan.experiment;
         if (!plan.actions.isEmpty() || !plan.turns.isEmpty() || experiment.isTraffic() || experiment.script != Script())
             return;
-        const KillPointResults markers{{Case{{}, experiment}}, {{0, outcomeOf(run.latest())}}};
-        const Verdict harm = markers.ofSteps().value(0).verdict;
-        if (!isBad(harm))
-            return;
         RunPlan unkilled = plan;
-        unkilled.experiment.fault.place = {};
-        if (const Moment end = play(unkilled).latest(); end.assessment().harmCount(harm) > 0)
-            results.problems << QString("%1: marked %2, which needs no kill. %3").arg(name, verdictId(harm), plan.description());
+        unkilled.experiment = caseWithoutKill({{}, experiment}).experiment;
+        const Moment end = play(unkilled).latest();
+        const KillPointResults markers{{Case{{}, experiment}}, {{0, outcomeOf(run.latest())}}, outcomeOf(end)};
+        const bool needsKill = end.assessment().harmCount(run.latest().verdict()) == 0;
+        if (isBad(markers.ofSteps().value(0).verdict) != needsKill)
+            results.problems << QString("%1: the marker disagrees with a run without the kill. %2").arg(name, plan.description());
     }
 
     static QList<RunPlan> examplesOfEachKind()

@@ -1,5 +1,4 @@
 #include "model/history/timeline.h"
-#include "narration/eventtext.h"
 #include "narration/why.h"
 #include "support/labtest.h"
 
@@ -159,7 +158,7 @@ private Q_SLOTS:
         }
         QCOMPARE(window.events().size(), 1 + Timeline::kMostWatched);
         QCOMPARE(window.events().constLast().times, 2001 - Timeline::kMostWatched);
-        QVERIFY(describe(window.events().constLast(), {}).contains(QLocale().toString(2001 - Timeline::kMostWatched)));
+        QVERIFY(describedEvents(window).contains(QLocale().toString(2001 - Timeline::kMostWatched)));
         QCOMPARE(window.events().constLast().changes->rows.jobsAdded.size(), 10);
         tell(at(EventKind::RecordsDeleted));
         QCOMPARE(window.latest().jobs().size(), 10);
@@ -186,7 +185,6 @@ private Q_SLOTS:
             changes->rows.recordsRemoved = {17};
             event.changes = changes;
             moment.apply(event);
-            QVERIFY(!describe(event, moment.experiment()).isEmpty());
         }
         QVERIFY(moment.clients().size() > 0);
     }

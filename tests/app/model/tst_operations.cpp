@@ -4,7 +4,6 @@
 #include "model/history/trafficscore.h"
 #include "narration/killpointresults.h"
 #include "narration/powercuttext.h"
-#include "narration/turndescription.h"
 #include "narration/why.h"
 #include "simulation/engine/replayer.h"
 #include "support/labtest.h"
@@ -279,7 +278,7 @@ private Q_SLOTS:
         };
         const auto old = loadRuns(RETRYLAB_SOURCE_DIR "/tests/data/power-cut-without-causes.retrylab");
         QVERIFY(old && writeRuns(*old).startsWith("retrylab-runs 2\n"));
-        QCOMPARE(labelsOf(old->constFirst()).value(1), "lost: even though every committed row survived");
+        QCOMPARE(labelsOf(old->constFirst()).value(1), "lost; the cut lost no committed row");
 
         const Timeline run = withRetries(old->constFirst().recording.experiment, {});
         const QTemporaryDir folder;
@@ -312,13 +311,9 @@ private Q_SLOTS:
     void aStepThatRepeatsAnEffectIsMarked()
     {
         const Timeline run = LabTest().run(setUp("effect-only", "before-reply"));
-        QList<TurnDescription::Tone> tones;
-        for (qsizetype i = 0; i < run.events().size(); ++i) {
-            if (const Event &event = run.events()[i]; event.kind == EventKind::StepDone && event.facts->job)
-                tones << TurnDescription::of({Choice::Kind::Step, event.worker}, run.at(i), {&event, 1}, run.experiment()).tone;
-        }
-        QCOMPARE(tones.last(), TurnDescription::Tone::Bad);
-        QVERIFY(tones.first() != TurnDescription::Tone::Bad);
+        const QStringList inserts = describedEvents(run).split(u'\n').filter("INSERT jobs, job");
+        QCOMPARE(inserts.size(), 2);
+        QVERIFY(inserts.constLast().contains("a duplicate") && !inserts.constFirst().contains("a duplicate"));
     }
 
     SLOW void theTerminalNamesTheFaultAndTheRequests()
@@ -326,7 +321,7 @@ private Q_SLOTS:
         const QString outage = retrylabRun({"attack", "payment-with-key", "--service", "down"}).out.simplified();
         QVERIFY(outage.contains("Because the service fails") && !outage.contains("With a kill"));
         const QString values = retrylabRun({"attack", "set-value", "--tries", "1"}).out;
-        QVERIFY(values.contains("receives request-7 “report”") && values.contains("receives request-7/2 “report/2”"));
+        QVERIFY(values.contains("request-7 “report”") && values.contains("request-7/2 “report/2”"));
         QVERIFY(
             retrylabRun({"check", "one-commit", "--journal", "WAL", "--kill", "0", "--format", "csv"}).out.contains(",WAL,FULL"));
     }

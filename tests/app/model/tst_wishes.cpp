@@ -1,4 +1,3 @@
-#include "narration/eventtext.h"
 #include "narration/why.h"
 #include "support/labtest.h"
 
@@ -144,7 +143,7 @@ private Q_SLOTS:
         const Timeline timeline = lab.run(experiment);
         const Event &replied = timeline.events()[indexOfFirst(timeline, EventKind::Replied)];
         QCOMPARE(replied.lost, isLost);
-        QCOMPARE(describe(replied, experiment).contains("lost"), isLost);
+        QCOMPARE(describedEvents(timeline).contains("reply lost"), isLost);
         const Moment killed = timeline.at(indexOfFirst(timeline, EventKind::Killed) + 1);
         QVERIFY(killed.kill());
         QCOMPARE(killed.kill()->replyLost, isLost);

@@ -189,7 +189,7 @@ private Q_SLOTS:
             if (const auto question = questionNow(run.at(i + 1), run.events()[i]))
                 said << wordsOf(*question).second;
         }
-        QCOMPARE(said, QStringList{"The client will retry after 3 h. Records are kept for 1 h."});
+        QCOMPARE(said, QStringList{"The server crashed. The client will retry after 3 h. Records are kept for 1 h."});
         QVERIFY(headlineOf(run.latest()).detail.startsWith("Cause: a deleted or expired record."));
     }
 

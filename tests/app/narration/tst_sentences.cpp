@@ -1,7 +1,6 @@
 // The wording of results. RETRYLAB_SENTENCES=FILE writes every sentence of the generated runs, with examples, for a review.
 #include "model/history/requeststate.h"
 #include "model/history/safety.h"
-#include "narration/eventtext.h"
 #include "narration/headline.h"
 #include "narration/killpointresults.h"
 #include "narration/powercuttext.h"
@@ -9,6 +8,7 @@
 #include "narration/why.h"
 #include "support/randomruns.h"
 #include "support/terminal.h"
+#include "trace/tracecaptions.h"
 
 using namespace retrylab;
 
@@ -31,18 +31,14 @@ public:
             isExample = true;
             lines << "  >> " + place + ": " + text;
         };
+        lines << describedEvents(run);
         Moment now(experiment);
         for (qsizetype i = 0; i < run.events().size(); ++i) {
             const Event &event = run.events()[i];
             now.apply(event);
-            const QList quiet{EventKind::StepReached, EventKind::WorkerStarted, EventKind::FilesSeen, EventKind::CallSent,
-                              EventKind::ServiceStarted};
-            if (!quiet.contains(event.kind))
-                lines << (event.kind == EventKind::StepDone ? QString("w%1 ").arg(event.worker + 1) : QString()) +
-                             describe(event, experiment);
             if (event.kind == EventKind::RunEnded)
                 lines << QString("(%1, emails %2, charges %3; %4)")
-                             .arg(rowsLeftText(now.counts()))
+                             .arg(rowCountText(now.counts()))
                              .arg(now.mails().size())
                              .arg(now.chargeCount())
                              .arg(verdictLabel(judgementOf(now)));
@@ -222,14 +218,14 @@ private Q_SLOTS:
                  qPrintable(headline.whole()));
     }
 
-    void aLostCommitIsNotBlamedIfTheEmailIsLostAnyway()
+    void aServiceThatWasNeverCalledDoesNotHideALostCommit()
     {
         Experiment experiment = cutAt(u"outbox-mark-first", "after-reply", Synchronous::Normal);
         experiment.file.journal = Journal::Wal;
         experiment.service = ServiceFate::Down;
         const Headline headline = finalHeadline(LabTest().run(experiment));
         QCOMPARE(headline.verdict, Judgement(Verdict::Lost));
-        QVERIFY2(!headline.detail.contains("Cause: a commit lost"), qPrintable(headline.detail));
+        QVERIFY2(headline.detail.contains("Cause: a commit lost"), qPrintable(headline.detail));
     }
 
     void aMarkerDoesNotClaimALossThatNeedsNoKill()
@@ -241,6 +237,7 @@ private Q_SLOTS:
             KillPointResults results{killPointCases(experiment)};
             for (const int point : {3, 5})
                 results.outcomes[point] = outcomeOf(lab.run(results.cases[point].experiment).latest());
+            results.withoutKill = outcomeOf(lab.run(experiment).latest());
             return results;
         };
         const KillPointResults down = sweep(ServiceFate::Down), up = sweep(ServiceFate::Up);

@@ -510,9 +510,9 @@ private:
             if (lane.kind == Lane::Client && lane.owner != TraceLane::otherClients)
                 withLanes << lane.owner;
         }
-        require(withLanes.size() <= 4, "at most four clients have lanes");
+        require(withLanes.size() <= 6, "at most six clients have lanes");
         require(clients.contains(withLanes) || m_history.run().experiment.sharedRequest, "only its own clients have lanes");
-        require(clients.size() > 4 || withLanes.contains(clients), "each of up to four clients has a lane");
+        require(clients.size() > 6 || withLanes.contains(clients), "each of up to six clients has a lane");
         const auto addDuplicates = [&](const auto &rows, int count) {
             for (const auto &row : rows) {
                 if (count > 1 && row.origin.client >= 0 && isTraced(m_history.requestOf(row.origin)))
@@ -536,7 +536,9 @@ private:
         for (const TraceRow &row : m_trace.rows) {
             m_event = row.event;
             require((row.provenAt >= 0) == !row.proof.isEmpty(), "exactly the highlighted rows have a proof");
-            if (row.provenAt >= 0)
+            if (row.isSafeguard)
+                require(row.provenAt > row.event && row.provenAt <= end, "a safeguard is noted once the result is there");
+            else if (row.provenAt >= 0)
                 require(row.provenAt > row.event && row.provenAt <= end && isHarmedAt(row.provenAt),
                         "a row is highlighted once the harm is there");
         }

@@ -224,7 +224,7 @@ private Q_SLOTS:
         experiment.policy.backoffMs = 0;
         QStringList emails;
         for (const TraceRow &row : traceOf(experiment).rows) {
-            if (row.change.contains("email") && row.isHighlighted(RunTrace::end))
+            if (row.change.contains("email") && row.isHighlighted())
                 emails << row.change;
         }
         QCOMPARE(emails, (QStringList{"1 email", "2 emails"}));
@@ -305,8 +305,8 @@ private Q_SLOTS:
     void theOtherClientsOfARaceShareALane()
     {
         const RunTrace trace = traceOf(race(u"lookup-outside", 10));
-        QCOMPARE(std::ranges::count(trace.lanes, TraceLane::Kind::Client, &TraceLane::kind), 5);
-        QVERIFY2(trace.text().contains("6 more workers: SELECT requests"), qPrintable(trace.text()));
+        QCOMPARE(std::ranges::count(trace.lanes, TraceLane::Kind::Client, &TraceLane::kind), 7);
+        QVERIFY2(trace.text().contains("4 more workers: SELECT requests"), qPrintable(trace.text()));
     }
 
     void aPlaybackHasOneRowForEachEvent()
@@ -325,8 +325,8 @@ private Q_SLOTS:
         for (int i = 0; i < history.size(); ++i) {
             QCOMPARE(trace.rows[i].event, i);
             QCOMPARE(trace.rows[i].kind, history[i].second);
-            QCOMPARE(trace.rows[i].isHighlighted(RunTrace::end), playback.events[i].isWrong);
-            QVERIFY(!trace.rows[i].isHighlighted(i));
+            QCOMPARE(trace.rows[i].isHighlighted(), playback.events[i].isWrong);
+            QVERIFY(!trace.rows[i].isHighlighted() || trace.rows[i].provenAt > i);
         }
     }
 };

@@ -142,6 +142,30 @@ void removeErrors(Experiment &experiment, const Event &failure)
 
 } // namespace
 
+void removeIdleFaults(RunPlan &plan, const QList<Event> &events)
+{
+    Experiment &experiment = plan.experiment;
+    const auto never = [&events](const auto &matches) { return std::ranges::none_of(events, matches); };
+    const auto lacks = [&never](EventKind kind) { return never([kind](const Event &event) { return event.kind == kind; }); };
+    if (lacks(EventKind::RecordsPurged))
+        experiment.keepSeconds.reset();
+    if (lacks(EventKind::ServiceEnded) && never([](const Event &event) { return !event.callAnswer->error.isEmpty(); }))
+        experiment.service = ServiceFate::Up;
+    if (never([](const Event &event) { return event.tryNo > 1 && event.kind == EventKind::RequestReceived && !event.relay; }))
+        experiment.policy.retryAs = RetryAs::Same;
+    if (never([](const Event &event) { return event.lost; }))
+        experiment.script.dropsFirstReply = false;
+    if (never([](const Event &event) { return event.facts->error.contains("locked"); }))
+        experiment.file.lockWaitMs = limits::lockWaitMs.high;
+    if (never([](const Event &event) { return event.kind == EventKind::Killed && event.relay; }))
+        experiment.fault.place = experiment.fault.place.isAnywhere() ? experiment.fault.place
+                                                                     : experiment.fault.place.withRelayStep({});
+    if (lacks(EventKind::Killed)) {
+        experiment.fault.place = {};
+        experiment.cutAfterRequests = 0;
+    }
+}
+
 bool removeCause(RunPlan &plan, const Cause &cause, const QList<Event> &events)
 {
     using Action = RunPlan::Action;

@@ -11,5 +11,7 @@ bool repairCause(Experiment &experiment, const Cause &cause);
 /// Takes what a cause names out of any plan, and leaves its other faults: the crash, the error, the deletion, the overlap of
 /// attempts, or the flaw in the design. `events` are those of the run that had the cause. Returns false if it cannot be removed.
 bool removeCause(RunPlan &plan, const Cause &cause, const QList<Event> &events);
+/// Takes out the settings for faults that did not occur in `events`. A run without a cause could set them off.
+void removeIdleFaults(RunPlan &plan, const QList<Event> &events);
 
 } // namespace retrylab

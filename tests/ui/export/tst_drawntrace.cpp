@@ -30,10 +30,12 @@ public:
     /// Finds the titles of the lanes, and reads rows from `first` on. Returns the index after the last, or -1 without titles.
     int read(const RunTrace &trace, int first)
     {
-        QStringList titles;
-        for (const TraceLane &lane : trace.lanes)
+        QStringList titles, shortTitles;
+        for (const TraceLane &lane : trace.lanes) {
             titles << lane.title;
-        const QString legend = squeezed(titles.join(u',')), header = squeezed(titles.join(u' '));
+            shortTitles << lane.shortTitle();
+        }
+        const QString legend = squeezed(shortTitles.join(u' ')), header = squeezed(titles.join(u' '));
         const qsizetype atLegend = m_text.indexOf(legend, m_at), atHeader = m_text.indexOf(header, m_at);
         if (atLegend < 0 && atHeader < 0)
             return -1;
@@ -41,6 +43,10 @@ public:
         const qsizetype start = isLegend ? atLegend : atHeader;
         m_otherText += m_text.sliced(m_at, start - m_at);
         m_at = start + (isLegend ? legend : header).size();
+        for (const TraceLane &lane : isLegend ? trace.lanes : QList<TraceLane>()) { // The key to the short titles.
+            const QString entry = squeezed(lane.shortTitle() + u'=' + lane.title).remove(QRegularExpression(R"(\d)"));
+            m_at += m_text.sliced(m_at).startsWith(entry) ? entry.size() : 0;
+        }
         int row = first;
         for (; row < trace.rows.size(); ++row) {
             const qsizetype top = m_at;

@@ -634,7 +634,7 @@ private Q_SLOTS:
             return ended.code == 0 ? runProgram("pdftotext", {"-layout", path, "-"}).out.simplified() : ended.errors;
         };
         const QString harm = textOfPart("effect-first", "before-insert-record");
-        QVERIFY2(harm.contains("A crash between an effect and its record If an effect becomes permanent"), qPrintable(harm));
+        QVERIFY2(harm.contains("A crash between an effect and its record Attempt 1 committed job 1."), qPrintable(harm));
         QCOMPARE(harm.section("Only the rows that show the harm: ", 1),
                  "client worker database INSERT jobs job 1 without its record 1 job, 0 records killed before INSERT requests "
                  "SELECT requests no record so it looks new INSERT jobs job 2 a duplicate 2 jobs, 0 records");

@@ -127,7 +127,7 @@ private:
         QTRY_VERIFY(!m_window->view().awaitsResults());
         walk(faults);
         click<QToolButton>("moreSettings");
-        for (const auto tab : {TraceColumn::Why, TraceColumn::Code, TraceColumn::Storage, TraceColumn::Levels}) {
+        for (const auto tab : {TraceColumn::Code, TraceColumn::Storage, TraceColumn::Levels}) {
             showLabTab(tab);
             if (tab == TraceColumn::Levels)
                 QTRY_VERIFY(find<LevelGridView>()->itemCount() > 0 && find<LevelGridView>()->grid().isComplete());

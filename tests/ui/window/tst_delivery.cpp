@@ -141,7 +141,7 @@ private Q_SLOTS:
         QTRY_COMPARE(currentRow(), "client: request-7, lost in the network");
         run();
         QCOMPARE(headline(), "Not tested: nothing crashed at the kill point.");
-        QCOMPARE(label("whyTitle"), "The fault was not tested");
+        QCOMPARE(label("whyTitle"), "Not tested: nothing crashed at the kill point");
     }
 
     void aDelayedRequestIsPendingUntilItIsHandled()
@@ -155,8 +155,7 @@ private Q_SLOTS:
         QVERIFY2(headlineDetail().contains("A message is still delayed"), qPrintable(headlineDetail()));
         QTRY_VERIFY(find<QPushButton>("letMessageArrive")->isVisible());
         click<QPushButton>("letMessageArrive");
-        QTRY_COMPARE(label("whyTitle"), "The run is in progress");
-        QVERIFY(!label("why").contains("exactly once"));
+        QTRY_VERIFY(label("whyTitle").isEmpty() && label("why").isEmpty());
         run();
         QCOMPARE(now().verdict(), Verdict::Duplicate);
     }

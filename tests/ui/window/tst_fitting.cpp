@@ -191,8 +191,7 @@ class TestFitting : public QObject, private PagesTest
         settle();
         look("lab, after a run");
         seeColumns();
-        for (const auto tab :
-             {TraceColumn::Why, TraceColumn::Code, TraceColumn::Storage, TraceColumn::Levels, TraceColumn::Trace}) {
+        for (const auto tab : {TraceColumn::Code, TraceColumn::Storage, TraceColumn::Levels, TraceColumn::Trace}) {
             showLabTab(tab);
             look(*m_window, QStringLiteral("lab, ") + find<QTabBar>("labTabs")->tabText(tab));
         }

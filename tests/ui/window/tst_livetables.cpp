@@ -111,17 +111,16 @@ private Q_SLOTS:
     {
         run(u"effect-first", "before-insert-record", 3);
         auto *diagram = m_window->view().findChild<TimelineView *>();
-        QVERIFY(traceRows().constFirst().startsWith("client 3: "));
-        clickRow("jobs", 0);
         QVERIFY(traceRows().constFirst().startsWith("client 1: "));
+        clickRow("jobs", 2);
+        QVERIFY(traceRows().constFirst().startsWith("client 3: "));
         diagram->pickRequest(1); // tst_timelineview clicks for this.
         QCOMPARE(panel("jobs")->highlightedRows().size(), 2);
         QCOMPARE(panel("requests")->highlightedRows().size(), 1);
         QVERIFY(!find<QTableView>("jobs")->selectionModel()->hasSelection());
         QVERIFY(column("jobs", 4).value(1).contains("client 2"));
         QCOMPARE(label("whyTitle"), "A crash between an effect and its record");
-        QCOMPARE(label("verdict"), "×2 duplicate");
-        showLabTab(TraceColumn::Trace);
+        QVERIFY(label("why").startsWith("Attempt 1 committed job 2."));
         QVERIFY2(headlineDetail().contains("from client 2") && !headlineDetail().contains("client 3"),
                  qPrintable(headlineDetail()));
         const QList<Event> events = m_window->session().timeline().events();
@@ -141,8 +140,8 @@ private Q_SLOTS:
         QCOMPARE(moments.constLast().at(1).toInt(), kill.worker);
         find<QSlider>("rewind")->setValue(find<QSlider>("rewind")->maximum());
         QTest::keyClick(&diagram->traceView(), Qt::Key_Escape);
-        QCOMPARE(traceRows().filter("killed"), QStringList{killRowOf(now().kill()->worker)});
-        QVERIFY2(headlineDetail().contains("from client 3"), qPrintable(headlineDetail()));
+        QCOMPARE(traceRows().filter("killed"), QStringList{killRowOf(0)});
+        QVERIFY2(headlineDetail().contains("from client 1"), qPrintable(headlineDetail()));
     }
 
     void bothRowsOfADuplicateAreInView()
@@ -178,15 +177,11 @@ private Q_SLOTS:
         QVERIFY(!jobs->verticalHeader()->sectionsHidden());
     }
 
-    void aQueueShowsItsAckAndRedelivery()
+    void aQueueShowsItsAckAndRedeliveryOnlyInTheTrace()
     {
-        run(u"queue-done-last", "after-commit");
-        QCOMPARE(column("jobs", 4), (QStringList{"delivery 1", "delivery 2"}));
-        QCOMPARE(traceRows().filter("killed"), QStringList{"consumer 1: killed, before ack"});
-        QCOMPARE(subjectHistory(),
-                 (QStringList{"request-7: waiting in the queue", "request-7: delivered, no ack yet",
-                              "request-7: no ack, so it will be redelivered", "request-7: redelivered, no ack yet",
-                              "request-7: acknowledged and removed after 2 deliveries"}));
+        run(u"queue-inbox", "before-commit");
+        QVERIFY(!traceRows().filter("delivery 2").isEmpty() && traceRows().constLast().endsWith(": ack"));
+        QVERIFY(!find<QListWidget>("subject"));
     }
 
     void aLeaseShowsItsRemainingTime()
@@ -224,7 +219,7 @@ private Q_SLOTS:
         QCOMPARE(counts, (QStringList{"0,0", "1,1", "1,0", "2,1"}));
     }
 
-    void aRewoundRetentionRunHighlightsItsHarmOnlyOnceItHasHappened()
+    void aRewoundRetentionRunKeepsItsHighlights()
     {
         turnTo(MainWindow::Page::Retention);
         auto *slider = find<QSlider>("retentionRewind");
@@ -234,8 +229,7 @@ private Q_SLOTS:
         const auto *jobs = page.findChild<QTableView *>("jobs")->model();
         for (int position = 0; position <= slider->maximum(); ++position) {
             slider->setValue(position);
-            const bool hasDuplicate = jobs->index(1, 0).data().toString() == u"copy of 1";
-            QCOMPARE(showntrace::rows(page).filter("the key is gone").size(), hasDuplicate ? 1 : 0);
+            QCOMPARE(showntrace::rows(page).filter("the key is gone").size(), 1);
             QCOMPARE(page.findChild<QLabel *>("whyTitle")->text(), "The record was deleted");
             QVERIFY(band->itemText(band->currentItem()).contains("duplicate"));
         }

@@ -1,4 +1,3 @@
-#include "narration/eventtext.h"
 #include "pages/designs/breakview.h"
 #include "pages/designs/searchoutcomelist.h"
 #include "pages/designs/storypanel.h"
@@ -287,7 +286,7 @@ private Q_SLOTS:
         openWindow({1366, 768});
         showDesigns(DesignsView::Search);
         const auto *text = page()->findChild<WhyPanel *>()->findChild<QTextEdit *>();
-        QTRY_VERIFY(text->toPlainText().startsWith("If an effect becomes permanent before its record"));
+        QTRY_VERIFY(text->toPlainText().startsWith("Attempt 1 committed job 1."));
         QVERIFY(text->isVisible() && page()->findChild<StoryPanel *>()->isVisible());
         chooseIn("builtDesign", findDesign(u"one-commit")->title());
         QTRY_VERIFY(text->toPlainText().startsWith("Kills:"));
@@ -300,15 +299,9 @@ private Q_SLOTS:
         openWindow({1366, 768});
         fullSpeed();
         runClients(1);
-        QStringList sentences;
-        for (const Event &event : m_window->session().timeline().events())
-            sentences << describe(event, now().experiment());
         const QStringList rows = showntrace::rows(m_window->view());
         QVERIFY2(rows.contains("worker 1: killed, before INSERT requests") && rows.constLast().startsWith("worker 2: NEW"),
                  qPrintable(rows.join(u'\n')));
-        QVERIFY(sentences.contains("Worker 2, next step: reply."));
-        const QString killed = QStringLiteral("Worker 1 (PID %1) was killed").arg(now().kill()->pid);
-        QCOMPARE(sentences.filter(killed).size(), 1);
     }
 
     void transitionsNeverDelayARun()

@@ -353,7 +353,8 @@ private Q_SLOTS:
             key(panel);
             savePicture(QKeySequence(panel).toString());
             QVERIFY(m_window->view().width() <= m_window->width());
-            QVERIFY(isShown(panel == Qt::Key_C ? "code" : "why") && !diagram().isVisible() && isShown("layers"));
+            QVERIFY(isShown(panel == Qt::Key_C ? "code" : "why") && isShown("layers"));
+            QCOMPARE(diagram().isVisible(), panel == Qt::Key_Y); // The explanation stands under the trace.
         }
         key(Qt::Key_Y);
         m_window->showPage(MainWindow::Page::Retention);

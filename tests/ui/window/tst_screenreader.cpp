@@ -165,7 +165,7 @@ private Q_SLOTS:
         almostFullSpeed();
         s_spoken.clear();
         press("run");
-        QTRY_COMPARE(timesSpoken("How many jobs"), 1);
+        QTRY_COMPARE(timesSpoken("how many jobs"), 1);
         QCOMPARE(timesSpoken("Press 0, 1 or 2"), 1);
         QCOMPARE(m_window->focusWidget()->objectName(), "headline");
         click<QPushButton>("predict2");
@@ -342,11 +342,11 @@ private Q_SLOTS:
         const QList<std::pair<QString, int>> expected{
             {"client: request-7, to worker 1", 0},
             {"worker 1: SELECT requests, no record", 0},
-            {"worker 1: INSERT jobs, job 1 → 1 job, 0 records", 1},
+            {"worker 1: INSERT jobs, job 1, without its record → 1 job, 0 records", 1},
             {"worker 1: killed, before INSERT requests", 1},
             {"client: no reply: timeout after 300 ms, waits 100 ms", 1},
             {"client: request-7, attempt 2, to worker 2", 1},
-            {"worker 2: SELECT requests, no record", 1},
+            {"worker 2: SELECT requests, no record, so it looks new", 1},
             {"worker 2: INSERT jobs, job 2, a duplicate → 2 jobs, 0 records", 2},
             {"worker 2: INSERT requests → 2 jobs, 1 record", 2},
             {"worker 2: NEW: job 2", 2},
@@ -409,19 +409,41 @@ private Q_SLOTS:
         QVERIFY(rail->accessibleDescription().endsWith(s_spoken.constLast()));
     }
 
+    void trafficDoesNotFloodTheBridge()
+    {
+        static QMap<QString, int> counts; // By the name of the object.
+        openWindow({1366, 768});
+        chooseClients(u"continuous");
+        m_window->view().settings().edit([](Experiment &experiment) { experiment.trafficRequests = 10; });
+        almostFullSpeed();
+        Ear::s_hear = [](QAccessibleEvent *event) {
+            ++counts[event->object() ? event->object()->metaObject()->className() + event->object()->objectName() : QString()];
+        };
+        int updates = 0;
+        QObject listener;
+        connect(&m_window->view().playback(), &PlaybackModel::momentChanged, &listener, [&updates] { ++updates; });
+        press("run");
+        settle();
+        Ear::s_hear = hear;
+        QVERIFY(counts.value("QSliderrewind") > 0);
+        QVERIFY2(counts.value("QComboBoxwhichMessage") + counts.value("retrylab::OverviewView") < 10,
+                 "unchanged widgets send events");
+        constexpr int eventsOfStartAndEnd = 80;
+        QVERIFY(std::accumulate(counts.cbegin(), counts.cend(), 0) <= 5 * updates + eventsOfStartAndEnd);
+    }
+
     void explanationIsReadByKeys()
     {
         open();
         fullSpeed();
         press("run");
         settle();
-        openPanel("showExplanation");
         auto *why = find<QTextEdit>("why");
         QVERIFY(why->focusPolicy() & Qt::TabFocus);
         reach(why);
         QAccessibleInterface *text = QAccessible::queryAccessibleInterface(why);
         const QString heard = text->text(QAccessible::Name);
-        QVERIFY2(heard.contains(why->toPlainText()) && heard.contains(verdictWord(now().verdict())), qPrintable(heard));
+        QVERIFY2(heard.contains(why->toPlainText()) && heard.contains(label("whyTitle")), qPrintable(heard));
         QVERIFY(text->state().readOnly);
         // Its caret goes line by line, and a screen reader knows where it is.
         const int before = text->textInterface()->cursorPosition();

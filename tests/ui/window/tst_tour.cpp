@@ -23,14 +23,18 @@ class TestTour : public QObject, private WindowTest
             m_labels << outcome;
     }
 
-    /// Runs, skips the prediction, and waits for the outcomes at the kill points.
+    /// Runs, skips the prediction if there is one, and waits for the outcomes at the kill points.
     void runAndSkip()
     {
+        QTRY_VERIFY(!m_window->view().outcomes().isRunning());
         noteLabels();
+        const bool isOutcomeShown = !killPointOutcomes().contains(QString());
         press("run");
-        QTRY_VERIFY(m_window->view().findChild<HeadlineBar *>()->isAsking());
-        noteLabels();
-        click<QPushButton>("goOnUnasked");
+        if (!isOutcomeShown) {
+            QTRY_VERIFY(m_window->view().findChild<HeadlineBar *>()->isAsking());
+            noteLabels();
+            click<QPushButton>("goOnUnasked");
+        }
         settle();
         QTRY_VERIFY(!killPointOutcomes().contains(QString()) && !killPointOutcomes().contains("…"));
         noteLabels();

@@ -237,15 +237,13 @@ private Q_SLOTS:
         m_window->view().predictions().setRequired(true);
         clickGap(4);
         fullSpeed();
-        showLabTab(TraceColumn::Why);
         press("run");
         QTRY_VERIFY(m_window->view().findChild<HeadlineBar *>()->isAsking());
-        QVERIFY(!find<QTextEdit>("why")->isVisible() && !find<QAction>("showExplanation")->isEnabled());
-        QVERIFY(!find<QTabBar>("labTabs")->isTabEnabled(TraceColumn::Why));
+        QVERIFY(label("why").isEmpty() && !find<QAction>("showExplanation")->isEnabled());
         QVERIFY(!killPointOutcomes().contains("once"));
         click<QAbstractButton>("predict1");
         settle();
-        QVERIFY2(label("why").contains("take effect exactly once"), qPrintable(label("why")));
+        QVERIFY2(label("why").contains("rolled the job back"), qPrintable(label("why")));
         QCOMPARE(label("whyTitle"), "No effect was duplicated or lost");
         QCOMPARE(killPointOutcomes().value(4), "once");
     }

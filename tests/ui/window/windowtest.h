@@ -303,10 +303,16 @@ protected:
     /// What stands there; an explanation has a caret, and is no label.
     QString label(const char *name) const
     {
-        if (m_window->view().isVisible() && (qstrcmp(name, "why") == 0 || qstrcmp(name, "whyTitle") == 0))
+        const bool isOfLab = m_window->view().isVisible() && (qstrcmp(name, "why") == 0 || qstrcmp(name, "whyTitle") == 0);
+        if (isOfLab && m_window->view().playback().isPresenting())
             openPanel("showExplanation");
-        const auto *text = find<QTextEdit>(name);
-        return text ? text->toPlainText() : find<QLabel>(name)->text();
+        QCoreApplication::sendPostedEvents();
+        const QWidget *scope = isOfLab ? static_cast<const QWidget *>(&m_window->view()) : m_window.get();
+        const auto *widget = scope->findChild<QWidget *>(QString::fromUtf8(name));
+        if (isOfLab && (!widget || !widget->isVisible()))
+            return {};
+        const auto *text = qobject_cast<const QTextEdit *>(widget);
+        return text ? text->toPlainText() : scope->findChild<QLabel *>(QString::fromUtf8(name))->text();
     }
 };
 

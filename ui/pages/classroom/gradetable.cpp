@@ -116,7 +116,7 @@ void GradeTable::refreshRow(qsizetype row)
     const QString note = m_areNamesHidden ? QString() : noteText(*record);
     item.setData(column, Qt::ForegroundRole, {}); // Another assignment may have had a stage here.
     item.setText(column, note);
-    item.setToolTip(column, note.isEmpty() ? QString() : QStringLiteral("<p>%1</p>").arg(note.toHtmlEscaped()));
+    item.setToolTip(column, note);
 }
 
 /// The widths do not depend on the results, so the columns stay in place while grading.

@@ -85,7 +85,7 @@ void SourcePane::open(const SourceFile &file, const QString &initialText)
     m_sync.open(file, initialText);
     m_editor->setPython(isPython());
     m_title->setText(QFileInfo(file.path).fileName());
-    m_title->setToolTip(QDir::toNativeSeparators(file.path).toHtmlEscaped().prepend(u"<p>"));
+    m_title->setToolTip(QDir::toNativeSeparators(file.path));
 }
 
 bool SourcePane::isPython() const

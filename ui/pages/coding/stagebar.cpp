@@ -47,8 +47,7 @@ void StageBar::showStages(ProgramStage current, const Results &results)
             chip.setText(QStringLiteral("△ ") + name);
             chip.setAccessibleName(name + QStringLiteral(": ") + passedText(warnings.size()));
             chip.setLook(ChipButton::Look::Warning);
-            chip.setToolTip(QStringLiteral("<p>%1</p>")
-                                .arg(warningLines(warnings).join(u'\n').toHtmlEscaped().replace(u'\n', QStringLiteral("<br>"))));
+            chip.setToolTip(warningLines(warnings).join(u'\n'));
             legend = legend.isEmpty() ? tr("△ passed, with warnings") : legend;
         }
         if (!hasFailed && !hasPassed && results.passedEarlier.contains(stage)) {

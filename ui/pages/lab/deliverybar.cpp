@@ -37,6 +37,8 @@ DeliveryBar::DeliveryBar(QWidget *parent)
 
 void DeliveryBar::setMessages(const QList<Moment::OnItsWay> &messages, bool canArrive)
 {
+    if (messages.isEmpty() && m_messages.isEmpty() && isHidden()) // Each update would be reported to a screen reader.
+        return;
     const int chosen = m_messages.size() == messages.size() ? m_which->currentIndex() : int(messages.size()) - 1;
     m_messages = messages;
     m_which->clear();

@@ -4,6 +4,7 @@
 #include "model/history/requeststate.h"
 #include "model/history/runfacts.h"
 #include "model/history/safety.h"
+#include "model/history/useractions.h"
 
 #include <algorithm>
 #include <array>
@@ -46,13 +47,9 @@ bool isCausedByDesign(const Cause &cause)
     }
 }
 
-/// Adds something that the user did in a run of one request to its experiment. Returns false if no setting can express it.
+/// Adds a fault that the user injected into a run of one request to its experiment. Returns false if no setting can express it.
 bool addToExperiment(Experiment &experiment, const Event &action)
 {
-    if (action.kind == EventKind::RequestSent && !action.instead && *action.request == experiment.request) {
-        experiment.script.followUps << FollowUp::Retry;
-        return true;
-    }
     if (action.tryNo != 1 || experiment.fault.place || !experiment.schedule.isEmpty())
         return false;
     if (action.kind == EventKind::Killed && action.step >= 0) {
@@ -87,13 +84,20 @@ std::optional<Experiment> withAllFaults(const Timeline &run)
                    : std::nullopt;
     experiment.schedule.clear();
     experiment.messages = false;
-    bool followsEnd = false;
+    UserActionTracker tracker;
+    bool isSettled = false;
     for (const Event &event : run.events()) {
+        const UserAction action = tracker.read(event, run.experiment());
         const bool isChosen = event.instead && event.instead != Choice::Kind::Arrival;
-        const bool isAction = followsEnd || isChosen || event.byHand || event.kind == EventKind::MessageHeld;
-        if (isAction && (experiment.plannedRequests() > 1 || !addToExperiment(experiment, event)))
+        const bool followsEnd = std::exchange(isSettled, event.kind == EventKind::RunEnded);
+        if (action == UserAction::None && !isChosen && !event.byHand && event.kind != EventKind::MessageHeld)
+            continue;
+        if (experiment.plannedRequests() > 1)
             return std::nullopt;
-        followsEnd = event.kind == EventKind::RunEnded;
+        if (action == UserAction::Retry && followsEnd)
+            experiment.script.followUps << FollowUp::Retry;
+        else if (!addToExperiment(experiment, event))
+            return std::nullopt;
     }
     return experiment;
 }

@@ -347,7 +347,8 @@ void LabLayout::updateVisibility()
     tables->setParts(slide.showsTables && !layersReplaceTables, showsLayers);
     const bool presentsTables = showsRun && m_lectureView != View::Question && !showsGrid && (slide.showsTables || showsLayers);
     tables->setVisible(m_isPresenting ? presentsTables : showsRun);
-    m_middle->setVisible(slide.showsTimeline || !showsTrace || showsMore || tables->isHidden());
+    m_middle->setVisible(slide.showsTimeline || !showsTrace || m_toggles.isOpen(PanelToggles::Explanation) || showsMore ||
+                         tables->isHidden());
 
     if (m_caption) {
         m_caption->setTogglesShown(showsRun);
@@ -368,7 +369,7 @@ QByteArray LabLayout::save() const
     QDataStream out(&bytes, QIODevice::WriteOnly);
     out << QByteArray() << QByteArray() << QByteArray() << m_columns.setup->isMoreShown() << false << false;
     out << 0 << m_toggles.isOpen(PanelToggles::Code) << codeLanguageId(m_columns.trace->code().language());
-    out << m_toggles.isOpen(PanelToggles::Explanation) << false << 0.0 << !m_toggles.isOpen(PanelToggles::Guarantees);
+    out << false << false << 0.0 << !m_toggles.isOpen(PanelToggles::Guarantees);
     out << m_chosenShare.value_or(0) << m_toggles.isOpen(PanelToggles::Storage);
     return bytes;
 }
@@ -380,19 +381,18 @@ void LabLayout::restore(const QByteArray &state)
 {
     QDataStream in(state);
     QByteArray unusedSizes;
-    bool more = false, code = false, explanation = false, storage = false, hidesGuarantees = false, unusedPanel = false;
+    bool more = false, code = false, storage = false, hidesGuarantees = false, unusedPanel = false;
     int unusedTextHeight = 0;
     QString language;
     double unusedShare = 0, share = 0;
     in >> unusedSizes >> unusedSizes >> unusedSizes >> more >> unusedPanel >> unusedPanel;
     if (in.status() != QDataStream::Ok)
         return;
-    in >> unusedTextHeight >> code >> language >> explanation >> unusedPanel >> unusedShare >> hidesGuarantees >> share >>
+    in >> unusedTextHeight >> code >> language >> unusedPanel >> unusedPanel >> unusedShare >> hidesGuarantees >> share >>
         storage;
     m_columns.setup->setMoreShown(more);
     m_columns.trace->code().setLanguage(codeLanguageFromId(language).value_or(CodeLanguage::Python));
     m_toggles.setOpen(PanelToggles::Code, code);
-    m_toggles.setOpen(PanelToggles::Explanation, explanation);
     m_toggles.setOpen(PanelToggles::Storage, storage);
     m_toggles.setOpen(PanelToggles::Guarantees, !hidesGuarantees);
     m_chosenShare = share > 0 && share < 1 ? std::optional(share) : std::nullopt;

@@ -1,6 +1,7 @@
 #include "pages/lab/labnarrator.h"
 
 #include "export/lecture/interventions.h"
+#include "export/lecture/settingstext.h"
 #include "narration/killpointresults.h"
 #include "pages/lab/durabilitycontroller.h"
 #include "pages/lab/state/experimentmodel.h"
@@ -10,7 +11,6 @@
 #include "session/labsession.h"
 #include "views/durability/levelgridheadline.h"
 #include "views/explanation/headlinebar.h"
-#include "views/explanation/whypanel.h"
 
 namespace retrylab {
 
@@ -32,36 +32,26 @@ bool followsMessageFault(const PlaybackModel &playback)
 
 LabNarrator::LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
                          PlaybackModel &playback, const PredictionController &predictions, const DurabilityController &durability,
-                         StepPrediction stepPrediction, HeadlineBar &headline, LazyPanel<WhyPanel> &why)
+                         StepPrediction stepPrediction, HeadlineBar &headline)
     : m_session(session), m_experiment(experiment), m_tracker(tracker), m_playback(playback), m_predictions(predictions),
-      m_durability(durability), m_stepPrediction(std::move(stepPrediction)), m_headline(headline), m_why(why)
+      m_durability(durability), m_stepPrediction(std::move(stepPrediction)), m_headline(headline)
 {
 }
 
 void LabNarrator::subscribe()
 {
-    connect(&m_playback, &PlaybackModel::momentChanged, this, [this](const Moment &moment) {
-        showExplanation();
-        showHeadline(moment);
-    });
+    connect(&m_playback, &PlaybackModel::momentChanged, this, &LabNarrator::showHeadline);
     connect(&m_session, &LabSession::timelineReset, this,
             [this] { m_hasOnlyStepped = m_session.state() == LabSession::State::Paused; });
     connect(&m_session, &LabSession::stateChanged, this, [this] { m_hasOnlyStepped = false; });
-    connect(&m_playback, &PlaybackModel::requestSelected, this, [this] {
-        showExplanation();
-        showHeadline(m_playback.moment());
-    });
+    connect(&m_playback, &PlaybackModel::requestSelected, this, [this] { showHeadline(m_playback.moment()); });
     connect(&m_durability, &DurabilityController::gridChanged, this, [this] {
         if (m_playback.subject() == PageSubject::Grid)
             showHeadline(m_playback.moment());
     });
     connect(&m_durability.adviser(), &CutAdviser::changed, this, [this] { showHeadline(m_playback.moment()); });
     connect(&m_experiment, &ExperimentModel::changed, this, [this] { showHeadline(m_playback.moment()); });
-    connect(&m_experiment, &ExperimentModel::edited, this, [this] {
-        showHeadline(m_playback.moment());
-        if (m_playback.timeline().latest().clients().isEmpty()) // A run keeps its explanation.
-            showExplanation();
-    });
+    connect(&m_experiment, &ExperimentModel::edited, this, [this] { showHeadline(m_playback.moment()); });
 }
 
 Headline LabNarrator::headlineFor(const Moment &moment) const
@@ -89,9 +79,10 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
     if (kind == Kind::Verdict && m_playback.source() == PlaybackModel::Source::Saved && m_playback.hasUnrevealed())
         return interimHeadline(headline);
     const bool hasPendingSettings = m_tracker.differFromShownRun();
-    if (hasPendingSettings && m_playback.isAtEnd() && moment.hasEnded())
-        return {Kind::Ask, tr("The settings have changed. Run again."), tr("Last run: %1").arg(headline.whole())};
-
+    if (hasPendingSettings && latest.hasEnded()) {
+        return {Kind::Ask, tr("The settings have changed. Run again."),
+                tr("What is shown below is the last run. %1").arg(settingsLine(runSettings(m_playback.recording({}))))};
+    }
     if (kind == Kind::Ask && m_playback.isOfRun() &&
         (m_playback.source() == PlaybackModel::Source::Saved || m_playback.isPresenting()))
         headline.text = tr("What will happen?"); // The usual opening assumes that a reply will be lost.
@@ -140,18 +131,6 @@ void LabNarrator::showHeadline(const Moment &moment)
             prediction = *own;
     }
     m_headline.showHeadline(headline, prediction ? prediction->feedback(moment) : QString());
-}
-
-void LabNarrator::showExplanation()
-{
-    WhyPanel *panel = m_why.openPanel();
-    if (!panel)
-        return;
-    const Moment &moment = m_playback.timeline().latest();
-    Why why = explain(moment, m_playback.selectedRequest());
-    if (m_playback.selectedRequest() < 0 || moment.assessment().requestCount() < 2)
-        why.verdict.reset(); // The headline has the verdict of the whole run.
-    panel->show(why);
 }
 
 } // namespace retrylab

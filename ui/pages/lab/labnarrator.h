@@ -2,7 +2,6 @@
 
 #include "narration/headline.h"
 #include "narration/prediction.h"
-#include "widgets/lazypanel.h"
 
 #include <QObject>
 
@@ -17,9 +16,8 @@ class LabSession;
 class PlaybackModel;
 class PredictionController;
 class SettingsTracker;
-class WhyPanel;
 
-/// Chooses the headline and the explanation of the lab page. The sentences about a run come from app/narration; this class
+/// Chooses the headline of the lab page. The sentences about a run come from app/narration; this class
 /// adapts them to the state of the page, such as an open question or changed settings.
 class LabNarrator : public QObject
 {
@@ -30,7 +28,7 @@ public:
 
     LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
                 PlaybackModel &playback, const PredictionController &predictions, const DurabilityController &durability,
-                StepPrediction stepPrediction, HeadlineBar &headline, LazyPanel<WhyPanel> &why);
+                StepPrediction stepPrediction, HeadlineBar &headline);
 
     /// Starts following the models. Call it last: the texts depend on the other subscribers being up to date.
     void subscribe();
@@ -40,7 +38,6 @@ public:
 private:
     Headline runHeadline(const Moment &moment) const;
     void showHeadline(const Moment &moment);
-    void showExplanation();
 
     const LabSession &m_session;
     const ExperimentModel &m_experiment;
@@ -50,7 +47,6 @@ private:
     const DurabilityController &m_durability;
     StepPrediction m_stepPrediction;
     HeadlineBar &m_headline;
-    LazyPanel<WhyPanel> &m_why;
     bool m_hasOnlyStepped = false; ///< The live run began paused, as a resumed one does, and has not run by itself since.
 };
 

@@ -16,7 +16,6 @@
 #include "views/durability/layersview.h"
 #include "views/durability/levelgridview.h"
 #include "views/explanation/headlinebar.h"
-#include "views/explanation/whypanel.h"
 #include "views/guarantees/guaranteerow.h"
 #include "views/run/runfigure.h"
 #include "views/timeline/timelineview.h"
@@ -57,7 +56,8 @@ LabView::LabView(LabSession &session, QWidget *parent)
       m_guarantees(m_settings, m_playback, m_predictions, m_outcomes, m_toggles, m_columns.setup->guarantees()),
       m_narrator(
           session, m_settings, m_tracker, m_playback, m_predictions, m_durability, [this] { return m_lecture.stepPrediction(); },
-          m_columns.trace->headline(), m_columns.trace->why()),
+          m_columns.trace->headline()),
+      m_explanation(m_playback, m_tracker, m_toggles, *m_viewer.timelineView()),
       m_nextStep(m_settings, m_playback, m_tracker, m_durability, m_columns.trace->headline()),
       m_scenarios(session, m_settings, m_playback, m_predictions),
       m_lecture(session, m_settings, m_playback, m_predictions, m_scenarios, m_layout, *m_viewer.timelineView()),
@@ -111,12 +111,11 @@ void LabView::connectTrace()
         offerResults();
         trace->timeline().setFileName(m_playback.fileName(m_session.file()));
         const std::optional<CrashQuestion> question = m_predictions.visibleQuestion();
-        trace->timeline().setAskedRequest(question ? moment.assessment().indexOf(question->request) : -1);
-        if (WhyPanel *why = trace->why().openPanel()) {
-            why->setOffersLesson(!m_playback.isPresenting());
-            connect(why, &WhyPanel::lessonWanted, this, &PageView::lessonRequested, Qt::UniqueConnection);
-        }
+        trace->timeline().setQuestion(question ? std::optional(moment.assessment().indexOf(question->request)) : std::nullopt);
+        m_columns.setup->setAsking(question.has_value());
     });
+    connect(&trace->timeline(), &TimelineView::lessonWanted, this, &PageView::lessonRequested);
+    connect(&m_settings, &ExperimentModel::changed, &m_explanation, &ExplanationController::update);
     connect(&m_predictions, &PredictionController::liveQuestionChanged, this, &LabView::offerResults);
     connect(&m_outcomes, &KillPointOutcomes::changed, this, &LabView::offerResults);
     // Closed panels are not updated. Queued, because a panel may open while the models are announcing a change.
@@ -126,7 +125,13 @@ void LabView::connectTrace()
 void LabView::connectSession()
 {
     connect(&m_session, &LabSession::asked, this, [this] {
-        if (m_session.state() == LabSession::State::Paused)
+        if (m_session.state() != LabSession::State::Paused)
+            return;
+        const Moment &run = m_playback.live().latest();
+        const bool isAtKillPoint = run.kill() && !run.kill()->byHand;
+        if (isAtKillPoint && m_columns.setup->isVisible() && m_outcomes.showsOutcomeOf(run.experiment()))
+            Q_EMIT m_predictions.continueLive(); // The answer is on the screen.
+        else
             m_predictions.askAboutLiveRun();
     });
     connect(&m_session, &LabSession::timelineReset, this, [this] {
@@ -187,6 +192,7 @@ void LabView::offerResults()
     const bool hasResult = m_playback.isOfRun() && m_playback.timeline().latest().hasEnded() && !m_playback.hasUnrevealed() &&
                            !m_scenarios.isStarting();
     m_toggles.setExplanationOffered(!isAsking && (!m_playback.isPresenting() || hasResult));
+    m_explanation.update();
     const bool offersLevels = !m_predictions.isAsking() && !m_outcomes.awaitsAnyPrediction();
     m_columns.setup->setLevelsOffered(offersLevels);
     m_columns.trace->setLevelsOffered(offersLevels);

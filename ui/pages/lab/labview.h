@@ -1,6 +1,7 @@
 #pragma once
 
 #include "pages/lab/durabilitycontroller.h"
+#include "pages/lab/explanationcontroller.h"
 #include "pages/lab/guaranteecontroller.h"
 #include "pages/lab/lablayout.h"
 #include "pages/lab/labnarrator.h"
@@ -44,6 +45,7 @@ class LabTools;
 ///   ScenarioController    the chosen example
 ///   LectureController     saved runs, their captions and their comparison
 ///   Presenter             moving through a run or a lecture
+///   ExplanationController the explanation under the trace
 ///   NextStepController    what the headline suggests after a result
 ///   PanelToggles          which optional panels are open
 ///   LabLayout             where the columns are
@@ -143,6 +145,7 @@ private:
     TrafficController m_traffic;
     GuaranteeController m_guarantees;
     LabNarrator m_narrator;
+    ExplanationController m_explanation;
     NextStepController m_nextStep;
     ScenarioController m_scenarios;
     LectureController m_lecture;

@@ -83,7 +83,7 @@ void PanelToggles::retranslate()
         action(panel)->setText(text);
         action(panel)->setToolTip(key.isEmpty() ? tip : QStringLiteral("%1 (%2)").arg(tip, key));
     };
-    name(Explanation, tr("Why?"), tr("Explain the result and its cause"));
+    name(Explanation, tr("Why?"), tr("Explain the result, under its trace"));
     name(Code, tr("Code"), tr("Show the design as server code, marking the current line and where the server was killed"));
     name(Storage, tr("Storage"), tr("Show where each row is: in memory, in the operating system’s cache or on disk"));
     name(Guarantees, tr("Outcomes and guarantees"),

@@ -9,15 +9,15 @@ class QAction;
 
 namespace retrylab {
 
-/// Which of the lab page's optional panels are open. The explanation, the code and the storage layers replace the trace, so
-/// opening one closes the others. Only a slide has room for the storage layers beside them.
+/// Which of the lab page's optional panels are open. The code and the storage layers replace the trace, and the explanation
+/// needs it, so opening one closes the others. Only a slide has room for the storage layers beside them.
 class PanelToggles : public QObject
 {
     Q_OBJECT
 
 public:
     enum Panel {
-        Explanation,
+        Explanation, ///< Only in a presentation. Otherwise it is shown whenever it is offered.
         Code,
         Storage,
         Guarantees, ///< Together with the outcomes at each kill point.

@@ -152,14 +152,17 @@ void SetupColumn::setRunAction(QAction *run)
     follow();
 }
 
-/// Traffic keeps the kill point that the user has chosen.
+/// Traffic keeps the kill point that the user has chosen. A race starts without one, because it is a fault of its own.
 void SetupColumn::chooseClients(int count, ClientMode mode)
 {
     m_settings.edit([count, mode](Experiment &experiment) {
         const FaultPlace place = experiment.fault.place;
+        const bool wasRace = experiment.sharedRequest;
         setClientsWithDefaults(experiment, count, mode);
         if (experiment.isTraffic())
             experiment.fault.place = place;
+        if (experiment.sharedRequest && !wasRace)
+            experiment.fault = {};
     });
 }
 
@@ -187,6 +190,14 @@ void SetupColumn::showNotes()
     const bool showsOrigin = !m_isPresenting && !m_showsExample;
     m_notice->setOriginShown(showsOrigin);
     m_levelNote->setVisible(!m_isPresenting && !(showsOrigin && m_settings.isBorrowed()));
+}
+
+void SetupColumn::setAsking(bool isAsking)
+{
+    if (m_run->property(kPrimaryProperty).toBool() != isAsking)
+        return;
+    m_run->setProperty(kPrimaryProperty, !isAsking);
+    m_run->update();
 }
 
 void SetupColumn::setLevelsOffered(bool offered)
@@ -227,8 +238,7 @@ void SetupColumn::showSettings()
                     : changed.isEmpty() ? tr("More settings")
                                         : tr("More settings (%1 changed)").arg(changed.size()));
     m_more->setToolTip(changed.isEmpty() ? tr("The journal mode, a kill inside a step, the request, retries and services")
-                                         : Qt::convertFromPlainText(tr("Changed settings:") + u'\n' + changed.join(u'\n'),
-                                                                    Qt::WhiteSpaceNormal));
+                                         : tr("Changed settings:") + u'\n' + changed.join(u'\n'));
     m_reset->setVisible(!changed.isEmpty());
 }
 

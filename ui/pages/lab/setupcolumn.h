@@ -35,6 +35,8 @@ public:
     void setPresenting(bool presenting);
     /// Whether the settings are those of an unchanged example.
     void setShowsExample(bool shows);
+    /// While a question is open, its answers are the next thing to click, so Resume is not the primary button.
+    void setAsking(bool isAsking);
     void setLevelsOffered(bool offered);
     void setMoreShown(bool shown);
     bool isMoreShown() const;

@@ -34,7 +34,7 @@ void SubjectPanel::setSubject(const Subject &subject)
     }
     m_title->setText(subject.title);
     m_lines->setAccessibleName(subject.title);
-    m_lines->setWhatsThis(tr("The state of the queue, value or lease at this point in the run."));
+    m_lines->setWhatsThis(tr("The state of the value or lease at this point in the run."));
     while (m_lines->count() > subject.lines.size())
         delete m_lines->item(m_lines->count() - 1);
     for (int row = 0; row < subject.lines.size(); ++row) {

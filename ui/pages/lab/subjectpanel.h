@@ -9,7 +9,7 @@ class QListWidget;
 
 namespace retrylab {
 
-/// Shows the queue, value or lease that the design is about. Hidden for other designs.
+/// Shows the value or lease that the design is about. Hidden for other designs.
 class SubjectPanel : public QWidget
 {
     Q_OBJECT

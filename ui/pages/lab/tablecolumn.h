@@ -19,7 +19,7 @@ class ReconcileBar;
 class RunTables;
 class SubjectPanel;
 
-/// The right column of the lab page: the tables under the name of the file that they show, and the queue, value or lease of a
+/// The right column of the lab page: the tables under the name of the file that they show, and the value or lease of a
 /// design that has one.
 class TableColumn : public QScrollArea
 {

@@ -9,12 +9,12 @@
 #include "views/durability/layersview.h"
 #include "views/durability/levelgridview.h"
 #include "views/explanation/headlinebar.h"
-#include "views/explanation/whypanel.h"
 #include "views/run/runviewer.h"
 #include "views/timeline/requestscene.h"
 #include "views/timeline/timelineview.h"
 #include "widgets/card.h"
 #include "widgets/style.h"
+#include "widgets/taborder.h"
 #include "widgets/textwidgets.h"
 
 #include <QScrollArea>
@@ -26,8 +26,7 @@ namespace retrylab {
 
 namespace {
 
-constexpr std::array kTabPanels{std::pair(TraceColumn::Why, PanelToggles::Explanation),
-                                std::pair(TraceColumn::Code, PanelToggles::Code),
+constexpr std::array kTabPanels{std::pair(TraceColumn::Code, PanelToggles::Code),
                                 std::pair(TraceColumn::Storage, PanelToggles::Storage)};
 
 } // namespace
@@ -36,9 +35,8 @@ TraceColumn::TraceColumn(PlaybackModel &playback, PanelToggles &toggles, const R
     : m_playback(playback), m_toggles(toggles), m_headline(new HeadlineBar), m_header(new QVBoxLayout), m_tabRow(new QWidget),
       m_storage(new QWidget), m_outcomeArea(new QWidget), m_tabs(new QTabBar), m_histogram(new LinkButton("histogram")),
       m_earlier(new LinkButton("earlierRuns")), m_compare(new LinkButton("comparePrevious")), m_race(new RaceBar),
-      m_timeline(viewer.timelineView()), m_why(new LazyPanel<WhyPanel>), m_code(new CodePanel), m_layers(new LayersView),
-      m_outcomes(new CutOutcomeList), m_grid(new LevelGridView), m_gridArea(new QScrollArea),
-      m_bar(new PlaybackBar(playback, viewer.slider()))
+      m_timeline(viewer.timelineView()), m_code(new CodePanel), m_layers(new LayersView), m_outcomes(new CutOutcomeList),
+      m_grid(new LevelGridView), m_gridArea(new QScrollArea), m_bar(new PlaybackBar(playback, viewer.slider()))
 {
     m_tabs->setObjectName(u"labTabs"_s);
     m_tabs->setDocumentMode(true);
@@ -51,6 +49,7 @@ TraceColumn::TraceColumn(PlaybackModel &playback, PanelToggles &toggles, const R
     m_tabRow->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // Its links must not move the columns.
     m_histogram->setCheckable(true);
     m_timeline->offerMessageFaults();
+    m_timeline->showWorkers();
     m_timeline->setProperty(kFramelessProperty, true);
     m_gridArea->setWidget(m_grid);
     m_gridArea->setWidgetResizable(true);
@@ -73,7 +72,7 @@ TraceColumn::TraceColumn(PlaybackModel &playback, PanelToggles &toggles, const R
     column->addLayout(m_header);
     column->addWidget(m_tabRow);
     column->addWidget(m_race);
-    for (QWidget *page : std::initializer_list<QWidget *>{m_timeline, m_why, m_code, m_storage, m_gridArea})
+    for (QWidget *page : std::initializer_list<QWidget *>{m_timeline, m_code, m_storage, m_gridArea})
         column->addWidget(page, 1);
     column->addWidget(m_outcomeArea);
     column->addWidget(m_bar);
@@ -82,8 +81,6 @@ TraceColumn::TraceColumn(PlaybackModel &playback, PanelToggles &toggles, const R
     connect(m_compare, &QToolButton::clicked, this, &TraceColumn::comparisonWanted);
     connect(&toggles, &PanelToggles::opened, &playback, [&playback] { playback.setGridShown(false); });
     connect(&toggles, &PanelToggles::changed, this, &TraceColumn::showTab);
-    connect(toggles.action(PanelToggles::Explanation), &QAction::enabledChanged, this,
-            [this](bool enabled) { m_tabs->setTabEnabled(Why, enabled); });
     connect(&playback, &PlaybackModel::subjectChanged, this, &TraceColumn::showTab);
     connect(&playback, &PlaybackModel::timelineReplaced, this, &TraceColumn::showRunButtons);
     m_compare->hide();
@@ -118,8 +115,9 @@ void TraceColumn::showTab()
         window()->setFocus();
     m_tabRow->setVisible(!m_isOnSlide);
     m_timeline->setVisible(tab == Trace);
-    m_why->setOpen(tab == Why);
     m_code->setVisible(tab == Code);
+    if (tab == Code && m_code->layout()) // Its controls are created when it is first shown.
+        tabThrough(*m_code->layout(), m_tabs);
     m_storage->setVisible(tab == Storage);
     m_gridArea->setVisible(tab == Levels);
     m_outcomeArea->setVisible(m_showsCutOutcomes && (tab == Trace || tab == Storage));
@@ -131,7 +129,7 @@ void TraceColumn::showRunButtons()
 {
     const Experiment &run = m_playback.timeline().experiment();
     m_earlier->setVisible(currentTab() == Trace && run.isTraffic());
-    m_histogram->setVisible(currentTab() == Trace && hasTrafficPicture(run));
+    m_histogram->setVisible(currentTab() == Trace && offersHistogram(run));
 }
 
 void TraceColumn::restoreLayers()

@@ -1,7 +1,5 @@
 #pragma once
 
-#include "widgets/lazypanel.h"
-
 #include <QWidget>
 
 class QToolButton;
@@ -22,7 +20,6 @@ class PlaybackModel;
 class RaceBar;
 class RunViewer;
 class TimelineView;
-class WhyPanel;
 
 /// The middle column of the lab page: the headline, then the trace or what a tab shows in its place, then the playback controls.
 class TraceColumn : public QWidget
@@ -30,7 +27,7 @@ class TraceColumn : public QWidget
     Q_OBJECT
 
 public:
-    enum Tab { Trace, Why, Code, Storage, Levels };
+    enum Tab { Trace, Code, Storage, Levels };
 
     /// All arguments must outlive it.
     TraceColumn(PlaybackModel &playback, PanelToggles &toggles, const RunViewer &viewer);
@@ -38,13 +35,12 @@ public:
     HeadlineBar &headline() const { return *m_headline; }
     TimelineView &timeline() const { return *m_timeline; }
     RaceBar &race() const { return *m_race; }
-    LazyPanel<WhyPanel> &why() const { return *m_why; }
     CodePanel &code() const { return *m_code; }
     LayersView &layers() const { return *m_layers; }
     CutOutcomeList &cutOutcomes() const { return *m_outcomes; }
     LevelGridView &grid() const { return *m_grid; }
     PlaybackBar &playbackBar() const { return *m_bar; }
-    /// The first appears for traffic, and the second for any run with a grid of requests.
+    /// The first appears for traffic, and the second for any run with many attempts.
     QToolButton &earlierRunsButton() const { return *m_earlier; }
     QToolButton &histogramButton() const { return *m_histogram; }
 
@@ -84,7 +80,6 @@ private:
     QToolButton *m_histogram, *m_earlier, *m_compare;
     RaceBar *m_race;
     TimelineView *m_timeline;
-    LazyPanel<WhyPanel> *m_why;
     CodePanel *m_code;
     LayersView *m_layers;
     CutOutcomeList *m_outcomes;

@@ -2,11 +2,11 @@
 
 #include "course/lessons/markdown.h"
 #include "course/lessons/tasks.h"
-#include "narration/turndescription.h"
 #include "pages/puzzles/puzzlebanner.h"
 #include "pages/puzzles/puzzleboard.h"
 #include "pages/puzzles/puzzlesidepanel.h"
 #include "support/i18n/language.h"
+#include "trace/runtracebuilder.h"
 #include "views/questions/questionbox.h"
 #include "views/questions/stepguide.h"
 #include "widgets/fieldcolumn.h"
@@ -174,6 +174,7 @@ void PuzzleView::showSolution()
 void PuzzleView::takeState(const PuzzleState &state, const Recording &recording)
 {
     m_state = state;
+    m_recording = recording;
     m_side->setRecording(recording);
     if (!m_followsSolution && !state.moves.isEmpty() && !std::exchange(m_isAttemptCounted, true))
         Q_EMIT worked(*m_question, {.attempts = 1});
@@ -210,15 +211,10 @@ QString PuzzleView::lastMoveText() const
         return PuzzleBanner::decisionsText();
     if (m_state.moves.constLast().kind != PuzzleMove::Kind::Transition)
         return {};
-    const Choice &choice = m_state.moves.constLast().choice;
-    const auto turn = TurnDescription::of(choice, m_state.beforeLastMove, m_state.lastEvents, m_puzzle.given);
-    QString text = turn.result.isEmpty() ? turn.what : turn.what + QStringLiteral(" → ") + turn.result;
-    if (!choice.isOfClient()) {
-        const bool isRelay = m_state.moment.workers().value(choice.index).relay;
-        text = (isRelay ? tr("relay %1, %2") : tr("worker %1, %2"))
-                   .arg(QString::number(PuzzleBoard::numberOf(m_state.moment, choice.index)), text);
-    }
-    return tr("Last move: %1").arg(text);
+    QStringList rows;
+    for (const TraceRow &row : rowsSince(m_recording, m_recording.events.size() - m_state.lastEvents.size()))
+        rows << row.text(0);
+    return rows.isEmpty() ? QString() : tr("Last move: %1").arg(rows.join(QStringLiteral(" · ")));
 }
 
 /// Lists only the faults that this puzzle allows.

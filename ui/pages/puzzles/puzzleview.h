@@ -64,6 +64,7 @@ private:
     const Question *m_question = nullptr;
     Puzzle m_puzzle;
     PuzzleState m_state{Moment()};
+    Recording m_recording; ///< Of that state.
     QString m_savedMoves;
     int m_hints = 0;
     bool m_followsSolution = false;

@@ -4,6 +4,7 @@
 #include "session/backgroundtask.h"
 #include "support/files/atomicwrite.h"
 #include "views/code/markedcode.h"
+#include "widgets/elidedlabel.h"
 #include "widgets/plaincombo.h"
 
 #include <QEvent>
@@ -28,6 +29,7 @@ void CodePanel::make()
 {
     m_languages = new PlainCombo;
     m_save = new QToolButton;
+    m_design = new ElidedLabel;
     m_code = new MarkedCode;
     for (const CodeLanguage language : codeLanguages)
         m_languages->addItem(codeLanguageName(language));
@@ -41,7 +43,7 @@ void CodePanel::make()
     auto *head = new QHBoxLayout;
     head->addWidget(m_languages);
     head->addWidget(m_save);
-    head->addStretch();
+    head->addWidget(m_design, 1); // It may be another design than that of the last run.
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 4, 0, 0);
     layout->setSpacing(4);
@@ -103,6 +105,7 @@ void CodePanel::write()
 {
     if (!m_code)
         return;
+    m_design->setText(tr("Design: %1").arg(inOneLine(m_experiment.design.title())));
     m_lines = durabilityCode(m_experiment, m_language) + serverCode(m_experiment.design, m_language);
     QStringList texts;
     for (const CodeLine &line : std::as_const(m_lines))

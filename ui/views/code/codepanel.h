@@ -11,6 +11,7 @@ class QToolButton;
 
 namespace retrylab {
 
+class ElidedLabel;
 class MarkedCode;
 class PlainCombo;
 
@@ -53,7 +54,8 @@ private:
 
     PlainCombo *m_languages = nullptr;
     QToolButton *m_save = nullptr;
-    MarkedCode *m_code = nullptr; ///< These three are created on first show.
+    ElidedLabel *m_design = nullptr;
+    MarkedCode *m_code = nullptr; ///< These four are created on first show.
     Experiment m_experiment;
     CodeLanguage m_language = CodeLanguage::Python;
     QList<CodeLine> m_lines;

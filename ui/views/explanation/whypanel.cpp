@@ -4,14 +4,21 @@
 #include "widgets/verdictpainting.h"
 
 #include <QEvent>
+#include <QFocusEvent>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QTextBrowser>
 #include <QVBoxLayout>
 
+#include <cmath>
+#include <memory>
 #include <utility>
 
 namespace retrylab {
+
+namespace {
+constexpr int kFooterGap = 9; ///< In pixels, with the line in its middle.
+}
 
 WhyPanel::WhyPanel(QWidget *parent)
     : QWidget(parent), m_title(new QLabel), m_badge(new QLabel), m_text(new QTextBrowser), m_lessonLink(new QLabel)
@@ -45,12 +52,12 @@ WhyPanel::WhyPanel(QWidget *parent)
     auto *head = new QHBoxLayout;
     head->addWidget(m_title, 1);
     head->addWidget(m_badge, 0, Qt::AlignTop);
+    head->addWidget(m_lessonLink, 0, Qt::AlignTop);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 4, 0, 0);
     layout->setSpacing(4);
     layout->addLayout(head);
     layout->addWidget(m_text, 1);
-    layout->addWidget(m_lessonLink);
     update();
 }
 
@@ -66,6 +73,43 @@ void WhyPanel::setOffersLesson(bool offers)
     update();
 }
 
+void WhyPanel::makeFooter()
+{
+    m_isFooter = true;
+    auto *line = new QFrame;
+    line->setFrameStyle(QFrame::HLine | QFrame::Plain);
+    line->setForegroundRole(QPalette::Mid);
+    line->setFixedHeight(kFooterGap);
+    static_cast<QVBoxLayout *>(layout())->insertWidget(0, line);
+    layout()->setContentsMargins(2, 2, 2, 0);
+    layout()->setSpacing(0);
+    m_text->setFrameShape(QFrame::NoFrame);
+    m_text->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_text->setMinimumHeight(1);
+    m_text->document()->setDocumentMargin(0);
+    m_text->installEventFilter(this);
+    m_lessonLink->installEventFilter(this);
+}
+
+int WhyPanel::heightForWidth(int width) const
+{
+    const QMargins margins = layout()->contentsMargins();
+    const int room = width - margins.left() - margins.right();
+    const int link = m_lessonLink->isHidden() ? 0 : m_lessonLink->sizeHint().width();
+    const std::unique_ptr<QTextDocument> text(m_text->document()->clone());
+    text->setDefaultFont(m_text->font());
+    text->setDocumentMargin(m_text->document()->documentMargin());
+    text->setTextWidth(room);
+    return margins.top() + kFooterGap + m_title->heightForWidth(room - link) + int(std::ceil(text->size().height())) + 2;
+}
+
+bool WhyPanel::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::FocusIn && static_cast<QFocusEvent *>(event)->reason() != Qt::MouseFocusReason)
+        Q_EMIT focusEntered();
+    return QWidget::eventFilter(watched, event);
+}
+
 void WhyPanel::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange)
@@ -77,11 +121,12 @@ void WhyPanel::update()
 {
     const Colors &c = colorsOf(palette());
     m_title->setText(m_why.title);
-    m_text->setMinimumHeight(3 * fontMetrics().height()); // Less than the default, for small screens.
+    if (!m_isFooter)
+        m_text->setMinimumHeight(3 * fontMetrics().height()); // Less than the default, for small screens.
     const QString text = m_why.paragraphs.join(u'\n');
     m_text->setWhatsThis(tr("Explains the outcome of the selected request, and its cause if one is known."));
     write();
-    const QString link = tr("Open the lesson on this topic");
+    const QString link = tr("Open the lesson");
     m_lessonLink->setText(QStringLiteral("<a href=\"lesson\">%1</a>").arg(link.toHtmlEscaped()));
     m_lessonLink->setAccessibleName(link);
     m_lessonLink->setWhatsThis(link);
@@ -112,7 +157,7 @@ void WhyPanel::write()
     m_text->clear();
     QTextCursor end(m_text->document());
     QTextBlockFormat spaced;
-    spaced.setTopMargin(fontMetrics().height() / 2.0);
+    spaced.setTopMargin(fontMetrics().height() / 3.0);
     const auto addParagraph = [&](const QString &text, const QTextCharFormat &format) {
         end.atStart() ? end.setBlockFormat(spaced) : end.insertBlock(spaced, {});
         end.insertText(text, format);

@@ -23,15 +23,21 @@ public:
     void show(const Why &why);
     /// Whether an explanation that has a lesson links to it. Off by default.
     void setOffersLesson(bool offers);
+    /// Makes it plain text under a line, for a parent that scrolls it and gives it its heightForWidth().
+    void makeFooter();
+    int heightForWidth(int width) const override;
     /// Otherwise the wrapped title would make the preferred height the minimum.
     bool hasHeightForWidth() const override { return false; }
 
 Q_SIGNALS:
     /// The user has followed the link to this built-in lesson.
     void lessonWanted(const QString &id);
+    /// The keyboard focus has moved into it.
+    void focusEntered();
 
 protected:
     void changeEvent(QEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void update();
@@ -43,7 +49,7 @@ private:
     QLabel *m_lessonLink;
     std::tuple<QStringList, QString, QColor> m_written; ///< The paragraphs, the note and its colour.
     Why m_why;
-    bool m_offersLesson = false;
+    bool m_offersLesson = false, m_isFooter = false;
 };
 
 } // namespace retrylab

@@ -248,9 +248,9 @@ QVariant RowsModel::data(const QModelIndex &index, int role) const
         return note.isEmpty() ? text : index.column() == MarkColumn ? note : text + u'\n' + note;
     }
     case Qt::AccessibleTextRole: {
-        const QString note = remark(row);
-        const QString text = data(index, Qt::DisplayRole).toString();
-        return index.column() == MarkColumn ? note : text;
+        QStringList parts{data(index, Qt::DisplayRole).toString(), index.column() == MarkColumn ? remark(row) : QString()};
+        parts.removeAll(QString());
+        return parts.join(u'\n');
     }
     case Qt::TextAlignmentRole: return int(Qt::AlignVCenter | Qt::AlignLeft);
     case Qt::FontRole: {

@@ -135,7 +135,8 @@ TablePanel::TablePanel(RowsModel::Table table, QWidget *parent)
 
 void TablePanel::show(const Moment &moment)
 {
-    const bool deduplicates = m_table == RowsModel::Table::Mails && moment.experiment().receiverRecognises;
+    const bool deduplicates = m_table == RowsModel::Table::Mails && moment.experiment().receiverRecognises &&
+                              moment.experiment().design.hasOutbox() && moment.experiment().designOfTry(2).hasOutbox();
     if (std::exchange(m_deduplicates, deduplicates) != deduplicates)
         retranslate();
     const bool atEnd = isAtEnd() || !m_harm.isEmpty();
@@ -388,7 +389,7 @@ void TablePanel::showCount()
     for (; committed > 0 && m_model->rowAt(committed - 1).ghostOf >= 0; --committed)
         ghosts += m_model->rowAt(committed - 1).gone == ShownTable::Row::Gone::No;
     m_view->setVisible(!isCollapsed());
-    QString text = isCollapsed() ? tr("not used by this design") : m_damaged ? tr("corrupt") : countText(committed, m_total < 0 ? committed : m_total);
+    QString text = isCollapsed() ? tr("not written by this design") : m_damaged ? tr("corrupt") : countText(committed, m_total < 0 ? committed : m_total);
     if (m_table == RowsModel::Table::Custom && m_total > committed)
         text = tr("first %1 of %2 rows").arg(committed).arg(m_total);
     if (ghosts > 0)

@@ -32,7 +32,8 @@ void OverviewView::refresh()
     m_scene.reset();
     const bool hasRequests = itemCount() > 1;
     setFocusPolicy(hasRequests ? Qt::StrongFocus : Qt::NoFocus);
-    setAccessibleDescription(hasRequests ? QString() : itemText(0));
+    if (const QString description = hasRequests ? QString() : itemText(0); description != accessibleDescription())
+        setAccessibleDescription(description);
     fitHeight();
     update();
 }
@@ -53,13 +54,13 @@ void OverviewView::reserveHeight(const RunPicture &picture)
 {
     if (picture.hasTrace())
         m_headingHeight = std::max(m_headingHeight,
-                                   int(std::ceil(picture.overview(m_font, sceneOptions()).size.height() + origin().y())));
+                                   int(std::ceil(picture.overview(m_font, sceneOptions()).pixelSize().height() + origin().y())));
 }
 
 void OverviewView::fitHeight()
 {
     if (m_picture.hasTrace()) {
-        m_headingHeight = std::max(m_headingHeight, int(std::ceil(scene().size.height() + origin().y())));
+        m_headingHeight = std::max(m_headingHeight, int(std::ceil(scene().pixelSize().height() + origin().y())));
         setFixedHeight(m_headingHeight);
     } else if (maximumHeight() != QWIDGETSIZE_MAX) {
         setMinimumHeight(0);
@@ -112,8 +113,10 @@ bool OverviewView::event(QEvent *event)
     if (event->type() == QEvent::ToolTip) {
         const auto *help = static_cast<QHelpEvent *>(event);
         const SceneShape *shape = scene().shapeAt(help->pos() - origin());
-        const QString text = !shape ? QString() : shape->source.row >= 0 ? itemText(shape->source.row + 1) : shape->toolTip;
-        QToolTip::showText(help->globalPos(), text.isEmpty() ? text : Qt::convertFromPlainText(text, Qt::WhiteSpaceNormal), this);
+        QString text = shape ? shape->toolTip : QString();
+        if (shape && text.isEmpty() && shape->source.row >= 0)
+            text = itemText(shape->source.row + 1);
+        QToolTip::showText(help->globalPos(), text, this);
         return true;
     }
     if (event->type() == QEvent::LanguageChange)
@@ -145,7 +148,8 @@ void OverviewView::mousePressEvent(QMouseEvent *event)
 void OverviewView::mouseMoveEvent(QMouseEvent *event)
 {
     const SceneShape *shape = scene().shapeAt(event->position() - origin());
-    setCursor(shape && (shape->toolTip.isEmpty() || shape->source.worker >= 0) ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    setCursor(shape && (shape->toolTip.isEmpty() || shape->source.worker >= 0 || shape->source.row >= 0) ? Qt::PointingHandCursor
+                                                                                                         : Qt::ArrowCursor);
 }
 
 void OverviewView::keyPressEvent(QKeyEvent *event)
@@ -173,6 +177,8 @@ QString OverviewView::itemText(int item) const
     if (itemCount() == 1)
         return tr("Press Run to see the clients, workers and database file here.");
     const TimelineModel &model = *m_picture.model;
+    if (m_picture.hidesOutcomes)
+        return item > 0 ? requestTitle(model, item - 1) : accessibleName();
     if (item > 0)
         return describeRequest(model, item - 1, m_picture.position);
     const QList<TrafficSummary> runs = withBaseline(m_picture.traffic.baseline,
@@ -181,6 +187,16 @@ QString OverviewView::itemText(int item) const
     for (const TrafficCaption &caption : trafficCaptions(runs))
         lines << caption.title + u'\n' + describeScore(runs[lines.size()].score);
     return lines.join(u'\n');
+}
+
+QRect OverviewView::itemRect(int item) const
+{
+    for (const SceneShape &shape : scene().shapes) {
+        const bool isCell = shape.kind == SceneShape::Kind::Cell || shape.kind == SceneShape::Kind::Bar;
+        if (item > 0 && isCell && shape.source.row == item - 1)
+            return QRectF(mapFromScene(shape.rect.topLeft()), mapFromScene(shape.rect.bottomRight())).toRect();
+    }
+    return rect();
 }
 
 void OverviewView::retranslate()

@@ -31,6 +31,7 @@ public:
     int itemCount() const override;
     int currentItem() const override { return m_picture.hasTrace() ? m_picture.tracedRequest() + 1 : 0; }
     QString itemText(int item) const override;
+    QRect itemRect(int item) const override;
 
 Q_SIGNALS:
     /// -1 returns to all requests.

@@ -51,7 +51,9 @@ QString requestTitle(const TimelineModel &model, int request)
 {
     const Experiment &run = model.experiment();
     const RequestLog::Row &row = model.requests().rows()[request];
-    const QString rid = inOneLine(row.request.rid, kMaxRequestId);
+    QString rid = inOneLine(row.request.rid, kMaxRequestId);
+    if (model.momentAt(RunTrace::end).assessment().requests()[request].evidence.sharesKey)
+        rid += QStringLiteral(" “%1”").arg(inOneLine(row.request.payload, kMaxRequestId));
     return run.sharedRequest ? rid : TimelineText::tr("%1 from %2").arg(rid, clientName(model.experiment(), row.client));
 }
 

@@ -6,11 +6,13 @@
 #include "views/timeline/model/timelinemodel.h"
 #include "views/timeline/requestlabels.h"
 #include "views/timeline/trafficgrids.h"
+#include "views/timeline/workerstrip.h"
 
 namespace retrylab {
 
 namespace {
-constexpr int kMaxCellsAboveTrace = 20, kMaxClientsWithoutHistogram = 3;
+constexpr int kMaxCellsAboveTrace = 20, kMaxClientsWithoutHistogram = 3, kLeastClientsForBursts = 10;
+constexpr qreal kPresentedStripScale = 0.85;
 constexpr qreal kRequestTitlePitch = 1.3; ///< In lines of text.
 } // namespace
 
@@ -24,14 +26,24 @@ bool hasTrafficPicture(const Experiment &run)
     return hasSeveralOperations(run) || run.clients > kMaxClientsWithoutHistogram;
 }
 
-Scene layOutRequestHeading(const TimelineModel &model, const SceneFont &font, const SceneOptions &options, int request)
+bool offersHistogram(const Experiment &run)
 {
+    return !hasFewRequests(run) || run.clients >= kLeastClientsForBursts;
+}
+
+Scene layOutRequestHeading(const TimelineModel &model, const SceneFont &font, SceneOptions options, int request)
+{
+    Scene scene;
+    if (options.isPresented && options.showsWorkers) // Like the smallest text of the trace, which needs the room.
+        scene.scale = std::min(1.0, kPresentedStripScale * options.wantedScale);
+    options.size /= scene.scale;
     const Moment now = model.momentAt(options.position);
     const bool hasCells = hasFewRequests(model.experiment());
     const qreal line = font.em() * kRequestTitlePitch, width = options.size.width() - 2;
     const TrafficSummary summary = summarizeTraffic(now);
-    Scene scene;
-    const qreal top = hasCells ? TrafficGrids({summary}, font, width).addStrip(scene, request) : 0;
+    qreal top = hasCells ? TrafficGrids({summary}, font, width).addStrip(scene, request, options) : 0;
+    if (options.showsWorkers)
+        top += addWorkerStrip(scene, top, model, now, font, options);
     scene.size = {options.size.width(), top + line};
 
     qreal x = 1;
@@ -45,7 +57,7 @@ Scene layOutRequestHeading(const TimelineModel &model, const SceneFont &font, co
     }
     if (request < 0)
         return scene;
-    if (request >= summary.cells.size()) { // The run is rewound to before it was sent.
+    if (request >= summary.cells.size() || options.hidesOutcomes) { // The run may be rewound to before it was sent.
         addText(requestTitle(model, request), Tone::Dim);
         return scene;
     }

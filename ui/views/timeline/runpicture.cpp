@@ -65,6 +65,8 @@ Scene RunPicture::overview(const SceneFont &font, SceneOptions options) const
         return layOutSystem(font, options);
     options.position = std::min<qsizetype>(position, model->eventCount());
     options.fileName = traceOptions.fileName;
+    options.showsWorkers = showsWorkers && options.isInteractive && hasSeveralOperations(model->experiment());
+    options.hidesOutcomes = hidesOutcomes;
     options.traffic = traffic;
     options.traffic.canKill = traffic.canKill && options.isInteractive;
     return hasTrace() ? layOutRequestHeading(*model, font, options, tracedRequest()) : layOutTraffic(*model, font, options);

@@ -16,6 +16,8 @@ struct RunPicture
     bool followsRun = false;     ///< The window shows each event as it comes.
     int selectedRequest = -1;    ///< By its number in the assessment.
     int expectedRequest = -1;    ///< The default of a presented run, whose trace must not change between clicks.
+    bool showsWorkers = false;   ///< If the settings give the run several requests.
+    bool hidesOutcomes = false;  ///< A question is open.
     TrafficOptions traffic = {};
     TraceOptions traceOptions = {};
 

@@ -77,6 +77,12 @@ QString SceneFont::fitted(const QString &text, Tone tone, qreal maxWidth) const
     return (tone == Tone::Bad ? m_boldMetrics : m_regularMetrics).elidedText(text, Qt::ElideRight, maxWidth);
 }
 
+QString SceneFont::firstFitting(const QStringList &texts, Tone tone, qreal maxWidth) const
+{
+    const auto fits = [&](const QString &text) { return width(text, tone) <= maxWidth; };
+    return fitted(*std::find_if(texts.begin(), texts.end() - 1, fits), tone, maxWidth);
+}
+
 QStringList SceneFont::wrapped(const QString &text, qreal maxWidth) const
 {
     QStringList lines;

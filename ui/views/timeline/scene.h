@@ -84,6 +84,8 @@ public:
     SceneShape label(const QString &text, Tone tone, qreal left, qreal y, const ShapeSource &source = {}) const;
     /// Shortens the text at its end until it fits.
     QString fitted(const QString &text, Tone tone, qreal maxWidth) const;
+    /// The first text that fits, or else the last one, shortened.
+    QString firstFitting(const QStringList &texts, Tone tone, qreal maxWidth) const;
 
 private:
     QFont m_regular, m_bold;
@@ -114,6 +116,9 @@ struct SceneOptions
     TrafficOptions traffic = {};
     qreal wantedScale = 0;          ///< For an audience.
     qsizetype expectedRequests = 0; ///< Of a presented run with many, whose cells then keep their places. 0: unknown.
+
+    bool showsWorkers = false;  ///< Above the trace of one of several requests.
+    bool hidesOutcomes = false; ///< A question is open, so the cells there have no state.
 
     bool hasHeight() const { return size.height() > 0; }
 };

@@ -1,10 +1,13 @@
 #include "views/timeline/timelineview.h"
 
-#include "narration/eventtext.h"
 #include "support/i18n/duration.h"
+#include "support/platform/death.h"
 #include "trace/tracescope.h"
+#include "views/explanation/whypanel.h"
 #include "views/timeline/overviewview.h"
+#include "views/timeline/trafficgrids.h"
 #include "views/trace/traceview.h"
+#include "widgets/taborder.h"
 
 #include <QKeyEvent>
 #include <QVBoxLayout>
@@ -112,8 +115,9 @@ QString TimelineView::describePosition(qsizetype count) const
     if (m_given)
         return m_given->descriptions[count - 1];
     const int row = traceView().trace().rowAt(count);
-    return m_trace->isHidden() || row < 0 ? describe(m_timeline->events()[count - 1], m_timeline->experiment())
-                                          : m_trace->trace().rows[row].text(count);
+    if (m_trace->isHidden())
+        return describeScore(summarizeTraffic(m_timeline->at(count)).score);
+    return row < 0 ? tr("Before the first row.") : m_trace->trace().rows[row].text();
 }
 
 void TimelineView::setHighlightedAttempt(int client, int tryNo)
@@ -138,10 +142,29 @@ bool TimelineView::pickRequest(int request)
     return true;
 }
 
-void TimelineView::setAskedRequest(int request)
+void TimelineView::setQuestion(std::optional<int> request)
 {
-    if (std::exchange(m_askedRequest, request) != request)
+    const bool wasAsking = std::exchange(m_picture.hidesOutcomes, request.has_value());
+    if (std::exchange(m_askedRequest, request.value_or(-1)) != request.value_or(-1) || wasAsking != request.has_value())
         refreshExpectation();
+}
+
+void TimelineView::setExplanation(const std::optional<Why> &why)
+{
+    if (std::exchange(m_why, why) == why)
+        return;
+    if (why && !m_explanation) {
+        m_explanation = new WhyPanel(this);
+        m_explanation->makeFooter();
+        m_explanation->setOffersLesson(true);
+        connect(m_explanation, &WhyPanel::lessonWanted, this, &TimelineView::lessonWanted);
+        connect(m_explanation, &WhyPanel::focusEntered, m_trace, &TraceView::revealFooter);
+    }
+    if (why)
+        m_explanation->show(*why);
+    m_trace->setFooter(why ? m_explanation : nullptr);
+    if (why)
+        tabThrough(*m_explanation->layout(), m_trace);
 }
 
 int TimelineView::tracedRequest() const
@@ -190,6 +213,7 @@ void TimelineView::refreshExpectation()
         model.update();
         const RunPicture expected{.model = &model,
                                   .selectedRequest = m_picture.selectedRequest,
+                                  .showsWorkers = m_picture.showsWorkers,
                                   .traceOptions = {.fileName = m_picture.traceOptions.fileName}};
         trace = expected.hasTrace() ? expected.trace() : RunTrace();
         m_picture.expectedRequest = expected.tracedRequest();
@@ -276,7 +300,11 @@ QString TimelineView::toolTipOf(const TraceRow &row) const
     if (m_given || !m_timeline || row.lastEvent >= m_timeline->events().size() || row.count > 1)
         return m_given ? m_given->descriptions.value(row.event) : QString();
     const Event &event = m_timeline->events()[row.kind == TraceRow::Kind::Reply ? row.lastEvent : row.event];
-    QString text = describe(event, m_timeline->experiment()) + u'\n' + tr("Lab time: %1").arg(durationText(event.labMs));
+    QString text = row.text() + u'\n' + tr("Lab time: %1").arg(durationText(event.labMs));
+    if (const qint64 pid = m_timeline->latest().workers().value(event.worker).pid; pid > 0 && pid != event.worker + 1)
+        text += u'\n' + tr("Process ID: %1").arg(pid); // See masked().
+    if (event.kind == EventKind::Killed && !event.powerCut)
+        text += u'\n' + tr("Cause of exit: %1").arg(deathText(event.signal));
     if (m_offersMessageFaults && (row.arrow == TraceRow::Arrow::Delivered || row.arrow == TraceRow::Arrow::Sent) &&
         row.isMessage())
         text += u'\n' + tr("Click to drop, duplicate or delay this message.");

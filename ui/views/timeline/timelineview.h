@@ -1,5 +1,6 @@
 #pragma once
 
+#include "narration/why.h"
 #include "views/timeline/model/timelinemodel.h"
 #include "views/timeline/runpicture.h"
 
@@ -10,6 +11,7 @@ namespace retrylab {
 
 class OverviewView;
 class TraceView;
+class WhyPanel;
 
 /// What happened in a run: the trace of the selected request, below an overview if the run has several.
 class TimelineView final : public QFrame
@@ -33,7 +35,7 @@ public:
     qsizetype eventCount() const { return m_eventCount; }
     /// Where the rows of the trace rewind to, in ascending order, including rows that are hidden. Empty without a trace.
     QList<qsizetype> rowPositions() const;
-    /// The row of the trace at a position, as text. Without a trace, the event.
+    /// The row of the trace at a position, as text. Without a trace, the counts of the run.
     QString describePosition(qsizetype count) const;
 
     /// Client -1 clears the highlight, and `tryNo` 0 highlights every attempt of the client.
@@ -44,8 +46,9 @@ public:
     int openedRequest() const { return m_picture.selectedRequest; }
     /// Opens and selects it, as a click does. Returns false if the run has no such request, or no other.
     bool pickRequest(int request);
-    /// While a question about one request is open, its trace replaces the default one. -1: none.
-    void setAskedRequest(int request);
+    /// While a question is open, the cells show no outcome, and the trace of its request replaces the default one, unless that
+    /// is -1.
+    void setQuestion(std::optional<int> request);
     /// The one of several requests whose trace is shown, or -1.
     int tracedRequest() const;
 
@@ -56,6 +59,10 @@ public:
     void setExpectedRun(const Recording &run, qsizetype requests);
     /// Makes tooltips say that a message can be dropped, duplicated or delayed.
     void offerMessageFaults() { m_offersMessageFaults = true; }
+    /// Adds the strip of workers above the trace of one of several requests.
+    void showWorkers() { m_picture.showsWorkers = true; }
+    /// Shows it under the last row of the trace, or hides it.
+    void setExplanation(const std::optional<Why> &why);
     /// The title of the database lane.
     void setFileName(const QString &name);
 
@@ -76,6 +83,8 @@ Q_SIGNALS:
     /// -1 clears the selection.
     void requestPicked(int request);
     void killRequested(int worker);
+    /// The user has followed the explanation's link to this built-in lesson.
+    void lessonWanted(const QString &id);
 
 protected:
     bool event(QEvent *event) override;
@@ -108,7 +117,9 @@ private:
     mutable bool m_isStale = true;
     OverviewView *m_overview;
     TraceView *m_trace;
-    QTimer m_refresh; ///< Limits the updates while events arrive faster than anyone can read.
+    std::optional<Why> m_why;
+    WhyPanel *m_explanation = nullptr; ///< Created on first use.
+    QTimer m_refresh;                  ///< Limits the updates while events arrive faster than anyone can read.
 };
 
 } // namespace retrylab

@@ -4,6 +4,7 @@
 #include "trace/tracecaptions.h"
 #include "views/timeline/clientstatus.h"
 #include "views/timeline/model/timelinemodel.h"
+#include "views/timeline/serverstatus.h"
 
 #include <QMap>
 
@@ -18,13 +19,6 @@ constexpr qreal kHeadingHeight = 1.1, kRowPitch = 1.4, kMaxClientPitch = 2.2, kC
 constexpr qreal kChipPitch = 1.2, kBoxGap = 0.15;
 constexpr int kRecentEvents = 8; ///< A commit or call is drawn until its worker has made another step, or this many events later.
 constexpr int kRecentKillEvents = 120;
-
-/// A client that times out can keep two workers busy.
-int workerPlaces(const TimelineModel &model)
-{
-    const Experiment &run = model.experiment();
-    return std::max({1, std::min(run.workers, run.clients), int(model.workerSlots().count(false))});
-}
 
 QPointF leftEdge(const QRectF &rect)
 {
@@ -42,7 +36,7 @@ public:
     TrafficDiagram(Scene &scene, const TimelineModel &model, const Moment &now, const QList<RequestCell> &cells,
                    const SceneFont &font, const SceneOptions &options)
         : m_scene(scene), m_model(model), m_now(now), m_cells(cells), m_font(font), m_options(options), m_em(font.em()),
-          m_position(int(std::min<qsizetype>(options.position, model.eventCount())))
+          m_position(int(std::min<qsizetype>(options.position, model.eventCount()))), m_server(model, now, m_position)
     {
     }
 
@@ -82,23 +76,13 @@ private:
     SceneShape &addBox(const QRectF &rect, Tone tone, const QStringList &texts, const ShapeSource &source = {})
     {
         const qreal room = rect.width() - m_em * 0.3;
-        const auto shown = std::find_if(texts.begin(), texts.end() - 1,
-                                        [&](const QString &text) { return m_font.width(text, tone) <= room; });
         return m_scene.shapes.emplaceBack(
-            SceneShape{.tone = tone, .rect = rect, .text = m_font.fitted(*shown, tone, room), .source = source});
+            SceneShape{.tone = tone, .rect = rect, .text = m_font.firstFitting(texts, tone, room), .source = source});
     }
 
     void addLine(SceneShape::Kind kind, Tone tone, const QLineF &line, bool isDashed = false)
     {
         m_scene.shapes << SceneShape{.kind = kind, .tone = tone, .line = line, .isDashed = isDashed};
-    }
-
-    QString nameOfProcess(int worker) const
-    {
-        const WorkerStatus status = m_now.workers().value(worker);
-        return status.relay
-                   ? TimelineText::tr("relay")
-                   : (m_model.isQueue() ? TimelineText::tr("consumer %1") : TimelineText::tr("worker %1")).arg(worker + 1);
     }
 
     void addStorage(QRectF area)
@@ -132,12 +116,10 @@ private:
 
     void addDatabase()
     {
-        const QList<WorkerStatus> &workers = m_now.workers();
-        const auto holder = std::ranges::find(workers, protocol::TxnState::Write, &WorkerStatus::txn);
-        const bool isLocked = holder != workers.end();
-        const QStringList lines{
-            TimelineText::tr("write lock:"), isLocked ? nameOfProcess(int(holder - workers.begin())) : TimelineText::tr("free"),
-            TimelineText::tr("jobs: %L1").arg(m_now.counts().jobs), TimelineText::tr("records: %L1").arg(m_now.counts().records)};
+        const bool isLocked = m_server.isLocked();
+        const QStringList lines{TimelineText::tr("write lock:"), m_server.lockHolder(),
+                                TimelineText::tr("jobs: %L1").arg(m_now.counts().jobs),
+                                TimelineText::tr("records: %L1").arg(m_now.counts().records)};
         m_scene.shapes << SceneShape{.rect = m_database};
         const qreal spare = (m_database.height() - m_em * 4) / 3;
         for (int i = 0; i < lines.size(); ++i) {
@@ -154,24 +136,12 @@ private:
     /// Its replacement may already have taken its place.
     void addLastKill(const QRectF &rect)
     {
-        for (int index = m_position - 1; index >= std::max(0, m_position - kRecentKillEvents) && !m_now.hasEnded(); --index) {
-            const Event &kill = m_model.event(index);
-            if (kill.kind != EventKind::Killed)
-                continue;
-            if (kill.powerCut)
-                return;
-            Experiment run = killedWhere(m_model.experiment(), std::max(0, kill.step), -1, kill.relay);
-            run.design = m_model.experiment().designOfTry(kill.relay ? 1 : kill.tryNo);
-            const QString place = kill.tryNo > 0 ? killLabel(run) : TimelineText::tr("while idle");
-            const QString name = nameOfProcess(kill.worker);
-            const QStringList texts{kill.relay ? TimelineText::tr("✕ killed %1").arg(place)
-                                               : TimelineText::tr("✕ %1 killed %2").arg(name, place),
-                                    QStringLiteral("✕ %1: %2").arg(name, place), TimelineText::tr("last kill: %1").arg(name),
-                                    QStringLiteral("✕ ") + name};
-            addBox(rect, Tone::Bad, texts).toolTip = texts.constFirst();
-            m_places.insert(kill.worker, rect);
+        const int kill = m_server.lastKill();
+        if (kill < std::max(0, m_position - kRecentKillEvents) || m_now.hasEnded() || m_model.event(kill).powerCut)
             return;
-        }
+        const QStringList texts = m_server.lastKillTexts();
+        addBox(rect, Tone::Bad, texts).toolTip = texts.constFirst();
+        m_places.insert(m_model.event(kill).worker, rect);
     }
 
     /// As cards if there is room, otherwise as small boxes in several columns.
@@ -184,46 +154,28 @@ private:
             const int column = slot / rows, row = slot % rows;
             const QRectF rect(area.topLeft() + QPointF(pitch.width() * column, pitch.height() * row),
                               pitch - QSizeF(m_em, m_em) * kBoxGap);
-            const WorkerSlots::Occupant occupant = m_model.workerSlots().at(isRelay, slot, m_position);
-            addProcess(rect, occupant, isRelay, pitch.height() >= m_em * kCardPitch);
-            if (occupant.worker < 0 || occupant.died >= 0 || isRelay)
+            const ProcessStatus process = m_server.process(isRelay, slot);
+            addProcess(rect, process, isRelay, pitch.height() >= m_em * kCardPitch);
+            if (process.worker < 0 || process.isDead || isRelay)
                 continue;
-            m_places.insert(occupant.worker, QRectF(area.left(), rect.top(), area.width(), rect.height()));
-            addAccess(occupant.worker);
+            m_places.insert(process.worker, QRectF(area.left(), rect.top(), area.width(), rect.height()));
+            addAccess(process.worker);
         }
     }
 
-    std::pair<Tone, QString> statusOf(const WorkerSlots::Occupant &occupant) const
+    void addProcess(const QRectF &rect, const ProcessStatus &process, bool isRelay, bool isCard)
     {
-        if (occupant.worker < 0)
-            return {Tone::Dim, TimelineText::tr("not started")};
-        if (occupant.died >= 0)
-            return {Tone::Bad, QStringLiteral("✕ ") + (m_model.event(occupant.died).powerCut ? TimelineText::tr("power cut")
-                                                                                             : TimelineText::tr("killed"))};
-        const WorkerStatus worker = m_now.workers().value(occupant.worker);
-        if (worker.phase == WorkerStatus::Phase::Blocked)
-            return {Tone::Dim, TimelineText::tr("waits for the lock")};
-        if (const Event &last = m_model.event(m_position - 1);
-            last.kind == EventKind::RequestReceived && last.worker == occupant.worker)
-            return {Tone::Plain, TimelineText::tr("starting")};
-        if (!worker.isWorking())
-            return {Tone::Dim, TimelineText::tr("idle")};
-        return {worker.txn == protocol::TxnState::Write ? Tone::Transaction : Tone::Plain,
-                stepLine(m_model.experiment().design, m_now.stepsOf(worker).value(worker.step, Step::Reply))};
-    }
-
-    void addProcess(const QRectF &rect, const WorkerSlots::Occupant &occupant, bool isRelay, bool isCard)
-    {
-        const auto [tone, status] = statusOf(occupant);
-        if (occupant.worker < 0) {
-            addBox(rect, tone, {isRelay ? TimelineText::tr("relay") : status, QString()});
+        const Tone tone = process.tone;
+        const QString &name = process.name, &status = process.activity;
+        if (process.worker < 0) {
+            addBox(rect, tone, {isRelay ? name : status, QString()});
             return;
         }
-        const QString name = nameOfProcess(occupant.worker), number = QString::number(occupant.worker + 1);
-        const qint64 pid = m_now.workers().value(occupant.worker).pid;
-        const QString title = pid == occupant.worker + 1 ? name
-                                                         : QStringLiteral("%1 · PID %2").arg(name).arg(pid); // See masked().
-        const ShapeSource target{.worker = m_options.traffic.canKill && occupant.died < 0 ? occupant.worker : -1};
+        const QString number = QString::number(process.worker + 1);
+        const qint64 pid = m_now.workers().value(process.worker).pid;
+        const QString title = pid == process.worker + 1 ? name
+                                                        : QStringLiteral("%1 · PID %2").arg(name).arg(pid); // See masked().
+        const ShapeSource target{.worker = m_options.traffic.canKill && !process.isDead ? process.worker : -1};
         const QString tip = target.worker < 0 ? title : title + u'\n' + TimelineText::tr("Click to send SIGKILL to this process");
         if (!isCard) {
             addBox(rect, tone, {TimelineText::tr("%1: %2").arg(name, status), name, number}, target).toolTip = tip;
@@ -326,6 +278,7 @@ private:
     const SceneOptions &m_options;
     qreal m_em;
     int m_position;
+    ServerStatus m_server;
     QRectF m_database, m_service;
     QMap<int, QRectF> m_places; ///< Of the live workers and of the last one that was killed.
 };

@@ -111,34 +111,47 @@ void TrafficGrids::addTo(Scene &scene, qreal top, qreal height) const
     addLegend(scene, cellsTop + (isFinal() ? grid.pitch * qreal(grid.lines) : room), legend(), notes(grid.requestsPerCell));
 }
 
-qreal TrafficGrids::addStrip(Scene &scene, int outlined) const
+qreal TrafficGrids::addStrip(Scene &scene, int outlined, const SceneOptions &options) const
 {
     TrafficSummary run = m_runs.constLast();
     const qreal em = m_font.em();
-    const QString count = run.cells.size() == 1 ? TimelineText::tr("1 request")
-                                                : TimelineText::tr("%1 requests").arg(run.cells.size());
+    const int rejected = run.score.count(RequestState::Rejected), judged = int(run.cells.size()) - rejected;
+    QString count = judged == 1 ? TimelineText::tr("1 request") : TimelineText::tr("%1 requests").arg(judged);
+    if (rejected > 0)
+        count = TimelineText::tr("%1 + %2 rejected").arg(count).arg(rejected);
+    if (options.hidesOutcomes)
+        run.cells.fill({});
     const qreal left = m_font.width(count) + em * 0.6;
     const qreal pitch = std::min(em * kStripPitch, (m_width - left) / qreal(std::max<qsizetype>(1, run.cells.size())));
     const qreal height = em * kStripPitch, top = (height - pitch * 0.9) / 2;
     scene.shapes << m_font.label(count, Tone::Plain, 1, height / 2);
-    scene.shapes << SceneShape{.kind = SceneShape::Kind::Area,
-                               .rect = scene.shapes.constLast().rect,
-                               .toolTip = m_captions.constLast().title + u'\n' + describeScore(run.score)};
+    if (!options.hidesOutcomes)
+        scene.shapes.last().toolTip = m_captions.constLast().title + u'\n' + describeScore(run.score);
     for (int request = 0; request < run.cells.size(); ++request) {
         SceneShape &cell = scene.shapes.emplaceBack(
             cellShape(run.cells[request], QRectF(left + request * pitch, top, pitch * 0.9, pitch * 0.9)));
         cell.source.row = request;
+        if (options.hidesOutcomes)
+            cell.text.clear();
         cell.isOutlined = request == outlined && run.cells.size() > 1;
     }
     run.score.hasEnded = true; // So that the legend has only the states that occur.
+    QList<RequestCell> entries = options.hidesOutcomes ? QList<RequestCell>() : legendCells({run});
     Scene legend;
-    const qreal legendHeight = addLegend(legend, 0, legendCells({run}), {});
-    const qreal spare = legend.shapes.isEmpty() ? 0 : m_width - legend.shapes.constLast().rect.right();
-    const bool isBeside = legendHeight < height && spare > left + qreal(run.cells.size()) * pitch + em;
+    qreal legendHeight = 0, spare = 0;
+    bool isBeside = true;
+    for (; !entries.isEmpty(); entries.removeFirst()) {
+        legendHeight = addLegend(legend, 0, entries, {});
+        spare = m_width - legend.shapes.constLast().rect.right();
+        isBeside = legendHeight < height && spare > left + qreal(run.cells.size()) * pitch + em;
+        if (isBeside || !options.showsWorkers)
+            break;
+        legend = {};
+    }
     for (SceneShape &shape : legend.shapes)
         shape.rect.translate(isBeside ? QPointF(spare, 0) : QPointF(0, height));
     scene.shapes += legend.shapes;
-    return isBeside ? height : height + legendHeight;
+    return isBeside || options.showsWorkers ? height : height + legendHeight;
 }
 
 void TrafficGrids::addCaption(Scene &scene, qsizetype run, qreal top) const

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cmath>
 #include <functional>
+#include <numeric>
 
 namespace retrylab {
 
@@ -18,6 +19,7 @@ using TraceStyle = TraceFont::Style;
 // In units of the font size.
 constexpr qreal kTraceLine = 1.25, kTraceHeader = 1.55, kTraceTextGap = 0.6, kCaptionIndent = 0.95, kThinLanePitch = 1.05;
 constexpr qreal kLaneTitleGap = 0.8, kMinCaptionRoom = 12, kRoomyCaption = 21, kMaxLaneSpread = 2.2, kChangePadding = 0.9;
+constexpr qreal kShortTitleGap = 0.22, kMaxThinLanesShare = 0.4;
 
 qreal laneWidth(const TraceLane &lane, const TraceFont &font)
 {
@@ -142,12 +144,8 @@ void TraceLayout::placeLanes()
     m_laneX.resize(lanes.size());
     for (const TraceLane &lane : lanes)
         m_laneWidths << laneWidth(lane, m_font);
-    if (m_isThin) {
-        const qreal pitch = std::min(kThinLanePitch * unit, m_width * 0.4 / qreal(std::max<qsizetype>(1, lanes.size())));
-        for (int lane = 0; lane < lanes.size(); ++lane)
-            m_laneX[lane] = 0.8 * unit + lane * pitch;
-        return;
-    }
+    if (m_isThin)
+        return placeThinLanes();
     // Room that the captions do not need makes the arrows longer.
     const auto actors = std::ranges::count_if(lanes, std::not_fn(&TraceLane::storesData));
     const qreal spare = m_width - wideWidth(lanes, m_font) - (kRoomyCaption - kMinCaptionRoom) * unit;
@@ -163,23 +161,74 @@ void TraceLayout::placeLanes()
     }
 }
 
+/// If there is room, each is as wide as its short title. That of a service extends to the right instead.
+void TraceLayout::placeThinLanes()
+{
+    const qreal unit = m_font.size();
+    QList<qreal> widths;
+    for (const TraceLane &lane : std::as_const(m_trace.lanes)) {
+        const qreal title = lane.kind == TraceLane::Kind::Service ? 0 : m_font.width(lane.shortTitle());
+        widths << std::max(kThinLanePitch * unit, title + 1.5 * kShortTitleGap * unit);
+    }
+    const qreal squeeze = std::min(1.0, kMaxThinLanesShare * m_width / std::accumulate(widths.cbegin(), widths.cend(), 1.0));
+    qreal left = std::max(0.2 * unit, widths.value(0) * (1 - squeeze) / 2);
+    for (int lane = 0; lane < widths.size(); ++lane) {
+        m_laneX[lane] = left + widths[lane] * squeeze / 2;
+        left += widths[lane] * squeeze;
+    }
+}
+
 void TraceLayout::placeHeader()
 {
     const qreal unit = m_font.size();
     m_headerHeight = std::ceil(kTraceHeader * unit);
-    TextFlow legend(m_font, 0.3 * unit, m_width, m_width, m_headerHeight / 2 - 0.1 * unit);
+    if (m_isThin)
+        return placeShortTitles();
     for (int index = 0; index < m_trace.lanes.size(); ++index) {
         const TraceLane &lane = m_trace.lanes[index];
         const qreal width = m_font.width(lane.title);
-        const qsizetype firstLine = legend.texts().size();
-        if (m_isThin) // In the order of the lanes.
-            legend.add({lane.title + (index + 1 < m_trace.lanes.size() ? QStringLiteral(",") : QString())});
-        if (lane.isShown && m_isThin)
-            m_header << legend.texts().sliced(firstLine);
-        else if (lane.isShown)
+        if (lane.isShown)
             m_header << Text{.text = lane.title, .rect = {m_laneX[index] - width / 2, 0, width, kTraceLine * unit}};
     }
-    m_headerHeight += std::ceil((legend.lines() - 1) * unit * kTraceLine);
+}
+
+/// A title that would touch the one before it goes on a further line.
+void TraceLayout::placeShortTitles()
+{
+    const qreal unit = m_font.size(), height = kTraceLine * unit;
+    QList<qreal> lineEnds{-unit};
+    for (int index = 0; index < m_trace.lanes.size(); ++index) {
+        const TraceLane &lane = m_trace.lanes[index];
+        const QString title = lane.shortTitle();
+        const qreal width = m_font.width(title);
+        const qreal left = std::max(0.0, m_laneX[index] - (lane.kind == TraceLane::Kind::Service ? 0.35 * unit : width / 2));
+        const auto hasRoom = [&](qreal end) { return end + kShortTitleGap * unit <= left; };
+        const qsizetype line = std::ranges::find_if(std::as_const(lineEnds), hasRoom) - lineEnds.cbegin();
+        lineEnds.resize(std::max(lineEnds.size(), line + 1));
+        lineEnds[line] = left + width;
+        if (lane.isShown)
+            m_header << Text{.text = title, .rect = {left, qreal(line) * height, width, height}};
+    }
+    m_headerHeight += std::ceil(qreal(lineEnds.size() - 1) * height);
+    placeKeyToShortTitles(std::ranges::max(lineEnds) + 1.5 * unit);
+}
+
+/// "C = client", above the captions, as far as there is room.
+void TraceLayout::placeKeyToShortTitles(qreal left)
+{
+    const qreal unit = m_font.size();
+    const auto withoutNumber = [](QString text) { return text.removeIf([](QChar one) { return one.isDigit(); }).trimmed(); };
+    QStringList entries;
+    for (const TraceLane &lane : std::as_const(m_trace.lanes)) {
+        const QString entry = withoutNumber(lane.shortTitle()) + QStringLiteral(" = ") + withoutNumber(lane.title);
+        const qreal width = m_font.width(entry);
+        if (!lane.isShown || lane.storesData() || lane.owner == TraceLane::otherClients || entries.contains(entry) ||
+            left + width > m_width)
+            continue;
+        entries << entry;
+        m_header << Text{.text = entry, .rect = {left, 0, width, kTraceLine * unit}};
+        left += width + 1.5 * unit;
+    }
 }
 
 qreal TraceLayout::captionX(const TraceRow &row) const

@@ -10,7 +10,7 @@ namespace retrylab {
 /// Where the lanes, rows and texts of a trace are at one width. Text that does not fit wraps, and nothing is left out.
 ///
 /// If there is room, each caption stands beside its lane, and the database and services are on the right. Otherwise the lanes
-/// are thin, and the captions stand in one column beside them.
+/// are thin and have short titles, and the captions stand in one column beside them.
 class TraceLayout
 {
 public:
@@ -61,7 +61,10 @@ public:
 
 private:
     void placeLanes();
+    void placeThinLanes();
     void placeHeader();
+    void placeShortTitles();
+    void placeKeyToShortTitles(qreal left);
     qreal captionX(const TraceRow &row) const;
     QRectF changeBox(const TraceRow &row) const;
     QList<Text> textsOf(const TraceRow &row) const;

@@ -28,7 +28,7 @@ public:
         : m_painter(painter), m_layout(layout), m_colors(colors), m_state(state), m_index(index),
           m_row(layout.trace().rows[index]), m_geometry(layout.row(index)), m_unit(layout.font().size()),
           m_height(layout.rowTop(index + 1) - layout.rowTop(index)), m_y(layout.rowHeight() / 2), m_x(layout.laneX(m_row.lane)),
-          m_isHighlighted(m_row.isHighlighted(state.position))
+          m_isHighlighted(m_row.isHighlighted())
     {
         const bool isSelected = state.selectedClient >= 0 && m_row.client == state.selectedClient &&
                                 (state.selectedAttempt == 0 || m_row.attempt == state.selectedAttempt);
@@ -121,7 +121,7 @@ private:
     {
         qreal end = m_x;
         for (const TraceLayout::Text &text : m_geometry.texts)
-            end = text.rect.top() < m_y && isShown(text) ? text.rect.right() : end;
+            end = text.rect.top() < m_y ? text.rect.right() : end;
         return end;
     }
 
@@ -159,22 +159,24 @@ private:
         m_painter.drawPolygon(QPolygonF{{to, m_y}, {base, m_y - head * 0.48}, {base, m_y + head * 0.48}});
     }
 
-    bool isShown(const TraceLayout::Text &text) const { return text.role != Role::Proof || m_isHighlighted; }
+    const QColor &colorOf(Role role) const
+    {
+        const bool isCrash = m_row.kind == Kind::Kill || m_row.kind == Kind::PowerCut;
+        if (role == Role::Proof)
+            return m_row.isSafeguard ? m_colors.good : m_colors.bad;
+        if (role == Role::Caption)
+            return isCrash ? m_colors.bad : m_colors.text;
+        return m_colors.dim;
+    }
 
     void paintTexts()
     {
-        const bool isCrash = m_row.kind == Kind::Kill || m_row.kind == Kind::PowerCut;
         for (const TraceLayout::Text &text : m_geometry.texts) { // Lanes must not strike it out.
-            if (isShown(text) && (!m_layout.isThin() || m_row.kind == Kind::PowerCut))
+            if (!m_layout.isThin() || m_row.kind == Kind::PowerCut)
                 fill(text.rect.adjusted(-0.32 * m_unit, 0.08 * m_unit, 0.32 * m_unit, -0.04 * m_unit), m_background);
         }
-        for (const TraceLayout::Text &text : m_geometry.texts) {
-            const QColor &color = text.role == Role::Proof || (text.role == Role::Caption && isCrash) ? m_colors.bad
-                                  : text.role == Role::Caption                                        ? m_colors.text
-                                                                                                      : m_colors.dim;
-            if (isShown(text))
-                drawTraceText(m_painter, m_layout.font(), text, ink(color));
-        }
+        for (const TraceLayout::Text &text : m_geometry.texts)
+            drawTraceText(m_painter, m_layout.font(), text, ink(colorOf(text.role)));
     }
 
     void paintDot(qreal y, qreal radius, const QColor &color)

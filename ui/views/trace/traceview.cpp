@@ -18,8 +18,9 @@ constexpr int kLargestAudienceText = 21, kUsualAudienceText = 20,
               kSmallestAudienceText = 16; ///< In pixels, in a window of 1280 by 720.
 } // namespace
 
-TraceView::TraceView(QWidget *parent) : QAbstractScrollArea(parent), m_font(font())
+TraceView::TraceView(QWidget *parent) : QAbstractScrollArea(parent), m_font(font()), m_footerFrame(new QWidget(viewport()))
 {
+    m_footerFrame->hide();
     setFrameShape(QFrame::NoFrame);
     setFocusPolicy(Qt::StrongFocus);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -67,6 +68,26 @@ void TraceView::setFirstDifference(int event)
     viewport()->update();
 }
 
+void TraceView::setFooter(QWidget *footer)
+{
+    const bool wasShown = std::exchange(m_footer, footer) != nullptr;
+    if (!footer && !wasShown)
+        return;
+    if (footer && footer->parentWidget() != m_footerFrame) {
+        footer->setParent(m_footerFrame);
+        footer->show();
+    }
+    if (m_footerFrame->isAncestorOf(window()->focusWidget()) && !footer)
+        setFocus();
+    m_footerFrame->setVisible(footer != nullptr);
+    relayOut();
+}
+
+void TraceView::revealFooter()
+{
+    verticalScrollBar()->setValue(verticalScrollBar()->maximum());
+}
+
 /// The scroll bar always has its room, so that nothing moves when it appears.
 qreal TraceView::traceWidth() const
 {
@@ -101,7 +122,7 @@ qreal TraceView::roomForRows() const
 {
     const TraceLayout &layout = traceLayout();
     const qreal room = contentsRect().height() - kTraceMargin;
-    return room - layout.headerHeight() - (layout.height() > room ? kHiddenRowsLine * layout.font().size() : 0);
+    return room - layout.headerHeight() - (layout.height() + m_footerHeight > room ? kHiddenRowsLine * layout.font().size() : 0);
 }
 
 std::pair<int, int> TraceView::visibleRows() const
@@ -117,6 +138,12 @@ QRectF TraceView::rowRect(int row) const
             layout.width(), layout.rowTop(row + 1) - layout.rowTop(row)};
 }
 
+QRect TraceView::itemRect(int row) const
+{
+    const auto [first, end] = visibleRows();
+    return row < first || row >= end ? QRect() : rowRect(row).toRect().translated(viewport()->pos());
+}
+
 QString TraceView::hiddenRowsText() const
 {
     const auto [above, end] = visibleRows();
@@ -126,27 +153,75 @@ QString TraceView::hiddenRowsText() const
         parts << (above == 1 ? tr("1 row above") : tr("%L1 rows above").arg(above));
     if (below > 0)
         parts << (below == 1 ? tr("1 row below") : tr("%L1 rows below").arg(below));
+    if (m_footer && verticalScrollBar()->value() < verticalScrollBar()->maximum())
+        parts << tr("explanation below ↓");
     return parts.join(QStringLiteral(" · "));
+}
+
+qreal TraceView::scrolledHeight(int value) const
+{
+    const int rows = std::min(value, itemCount());
+    return traceLayout().rowTop(rows) + (value - rows) * traceLayout().rowHeight();
+}
+
+int TraceView::valueToShow(qreal bottom) const
+{
+    const qreal room = std::max(roomForRows(), traceLayout().rowHeight());
+    int value = 0;
+    while (bottom - scrolledHeight(value) > room + 0.01)
+        ++value;
+    return value;
+}
+
+void TraceView::placeFooter()
+{
+    if (!m_footer)
+        return;
+    const TraceLayout &layout = traceLayout();
+    const int top = qRound(layout.rowTop(itemCount()) - scrolledHeight(verticalScrollBar()->value()));
+    const int room = int(roomForRows()), frameTop = std::clamp(top, 0, std::max(0, room));
+    const int height = std::clamp(room - frameTop, 0, m_footerHeight);
+    const bool isSliver = height < m_footerHeight && top > 0 && height < 1.5 * layout.rowHeight();
+    m_footerFrame->setGeometry(int(kTraceMargin), int(kTraceMargin + layout.headerHeight()) + frameTop, int(layout.width()),
+                               isSliver ? 0 : height);
+    m_footer->setGeometry(0, top - frameTop, int(layout.width()), m_footerHeight);
+}
+
+void TraceView::scrollContentsBy(int, int)
+{
+    placeFooter();
+    viewport()->update();
 }
 
 void TraceView::relayOut()
 {
     m_layout.reset();
     const TraceLayout &layout = traceLayout();
-    int lastFirst = std::max(0, itemCount() - 1);
-    while (lastFirst > 0 && layout.rowTop(itemCount()) - layout.rowTop(lastFirst - 1) <= roomForRows() + 0.01)
-        --lastFirst;
-    verticalScrollBar()->setRange(0, lastFirst);
-    verticalScrollBar()->setPageStep(std::max(1, itemCount() - lastFirst));
+    if (m_footer) {
+        QFont sized;
+        sized.setPixelSize(int(layout.font().size()));
+        m_footer->setFont(sized);
+    }
+    m_footerHeight = m_footer ? m_footer->heightForWidth(int(layout.width())) : 0;
+    const int lastFirstRow = std::min(valueToShow(layout.rowTop(itemCount())), std::max(0, itemCount() - 1));
+    verticalScrollBar()->setRange(0, m_footer ? valueToShow(layout.rowTop(itemCount()) + m_footerHeight) : lastFirstRow);
+    verticalScrollBar()->setPageStep(std::max(1, itemCount() - lastFirstRow));
     reveal();
+    placeFooter();
 }
 
 void TraceView::reveal()
 {
     QScrollBar &bar = *verticalScrollBar();
     const int highlighted = isAtEnd() && m_isFinished && !m_hasPickedRow && !m_expected ? m_trace.firstHighlightedRow() : -1;
-    if (highlighted >= 0) {
-        bar.setValue(highlighted);
+    const bool isAskedFor = m_expected || m_footerFrame->isAncestorOf(window()->focusWidget());
+    // A trace that has scrolled to its last row may as well go on to the footer.
+    const bool endsScrolled = isAtEnd() && highlighted < 0 && !m_hasPickedRow && bar.pageStep() < itemCount() - 1 &&
+                              m_footerHeight < roomForRows() / 3;
+    if (m_footer && (isAskedFor || endsScrolled)) {
+        revealFooter();
+    } else if (highlighted >= 0) {
+        bar.setValue(std::min(highlighted, itemCount() - bar.pageStep()));
     } else {
         const int row = std::max(0, m_currentRow);
         bar.setValue(std::clamp(bar.value(), row - 2 * bar.pageStep(), row));
@@ -172,6 +247,8 @@ void TraceView::paintEvent(QPaintEvent *)
         const QRectF line(0, layout.headerHeight() + roomForRows(), layout.width(), kHiddenRowsLine * layout.font().size());
         QFont fitting = layout.font().font(TraceFont::Style::Regular);
         fitting.setPixelSize(std::max(1, int(layout.font().size() * std::min(1.0, line.width() / layout.font().width(hidden)))));
+        if (m_footer && m_footerFrame->height() > 0 && m_footer->geometry().bottom() >= m_footerFrame->height())
+            painter.fillRect(QRectF(0, line.top(), line.width(), 1), colors.line); // It may cut through a line of text.
         painter.setFont(fitting);
         painter.setPen(colors.dim);
         painter.drawText(line, Qt::AlignCenter, hidden);
@@ -202,6 +279,8 @@ void TraceView::pickRow(int row)
 
 void TraceView::mousePressEvent(QMouseEvent *event)
 {
+    if (m_footer && event->position().y() > kTraceMargin + traceLayout().headerHeight() + roomForRows())
+        return revealFooter(); // The line that says what is out of view.
     if (const int row = rowAt(event->position()); event->button() == Qt::LeftButton && row >= 0)
         pickRow(row);
 }
@@ -233,7 +312,7 @@ bool TraceView::viewportEvent(QEvent *event)
     const auto *help = static_cast<QHelpEvent *>(event);
     const int row = rowAt(help->pos());
     const QString text = m_toolTips && row >= 0 && row < itemCount() ? m_toolTips(m_trace.rows[row]) : QString();
-    QToolTip::showText(help->globalPos(), text.isEmpty() ? text : Qt::convertFromPlainText(text, Qt::WhiteSpaceNormal), this);
+    QToolTip::showText(help->globalPos(), text, this);
     return true;
 }
 

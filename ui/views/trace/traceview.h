@@ -30,6 +30,12 @@ public:
     void setFirstDifference(int event);
     void setToolTips(std::function<QString(const TraceRow &)> toolTips) { m_toolTips = std::move(toolTips); }
 
+    /// A widget below the last row, which scrolls with the rows and gets its heightForWidth(). The view adopts it. Call this
+    /// again when its content has changed, and with null to hide it.
+    void setFooter(QWidget *footer);
+    /// Scrolls to its end.
+    void revealFooter();
+
     const RunTrace &trace() const { return m_trace; }
     const TraceState &state() const { return m_state; }
     const TraceLayout &traceLayout() const;
@@ -37,12 +43,13 @@ public:
     std::pair<int, int> visibleRows() const;
     /// In the viewport.
     QRectF rowRect(int row) const;
-    /// "3 rows above · 8 rows below". Empty if all are in view.
+    /// "3 rows above · 8 rows below · explanation below". Empty if all are in view.
     QString hiddenRowsText() const;
 
     int itemCount() const override { return int(m_trace.rows.size()); }
     int currentItem() const override { return m_currentRow; }
-    QString itemText(int row) const override { return m_trace.rows.value(row).text(m_state.position); }
+    QString itemText(int row) const override { return m_trace.rows.value(row).text(); }
+    QRect itemRect(int row) const override;
 
     QSize minimumSizeHint() const override { return QSize(12, 4) * fontMetrics().height(); }
 
@@ -52,6 +59,7 @@ Q_SIGNALS:
     void attemptPicked(int client, int attempt);
 
 protected:
+    void scrollContentsBy(int dx, int dy) override;
     bool viewportEvent(QEvent *event) override;
     void changeEvent(QEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
@@ -65,6 +73,11 @@ private:
     /// The height for the rows, without the header and the line that counts the hidden ones.
     qreal roomForRows() const;
     TraceLayout presentedLayout(const RunTrace &expected) const;
+    /// How much is scrolled away at a value of the scroll bar. Its steps are the rows, and then lines of the footer.
+    qreal scrolledHeight(int value) const;
+    /// The first value of the scroll bar at which everything down to `bottom` is in view.
+    int valueToShow(qreal bottom) const;
+    void placeFooter();
     void relayOut();
     void reveal();
     /// The index after the last row if the point is below it, and -1 if it is on no row.
@@ -84,6 +97,9 @@ private:
     int m_differingEvent = -1;
     bool m_hasPickedRow = false; ///< The user's own choice stays in view, also at the end.
     std::function<QString(const TraceRow &)> m_toolTips;
+    QWidget *m_footerFrame; ///< Clips the footer to the room below the rows.
+    QWidget *m_footer = nullptr;
+    int m_footerHeight = 0;
 };
 
 } // namespace retrylab

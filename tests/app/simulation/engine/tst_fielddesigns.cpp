@@ -136,8 +136,8 @@ private Q_SLOTS:
         const Timeline run = lab.run(LabTest::experiment(u"payment-phases", QStringLiteral("before-finish-record")));
         const QList<bool> done = run.latest().clients().constFirst().by.done;
         QCOMPARE(done, (QList<bool>{true, true, false, false, true, true, true, true}));
-        QVERIFY(describedEvents(run).contains("found, in progress"));
-        QVERIFY(describedEvents(run).contains("duplicate of ID 1, ignored"));
+        QVERIFY(describedEvents(run).contains(", in progress"));
+        QVERIFY(describedEvents(run).contains("deduplicated"));
         QCOMPARE(run.latest().charges().size(), 1);
     }
 

@@ -1,5 +1,5 @@
-#include "narration/eventtext.h"
 #include "narration/why.h"
+#include "support/i18n/duration.h"
 #include "support/labtest.h"
 #include "support/platform/death.h"
 #include "support/theory.h"
@@ -48,7 +48,7 @@ class TestKillPoints : public QObject
                 continue;
             ++kills;
             QCOMPARE(event.signal, killNumber());
-            QVERIFY(describe(event, experiment).contains(kHowItDied));
+            QVERIFY(kHowItDied.contains(deathText(event.signal)));
             QVERIFY(event.pid > 0);
             QVERIFY(!processExists(event.pid));
         }
@@ -271,7 +271,7 @@ private Q_SLOTS:
             const Why why = explain(moment);
             QVERIFY2(why.title.contains(QStringLiteral("stuck in progress")), qPrintable(why.title));
             const QString text = describedEvents(timeline);
-            for (const char *words : {"reserve key: committed", "IN_PROGRESS"})
+            for (const char *words : {"reserve key", "IN_PROGRESS"})
                 QVERIFY2(text.contains(QString::fromUtf8(words)), qPrintable(text));
             // A server with a lease gets past it: the key is as old as its stored_at says, whoever reserved it.
             experiment.emptyFirst = false;
@@ -309,7 +309,7 @@ private Q_SLOTS:
                 QCOMPARE(told, -1); // Once is enough.
                 told = event.labMs;
                 hint = event.reply->retryAfterSeconds;
-                QVERIFY(describe(event, timeline.experiment()).contains(QString::number(hint)));
+                QVERIFY(describedEvents(timeline).contains("IN_PROGRESS, backoff " + durationText(hint * 1000)));
             } else if (event.kind == EventKind::ClientBacksOff && told >= 0) {
                 QCOMPARE(event.ms, hint * 1000);
             } else if (event.kind == EventKind::RequestSent && told >= 0) {

@@ -1,4 +1,3 @@
-#include "narration/eventtext.h"
 #include "simulation/engine/replayer.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"
@@ -18,7 +17,7 @@ class TestReplayer : public QObject
         QStringList story;
         for (const Event &event : timeline.events()) {
             if (event.kind != EventKind::ServiceStarted) // Whether it still runs is a matter of what was before.
-                story << describe(event, timeline.experiment()).remove(QString::number(event.pid));
+                story << fieldsOf(event);
         }
         return story;
     }
@@ -42,8 +41,7 @@ class TestReplayer : public QObject
         QString differs = failed.isEmpty() ? QString() : failed[0][0].value<Error>().text();
         const QList<Event> &now = run.timeline().events();
         for (qsizetype i = std::max<qsizetype>(0, now.size() - 4); !failed.isEmpty() && i < now.size(); ++i) { // The last few.
-            differs += QStringLiteral("\n%1 | %2")
-                           .arg(describe(earlier.events[i], earlier.experiment), describe(now[i], earlier.experiment));
+            differs += QStringLiteral("\n%1 | %2").arg(fieldsOf(earlier.events[i]), fieldsOf(now[i]));
         }
         QVERIFY2(failed.isEmpty(), qPrintable(differs));
     }

@@ -1,6 +1,6 @@
-#include "narration/eventtext.h"
 #include "narration/why.h"
 #include "support/labtest.h"
+#include "support/platform/death.h"
 #include "support/terminal.h"
 
 #include <QDeadlineTimer>
@@ -218,12 +218,8 @@ private Q_SLOTS:
     /// Windows knows no signals.
     void killsAreToldAsTheSystemKnowsThem()
     {
-        Event killed;
-        killed.kind = EventKind::Killed;
-        killed.signal = 9;
-        QVERIFY(describe(killed, {}).contains("(signal 9)"));
-        killed.signal = 62097; // What QProcess reports there.
-        QVERIFY(describe(killed, {}).contains("(ended by TerminateProcess)"));
+        QCOMPARE(deathText(9), "signal 9");
+        QCOMPARE(deathText(62097), "ended by TerminateProcess"); // What QProcess reports there.
     }
 
     void manyClients_data()
@@ -368,11 +364,10 @@ private Q_SLOTS:
         relaxed.file.synchronous = Synchronous::Off;
         const Timeline goodRun = lab.run(relaxed);
         const Moment &bad = badRun.latest(), &good = goodRun.latest();
-        QVERIFY(describedEvents(badRun).contains(QStringLiteral("jobs 1, records 0")));
-        QVERIFY(describedEvents(goodRun).contains(QStringLiteral("jobs 0, records 0")));
+        QVERIFY(describedEvents(badRun).contains(QStringLiteral("1 job, 0 records")));
+        QVERIFY(describedEvents(goodRun).contains(QStringLiteral("rolled back")));
         QVERIFY(explain(good).title != explain(bad).title);
-        QVERIFY(explain(bad).note.isEmpty());
-        QVERIFY(!explain(good).note.isEmpty()); // That synchronous makes no difference here.
+        QVERIFY(explain(good).paragraphs.constFirst().contains("rolled the job back"));
     }
 
     /// A laptop that slept, or a debugger: what the workers have said meanwhile is heard before any of them is taken for dead.

@@ -1,4 +1,3 @@
-#include "narration/eventtext.h"
 #include "simulation/lab/lab.h"
 #include "support/labtest.h"
 #include "support/ordinaryuser.h"
@@ -137,8 +136,7 @@ private Q_SLOTS:
                     QCOMPARE(repliesOf(run.timeline()).size(), atWork ? 0 : 1);
                 }
                 QVERIFY(!error || error->text().contains(file));
-                for (const Event &event : run.timeline().events())
-                    QVERIFY(!describe(event, experiment).isEmpty());
+                QVERIFY(!error || describedEvents(run.timeline()).contains("error"));
             }
             {
                 Run run(experiment, file, lab.pool());

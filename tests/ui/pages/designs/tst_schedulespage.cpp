@@ -198,7 +198,7 @@ private Q_SLOTS:
         const QStringList steps = stepsIn(panel);
         QCOMPARE(steps.value(0), "worker 1: BEGIN IMMEDIATE");
         QVERIFY2(steps.value(1).startsWith("worker 2: BEGIN IMMEDIATE, waits for the lock"), qPrintable(steps.value(1)));
-        QCOMPARE(steps.value(4), "worker 1: killed, before INSERT requests → rolled back");
+        QCOMPARE(steps.value(4), "worker 1: killed, before INSERT requests, so its job is undone → rolled back");
         QCOMPARE(steps.value(5), "worker 2: BEGIN IMMEDIATE");
         QCOMPARE(steps.value(7), "worker 2: INSERT jobs, job 1");
         Language::use(QStringLiteral("ko"));

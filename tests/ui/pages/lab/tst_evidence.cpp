@@ -117,7 +117,7 @@ private Q_SLOTS:
     {
         chooseClients(u"continuous");
         trigger("showGuarantees");
-        QCOMPARE(label("outcomeCaption"), "too many requests for outcomes");
+        QCOMPARE(label("outcomeCaption"), "traffic has no outcome per point");
         showLabTab(TraceColumn::Levels);
         QCOMPARE(m_window->view().subject(), PageSubject::Grid);
         QVERIFY(headlineDetail().startsWith("Tested without traffic"));

@@ -69,9 +69,9 @@ private Q_SLOTS:
         QVERIFY(headline().contains("is it safe to retry?"));
         almostFullSpeed();
         runToQuestion();
-        QVERIFY(headline().contains("How many jobs"));
+        QVERIFY(headline().contains("After the retry, how many jobs"));
         QCOMPARE(now().counts(), (Counts{1, 0})); // The run has not gone on.
-        QVERIFY(!find<QTabBar>("labTabs")->isTabEnabled(TraceColumn::Why));
+        QVERIFY(label("why").isEmpty());
         click<QPushButton>("predict1");
         settle();
         QCOMPARE(headline(), "1 request, 2 jobs: done twice.");
@@ -121,6 +121,7 @@ private Q_SLOTS:
         click<QPushButton>("goOnUnasked");
         settle();
         QTRY_VERIFY(killPoints().accessibleDescription().contains(verdictWord(Verdict::Duplicate)));
+        chooseDesign(u"effect-only"); // The outcomes of the first design are known, so its runs ask no more.
         runToQuestion();
         QCOMPARE(killPointOutcomes().join(QString()), QString());
         for (const auto *widget : m_window->view().findChildren<QWidget *>()) {

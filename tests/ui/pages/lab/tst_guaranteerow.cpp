@@ -164,6 +164,7 @@ private Q_SLOTS:
         QVERIFY(row().isVisible());
         m_window->view().setAsks(true);
         almostFullSpeed();
+        m_window->view().settings().edit([](Experiment &experiment) { experiment.clients = 11; }); // Too many for outcomes.
         press("run");
         QTRY_VERIFY(find<HeadlineBar>()->isAsking());
         QVERIFY(!row().isVisible());

@@ -116,8 +116,7 @@ private Q_SLOTS:
         chooseFailure(Fault::Kind::PowerCut);
         runToEnd();
         QCOMPARE(fixedPlaces(), places);
-        for (const auto tab :
-             {TraceColumn::Why, TraceColumn::Code, TraceColumn::Storage, TraceColumn::Levels, TraceColumn::Trace}) {
+        for (const auto tab : {TraceColumn::Code, TraceColumn::Storage, TraceColumn::Levels, TraceColumn::Trace}) {
             showLabTab(tab);
             QCOMPARE(fixedPlaces(), places);
         }
@@ -196,14 +195,16 @@ private Q_SLOTS:
         openWindow({1366, 768});
         QCOMPARE(settledOutcomes(), QStringList(5));
         almostFullSpeed();
-        for (const int answer : {0, 2}) { // The second time, the outcomes are known.
+        for (const int answer : {0, 2}) {
+            chooseDesign(answer == 0 ? u"effect-first" : u"effect-only");
+            clickGap(answer == 0 ? 2 : 1);
             run();
             QTRY_VERIFY(headline().isAsking());
             QVERIFY(!showsAnyOutcome());
             QVERIFY(!m_window->view().figureContent().parts().contains(FigurePart::Matrix));
             click<QAbstractButton>(answer == 0 ? "predict0" : "predict2");
             settle();
-            QCOMPARE(settledOutcomes().at(2), "duplicate");
+            QCOMPARE(settledOutcomes().at(killPoints().currentItem()), "duplicate");
             QCOMPARE(feedback(), answer == 0 ? "You predicted 0; the result is 2." : "You predicted 2 or more. Correct!");
             const auto *line = headline().findChild<QLabel *>("headlineFeedback");
             QCOMPARE(line->palette().color(line->foregroundRole()), m_window->palette().color(QPalette::WindowText));

@@ -256,7 +256,7 @@ private Q_SLOTS:
         check("duplicate");
         m_window->view().setAsks(false);
         fullSpeed();
-        for (const auto tab : {TraceColumn::Why, TraceColumn::Code, TraceColumn::Storage, TraceColumn::Levels}) {
+        for (const auto tab : {TraceColumn::Code, TraceColumn::Storage, TraceColumn::Levels}) {
             showLabTab(tab);
             check(QStringLiteral("tab-%1").arg(int(tab)));
         }
@@ -275,9 +275,6 @@ private Q_SLOTS:
         const Experiment outbox = LabTest::experiment(u"outbox", "relay-before-mark-sent");
         run(outbox);
         check("outbox");
-        showLabTab(TraceColumn::Why);
-        check("outbox-explanation");
-        showLabTab(TraceColumn::Trace);
         click<QToolButton>("moreSettings");
         check("outbox-more");
         click<QToolButton>("moreSettings");

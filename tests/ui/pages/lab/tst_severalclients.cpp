@@ -173,6 +173,7 @@ private Q_SLOTS:
         QCOMPARE(settings().target(), FaultTarget::onlyRequest(2));
         chooseClients(u"same");
         QCOMPARE(settings().target(), FaultTarget());
+        chooseFailure(Fault::Kind::PowerCut); // A race starts without a crash.
         chooseClients(u"continuous");
         QCOMPARE(settings().target(), FaultTarget::onlyRequest(20));
         chooseFailure(Fault::Kind::Kill);
@@ -195,7 +196,7 @@ private Q_SLOTS:
             experiment.policy.timeoutMs = 50;
             experiment.relays = 2; // It has no effect on this design.
         });
-        QCOMPARE(otherFaults(), "Also in this run: power cut after reply 13 · service: down");
+        QCOMPARE(otherFaults(), "Also set: power cut after reply 13 · service: down");
         QCOMPARE(more->text(), "More settings (3 changed)");
         click<QToolButton>("resetMoreSettings");
         QCOMPARE(settings(), usual);
@@ -220,8 +221,6 @@ private Q_SLOTS:
         QTRY_VERIFY(isPair() && isWhollyVisible(find<QToolButton>("addRun")) && isWhollyVisible(find<QWidget>("cutOutcomes")));
         QTRY_VERIFY(isWhollyVisible(m_window->view().findChild<LayersView *>()));
         click<QToolButton>("addRun");
-        showLabTab(TraceColumn::Why);
-        QTRY_VERIFY(isWhollyVisible(find<QTextEdit>("why")));
     }
 
     void aPowerCutDoesNotExcuseUntestedKillPoints()

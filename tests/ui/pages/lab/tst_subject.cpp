@@ -283,7 +283,6 @@ private Q_SLOTS:
         openWith(experiment);
         run();
         const QString ofRun = headline();
-        showLabTab(TraceColumn::Why);
         showGrid();
         QCOMPARE(headline(), text);
         QCOMPARE(headlineDetail(), detail);

@@ -507,7 +507,7 @@ private Q_SLOTS:
         openWindow({1920, 1080});
         openPuzzle(QStringLiteral("54-two-relays"));
         play("1 1 1 1 3"); // The second relay acts first.
-        QVERIFY2(label("puzzleLastMove").startsWith("Last move: relay 2,"), qPrintable(label("puzzleLastMove")));
+        QVERIFY2(label("puzzleLastMove").startsWith("Last move: relay 2:"), qPrintable(label("puzzleLastMove")));
         const QString stops = tabStopsIn(puzzle());
         QVERIFY2(stops.contains("Relay 2, running. SELECT outbox, done") && stops.contains("Relay 1,"), qPrintable(stops));
         const QStringList lanes = TraceReader(find<TimelineView>("puzzleHistory")).laneTitles();

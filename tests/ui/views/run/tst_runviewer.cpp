@@ -95,11 +95,6 @@ class TestRunViewer : public QObject, WindowTest
             if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty())
                 m_window->grab().save(folder + u'/' + label + ".png");
             QVERIFY2(missingFromView().isEmpty(), qPrintable(label + ": " + missingFromView()));
-            showLabTab(TraceColumn::Why);
-            finishLayout();
-            const auto *why = find<QTextEdit>("why");
-            QVERIFY2(why->visibleRegion().boundingRect().height() >= 5 * why->fontMetrics().height(), qPrintable(label));
-            showLabTab(TraceColumn::Trace);
         }
     }
 

@@ -279,7 +279,8 @@ private Q_SLOTS:
         const Timeline timeline = m_lab->run(experiment);
         QCOMPARE(timeline.latest().assessment().count(Verdict::Duplicate), 24);
         const QStringList texts = overviewOf(timeline).texts();
-        for (const char *label : {"24 duplicated", "requests: 48, kills: 24", "kill every first attempt, before INSERT requests"})
+        for (const char *label :
+             {"24 duplicated", "requests: 48, kills: 24", "kill each client’s first attempt, before INSERT requests"})
             QVERIFY2(texts.contains(QString::fromUtf8(label)), qPrintable(texts.join(u'|')));
     }
 

@@ -1,5 +1,4 @@
 #include "model/history/timeline.h"
-#include "narration/eventtext.h"
 #include "support/testprogram.h"
 #include "ui/views/timeline/scenechecks.h"
 #include "ui/views/timeline/writtenrun.h"
@@ -116,8 +115,10 @@ private Q_SLOTS:
             event.changes = changes;
             timeline.append(timeline.folded(event));
             view.eventsAppended();
+            const int times = timeline.events().constLast().times;
+            const QString merged = times > 1 ? QString(", %1 times; only the final state is recorded").arg(times) : QString();
             QTRY_COMPARE(TraceReader(&view).currentText(),
-                         QString("another program changes the file → %1 jobs, 0 records").arg(i + 1));
+                         QString("another program changes the file%1 → %2 jobs, 0 records").arg(merged).arg(i + 1));
         }
         QCOMPARE(timeline.events().size(), Timeline::kMostWatched);
         QVERIFY(TraceReader(&view).showsResult());
@@ -187,8 +188,8 @@ private Q_SLOTS:
         const QPoint request = view.traceView().rowRect(0).center().toPoint();
         QHelpEvent help(QEvent::ToolTip, request, rows->mapToGlobal(request));
         QApplication::sendEvent(rows, &help);
-        const QString text = QTextDocumentFragment::fromHtml(QToolTip::text()).toPlainText();
-        QVERIFY2(text.startsWith(describe(story.timeline().events()[1], story.timeline().experiment())), qPrintable(text));
+        const QString text = QToolTip::text();
+        QVERIFY2(text.startsWith("client: request-7"), qPrintable(text));
         QVERIFY2(text.contains("Lab time: 0"), qPrintable(text));
     }
 

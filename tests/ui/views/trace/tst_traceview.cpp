@@ -221,7 +221,6 @@ private Q_SLOTS:
         experiment.clients = 3;
         experiment.fault.target = FaultTarget::onlyRequest(2);
         runInWindow(experiment);
-        openPanel("showExplanation");
         const TraceReader trace = reader();
         for (const int cell : {-1, 2, 1, 0}) { // Without a click, the harmed request is shown.
             if (cell >= 0)

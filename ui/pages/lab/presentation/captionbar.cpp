@@ -114,7 +114,7 @@ void CaptionBar::setText(const QString &text, bool isConclusion)
     m_isConclusion = isConclusion;
     m_text->setText(line);
     refresh();
-    m_text->setToolTip(line.isEmpty() ? line : QStringLiteral("<p>%1</p>").arg(line.toHtmlEscaped()));
+    m_text->setToolTip(line);
     speak(*m_text, line, Speak::Debounced);
 }
 

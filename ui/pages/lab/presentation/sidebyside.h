@@ -2,7 +2,7 @@
 
 #include "export/runfile/runfile.h"
 #include "model/history/timeline.h"
-#include "narration/runalignment.h"
+#include "trace/runalignment.h"
 #include "session/exportable.h"
 #include "views/run/runviewer.h"
 

@@ -136,7 +136,10 @@ void KillPointField::showOutcomes()
     case BeforePrediction: caption = tr("outcomes appear after a run"); break;
     case Covered: caption = tr("outcomes are hidden for now"); break;
     case InRace: caption = tr("a race has no outcome per point"); break;
-    case TooManyRequests: caption = tr("too many requests for outcomes"); break;
+    case TooManyRequests:
+        caption = m_settings.current().isTraffic() ? tr("traffic has no outcome per point")
+                                                   : tr("too many requests for outcomes");
+        break;
     case NotRepeatable: caption = tr("run it to see the outcome"); break;
     case Shown:
         caption = m_settings.current().fault.cutsPower() ? tr("worst outcome of a run") : tr("outcome of a run");

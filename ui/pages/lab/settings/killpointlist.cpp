@@ -84,7 +84,7 @@ StepList::Note KillPointList::noteAt(int point) const
         return {tr("predict…"), NoteStyle::Link};
     if (!result.outcome)
         return {result.isRunning ? u"…"_s : QString()};
-    const QString word = verdictWord(*result.outcome);
+    const QString word = result.outcome->qualifier == Qualifier::Unanswered ? tr("no result") : verdictWord(*result.outcome);
     switch (verdictTone(*result.outcome)) {
     case VerdictTone::Neutral: break;
     // With a record or without, the effect happened once. The tooltip says which.
@@ -108,7 +108,7 @@ QString KillPointList::descriptionAt(int point) const
     QString text = (m_fault.cutsPower() ? tr("%1. Worst outcome: %2.") : tr("%1. Outcome: %2."))
                        .arg(place, verdictWord(*result.outcome));
     if (result.outcome->qualifier == Qualifier::OtherFault)
-        text += u' ' + tr("The run did harm, but the other settings can do that without a crash.");
+        text += u' ' + tr("The run did harm, and so did a run without any kill point.");
     if (result.prediction)
         text += u' ' + tr("You predicted: %1.").arg(verdictWord(*result.prediction));
     return text;

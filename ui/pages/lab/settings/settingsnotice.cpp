@@ -40,7 +40,7 @@ void SettingsNotice::refresh()
     QStringList faults = otherFaults(experiment);
     if (experiment.fault.place.fileOp())
         faults.prepend(tr("crash %1").arg(killLabel(experiment)));
-    m_faults->setText(tr("Also in this run: %1").arg(faults.join(u" · ")));
+    m_faults->setText(tr("Also set: %1").arg(faults.join(u" · ")));
     m_faults->setVisible(!faults.isEmpty());
 
     const bool showsOrigin = m_showsOrigin && m_settings.isBorrowed();

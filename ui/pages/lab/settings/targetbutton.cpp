@@ -21,11 +21,8 @@ TargetButton::TargetButton()
 
 void TargetButton::setExperiment(const Experiment &experiment)
 {
-    m_target = experiment.target();
-    m_requests = experiment.plannedRequests();
-    m_isTraffic = experiment.isTraffic();
-    m_isAnywhere = experiment.fault.place.isAnywhere();
-    setVisible(experiment.fault.place && m_requests > 1);
+    m_experiment = experiment;
+    setVisible(experiment.fault.place && experiment.plannedRequests() > 1);
     retranslate();
 }
 
@@ -38,34 +35,39 @@ void TargetButton::fillMenu()
         makeExclusive(*action, isChecked);
         return action;
     };
-    const auto addChoice = [&](const QString &name, const QString &text, const FaultTarget &target) {
-        connect(add(name, text, target == m_target), &QAction::triggered, this, [this, target] { Q_EMIT picked(target); });
+    const FaultTarget current = m_experiment.target();
+    const auto addChoice = [&](const QString &name, const FaultTarget &target) {
+        Experiment aimed = m_experiment;
+        aimed.fault.target = target;
+        QString text = targetText(aimed);
+        text[0] = text[0].toUpper();
+        connect(add(name, text, target == current), &QAction::triggered, this, [this, target] { Q_EMIT picked(target); });
     };
-    if (m_isTraffic) {
-        connect(add(QStringLiteral("anywhere"), tr("At any kill point"), m_isAnywhere), &QAction::triggered, this,
-                &TargetButton::anywherePicked);
+    if (m_experiment.isTraffic()) {
+        connect(add(QStringLiteral("anywhere"), tr("At any kill point"), m_experiment.fault.place.isAnywhere()),
+                &QAction::triggered, this, &TargetButton::anywherePicked);
         menu()->addSeparator();
     }
-    addChoice(QStringLiteral("first"), tr("Every first attempt"), {});
-    const bool isOne = m_target.kind == FaultTarget::Kind::OneRequest;
-    connect(add(QStringLiteral("one"), isOne ? tr("Only request %1…").arg(m_target.request) : tr("Only one request…"), isOne),
-            &QAction::triggered, this, &TargetButton::askForRequest);
+    addChoice(QStringLiteral("first"), {});
+    const bool isOne = current.kind == FaultTarget::Kind::OneRequest;
+    const QString one = isOne ? tr("Only %1…").arg(targetText(m_experiment)) : tr("Only one, by its number…");
+    connect(add(QStringLiteral("one"), one, isOne), &QAction::triggered, this, &TargetButton::askForRequest);
     menu()->addSeparator();
-    for (const int percent : {5, 10, 20, 30, 50}) {
-        const FaultTarget share = FaultTarget::share(percent * (FaultTarget::million / 100));
-        addChoice(QString::number(percent), targetText(share), share);
-    }
+    for (const int percent : {5, 10, 20, 30, 50})
+        addChoice(QString::number(percent), FaultTarget::share(percent * (FaultTarget::million / 100)));
 }
 
 void TargetButton::askForRequest()
 {
     auto *dialog = new QInputDialog(this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(tr("Choose a request"));
-    dialog->setLabelText(tr("Hit the first attempt of this request:"));
+    dialog->setWindowTitle(tr("Choose a target"));
+    dialog->setLabelText(m_experiment.fault.place.relayStep()
+                             ? tr("Aim at this pass of the relay:")
+                             : tr("Aim at the first attempt of this request, in sending order:"));
     dialog->setInputMode(QInputDialog::IntInput);
-    dialog->setIntRange(1, m_requests);
-    dialog->setIntValue(m_target.request);
+    dialog->setIntRange(1, m_experiment.plannedRequests());
+    dialog->setIntValue(m_experiment.target().request);
     connect(dialog, &QInputDialog::intValueSelected, this,
             [this](int number) { Q_EMIT picked(FaultTarget::onlyRequest(number)); });
     dialog->open();
@@ -73,9 +75,12 @@ void TargetButton::askForRequest()
 
 void TargetButton::retranslate()
 {
-    setText((m_isAnywhere ? tr("%1, anywhere") : tr("The crash hits %1")).arg(targetText(m_target)));
-    setToolTip(tr("The kill point hits: %1").arg(targetText(m_target)));
-    setAccessibleName(toolTip());
+    const QString target = targetText(m_experiment);
+    setText((m_experiment.fault.place.isAnywhere() ? tr("%1, anywhere") : tr("Target: %1")).arg(target));
+    setAccessibleName(tr("Target: %1").arg(target));
+    setToolTip(accessibleName() + u'\n' +
+               (m_experiment.fault.cutsPower() ? tr("The power is cut once, when a target reaches the kill point.")
+                                               : tr("A target is killed if it reaches the kill point.")));
 }
 
 void TargetButton::changeEvent(QEvent *event)

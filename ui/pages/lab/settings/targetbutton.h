@@ -5,7 +5,7 @@
 
 namespace retrylab {
 
-/// Chooses the attempts that the kill point hits. It is hidden while there is only one request, or no kill point.
+/// Chooses the attempts at which the kill point is aimed. It is hidden while there is only one request, or no kill point.
 class TargetButton : public ChoiceButton
 {
     Q_OBJECT
@@ -26,9 +26,7 @@ private:
     void askForRequest();
     void retranslate();
 
-    FaultTarget m_target;
-    int m_requests = 1;
-    bool m_isTraffic = false, m_isAnywhere = false;
+    Experiment m_experiment;
 };
 
 } // namespace retrylab

@@ -65,9 +65,14 @@ KillPointOutcomes::KillPointOutcomes(LabSession &session, const ExperimentModel 
         update(true);
     });
 
-    connect(&session, &LabSession::caseEnded, this, [this](int batch, int row, const Recording &run, const Outcome &outcome) {
+    connect(&session, &LabSession::caseEnded, this, [this](int batch, int index, const Recording &run, const Outcome &outcome) {
         if (batch != m_batch)
             return;
+        const int row = index - 1; // The run without a kill comes first, so that no outcome changes once it is shown.
+        if (row < 0) {
+            m_results.withoutKill = outcome;
+            return;
+        }
         m_results.outcomes.insert(row, outcome);
         m_recordings.insert(row, run);
         Q_EMIT changed();
@@ -156,7 +161,8 @@ void KillPointOutcomes::update(bool hasChanged)
     const Visibility before = std::exchange(m_visibility, findVisibility());
     if (!m_hasStarted && !m_results.cases.isEmpty() && (m_visibility == Visibility::Shown || m_wantsFileOperations)) {
         m_hasStarted = true;
-        m_batch = m_base.problem().isEmpty() ? m_session.runCases(m_results.cases) : 0;
+        const QList<Case> cases = QList{caseWithoutKill(m_results.cases.constFirst())} + m_results.cases;
+        m_batch = m_base.problem().isEmpty() ? m_session.runCases(cases) : 0;
     }
     if (hasChanged || before != m_visibility)
         Q_EMIT changed();
@@ -168,6 +174,11 @@ KillPointResults KillPointOutcomes::shown() const
     results.outcomes.removeIf(
         [this](const auto &row) { return m_visibility != Visibility::Shown || awaitsPrediction(row.key()); });
     return results;
+}
+
+bool KillPointOutcomes::showsOutcomeOf(const Experiment &run) const
+{
+    return appliesTo(run) && shown().outcomes.contains(rowOfKillPoint(run));
 }
 
 bool KillPointOutcomes::appliesTo(const Experiment &run) const

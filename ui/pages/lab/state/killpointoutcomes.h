@@ -44,6 +44,8 @@ public:
     KillPointResults shown() const;
     /// Whether a run has the settings of the cases, apart from its kill point.
     bool appliesTo(const Experiment &run) const;
+    /// Whether the outcome at the kill point of this run can be read in the list.
+    bool showsOutcomeOf(const Experiment &run) const;
     /// The runs behind those outcomes.
     QList<Recording> recordings() const;
     /// The kill points inside the steps. Empty until a run has recorded them.

@@ -6,6 +6,8 @@ namespace retrylab {
 
 void WorkerSlots::add(const Event &event, int index)
 {
+    if (event.kind == EventKind::Killed)
+        m_kills << index;
     if (event.kind == EventKind::WorkerStarted) {
         QList<QList<Occupant>> &places = event.relay ? m_relays : m_workers;
         const auto vacant = std::ranges::find_if(places, [](const QList<Occupant> &one) { return one.constLast().died >= 0; });
@@ -18,6 +20,11 @@ void WorkerSlots::add(const Event &event, int index)
             }
         }
     }
+}
+
+std::span<const int> WorkerSlots::killsBefore(qsizetype count) const
+{
+    return {m_kills.constData(), std::size_t(std::ranges::lower_bound(m_kills, count) - m_kills.begin())};
 }
 
 WorkerSlots::Occupant WorkerSlots::at(bool isRelay, int slot, qsizetype count) const

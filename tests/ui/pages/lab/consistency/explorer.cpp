@@ -1,6 +1,6 @@
 #include "ui/pages/lab/consistency/explorer.h"
 
-#include "narration/eventtext.h"
+#include "support/labtest.h"
 #include "support/terminal.h"
 
 #include <algorithm>
@@ -26,7 +26,7 @@ void saveEvidence(const PageDriver &driver, const QList<Action> &actions, const 
             .out};
     for (const Event &event : page.run.events) {
         if (event.kind != EventKind::StepReached && event.kind != EventKind::WorkerStarted)
-            lines << describe(event, page.run.experiment);
+            lines << fieldsOf(event);
     }
     QFile text(picture + ".txt");
     if (text.open(QIODevice::WriteOnly))

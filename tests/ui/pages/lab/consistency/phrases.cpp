@@ -31,7 +31,7 @@ const QList<Phrase> &sentencePhrases()
     using enum Ending;
     static const QList<Phrase> phrases{
         {R"(1 request.*(: (each )?(done|delivered|charged) once|still in the outbox))", {Kind::Verdict, Once}},
-        {R"(^(No effect was duplicated|Done once, )(?!.*kill points))", {Kind::Verdict, Once}},
+        {R"(^(No effect was duplicated|Done once, |This request took effect once)(?!.*kill points))", {Kind::Verdict, Once}},
         {R"(retried without causing a|redelivery caused no)", {Kind::RetryWasSafe}},
         {R"(^Repaired afterwards$|until a later intervention)", {Kind::Verdict, Repaired}},
         {R"(^Not done$|1 request, 0 jobs: not done)", {Kind::Verdict, Nothing}},
@@ -96,7 +96,7 @@ const QList<Phrase> &labelPhrases()
         {R"(^✕$)", {.kind = Kind::Sign, .endings = {ReusedId, Duplicate, Lost, Corrupt}}},
         {R"(^!$)", {.kind = Kind::Sign, .endings = {Repaired, Half}}},
         {R"(at risk)", {}}, // See checkScore().
-        {R"(\bonce\b(?!.*(repaired|gave up))|^✓$|^–$|not tested|pending)", {Kind::Verdict, Once}},
+        {R"(\bonce\b(?!.*(repaired|gave up))|^✓$|^–$|not tested|pending|^no result$)", {Kind::Verdict, Once}},
         {R"(\bnot done\b|^○$)", {Kind::Verdict, Nothing}},
         {R"(\bhalf\b|^◐$)", {Kind::Verdict, Half}},
         {R"(reused ID|^≠$)", {Kind::Verdict, ReusedId}},

@@ -75,7 +75,7 @@ void PageCheck::checkCutOutcomes()
     if (shown.isEmpty())
         return;
     expect(Rule::NothingLater, std::ranges::any_of(m_truth.events(), &Event::powerCut), "cut outcomes", "the power is still on");
-    const auto verdictOf = [](const QString &outcome) { return outcome.section(QRegularExpression(": |, although"), 0, 0); };
+    const auto verdictOf = [](const QString &outcome) { return outcome.section(QRegularExpression(": |; "), 0, 0); };
     if (isSameRun(m_page.run, m_previous.run) && m_previous.cutOutcomes.size() == shown.size()) {
         for (qsizetype i = 0; i < shown.size(); ++i)
             expect(Rule::CutOutcomes, shown[i] == m_previous.cutOutcomes[i], verdictOf(shown[i]),

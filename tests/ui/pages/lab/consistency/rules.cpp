@@ -146,8 +146,18 @@ void PageCheck::checkSubject(bool isFollowUp)
         !open.rid.isEmpty() && !explained.rid.isEmpty())
         expect(Rule::Subject, open.rid == explained.rid && open.client == explained.client, "the open request",
                "another one is explained");
-    static const QRegularExpression particular(R"(\b(request|order|client|worker|attempt|job)[- ]\d)");
-    expect(Rule::Subject, !m_page.explanation.contains(particular), m_page.explanation, "Why? must say nothing about this run");
+    static const QRegularExpression commit(R"([Aa]ttempt (\d+) committed job (\d+))");
+    for (const QRegularExpressionMatch &claim : commit.globalMatch(m_page.explanation)) {
+        const auto isClaimed = [&claim](const Event &event) {
+            for (qsizetype i = 0; event.changes && i < event.changes->rows.jobsAdded.size(); ++i) {
+                if (event.changes->rows.jobsAdded[i].id == claim.captured(2).toInt() &&
+                    event.changes->jobOrigins[i].tryNo == claim.captured(1).toInt())
+                    return true;
+            }
+            return false;
+        };
+        expect(Rule::Subject, std::ranges::any_of(m_page.run.events, isClaimed), claim.captured(), "no event shows that");
+    }
     const Experiment &ran = m_page.run.experiment, &chosen = m_page.settings;
     if (ran.clients == 0 || m_page.showsGrid || m_page.statements.isEmpty() ||
         std::ranges::any_of(m_page.labels, announcesPendingSettings))

@@ -155,8 +155,8 @@ void readTrace(const TraceReader &trace, VisiblePage &page)
 {
     page.countsOwnRows = trace.laneTitles().contains("this request’s rows");
     for (const TraceRow &row : trace.rows())
-        page.trace.append(
-            {row.text(page.position), row.event, row.lastEvent, row.client, row.attempt, row.isHighlighted(page.position)});
+        page.trace.append({row.text(page.position), row.event, row.lastEvent, row.client, row.attempt,
+                           row.isHighlighted() && row.provenAt <= page.position});
 }
 
 void readOpenTab(const QWidget &view, VisiblePage &page)
@@ -181,7 +181,7 @@ void readOtherTabs(const QWidget &view, VisiblePage &page)
             tabs->setCurrentIndex(tab);
             QCoreApplication::sendPostedEvents();
         };
-        for (const int tab : {TraceColumn::Trace, TraceColumn::Why, TraceColumn::Storage}) {
+        for (const int tab : {TraceColumn::Trace, TraceColumn::Storage}) {
             if (tab != open && tabs->isTabEnabled(tab)) {
                 show(tab);
                 readOpenTab(view, page);

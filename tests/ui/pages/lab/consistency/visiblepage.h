@@ -9,7 +9,7 @@ class QWidget;
 
 namespace retrylab::consistency {
 
-/// What the page "Lab" shows, as plain data. The tabs Trace, Why? and Storage count as shown together.
+/// What the page "Lab" shows, as plain data. The tabs Trace and Storage count as shown together.
 struct VisiblePage
 {
     enum class Panel { Headline, Explanation, Timeline, Layers };
@@ -80,7 +80,7 @@ struct VisiblePage
     bool countsOwnRows = false;       ///< The trace leaves out the rows of other requests.
     RequestName openRequest;          ///< In the title above the trace.
     RequestName explainedRequest;     ///< In the headline's sentence about a cause.
-    QString explanation;              ///< The paragraphs of Why?.
+    QString explanation;              ///< The paragraphs under the trace.
     QStringList cells;                ///< The sign of each request.
     QMap<QString, int> score;         ///< The last row of the scoreboard, by column.
     QString tablesFile, tablesSource; ///< In the heading of the tables.

@@ -1,9 +1,9 @@
-#include "narration/runalignment.h"
+#include "trace/runalignment.h"
 
 #include "model/events/eventkinds.h"
-#include "model/history/masked.h"
-#include "narration/eventtext.h"
 #include "support/i18n/contexts.h"
+#include "trace/runtracebuilder.h"
+#include "trace/tracecaptions.h"
 
 #include <algorithm>
 #include <tuple>
@@ -52,15 +52,22 @@ bool isSame(const Event &a, const Experiment &runA, const Event &b, const Experi
            said(a) == said(b) && called(a) == called(b) && rowsOf(a) == rowsOf(b);
 }
 
-QString wordsOf(const Event &event, const Experiment &experiment)
+/// `opposite` is the other run's event, or null.
+QString wordsOf(const Timeline &run, qsizetype index, const Event *opposite)
 {
+    const Event &event = run.events()[index];
+    if (event.kind == EventKind::RequestSent && opposite && opposite->kind == event.kind && *opposite->request != *event.request)
+        return requestCaption(run.experiment(), event, *opposite->request);
     if (event.kind == EventKind::Killed)
         return (event.powerCut ? RunAlignmentText::tr("simulated power cut %1") : RunAlignmentText::tr("killed %1"))
-            .arg(killLabel(killedWhere(experiment, event.step, event.op, event.relay)));
+            .arg(killLabel(killedWhere(run.experiment(), event.step, event.op, event.relay)));
     if (const auto rows = rowsOf(event))
-        return rowsLeftText(*rows, event.changes->rows.damage);
-    const QString sentence = describe(masked({experiment, {}, {event}}).events.constFirst(), experiment);
-    return sentence.endsWith(u'.') ? sentence.chopped(1) : sentence;
+        return event.changes->rows.damage.any() ? verdictWord(Verdict::Corrupt) : rowCountText(*rows);
+    const QList<TraceRow> rows = rowsSince({run.experiment(), {}, run.events().first(index + 1)}, index);
+    if (rows.isEmpty())
+        return event.kind == EventKind::RunEnded ? RunAlignmentText::tr("no more events") : QStringLiteral("…");
+    const TraceRow &row = rows.constFirst();
+    return row.change.isEmpty() ? row.summary() : row.summary() + QStringLiteral(" → ") + row.change;
 }
 
 } // namespace
@@ -145,7 +152,7 @@ QString RunAlignment::divergenceLabel(int run) const
     const QString words = isStep && (!opposite || opposite->kind != EventKind::StepDone ||
                                      stepOf(*opposite, other.run.experiment()) != stepOf(*event, experiment))
                               ? stepOf(*event, experiment)
-                              : wordsOf(*event, experiment);
+                              : wordsOf(side.run, side.eventIndices[*m_divergence], opposite);
     const bool isAnothers = opposite && event->worker >= 0 && opposite->worker >= 0 && event->worker != opposite->worker;
     return isAnothers ? TimelineText::tr("worker %1").arg(event->worker + 1) + QStringLiteral(": ") + words : words;
 }

@@ -1,6 +1,6 @@
 // Two runs side by side: where they part, and what stands beside what.
 #include "model/events/eventkinds.h"
-#include "narration/runalignment.h"
+#include "trace/runalignment.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"
 
@@ -114,12 +114,10 @@ private Q_SLOTS:
                                      << "killed before INSERT requests / simulated power cut before INSERT requests";
         Experiment other = early;
         other.request.payload = "other";
-        QTest::newRow("another request")
-            << early << other << "Client 1 sends request-7 “report”, attempt 1 / Client 1 sends request-7 “other”, attempt 1";
+        QTest::newRow("another request") << early << other << "request-7 “report” / request-7 “other”";
         Experiment patient = early;
         patient.policy.tries = 1;
-        QTest::newRow("nobody asks again") << early << patient
-                                           << "Client 1 sends request-7 “report”, attempt 2 / Client 1 gives up";
+        QTest::newRow("nobody asks again") << early << patient << "request-7, attempt 2 / gives up";
         Experiment relay = LabTest::experiment(u"outbox");
         Experiment relayKilled = relay;
         relayKilled.fault.place = FaultPlace::beforeRelayStep(int(relay.design.relay.indexOf(Step::MarkSent)));
@@ -160,7 +158,7 @@ private Q_SLOTS:
         const Timeline second = lab.run(experiment);
         const RunAlignment clock({first.experiment(), {}, first.events()}, {second.experiment(), {}, second.events()});
         QCOMPARE(clock.divergence(), std::optional(0));
-        QCOMPARE(clock.divergenceLabel(0) + " / " + clock.divergenceLabel(1), "jobs 0, records 0 / jobs 1, records 1");
+        QCOMPARE(clock.divergenceLabel(0) + " / " + clock.divergenceLabel(1), "0 jobs, 0 records / 1 job, 1 record");
     }
 
     void oneIsOverSooner()
