@@ -1,0 +1,175 @@
+#include "model/experiment/clientmode.h"
+#include "ui/views/trace/tracereader.h"
+#include "ui/window/windowtest.h"
+#include "views/explanation/whypanel.h"
+#include "views/tables/tablepanel.h"
+
+#include <QAccessible>
+#include <QPushButton>
+#include <QSignalSpy>
+
+using namespace retrylab;
+
+/// The explanation under the trace, and what the Lab says about a run once the settings have changed.
+class TestExplanation : public QObject, WindowTest
+{
+    Q_OBJECT
+
+    static Experiment duplicate() { return LabTest::experiment(u"effect-first", "before-insert-record"); }
+    TraceReader reader() const { return TraceReader(m_window->view().findChild<TimelineView *>()); }
+    WhyPanel *panel() const { return m_window->view().findChild<WhyPanel *>(); }
+
+    bool isWhollyInView() const
+    {
+        QCoreApplication::sendPostedEvents();
+        const auto *text = panel() ? panel()->findChild<QTextEdit *>() : nullptr;
+        return text && text->viewport()->visibleRegion().boundingRect() == text->rect() &&
+               text->document()->size().height() <= text->height();
+    }
+
+    void run(const Experiment &experiment)
+    {
+        m_window->view().setExperiment(experiment);
+        fullSpeed();
+        press("run");
+        settle();
+        QCoreApplication::sendPostedEvents();
+    }
+
+private Q_SLOTS:
+    void initTestCase() { nameTheTest(); }
+    void init() { prepare(); }
+    void cleanup() { tidyUp(); }
+
+    void standsUnderTheTraceAndFollowsTheFix()
+    {
+        openWindow({1366, 768});
+        run(duplicate());
+        const TraceReader trace = reader();
+        QVERIFY(isWhollyInView() && trace.isInView(0));
+        QVERIFY(panel()->mapTo(&trace.view(), QPoint()).y() >= trace.view().rowRect(trace.view().itemCount() - 1).bottom() - 1);
+        QVERIFY(label("why").startsWith("Attempt 1 committed job 1."));
+        click<QPushButton>("nextStep");
+        settle();
+        QVERIFY2(label("why").startsWith("Attempt 1 crashed inside a transaction, so SQLite rolled the job back."),
+                 qPrintable(label("why")));
+        const TraceRow kill = trace.rows().value(trace.rowWith("killed"));
+        QVERIFY(kill.isSafeguard && kill.proof == "so its job is undone" && kill.change == "rolled back");
+    }
+
+    void scrollsWithTheTrace()
+    {
+        openWindow({1366, 768});
+        Experiment race = LabTest::experiment(u"effect-first");
+        setClients(race, 5, ClientMode::SameRequest);
+        run(race);
+        TraceView &view = reader().view();
+        QVERIFY(!isWhollyInView() && view.hiddenRowsText().contains("explanation below"));
+        QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, QPoint(view.width() / 2, view.viewport()->height() - 5));
+        QVERIFY(isWhollyInView() && !view.hiddenRowsText().contains("below"));
+        view.verticalScrollBar()->setValue(0);
+        QVERIFY(!isWhollyInView());
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        view.setFocus();
+        QTest::keyClick(&view, Qt::Key_Tab);
+        QVERIFY(panel()->isAncestorOf(QApplication::focusWidget()) && isWhollyInView());
+    }
+
+    void rewindingKeepsTheProofs()
+    {
+        openWindow({1366, 768});
+        run(duplicate());
+        const TraceReader trace = reader();
+        for (const char *proof : {"without its record", "so it looks new"}) {
+            const int row = trace.rowWith(proof);
+            trace.clickRow(row);
+            QVERIFY(!m_window->view().playback().isAtEnd() && trace.currentText().contains(proof));
+            const QRect rect = QAccessible::queryAccessibleInterface(&trace.view())->child(row)->rect();
+            QCOMPARE(rect, QRect(trace.view().viewport()->mapToGlobal(trace.view().rowRect(row).toRect().topLeft()),
+                                 trace.view().rowRect(row).toRect().size()));
+        }
+        QVERIFY(isWhollyInView());
+    }
+
+    void thePresentersKeyShowsIt()
+    {
+        openWindow({1280, 720});
+        Experiment traffic = duplicate();
+        setClientsWithDefaults(traffic, 3, ClientMode::Continuous);
+        traffic.fault.place = duplicate().fault.place;
+        traffic.trafficRequests = 30;
+        for (const Experiment &experiment : {duplicate(), traffic}) {
+            run(experiment);
+            m_window->view().setPresenting(true);
+            QVERIFY(!isWhollyInView());
+            QAction *key = find<QAction>("showExplanation");
+            QCOMPARE(key->shortcut(), QKeySequence(Qt::Key_Y));
+            key->trigger();
+            QTRY_VERIFY(isWhollyInView() && reader().view().isVisible());
+            QCOMPARE(label("whyTitle"), "A crash between an effect and its record");
+            key->trigger();
+            QVERIFY(!isWhollyInView());
+            QCOMPARE(reader().view().isVisible(), !experiment.isTraffic());
+            m_window->view().setPresenting(false);
+        }
+    }
+
+    void anOldRunKeepsItsOwnSettingsAndHasNoVerdict()
+    {
+        openWindow({1366, 768});
+        run(duplicate());
+        const QString rows = reader().text();
+        chooseDesign(u"one-commit");
+        for (const bool isRewound : {false, true}) {
+            if (isRewound)
+                reader().clickRow(1);
+            QCOMPARE(label("headlineText"), "The settings have changed. Run again.");
+            const QString title = headlineDetail().replace(u'\u00a0', u' ').remove(u'\u2060');
+            QVERIFY2(title.contains("effect first, record later") && title.contains("before INSERT requests") &&
+                         !title.contains("twice"),
+                     qPrintable(title));
+            QVERIFY(label("why").isEmpty() && reader().text() == rows);
+            const FigureContent figure = m_window->view().figureContent();
+            QVERIFY(figure.title.startsWith("Effect first") && figure.run->experiment.design == duplicate().design &&
+                    figure.fates.isEmpty());
+            QCOMPARE(m_window->view().runs().constFirst().experiment.design, duplicate().design);
+        }
+    }
+
+    void runDoesNotAskForAnOutcomeThatIsOnTheScreen()
+    {
+        m_showsGuarantees = true;
+        QSettings().setValue("asksAtDeath", true);
+        openWindow({1366, 768});
+        m_showsGuarantees = false;
+        almostFullSpeed();
+        press("run");
+        QTRY_VERIFY(m_window->view().predictions().isAsking());
+        click<QPushButton>("goOnUnasked");
+        settle();
+        QVERIFY(killPointOutcomes().contains("duplicate"));
+        const QSignalSpy questions(&m_window->view().predictions(), &PredictionController::liveQuestionChanged);
+        const quint64 first = now().fold();
+        press("run");
+        QTRY_VERIFY(now().fold() != first && (now().hasEnded() || !questions.isEmpty()));
+        QVERIFY(questions.isEmpty());
+    }
+
+    void onlyAnOutboxHasADeduplicatingReceiver()
+    {
+        openWindow({1366, 768});
+        for (const QStringView design : {u"mail-before-commit", u"outbox"}) {
+            Experiment experiment = LabTest::experiment(design, "before-commit");
+            experiment.receiverRecognises = true;
+            run(experiment);
+            const bool isClaimed = std::ranges::any_of(
+                m_window->view().findChildren<TablePanel *>(),
+                [](const TablePanel *table) { return table->titleText().contains("deduplicates"); });
+            QCOMPARE(isClaimed, experiment.design.hasOutbox());
+        }
+    }
+};
+
+RETRYLAB_TEST(TestExplanation)
+#include "tst_explanation.moc"
