@@ -189,6 +189,14 @@ protected:
         QTRY_VERIFY(m_window->session().state() == LabSession::State::Idle && now().hasEnded());
         QTRY_VERIFY(!m_window->view().outcomes().isRunning() && !m_window->view().durability().adviser().isSearching());
     }
+    void runInLab(const Experiment &experiment)
+    {
+        m_window->view().setExperiment(experiment);
+        fullSpeed();
+        press("run");
+        settle();
+        QCoreApplication::sendPostedEvents();
+    }
     /// Waits for this guarantee of the run on the lab page, and plays its counterexample. Returns false if there is none.
     bool playFailureUnder(FaultClass fault)
     {

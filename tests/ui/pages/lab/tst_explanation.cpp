@@ -27,15 +27,6 @@ class TestExplanation : public QObject, WindowTest
                text->document()->size().height() <= text->height();
     }
 
-    void run(const Experiment &experiment)
-    {
-        m_window->view().setExperiment(experiment);
-        fullSpeed();
-        press("run");
-        settle();
-        QCoreApplication::sendPostedEvents();
-    }
-
 private Q_SLOTS:
     void initTestCase() { nameTheTest(); }
     void init() { prepare(); }
@@ -44,7 +35,7 @@ private Q_SLOTS:
     void standsUnderTheTraceAndFollowsTheFix()
     {
         openWindow({1366, 768});
-        run(duplicate());
+        runInLab(duplicate());
         const TraceReader trace = reader();
         QVERIFY(isWhollyInView() && trace.isInView(0));
         QVERIFY(panel()->mapTo(&trace.view(), QPoint()).y() >= trace.view().rowRect(trace.view().itemCount() - 1).bottom() - 1);
@@ -62,7 +53,7 @@ private Q_SLOTS:
         openWindow({1366, 768});
         Experiment race = LabTest::experiment(u"effect-first");
         setClients(race, 5, ClientMode::SameRequest);
-        run(race);
+        runInLab(race);
         TraceView &view = reader().view();
         QVERIFY(!isWhollyInView() && view.hiddenRowsText().contains("explanation below"));
         QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, QPoint(view.width() / 2, view.viewport()->height() - 5));
@@ -79,7 +70,7 @@ private Q_SLOTS:
     void rewindingKeepsTheProofs()
     {
         openWindow({1366, 768});
-        run(duplicate());
+        runInLab(duplicate());
         const TraceReader trace = reader();
         for (const char *proof : {"without its record", "so it looks new"}) {
             const int row = trace.rowWith(proof);
@@ -100,7 +91,7 @@ private Q_SLOTS:
         traffic.fault.place = duplicate().fault.place;
         traffic.trafficRequests = 30;
         for (const Experiment &experiment : {duplicate(), traffic}) {
-            run(experiment);
+            runInLab(experiment);
             m_window->view().setPresenting(true);
             QVERIFY(!isWhollyInView());
             QAction *key = find<QAction>("showExplanation");
@@ -118,7 +109,7 @@ private Q_SLOTS:
     void anOldRunKeepsItsOwnSettingsAndHasNoVerdict()
     {
         openWindow({1366, 768});
-        run(duplicate());
+        runInLab(duplicate());
         const QString rows = reader().text();
         chooseDesign(u"one-commit");
         for (const bool isRewound : {false, true}) {
@@ -162,7 +153,7 @@ private Q_SLOTS:
         for (const QStringView design : {u"mail-before-commit", u"outbox"}) {
             Experiment experiment = LabTest::experiment(design, "before-commit");
             experiment.receiverRecognises = true;
-            run(experiment);
+            runInLab(experiment);
             const bool isClaimed = std::ranges::any_of(
                 m_window->view().findChildren<TablePanel *>(),
                 [](const TablePanel *table) { return table->titleText().contains("deduplicates"); });

@@ -16,15 +16,6 @@ class TestLabAccess : public QObject, WindowTest
 
     static constexpr const char *kPayload = "<i>a</i>";
 
-    void run(const Experiment &experiment)
-    {
-        m_window->view().setExperiment(experiment);
-        fullSpeed();
-        press("run");
-        settle();
-        QCoreApplication::sendPostedEvents();
-    }
-
     /// Hovers over a grid of points in every visible widget. Returns the tooltips by the class of the widget.
     QMap<QString, QSet<QString>> toolTips() const
     {
@@ -70,7 +61,7 @@ private Q_SLOTS:
             for (auto kind = found.cbegin(); kind != found.cend(); ++kind)
                 tips[kind.key()] += *kind;
         };
-        run(several);
+        runInLab(several);
         TraceReader(m_window->view().findChild<TimelineView *>()).view().verticalScrollBar()->setValue(0);
         collect();
         for (const auto tab : {TraceColumn::Code, TraceColumn::Storage, TraceColumn::Trace}) {
@@ -78,7 +69,7 @@ private Q_SLOTS:
             collect();
         }
         click<QToolButton>("moreSettings");
-        run(traffic);
+        runInLab(traffic);
         collect();
         m_window->view().findChild<PlaybackModel *>()->seek(60); // The picture of the running system.
         QCoreApplication::sendPostedEvents();
@@ -122,7 +113,7 @@ private Q_SLOTS:
     void aCopyIsSpokenAsOne()
     {
         openWindow({1366, 768});
-        run(LabTest::experiment(u"effect-first", "before-insert-record"));
+        runInLab(LabTest::experiment(u"effect-first", "before-insert-record"));
         const QModelIndex mark = find<QTableView>("jobs")->model()->index(1, RowsModel::MarkColumn);
         QVERIFY(mark.data(Qt::AccessibleTextRole).toString().startsWith("copy of 1"));
     }

@@ -20,11 +20,7 @@ class TestWorkerStrip : public QObject, WindowTest
     {
         setClients(experiment, clients, mode);
         openWindow({1366, 768});
-        m_window->view().setExperiment(experiment);
-        fullSpeed();
-        press("run");
-        settle();
-        QCoreApplication::sendPostedEvents();
+        runInLab(experiment);
     }
 
     /// What the strip must contain right after this event, in one of its texts. Nothing if it changed no table.

@@ -35,11 +35,7 @@ class TestTraceView : public QObject, WindowTest
     void runInWindow(const Experiment &experiment)
     {
         openWindow({1366, 768});
-        m_window->view().setExperiment(experiment);
-        fullSpeed();
-        press("run");
-        settle();
-        QCoreApplication::sendPostedEvents();
+        runInLab(experiment);
     }
 
     TraceReader reader() const { return TraceReader(m_window->view().findChild<TimelineView *>()); }
