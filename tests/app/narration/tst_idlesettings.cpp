@@ -121,6 +121,29 @@ private Q_SLOTS:
         QVERIFY2(words.contains("Attempt 2 used a design that sends no email. The email is missing."), qPrintable(words));
     }
 
+    void aDesignWithoutARecordIsNotBlamedForMissingIt()
+    {
+        Experiment experiment = killedBefore(u"one-commit", 1);
+        experiment.design.setSteps({Step::InsertJob, Step::InsertJob, Step::Reply});
+        experiment.policy.tries = 1;
+        const Moment end = LabTest().run(experiment).latest();
+        QCOMPARE(end.verdict(), Verdict::Half);
+        QVERIFY2(!wordsOf(end).contains("record"), qPrintable(wordsOf(end)));
+    }
+
+    void aLostOutboxRowIsNotBlamedOnTheCrash()
+    {
+        Experiment experiment = killedBefore(u"outbox", 6);
+        experiment.fault.setCutsPower(true);
+        experiment.policy.tries = 1;
+        experiment.design.setSteps({Step::BeginImmediate, Step::InsertJob, Step::InsertRecord, Step::InsertOutbox, Step::Commit,
+                                    Step::Reply, Step::Remember});
+        const Moment end = LabTest().run(experiment).latest();
+        QCOMPARE(end.verdict(), Verdict::Lost);
+        QCOMPARE(end.assessment().at(0).causes.size(), 1);
+        QCOMPARE(end.assessment().at(0).causes.constFirst().kind, CauseKind::CommitLost);
+    }
+
     void everyDiscardedEmailIsCounted()
     {
         Experiment experiment = LabTest::experiment(u"outbox");
