@@ -477,10 +477,12 @@ private:
         TraceRow &row = isSameRow ? extendLastRow() : addForClient(Kind::Reply, event, {});
         row.caption = replyCaption(m_experiment, *event.reply);
         const bool isAck = m_experiment.design.isQueue() && event.reply->acknowledges(); // Its caption names no job.
-        row.detail = event.lost   ? (isAck ? TimelineText::tr("ack lost") : TimelineText::tr("reply lost"))
-                     : event.late ? TimelineText::tr("too late, ignored")
-                     : isSameRow  ? QString()
-                                  : TimelineText::tr("arrives");
+        if (event.lost)
+            row.detail = isAck ? TimelineText::tr("ack lost") : TimelineText::tr("reply lost");
+        else if (event.late)
+            row.detail = TimelineText::tr("too late, ignored");
+        else
+            row.detail = isSameRow ? QString() : TimelineText::tr("arrives");
         setArrow(row, event.lost ? Arrow::Lost : isSameRow ? Arrow::Delivered : Arrow::Arriving, isSameRow ? row.lane : -1);
     }
 
