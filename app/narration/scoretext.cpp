@@ -83,9 +83,9 @@ QString targetText(const Experiment &experiment)
         .arg(shareText(target.perMillion));
 }
 
-QString killRateCaveat()
+QString countsCaveat()
 {
-    return ScoreText::tr("Counts for a chosen kill rate, not real-world probabilities.");
+    return ScoreText::tr("Counts for the chosen faults, not real-world probabilities.");
 }
 
 } // namespace retrylab

@@ -23,6 +23,6 @@ QString shareText(int perMillion);
 /// What the kill point is aimed at: "every first attempt", "request 3", "20% of the attempts" or "the first relay pass".
 QString targetText(const Experiment &experiment);
 /// A reminder that the counts are not probabilities.
-QString killRateCaveat();
+QString countsCaveat();
 
 } // namespace retrylab

@@ -9891,10 +9891,6 @@ email</source>
         <translation>시도의 %1</translation>
     </message>
     <message>
-        <source>Counts for a chosen kill rate, not real-world probabilities.</source>
-        <translation>선택한 강제 종료 비율에서 센 값이며 실제 확률이 아닙니다.</translation>
-    </message>
-    <message>
         <source>settings</source>
         <translation>설정</translation>
     </message>
@@ -9945,6 +9941,10 @@ email</source>
     <message>
         <source>one first attempt</source>
         <translation>첫 시도 하나</translation>
+    </message>
+    <message>
+        <source>Counts for the chosen faults, not real-world probabilities.</source>
+        <translation>선택한 장애 조건에서 센 값이며 실제 확률이 아닙니다.</translation>
     </message>
 </context>
 <context>
@@ -16046,6 +16046,10 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>What is shown below is the last run. %1</source>
         <translation>아래에는 지난 실행이 표시되어 있습니다. %1</translation>
+    </message>
+    <message>
+        <source>The tables show the last run, which had other settings.</source>
+        <translation>테이블에는 설정이 달랐던 지난 실행이 표시되어 있습니다.</translation>
     </message>
 </context>
 <context>

@@ -46,7 +46,7 @@ Sheet scoreboardSheet(const QList<TrafficSummary> &rows)
         sheet.rows << (cells << row.score.hasLostPower << row.score.gaveUp << row.score.pending);
     }
     if (std::ranges::any_of(rows, [](const TrafficSummary &row) { return row.score.kills > 0; }))
-        sheet.notes << killRateCaveat();
+        sheet.notes << countsCaveat();
     return sheet;
 }
 

@@ -107,7 +107,7 @@ QString trafficGridNote(const Experiment &experiment)
 {
     QString note = TimelineText::tr("One cell per request.");
     if (experiment.isTraffic() && experiment.fault.place)
-        note += u' ' + killRateCaveat();
+        note += u' ' + countsCaveat();
     return note;
 }
 

@@ -2,6 +2,7 @@
 
 #include "export/lecture/interventions.h"
 #include "export/lecture/settingstext.h"
+#include "narration/headlineparts.h"
 #include "narration/killpointresults.h"
 #include "pages/lab/durabilitycontroller.h"
 #include "pages/lab/state/experimentmodel.h"
@@ -65,6 +66,8 @@ Headline LabNarrator::headlineFor(const Moment &moment) const
     settings.messages = settings.messages || (live.messages && live.design == settings.design); // Switched on during the run.
     Headline headline = headlineOf(m_durability.grid(), settings.fault.cutsPower());
     headline.detail = QString(reductionCaveat(settings) + u' ' + headline.detail).trimmed();
+    if (m_tracker.differFromShownRun())
+        headline.detail = joinedSentences({headline.detail, tr("The tables show the last run, which had other settings.")});
     return headline;
 }
 

@@ -222,7 +222,7 @@ QStringList TrafficGrids::notes(qsizetype requestsPerCell) const
                                           : TimelineText::tr("One cell per request.")};
     if (const TrafficSummary &run = m_runs.constLast();
         (run.score.hasEnded || m_expectedRequests > 0) && run.experiment.fault.place && !run.experiment.fault.cutsPower())
-        notes << killRateCaveat();
+        notes << countsCaveat();
     return notes;
 }
 

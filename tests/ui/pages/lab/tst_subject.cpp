@@ -506,6 +506,17 @@ private Q_SLOTS:
         lab().setExperiment(LabTest::experiment(u"one-commit", "before-commit"));
         QVERIFY(killPoints().itemText(6).startsWith("Kill after reply."));
     }
+
+    void theLevelsSayWhenTheTablesAreOfOtherSettings()
+    {
+        openWindow({1366, 768});
+        runInLab(LabTest::experiment(u"effect-first", "before-insert-record"));
+        showGrid();
+        QVERIFY(!showsText("The tables show the last run"));
+        clickSegment("synchronous", 0);
+        QTRY_VERIFY(showsText("The tables show the last run, which had other settings."));
+        QCOMPARE(lab().subject(), PageSubject::Grid);
+    }
 };
 
 RETRYLAB_TEST(TestSubject)
