@@ -275,7 +275,7 @@ QString untestedText(const Moment &now)
 {
     switch (missedFaultOf(now)) {
     case MissedFault::RandomKill: return HeadlineText::tr("Not tested: no random kill happened.");
-    case MissedFault::Schedule: return HeadlineText::tr("Not tested: the run left its recorded schedule.");
+    case MissedFault::ScheduledFault: return HeadlineText::tr("Not tested: the run left its recorded schedule.");
     case MissedFault::PowerCut: return HeadlineText::tr("Not tested: the traffic ended before the power cut.");
     case MissedFault::LostReply: return HeadlineText::tr("Not tested: no reply was lost.");
     case MissedFault::FailedCall: return HeadlineText::tr("Not tested: no call to the service failed.");

@@ -58,7 +58,7 @@ MissedFault missedFaultOf(const Moment &moment)
         return experiment.fault.place.isAnywhere() && !experiment.fault.cutsPower() ? MissedFault::RandomKill
                                                                                     : MissedFault::KillPoint;
     if (const auto &error = moment.error(); error && error->code == ErrorCode::ScheduleMismatch)
-        return MissedFault::Schedule;
+        return MissedFault::ScheduledFault;
     if (experiment.isTraffic() && experiment.cutAfterRequests > 0 && !moment.hasLostPower())
         return MissedFault::PowerCut;
     if (experiment.script.dropsFirstReply && totals.messageFaults + totals.retries == 0)

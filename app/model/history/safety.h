@@ -21,7 +21,7 @@ bool isStoppedByMachine(const Moment &moment);
 /// point counts, even if a power cut has ended the run.
 bool hasMissedKillPoint(const Moment &moment);
 
-enum class MissedFault { None, KillPoint, RandomKill, Schedule, PowerCut, LostReply, FailedCall };
+enum class MissedFault { None, KillPoint, RandomKill, ScheduledFault, PowerCut, LostReply, FailedCall };
 /// The first fault that was set and has not happened.
 MissedFault missedFaultOf(const Moment &moment);
 
