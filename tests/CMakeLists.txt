@@ -76,7 +76,7 @@ endfunction()
 # Linux runs every tst_*.cpp. The tests not listed here need signals, fork, /proc, resource limits or Linux tools.
 if(NOT RETRYLAB_LINUX_SOURCES)
     set(only answerfirst attack chaos classanswers clients clicommands commandtable design durabilitycli durabilitylevels durabilitymodel
-        durabilityvfs searchoutcome fielddesigns headline killpoints lessons locks messages moment runalignment orphans outside paths powercut
+        durabilityvfs fielddesigns headline killpoints lessons locks messages moment runalignment orphans outside paths powercut
         requests reservedkeys retention run runfile schedules replayer tasks textfile wishes)
 endif()
 option(RETRYLAB_SANITIZED_SUITES_ONLY "Build only the suites in tests/sanitized.txt" OFF)

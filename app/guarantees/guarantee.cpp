@@ -1,5 +1,7 @@
 #include "guarantees/guarantee.h"
 
+#include <algorithm>
+
 namespace retrylab {
 
 QString faultClassId(FaultClass fault)
@@ -32,6 +34,32 @@ GuaranteeTable GuaranteeTable::of(const QList<Design> &designs, const GuaranteeS
     return table;
 }
 
+GuaranteeTable GuaranteeTable::withBothReceivers(const QList<Design> &designs, const GuaranteeSettings &settings)
+{
+    GuaranteeTable table{settings};
+    for (const Design &design : designs) {
+        if (design.hasOutbox())
+            table.rows << DesignGuarantees{design, {}, false} << DesignGuarantees{design, {}, true};
+        else
+            table.rows << DesignGuarantees{design};
+    }
+    return table;
+}
+
+GuaranteeSettings GuaranteeTable::settingsOf(const DesignGuarantees &row) const
+{
+    GuaranteeSettings own = settings;
+    own.receiverDeduplicates = row.receiverDeduplicates.value_or(settings.receiverDeduplicates);
+    return own;
+}
+
+bool GuaranteeTable::hasSameRows(const GuaranteeTable &other) const
+{
+    return std::ranges::equal(rows, other.rows, [](const DesignGuarantees &one, const DesignGuarantees &another) {
+        return one.design == another.design && one.receiverDeduplicates == another.receiverDeduplicates;
+    });
+}
+
 QList<Design> chapterDesigns()
 {
     QList<Design> designs;
@@ -44,14 +72,7 @@ QList<Design> chapterDesigns()
 
 GuaranteeTable chapterTable()
 {
-    return GuaranteeTable::of(chapterDesigns(), {.synchronous = Synchronous::Extra});
-}
-
-GuaranteeTable courseTable()
-{
-    GuaranteeTable table = chapterTable();
-    table.settings.receiverDeduplicates = true;
-    return table;
+    return GuaranteeTable::withBothReceivers(chapterDesigns(), {.synchronous = Synchronous::Extra});
 }
 
 } // namespace retrylab

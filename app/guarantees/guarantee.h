@@ -69,6 +69,7 @@ struct DesignGuarantees
 {
     Design design;
     std::array<Guarantee, kFaultClasses.size()> cells = {};
+    std::optional<bool> receiverDeduplicates = {}; ///< Replaces the table's setting, if the design has a row for each value.
 
     const Guarantee &under(FaultClass fault) const { return cells[std::size_t(fault)]; }
     bool operator==(const DesignGuarantees &) const = default;
@@ -81,14 +82,17 @@ struct GuaranteeTable
 
     /// A table in which every cell is pending.
     static GuaranteeTable of(const QList<Design> &designs, const GuaranteeSettings &settings);
+    /// The same, but a design with an outbox has two rows: first without a receiver that deduplicates, then with one.
+    static GuaranteeTable withBothReceivers(const QList<Design> &designs, const GuaranteeSettings &settings);
+    GuaranteeSettings settingsOf(const DesignGuarantees &row) const;
+    /// Whether it has the same designs and receivers in the same order.
+    bool hasSameRows(const GuaranteeTable &other) const;
     bool operator==(const GuaranteeTable &) const = default;
 };
 
 /// The designs that the chapter discusses, each faulty one before its fix.
 QList<Design> chapterDesigns();
-/// The pending table of the supplied lecture. At EXTRA, a failure is the design's and not the level's.
+/// The pending table of the supplied lecture and the course. At EXTRA, a failure is the design's and not the level's.
 GuaranteeTable chapterTable();
-/// The same for the course's summary. Its receiver deduplicates, like that of the outbox assignment.
-GuaranteeTable courseTable();
 
 } // namespace retrylab

@@ -32,11 +32,12 @@ ColumnPlan planOf(FaultClass fault, const Design &design)
 
 } // namespace
 
-QList<GuaranteeSettings> possibleCures(const Design &design, const GuaranteeSettings &settings, FaultClass fault)
+QList<GuaranteeSettings> possibleCures(const DesignGuarantees &row, const GuaranteeSettings &settings, FaultClass fault)
 {
     QList<GuaranteeSettings> cures;
+    const bool mayChangeReceiver = row.design.hasOutbox() && !row.receiverDeduplicates.has_value();
     for (const bool deduplicates : {false, true}) {
-        if (deduplicates != settings.receiverDeduplicates && !(deduplicates && design.hasOutbox()))
+        if (deduplicates != settings.receiverDeduplicates && !(deduplicates && mayChangeReceiver))
             continue;
         for (const Synchronous level : allSynchronous()) {
             const bool isDurable = level >= std::max(settings.synchronous, durableLevel(settings.journal));
@@ -52,10 +53,15 @@ QList<GuaranteeCheck> GuaranteeCache::fill(GuaranteeTable &table) const
 {
     QList<GuaranteeCheck> forCells, forCures;
     for (DesignGuarantees &row : table.rows) {
+        if (const auto problem = problemOf(row.design)) {
+            row.cells.fill({.state = Guarantee::State::Incomplete, .problem = problem->text()});
+            continue;
+        }
+        const GuaranteeSettings settings = table.settingsOf(row);
         for (const FaultClass fault : kFaultClasses) {
-            Guarantee &cell = row.cells[std::size_t(fault)] = compose(row.design, table.settings, fault, forCells);
+            Guarantee &cell = row.cells[std::size_t(fault)] = compose(row.design, settings, fault, forCells);
             if (cell.failure)
-                cell.cure = findCure(row.design, table.settings, fault, forCures);
+                cell.cure = findCure(row, settings, fault, forCures);
         }
     }
     for (QList<GuaranteeCheck> *checks : {&forCells, &forCures})
@@ -106,11 +112,11 @@ void GuaranteeCache::applyChecks(Guarantee &cell, const QList<CheckKind> &kinds,
     }
 }
 
-std::optional<GuaranteeSettings> GuaranteeCache::findCure(const Design &design, const GuaranteeSettings &settings,
+std::optional<GuaranteeSettings> GuaranteeCache::findCure(const DesignGuarantees &row, const GuaranteeSettings &settings,
                                                           FaultClass fault, QList<GuaranteeCheck> &missing) const
 {
-    for (const GuaranteeSettings &cure : possibleCures(design, settings, fault)) {
-        const Guarantee::State state = compose(design, cure, fault, missing).state;
+    for (const GuaranteeSettings &cure : possibleCures(row, settings, fault)) {
+        const Guarantee::State state = compose(row.design, cure, fault, missing).state;
         if (state == Guarantee::State::Holds)
             return cure;
         if (state == Guarantee::State::Pending)

@@ -6,8 +6,8 @@
 
 namespace retrylab {
 
-/// The settings that could make a difference to a failure, nearest first.
-QList<GuaranteeSettings> possibleCures(const Design &design, const GuaranteeSettings &settings, FaultClass fault);
+/// The settings that could make a difference to a failure, nearest first. A row with its own receiver keeps that.
+QList<GuaranteeSettings> possibleCures(const DesignGuarantees &row, const GuaranteeSettings &settings, FaultClass fault);
 
 /// Keeps the results of checks, composes guarantees from them, and says which check is needed next. It runs nothing itself.
 class GuaranteeCache
@@ -25,7 +25,7 @@ private:
                       QList<GuaranteeCheck> &missing) const;
     void applyChecks(Guarantee &cell, const QList<CheckKind> &kinds, const Design &design, const GuaranteeSettings &settings,
                      QList<GuaranteeCheck> &missing) const;
-    std::optional<GuaranteeSettings> findCure(const Design &design, const GuaranteeSettings &settings, FaultClass fault,
+    std::optional<GuaranteeSettings> findCure(const DesignGuarantees &row, const GuaranteeSettings &settings, FaultClass fault,
                                               QList<GuaranteeCheck> &missing) const;
 
     QHash<GuaranteeCheck, GuaranteeCheckResult> m_results;

@@ -162,12 +162,25 @@ QString cureText(const Guarantee &cell, const GuaranteeSettings &settings)
         .arg(synchronousWord(cell.cure->synchronous));
 }
 
-QString assumptionText(const Design &design, const GuaranteeSettings &settings)
+QString guaranteeRowTitle(const GuaranteeTable &table, const DesignGuarantees &row)
 {
-    if (design.hasOutbox())
-        return settings.receiverDeduplicates ? GuaranteeText::tr("receiver deduplicates by key")
-                                             : GuaranteeText::tr("receiver does not deduplicate");
-    return design.steps.contains(Step::ChargeWithKey) ? GuaranteeText::tr("service deduplicates by key") : QString();
+    QString assumption;
+    if (row.design.hasOutbox())
+        assumption = table.settingsOf(row).receiverDeduplicates ? GuaranteeText::tr("receiver deduplicates by key")
+                                                                : GuaranteeText::tr("receiver does not deduplicate");
+    else if (row.design.steps.contains(Step::ChargeWithKey))
+        assumption = GuaranteeText::tr("service deduplicates by key");
+    return assumption.isEmpty() ? row.design.title() : u"%1\n(%2)"_s.arg(row.design.title(), assumption);
+}
+
+QString primaryKeyText(const DesignGuarantees &withKey, const DesignGuarantees &withoutKey)
+{
+    QStringList faults;
+    for (const FaultClass fault : kFaultClasses) {
+        if (withKey.under(fault).state == Guarantee::State::Holds && withoutKey.under(fault).failure)
+            faults << faultClassTitle(fault);
+    }
+    return faults.isEmpty() ? QString() : GuaranteeText::tr("Holds only because of the primary key: %1.").arg(faults.join(u", "));
 }
 
 QString guaranteeSummary(const Guarantee &cell, FaultClass fault, const GuaranteeSettings &settings)
@@ -213,10 +226,13 @@ QString guaranteeLegend(const GuaranteeTable &table)
                           GuaranteeText::tr("Power cuts are simulated, with %1.").arg(guaranteeSettingsText(table.settings))};
     if (std::ranges::any_of(table.rows, [](const DesignGuarantees &row) { return row.under(FaultClass::PowerCut).isSampled; }))
         sentences << GuaranteeText::tr("The disk states were sampled.");
-    if (table.settings.receiverDeduplicates)
-        sentences << GuaranteeText::tr("The receiver deduplicates emails from the outbox.");
-    else if (std::ranges::any_of(table.rows, &Design::hasOutbox, &DesignGuarantees::design))
-        sentences << GuaranteeText::tr("The receiver does not deduplicate emails.");
+    const auto usesCommonReceiver = [](const DesignGuarantees &row) {
+        return row.design.hasOutbox() && !row.receiverDeduplicates;
+    };
+    if (std::ranges::any_of(table.rows, usesCommonReceiver)) {
+        sentences << (table.settings.receiverDeduplicates ? GuaranteeText::tr("The receiver deduplicates emails from the outbox.")
+                                                          : GuaranteeText::tr("The receiver does not deduplicate emails."));
+    }
     return sentences.join(u' ');
 }
 

@@ -19,8 +19,10 @@ QString guaranteeSign(const Guarantee &cell);
 QString guaranteeLabel(const Guarantee &cell);
 /// "holds with EXTRA", naming what the cure changes in `settings`. Empty if no cure is known.
 QString cureText(const Guarantee &cell, const GuaranteeSettings &settings);
-/// What a row assumes about an external service: "receiver deduplicates by key". Empty if it assumes nothing.
-QString assumptionText(const Design &design, const GuaranteeSettings &settings);
+/// The design's title. A second line says what the row assumes about an external service: "(receiver deduplicates by key)".
+QString guaranteeRowTitle(const GuaranteeTable &table, const DesignGuarantees &row);
+/// Names the faults under which a design holds, and fails once its primary key is removed. Empty if there are none.
+QString primaryKeyText(const DesignGuarantees &withKey, const DesignGuarantees &withoutKey);
 /// One line with the result, such as "Power cut: fails (lost); holds with EXTRA."
 QString guaranteeSummary(const Guarantee &cell, FaultClass fault, const GuaranteeSettings &settings);
 /// The fault of the counterexample, or else what the search has covered and what it has not.

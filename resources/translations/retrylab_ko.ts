@@ -3202,6 +3202,53 @@ email</source>
     </message>
 </context>
 <context>
+    <name>DesignSteps</name>
+    <message>
+        <source>power cut</source>
+        <translation>전원 차단</translation>
+    </message>
+    <message>
+        <source>kill</source>
+        <translation>강제 종료</translation>
+    </message>
+    <message>
+        <source>at any point</source>
+        <translation>어느 지점에서든</translation>
+    </message>
+    <message>
+        <source>inside the next step</source>
+        <translation>다음 단계 도중</translation>
+    </message>
+    <message>
+        <source>request %1</source>
+        <translation>%1번 요청</translation>
+    </message>
+    <message>
+        <source>Relay</source>
+        <translation>전달 프로세스</translation>
+    </message>
+    <message>
+        <source>Power cut %1</source>
+        <translation>전원 차단, %1</translation>
+    </message>
+    <message>
+        <source>Kill %1</source>
+        <translation>강제 종료, %1</translation>
+    </message>
+    <message>
+        <source>no result</source>
+        <translation>결과 못 받음</translation>
+    </message>
+    <message>
+        <source>Consumer (a box is one commit)</source>
+        <translation>소비자 (상자 하나가 커밋 하나)</translation>
+    </message>
+    <message>
+        <source>Worker (a box is one commit)</source>
+        <translation>worker (상자 하나가 커밋 하나)</translation>
+    </message>
+</context>
+<context>
     <name>DesignStore</name>
     <message>
         <source>%1 of your designs could not be read. Nothing was deleted: you can repair or remove each entry in %2.</source>
@@ -3475,14 +3522,6 @@ email</source>
         <translation>완료 기록의 보관 기간은 %1, 클라이언트의 재시도 허용 기간은 %2입니다.</translation>
     </message>
     <message>
-        <source>Possible outcomes (jobs · records) and interleavings for each</source>
-        <translation>가능한 결과(작업 · 완료 기록)와 결과별 실행 순서 수</translation>
-    </message>
-    <message>
-        <source>Request outcomes</source>
-        <translation>요청 결과</translation>
-    </message>
-    <message>
         <source>Outcome (jobs · records)</source>
         <translation>결과(작업 · 완료 기록)</translation>
     </message>
@@ -3527,10 +3566,6 @@ email</source>
         <translation>--parts: 알 수 없는 부분 ‘%1’. retrylab figure --help를 참고하세요</translation>
     </message>
     <message>
-        <source>Step diagram with outcomes</source>
-        <translation>결과를 표시한 단계 그림</translation>
-    </message>
-    <message>
         <source>Retention period and retry window</source>
         <translation>보관 기간과 재시도 허용 기간</translation>
     </message>
@@ -3561,10 +3596,6 @@ email</source>
     <message>
         <source>Possible outcomes</source>
         <translation>가능한 결과</translation>
-    </message>
-    <message>
-        <source>Random kills and request outcomes</source>
-        <translation>무작위 강제 종료와 요청 결과</translation>
     </message>
     <message>
         <source>The worst outcome of a simulated power cut, with journal %1 and synchronous %2.</source>
@@ -3651,16 +3682,16 @@ email</source>
         <translation>피해를 보여 주는 줄만 표시:</translation>
     </message>
     <message>
-        <source>Relay (a separate process)</source>
-        <translation>별도의 전달 프로세스</translation>
-    </message>
-    <message>
         <source>Worst outcome of a simulated power cut, %1 (jobs · records)</source>
         <translation>전원 차단 시뮬레이션의 최악의 결과, %1 (작업 · 기록)</translation>
     </message>
     <message>
         <source>Steps and pages of the commit</source>
         <translation>커밋의 단계와 페이지</translation>
+    </message>
+    <message>
+        <source>Steps with outcomes</source>
+        <translation>단계와 결과</translation>
     </message>
 </context>
 <context>
@@ -4005,6 +4036,10 @@ email</source>
     <message>
         <source>not tested</source>
         <translation>테스트하지 못함</translation>
+    </message>
+    <message>
+        <source>Holds only because of the primary key: %1.</source>
+        <translation>기본 키가 있어야만 견딥니다: %1.</translation>
     </message>
 </context>
 <context>
@@ -6368,6 +6403,34 @@ email</source>
     <message>
         <source>no crash</source>
         <translation>장애 없음</translation>
+    </message>
+    <message>
+        <source>outcome</source>
+        <translation>결과</translation>
+    </message>
+    <message>
+        <source>jobs · records</source>
+        <translation>작업 · 기록</translation>
+    </message>
+    <message>
+        <source>interleavings</source>
+        <translation>실행 순서</translation>
+    </message>
+    <message>
+        <source>locking</source>
+        <translation>잠금</translation>
+    </message>
+    <message>
+        <source>deadlock</source>
+        <translation>교착 상태</translation>
+    </message>
+    <message>
+        <source>a client received BUSY</source>
+        <translation>BUSY를 받은 클라이언트가 있음</translation>
+    </message>
+    <message>
+        <source>no deadlock, no BUSY reply</source>
+        <translation>교착 상태 없음, BUSY를 받은 클라이언트 없음</translation>
     </message>
 </context>
 <context>
@@ -9239,37 +9302,6 @@ email</source>
     </message>
 </context>
 <context>
-    <name>RailView</name>
-    <message>
-        <source>Done.</source>
-        <translation>완료했습니다.</translation>
-    </message>
-    <message>
-        <source>Done, not committed yet.</source>
-        <translation>완료했지만 아직 커밋 전입니다.</translation>
-    </message>
-    <message>
-        <source>Failed.</source>
-        <translation>실패했습니다.</translation>
-    </message>
-    <message>
-        <source>Not reached yet.</source>
-        <translation>아직 도달하지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>Next step.</source>
-        <translation>다음 단계입니다.</translation>
-    </message>
-    <message>
-        <source>Done, then rolled back.</source>
-        <translation>완료했지만 롤백되었습니다.</translation>
-    </message>
-    <message>
-        <source>Skipped.</source>
-        <translation>건너뛰었습니다.</translation>
-    </message>
-</context>
-<context>
     <name>Reconciliation</name>
     <message>
         <source>Charge %1 for %2: no matching record. Needs a refund.</source>
@@ -9945,96 +9977,6 @@ email</source>
     <message>
         <source>Counts for the chosen faults, not real-world probabilities.</source>
         <translation>선택한 장애 조건에서 센 값이며 실제 확률이 아닙니다.</translation>
-    </message>
-</context>
-<context>
-    <name>SearchExplanation</name>
-    <message>
-        <source>Kills: a worker is killed at each kill point in turn, and the client retries.</source>
-        <translation>강제 종료: 종료 지점마다 차례로 worker를 강제 종료하고, 클라이언트가 재시도합니다.</translation>
-    </message>
-    <message>
-        <source>Races: workers handle the same request at the same time, in every interleaving of their steps.</source>
-        <translation>경쟁: 여러 worker가 같은 요청을 동시에 처리하며, 가능한 모든 실행 순서를 테스트합니다.</translation>
-    </message>
-    <message>
-        <source>Races with a kill: one of the workers is also killed, at each point of every interleaving.</source>
-        <translation>경쟁과 강제 종료: 모든 실행 순서의 각 지점에서 worker 하나를 강제 종료합니다.</translation>
-    </message>
-    <message>
-        <source>Message faults, if selected: requests and replies are dropped, duplicated and delayed.</source>
-        <translation>메시지 장애(선택한 경우): 요청과 응답을 유실, 중복, 지연시킵니다.</translation>
-    </message>
-    <message>
-        <source>Every run uses real processes and a real SQLite file. A run fails if an effect is duplicated, lost or only partly applied.</source>
-        <translation>모든 실행은 실제 프로세스와 실제 SQLite 파일을 사용합니다. 효과가 중복되거나 유실되거나 일부만 적용되면 실패입니다.</translation>
-    </message>
-    <message>
-        <source>What the search tests</source>
-        <translation>탐색이 테스트하는 내용</translation>
-    </message>
-</context>
-<context>
-    <name>SearchHeadline</name>
-    <message>
-        <source>This design can duplicate an effect.</source>
-        <translation>이 설계에서는 효과가 중복될 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>This design can lose an effect.</source>
-        <translation>이 설계에서는 효과가 유실될 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>This design can leave inconsistent data.</source>
-        <translation>이 설계에서는 데이터가 서로 어긋날 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Still searching…</source>
-        <translation>계속 탐색하는 중…</translation>
-    </message>
-    <message>
-        <source>Select a failure to see its steps.</source>
-        <translation>실패를 선택하면 과정을 볼 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Searching for a failure…</source>
-        <translation>실패를 찾는 중…</translation>
-    </message>
-    <message>
-        <source>Can this design be broken?</source>
-        <translation>이 설계를 깨뜨릴 수 있을까요?</translation>
-    </message>
-    <message>
-        <source>The client may never get its result.</source>
-        <translation>클라이언트가 끝내 결과를 받지 못할 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>No failure yet, but the search is incomplete.</source>
-        <translation>아직 실패는 없지만 탐색이 끝나지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>No failure was found.</source>
-        <translation>실패를 찾지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>This covers only the faults that were tested.</source>
-        <translation>테스트한 장애에 한정된 결과입니다.</translation>
-    </message>
-    <message>
-        <source>No failure, but the service was down in every run.</source>
-        <translation>실패는 없지만 모든 실행에서 외부 서비스가 중단돼 있었습니다.</translation>
-    </message>
-    <message>
-        <source>Press Run to test it with real kills and races.</source>
-        <translation>실행을 누르면 실제 강제 종료와 경쟁 상황으로 테스트합니다.</translation>
-    </message>
-    <message>
-        <source>No single kill breaks it.</source>
-        <translation>강제 종료 한 번으로는 깨지지 않습니다.</translation>
-    </message>
-    <message>
-        <source>Press Run to add the races.</source>
-        <translation>경쟁도 테스트하려면 ‘실행’을 누르세요.</translation>
     </message>
 </context>
 <context>
@@ -13519,6 +13461,37 @@ email</source>
     </message>
 </context>
 <context>
+    <name>retrylab::AddStepButton</name>
+    <message>
+        <source>Add step</source>
+        <translation>단계 추가</translation>
+    </message>
+    <message>
+        <source>Insert a step after the selected one</source>
+        <translation>선택한 단계 뒤에 단계를 넣습니다</translation>
+    </message>
+    <message>
+        <source>Transaction</source>
+        <translation>트랜잭션</translation>
+    </message>
+    <message>
+        <source>Check the request</source>
+        <translation>요청 확인</translation>
+    </message>
+    <message>
+        <source>Do the work</source>
+        <translation>작업 수행</translation>
+    </message>
+    <message>
+        <source>Record the request</source>
+        <translation>요청 기록</translation>
+    </message>
+    <message>
+        <source>Email and payment</source>
+        <translation>메일과 결제</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::AnswerField</name>
     <message>
         <source>jobs</source>
@@ -13607,228 +13580,6 @@ email</source>
     </message>
 </context>
 <context>
-    <name>retrylab::BreakForm</name>
-    <message>
-        <source>Workers</source>
-        <translation>worker 수</translation>
-    </message>
-    <message>
-        <source>Clients</source>
-        <translation>클라이언트</translation>
-    </message>
-    <message>
-        <source>Kills</source>
-        <translation>종료 횟수</translation>
-    </message>
-    <message>
-        <source>Seed</source>
-        <translation>시드</translation>
-    </message>
-    <message>
-        <source>journal</source>
-        <translation>저널</translation>
-    </message>
-    <message>
-        <source>Each round chooses at random which worker runs next, which client times out and which process is killed. After three attempts, clients are left undisturbed until they get a reply. Every request is then checked in the file.</source>
-        <translation>라운드마다 다음에 실행할 worker, 타임아웃될 클라이언트, 강제 종료할 프로세스를 무작위로 정합니다. 세 번 시도한 클라이언트에는 응답을 받을 때까지 장애를 주입하지 않습니다. 그런 다음 모든 요청의 결과를 파일에서 확인합니다.</translation>
-    </message>
-    <message>
-        <source>all kills and races</source>
-        <translation>모든 종료 지점과 경쟁</translation>
-    </message>
-    <message>
-        <source>Test every kill point and every interleaving of two workers, using real processes</source>
-        <translation>모든 종료 지점과 두 worker의 모든 실행 순서를 실제 프로세스로 테스트합니다</translation>
-    </message>
-    <message>
-        <source>interleavings</source>
-        <translation>실행 순서</translation>
-    </message>
-    <message>
-        <source>Run every interleaving of the workers’ steps, using real processes and files</source>
-        <translation>worker들의 모든 실행 순서를 실제 프로세스와 파일로 테스트합니다</translation>
-    </message>
-    <message>
-        <source>random kills</source>
-        <translation>무작위 종료</translation>
-    </message>
-    <message>
-        <source>Number of clients that send the same request concurrently, each to a separate worker</source>
-        <translation>같은 요청을 각자 다른 worker에 동시에 보내는 클라이언트 수</translation>
-    </message>
-    <message>
-        <source>with kills</source>
-        <translation>강제 종료 포함</translation>
-    </message>
-    <message>
-        <source>Also kill one worker at each point of every interleaving</source>
-        <translation>각 실행 순서의 모든 지점에서 worker 하나를 강제 종료하는 경우도 테스트합니다</translation>
-    </message>
-    <message>
-        <source>with message faults</source>
-        <translation>메시지 장애 포함</translation>
-    </message>
-    <message>
-        <source>Also drop, duplicate and delay requests and replies. The interleavings then cover one client making at most two attempts.</source>
-        <translation>요청과 응답의 유실, 중복, 지연도 테스트합니다. 이때 실행 순서는 클라이언트 하나가 최대 두 번 시도하는 경우를 다룹니다.</translation>
-    </message>
-    <message>
-        <source>do not merge states</source>
-        <translation>상태 병합 안 함</translation>
-    </message>
-    <message>
-        <source>Run every interleaving from start to finish, even if it reaches a state already visited. When off, interleavings that reach the same state are merged, which gives the same result in fewer runs.</source>
-        <translation>이미 탐색한 상태에 도달하더라도 모든 실행 순서를 처음부터 끝까지 실행합니다. 끄면 같은 상태에 도달한 실행 순서를 병합하므로 더 적은 실행으로 같은 결과를 얻습니다.</translation>
-    </message>
-    <message>
-        <source>Number of concurrent clients. They send different requests in some rounds and the same request in others.</source>
-        <translation>동시에 요청하는 클라이언트 수. 라운드에 따라 서로 다른 요청이나 같은 요청을 보냅니다.</translation>
-    </message>
-    <message>
-        <source>Stop after this many workers have been killed</source>
-        <translation>worker 강제 종료 횟수가 이 값에 도달하면 중지합니다</translation>
-    </message>
-    <message>
-        <source>Random seed: the same seed produces the same kills</source>
-        <translation>난수 시드. 시드가 같으면 같은 지점에서 강제 종료됩니다</translation>
-    </message>
-    <message>
-        <source>PRAGMA journal_mode: determines what a reader and a writer can do concurrently</source>
-        <translation>PRAGMA journal_mode: 읽기와 쓰기를 어디까지 동시에 할 수 있는지 정합니다</translation>
-    </message>
-    <message>
-        <source>Test my program…</source>
-        <translation>직접 만든 프로그램…</translation>
-    </message>
-    <message>
-        <source>Test your own program, written in any language</source>
-        <translation>직접 만든 프로그램을 테스트합니다. 작성한 언어는 상관없습니다</translation>
-    </message>
-    <message>
-        <source>Receiver deduplicates</source>
-        <translation>받는 쪽이 중복 제거</translation>
-    </message>
-    <message>
-        <source>The email service stores message IDs and never sends the same message twice</source>
-        <translation>메일 서비스가 메시지 번호를 저장해 같은 메시지를 두 번 보내지 않습니다</translation>
-    </message>
-    <message>
-        <source>Design</source>
-        <translation>설계</translation>
-    </message>
-    <message>
-        <source>Start from a built-in design or one of your own</source>
-        <translation>내장 설계나 직접 만든 설계에서 시작합니다</translation>
-    </message>
-    <message>
-        <source>Search mode</source>
-        <translation>탐색 방식</translation>
-    </message>
-    <message>
-        <source>Which faults to test</source>
-        <translation>테스트할 장애의 종류</translation>
-    </message>
-    <message>
-        <source>More</source>
-        <translation>더 보기</translation>
-    </message>
-    <message>
-        <source>Other settings of the search</source>
-        <translation>탐색의 나머지 설정</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::BreakView</name>
-    <message>
-        <source>kills</source>
-        <translation>강제 종료</translation>
-    </message>
-    <message>
-        <source>retries</source>
-        <translation>재시도</translation>
-    </message>
-    <message>
-        <source>requests</source>
-        <translation>요청</translation>
-    </message>
-    <message>
-        <source>&lt;big&gt;&lt;b&gt;%1&lt;/b&gt;&lt;/big&gt; %2</source>
-        <translation>%2 &lt;big&gt;&lt;b&gt;%1&lt;/b&gt;&lt;/big&gt;</translation>
-    </message>
-    <message>
-        <source>After a kill, the client may never receive its result.</source>
-        <translation>강제 종료 후 클라이언트가 결과를 끝내 받지 못할 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Failures</source>
-        <translation>실패 사례</translation>
-    </message>
-    <message>
-        <source>Possible outcomes</source>
-        <translation>가능한 결과</translation>
-    </message>
-    <message>
-        <source>Request outcomes</source>
-        <translation>요청 결과</translation>
-    </message>
-    <message>
-        <source>Failures appear here as they are found…</source>
-        <translation>실패가 발견되면 여기에 표시됩니다…</translation>
-    </message>
-    <message>
-        <source>Running each interleaving…</source>
-        <translation>실행 순서를 하나씩 실행하고 있습니다…</translation>
-    </message>
-    <message>
-        <source>No single kill caused a failure.</source>
-        <translation>강제 종료 한 번으로는 실패하지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>No failures found.</source>
-        <translation>실패가 발견되지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>A short counterexample for each failure will appear here.</source>
-        <translation>실패마다 짧은 반례가 여기에 표시됩니다.</translation>
-    </message>
-    <message>
-        <source>After the last kill, the first example of each failure is minimised.</source>
-        <translation>마지막 강제 종료가 끝나면 각 실패의 첫 사례를 최소화합니다.</translation>
-    </message>
-    <message>
-        <source>No request had this outcome.</source>
-        <translation>이 결과가 나온 요청은 없습니다.</translation>
-    </message>
-    <message>
-        <source>Select a failure to see how it happens.</source>
-        <translation>실패를 선택하면 발생 과정을 볼 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Each outcome and the number of interleavings that produce it. Select an outcome to see its shortest interleaving.</source>
-        <translation>가능한 결과와 결과별 실행 순서 수입니다. 결과를 선택하면 그 결과가 나오는 가장 짧은 실행 순서를 볼 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>After each round, every request is checked in the file, regardless of the reply its client received.</source>
-        <translation>라운드가 끝날 때마다 클라이언트가 받은 응답과 관계없이 모든 요청의 결과를 파일에서 확인합니다.</translation>
-    </message>
-    <message>
-        <source>jobs · records, interleavings</source>
-        <translation>작업 · 완료 기록, 실행 순서 수</translation>
-    </message>
-    <message>
-        <source>Counterexamples appear here.</source>
-        <translation>반례는 여기에 표시됩니다.</translation>
-    </message>
-    <message>
-        <source>Counterexamples found for this design, simplest first. Select one to see its steps.</source>
-        <translation>이 설계에서 찾은 반례를 단순한 것부터 보여 줍니다. 반례를 선택하면 그 단계를 볼 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Press Run to see the possible outcomes.</source>
-        <translation>실행을 누르면 가능한 결과가 표시됩니다.</translation>
-    </message>
-</context>
-<context>
     <name>retrylab::CaptionBar</name>
     <message>
         <source>Go to…</source>
@@ -13897,29 +13648,6 @@ email</source>
     <message>
         <source>Page Down returns to the lecture.</source>
         <translation>Page Down을 누르면 강의로 돌아갑니다.</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::ChaosPlot</name>
-    <message>
-        <source>kills</source>
-        <translation>강제 종료</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1초</translation>
-    </message>
-    <message>
-        <source>Kills and request outcomes are plotted here over time.</source>
-        <translation>강제 종료 횟수와 요청 결과가 시간에 따라 여기에 그려집니다.</translation>
-    </message>
-    <message>
-        <source>Kills and outcomes over time</source>
-        <translation>시간에 따른 강제 종료와 결과</translation>
-    </message>
-    <message>
-        <source>Running totals of workers killed and of requests with each outcome.</source>
-        <translation>worker 강제 종료 횟수와 결과별 요청 수의 누계입니다.</translation>
     </message>
 </context>
 <context>
@@ -14588,57 +14316,6 @@ email</source>
     </message>
 </context>
 <context>
-    <name>retrylab::CoveragePanel</name>
-    <message>
-        <source>Runs: %1. Attempt limit: %2.</source>
-        <translation>실행: %1번. 시도 한도: %2번.</translation>
-    </message>
-    <message>
-        <source>All interleavings covered: %1 (workers: %2). Runs with real processes and files: %3.</source>
-        <translation>worker %2개의 실행 순서 %1가지를 모두 확인했습니다. 실제 프로세스와 파일로 %3번 실행했습니다.</translation>
-    </message>
-    <message>
-        <source>Incomplete. Interleavings so far: %1 (workers: %2). Runs with real processes and files: %3.</source>
-        <translation>미완료: 지금까지 worker %2개의 실행 순서 %1가지. 실제 프로세스와 파일로 %3번 실행했습니다.</translation>
-    </message>
-    <message>
-        <source>Distinct states: %1.</source>
-        <translation>서로 다른 상태: %1가지.</translation>
-    </message>
-    <message>
-        <source>Rounds with real processes and files: %1. Kills between file operations within a step: %2.</source>
-        <translation>실제 프로세스와 파일로 실행한 라운드: %1회. 단계 내부의 파일 연산 사이에서 강제 종료: %2번.</translation>
-    </message>
-    <message>
-        <source>Service crashes: %1.</source>
-        <translation>외부 서비스 비정상 종료: %1번.</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>진행률</translation>
-    </message>
-    <message>
-        <source>Not tested yet</source>
-        <translation>아직 테스트하지 않았습니다</translation>
-    </message>
-    <message>
-        <source>Runs so far: %1. Branches left to explore: %2.</source>
-        <translation>지금까지 실행: %1번. 더 탐색할 분기: %2곳.</translation>
-    </message>
-    <message>
-        <source>Runs so far: %1; queued: %2.</source>
-        <translation>지금까지 실행: %1번, 대기: %2번.</translation>
-    </message>
-    <message>
-        <source>What this search has tested</source>
-        <translation>이 탐색에서 테스트한 범위</translation>
-    </message>
-    <message>
-        <source>Only kill points were tested so far. Press Run to add the races.</source>
-        <translation>지금까지는 종료 지점만 테스트했습니다. 경쟁도 테스트하려면 ‘실행’을 누르세요.</translation>
-    </message>
-</context>
-<context>
     <name>retrylab::CutOutcomeList</name>
     <message>
         <source>Click to run this outcome.</source>
@@ -14725,33 +14402,6 @@ email</source>
     </message>
 </context>
 <context>
-    <name>retrylab::DesignBench</name>
-    <message>
-        <source>Undo</source>
-        <translation>되돌리기</translation>
-    </message>
-    <message>
-        <source>Redo</source>
-        <translation>다시 하기</translation>
-    </message>
-    <message>
-        <source>Code</source>
-        <translation>코드</translation>
-    </message>
-    <message>
-        <source>Available steps: drag them onto the diagram</source>
-        <translation>사용할 수 있는 단계: 그림으로 끌어 놓으세요</translation>
-    </message>
-    <message>
-        <source>Show the design as server code, updated as you edit the steps</source>
-        <translation>설계를 서버 코드로 보여 줍니다. 단계를 편집하면 코드도 갱신됩니다</translation>
-    </message>
-    <message>
-        <source>Relay (drains the outbox):</source>
-        <translation>아웃박스를 비우는 전달 프로세스:</translation>
-    </message>
-</context>
-<context>
     <name>retrylab::DesignButton</name>
     <message>
         <source>Which design should I use?</source>
@@ -14767,7 +14417,50 @@ email</source>
     </message>
 </context>
 <context>
-    <name>retrylab::DesignForm</name>
+    <name>retrylab::DesignColumn</name>
+    <message>
+        <source>Name</source>
+        <translation>이름</translation>
+    </message>
+    <message>
+        <source>The name of your design. Editing a built-in design creates a copy and leaves the original unchanged.</source>
+        <translation>설계의 이름입니다. 내장 설계를 편집하면 사본이 만들어지고 원본은 그대로 남습니다.</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>단계</translation>
+    </message>
+    <message>
+        <source>a box is one commit</source>
+        <translation>파란 상자 = 커밋 1회</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>되돌리기</translation>
+    </message>
+    <message>
+        <source>Undo the last change to a design</source>
+        <translation>설계를 마지막으로 바꾼 것을 되돌립니다</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>다시 하기</translation>
+    </message>
+    <message>
+        <source>Redo the change that was undone</source>
+        <translation>되돌린 변경을 다시 적용합니다</translation>
+    </message>
+    <message>
+        <source>Use in the Lab</source>
+        <translation>실험실에서 사용</translation>
+    </message>
+    <message>
+        <source>Set up the selected design with the settings of this table</source>
+        <translation>선택한 설계를 이 표의 설정과 함께 적용합니다</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::DesignFileBar</name>
     <message>
         <source>Designs (*.json)</source>
         <translation>설계 (*.json)</translation>
@@ -14775,46 +14468,6 @@ email</source>
     <message>
         <source>All files (*)</source>
         <translation>모든 파일 (*)</translation>
-    </message>
-    <message>
-        <source>Title</source>
-        <translation>제목</translation>
-    </message>
-    <message>
-        <source>primary key on requests</source>
-        <translation>requests에 기본 키</translation>
-    </message>
-    <message>
-        <source>Lease</source>
-        <translation>임대 기간</translation>
-    </message>
-    <message>
-        <source>Open…</source>
-        <translation>열기…</translation>
-    </message>
-    <message>
-        <source>Save…</source>
-        <translation>저장…</translation>
-    </message>
-    <message>
-        <source>relay marks first</source>
-        <translation>발송 전에 완료 표시</translation>
-    </message>
-    <message>
-        <source>payloads as JSON</source>
-        <translation>내용을 JSON으로 비교</translation>
-    </message>
-    <message>
-        <source>payloads not compared</source>
-        <translation>내용 비교 안 함</translation>
-    </message>
-    <message>
-        <source>Delete design</source>
-        <translation>설계 삭제</translation>
-    </message>
-    <message>
-        <source>Delete this design with all its steps. Undo restores it.</source>
-        <translation>이 설계를 모든 단계와 함께 삭제합니다. 삭제는 되돌릴 수 있습니다.</translation>
     </message>
     <message>
         <source>Open design</source>
@@ -14825,20 +14478,67 @@ email</source>
         <translation>설계 저장</translation>
     </message>
     <message>
-        <source>The name of your design. Editing a built-in design creates a copy and leaves the original unchanged.</source>
-        <translation>설계의 이름입니다. 내장 설계를 편집하면 사본이 만들어지고 원본은 그대로 남습니다.</translation>
+        <source>Open…</source>
+        <translation>열기…</translation>
+    </message>
+    <message>
+        <source>Load a design from a file</source>
+        <translation>파일에서 설계를 가져옵니다</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>저장…</translation>
+    </message>
+    <message>
+        <source>Save this design as a JSON file to share, or to test with retrylab attack FILE</source>
+        <translation>이 설계를 JSON 파일로 저장합니다. 공유하거나 retrylab attack FILE로 테스트할 수 있습니다</translation>
+    </message>
+    <message>
+        <source>Delete design</source>
+        <translation>설계 삭제</translation>
+    </message>
+    <message>
+        <source>Delete this design with all its steps. Undo restores it.</source>
+        <translation>이 설계를 모든 단계와 함께 삭제합니다. 삭제는 되돌릴 수 있습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::DesignOptions</name>
+    <message>
+        <source>primary key on requests</source>
+        <translation>requests에 기본 키</translation>
     </message>
     <message>
         <source>PRIMARY KEY(scope, rid): SQLite rejects a second record with the same key</source>
         <translation>PRIMARY KEY(scope, rid): 키가 같은 두 번째 완료 기록을 SQLite가 거절합니다(고유 제약)</translation>
     </message>
     <message>
+        <source>payloads as JSON</source>
+        <translation>내용을 JSON으로 비교</translation>
+    </message>
+    <message>
         <source>Compare payloads as JSON, ignoring field order. When off, payloads must match exactly.</source>
         <translation>요청 내용을 필드 순서와 관계없이 JSON으로 비교합니다. 끄면 문자열이 정확히 일치해야 합니다.</translation>
     </message>
     <message>
+        <source>payloads not compared</source>
+        <translation>내용 비교 안 함</translation>
+    </message>
+    <message>
         <source>Return the stored result for a known request ID, whatever the payload. When off, a different payload is rejected.</source>
         <translation>이미 처리한 요청 번호에는 내용과 관계없이 저장된 결과를 반환합니다. 끄면 내용이 다른 요청은 거절합니다.</translation>
+    </message>
+    <message>
+        <source>relay marks first</source>
+        <translation>발송 전에 완료 표시</translation>
+    </message>
+    <message>
+        <source>The relay marks a message as sent before sending it, rather than after</source>
+        <translation>전달 프로세스가 메시지를 보낸 뒤가 아니라 보내기 전에 발송 완료로 표시합니다</translation>
+    </message>
+    <message>
+        <source>Lease</source>
+        <translation>임대 기간</translation>
     </message>
     <message>
         <source>How long a reserved key blocks other attempts, on the lab clock; 0 means the lease never expires</source>
@@ -14853,16 +14553,16 @@ email</source>
         <translation>첫 시도에서 이 시간이 지난 요청은 거절합니다(실험 시계 기준)</translation>
     </message>
     <message>
-        <source>The relay marks a message as sent before sending it, rather than after</source>
-        <translation>전달 프로세스가 메시지를 보낸 뒤가 아니라 보내기 전에 발송 완료로 표시합니다</translation>
+        <source>Fewer options</source>
+        <translation>옵션 접기</translation>
     </message>
     <message>
-        <source>Load a design from a file</source>
-        <translation>파일에서 설계를 가져옵니다</translation>
+        <source>More options</source>
+        <translation>옵션 더 보기</translation>
     </message>
     <message>
-        <source>Save this design as a JSON file to share, or to test with retrylab attack FILE</source>
-        <translation>이 설계를 JSON 파일로 저장합니다. 공유하거나 retrylab attack FILE로 테스트할 수 있습니다</translation>
+        <source>How the design compares the payload of a retry</source>
+        <translation>재시도의 내용을 비교하는 방법</translation>
     </message>
 </context>
 <context>
@@ -14879,24 +14579,12 @@ email</source>
         <translation>어떤 설계가 어떤 장애를 견딜까요?</translation>
     </message>
     <message>
-        <source>Select a design to use it, edit its steps or search it deeper. Click a failure to play it in the Lab.</source>
-        <translation>설계를 선택한 뒤 사용하거나, 단계를 편집하거나, 더 깊이 탐색하세요. 실패한 칸을 클릭하면 실험실에서 재현합니다.</translation>
-    </message>
-    <message>
         <source>Recommended: %1</source>
         <translation>추천 설계: %1</translation>
     </message>
     <message>
         <source>Every design also needs a synchronous level that survives a power cut.</source>
         <translation>어느 설계든 전원 차단을 견디는 synchronous 수준도 필요합니다.</translation>
-    </message>
-    <message>
-        <source>Searching with real workers…</source>
-        <translation>실제 worker로 탐색하는 중…</translation>
-    </message>
-    <message>
-        <source>Select a cell to see what was tested.</source>
-        <translation>칸을 선택하면 무엇을 테스트했는지 볼 수 있습니다.</translation>
     </message>
     <message>
         <source>What each design survives</source>
@@ -14915,10 +14603,6 @@ email</source>
         <translation>표시할 설계를 고르거나 상황에 맞는 설계를 추천받습니다</translation>
     </message>
     <message>
-        <source>the chapter’s designs</source>
-        <translation>본문의 설계</translation>
-    </message>
-    <message>
         <source>all designs</source>
         <translation>모든 설계</translation>
     </message>
@@ -14935,51 +14619,12 @@ email</source>
         <translation>PRAGMA journal_mode: SQLite가 커밋의 원자성을 보장하는 방식입니다</translation>
     </message>
     <message>
-        <source>Receiver deduplicates</source>
-        <translation>받는 쪽이 중복 제거</translation>
+        <source>Select a design to see its steps, and change them to make your own. Click a failure to play it.</source>
+        <translation>설계를 선택하면 단계가 보이고, 단계를 바꾸면 내 설계가 됩니다. 실패를 클릭하면 재생합니다.</translation>
     </message>
     <message>
-        <source>The service ignores a message whose ID it has already seen</source>
-        <translation>이미 받은 번호의 메시지는 서비스가 무시합니다</translation>
-    </message>
-    <message>
-        <source>Use in the Lab</source>
-        <translation>실험실에서 사용</translation>
-    </message>
-    <message>
-        <source>Set up the selected design with the settings of this table</source>
-        <translation>선택한 설계를 이 표의 설정과 함께 적용합니다</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::DesignsView</name>
-    <message>
-        <source>Views of the designs</source>
-        <translation>설계 보기 방식</translation>
-    </message>
-    <message>
-        <source>Guarantees</source>
-        <translation>보장</translation>
-    </message>
-    <message>
-        <source>Compare what the designs survive, and get a recommendation</source>
-        <translation>설계별로 견디는 장애를 비교하고 추천을 받습니다</translation>
-    </message>
-    <message>
-        <source>Edit steps</source>
-        <translation>단계 편집</translation>
-    </message>
-    <message>
-        <source>Create your own design: edit the steps and title, and save it to a file</source>
-        <translation>설계를 직접 만듭니다. 단계와 제목을 편집하고 파일로 저장할 수 있습니다</translation>
-    </message>
-    <message>
-        <source>Search deeper</source>
-        <translation>심층 탐색</translation>
-    </message>
-    <message>
-        <source>Test the selected design with all kills and races, every interleaving or random kills</source>
-        <translation>선택한 설계를 모든 강제 종료와 경쟁, 모든 실행 순서 또는 무작위 강제 종료로 테스트합니다</translation>
+        <source>the main designs</source>
+        <translation>주요 설계</translation>
     </message>
 </context>
 <context>
@@ -15854,14 +15499,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>예측하기…</translation>
     </message>
     <message>
-        <source>Power cut %1</source>
-        <translation>전원 차단, %1</translation>
-    </message>
-    <message>
-        <source>Kill %1</source>
-        <translation>강제 종료, %1</translation>
-    </message>
-    <message>
         <source>%1. Press Enter to predict its outcome.</source>
         <translation>%1. 결과를 예측하려면 Enter를 누르세요.</translation>
     </message>
@@ -15894,10 +15531,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>한 상자 안의 단계는 원자적으로 커밋되므로, 변경 내용이 모두 저장되거나 하나도 저장되지 않습니다.</translation>
     </message>
     <message>
-        <source>Relay</source>
-        <translation>전달 프로세스</translation>
-    </message>
-    <message>
         <source>%1. Worst outcome: %2.</source>
         <translation>%1. 최악의 결과: %2.</translation>
     </message>
@@ -15906,12 +15539,31 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>%1. 결과: %2.</translation>
     </message>
     <message>
-        <source>no result</source>
-        <translation>결과 못 받음</translation>
-    </message>
-    <message>
         <source>The run did harm, and so did a run without any kill point.</source>
         <translation>피해가 생겼지만, 종료 지점 없이 실행해도 마찬가지였습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::KillPointPicker</name>
+    <message>
+        <source>correct</source>
+        <translation>정답</translation>
+    </message>
+    <message>
+        <source>wrong</source>
+        <translation>오답</translation>
+    </message>
+    <message>
+        <source>Steps and kill point</source>
+        <translation>단계와 종료 지점</translation>
+    </message>
+    <message>
+        <source>No kill point is selected.</source>
+        <translation>종료 지점을 고르지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Click between two steps, or use the arrow keys, to choose where the crash happens.</source>
+        <translation>두 단계 사이를 클릭하거나 화살표 키로 장애가 날 지점을 고르세요.</translation>
     </message>
 </context>
 <context>
@@ -16442,10 +16094,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>Explain the result and its cause</source>
         <translation>결과와 그 원인을 설명합니다</translation>
-    </message>
-    <message>
-        <source>The relay, a separate process:</source>
-        <translation>별도로 실행되는 전달 프로세스:</translation>
     </message>
     <message>
         <source>Open this experiment in the Lab to run it step by step</source>
@@ -17069,16 +16717,16 @@ any level</source>
         <translation>설계</translation>
     </message>
     <message>
-        <source>Compare what the designs survive, search one for failures, or build your own</source>
-        <translation>설계별로 견디는 장애를 비교하거나, 실패를 탐색하거나, 설계를 직접 만듭니다</translation>
-    </message>
-    <message>
         <source>Durability</source>
         <translation>지속성</translation>
     </message>
     <message>
         <source>See which synchronous level is safe in a power cut, and why</source>
         <translation>전원이 끊겨도 안전한 synchronous 수준과 그 이유를 알아봅니다</translation>
+    </message>
+    <message>
+        <source>Compare what the designs survive, or build your own</source>
+        <translation>설계별로 견디는 장애를 비교하거나 직접 설계합니다</translation>
     </message>
 </context>
 <context>
@@ -17646,6 +17294,10 @@ any level</source>
         <source>Correct kill points: %1</source>
         <translation>올바른 종료 지점: %1</translation>
     </message>
+    <message>
+        <source>You chose: %1. The result of a kill there: %2</source>
+        <translation>선택: %1. 그 지점에서 강제 종료한 결과: %2</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::QuestionDiagram</name>
@@ -17778,167 +17430,6 @@ any level</source>
     <message>
         <source>Let the workers run in their usual order</source>
         <translation>worker를 기본 순서대로 실행합니다</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::RailEditor</name>
-    <message>
-        <source>Steps of the design</source>
-        <translation>설계의 단계</translation>
-    </message>
-    <message>
-        <source>%1 of %2: %3</source>
-        <translation>%1/%2단계: %3</translation>
-    </message>
-    <message>
-        <source>Drag a step here.</source>
-        <translation>여기로 단계를 끌어 놓으세요.</translation>
-    </message>
-    <message>
-        <source>The steps a worker follows to handle a request; each box is one transaction. Drag a step to move it, or drag it off the diagram to remove it. Keyboard: arrow keys select, Ctrl+arrow moves, Delete removes.</source>
-        <translation>worker가 요청을 처리하는 단계입니다. 상자 하나가 트랜잭션 하나입니다. 단계를 끌어서 옮기거나 그림 밖으로 끌어내 삭제합니다. 키보드: 화살표 키로 선택, Ctrl+화살표 키로 이동, Delete로 삭제.</translation>
-    </message>
-    <message>
-        <source>Drag the step to move it, or drag it off the diagram to remove it.</source>
-        <translation>단계를 끌어서 옮기거나 그림 밖으로 끌어내 삭제합니다.</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::RailRow</name>
-    <message>
-        <source>Relay</source>
-        <translation>전달 프로세스</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::RailView</name>
-    <message>
-        <source>one COMMIT</source>
-        <translation>단일 COMMIT</translation>
-    </message>
-    <message>
-        <source>Steps and kill point</source>
-        <translation>단계와 종료 지점</translation>
-    </message>
-    <message>
-        <source>The worker is killed %1.</source>
-        <translation>%1에 worker를 강제 종료합니다.</translation>
-    </message>
-    <message>
-        <source>Kill the worker %1</source>
-        <translation>%1에 worker 종료</translation>
-    </message>
-    <message>
-        <source>The worker is killed inside %1.</source>
-        <translation>worker가 %1 도중에 강제 종료됩니다.</translation>
-    </message>
-    <message>
-        <source>✕ kill inside</source>
-        <translation>× 단계 도중 종료</translation>
-    </message>
-    <message>
-        <source>✕ kill here</source>
-        <translation>× 여기서 종료</translation>
-    </message>
-    <message>
-        <source>No kill point is selected.</source>
-        <translation>종료 지점을 고르지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>autocommit</source>
-        <translation>자동 커밋</translation>
-    </message>
-    <message>
-        <source>Relay steps and kill point</source>
-        <translation>전달 프로세스의 단계와 종료 지점</translation>
-    </message>
-    <message>
-        <source>A different design handles the retry. Click to return to the selected design and set its kill point.</source>
-        <translation>재시도는 다른 설계가 처리합니다. 클릭하면 선택한 설계로 돌아가 종료 지점을 정할 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>The worker is killed here. Click to clear the kill point.</source>
-        <translation>worker가 여기서 강제 종료됩니다. 클릭하면 종료 지점을 해제합니다.</translation>
-    </message>
-    <message>
-        <source>auto- commit</source>
-        <translation>자동 커밋</translation>
-    </message>
-    <message>
-        <source>✕ cut inside</source>
-        <translation>✕ 단계 안에서 차단</translation>
-    </message>
-    <message>
-        <source>✕ power cut</source>
-        <translation>✕ 전원 차단</translation>
-    </message>
-    <message>
-        <source>This attempt uses: %1</source>
-        <translation>이번 시도를 처리하는 설계: %1</translation>
-    </message>
-    <message>
-        <source>Pass %1</source>
-        <translation>%1 번째 처리</translation>
-    </message>
-    <message>
-        <source>Queue %1</source>
-        <translation>큐 %1</translation>
-    </message>
-    <message>
-        <source>Client %1</source>
-        <translation>클라이언트 %1</translation>
-    </message>
-    <message>
-        <source>Delivery %1</source>
-        <translation>%1 번째 전달</translation>
-    </message>
-    <message>
-        <source>Attempt %1</source>
-        <translation>%1 번째 시도</translation>
-    </message>
-    <message>
-        <source>The kill point is where the server’s process is killed: click between two steps, or use the arrow keys.</source>
-        <translation>종료 지점은 서버 프로세스를 강제 종료하는 위치입니다. 두 단계 사이를 클릭하거나 방향키로 정하세요.</translation>
-    </message>
-    <message>
-        <source>The steps in one box commit atomically: all of their changes are stored, or none.</source>
-        <translation>한 상자 안의 단계는 원자적으로 커밋되므로, 변경 내용이 모두 저장되거나 하나도 저장되지 않습니다.</translation>
-    </message>
-    <message>
-        <source>Autocommit: this statement is committed on its own, as soon as it ends.</source>
-        <translation>자동 커밋: 이 문장은 끝나는 즉시 단독으로 커밋됩니다.</translation>
-    </message>
-    <message>
-        <source>✕ power cut at request %1</source>
-        <translation>✕ %1번 요청에서 전원 차단</translation>
-    </message>
-    <message>
-        <source>✕ kill request %1</source>
-        <translation>✕ %1번 요청 강제 종료</translation>
-    </message>
-    <message>
-        <source>✕ kill %1 here</source>
-        <translation>✕ 여기서 %1 강제 종료</translation>
-    </message>
-    <message>
-        <source>✕ power cut anywhere</source>
-        <translation>✕ 임의 지점에서 전원 차단</translation>
-    </message>
-    <message>
-        <source>✕ kill %1, anywhere</source>
-        <translation>✕ 임의 지점에서 %1 종료</translation>
-    </message>
-    <message>
-        <source>✕ kill anywhere</source>
-        <translation>✕ 임의 지점에서 종료</translation>
-    </message>
-    <message>
-        <source>The process can be killed at any kill point.</source>
-        <translation>프로세스는 어느 종료 지점에서든 강제 종료될 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>✕ one power cut (%1)</source>
-        <translation>✕ 전원 차단 1회(%1)</translation>
     </message>
 </context>
 <context>
@@ -19160,67 +18651,6 @@ any level</source>
     </message>
 </context>
 <context>
-    <name>retrylab::SearchOutcomeList</name>
-    <message numerus="yes">
-        <source>%n steps</source>
-        <translation>
-            <numerusform>%n단계</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>deadlock</source>
-        <translation>교착 상태</translation>
-    </message>
-    <message>
-        <source>jobs · records: %1</source>
-        <translation>작업 · 완료 기록: %1</translation>
-    </message>
-    <message>
-        <source>Tests of this kind with this outcome: %1 of %2.</source>
-        <translation>이 종류의 테스트 %2번 중 %1번에서 이 결과가 나왔습니다.</translation>
-    </message>
-    <message>
-        <source>a client received BUSY</source>
-        <translation>BUSY를 받은 클라이언트가 있음</translation>
-    </message>
-    <message>
-        <source>no deadlock, no BUSY reply</source>
-        <translation>교착 상태 없음, BUSY를 받은 클라이언트 없음</translation>
-    </message>
-    <message>
-        <source>interleavings: %1</source>
-        <translation>실행 순서 %1가지</translation>
-    </message>
-    <message>
-        <source>Number of interleavings with this outcome. This is not a probability: a real scheduler may choose any interleaving.</source>
-        <translation>이 결과가 나온 실행 순서의 수입니다. 실제 스케줄러는 어떤 순서든 택할 수 있으므로 확률을 뜻하지는 않습니다.</translation>
-    </message>
-    <message>
-        <source>correct</source>
-        <translation>올바른 결과</translation>
-    </message>
-    <message>
-        <source>occurs without a kill</source>
-        <translation>강제 종료 없이도 발생</translation>
-    </message>
-    <message>
-        <source>first seen after kill %1</source>
-        <translation>강제 종료 %1번 후 처음 발생</translation>
-    </message>
-    <message>
-        <source>design flaw</source>
-        <translation>설계 결함</translation>
-    </message>
-    <message>
-        <source>not seen so far</source>
-        <translation>지금까지 없음</translation>
-    </message>
-    <message>
-        <source>no success was reported</source>
-        <translation>성공 응답 없음</translation>
-    </message>
-</context>
-<context>
     <name>retrylab::ServiceBar</name>
     <message>
         <source>Run relay</source>
@@ -19766,6 +19196,44 @@ any level</source>
     </message>
 </context>
 <context>
+    <name>retrylab::StepDiagram</name>
+    <message>
+        <source>Steps and kill point</source>
+        <translation>단계와 종료 지점</translation>
+    </message>
+    <message>
+        <source>The steps in one box commit atomically: all of their changes are stored, or none.</source>
+        <translation>한 상자 안의 단계는 원자적으로 커밋되므로, 변경 내용이 모두 저장되거나 하나도 저장되지 않습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::StepEditor</name>
+    <message>
+        <source>Move up (Ctrl+Up)</source>
+        <translation>위로 옮기기 (Ctrl+↑)</translation>
+    </message>
+    <message>
+        <source>Move down (Ctrl+Down)</source>
+        <translation>아래로 옮기기 (Ctrl+↓)</translation>
+    </message>
+    <message>
+        <source>Remove (Delete)</source>
+        <translation>삭제 (Delete)</translation>
+    </message>
+    <message>
+        <source>%1 of %2: %3</source>
+        <translation>%1/%2단계: %3</translation>
+    </message>
+    <message>
+        <source>Steps of the design</source>
+        <translation>설계의 단계</translation>
+    </message>
+    <message>
+        <source>The steps that a worker follows to handle a request. Each box is one commit. Drag a step to move it. The arrow keys select a step, Ctrl+Up and Ctrl+Down move it, and Delete removes it.</source>
+        <translation>worker가 요청을 처리하는 단계입니다. 상자 하나가 커밋 하나입니다. 단계는 끌어서 옮깁니다. 화살표 키로 선택하고, Ctrl+↑와 Ctrl+↓로 옮기고, Delete로 삭제합니다.</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::StepGuide</name>
     <message>
         <source>The server’s steps</source>
@@ -19794,40 +19262,6 @@ any level</source>
     <message>
         <source>The steps of the server that handles the retry</source>
         <translation>재시도를 처리하는 서버의 단계</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::StepPalette</name>
-    <message>
-        <source>Add %1</source>
-        <translation>%1 추가</translation>
-    </message>
-    <message>
-        <source>Drag this step onto the diagram, or click to add it after the selected step.</source>
-        <translation>이 단계를 그림으로 끌어 놓거나, 클릭해 선택한 단계 뒤에 추가합니다.</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::StoryPanel</name>
-    <message>
-        <source>Step by step</source>
-        <translation>단계별 과정</translation>
-    </message>
-    <message>
-        <source>Copy the schedule for retrylab run race DESIGN --schedule. Use the same design and settings.</source>
-        <translation>retrylab run race DESIGN --schedule에 사용할 실행 순서를 복사합니다. 설계와 설정을 똑같이 지정하세요.</translation>
-    </message>
-    <message>
-        <source>Play in the Lab</source>
-        <translation>실험실에서 재현</translation>
-    </message>
-    <message>
-        <source>Run this counterexample with real workers, and watch the tables</source>
-        <translation>이 반례를 실제 worker로 실행하고 테이블을 지켜봅니다</translation>
-    </message>
-    <message>
-        <source>Copy the schedule</source>
-        <translation>실행 순서 복사</translation>
     </message>
 </context>
 <context>

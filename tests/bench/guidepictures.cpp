@@ -92,7 +92,7 @@ private Q_SLOTS:
     void guarantees()
     {
         openLab();
-        showDesigns(DesignsView::Guarantees);
+        showDesigns();
         const GuaranteeSource &source = find<GuaranteePanel>()->source();
         QTRY_VERIFY(!source.isSearching());
         save(*find<DesignsView>(), "guarantees");

@@ -4,6 +4,7 @@
 #include "export/blocks/outcometable.h"
 #include "export/blocks/runblock.h"
 #include "export/blocks/runtableblock.h"
+#include "export/blocks/stepsblock.h"
 #include "export/lecture/interventions.h"
 #include "export/lecture/settingstext.h"
 #include "export/runfile/runfile.h"
@@ -15,16 +16,13 @@
 #include "narration/headline.h"
 #include "narration/powercuttext.h"
 #include "narration/why.h"
-#include "pages/designs/chaosplot.h"
-#include "pages/designs/searchoutcomelist.h"
-#include "views/steps/railrow.h"
 #include "pages/retention/retentionband.h"
 #include "support/i18n/contexts.h"
 #include "trace/runtracebuilder.h"
 #include "trace/tracecaptions.h"
 #include "views/guarantees/guaranteeview.h"
+#include "views/steps/designsteps.h"
 #include "views/steps/fileoptrack.h"
-#include "views/steps/railview.h"
 #include "views/tables/tablepanel.h"
 
 #include <QHeaderView>
@@ -46,7 +44,7 @@ constexpr qreal kSlideLines = 50; ///< The least width of a slide, in lines of t
 constexpr qreal kWideningStep = 1.04;
 constexpr qreal kNearlyHalfPage = 1.2; ///< A figure that stays higher than so many half pages keeps its usual spacing.
 constexpr int kSlideTableRows = 6, kTrafficTableRows = 6;
-constexpr std::array kParts{FigurePart::KillPointResults, FigurePart::Chaos, FigurePart::Periods, FigurePart::Rail, FigurePart::Inside, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix,
+constexpr std::array kParts{FigurePart::KillPointResults, FigurePart::Periods, FigurePart::Rail, FigurePart::Inside, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix,
                             FigurePart::Why, FigurePart::Order, FigurePart::Endings, FigurePart::Layers,
                             FigurePart::Grid, FigurePart::Levels, FigurePart::Verdict, FigurePart::Guarantees, FigurePart::Commit};
 
@@ -93,7 +91,6 @@ QString figurePartId(FigurePart part)
     case FigurePart::Commit: return QStringLiteral("commit");
     case FigurePart::Levels: return QStringLiteral("levels");
     case FigurePart::Guarantees: return QStringLiteral("guarantees");
-    case FigurePart::Chaos: return QStringLiteral("chaos");
     }
     return {};
 }
@@ -187,8 +184,6 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
         addSettings(content);
     if (parts.contains(FigurePart::KillPointResults))
         addKillPointResults(content.fates);
-    if (parts.contains(FigurePart::Chaos))
-        addChaos(content.chaos);
     if (parts.contains(FigurePart::Periods))
         addPeriods(content);
     if (content.run)
@@ -197,11 +192,8 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
         addTwoRuns(content, parts, options.masked);
     if (parts.contains(FigurePart::Order))
         add(TimelineBlock::of(m_look, options.masked ? masked(content.schedule->recording) : content.schedule->recording, {}));
-    if (parts.contains(FigurePart::Endings)) {
-        auto list = std::make_unique<SearchOutcomeList>();
-        list->setSearchOutcomes(content.endings);
-        addList(std::move(list), FigureText::tr("Possible outcomes (jobs · records) and interleavings for each"));
-    }
+    if (parts.contains(FigurePart::Endings))
+        addEndings(content.endings);
     if (parts.contains(FigurePart::Layers) && content.showsComparison())
         add(makeLayersBlock(m_look, *content.run, content.position, options.listsCutOutcomes));
     if (parts.contains(FigurePart::Grid))
@@ -322,28 +314,12 @@ void Figure::addSettings(const FigureContent &content)
 
 void Figure::addKillPointResults(const QList<KillPointResults> &fates)
 {
+    std::vector<std::unique_ptr<FigureBlock>> designs;
     for (const KillPointResults &one : fates) {
-        if (fates.size() > 1)
-            add(std::make_unique<TextBlock>(m_look, figureTitle(one.design()), TextBlock::Rank::Heading));
-        auto row = std::make_unique<RailRow>();
-        row->setDesign(one.design());
-        row->setKillPointResults(one);
-        row->layout()->setSizeConstraint(QLayout::SetNoConstraint); // It is no window.
-        add(std::make_unique<PanelBlock>(m_look, std::move(row)));
-        add(std::make_unique<TextBlock>(m_look, headlineOf({one}).whole(), TextBlock::Rank::Plain));
+        const QString heading = fates.size() > 1 ? figureTitle(one.design()) : QString();
+        designs.push_back(std::make_unique<StepsBlock>(m_look, stepListWithOutcomes(one), heading, headlineOf({one}).whole()));
     }
-}
-
-void Figure::addChaos(const QList<ChaosSample> &samples)
-{
-    auto plot = std::make_unique<ChaosPlot>();
-    plot->setSamples(samples);
-    add(std::make_unique<PanelBlock>(m_look, std::move(plot)));
-    ChaosReport report;
-    report.totals = samples.constLast().totals;
-    auto list = std::make_unique<SearchOutcomeList>();
-    list->setSearchOutcomes(outcomesOf(report));
-    addList(std::move(list), FigureText::tr("Request outcomes"));
+    add(std::make_unique<RowBlock>(m_look, std::move(designs)));
 }
 
 void Figure::addPeriods(const FigureContent &content)
@@ -370,7 +346,7 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
     if (parts.contains(FigurePart::Verdict))
         addVerdict(moment, request);
     if (parts.contains(FigurePart::Rail))
-        addRails(content, moment);
+        add(std::make_unique<StepsBlock>(m_look, stepListWithFault(run.experiment)));
     if (parts.contains(FigurePart::Inside)) {
         auto track = std::make_unique<FileOpTrack>(run.experiment.design, moment.stepOps(), run.experiment.fault.place);
         const QString legend = track->legend();
@@ -444,33 +420,6 @@ void Figure::addTwoRuns(const FigureContent &content, const QList<FigurePart> &p
     }
 }
 
-/// The relay has a rail of its own, as it is a process of its own.
-void Figure::addRails(const FigureContent &content, const Moment &moment)
-{
-    const Experiment &experiment = moment.experiment();
-    const auto addRail = [&](std::unique_ptr<RailView> rail) {
-        const auto &events = content.run->events;
-        if (content.position != kNoPosition)
-            rail->setMoment(moment, content.position > 0 ? events[content.position - 1].worker : -1);
-        add(std::make_unique<PanelBlock>(m_look, std::move(rail)));
-    };
-    auto rail = std::make_unique<RailView>();
-    rail->setDesign(experiment.design);
-    rail->setCutsPower(experiment.fault.cutsPower());
-    rail->setKillTarget(experiment.target(), experiment.fault.place.isAnywhere());
-    rail->setKillGap(experiment.fault.place.step(), experiment.fault.place.fileOp().has_value());
-    addRail(std::move(rail));
-    if (experiment.design.relay.isEmpty())
-        return;
-    auto relay = std::make_unique<RailView>();
-    relay->setRelayOf(experiment.design);
-    relay->setTitle(FigureText::tr("Relay (a separate process)"));
-    relay->setCutsPower(experiment.fault.cutsPower());
-    relay->setKillTarget(experiment.target(), experiment.fault.place.isAnywhere());
-    relay->setKillGap(experiment.fault.place.relayStep());
-    addRail(std::move(relay));
-}
-
 std::unique_ptr<FigureBlock> Figure::tablesBlock(const Moment &moment, int request) const
 {
     const int maxRows = moment.experiment().isTraffic() ? kTrafficTableRows : m_maxRunRows;
@@ -492,12 +441,12 @@ void Figure::addMatrix(const FigureContent &content)
     add(std::make_unique<TableBlock>(m_look, std::move(table), view, title));
 }
 
-void Figure::addList(std::unique_ptr<QListWidget> list, const QString &title)
+void Figure::addEndings(const QList<ScheduleClass> &endings)
 {
-    m_look.dress(*list);
-    list->setCurrentRow(-1); // None is chosen.
-    const QListWidget *view = list.get();
-    add(std::make_unique<TableBlock>(m_look, std::move(list), view, title));
+    auto table = makeInterleavingTable(endings, m_look.colors());
+    m_look.dress(*table);
+    const QTableWidget *view = table.get();
+    add(std::make_unique<TableBlock>(m_look, std::move(table), view, FigureText::tr("Possible outcomes")));
 }
 
 void Figure::addLevels(QList<SettingResult> cells, bool isMasked)

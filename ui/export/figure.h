@@ -4,8 +4,6 @@
 #include "session/exportable.h"
 #include "widgets/glyphs.h"
 
-class QListWidget;
-
 namespace retrylab {
 
 QString figurePartId(FigurePart part); ///< The command-line name, such as "timeline".
@@ -77,15 +75,13 @@ private:
     bool shrinkTo(qreal height, qreal narrowest, qreal widest, FigureDensity density);
     void addSettings(const FigureContent &content);
     void addKillPointResults(const QList<KillPointResults> &fates);
-    void addChaos(const QList<ChaosSample> &samples);
     void addPeriods(const FigureContent &content);
     void addRun(const FigureContent &content, const QList<FigurePart> &parts, const FigureOptions &options);
     void addTwoRuns(const FigureContent &content, const QList<FigurePart> &parts, bool isMasked);
-    void addRails(const FigureContent &content, const Moment &moment);
     void addVerdict(const Moment &moment, int request);
     void addWhy(const Recording &run, const Moment &moment, int request);
     std::unique_ptr<FigureBlock> tablesBlock(const Moment &moment, int request = -1) const;
-    void addList(std::unique_ptr<QListWidget> list, const QString &title);
+    void addEndings(const QList<ScheduleClass> &endings);
     void addMatrix(const FigureContent &content);
     void addLevels(QList<SettingResult> cells, bool isMasked);
     void addGuarantees(const GuaranteeTable &table);

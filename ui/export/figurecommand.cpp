@@ -10,12 +10,14 @@
 #include "model/design/designfile.h"
 #include "model/experiment/retention.h"
 #include "session/labsession.h"
+#include "simulation/search/attack.h"
+#include "simulation/search/raceendings.h"
 #include "simulation/worker/workerpool.h"
+#include "storage/labfile/scratchfolder.h"
 #include "support/files/typedpath.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/duration.h"
 #include "support/platform/death.h"
-#include "views/search/searchsession.h"
 
 #include <QCoreApplication>
 #include <QEventLoop>
@@ -143,24 +145,15 @@ Result<Drawn> runSchedules(const Design &design)
 {
     Experiment experiment;
     experiment.design = design;
-    std::optional<Error> error;
-    SearchSession session(WorkerPool::defaultProgram());
-    QEventLoop loop;
-    QObject::connect(&session, &SearchSession::failed, &loop, [&](const Error &why) { error = why; });
-    session.start({Way::Orders, raceOf(experiment, 2)}); // Before connecting: it first emits changed() while not running.
-    QObject::connect(&session, &SearchSession::changed, &loop, [&] {
-        if (!session.isRunning())
-            QMetaObject::invokeMethod(&loop, &QEventLoop::quit, Qt::QueuedConnection);
-    });
     ProgressLine progress;
     progress.showElapsedTime();
-    loop.exec();
-    if (error)
-        return *error;
+    const auto found = findRaceEndings(experiment);
+    if (!found)
+        return found.error();
+    const ScheduleReport &report = *found;
     Drawn drawn;
-    const auto &report = std::get<ScheduleReport>(*session.report());
     const ScheduleClass *breaking = report.breaking();
-    drawn.content.endings = session.endings();
+    drawn.content.endings = report.classes;
     drawn.content.schedule = (breaking ? *breaking : report.classes.constFirst()).story;
     drawn.content.title = breaking ? FigureText::tr("%1: the shortest failing interleaving").arg(figureTitle(design))
                                    : FigureText::tr("%1: no interleaving fails").arg(figureTitle(design));

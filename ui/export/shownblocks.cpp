@@ -1,6 +1,7 @@
 #include "export/shownblocks.h"
 
 #include "export/blocks/durabilityblocks.h"
+#include "export/blocks/stepsblock.h"
 #include "export/blocks/timelineblock.h"
 #include "export/shownpart.h"
 #include "export/blocks/tableblock.h"
@@ -9,6 +10,7 @@
 #include "views/durability/levelgridview.h"
 #include "views/durability/pagetilesview.h"
 #include "views/durability/settingsgrid.h"
+#include "views/steps/stepdiagram.h"
 #include "views/tables/tablepanel.h"
 #include "views/timeline/timelineview.h"
 #include "views/trace/traceview.h"
@@ -142,6 +144,8 @@ std::unique_ptr<FigureBlock> makeShownBlock(const FigureLook &look, QWidget &par
 {
     if (const auto *diagram = qobject_cast<const TimelineView *>(&part))
         return makeShownTimelineBlock(look, *diagram);
+    if (const auto *steps = qobject_cast<const StepDiagram *>(&part))
+        return std::make_unique<StepsBlock>(look, steps->list());
     if (const auto *layers = qobject_cast<const LayersView *>(&part))
         return makeLayersBlock(look, layers->layers());
     if (const auto *levels = qobject_cast<const LevelGridView *>(&part))

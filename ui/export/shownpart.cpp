@@ -1,10 +1,7 @@
 #include "export/shownpart.h"
 
-#include "pages/designs/chaosplot.h"
-#include "pages/designs/coveragelist.h"
 #include "views/durability/pagetilesview.h"
 #include "views/durability/settingsgrid.h"
-#include "views/steps/railrow.h"
 #include "pages/course/courselist.h"
 #include "pages/puzzles/puzzleboard.h"
 #include "pages/retention/retentionband.h"
@@ -12,7 +9,7 @@
 #include "views/durability/layersview.h"
 #include "views/durability/levelgridview.h"
 #include "views/search/sharelist.h"
-#include "views/steps/railview.h"
+#include "views/steps/stepdiagram.h"
 #include "views/tables/tablepanel.h"
 #include "views/timeline/timelineview.h"
 
@@ -31,11 +28,11 @@ bool isWidgetOf(const QWidget *widget)
 
 bool isCopyablePart(const QWidget *widget)
 {
-    if (isWidgetOf<TablePanel, RailRow>(widget->parentWidget()) || isWidgetOf<CourseList>(widget))
+    if (isWidgetOf<TablePanel>(widget->parentWidget()) || isWidgetOf<CourseList>(widget))
         return false;
     return isWidgetOf<TablePanel, QTableView, QTreeView, ShareList, CutOutcomeList, LevelGridView, SettingsGrid, PageTilesView>(
                widget) ||
-           isWidgetOf<TimelineView, RailRow, RailView, LayersView, RetentionBand, ChaosPlot, CoverageList, PuzzleBoard>(widget);
+           isWidgetOf<TimelineView, StepDiagram, LayersView, RetentionBand, PuzzleBoard>(widget);
 }
 
 } // namespace

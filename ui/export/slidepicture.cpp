@@ -5,6 +5,8 @@
 #include "export/blocks/timelineblock.h"
 #include "export/lecture/settingstext.h"
 #include "model/history/masked.h"
+#include "views/steps/designsteps.h"
+#include "views/steps/stepcolumns.h"
 
 #include <QPainter>
 
@@ -20,7 +22,6 @@ constexpr qreal kSmallestTableScale = 15.0 / 12; ///< Below this, a table omits 
 constexpr qreal kMinTraceWidth = 340;            ///< Before it is scaled.
 constexpr qreal kMinSlideTablesShare = 0.33, kMaxSlideTablesShare = 0.42;
 constexpr qreal kSlidePartGap = 10;
-constexpr qreal kStepWidthInFigure = 68;
 
 } // namespace
 
@@ -128,23 +129,14 @@ void SlidePicture::addLabel(const QString &text, Qt::Edge edge, TextBlock::Rank 
 
 void SlidePicture::addSteps(const Recording &run)
 {
-    const qreal width = std::max(m_free.width() / kLargestSlideScale,
-                                 kStepWidthInFigure * qreal(run.experiment.design.steps.size() + 1));
-    FigureContent content;
-    content.run = run;
-    content.position = 1;
-    FigureOptions options;
-    options.parts = {FigurePart::Rail};
-    options.widthMm = std::max(width * 25.4 / 96, figurePresetWidthMm(FigurePreset::Column) + 1);
-    options.scheme = m_scheme;
-    auto figure = std::make_shared<Figure>(content, options);
-    if (const qreal filling = figure->size().height() * m_free.width() / m_free.height(); filling > figure->size().width()) {
-        options.widthMm = filling * 25.4 / 96; // Its height limits the scale, so the steps can be further apart.
-        figure = std::make_shared<Figure>(content, options);
-    }
-    const QSizeF shown = figure->size().scaled(m_free.size(), Qt::KeepAspectRatio);
-    m_parts.append({m_free.center() - QPointF(shown.width(), shown.height()) / 2, shown.width() / figure->size().width(),
-                    [figure](QPainter &painter) { figure->paint(painter); }});
+    const int pixels = m_look.font.pixelSize();
+    const StepColumns steps = StepColumns::fitted(stepListWithFault(run.experiment), m_look.font, m_free.size(),
+                                                  qRound(pixels * kSmallestTraceScale), qRound(pixels * kLargestSlideScale));
+    // Only a design of dozens of steps does not fit in the smallest font.
+    const qreal scale = std::min({1.0, m_free.width() / steps.size().width(), m_free.height() / steps.size().height()});
+    const QSizeF shown = steps.size() * scale;
+    m_parts.append({m_free.center() - QPointF(shown.width(), shown.height()) / 2, scale,
+                    [steps, look = m_look](QPainter &painter) { steps.paint(painter, {}, look.colors()); }});
 }
 
 /// In the largest text at which it fits, or else in the smallest that an audience can read.

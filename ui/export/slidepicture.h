@@ -23,7 +23,7 @@ public:
     void paint(QPainter &painter, const QRectF &area) override;
 
 private:
-    SlidePicture(Scheme scheme, QSizeF size) : m_look(scheme), m_scheme(scheme), m_size(size), m_free({}, size) {}
+    SlidePicture(Scheme scheme, QSizeF size) : m_look(scheme), m_size(size), m_free({}, size) {}
 
     bool isNarrow() const { return m_size.width() < 2 * m_size.height(); }
     /// The tables show `moment`. If it has a name, the trace outlines its row, which is that of `position`.
@@ -44,7 +44,6 @@ private:
     };
 
     FigureLook m_look;
-    Scheme m_scheme;
     QSizeF m_size;
     QRectF m_free;
     QList<Part> m_parts;

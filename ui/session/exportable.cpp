@@ -8,7 +8,7 @@ QString figurePartLabel(FigurePart part)
 {
     switch (part) {
     case FigurePart::Verdict: return FigureText::tr("Verdict");
-    case FigurePart::KillPointResults: return FigureText::tr("Step diagram with outcomes");
+    case FigurePart::KillPointResults: return FigureText::tr("Steps with outcomes");
     case FigurePart::Periods: return FigureText::tr("Retention period and retry window");
     case FigurePart::Rail: return FigureText::tr("Steps and kill point");
     case FigurePart::Inside: return FigureText::tr("File operations inside the steps");
@@ -23,7 +23,6 @@ QString figurePartLabel(FigurePart part)
     case FigurePart::Commit: return FigureText::tr("Steps and pages of the commit");
     case FigurePart::Levels: return FigureText::tr("Journal modes and levels");
     case FigurePart::Guarantees: return FigureText::tr("Guarantees of each design");
-    case FigurePart::Chaos: return FigureText::tr("Random kills and request outcomes");
     }
     return {};
 }
@@ -41,8 +40,6 @@ QList<FigurePart> FigureContent::parts() const
         parts << FigurePart::Verdict;
     if (!fates.isEmpty())
         parts << FigurePart::KillPointResults;
-    if (!chaos.isEmpty())
-        parts << FigurePart::Chaos;
     if (retention)
         parts << FigurePart::Periods;
     if (run)

@@ -8,7 +8,7 @@
 #include "trace/runalignment.h"
 #include "session/showncommit.h"
 #include "simulation/search/levelgrid.h"
-#include "simulation/search/searchoutcome.h"
+#include "simulation/search/schedules.h"
 
 #include <QHash>
 
@@ -18,7 +18,6 @@ namespace retrylab {
 enum class FigurePart {
     Verdict,
     KillPointResults,
-    Chaos,
     Periods,
     Rail,
     Inside,
@@ -40,18 +39,11 @@ QString figureTitle(const Design &design);
 /// The position for a figure of a whole run, with no moment marked.
 inline constexpr qsizetype kNoPosition = -1;
 
-/// The totals of a random search at one point in time.
-struct ChaosSample
-{
-    double seconds = 0;
-    ChaosTotals totals;
-};
-
 /// The data for a figure. Empty members are not drawn.
 struct FigureContent
 {
     QString title;                    ///< The default title. May be empty.
-    std::optional<Recording> run;     ///< For the rail, timeline, tables and explanation.
+    std::optional<Recording> run;     ///< For the steps, timeline, tables and explanation.
     qsizetype position = kNoPosition; ///< The moment that they show. kNoPosition is the end, unmarked.
     int request = -1;                 ///< See SlideOptions::request.
     QString fileName;
@@ -59,18 +51,17 @@ struct FigureContent
     std::optional<bool> showsLayers;    ///< Whether the storage layers are drawn by default. Unset: for a power cut.
     std::optional<RunAlignment> clock;  ///< Two runs instead of one, as timelines and tables.
     int columns = 0;                    ///< The number of columns of `clock` to show.
-    QList<KillPointResults> fates;      ///< One rail with outcome markers for each design.
+    QList<KillPointResults> fates;      ///< One step list with outcomes for each design.
     QList<Case> cases;                  ///< For the outcome table.
     QHash<int, Outcome> outcomes;       ///< By index into `cases`.
     std::optional<Retention> retention; ///< Set if the cases are about record retention.
     qint64 retryAtSeconds = 0;          ///< With `retention`: when the client of this or the next run retries.
     std::optional<Enactment> schedule;
-    QList<SearchOutcome> endings;
+    QList<ScheduleClass> endings;
     std::optional<LevelGrid> grid;
     ShownCommit commit;
     QList<SettingResult> levels;
     std::optional<GuaranteeTable> guarantees;
-    QList<ChaosSample> chaos; ///< One random search. Its times are measured, and never masked.
 
     /// With both `run` and `clock`, the comparison replaces the timeline and tables of the finished run.
     bool showsComparison() const { return clock && position == kNoPosition; }

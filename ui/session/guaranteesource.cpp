@@ -49,8 +49,7 @@ GuaranteeSource::~GuaranteeSource()
 
 void GuaranteeSource::setTable(const GuaranteeTable &pending)
 {
-    if (pending.settings == m_table.settings &&
-        std::ranges::equal(pending.rows, m_table.rows, {}, &DesignGuarantees::design, &DesignGuarantees::design))
+    if (pending.settings == m_table.settings && pending.hasSameRows(m_table))
         return;
     m_table = pending;
     m_failure.clear();
@@ -94,6 +93,10 @@ void GuaranteeSource::advance()
     missing.removeIf([this](const GuaranteeCheck &check) {
         return m_wantsOnlyPowerCuts && check != GuaranteeCheck::of(CheckKind::PowerCuts, check.design, m_table.settings);
     });
+    GuaranteeTable urgent{m_table.settings, m_table.rows};
+    urgent.rows.removeIf([this](const DesignGuarantees &row) { return row.design.id != m_urgentDesign; });
+    if (const QList<GuaranteeCheck> first = sharedGuaranteeCache().fill(urgent); !first.isEmpty())
+        missing = first;
     if (const auto &error = m_failure.error())
         markUndecidedCells(m_table, *error);
     const bool isNeeded = !missing.isEmpty() && !m_failure.error() && m_isActive;

@@ -22,6 +22,8 @@ public:
     void setTable(const GuaranteeTable &pending);
     /// Leaves every other cell pending, and looks for no cure.
     void searchOnlyPowerCuts() { m_wantsOnlyPowerCuts = true; }
+    /// From the next table on, the other rows wait until this design's are complete.
+    void setUrgentDesign(const QString &id) { m_urgentDesign = id; }
     /// It searches only while it is active. Deactivation emits no signal, because a window also hides its widgets while it is
     /// being destroyed.
     void setActive(bool active);
@@ -41,7 +43,7 @@ private:
     void run(const GuaranteeCheck &check);
     void finish(const Result<GuaranteeCheckResult> &result);
 
-    QString m_workerProgram;
+    QString m_workerProgram, m_urgentDesign;
     GuaranteeTable m_table;
     std::optional<GuaranteeCheck> m_running;
     FailedWork m_failure; ///< Stops the search until it is retried, the table changes or the source is activated again.

@@ -1,13 +1,16 @@
 #pragma once
 
+#include "widgets/theme.h"
+
 #include <QApplication>
 #include <QEvent>
+#include <QPainter>
 #include <QSplitter>
 
 namespace retrylab {
 
-/// Gives spare room to its main panel. When a large window has enlarged the page's text, or the user has dragged a
-/// divider, the panels keep their proportions instead.
+/// Two columns with a line between them. It gives spare room to its main panel. When a large window has enlarged the page's text,
+/// or the user has dragged a divider, the panels keep their proportions instead.
 class PageSplitter : public QSplitter
 {
 public:
@@ -26,6 +29,13 @@ public:
     }
 
 protected:
+    void paintEvent(QPaintEvent *) override
+    {
+        QPainter painter(this);
+        painter.fillRect(rect(), colorsOf(palette()).base);
+        if (handle(1)->isVisible())
+            painter.fillRect(handle(1)->x(), 0, 1, height(), colorsOf(palette()).line);
+    }
     void changeEvent(QEvent *event) override
     {
         if (event->type() == QEvent::FontChange)

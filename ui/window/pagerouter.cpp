@@ -52,7 +52,7 @@ PageRouter::Tab PageRouter::tabOf(Page page)
         return {QT_TR_NOOP("Lab"), QT_TR_NOOP("Kill a worker or cut the power at any step, and let the clients retry"),
                 &PageRouter::makeLab};
     case Page::Designs:
-        return {QT_TR_NOOP("Designs"), QT_TR_NOOP("Compare what the designs survive, search one for failures, or build your own"),
+        return {QT_TR_NOOP("Designs"), QT_TR_NOOP("Compare what the designs survive, or build your own"),
                 &PageRouter::makeDesigns};
     case Page::Durability:
         return {QT_TR_NOOP("Durability"), QT_TR_NOOP("See which synchronous level is safe in a power cut, and why"),
@@ -131,7 +131,6 @@ PageView *PageRouter::makeDesigns()
 {
     m_designsPage = new DesignsView(m_designs, m_workerProgram);
     m_designsPage->follow(lab().experiment(), lab().settings().own());
-    connect(m_designsPage, &DesignsView::ownProgramRequested, this, &PageRouter::showOwnProgram);
     connect(m_designsPage, &DesignsView::designChosen, this, [this](const Design &design, const GuaranteeSettings &settings) {
         showPage(Page::Lab);
         lab().settings().giveBack();

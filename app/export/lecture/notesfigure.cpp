@@ -55,9 +55,9 @@ QString guaranteesDescription(const GuaranteeTable &table)
 {
     QStringList sentences;
     for (const DesignGuarantees &row : table.rows) {
-        sentences << row.design.title() + u'.';
+        sentences << guaranteeRowTitle(table, row).simplified() + u'.';
         for (const FaultClass fault : kFaultClasses)
-            sentences << guaranteeSummary(row.under(fault), fault, table.settings);
+            sentences << guaranteeSummary(row.under(fault), fault, table.settingsOf(row));
     }
     return sentences.join(u' ');
 }

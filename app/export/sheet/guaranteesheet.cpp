@@ -34,7 +34,6 @@ QVariant cureValue(const Guarantee &cell, const GuaranteeSettings &settings)
 Sheet guaranteeSheet(const GuaranteeTable &table)
 {
     using For = Sheet::For;
-    const GuaranteeSettings &settings = table.settings;
     Sheet sheet;
     sheet.name = u"guarantees"_s;
     sheet.columns = {{u"design"_s, {}, For::Machines}, {u"title"_s, CommandLineText::tr("design"), For::People}};
@@ -47,7 +46,9 @@ Sheet guaranteeSheet(const GuaranteeTable &table)
     }
     sheet.columns.append({u"power_cut_sampled"_s, {}, For::Machines});
     for (const DesignGuarantees &row : table.rows) {
-        QVariantList values{row.design.id, row.design.title()};
+        const GuaranteeSettings settings = table.settingsOf(row);
+        QVariantList values{row.design.id,
+                            row.receiverDeduplicates ? guaranteeRowTitle(table, row).simplified() : row.design.title()};
         for (const Guarantee &cell : row.cells) {
             const QString label = guaranteeLabel(cell);
             values << guaranteeStateId(cell.state) << (cell.cure ? u"%1 (%2)"_s.arg(label, cureText(cell, settings)) : label);
@@ -57,11 +58,14 @@ Sheet guaranteeSheet(const GuaranteeTable &table)
         sheet.rows.append(values << row.under(FaultClass::PowerCut).isSampled);
     }
     sheet.notes << guaranteeLegend(table);
+    const GuaranteeSettings &settings = table.settings;
     sheet.facts = {{u"journal"_s, journalWord(settings.journal)},
                    {u"synchronous"_s, synchronousWord(settings.synchronous)},
                    {u"receiver_recognises"_s, settings.receiverDeduplicates}};
     for (const QString &key : {u"journal"_s, u"synchronous"_s, u"receiver_recognises"_s})
         appendFactColumn(sheet, key);
+    for (qsizetype row = 0; row < table.rows.size(); ++row)
+        sheet.rows[row].last() = table.settingsOf(table.rows[row]).receiverDeduplicates;
     return sheet;
 }
 

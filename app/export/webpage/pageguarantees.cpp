@@ -11,10 +11,9 @@ QList<QList<PageCell>> pageCellsOf(const GuaranteeTable &table)
     for (const FaultClass fault : kFaultClasses)
         rows.first().append({faultClassTitle(fault) + u'\n' + faultClassSubtitle(fault)});
     for (const DesignGuarantees &row : table.rows) {
-        const QString assumption = assumptionText(row.design, table.settings);
-        rows.append({{row.design.title() + (assumption.isEmpty() ? QString() : QStringLiteral("\n(%1)").arg(assumption))}});
+        rows.append({{guaranteeRowTitle(table, row)}});
         for (const Guarantee &cell : row.cells) {
-            const QString text = guaranteeLabel(cell) + u'\n' + cureText(cell, table.settings);
+            const QString text = guaranteeLabel(cell) + u'\n' + cureText(cell, table.settingsOf(row));
             rows.last().append({text.trimmed(), guaranteeStateId(cell.state)});
         }
     }

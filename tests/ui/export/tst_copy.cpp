@@ -162,17 +162,11 @@ private Q_SLOTS:
         QCOMPARE(bar->lines().second, headline.detail);
     }
 
-    void copiesAListThatIsStillEmpty()
+    void copiesTheDesignsWhileTheyAreSearched()
     {
-        showDesigns(DesignsView::Search);
-        auto *designs = find<QComboBox>("builtDesign");
-        const auto &all = builtInDesigns();
-        Q_EMIT designs->activated(int(std::ranges::find(all, "one-commit", &Design::id) - all.begin()));
-        auto *list = find<QListWidget>("endings");
-        QTRY_VERIFY(list->isVisible() && list->count() == 0);
-        QVERIFY(!pressCopy(designs).isNull());
-        QVERIFY(!pressCopy(list).isNull());
-        QVERIFY(copiedWords("empty-list").join(u' ').contains("Press Run"));
+        showDesigns();
+        QVERIFY(!pressCopy(find<QWidget>("stepEditor")).isNull());
+        QVERIFY(copiedWords("designs").join(u' ').contains("effect first, record later"));
     }
 
     void anEmptyTableFitsAnyWidth()
@@ -309,12 +303,8 @@ private Q_SLOTS:
         QTRY_VERIFY(m_window->view().figureContent().grid);
         copiedWords("grid");
         m_window->view().setExperiment(LabTest::experiment(u"effect-first"));
-        for (const auto page : {MainWindow::Page::Designs, MainWindow::Page::Durability, MainWindow::Page::Retention}) {
+        for (const auto page : {MainWindow::Page::Durability, MainWindow::Page::Retention}) {
             m_window->showPage(page);
-            if (page == MainWindow::Page::Designs) {
-                showDesigns(DesignsView::Search);
-                press("run");
-            }
             const PageView *shown = find<Pages>()->current();
             QTRY_VERIFY((shown->commitCut() || !shown->runs().isEmpty()) && shown->startAction() != PageView::StartAction::Stop);
             QVERIFY(copiedWords(QString("page-%1").arg(int(page))).size() > 10);
@@ -322,6 +312,7 @@ private Q_SLOTS:
                 QCOMPARE(PrintedFigure(*figureOfPage(*m_window)).problem({"DELETE with synchronous=FULL", "delete the journal"}),
                          "");
         }
+        showDesigns();
         const QList<QLineEdit *> fields = m_window->findChildren<QLineEdit *>();
         QLineEdit *field = *std::ranges::find_if(fields, [](const QLineEdit *one) { return one->isVisible(); });
         field->setFocus();

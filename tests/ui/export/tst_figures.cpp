@@ -4,6 +4,7 @@
 #include "export/runfile/runfile.h"
 #include "export/textprobe.h"
 #include "pages/retention/retentionband.h"
+#include "simulation/search/raceendings.h"
 #include "storage/durability/workload.h"
 #include "support/files/atomicwrite.h"
 #include "support/i18n/language.h"
@@ -11,7 +12,6 @@
 #include "support/terminal.h"
 #include "trace/runtracebuilder.h"
 #include "ui/export/pairwords.h"
-#include "views/search/searchsession.h"
 #include "views/tables/rowsmodel.h"
 
 #include <QApplication>
@@ -132,13 +132,11 @@ class TestFigures : public QObject
     }
     static FigureContent schedules()
     {
-        Experiment experiment = LabTest::experiment(u"lookup-outside");
-        SearchSession session(WorkerPool::defaultProgram());
-        session.start({Way::Orders, raceOf(experiment, 2)});
-        if (!QTest::qWaitFor([&] { return !session.isRunning(); }, waitLimitMs()))
-            qFatal("the search never ended");
+        const auto report = findRaceEndings(LabTest::experiment(u"lookup-outside"));
+        if (!report)
+            qFatal("%s", qPrintable(report.error().text()));
         FigureContent content;
-        content.endings = session.endings();
+        content.endings = report->classes;
         content.schedule = content.endings.constFirst().story;
         return content;
     }

@@ -139,22 +139,14 @@ private:
         QTRY_VERIFY(!find<DurabilityView>()->isBusy());
         walk(faults);
     }
-    /// The table, each way of searching, and the editor.
+    /// A built-in design, and then a copy with all its options.
     void walkDesigns(QStringList &faults)
     {
         QCoreApplication::processEvents();
         walk(faults);
-        showDesigns(DesignsView::Search);
-        QTRY_VERIFY(label("tried").contains("Only kill points were tested")); // The first look is over: nothing changes any more.
-        m_window->activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
-        find<QAbstractButton>("moreSearchSettings")->click();
-        for (const int way : {2, 1, 0}) {
-            find<QComboBox>("searchMode")->setCurrentIndex(way);
-            QCoreApplication::processEvents();
-            walk(faults);
-        }
-        showDesigns(DesignsView::Editor);
+        selectDesignRow(*findDesign(u"outbox"));
+        find<QAbstractButton>("moreOptions")->click();
+        find<QAbstractButton>("marksFirst")->click();
         QCoreApplication::processEvents(); // Lays out what has come.
         walk(faults);
     }

@@ -9,7 +9,6 @@
 #include "views/guarantees/guaranteepanel.h"
 #include "views/guarantees/guaranteeview.h"
 
-#include <QCheckBox>
 #include <QClipboard>
 #include <QHeaderView>
 #include <QLineEdit>
@@ -52,7 +51,6 @@ class TestAllDesigns : public QObject, WindowTest
         QCOMPARE(now().verdict(), Verdict::Lost);
         QVERIFY(m_window->view().findChild<QTableView *>("jobs")->isVisible());
     }
-    void openTable() const { showDesigns(DesignsView::Guarantees); }
     GuaranteeSource &source() const { return find<DesignTable>()->findChild<GuaranteePanel *>()->source(); }
     QString advice() const { return find<DesignTable>()->findChild<HeadlineBar *>()->headline().whole(); }
 
@@ -70,8 +68,8 @@ private Q_SLOTS:
     void itOpensWithTheChapterAndPlaysAFailure()
     {
         const Experiment own = m_window->view().experiment();
-        openTable();
-        QCOMPARE(table().model()->rowCount(), chapterDesigns().size());
+        showDesigns();
+        QCOMPARE(table().model()->rowCount(), 12); // Eleven designs, with two rows for the outbox.
         QCOMPARE(m_window->size(), QSize(1024, 768));
         playLostJob();
         QVERIFY(!find<DesignTable>()->isVisible() && !source().isSearching());
@@ -81,16 +79,18 @@ private Q_SLOTS:
 
     SLOW void theSwitchesChangeTheSearch()
     {
-        openTable();
+        showDesigns();
         chooseIn("shownDesigns", "which to use for retries after the record has expired");
         QTRY_COMPARE(cell(u"job-with-key", FaultClass::PowerCut).data().toString(), "∅ lost\nholds with EXTRA");
         chooseIn("tableLevel", "EXTRA");
         QTRY_COMPARE(cell(u"job-with-key", FaultClass::PowerCut).data().toString(), "✓ holds");
         chooseIn("tableJournal", "WAL");
-        QTest::keyClick(find<QCheckBox>("tableReceiver"), Qt::Key_Space);
         chooseIn("shownDesigns", "which to use for an email or another message");
         QVERIFY(advice().contains("outbox and relay") && advice().contains("at-least-once"));
-        QTRY_COMPARE(cell(u"outbox", FaultClass::Race).data().toString(), "✓ holds");
+        QTRY_COMPARE(designCell(FaultClass::Race).data().toString(), "×2 duplicate");
+        QTest::keyClick(&table(), Qt::Key_Down);
+        QCOMPARE(table().currentIndex().data().toString(), "outbox and relay\n(receiver deduplicates by key)");
+        QTRY_COMPARE(designCell(FaultClass::Race).data().toString(), "✓ holds");
         QTest::keyClick(&table(), Qt::Key_Right);
         QTest::keyClick(&table(), Qt::Key_Right);
         QVERIFY(label("guaranteeDetail").contains("every interleaving of two relays"));
@@ -100,24 +100,24 @@ private Q_SLOTS:
         QVERIFY(GuaranteeSettings::of(chosen) == (GuaranteeSettings{Journal::Wal, Synchronous::Extra, true}));
     }
 
-    void allDesignsIncludeTheUsersOwn()
+    void everyListStartsWithTheUsersOwn()
     {
-        showDesigns(DesignsView::Editor);
+        showDesigns();
         const QString title = "<b>mine</b>";
         auto *field = find<QLineEdit>("designTitle");
         field->selectAll();
         QTest::keyClicks(field, title);
         QTest::keyClick(field, Qt::Key_Return);
-        chooseIn("builtDesign", findDesign(u"effect-only")->title());
-        openTable();
-        chooseIn("shownDesigns", "all designs");
-        QCOMPARE(table().model()->rowCount(), builtInDesigns().size() + 1);
-        QCOMPARE(table().model()->index(int(builtInDesigns().size()), 0).data().toString(), title);
+        selectDesignRow(*findDesign(u"effect-only"));
+        for (const char *list : {"the main designs", "all designs", "which to use for an email or another message"}) {
+            chooseIn("shownDesigns", list);
+            QCOMPARE(table().model()->index(0, 0).data().toString(), title);
+        }
     }
 
     void quittingWhileItIsOpenCallsNoDestroyedWidget()
     {
-        openTable();
+        showDesigns();
         const QSignalSpy changes(&source(), &GuaranteeSource::changed);
         m_window.reset();
         QCOMPARE(changes.size(), 0);

@@ -2,7 +2,7 @@
 #include "ui/window/pagestest.h"
 #include "views/durability/layersview.h"
 #include "views/durability/levelgridview.h"
-#include "views/steps/raileditor.h"
+#include "views/steps/stepeditor.h"
 #include "views/tables/rowsmodel.h"
 
 #include <QMenu>
@@ -80,9 +80,9 @@ private Q_SLOTS:
         openWindow({1366, 768});
         fullSpeed();
         pickDesign("one-commit");
-        showDesigns(DesignsView::Editor);
-        auto *editor = find<RailEditor>("railEditor");
-        for (const Qt::Key key : {Qt::Key_Home, Qt::Key_Right, Qt::Key_Delete}) // Removes the lookup.
+        showDesigns();
+        auto *editor = find<StepEditor>();
+        for (const Qt::Key key : {Qt::Key_Home, Qt::Key_Down, Qt::Key_Delete}) // Removes the lookup.
             QTest::keyClick(editor, key);
         const Design mine = editor->shownDesign();
         QCOMPARE(mine.steps.size(), 5);

@@ -103,7 +103,7 @@ private Q_SLOTS:
     void theGuaranteesCanBeRetried()
     {
         openWithFailingWorkers();
-        showDesigns(DesignsView::Guarantees);
+        showDesigns();
         GuaranteeSource &source = find<DesignsView>()->findChild<GuaranteePanel *>()->source();
         const auto kill = [&source] {
             const QList<DesignGuarantees> &rows = source.table().rows;
@@ -134,16 +134,6 @@ private Q_SLOTS:
         m_window->showPage(MainWindow::Page::Lab);
         QTRY_VERIFY(m_window->view().outcomes().shown().isWhole());
         QVERIFY(!retryButton()->isVisible());
-    }
-
-    void aSearchClaimsNothing()
-    {
-        openWithFailingWorkers();
-        showDesigns(DesignsView::Search);
-        QTRY_VERIFY(canRunPage());
-        press("run");
-        QTRY_VERIFY(canRunPage() && find<MessageBar>()->findChild<QLabel *>()->text().contains(qt_error_string(EFBIG)));
-        QCOMPARE(visibleHeadline(), "Can this design be broken?");
     }
 };
 

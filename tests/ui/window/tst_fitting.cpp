@@ -1,8 +1,7 @@
 #include "model/history/timeline.h"
-#include "pages/designs/searchoutcomelist.h"
 #include "pages/lab/presentation/runlist.h"
 #include "ui/window/pagestest.h"
-#include "views/steps/railview.h"
+#include "views/steps/stepeditor.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/fittedlabel.h"
 #include "widgets/plaincombo.h"
@@ -98,8 +97,8 @@ QStringList cutIn(const QWidget &widget)
     if (const auto *line = qobject_cast<const QLineEdit *>(&widget))
         return unless(line->fontMetrics().horizontalAdvance(line->placeholderText()) <= line->width() - 8,
                       line->placeholderText());
-    if (const auto *rail = qobject_cast<const RailView *>(&widget))
-        return unless(rail->height() >= rail->sizeHint().height(), QStringLiteral("words below the steps"));
+    if (qobject_cast<const StepEditor *>(&widget))
+        return unless(widget.height() >= widget.sizeHint().height(), QStringLiteral("the steps"));
     return cutTitles(widget);
 }
 
@@ -291,17 +290,13 @@ private Q_SLOTS:
         QVERIFY(titles.size() > 25);
         turnTo(MainWindow::Page::Designs);
         look("designs, guarantees");
-        showDesigns(DesignsView::Editor);
         for (const Design &design : builtInDesigns()) {
-            chooseIn("builtDesign", design.title());
+            selectDesignRow(design);
             look(*m_window, QStringLiteral("designs, ") + design.title());
         }
-        chooseIn("builtDesign", findDesign(u"effect-only")->title());
-        press("run");
-        QTRY_VERIFY(find<SearchOutcomeList>("endings")->count() > 0);
-        look("designs, a failure below the editor");
-        showDesigns(DesignsView::Search);
-        look("designs, a failure");
+        for (const Qt::Key key : {Qt::Key_End, Qt::Key_Delete})
+            QTest::keyClick(find<StepEditor>(), key);
+        look("designs, steps that cannot run");
         turnTo(MainWindow::Page::Durability);
         look("power cut, at first");
         waitForContent(MainWindow::Page::Durability);
@@ -367,8 +362,6 @@ private Q_SLOTS:
                 QTRY_VERIFY(!area->horizontalScrollBar()->isVisible());
             }
             if (MainWindow::Page(page) == MainWindow::Page::Designs) {
-                showDesigns(DesignsView::Search);
-                look("designs, search");
                 QTRY_VERIFY(!area->horizontalScrollBar()->isVisible());
             }
             if (MainWindow::Page(page) == MainWindow::Page::Durability) { // The verdicts are at its right edge.

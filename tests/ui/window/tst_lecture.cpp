@@ -1,5 +1,4 @@
 #include "export/runfile/runfile.h"
-#include "pages/designs/breakview.h"
 #include "pages/lab/presentation/runlist.h"
 #include "ui/window/showntrace.h"
 #include "ui/window/windowtest.h"
@@ -224,14 +223,12 @@ private Q_SLOTS:
         key(Qt::Key_Escape);
     }
 
-    /// A failure that a search has found is a run, too.
+    /// The run of another page can be saved too.
     void savedFromAnotherPage()
     {
         open();
-        chooseDesign(u"effect-first"); // Which has one.
-        showDesigns(DesignsView::Search);
-        auto *page = find<BreakView>();
-        QTRY_VERIFY(page->figureContent().schedule); // It begins with an example.
+        m_window->showPage(MainWindow::Page::Retention);
+        QTRY_VERIFY(!find<Pages>()->current()->runs().isEmpty());
         throughDialog(m_folder->filePath("weakness.retrylab"), [this] { key(Qt::Key_S, Qt::ControlModifier); });
         m_window->showPage(MainWindow::Page::Lessons);
         key(Qt::Key_S, Qt::ControlModifier);

@@ -1,6 +1,3 @@
-#include "pages/designs/breakview.h"
-#include "pages/designs/searchoutcomelist.h"
-#include "pages/designs/storypanel.h"
 #include "pages/lab/tablecolumn.h"
 #include "ui/window/pagestest.h"
 #include "ui/window/showntrace.h"
@@ -134,10 +131,6 @@ private Q_SLOTS:
         turnTo(MainWindow::Page::Designs);
         QTRY_COMPARE(primaryActions(), QStringList{"useDesign"});
         savePicture("designs");
-        showDesigns(DesignsView::Search);
-        QTRY_VERIFY(find<SearchOutcomeList>("endings")->count() > 0);
-        QTRY_COMPARE(primaryActions(), QStringList{"run"});
-        savePicture("break");
         turnTo(MainWindow::Page::Durability);
         waitForCut();
         QTRY_COMPARE(primaryActions(), QStringList{"playCommit"});
@@ -198,14 +191,13 @@ private Q_SLOTS:
     void aQueuesFailureIsTracedInQueueTerms()
     {
         openWindow({1366, 768});
-        showDesigns(DesignsView::Search);
-        QTRY_VERIFY(find<SearchOutcomeList>("endings")->count() > 0 && canRunPage());
-        chooseIn("builtDesign", findDesign(u"queue-done-last")->title());
-        press("run");
-        QTRY_COMPARE(find<SearchOutcomeList>("endings")->count(), 3);
-        QCOMPARE(find<SearchOutcomeList>("endings")->chosen()->verdict, Verdict::Duplicate);
-        QCOMPARE(find<BreakView>()->findChild<QLabel *>("headlineText")->text(), "This design can duplicate an effect.");
-        find<SearchOutcomeList>("endings")->setCurrentRow(1);
+        fullSpeed();
+        showDesigns();
+        selectDesignRow(*findDesign(u"queue-done-last"));
+        playDesignFailure(FaultClass::Race);
+        QTRY_VERIFY(now().experiment().sharedRequest && now().hasEnded());
+        settle();
+        QCOMPARE(now().verdict(), Verdict::Duplicate);
         const QString text = showntrace::rows(*page()).join(u'\n');
         QVERIFY2(text.contains("queue: request-7, delivery 2, to consumer 2"), qPrintable(text));
         QVERIFY2(text.contains("consumer 2: ack") && !text.contains("client") && !text.contains("reply"), qPrintable(text));
@@ -214,9 +206,8 @@ private Q_SLOTS:
     void runStaysOnItsPage()
     {
         openWindow({1366, 768});
-        showDesigns(DesignsView::Search);
         using Page = MainWindow::Page;
-        for (const auto shown : {Page::Designs, Page::Retention, Page::Durability}) {
+        for (const auto shown : {Page::Retention, Page::Durability}) {
             turnTo(shown);
             if (shown == Page::Durability)
                 waitForCut();
@@ -279,19 +270,6 @@ private Q_SLOTS:
         QVERIFY(jobs->isVisible() && page()->findChild<WhyPanel *>()->isVisible());
         QCOMPARE(find<QSlider>("retentionRewind")->maximum(), 0);
         savePicture("retention-before");
-    }
-
-    void theListOfFailuresIsFollowedByAnExplanation()
-    {
-        openWindow({1366, 768});
-        showDesigns(DesignsView::Search);
-        const auto *text = page()->findChild<WhyPanel *>()->findChild<QTextEdit *>();
-        QTRY_VERIFY(text->toPlainText().startsWith("Attempt 1 committed job 1."));
-        QVERIFY(text->isVisible() && page()->findChild<StoryPanel *>()->isVisible());
-        chooseIn("builtDesign", findDesign(u"one-commit")->title());
-        QTRY_VERIFY(text->toPlainText().startsWith("Kills:"));
-        QVERIFY(!page()->findChild<StoryPanel *>()->isVisible());
-        savePicture("break-before");
     }
 
     void eventsNameWorkersAsTheTraceDoes()

@@ -412,21 +412,6 @@ private Q_SLOTS:
         }
     }
 
-    /// The list of outcomes ignores the key that the step sends it, because it is empty.
-    void steppingThroughAnEmptySearchEnds()
-    {
-        openForClass();
-        auto *pages = find<QTabBar>("pages");
-        for (int page = 0; page < pages->count() && !m_window->findChild<QWidget *>("designTabs"); ++page)
-            pages->setCurrentIndex(page);
-        QVERIFY(find<QWidget>("designTabs")->setProperty("currentIndex", 1));
-        key(Qt::Key_F11);
-        QTRY_VERIFY(m_window->isFullScreen());
-        for (const Qt::Key arrow : {Qt::Key_Left, Qt::Key_Right})
-            key(arrow);
-        QVERIFY(find<QWidget>("designTabs")->isVisible());
-    }
-
     void recordedTrafficPlaysToItsNextKeyMoment()
     {
         openForClass();
@@ -608,20 +593,14 @@ private Q_SLOTS:
         QCOMPARE(place(), placeOf(3));
     }
 
-    SLOW void presentingKeepsAFinishedSearch()
+    SLOW void presentingKeepsTheSelectedDesign()
     {
         openForClass();
-        showDesigns(DesignsView::Search);
-        QTRY_VERIFY(canRunPage());
-        press("run");
-        QTRY_VERIFY(canRunPage());
-        const QString design = find<QComboBox>("builtDesign")->currentText(), summary = label("tried");
-        const int failures = find<QListWidget>("endings")->count();
-        QVERIFY(failures > 0);
+        showDesigns();
+        selectDesignRow(*findDesign(u"mail-after-commit"));
         const auto isKept = [&] {
-            m_window->showPage(MainWindow::Page::Designs);
-            const bool isSame = find<QListWidget>("endings")->count() == failures && label("tried") == summary &&
-                                find<QComboBox>("builtDesign")->currentText() == design;
+            showDesigns();
+            const bool isSame = designTable().currentIndex().data() == findDesign(u"mail-after-commit")->title();
             m_window->showPage(MainWindow::Page::Lab);
             return isSame;
         };

@@ -8,8 +8,8 @@
 #include "ui/window/revealcheck.h"
 #include "ui/window/windowtest.h"
 #include "views/explanation/headlinebar.h"
-#include "views/steps/raillayout.h"
-#include "views/steps/railview.h"
+#include "views/steps/stepcolumns.h"
+#include "views/steps/stepdiagram.h"
 #include "window/appearance.h"
 
 #include <QCheckBox>
@@ -87,12 +87,10 @@ class TestProjector : public QObject, private WindowTest
         const int room = isShown("designs") ? below : std::min(below, picture->height());
         if (picture->isVisible() && room * 100 < m_window->height() * 70)
             problems << QStringLiteral("the picture has only %1% of the height").arg(room * 100 / m_window->height());
-        for (const RailView *rail : picture->findChildren<RailView *>()) {
-            Design design = now().experiment().design;
-            if (rail->objectName() == "labRelayRail")
-                design.steps = design.relay;
-            if (rail->isVisible() && RailLayout(design, rail->font(), rail->width(), true).labelRows > 1)
-                problems << "a label is wider than its step";
+        for (const StepDiagram *steps : picture->findChildren<StepDiagram *>()) {
+            const QSizeF size = StepColumns(steps->list(), steps->font(), steps->height()).size();
+            if (steps->isVisible() && (size.width() > steps->width() || size.height() > steps->height() + 1))
+                problems << "the steps do not fit in the presentation's font";
         }
         return problems;
     }

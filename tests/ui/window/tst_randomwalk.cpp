@@ -29,6 +29,8 @@ QList<Start> pageStarts(const QTabBar &tabs)
 {
     QList<Start> starts{{"table of guarantees", showGuaranteeTable, true}};
     for (int page = 0; page < tabs.count(); ++page) {
+        if (page == int(MainWindow::Page::Designs))
+            continue;
         if (page == int(MainWindow::Page::Durability)) { // It fills itself too, and Run only moves its cut.
             const auto opened = [page](App &app) { app.showPage(page); };
             const auto playing = [opened](App &app) {
@@ -40,7 +42,7 @@ QList<Start> pageStarts(const QTabBar &tabs)
             continue;
         }
         const auto empty = [page](App &app) {
-            app.showRunnablePage(page);
+            app.showPage(page);
             QVERIFY(!app.hasResult());
         };
         const auto running = [empty](App &app) {
@@ -146,7 +148,9 @@ private Q_SLOTS:
         QVERIFY(app.window().findChild<QAction *>("showGuarantees")->isChecked());
         QVERIFY(app.pageTabs().count() > 1);
         for (int page = 0; page < app.pageTabs().count(); ++page) {
-            app.showRunnablePage(page);
+            if (page == int(MainWindow::Page::Designs)) // It has no run, and is copied below.
+                continue;
+            app.showPage(page);
             QVERIFY(!app.hasResult());
             walker.copy();
             app.run();

@@ -75,7 +75,7 @@ class TestRecovery : public QObject, private WindowTest
     }
     void nameDesign()
     {
-        showDesigns(DesignsView::Editor);
+        showDesigns();
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         find<QLineEdit>("designTitle")->setFocus();

@@ -1,11 +1,10 @@
 #include "pages/course/lessonpage.h"
-#include "pages/designs/searchoutcomelist.h"
 #include "pages/retention/retentionband.h"
 #include "ui/window/showntrace.h"
 #include "ui/window/windowtest.h"
 #include "views/durability/levelgridview.h"
 #include "views/questions/questionbox.h"
-#include "views/steps/raileditor.h"
+#include "views/steps/stepeditor.h"
 #include "widgets/plaincombo.h"
 #include "window/help/manualview.h"
 #include "window/messagebar.h"
@@ -315,9 +314,9 @@ private Q_SLOTS:
         click<QToolButton>("compareLevels");
         QTRY_VERIFY(find<LevelGridView>()->itemCount() > 0 && find<LevelGridView>()->grid().isComplete());
         hearPlaces(find<LevelGridView>(), {Qt::Key_Right, Qt::Key_Down, Qt::Key_Left});
-        showDesigns(DesignsView::Editor);
+        showDesigns();
         QCoreApplication::processEvents();
-        hearPlaces(find<RailEditor>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right});
+        hearPlaces(find<StepEditor>(), {Qt::Key_Home, Qt::Key_Down, Qt::Key_Down});
     }
 
     void clearingTheKillPointIsHeard()
@@ -392,21 +391,24 @@ private Q_SLOTS:
     void searchIsHeard()
     {
         open();
-        showDesigns(DesignsView::Search);
-        QTRY_VERIFY(timesSpoken("Kills: passed at all") > 0); // The first look, with nothing to press.
+        showDesigns();
+        selectDesignRow(*findDesign(u"effect-only"));
+        QTest::keyClick(find<QWidget>("recordKey"), Qt::Key_Space); // Makes it the user's own.
+        QTRY_VERIFY(timesSpoken("Kill: fails (duplicate). Race: fails (duplicate).") > 0);
     }
 
     void designThatCannotRunIsHeard()
     {
         open();
-        showDesigns(DesignsView::Editor);
+        showDesigns();
         QCoreApplication::processEvents();
-        auto *rail = find<RailEditor>();
-        reach(rail);
-        QTest::keyClick(rail, Qt::Key_Home);
-        while (canRunPage())
-            QTest::keyClick(rail, Qt::Key_Delete);
-        QVERIFY(rail->accessibleDescription().endsWith(s_spoken.constLast()));
+        auto *editor = find<StepEditor>();
+        reach(editor);
+        QTest::keyClick(editor, Qt::Key_End);
+        QTest::keyClick(editor, Qt::Key_Delete);
+        const QString problem = problemOf(editor->design())->text();
+        QVERIFY(editor->accessibleDescription().endsWith(problem));
+        QTRY_VERIFY(timesSpoken(problem) > 0);
     }
 
     void trafficDoesNotFloodTheBridge()

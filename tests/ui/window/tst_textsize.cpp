@@ -1,5 +1,4 @@
 #include "pages/course/lessonpage.h"
-#include "pages/designs/breakview.h"
 #include "ui/window/pagestest.h"
 #include "views/durability/levelgridview.h"
 
@@ -69,7 +68,7 @@ class TestTextSize : public QObject, private PagesTest
     static bool isMainPageView(const QWidget *widget)
     {
         for (; widget; widget = widget->parentWidget()) {
-            for (const char *name : {"RailView", "OverviewView", "LayersView", "HeadlineBar"}) {
+            for (const char *name : {"OverviewView", "LayersView", "HeadlineBar"}) {
                 if (widget->inherits(QByteArray("retrylab::").append(name)))
                     return true;
             }
@@ -139,17 +138,6 @@ private Q_SLOTS:
         m_window->view().setExperiment(LabTest::experiment(u"lookup-outside-no-key"));
         turnTo(MainWindow::Page::Designs);
         check(*find<DesignsView>(), "guarantees");
-        showDesigns(DesignsView::Search);
-        const auto *search = find<BreakView>()->findChild<SearchSession *>();
-        QTRY_VERIFY(search->report());
-        click<QToolButton>("moreSearchSettings");
-        check(*find<BreakView>(), "break-kills");
-        press("run");
-        QTRY_VERIFY(!search->isRunning());
-        check(*find<BreakView>(), "break");
-        find<QComboBox>("builtDesign")->showPopup();
-        check(*find<QComboBox>("builtDesign")->view()->window(), "designs");
-        find<QComboBox>("builtDesign")->hidePopup();
 
         const auto page = [this]() -> QWidget & {
             const QList<PageView *> pages = m_window->findChildren<PageView *>();

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "pages/designs/designsview.h"
 #include "pages/lab/labview.h"
 #include "support/labtest.h"
 #include "support/platform/datafolder.h"
@@ -94,16 +93,6 @@ public:
         logStep("   open the page " + pageTabs().tabText(index));
         pageTabs().setCurrentIndex(index);
         draw();
-    }
-    /// On the Designs page, only the search has something to run.
-    void showRunnablePage(int index)
-    {
-        showPage(index);
-        if (auto *designs = qobject_cast<DesignsView *>(&page())) {
-            logStep("   open the search");
-            designs->showTab(DesignsView::Search);
-            draw();
-        }
     }
     /// Lays out and paints the windows without delivering any result.
     static void draw()

@@ -8,6 +8,7 @@
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "views/guarantees/guaranteechip.h"
+#include "views/guarantees/guaranteeview.h"
 #include "widgets/segmentedcontrol.h"
 #include "window/mainwindow.h"
 #include "window/pages.h"
@@ -162,10 +163,37 @@ protected:
         QCoreApplication::sendPostedEvents();
     }
     void showLabTab(TraceColumn::Tab tab) const { clickTab("labTabs", tab); }
-    void showDesigns(DesignsView::Tab tab) const
+    void showDesigns() const
     {
         m_window->showPage(MainWindow::Page::Designs);
-        clickTab("designTabs", tab);
+        QCoreApplication::sendPostedEvents();
+    }
+    GuaranteeView &designTable() const { return *find<DesignsView>()->findChild<GuaranteeView *>(); }
+    /// Clicks the title of the first row with this design on the page "Designs".
+    void selectDesignRow(const Design &design)
+    {
+        const auto rowOf = [&] {
+            const QList<DesignGuarantees> &rows = designTable().table().rows;
+            return int(std::ranges::find(rows, design, &DesignGuarantees::design) - rows.begin());
+        };
+        if (rowOf() == designTable().model()->rowCount())
+            chooseIn("shownDesigns", find<QComboBox>("shownDesigns")->itemText(1));
+        clickDesignCell(designTable().model()->index(rowOf(), 0));
+    }
+    void clickDesignCell(const QModelIndex &cell) const
+    {
+        QVERIFY(cell.isValid());
+        designTable().scrollTo(cell);
+        QTest::mouseClick(designTable().viewport(), Qt::LeftButton, {}, designTable().visualRect(cell).center());
+        QCoreApplication::sendPostedEvents();
+    }
+    /// In the selected row of the page "Designs".
+    QModelIndex designCell(FaultClass fault) const { return designTable().currentIndex().siblingAtColumn(1 + int(fault)); }
+    /// Waits for the search of that cell, and clicks its failure.
+    void playDesignFailure(FaultClass fault) const
+    {
+        QTRY_VERIFY(designTable().table().rows[designCell(fault).row()].under(fault).failure);
+        clickDesignCell(designCell(fault));
     }
     KillPointList &killPoints() const { return *find<KillPointList>(); }
     /// The word beside each kill point.

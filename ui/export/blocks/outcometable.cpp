@@ -5,6 +5,7 @@
 
 #include <QCoreApplication>
 #include <QHeaderView>
+#include <QLocale>
 
 using namespace Qt::StringLiterals;
 
@@ -66,6 +67,35 @@ std::unique_ptr<QTableWidget> makeOutcomeTable(const QList<Case> &cases, const Q
         const Outcome outcome = outcomes.value(row);
         fill(1, outcome.afterKill, outcome.judgementAfterKill(), outcome.outsideAfterKill);
         fill(2, outcome.atEnd(), outcome.judgement(), outcome.outside);
+    }
+    return table;
+}
+
+std::unique_ptr<QTableWidget> makeInterleavingTable(const QList<ScheduleClass> &endings, const Colors &colors)
+{
+    const QStringList titles{OutcomeTableText::tr("outcome"), OutcomeTableText::tr("jobs · records"),
+                             OutcomeTableText::tr("interleavings"), OutcomeTableText::tr("locking")};
+    auto table = std::make_unique<QTableWidget>(int(endings.size()), int(titles.size()));
+    table->verticalHeader()->hide();
+    table->setHorizontalHeaderLabels(titles);
+    for (int row = 0; row < endings.size(); ++row) {
+        const ScheduleClass &ending = endings[row];
+        QStringList counts, locking;
+        for (const Counts &left : ending.left)
+            counts << u"%1 · %2"_s.arg(left.jobs).arg(left.records);
+        if (ending.deadlock)
+            locking << OutcomeTableText::tr("deadlock");
+        if (ending.busy)
+            locking << OutcomeTableText::tr("a client received BUSY");
+        if (locking.isEmpty())
+            locking << OutcomeTableText::tr("no deadlock, no BUSY reply");
+        const QStringList cells{verdictLabel(ending.verdict), counts.join(u", "), QLocale().toString(ending.schedules, 'f', 0),
+                                locking.join(u", ")};
+        for (int column = 0; column < cells.size(); ++column)
+            table->setItem(row, column, new QTableWidgetItem(cells[column]));
+        const auto [ink, fill] = verdictColors(ending.verdict, colors);
+        table->item(row, 0)->setForeground(ink);
+        table->item(row, 0)->setBackground(fill);
     }
     return table;
 }

@@ -3,6 +3,7 @@
 #include "course/lessons/course.h"
 #include "course/lessons/tasks.h"
 #include "support/i18n/language.h"
+#include "widgets/style.h"
 #include "widgets/theme.h"
 
 #include <QHeaderView>
@@ -47,6 +48,8 @@ int wrappedHeight(const QString &text, const QFont &font, int width)
 CourseList::CourseList()
 {
     setObjectName(QStringLiteral("lessons"));
+    setProperty(kFramelessProperty, true);
+    viewport()->setBackgroundRole(QPalette::Window);
     setColumnCount(2);
     setHeaderHidden(true);
     setIndentation(kIndent);

@@ -5,6 +5,7 @@
 #include "support/i18n/language.h"
 #include "views/questions/answerfield.h"
 #include "views/questions/questionbox.h"
+#include "widgets/card.h"
 #include "widgets/fieldcolumn.h"
 #include "widgets/screenreader.h"
 #include "widgets/style.h"
@@ -29,6 +30,17 @@
 
 namespace retrylab {
 
+namespace {
+
+/// A box that has just appeared needs a place, and then the scroll area needs a new range.
+void settleLayout()
+{
+    for (int pass = 0; pass < 3; ++pass)
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+}
+
+} // namespace
+
 LessonPage::LessonPage(QWidget *parent)
     : QWidget(parent), m_questions(new QVBoxLayout), m_title(new QLabel), m_before(proseLabel()), m_after(proseLabel()),
       m_doubt(new QLabel), m_missing(new QLabel), m_answer(new QAction(this)), m_run(new QAction(this)),
@@ -39,7 +51,6 @@ LessonPage::LessonPage(QWidget *parent)
     content->setBackgroundRole(QPalette::Base);
     content->setAutoFillBackground(true);
     m_column = new FieldColumn(content);
-    m_column->setFrameShape(QFrame::StyledPanel);
     m_title->setObjectName(QStringLiteral("lessonTitle"));
     m_after->setObjectName(QStringLiteral("lessonAfter"));
     m_run->setObjectName(QStringLiteral("runLesson"));
@@ -51,6 +62,7 @@ LessonPage::LessonPage(QWidget *parent)
         label->setWordWrap(true);
         label->setTextFormat(Qt::PlainText);
     }
+    m_missing->setIndent(kPageMargin);
     m_missing->setObjectName(QStringLiteral("missing"));
     for (QLabel *text : {m_before, m_after})
         text->setFocusPolicy(Qt::TabFocus); // For screen readers.
@@ -61,6 +73,7 @@ LessonPage::LessonPage(QWidget *parent)
     m_more->menu()->setToolTipsVisible(true);
     m_more->menu()->addActions({m_nextQuestion, m_run, m_startOver, m_next});
     auto *last = new QHBoxLayout;
+    last->setContentsMargins(kPageMargin, 0, kPageMargin, kPageSpacing);
     last->addWidget(m_primary, 1);
     last->addWidget(m_more);
     m_questions->setSpacing(8);
@@ -217,9 +230,15 @@ void LessonPage::focusQuestion(QuestionBox *box)
 {
     reveal(m_boxes.indexOf(box) + 1);
     box->field().takeFocus();
-    for (int pass = 0; pass < 2; ++pass) // A box that has just appeared needs a place, and then the scroll area a new range.
-        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+    settleLayout();
     m_column->ensureWidgetVisible(box);
+}
+
+void LessonPage::scrollToFeedback(const QuestionBox &box)
+{
+    settleLayout();
+    const int top = box.y() - kPageSpacing, bottom = box.y() + box.feedbackBottom() + kPageSpacing;
+    m_column->verticalScrollBar()->setValue(std::max(top, bottom - m_column->viewport()->height()));
 }
 
 void LessonPage::focusText()

@@ -31,6 +31,8 @@ public:
     const Lesson *lesson() const { return m_lesson.get(); }
     const std::shared_ptr<const Lesson> &sharedLesson() const { return m_lesson; }
     QAction *startAction() const { return m_lesson && m_lesson->runs.isEmpty() ? m_next : m_run; }
+    /// Shows the question from its top, but in any case its result.
+    void scrollToFeedback(const QuestionBox &box);
     /// Keyboard navigation starts at the top of the lesson.
     void focusText();
     /// Shows how the unchanged design of a repair task fails; see originalRun().

@@ -7,10 +7,13 @@
 #include "views/durability/layersview.h"
 #include "views/explanation/whypanel.h"
 #include "views/questions/stepguide.h"
-#include "views/steps/railview.h"
+#include "views/steps/stepdiagram.h"
+#include "widgets/card.h"
 #include "widgets/fieldcolumn.h"
 #include "widgets/plaincombo.h"
+#include "widgets/style.h"
 #include "widgets/taborder.h"
+#include "widgets/textwidgets.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -23,7 +26,8 @@ namespace retrylab {
 
 namespace {
 
-constexpr int kLinesForRailWithRun = 64; ///< The height, in lines of text, at which the step diagram stays above a run.
+constexpr int kLinesForStepsAndSystem = 40; ///< The height, in lines of text, from which both are shown before a run.
+constexpr qreal kMostLessonStepScale = 1.25;
 
 /// The step diagram shows neither constraints nor a second design.
 bool dependsOnSql(const LessonRun &run)
@@ -45,39 +49,30 @@ QString firstBranchOf(const Design &design)
 } // namespace
 
 LessonStage::LessonStage(const QString &workerProgram)
-    : m_choice(new PlainCombo), m_showWhy(new QToolButton), m_sql(new QToolButton), m_wider(new QToolButton),
-      m_lab(new QToolButton), m_rail(new RailView), m_relay(new RailView), m_relayTitle(new QLabel), m_branches(new QLabel),
-      m_guide(new StepGuide), m_why(new WhyPanel), m_layers(new LayersView), m_commits(workerProgram),
+    : m_choice(new PlainCombo), m_showWhy(new LinkButton("lessonWhy")), m_sql(new LinkButton("lessonSql")),
+      m_wider(new LinkButton("widerRun")), m_lab(new LinkButton("toTheLab")), m_steps(new StepDiagram(1, kMostLessonStepScale)),
+      m_branches(new QLabel), m_guide(new StepGuide), m_why(new WhyPanel), m_layers(new LayersView), m_commits(workerProgram),
       m_commit(new CommitPicture), m_commitArea(new FieldColumn(m_commit))
 {
     m_choice->setObjectName(QStringLiteral("lessonRuns"));
-    for (RailView *rail : {m_rail, m_relay}) {
-        rail->setAttribute(Qt::WA_TransparentForMouseEvents); // A question has its own rail to click.
-        rail->setFocusPolicy(Qt::NoFocus);
-    }
-    m_relay->setObjectName(QStringLiteral("lessonRelay"));
+    m_viewer.timelineView()->setProperty(kFramelessProperty, true);
+    m_viewer.tables()->setProperty(kFramelessProperty, true);
+    m_branches->setAlignment(Qt::AlignHCenter);
     m_branches->setObjectName(QStringLiteral("lessonBranches"));
     m_branches->setTextFormat(Qt::PlainText);
     m_branches->setWordWrap(true);
     auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(2);
-    for (const auto &[button, name] :
-         {std::pair(m_lab, "toTheLab"), {m_showWhy, "lessonWhy"}, {m_sql, "lessonSql"}, {m_wider, "widerRun"}}) {
-        button->setObjectName(QString::fromLatin1(name));
-        button->setAutoRaise(true);
+    buttons->setSpacing(kPageMargin);
+    for (QToolButton *button : {m_lab, m_showWhy, m_sql, m_wider}) {
         button->setCheckable(button != m_lab);
         buttons->addWidget(button);
     }
     buttons->insertStretch(1);
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(4, 0, 0, 0);
-    layout->setSpacing(4);
+    QVBoxLayout *layout = makePageLayout(*this);
     layout->addWidget(m_choice);
     layout->addLayout(buttons);
-    layout->addWidget(m_rail);
+    layout->addWidget(m_steps, 3);
     layout->addWidget(m_branches);
-    layout->addWidget(m_relayTitle);
-    layout->addWidget(m_relay);
     layout->addWidget(m_viewer.timelineView(), 6);
     layout->addWidget(m_viewer.slider());
     layout->addWidget(m_layers, 5);
@@ -158,11 +153,9 @@ void LessonStage::showRun(const QString &moment)
                                                      : run.moments().constFirst();
     m_viewer.showRecording(hasRun ? found.recording : Recording{run.experiment, {}, {}});
     if (!m_runs.isEmpty() && run.kind != LessonRun::Kind::PowerCut) {
-        const FaultPlace &place = (run.mends ? timeline().experiment() : run.experiment).fault.place;
-        m_rail->setDesign(run.experiment.design);
-        m_rail->setKillGap(place.step(), place.fileOp().has_value());
-        m_relay->setRelayOf(run.experiment.design);
-        m_relay->setKillGap(place.relayStep());
+        Experiment shown = run.experiment;
+        shown.fault = (run.mends ? timeline().experiment() : run.experiment).fault;
+        m_steps->setExperiment(shown);
     }
     m_showWhy->setChecked(m_wantsWhy || !(isSingle || found.cut)); // The diagram shows only one example of a search.
     showCommit();
@@ -197,7 +190,6 @@ void LessonStage::showPosition(qsizetype count)
 {
     const Moment moment = timeline().at(count);
     m_viewer.setPosition(count, moment);
-    m_rail->setMoment(moment, count > 0 ? timeline().events()[count - 1].worker : -1);
     m_layers->setLayers(storageLayersAt(timeline(), count, moment));
     const Finding found = m_findings.value(currentRun().id);
     const bool dropsWork = found.mended && found.mended->end == RepairResult::End::DropsWork; // The run itself looks correct.
@@ -220,14 +212,14 @@ void LessonStage::showPanels()
     m_choice->setVisible(!isIntroduction || showsSql);
     m_lab->setVisible(!m_runs.isEmpty() && !isIntroduction);
     m_showWhy->setVisible(showsResults);
-    m_rail->setVisible(hasSteps && (!showsResults || height() >= kLinesForRailWithRun * fontMetrics().height()));
-    m_branches->setVisible(hasSteps && !showsResults && !showsSql && !m_branches->text().isEmpty());
-    m_relay->setVisible(hasSteps && !showsResults && !showsSql && !currentRun().experiment.design.relay.isEmpty());
-    m_relayTitle->setVisible(!m_relay->isHidden());
+    const bool showsSteps = hasSteps && !showsResults && !showsSql;
+    m_steps->setVisible(showsSteps);
+    m_branches->setVisible(showsSteps && !m_branches->text().isEmpty());
     // Before a lesson on power cuts has run, the storage layers explain more than an empty diagram.
     const bool showsLayers = !showsResults && !showsSql && !showsCommit &&
                              std::ranges::count(m_runs, LessonRun::Kind::PowerCut, &LessonRun::kind) > 0;
-    m_viewer.timelineView()->setVisible(!showsSql && !showsLayers && !showsCommit);
+    const bool hasRoom = !showsSteps || height() >= kLinesForStepsAndSystem * fontMetrics().height();
+    m_viewer.timelineView()->setVisible(hasRoom && !showsSql && !showsLayers && !showsCommit);
     m_viewer.slider()->setVisible(showsResults && hasSteps);
     m_layers->setVisible(showsLayers);
     m_commitArea->setVisible(showsCommit);
@@ -259,7 +251,6 @@ void LessonStage::retranslate()
     m_choice->setAccessibleName(tr("Lesson experiments"));
     m_choice->setWhatsThis(tr("The experiments in this lesson. The selected one is shown below."));
     m_choice->setToolTip(m_choice->currentText());
-    m_relayTitle->setText(tr("The relay, a separate process:"));
     m_lab->setText(tr("Step through it"));
     m_lab->setToolTip(tr("Open this experiment in the Lab to run it step by step"));
     m_showWhy->setText(tr("Why?"));

@@ -16,7 +16,7 @@ namespace retrylab {
 class CommitPicture;
 class LayersView;
 class PlainCombo;
-class RailView;
+class StepDiagram;
 class StepGuide;
 class WhyPanel;
 
@@ -73,9 +73,8 @@ private:
     RunViewer m_viewer{"lessonRewind"};
     PlainCombo *m_choice;
     QToolButton *m_showWhy, *m_sql, *m_wider, *m_lab;
-    RailView *m_rail, *m_relay;
-    QLabel *m_relayTitle;
-    QLabel *m_branches; ///< When steps of m_rail are skipped.
+    StepDiagram *m_steps; ///< Until the run, whose trace has the same steps.
+    QLabel *m_branches;   ///< When steps are skipped.
     StepGuide *m_guide;
     WhyPanel *m_why;
     LayersView *m_layers; ///< Replaces the diagram before a lesson on power cuts has run, unless it has a picture.

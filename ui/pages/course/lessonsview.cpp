@@ -14,6 +14,7 @@
 #include "support/i18n/language.h"
 #include "views/questions/questionbox.h"
 #include "views/run/runfigure.h"
+#include "widgets/card.h"
 #include "widgets/pagesplitter.h"
 #include "widgets/scaledfont.h"
 
@@ -40,7 +41,6 @@ namespace {
 const QString kLastLessonSetting = QStringLiteral("lastLesson"), kLastFolderSetting = QStringLiteral("lastLessonFolder");
 constexpr QSizeF kUnzoomedLines(76, 38); ///< The size of a page, in lines of text, from which the lesson's font grows.
 constexpr qreal kMaxZoom = 1.2;
-constexpr QMargins kCourseMargins(6, 4, 6, 2);
 
 /// If a lesson begins by asking for a kill point, its first run has no kill and would seem to contradict the answer.
 void showPickedKill(const Lesson &lesson, LessonStage &stage)
@@ -61,17 +61,20 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     : PageView(parent), m_workerProgram(workerProgram), m_store(progressFile), m_path(new QLabel), m_score(new QLabel),
       m_list(new CourseList), m_page(new LessonPage), m_stage(new LessonStage(workerProgram)),
       m_milestone(new MilestonePage(workerProgram)), m_columns(new PageSplitter(Qt::Horizontal)),
-      m_reading(new QSplitter(Qt::Horizontal)), m_content(new QWidget), m_session(workerProgram),
+      m_reading(new PageSplitter(Qt::Horizontal)), m_content(new QWidget), m_session(workerProgram),
       m_handIn(*this, m_store, m_session)
 {
     m_path->setObjectName(QStringLiteral("corePath"));
     m_path->setWordWrap(true);
+    m_path->setIndent(kPageSpacing);
+    m_content->setBackgroundRole(QPalette::Base);
     m_milestone->hide();
     m_score->setObjectName(QStringLiteral("score"));
     m_score->setWordWrap(true);
     auto *left = new QWidget;
+    left->setAutoFillBackground(true);
     auto *leftLayout = new QVBoxLayout(left);
-    leftLayout->setContentsMargins(0, 0, 0, 0);
+    leftLayout->setContentsMargins(kPageSpacing, kPageSpacing, 0, 0);
     leftLayout->setSpacing(4);
     leftLayout->addWidget(m_path);
     leftLayout->addWidget(m_list, 1);
@@ -92,7 +95,7 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     m_columns->setMainPanel(1);
     m_columns->setSizes({240, 1110});
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(kCourseMargins);
+    layout->setContentsMargins({});
     layout->addWidget(m_columns);
 
     connect(m_list, &QTreeWidget::currentItemChanged, this, &LessonsView::openLesson);
@@ -347,7 +350,6 @@ void LessonsView::setCoding(bool shows)
 {
     if (!m_coding)
         return;
-    layout()->setContentsMargins(shows ? QMargins() : kCourseMargins); // The coding page has its own.
     // Hide first, so that the window never needs room for both.
     (shows ? static_cast<QWidget *>(m_columns) : m_coding)->hide();
     (shows ? static_cast<QWidget *>(m_coding) : m_columns)->show();
@@ -557,8 +559,10 @@ void LessonsView::takeFindings(const Findings &findings, const std::optional<Err
     }
     showFindings(findings);
     for (QuestionBox *box : m_page->boxes()) {
-        if (box->showContradiction())
+        if (box->showContradiction()) {
+            m_page->scrollToFeedback(*box);
             break;
+        }
     }
     updateScores();
     m_page->tellResults(m_score->text());

@@ -6,6 +6,7 @@
 #include "views/guarantees/guaranteepanel.h"
 #include "views/guarantees/guaranteeview.h"
 #include "views/questions/questionbox.h"
+#include "widgets/card.h"
 #include "widgets/fieldcolumn.h"
 #include "widgets/scaledfont.h"
 #include "widgets/style.h"
@@ -45,7 +46,6 @@ MilestonePage::MilestonePage(const QString &workerProgram, QWidget *parent)
     content->setBackgroundRole(QPalette::Base);
     content->setAutoFillBackground(true);
     m_column = new FieldColumn(content);
-    m_column->setFrameShape(QFrame::StyledPanel);
     m_title->setObjectName(QStringLiteral("milestoneTitle"));
     m_title->setTextFormat(Qt::PlainText);
     m_title->setWordWrap(true);
@@ -74,11 +74,11 @@ MilestonePage::MilestonePage(const QString &workerProgram, QWidget *parent)
     column->addWidget(m_table);
     column->addStretch();
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setContentsMargins(0, 0, kPageMargin, kPageSpacing);
     layout->addWidget(m_column);
     layout->addLayout(buttons);
 
-    m_table->source().setTable(courseTable());
+    m_table->source().setTable(chapterTable());
     connect(&m_table->view(), &GuaranteeView::counterexampleChosen, this, &MilestonePage::counterexampleChosen);
     connect(m_edit, &QPushButton::clicked, this, [this] { Q_EMIT editorRequested(QString(m_id)); });
     connect(m_next, &QPushButton::clicked, this, &MilestonePage::nextRequested);

@@ -1,6 +1,7 @@
 #include "pages/designs/designtable.h"
 
 #include "export/sheet/guaranteesheet.h"
+#include "guarantees/guaranteetext.h"
 #include "guarantees/usecases.h"
 #include "pages/designs/designshelf.h"
 #include "views/explanation/headlinebar.h"
@@ -8,12 +9,14 @@
 #include "views/guarantees/guaranteeview.h"
 #include "widgets/card.h"
 #include "widgets/plaincombo.h"
-#include "widgets/style.h"
+#include "widgets/screenreader.h"
 #include "widgets/taborder.h"
 
-#include <QCheckBox>
 #include <QLabel>
-#include <QPushButton>
+#include <QScopedValueRollback>
+
+#include <algorithm>
+#include <array>
 
 using namespace Qt::StringLiterals;
 
@@ -23,35 +26,33 @@ namespace {
 constexpr int kChapterEntry = 0, kAllEntry = 1, kFirstUseCaseEntry = 2;
 }
 
-DesignTable::DesignTable(const DesignShelf &shelf, const QString &workerProgram)
+DesignTable::DesignTable(DesignShelf &shelf, const QString &workerProgram)
     : m_shelf(shelf), m_headline(new HeadlineBar), m_panel(new GuaranteePanel(workerProgram, GuaranteePanel::Fit::Scroll)),
-      m_showTitle(new QLabel), m_detail(new QLabel), m_status(new QLabel), m_show(new PlainCombo), m_level(new PlainCombo),
-      m_journal(new PlainCombo), m_receiver(new QCheckBox), m_use(new QPushButton)
+      m_withoutKey(workerProgram), m_showTitle(new QLabel), m_detail(new QLabel), m_show(new PlainCombo), m_level(new PlainCombo),
+      m_journal(new PlainCombo)
 {
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
+    m_headline->setInColumn(true);
+    m_headline->setReservesRoom(false);
     m_detail->setObjectName(u"guaranteeDetail"_s);
     m_detail->setTextFormat(Qt::PlainText);
     m_detail->setWordWrap(true);
     m_detail->setAlignment(Qt::AlignTop);
     m_detail->setMinimumHeight(2 * fontMetrics().height());
-    m_use->setObjectName(u"useDesign"_s);
-    m_use->setProperty(kPrimaryProperty, true);
-
-    auto *footer = new QHBoxLayout;
-    footer->addWidget(m_detail, 1);
-    footer->addWidget(m_status);
-    footer->addWidget(m_use);
     QVBoxLayout *column = makePageLayout(*this);
     column->addWidget(m_headline);
     column->addLayout(makeSwitches());
     column->addWidget(m_panel, 1);
-    column->addLayout(footer);
+    column->addWidget(m_detail);
     tabThrough(*column);
 
-    connect(m_use, &QPushButton::clicked, this, &DesignTable::useSelectedDesign);
     GuaranteeView &view = m_panel->view();
     connect(&view, &GuaranteeView::counterexampleChosen, this, &DesignTable::counterexampleChosen);
-    connect(view.selectionModel(), &QItemSelectionModel::currentChanged, this, &DesignTable::showState);
+    connect(view.selectionModel(), &QItemSelectionModel::currentChanged, this, &DesignTable::takeSelection);
     connect(&m_panel->source(), &GuaranteeSource::changed, this, &DesignTable::showState);
+    connect(&m_withoutKey, &GuaranteeSource::changed, this, &DesignTable::showKeyNote);
+    connect(&shelf, &DesignShelf::changed, this, &DesignTable::requestTable);
     retranslate();
 }
 
@@ -65,20 +66,17 @@ QLayout *DesignTable::makeSwitches()
     m_journal->setObjectName(u"tableJournal"_s);
     for (const Journal journal : allJournals())
         m_journal->addItem(journalWord(journal), int(journal));
-    m_receiver->setObjectName(u"tableReceiver"_s);
     auto *row = new QHBoxLayout;
-    const std::array fields{std::pair(m_showTitle, m_show), std::pair(new QLabel(u"synchronous"_s), m_level),
-                            std::pair(new QLabel(u"journal"_s), m_journal)};
+    const std::array fields{std::pair(m_showTitle, m_show), std::pair(new QLabel(u"journal_mode"_s), m_journal),
+                            std::pair(new QLabel(u"synchronous"_s), m_level)};
     for (const auto &[title, combo] : fields) {
         title->setBuddy(combo);
         combo->setAccessibleName(title->text());
         combo->showWhole(combo == m_show ? kFirstUseCaseEntry : combo->count());
         row->addWidget(title);
         row->addWidget(combo, combo == m_show ? 1 : 0);
-        connect(combo, &QComboBox::activated, this, &DesignTable::requestTable);
+        connect(combo, &QComboBox::activated, this, combo == m_show ? &DesignTable::chooseList : &DesignTable::requestTable);
     }
-    row->addWidget(m_receiver);
-    connect(m_receiver, &QCheckBox::clicked, this, &DesignTable::requestTable);
     return row;
 }
 
@@ -86,79 +84,121 @@ void DesignTable::setSettings(const GuaranteeSettings &settings)
 {
     m_level->setCurrentIndex(m_level->findData(int(settings.synchronous)));
     m_journal->setCurrentIndex(m_journal->findData(int(settings.journal)));
-    m_receiver->setChecked(settings.receiverDeduplicates);
+    m_receiverDeduplicates = settings.receiverDeduplicates;
     requestTable();
 }
 
-void DesignTable::selectCurrentDesign()
+GuaranteeSettings DesignTable::selectedSettings() const
 {
-    requestTable();
-    select(m_shelf.current());
-}
-
-void DesignTable::select(const Design &design)
-{
-    const QList<DesignGuarantees> &rows = m_panel->source().table().rows;
-    const int row = int(std::ranges::find(rows, design, &DesignGuarantees::design) - rows.begin());
-    if (GuaranteeView &view = m_panel->view(); row < rows.size() && view.currentIndex().row() != row)
-        view.setCurrentIndex(view.model()->index(row, 0));
-}
-
-std::optional<Design> DesignTable::selectedDesign() const
-{
-    const int row = m_panel->view().currentIndex().row();
-    return row < 0 ? std::nullopt : std::optional(m_panel->view().table().rows[row].design);
-}
-
-void DesignTable::useSelectedDesign()
-{
-    if (const auto design = selectedDesign())
-        Q_EMIT designChosen(*design, GuaranteeSettings(m_panel->source().table().settings));
+    return {Journal(m_journal->currentData().toInt()), Synchronous(m_level->currentData().toInt()), m_receiverDeduplicates};
 }
 
 void DesignTable::showAdvice()
 {
     m_show->setCurrentIndex(kFirstUseCaseEntry);
+    chooseList();
+}
+
+QList<Design> DesignTable::listedDesigns() const
+{
+    const int entry = m_show->currentIndex();
+    if (entry >= kFirstUseCaseEntry)
+        return useCases().at(entry - kFirstUseCaseEntry).designs;
+    return entry == kAllEntry ? builtInDesigns() : chapterDesigns();
+}
+
+void DesignTable::chooseList()
+{
+    m_visitors.clear();
+    if (m_show->currentIndex() >= kFirstUseCaseEntry)
+        m_shelf.choose(listedDesigns().constFirst());
+    requestTable();
+    showHeadline();
+}
+
+/// The user's designs come first, starting with the newest.
+void DesignTable::requestTable()
+{
+    const QScopedValueRollback updating(m_isUpdating, true);
+    const Design &current = m_shelf.current();
+    const QList<Design> listed = listedDesigns(), own(m_shelf.own().crbegin(), m_shelf.own().crend());
+    if (!(own + m_visitors + listed).contains(current))
+        m_visitors << current;
+    GuaranteeSettings settings = selectedSettings();
+    settings.receiverDeduplicates = false; // The rows that depend on it have their own.
+    GuaranteeSource &source = m_panel->source();
+    source.setUrgentDesign(m_shelf.isOwn() ? current.id : QString());
+    source.setTable(GuaranteeTable::withBothReceivers(own + m_visitors + listed, settings));
+
+    const QList<DesignGuarantees> &rows = source.table().rows;
+    const auto isSelected = [&](const DesignGuarantees &row) {
+        return row.design == current && row.receiverDeduplicates.value_or(m_receiverDeduplicates) == m_receiverDeduplicates;
+    };
+    const int row = int(std::ranges::find_if(rows, isSelected) - rows.begin());
+    if (GuaranteeView &view = m_panel->view(); view.currentIndex().row() != row)
+        view.setCurrentIndex(view.model()->index(row, 0));
+
+    Design withoutKey = current;
+    withoutKey.recordKey = false;
+    const bool usesKey = current.recordKey && current.steps.contains(Step::InsertRecord);
+    m_withoutKey.setTable(GuaranteeTable::of(usesKey ? QList{withoutKey} : QList<Design>(), selectedSettings()));
+    showState();
+}
+
+void DesignTable::takeSelection()
+{
+    const QModelIndex index = m_panel->view().currentIndex();
+    if (m_isUpdating || !index.isValid())
+        return;
+    const DesignGuarantees row = m_panel->view().table().rows[index.row()];
+    m_receiverDeduplicates = row.receiverDeduplicates.value_or(m_receiverDeduplicates);
+    m_shelf.choose(row.design);
     requestTable();
 }
 
-void DesignTable::requestTable()
+void DesignTable::showHeadline()
 {
-    const int entry = m_show->currentIndex();
-    const UseCase use = useCases().value(entry - kFirstUseCaseEntry);
-    QList<Design> designs = entry == kChapterEntry ? chapterDesigns()
-                            : entry == kAllEntry   ? builtInDesigns() + m_shelf.runnable()
-                                                   : use.designs;
-    if (const Design &current = m_shelf.current(); use.designs.isEmpty() && !designs.contains(current) && !problemOf(current))
-        designs << current;
-    m_panel->source().setTable(
-        GuaranteeTable::of(designs, {Journal(m_journal->currentData().toInt()), Synchronous(m_level->currentData().toInt()),
-                                     m_receiver->isChecked()}));
-    m_advice.clear();
-    if (use.designs.isEmpty()) {
-        m_headline->showHeadline(
-            {Headline::Kind::Ask, tr("Which design survives which fault?"),
-             tr("Select a design to use it, edit its steps or search it deeper. Click a failure to play it in the Lab.")});
-        return;
+    const UseCase use = useCases().value(m_show->currentIndex() - kFirstUseCaseEntry);
+    Headline headline{Headline::Kind::Ask, tr("Which design survives which fault?"),
+                      tr("Select a design to see its steps, and change them to make your own. Click a failure to play it.")};
+    if (!use.designs.isEmpty()) {
+        headline.text = tr("Recommended: %1").arg(use.designs.constFirst().title());
+        headline.detail = use.caution + u' ' + tr("Every design also needs a synchronous level that survives a power cut.");
     }
-    m_advice = {tr("Recommended: %1").arg(designs.constFirst().title()),
-                use.caution + u' ' + tr("Every design also needs a synchronous level that survives a power cut.")};
-    m_headline->showHeadline({Headline::Kind::Ask, m_advice[0], m_advice[1]});
-    m_show->setPurpose(m_advice.join(u'\n'));
-    if (!selectedDesign())
-        select(designs.constFirst());
+    m_headline->showHeadline(headline);
+    m_show->setPurpose(headline.whole());
 }
 
 void DesignTable::showState()
 {
-    const bool isSearching = m_panel->source().isSearching();
     const QModelIndex current = m_panel->view().currentIndex();
-    m_use->setEnabled(current.isValid());
-    m_status->setText(isSearching ? tr("Searching with real workers…") : QString());
     const QStringList parts{current.data(Qt::AccessibleTextRole).toString(),
                             current.data(Qt::AccessibleDescriptionRole).toString()};
-    m_detail->setText(current.isValid() ? parts.join(current.column() > 0 ? u" "_s : u": "_s)
-                                        : tr("Select a cell to see what was tested."));
+    m_detail->setText(current.isValid() ? parts.join(current.column() > 0 ? u" "_s : u": "_s) : QString());
+    speak(*m_panel, spokenResult());
+    showKeyNote();
+}
+
+/// The guarantees of the user's selected design, once all of them are known.
+QString DesignTable::spokenResult() const
+{
+    const GuaranteeTable &table = m_panel->view().table();
+    const DesignGuarantees row = table.rows.value(m_panel->view().currentIndex().row());
+    if (!m_shelf.isOwn() || problemOf(row.design) ||
+        std::ranges::count(row.cells, Guarantee::State::Pending, &Guarantee::state) > 0)
+        return {};
+    QStringList sentences;
+    for (const FaultClass fault : kFaultClasses)
+        sentences << guaranteeSummary(row.under(fault), fault, table.settingsOf(row));
+    return sentences.join(u' ');
+}
+
+void DesignTable::showKeyNote()
+{
+    const QList<DesignGuarantees> &rows = m_panel->view().table().rows, &withoutKey = m_withoutKey.table().rows;
+    const int row = m_panel->view().currentIndex().row();
+    const bool isKnown = row >= 0 && !withoutKey.isEmpty();
+    Q_EMIT keyNoteChanged(isKnown ? primaryKeyText(rows[row], withoutKey.constFirst()) : QString());
 }
 
 FigureContent DesignTable::figureContent() const
@@ -175,20 +215,26 @@ QList<std::pair<QString, Sheet>> DesignTable::sheets() const
     if (m_panel->source().isSearching())
         return {};
     Sheet sheet = guaranteeSheet(m_panel->source().table());
-    sheet.notes = m_advice + sheet.notes;
+    if (m_show->currentIndex() >= kFirstUseCaseEntry)
+        sheet.notes = QStringList{m_headline->headline().text, m_headline->headline().detail} + sheet.notes;
     return {{tr("Guarantees"), sheet}};
 }
 
-void DesignTable::resizeEvent(QResizeEvent *event)
+void DesignTable::showEvent(QShowEvent *)
 {
-    m_headline->fitToWindow();
-    QWidget::resizeEvent(event);
+    m_withoutKey.setActive(true);
+}
+
+void DesignTable::hideEvent(QHideEvent *)
+{
+    m_withoutKey.setActive(false);
 }
 
 void DesignTable::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::LanguageChange) {
         retranslate();
+        m_panel->source().setTable({}); // A row that cannot run has its reason as text.
         requestTable();
     }
     QWidget::changeEvent(event);
@@ -199,18 +245,14 @@ void DesignTable::retranslate()
     m_showTitle->setText(tr("Show"));
     m_show->setAccessibleName(m_showTitle->text());
     m_show->setToolTip(tr("Choose the rows, or get a recommendation for your case"));
-    m_show->setItemText(kChapterEntry, tr("the chapter’s designs"));
+    m_show->setItemText(kChapterEntry, tr("the main designs"));
     m_show->setItemText(kAllEntry, tr("all designs"));
     int entry = kFirstUseCaseEntry;
     for (const UseCase &use : useCases())
         m_show->setItemText(entry++, tr("which to use for %1").arg(use.title));
     m_level->setToolTip(tr("PRAGMA synchronous: how thoroughly SQLite waits for a commit to reach the disk"));
     m_journal->setToolTip(tr("PRAGMA journal_mode: how SQLite makes a commit atomic"));
-    m_receiver->setText(tr("Receiver deduplicates"));
-    m_receiver->setToolTip(tr("The service ignores a message whose ID it has already seen"));
-    m_use->setText(tr("Use in the Lab"));
-    m_use->setToolTip(tr("Set up the selected design with the settings of this table"));
-    showState();
+    showHeadline();
 }
 
 } // namespace retrylab

@@ -2,12 +2,11 @@
 
 #include "guarantees/guarantee.h"
 #include "session/exportable.h"
+#include "session/guaranteesource.h"
 
 #include <QWidget>
 
-class QCheckBox;
 class QLabel;
-class QPushButton;
 
 namespace retrylab {
 
@@ -16,22 +15,21 @@ class GuaranteePanel;
 class HeadlineBar;
 class PlainCombo;
 
-/// The table of the designs' guarantees, which also answers "Which design should I use?".
+/// The table of the designs' guarantees, which also answers "Which design should I use?". The selected row is the
+/// shelf's current design.
 class DesignTable : public QWidget, public Exportable
 {
     Q_OBJECT
 
 public:
     /// The shelf must outlive it.
-    DesignTable(const DesignShelf &shelf, const QString &workerProgram);
+    DesignTable(DesignShelf &shelf, const QString &workerProgram);
 
     void setSettings(const GuaranteeSettings &settings);
-    /// Selects the shelf's current design, and adds its row if there is none.
-    void selectCurrentDesign();
-    std::optional<Design> selectedDesign() const;
+    /// With the receiver of the selected row.
+    GuaranteeSettings selectedSettings() const;
     /// Shows the recommendation for the first use case.
     void showAdvice();
-    void useSelectedDesign();
 
     /// An export is a snapshot, so both are empty until the search has finished.
     FigureContent figureContent() const override;
@@ -39,27 +37,35 @@ public:
 
 Q_SIGNALS:
     void counterexampleChosen(const retrylab::Experiment &experiment);
-    void designChosen(const retrylab::Design &design, const retrylab::GuaranteeSettings &settings);
+    /// See primaryKeyText().
+    void keyNoteChanged(const QString &note);
 
 protected:
     void changeEvent(QEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
+    void showEvent(QShowEvent *event) override;
 
 private:
     QLayout *makeSwitches();
+    QList<Design> listedDesigns() const;
+    void chooseList();
     void requestTable();
-    void select(const Design &design);
+    void takeSelection();
+    void showHeadline();
     void showState();
+    QString spokenResult() const;
+    void showKeyNote();
     void retranslate();
 
-    const DesignShelf &m_shelf;
+    DesignShelf &m_shelf;
     HeadlineBar *m_headline;
     GuaranteePanel *m_panel;
-    QLabel *m_showTitle, *m_detail, *m_status;
+    GuaranteeSource m_withoutKey; ///< Searches the selected design without its primary key.
+    QLabel *m_showTitle, *m_detail;
     PlainCombo *m_show, *m_level, *m_journal;
-    QCheckBox *m_receiver;
-    QPushButton *m_use;
-    QStringList m_advice; ///< The recommendation and its caution, if a use case is shown.
+    QList<Design> m_visitors;            ///< Selected elsewhere, and not in the chosen list.
+    bool m_receiverDeduplicates = false; ///< Which of a design's two rows is selected.
+    bool m_isUpdating = false;
 };
 
 } // namespace retrylab

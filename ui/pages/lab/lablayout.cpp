@@ -15,6 +15,7 @@
 #include "views/guarantees/guaranteerow.h"
 #include "views/timeline/timelineview.h"
 #include "widgets/card.h"
+#include "widgets/pagesplitter.h"
 #include "widgets/reservedplace.h"
 
 #include <QDataStream>
@@ -37,19 +38,6 @@ constexpr int kTablesPercent = 28;
 constexpr int kHeaderPercent = 30; ///< Of a presentation's height.
 constexpr qreal kPresentedSetupScale = 2.0 / 3, kPresentedPanelScale = 0.85, kLargeTraceScale = 7.0 / 6;
 
-/// Draws the line between the middle column and the tables.
-class ColumnSplitter : public QSplitter
-{
-protected:
-    void paintEvent(QPaintEvent *) override
-    {
-        QPainter painter(this);
-        painter.fillRect(rect(), colorsOf(palette()).base);
-        if (handle(1)->isVisible())
-            painter.fillRect(handle(1)->geometry().center().x(), 0, 1, height(), colorsOf(palette()).line);
-    }
-};
-
 QBoxLayout &boxOf(const QWidget *widget)
 {
     return *static_cast<QBoxLayout *>(widget->layout());
@@ -70,7 +58,7 @@ void moveInto(QBoxLayout &layout, int index, QWidget *widget)
 
 LabLayout::LabLayout(QWidget &page, const Columns &columns, const ExperimentModel &settings, PanelToggles &toggles)
     : m_page(page), m_columns(columns), m_settings(settings), m_toggles(toggles), m_presentedHeader(new QWidget),
-      m_middle(new QWidget), m_sidebar(new QWidget), m_content(new QWidget), m_splitter(new ColumnSplitter)
+      m_middle(new QWidget), m_sidebar(new QWidget), m_content(new QWidget), m_splitter(new PageSplitter(Qt::Horizontal))
 {
     makePageLayout(*m_presentedHeader);
     makeColumnLayout(*m_sidebar)->addWidget(columns.drawer);

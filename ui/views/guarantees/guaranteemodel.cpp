@@ -8,7 +8,7 @@ namespace retrylab {
 
 void GuaranteeModel::setTable(const GuaranteeTable &table)
 {
-    if (!std::ranges::equal(table.rows, m_table.rows, {}, &DesignGuarantees::design, &DesignGuarantees::design)) {
+    if (!table.hasSameRows(m_table)) {
         beginResetModel();
         m_table = table;
         endResetModel();
@@ -38,16 +38,16 @@ QVariant GuaranteeModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};
-    const Design &design = m_table.rows[index.row()].design;
+    const DesignGuarantees &row = m_table.rows[index.row()];
+    const Design &design = row.design;
+    const GuaranteeSettings settings = m_table.settingsOf(row);
     const Guarantee *cell = guaranteeAt(index);
-    const auto summary = [&] { return guaranteeSummary(*cell, FaultClass(index.column() - 1), m_table.settings); };
+    const auto summary = [&] { return guaranteeSummary(*cell, FaultClass(index.column() - 1), settings); };
     const auto details = [&] { return cell ? guaranteeBounds(*cell, FaultClass(index.column() - 1)) : design.summary(); };
-    const QString assumption = assumptionText(design, m_table.settings);
-    const QString title = assumption.isEmpty() ? design.title() : u"%1\n(%2)"_s.arg(design.title(), assumption);
+    const QString title = guaranteeRowTitle(m_table, row);
     switch (role) {
-    case Qt::DisplayRole:
-        return cell ? QString(guaranteeLabel(*cell) + u'\n' + cureText(*cell, m_table.settings)).trimmed() : title;
-    case Qt::AccessibleTextRole: return cell ? QString(design.title() + u". "_s + summary()) : title.simplified();
+    case Qt::DisplayRole: return cell ? QString(guaranteeLabel(*cell) + u'\n' + cureText(*cell, settings)).trimmed() : title;
+    case Qt::AccessibleTextRole: return cell ? QString(title.simplified() + u". "_s + summary()) : title.simplified();
     case Qt::AccessibleDescriptionRole: return details();
     case Qt::ToolTipRole: return QString((cell ? summary() : design.title()) + u'\n' + details().replace(u". "_s, u".\n"_s));
     default: return {};

@@ -19,7 +19,9 @@ GuaranteePanel::GuaranteePanel(const QString &workerProgram, Fit fit, QWidget *p
     m_legend->setTextFormat(Qt::PlainText);
     m_legend->setWordWrap(true);
     m_legend->setAlignment(Qt::AlignLeft | Qt::AlignTop);
-    if (fit != Fit::Scroll)
+    if (fit == Fit::Scroll)
+        m_legend->setForegroundRole(QPalette::PlaceholderText);
+    else
         m_view->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
@@ -43,7 +45,7 @@ void GuaranteePanel::refresh()
 
 QString GuaranteePanel::legendOf(const GuaranteeTable &table) const
 {
-    if (m_fit == Fit::Scale) // A slide has no room for instructions.
+    if (m_fit != Fit::Grow) // A slide has no room for instructions, and a page has them in its headline.
         return guaranteeLegend(table);
     return guaranteeLegend(table) + u' ' + tr("Click a failure to play its counterexample.");
 }

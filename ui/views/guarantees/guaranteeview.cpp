@@ -2,6 +2,7 @@
 
 #include "guarantees/guaranteecache.h"
 #include "guarantees/guaranteetext.h"
+#include "widgets/style.h"
 #include "widgets/theme.h"
 #include "widgets/verdictpainting.h"
 
@@ -18,11 +19,11 @@ namespace retrylab {
 namespace {
 
 /// A cell that is searching, the failure with the longest usual label, and that failure with each possible cure.
-QList<Guarantee> likelyResults(const Design &design, const GuaranteeSettings &settings, FaultClass fault)
+QList<Guarantee> likelyResults(const DesignGuarantees &row, const GuaranteeSettings &settings, FaultClass fault)
 {
     const Guarantee duplicate{.state = Guarantee::State::Fails, .failure = Counterexample{{}, Verdict::Duplicate}};
     QList<Guarantee> results{{}, duplicate};
-    for (const GuaranteeSettings &cure : possibleCures(design, settings, fault))
+    for (const GuaranteeSettings &cure : possibleCures(row, settings, fault))
         results.emplaceBack(duplicate).cure = cure;
     return results;
 }
@@ -31,8 +32,8 @@ QList<Guarantee> likelyResults(const Design &design, const GuaranteeSettings &se
 class GuaranteeDelegate : public QStyledItemDelegate
 {
 public:
-    GuaranteeDelegate(const GuaranteeModel &model, bool isInteractive, QObject *parent)
-        : QStyledItemDelegate(parent), m_model(model), m_isInteractive(isInteractive)
+    GuaranteeDelegate(const GuaranteeModel &model, bool isInteractive, QTableView &view)
+        : QStyledItemDelegate(&view), m_view(view), m_model(model), m_isInteractive(isInteractive)
     {
     }
 
@@ -42,10 +43,10 @@ public:
         QSize size = sizeOf(contentOf(option, index), option);
         if (!m_isInteractive || !m_model.guaranteeAt(index))
             return size;
-        const GuaranteeTable &table = m_model.table();
-        for (const Guarantee &cell :
-             likelyResults(table.rows[index.row()].design, table.settings, FaultClass(index.column() - 1)))
-            size = size.expandedTo(sizeOf(contentOf(option, cell), option));
+        const DesignGuarantees &row = m_model.table().rows[index.row()];
+        const GuaranteeSettings settings = m_model.table().settingsOf(row);
+        for (const Guarantee &cell : likelyResults(row, settings, FaultClass(index.column() - 1)))
+            size = size.expandedTo(sizeOf(contentOf(option, cell, settings), option));
         return size;
     }
 
@@ -54,13 +55,15 @@ public:
         const Content content = contentOf(option, index);
         const Colors &colors = colorsOf(option.palette);
         const Guarantee *cell = m_model.guaranteeAt(index);
-        const auto [ink, fill] = cell ? verdictColors(guaranteeTone(*cell), colors) : std::pair(colors.text, colors.base);
+        const bool isInCurrentRow = m_isInteractive && m_view.currentIndex().row() == index.row();
+        const QColor titleFill = isInCurrentRow ? colors.transactionFill : colors.base;
+        const auto [ink, fill] = cell ? verdictColors(guaranteeTone(*cell), colors) : std::pair(colors.text, titleFill);
+        const bool isMarked = option.state.testAnyFlags(QStyle::State_Selected | QStyle::State_HasFocus);
         painter->save();
-        painter->fillRect(m_isInteractive ? option.rect : option.rect.adjusted(1, 1, 0, 0), fill); // A figure has no grid.
-        if (option.state.testFlag(QStyle::State_Selected) || option.state.testFlag(QStyle::State_HasFocus)) {
-            painter->setPen(QPen(colors.transaction, 2));
-            painter->drawRect(option.rect.adjusted(1, 1, -1, -1));
-        }
+        painter->setRenderHint(QPainter::Antialiasing);
+        painter->setPen(isMarked ? QPen(colors.transaction, 2) : QPen(Qt::NoPen));
+        painter->setBrush(fill);
+        painter->drawRoundedRect(option.rect.adjusted(1, 1, -1, -1), 4, 4);
         const int labelHeight = heightOf(content.label, content.font, option.rect.width());
         const int height = labelHeight + heightOf(content.cure, option.font, option.rect.width());
         const QRect text = option.rect.adjusted(kPadding, (option.rect.height() - height) / 2, -kPadding, 0);
@@ -73,7 +76,7 @@ public:
     }
 
 private:
-    static constexpr int kPadding = 4;
+    static constexpr int kPadding = 6;
 
     struct Content
     {
@@ -83,13 +86,17 @@ private:
 
     Content contentOf(const QStyleOptionViewItem &option, const QModelIndex &index) const
     {
-        const Guarantee *cell = m_model.guaranteeAt(index);
-        return cell ? contentOf(option, *cell) : Content{index.data().toString(), {}, option.font};
+        const DesignGuarantees &row = m_model.table().rows[index.row()];
+        if (const Guarantee *cell = m_model.guaranteeAt(index))
+            return contentOf(option, *cell, m_model.table().settingsOf(row));
+        Content content{index.data().toString(), {}, option.font};
+        content.font.setBold(!row.design.ownTitle.isEmpty());
+        return content;
     }
 
-    Content contentOf(const QStyleOptionViewItem &option, const Guarantee &cell) const
+    Content contentOf(const QStyleOptionViewItem &option, const Guarantee &cell, const GuaranteeSettings &settings) const
     {
-        Content content{guaranteeLabel(cell), cureText(cell, m_model.table().settings), option.font};
+        Content content{guaranteeLabel(cell), cureText(cell, settings), option.font};
         if (cell.failure) {
             content.font.setBold(true);
             content.label += m_isInteractive ? u"\u00a0▸"_s : QString();
@@ -112,6 +119,7 @@ private:
         return text.isEmpty() ? 0 : QFontMetrics(font).boundingRect(room, Qt::TextWordWrap, text).height();
     }
 
+    const QTableView &m_view;
     const GuaranteeModel &m_model;
     bool m_isInteractive;
 };
@@ -149,7 +157,9 @@ GuaranteeView::GuaranteeView(bool isInteractive)
     setHorizontalHeader(new TwoLineHeader);
     setObjectName(u"guaranteeTable"_s);
     setModel(&m_model);
-    setItemDelegate(new GuaranteeDelegate(m_model, isInteractive, this));
+    setItemDelegate(new GuaranteeDelegate(m_model, isInteractive, *this));
+    setProperty(kFramelessProperty, true);
+    setShowGrid(false);
     setSelectionMode(SingleSelection);
     setTabKeyNavigation(false);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -161,6 +171,7 @@ GuaranteeView::GuaranteeView(bool isInteractive)
     horizontalHeader()->setHighlightSections(false);
     horizontalHeader()->setStretchLastSection(true);
     horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+    connect(selectionModel(), &QItemSelectionModel::currentRowChanged, viewport(), qOverload<>(&QWidget::update));
     connect(this, &QTableView::clicked, this, &GuaranteeView::choose);
 }
 

@@ -1,11 +1,10 @@
 #include "views/questions/answerfield.h"
 
 #include "course/progress/progress.h"
+#include "views/questions/killpointpicker.h"
 #include "views/questions/repairfield.h"
-#include "views/steps/railview.h"
 #include "widgets/fieldcolumn.h"
 #include "widgets/plaincombo.h"
-#include "widgets/theme.h"
 
 #include <QCheckBox>
 #include <QEvent>
@@ -13,7 +12,6 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMouseEvent>
-#include <QPainter>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalBlocker>
@@ -38,30 +36,6 @@ public:
 
 private:
     QSize narrowed(QSize size) const { return size - QSize(fontMetrics().horizontalAdvance(QStringLiteral("999")), 0); }
-};
-
-/// Marks the kill points, so that it is clear where to click.
-class KillPointPicker : public RailView
-{
-protected:
-    void paintEvent(QPaintEvent *event) override
-    {
-        RailView::paintEvent(event);
-        QPainter painter(this);
-        painter.setRenderHint(QPainter::Antialiasing);
-        const Colors &c = colorsOf(palette());
-        const qreal radius = fontMetrics().height() * 0.3;
-        painter.setPen(QPen(c.bad, 1.5));
-        painter.setBrush(c.badFill);
-        for (int gap = 0; gap < shownDesign().killPointCount(); ++gap) {
-            if (gap == killGap())
-                continue;
-            const QPointF at(std::clamp<qreal>(gapCentre(gap).x(), radius + 1, std::max(radius + 1, width() - radius - 1)),
-                             gapCentre(gap).y());
-            const QPointF across(radius, 0), down(0, radius * 1.4);
-            painter.drawPolygon(QPolygonF(QList<QPointF>{at - across, at - down, at + across, at + down}));
-        }
-    }
 };
 
 /// The text of a box, which cannot wrap its own.
@@ -124,13 +98,9 @@ AnswerField::AnswerField(const Lesson &lesson, const Question &question, FieldCo
         break;
     }
     case Question::Kind::KillPoint:
-        m_rail = new KillPointPicker;
-        m_rail->setDesign(lesson.run(question.wanted.fact.run)->experiment.design);
-        layout->addWidget(m_rail);
-        connect(m_rail, &RailView::killGapPicked, this, [this](std::optional<int> gap) {
-            m_rail->setKillGap(gap);
-            Q_EMIT changed();
-        });
+        m_killPoint = new KillPointPicker(lesson.run(question.wanted.fact.run)->experiment.design);
+        layout->addWidget(m_killPoint);
+        connect(m_killPoint, &KillPointPicker::changed, this, &AnswerField::changed);
         break;
     case Question::Kind::Choose:
         for (int i = 0; i < question.runs.size(); ++i) {
@@ -225,8 +195,8 @@ QString AnswerField::answer() const
         return m_text->toPlainText().trimmed();
     if (m_repair)
         return m_repair->answer();
-    if (m_rail)
-        return m_rail->killGap() ? killPointId(m_rail->shownDesign(), *m_rail->killGap()) : QString();
+    if (m_killPoint)
+        return m_killPoint->answer();
     if (m_choice)
         return m_choice->currentData().toString();
     QStringList parts;
@@ -260,8 +230,8 @@ void AnswerField::setAnswer(const QString &answer)
         m_text->setPlainText(answer);
     else if (m_repair)
         m_repair->setAnswer(answer);
-    else if (m_rail)
-        m_rail->setKillGap(killPointFromId(m_rail->shownDesign(), answer));
+    else if (m_killPoint)
+        m_killPoint->setAnswer(answer);
     else if (m_choice)
         choose(answer);
     for (qsizetype i = 0; i < m_numbers.size(); ++i)
@@ -276,6 +246,12 @@ void AnswerField::choose(const QString &answer)
     if (m_choice->findData(answer) < 0 && isValue(*factKind(m_question.fact.fact), answer))
         m_choice->addItem(valueText(m_question.fact, answer, m_lesson.run(m_question.fact.run)), answer);
     m_choice->setCurrentIndex(std::max(0, m_choice->findData(answer)));
+}
+
+void AnswerField::markKillPoints(const QString &graded, const QStringList &correct)
+{
+    if (m_killPoint)
+        m_killPoint->setFeedback(graded, correct);
 }
 
 void AnswerField::setAsked(const QString &question)
@@ -310,8 +286,8 @@ void AnswerField::retranslate()
     const auto asked = [this](const QString &title) { return m_asked.isEmpty() ? title : m_asked + u' ' + title; };
     for (qsizetype i = 0; i < m_numbers.size(); ++i)
         m_numbers[i]->setAccessibleName(asked(m_titles[i]->text()));
-    if (m_rail)
-        m_rail->setAsked(m_asked);
+    if (m_killPoint)
+        m_killPoint->setQuestion(m_asked);
     if (m_repair)
         m_repair->setAsked(m_asked);
     if (m_lab) {

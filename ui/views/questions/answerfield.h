@@ -13,9 +13,9 @@ class QSpinBox;
 namespace retrylab {
 
 class FieldColumn;
+class KillPointPicker;
 class PlainCombo;
 class RepairField;
-class RailView;
 
 /// Where a learner enters the answer to one question, in a form that goes with what is asked for.
 class AnswerField : public QWidget
@@ -30,6 +30,8 @@ public:
     /// Like answer(), but includes incomplete input, such as one of two numbers. setAnswer() restores it.
     QString draft() const;
     void setAnswer(const QString &answer);
+    /// See KillPointPicker::setFeedback(). Other kinds of field ignore it.
+    void markKillPoints(const QString &graded, const QStringList &correct);
     /// For those who hear a field without seeing what is above it.
     void setAsked(const QString &question);
     /// The keyboard's focus goes to the first of its parts.
@@ -59,7 +61,7 @@ private:
     PlainCombo *m_choice = nullptr;
     QList<QCheckBox *> m_boxes;
     QList<QLabel *> m_boxTexts;
-    RailView *m_rail = nullptr;
+    KillPointPicker *m_killPoint = nullptr;
     QPlainTextEdit *m_text = nullptr;
     QLabel *m_tooLong = nullptr;
     RepairField *m_repair = nullptr;

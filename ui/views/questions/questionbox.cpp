@@ -336,6 +336,8 @@ void QuestionBox::compare()
     m_show->setVisible(known && found && (made || m_question.kind != Question::Kind::Choose));
     m_more->setVisible(made);
     m_reveal->setVisible(made);
+    const QStringList correctPoints = found ? correctKillPoints(m_lesson, m_question, m_findings) : QStringList();
+    m_answer->markKillPoints(found ? m_compared : QString(), correctPoints);
     if (!known)
         return;
     const Colors &c = colorsOf(palette());
@@ -353,19 +355,21 @@ void QuestionBox::compare()
         const bool right = isRight(m_question, m_compared, *found);
         QString result = foundText(m_lesson, m_question, *found);
         if (m_question.kind == Question::Kind::KillPoint && factKind(m_question.wanted.fact.fact) == FactKind::Number)
-            result += QStringLiteral(" (%1)").arg(factText(m_question.wanted.fact)); // The answer does not say what is counted.
+            result = factText(m_question.wanted.fact) + QStringLiteral(" = ") +
+                     result; // The answer does not say what is counted.
         const QString correct = m_question.kind == Question::Kind::KillPoint ? tr("Correct. The result of a kill there: %1")
                                                                              : tr("Correct: %1");
+        const QString wrong = m_question.kind == Question::Kind::KillPoint ? tr("You chose: %1. The result of a kill there: %2")
+                                                                           : tr("You predicted: %1. Result: %2");
         if (right)
             m_result->setText(line(c.good, QStringLiteral("✓ ") + correct.arg(result)));
         else if (m_compared.isEmpty())
             m_result->setText(line(c.warn, tr("No prediction. Result: %1").arg(result)));
         else
             m_result->setText(
-                line(c.bad, QStringLiteral("✗ ") +
-                                tr("You predicted: %1. Result: %2").arg(answerText(m_lesson, m_question, m_compared), result)));
+                line(c.bad, QStringLiteral("✗ ") + wrong.arg(answerText(m_lesson, m_question, m_compared), result)));
         QStringList killPoints;
-        for (const QString &id : right ? QStringList() : correctKillPoints(m_lesson, m_question, m_findings))
+        for (const QString &id : right ? QStringList() : correctPoints)
             killPoints << answerText(m_lesson, m_question, id);
         if (!killPoints.isEmpty()) {
             const QString text = killPoints.size() == 1 ? tr("Correct kill point: %1") : tr("Correct kill points: %1");
@@ -381,6 +385,11 @@ void QuestionBox::compare()
     m_why->setText(why);
     m_why->setVisible(!why.isEmpty());
     m_result->setAccessibleName(spokenResult() + u' ' + plainProse(why));
+}
+
+int QuestionBox::feedbackBottom() const
+{
+    return m_result->geometry().bottom();
 }
 
 QString QuestionBox::spokenResult() const

@@ -41,6 +41,8 @@ public:
     bool isSolved() const;
     /// Shows the moment that contradicts the answer, if it is wrong.
     bool showContradiction();
+    /// Where the line with the result ends, in the box.
+    int feedbackBottom() const;
     /// Right or wrong, in words; empty before a run.
     QString resultText() const;
     /// The question, followed by resultText().

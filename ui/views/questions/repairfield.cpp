@@ -6,8 +6,8 @@
 #include "support/i18n/duration.h"
 #include "views/questions/questionbox.h"
 #include "views/questions/stepguide.h"
-#include "views/steps/raileditor.h"
-#include "views/steps/steppalette.h"
+#include "views/steps/addstepbutton.h"
+#include "views/steps/stepeditor.h"
 #include "widgets/theme.h"
 
 #include <QCheckBox>
@@ -17,12 +17,10 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 
-#include <algorithm>
-
 namespace retrylab {
 
 RepairField::RepairField(const Design &broken, const Task &task, QWidget *parent)
-    : QWidget(parent), m_broken(broken), m_now(broken), m_task(task), m_rail(new RailEditor), m_lease(new QCheckBox),
+    : QWidget(parent), m_broken(broken), m_now(broken), m_task(task), m_editor(new StepEditor), m_lease(new QCheckBox),
       m_missingKey(new QLabel), m_count(new QLabel), m_keys(new QLabel), m_undo(new QPushButton)
 {
     m_count->setObjectName(QStringLiteral("moves"));
@@ -36,18 +34,9 @@ RepairField::RepairField(const Design &broken, const Task &task, QWidget *parent
     m_missingKey->setWordWrap(true);
     layout->addWidget(m_missingKey);
     m_missingKey->setVisible(!broken.recordKey);
-    if (!task.offered.isEmpty()) {
-        QList<Step> offered = task.offered;
-        std::ranges::sort(offered); // The order must not tell the solution from the decoys.
-        m_palette = new StepPalette(offered);
-        layout->addWidget(m_palette);
-        connect(m_palette, &StepPalette::added, m_rail, &RailEditor::add);
-        connect(m_palette, &StepPalette::dragged, m_rail,
-                [this](Step step, const QPoint &at) { m_rail->dragOver(step, m_rail->mapFromGlobal(at)); });
-        connect(m_palette, &StepPalette::dropped, m_rail, [this](const QPoint &at) { m_rail->drop(m_rail->mapFromGlobal(at)); });
-    }
-    m_rail->setFocusPolicy(Qt::StrongFocus);
-    layout->addWidget(m_rail);
+    layout->addWidget(m_editor);
+    if (!task.offered.isEmpty())
+        layout->addWidget(new AddStepButton(*m_editor, task.offered), 0, Qt::AlignLeft);
     m_lease->setObjectName(QStringLiteral("repairLease"));
     layout->addWidget(m_lease);
     m_lease->setVisible(offeredLease(task) > 0);
@@ -56,7 +45,7 @@ RepairField::RepairField(const Design &broken, const Task &task, QWidget *parent
     row->addWidget(m_count, 1);
     row->addWidget(m_undo);
     layout->addLayout(row);
-    connect(m_rail, &RailEditor::edited, this, [this](const QList<Step> &steps) {
+    connect(m_editor, &StepEditor::edited, this, [this](const QList<Step> &steps) {
         Design edited = m_now;
         edited.setSteps(withReplacement(m_now.steps, steps));
         take(edited);
@@ -68,7 +57,7 @@ RepairField::RepairField(const Design &broken, const Task &task, QWidget *parent
     });
     connect(m_undo, &QPushButton::clicked, this, [this] {
         take(m_broken);
-        m_rail->setFocus();
+        m_editor->setFocus();
     });
     take(m_broken);
 }
@@ -79,7 +68,7 @@ void RepairField::take(const Design &design)
     m_moves = repairMoves(m_broken, m_now);
     m_lease->setChecked(m_now.leaseSeconds > 0);
     m_lease->setEnabled(m_now.steps.contains(Step::ReserveRecord));
-    m_rail->setDraft(m_now);
+    m_editor->setDesign(m_now);
     retranslate();
     Q_EMIT changed();
 }
@@ -124,7 +113,7 @@ void RepairField::retranslate()
     m_keys->setPalette(ink);
     m_keys->setText(tr("Drag a step, or use the keys: arrows select · Ctrl+arrow moves · Delete removes"));
     m_missingKey->setText(StepGuide::missingKeyNote(m_broken, palette()));
-    m_rail->setQuestion(QStringList{m_asked, plainProse(m_missingKey->text()), m_keys->text() + u'.'}.join(u' ').simplified());
+    m_editor->setQuestion(QStringList{m_asked, plainProse(m_missingKey->text()), m_keys->text() + u'.'}.join(u' ').simplified());
     m_lease->setText(tr("Add a lease of %1").arg(durationText(offeredLease(m_task) * qint64(1000))));
     m_lease->setToolTip(tr("The reservation expires after this time, and another attempt can take it over. Counts as one move."));
     ink.setColor(QPalette::WindowText, !problem ? colorsOf(palette()).dim : colorsOf(palette()).bad);

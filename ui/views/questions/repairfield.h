@@ -10,8 +10,7 @@ class QPushButton;
 
 namespace retrylab {
 
-class RailEditor;
-class StepPalette;
+class StepEditor;
 
 /// The answer field of a repair task: the learner rearranges a server's steps, and the moves are counted.
 class RepairField : public QWidget
@@ -42,8 +41,7 @@ private:
     const Task &m_task;
     QString m_asked;
     int m_moves = 0;
-    StepPalette *m_palette = nullptr;
-    RailEditor *m_rail;
+    StepEditor *m_editor;
     QCheckBox *m_lease;
     QLabel *m_missingKey, *m_count, *m_keys;
     QPushButton *m_undo;

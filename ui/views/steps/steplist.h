@@ -18,14 +18,19 @@ struct StepList
 
     struct Step
     {
-        enum class Emphasis { None, Strong, StruckOut };
+        enum class Emphasis {
+            None,
+            Strong,
+            StruckOut,
+            OutsideBox, ///< It happens between the steps of a box, but is not part of their commit.
+        };
         QString text;
         QString toolTip = {};
         Note note = {};
         Emphasis emphasis = Emphasis::None;
     };
 
-    /// Surrounds the steps from `first` to `last` of its section.
+    /// Surrounds the steps from `first` to `last` of its section. It stays open at an end that lies outside the section.
     struct Box
     {
         int first = 0, last = 0;
@@ -58,6 +63,8 @@ struct StepList
     QList<Section> sections;
     /// The steps are phrases instead of code. They use the proportional font, and the room of a note that they do not have.
     bool isProse = false;
+    /// No note will be added later, so the notes get exactly the width that they need.
+    bool hasFinalNotes = false;
 
     /// The steps of all sections. A step's or a cut point's index in these lists is its number.
     QList<Step> steps() const { return joined(&Section::steps); }

@@ -5,6 +5,7 @@
 #include <QFontMetrics>
 
 #include <algorithm>
+#include <cmath>
 
 namespace retrylab {
 
@@ -13,7 +14,7 @@ namespace {
 // In line heights.
 constexpr qreal kMinStepRow = 1.35, kPreferredStepRow = 1.7, kMaxStepRow = 2.1;
 constexpr qreal kStepRowForTwoNotes = 2; ///< A step's note is half a row away from that of a cut point.
-constexpr qreal kCutPointCentre = 0.7, kCutPointColumn = 1.6, kNoteColumn = 5.6;
+constexpr qreal kCutPointCentre = 0.7, kCutPointColumn = 1.6, kNoteColumn = 5.6, kGapBeforeNote = 0.7;
 
 // In pixels.
 constexpr qreal kStepTextLeft = 5, kStepTextRight = 2, kStepListEdge = 2;
@@ -21,14 +22,17 @@ constexpr qreal kStepTextLeft = 5, kStepTextRight = 2, kStepListEdge = 2;
 } // namespace
 
 StepListLayout::StepListLayout(StepList list, const QFont &font, QSizeF size)
-    : m_list(std::move(list)), m_font(font), m_stepFont(m_list.isProse ? font : codeFont().resolve(font)), m_width(size.width()),
-      m_lineHeight(QFontMetrics(font).height())
+    : m_list(std::move(list)), m_font(font), m_stepFont(font), m_width(size.width()), m_lineHeight(QFontMetrics(font).height())
 {
+    if (!m_list.isProse)
+        m_stepFont.setFamilies(codeFont().families());
     placeRows();
     const bool hasCutPoints = !m_pointCentres.isEmpty();
     const bool hasStepNotes = std::ranges::any_of(m_list.steps(), [](const auto &step) { return !step.note.text.isEmpty(); });
     m_stepsLeft = hasCutPoints ? m_lineHeight * kCutPointColumn : kStepListEdge;
     m_noteWidth = hasCutPoints || hasStepNotes ? m_lineHeight * kNoteColumn : kStepListEdge;
+    if (m_list.hasFinalNotes)
+        m_noteWidth = widthOfNotes();
     m_minRowHeight = m_lineHeight * (hasCutPoints && (hasStepNotes || m_list.isProse) ? kStepRowForTwoNotes : kMinStepRow);
     m_rowHeight = std::min(size.height() / std::max(m_rowCount, 1.0), m_lineHeight * kMaxStepRow);
 }
@@ -50,6 +54,19 @@ void StepListLayout::placeRows()
         if (!points.isEmpty() && points.last().stepsBefore == section.steps.size())
             m_rowCount += 0.5;
     }
+}
+
+qreal StepListLayout::widthOfNotes() const
+{
+    QFont bold = m_font;
+    bold.setBold(true);
+    const QFontMetricsF metrics(bold);
+    qreal widest = 0;
+    for (const StepList::CutPoint &point : m_list.cutPoints())
+        widest = std::max(widest, metrics.horizontalAdvance(point.note.text));
+    for (const StepList::Step &step : m_list.steps())
+        widest = std::max(widest, metrics.horizontalAdvance(step.note.text));
+    return widest > 0 ? std::ceil(widest + m_lineHeight * kGapBeforeNote) + kStepListEdge : kStepListEdge;
 }
 
 qreal StepListLayout::minimumHeight() const

@@ -8,7 +8,7 @@
 namespace retrylab {
 
 /// Where the parts of a step list are at one size. Cut points are on the left, and notes on the right. The rows grow with the
-/// height, up to a limit. The note of a cut point never changes the layout, so it can arrive later.
+/// height, up to a limit. Unless the notes are final, that of a cut point never changes the layout, so it can arrive later.
 class StepListLayout
 {
 public:
@@ -40,6 +40,7 @@ public:
 
 private:
     void placeRows();
+    qreal widthOfNotes() const;
     QRect noteRect(qreal centreY) const;
     qreal roomOfNote(const StepList::Step &step) const;
 

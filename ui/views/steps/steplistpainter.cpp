@@ -6,6 +6,8 @@
 
 #include <QPainter>
 
+#include <algorithm>
+
 namespace retrylab {
 
 namespace {
@@ -27,7 +29,7 @@ public:
             const int pointCount = int(section.cutPoints.size());
             paintTitle(section.title, m_layout.titleRect(index));
             paintLine(firstPoint, pointCount);
-            paintBoxes(section.boxes, firstStep);
+            paintBoxes(section, firstStep);
             for (const StepList::Step &step : section.steps)
                 paintStep(step, firstStep++);
             for (const StepList::CutPoint &point : section.cutPoints) {
@@ -58,16 +60,33 @@ private:
                            m_layout.pointCentre(firstPoint + pointCount - 1).toPoint());
     }
 
-    void paintBoxes(const QList<StepList::Box> &boxes, int firstStep) const
+    void paintBoxes(const StepList::Section &section, int firstStep) const
     {
         QColor outline = m_colors.transaction;
         outline.setAlphaF(0.45F);
         m_painter.setPen(outline);
         m_painter.setBrush(m_colors.transactionFill);
-        for (const StepList::Box &box : boxes) {
-            const QRectF steps = m_layout.stepRect(firstStep + box.first).united(m_layout.stepRect(firstStep + box.last));
-            m_painter.drawRoundedRect(steps.adjusted(0, 2, 0, -2), 4, 4);
+        const int lastStep = int(section.steps.size()) - 1;
+        for (const StepList::Box &box : section.boxes) {
+            const QRectF top = m_layout.stepRect(firstStep + std::max(box.first, 0));
+            const QRectF steps = top.united(m_layout.stepRect(firstStep + std::min(box.last, lastStep)));
+            if (box.first >= 0 && box.last <= lastStep)
+                m_painter.drawRoundedRect(steps.adjusted(0, 2, 0, -2), 4, 4);
+            else
+                paintOpenBox(steps, box.first<0, box.last> lastStep);
         }
+    }
+
+    void paintOpenBox(const QRectF &steps, bool isOpenAbove, bool isOpenBelow) const
+    {
+        const QRectF box = steps.adjusted(0, isOpenAbove ? 0 : 2, 0, 0);
+        m_painter.fillRect(box, m_colors.transactionFill);
+        m_painter.drawLine(box.topLeft(), box.bottomLeft());
+        m_painter.drawLine(box.topRight(), box.bottomRight());
+        if (!isOpenAbove)
+            m_painter.drawLine(box.topLeft(), box.topRight());
+        if (!isOpenBelow)
+            m_painter.drawLine(box.bottomLeft(), box.bottomRight());
     }
 
     void paintStep(const StepList::Step &step, int number) const
@@ -79,6 +98,11 @@ private:
             font.setBold(true);
         if (step.emphasis == StepList::Step::Emphasis::StruckOut)
             font.setStrikeOut(true);
+        if (step.emphasis == StepList::Step::Emphasis::OutsideBox) {
+            m_painter.setPen(QPen(m_colors.dim, 1, Qt::DashLine));
+            m_painter.setBrush(m_colors.base);
+            m_painter.drawRoundedRect(m_layout.stepRect(number).adjusted(2.5, 2, -2.5, -2), 3, 3);
+        }
         m_painter.setFont(font);
         m_painter.setPen(font.strikeOut() ? m_colors.dim : m_colors.text);
         paintElided(step.text, room, Qt::AlignLeft);
@@ -133,7 +157,10 @@ private:
             font.setBold(false);
         m_painter.setFont(font);
         m_painter.setPen(colorOf(note.style));
-        paintElided(note.text, room, Qt::AlignRight);
+        if (m_layout.list().hasFinalNotes)
+            paintElided(note.text, room.adjusted(int(m_layout.lineHeight() / 2), 0, 0, 0), Qt::AlignLeft);
+        else
+            paintElided(note.text, room, Qt::AlignRight);
     }
 
     void paintElided(const QString &text, const QRectF &room, Qt::Alignment side) const

@@ -284,13 +284,10 @@ private Q_SLOTS:
         QCOMPARE(find<HelpWindow>()->page(), "http-and-postgresql.md");
     }
 
-    void ownProgramOpensFromTheBreakPageAndTheMenu()
+    void ownProgramOpensFromTheMenu()
     {
         openWindow({1366, 768});
-        showDesigns(DesignsView::Search);
-        click<QToolButton>("moreSearchSettings");
-        QCoreApplication::sendPostedEvents();
-        click<QPushButton>("ownProgram");
+        trigger("testOwnProgram");
         QTRY_VERIFY(list().topLevelItemCount() > 0); // Loading the course must not replace the page.
         QVERIFY(find<CodingPage>()->isVisible() && !list().isVisible());
         Q_EMIT find<CodingPage>()->courseRequested();

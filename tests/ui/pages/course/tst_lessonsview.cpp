@@ -8,8 +8,9 @@
 #include "views/durability/commitpicture.h"
 #include "views/durability/layersview.h"
 #include "views/questions/answerfield.h"
+#include "views/questions/killpointpicker.h"
 #include "views/questions/questionbox.h"
-#include "views/steps/railview.h"
+#include "views/steps/stepdiagram.h"
 #include "widgets/plaincombo.h"
 #include "widgets/style.h"
 #include "widgets/theme.h"
@@ -239,13 +240,14 @@ private Q_SLOTS:
     {
         openLessons();
         choose("14-outbox");
-        QVERIFY(find<QWidget>("lessonRelay")->isVisible());
+        QVERIFY(find<StepDiagram>()->isVisible());
+        QCOMPARE(find<StepDiagram>()->list().sections.constLast().title, "Relay");
         choose("10-power-cut");
         auto *stage = find<LessonStage>();
         auto *picture = stage->findChild<CommitPicture *>();
         const CommitViewer &viewer = picture->viewer();
         QTRY_VERIFY(viewer.shown().analysis);
-        QVERIFY(picture->isVisible() && !find<QWidget>("lessonRelay")->isVisible());
+        QVERIFY(picture->isVisible() && !find<StepDiagram>()->isVisible());
         QVERIFY(viewer.outcomes()->itemCount() == 0 &&
                 viewer.steps()->noteText(viewer.steps()->currentItem()).isEmpty()); // They are asked for.
         runLesson();
@@ -420,16 +422,14 @@ private Q_SLOTS:
         openLessons();
         choose("26-where-to-send-the-mail");
         finishLayout();
-        auto *rail = page().findChild<RailView *>();
-        const QImage picture = rail->grab().toImage();
-        for (int gap = 1; gap < rail->shownDesign().steps.size(); ++gap)
-            QCOMPARE(picture.pixelColor(rail->gapCentre(gap)), colorsOf(rail->palette()).badFill);
-        QTest::mouseClick(rail, Qt::LeftButton, {}, rail->gapCentre(1));
+        auto *picker = page().findChild<KillPointPicker *>();
+        const Design design = page().lesson()->run(page().boxes()[0]->question().wanted.fact.run)->experiment.design;
+        QCOMPARE(picker->itemCount(), design.killPointCount());
+        QTest::mouseClick(picker, Qt::LeftButton, {}, picker->pointCentre(1));
         runLesson();
         const QString feedback = page().boxes()[0]->resultText();
-        QVERIFY2(feedback.contains("Result: 1 (emails"), qPrintable(feedback));
+        QVERIFY2(feedback.contains(QRegularExpression("The result of a kill there: emails.* = 1")), qPrintable(feedback));
         // Two emails need a kill after sending and before the commit.
-        const Design &design = rail->shownDesign();
         const QString correct = killPointLabel(design, int(design.steps.indexOf(Step::Commit)));
         QVERIFY2(feedback.endsWith("Correct kill point: " + correct), qPrintable(feedback));
         QVERIFY(!page().boxes()[1]->resultText().contains("Correct")); // It can still be answered.
@@ -437,6 +437,42 @@ private Q_SLOTS:
         choose("26-where-to-send-the-mail");
         QVERIFY(find<LessonStage>()->timeline().latest().kill());
         QVERIFY(!find<QPushButton>("lessonPrimary")->visibleRegion().isEmpty());
+    }
+
+    void aWrongKillPointIsInViewBesideTheCorrectOne()
+    {
+        openLessons();
+        m_window->resize(1366, 768);
+        choose("80-where-did-it-crash");
+        const QuestionBox *last = nullptr;
+        for (QuestionBox *box : page().boxes()) {
+            auto *picker = box->findChild<KillPointPicker *>();
+            if (!picker)
+                continue;
+            QTest::keyClick(picker, Qt::Key_End);
+            last = box;
+        }
+        runLesson();
+        for (const QuestionBox *box : page().boxes()) { // Answers all but the last correctly.
+            auto *picker = box->findChild<KillPointPicker *>();
+            int correct = 0;
+            while (picker && correct < picker->itemCount() && picker->noteText(correct) != "✓ correct")
+                ++correct;
+            if (picker && box != last)
+                QTest::mouseClick(picker, Qt::LeftButton, {}, picker->pointCentre(correct));
+        }
+        runLesson();
+        finishLayout();
+        const auto *picker = last->findChild<KillPointPicker *>();
+        QCOMPARE(picker->noteText(picker->itemCount() - 1), "✗ wrong");
+        QStringList marked;
+        for (int point = 0; point < picker->itemCount(); ++point) {
+            if (picker->noteText(point) == "✓ correct")
+                marked << picker->itemText(point).remove("Kill ").remove(" ✓ correct");
+        }
+        QVERIFY2(!marked.isEmpty() && last->resultText().endsWith(marked.join("; ")), qPrintable(last->resultText()));
+        for (const QWidget *part : QList<const QWidget *>{picker, last->findChild<QWidget *>("result")})
+            QCOMPARE(part->visibleRegion().boundingRect(), part->rect());
     }
 
     /// Each run of each lesson, in both languages. For a look at the layout, set RETRYLAB_PICTURES to a folder.
@@ -594,8 +630,8 @@ private Q_SLOTS:
         QTRY_VERIFY(bar->isVisible());
         QVERIFY(bar->findChild<QLabel *>()->text().contains("2/lesson.json, line 2"));
 
-        auto *rail = field("where").findChild<RailView *>();
-        QTest::mouseClick(rail, Qt::LeftButton, {}, rail->gapCentre(2)); // Between the two commits.
+        auto *picker = field("where").findChild<KillPointPicker *>();
+        QTest::mouseClick(picker, Qt::LeftButton, {}, picker->pointCentre(2)); // Between the two commits.
         runLesson();
         QVERIFY2(result("where").text().contains("✓"), qPrintable(result("where").text()));
         QCOMPARE(scoreOf("mine/1"), "1/1");

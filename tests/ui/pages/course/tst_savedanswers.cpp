@@ -6,7 +6,7 @@
 #include "support/platform/datafolder.h"
 #include "ui/window/windowtest.h"
 #include "views/questions/answerfield.h"
-#include "views/steps/raileditor.h"
+#include "views/steps/stepeditor.h"
 
 #include <QDir>
 #include <QLineEdit>
@@ -75,8 +75,8 @@ private Q_SLOTS:
         QTest::keyClick(page().findChildren<QSpinBox *>()[1], Qt::Key_Up); // Only the second of two numbers.
         click<QPushButton>("hint");
         choose(m_repair);
-        QTest::keyClick(page().findChild<RailEditor *>(), Qt::Key_Home);
-        QTest::keyClick(page().findChild<RailEditor *>(), Qt::Key_Delete); // Invalid without BEGIN.
+        QTest::keyClick(page().findChild<StepEditor *>(), Qt::Key_Home);
+        QTest::keyClick(page().findChild<StepEditor *>(), Qt::Key_Delete); // Invalid without BEGIN.
         choose(m_essay);
         QTest::keyClicks(essay(), "so far");
         QTRY_COMPARE(onDisk().lastText(m_essay, "why"), "so far"); // What a kill would leave.
@@ -194,8 +194,8 @@ private Q_SLOTS:
     void verdictIsNotShownForAnotherRepair()
     {
         choose(m_repair);
-        for (const Qt::Key key : {Qt::Key_Home, Qt::Key_Right, Qt::Key_Delete})
-            QTest::keyClick(page().findChild<RailEditor *>(), key);
+        for (const Qt::Key key : {Qt::Key_Home, Qt::Key_Down, Qt::Key_Delete})
+            QTest::keyClick(page().findChild<StepEditor *>(), key);
         trigger("runLesson");
         QTRY_VERIFY(find<QLabel>("result")->isVisible());
         for (const bool isSameRepair : {true, false}) {

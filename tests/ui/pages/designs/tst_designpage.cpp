@@ -1,65 +1,61 @@
 #include "model/design/designfile.h"
-#include "pages/designs/breakview.h"
-#include "pages/designs/designform.h"
-#include "ui/pages/designs/breakpagetest.h"
-#include "views/steps/raileditor.h"
+#include "pages/designs/designfilebar.h"
+#include "ui/window/windowtest.h"
+#include "views/steps/stepeditor.h"
 
 #include <QAbstractItemModelTester>
 #include <QCheckBox>
 #include <QFileDialog>
 #include <QLineEdit>
+#include <QPushButton>
 #include <QSpinBox>
 #include <QTimer>
 #include <QToolButton>
 
 using namespace retrylab;
 
-/// A design is built and attacked on the page "Designs", in the real window, by mouse and keys, with real attacks.
-class TestDesignPage : public QObject, private BreakPageTest
+/// Building a design on the page "Designs", in the real window and with real searches.
+class TestDesignPage : public QObject, private WindowTest
 {
     Q_OBJECT
-    RailEditor *rail() const { return find<RailEditor>("railEditor"); }
-    QList<Step> steps() const { return rail()->shownDesign().steps; }
 
-    void turnToSteps()
-    {
-        turnTo(MainWindow::Page::Designs);
-        clickTab("designTabs", DesignsView::Editor);
-        QVERIFY(rail() && rail()->isVisible());
-    }
-    void openPage()
+    StepEditor *editor() const { return find<StepEditor>(); }
+    QList<Step> steps() const { return editor()->design().steps; }
+    QString name() const { return find<QLineEdit>("designTitle")->text(); }
+    QString result(FaultClass fault) const { return designCell(fault).data().toString(); }
+    void openWith(QStringView design)
     {
         open();
-        turnToSteps();
+        showDesigns();
+        selectDesignRow(*findDesign(design));
     }
-    static void drag(QWidget *from, const QPoint &at, QWidget *to, const QPoint &there)
+    void pressKeys(const QList<Qt::Key> &keys, Qt::KeyboardModifiers modifiers = {}) const
     {
-        const QPoint end = from->mapFromGlobal(to->mapToGlobal(there));
-        QTest::mousePress(from, Qt::LeftButton, {}, at);
-        for (int part = 1; part <= 4; ++part) {
-            const QPoint point = at + (end - at) * part / 4;
-            QMouseEvent move(QEvent::MouseMove, point, from->mapToGlobal(point), Qt::NoButton, Qt::LeftButton, {});
-            QCoreApplication::sendEvent(from, &move);
-        }
+        editor()->setFocus();
+        for (const Qt::Key key : keys)
+            QTest::keyClick(editor(), key, modifiers);
     }
-    static void letGo(QWidget *from, QWidget *to, const QPoint &there)
+    void toggle(const char *check) const
     {
-        QTest::mouseRelease(from, Qt::LeftButton, {}, from->mapFromGlobal(to->mapToGlobal(there)));
+        QVERIFY2(find<QCheckBox>(check)->isVisible(), check);
+        QTest::keyClick(find<QCheckBox>(check), Qt::Key_Space);
     }
-    void attackIt()
+    void rename(const QString &title) const
     {
-        press("run");
-        QVERIFY(!canRunPage());
-        QTRY_VERIFY(canRunPage());
+        auto *field = find<QLineEdit>("designTitle");
+        field->selectAll();
+        QTest::keyClicks(field, title);
+        QTest::keyClick(field, Qt::Key_Return);
     }
-    /// The entry of the main page's design menu with this title, or null.
+    /// The entry of the Lab's design menu with this title, or null.
     QAction *offeredInLab(QString title) const
     {
         QMenu *menu = find<QToolButton>("designs")->menu();
         Q_EMIT menu->aboutToShow();
         const auto actions = menu->findChildren<QAction *>();
         title.replace(u'&', "&&");
-        const auto found = std::find_if(actions.rbegin(), actions.rend(), [&](const QAction *one) { return one->text() == title; });
+        const auto found = std::find_if(actions.rbegin(), actions.rend(),
+                                        [&](const QAction *one) { return one->text() == title; });
         return found == actions.rend() ? nullptr : *found;
     }
 
@@ -68,168 +64,111 @@ private Q_SLOTS:
     void init() { prepare(); }
     void cleanup() { tidyUp(); }
 
-    /// What shares a COMMIT is seen while a step is still held by the mouse.
-    void drags()
+    void aDesignIsSearchedWhileItIsEdited()
     {
-        openPage();
-        start(u"effect-first");
-        const QList<Step> before = steps();
+        openWith(u"effect-first");
+        const QAbstractItemModelTester tester(designTable().model());
         QCOMPARE(steps(), (QList{Step::LookUp, Step::InsertJob, Step::InsertRecord, Step::Reply}));
-        QCOMPARE(rail()->shownDesign().commitGroups().size(), 2);
+        pressKeys({Qt::Key_Home});
+        trigger("add-begin-immediate");
+        QCOMPARE(name(), "My design");
+        QCOMPARE(designTable().currentIndex().row(), 0);
+        QVERIFY(label("designProblem").contains("needs a COMMIT"));
+        QCOMPARE(result(FaultClass::Kill), "– not tested");
+        QVERIFY(!find<QPushButton>("useDesign")->isEnabled());
 
-        auto *begin = find<QToolButton>("add-begin-immediate");
-        drag(begin, begin->rect().center(), rail(), rail()->gapCentre(0));
-        QCOMPARE(steps().constFirst(), Step::BeginImmediate);
-        QVERIFY(find<QLabel>("draggedStep")->isVisible());
-        QVERIFY(!find<QPushButton>("removeDesign")->isEnabled()); // Not before it is let go.
-        letGo(begin, rail(), rail()->gapCentre(0));
-        QVERIFY(!find<QLabel>("draggedStep")->isVisible());
-        QVERIFY(find<QPushButton>("removeDesign")->isEnabled());
-        QVERIFY(rail()->accessibleDescription().contains("needs a COMMIT"));
-        QVERIFY(!canRunPage());
+        pressKeys({Qt::Key_End});
+        trigger("add-commit");
+        QCOMPARE(steps(),
+                 (QList{Step::LookUp, Step::BeginImmediate, Step::InsertJob, Step::InsertRecord, Step::Commit, Step::Reply}));
+        QVERIFY(!find<QLabel>("designProblem")->isVisible());
+        toggle("recordKey");
+        QTRY_COMPARE(result(FaultClass::Kill), "✓ holds");
+        QTRY_COMPARE(result(FaultClass::Race), "×2 duplicate");
 
-        auto *commit = find<QToolButton>("add-commit");
-        const QPoint beforeReply = rail()->gapCentre(4); // What is shown while it is dragged has further gaps.
-        drag(commit, commit->rect().center(), rail(), beforeReply);
-        letGo(commit, rail(), beforeReply);
-        QCOMPARE(steps(), (QList{Step::BeginImmediate, Step::LookUp, Step::InsertJob, Step::InsertRecord, Step::Commit, Step::Reply}));
-        QCOMPARE(rail()->shownDesign().commitGroups(), (QList<CommitGroup>{{0, 4}}));
-        QVERIFY(canRunPage());
+        fullSpeed();
+        playDesignFailure(FaultClass::Race);
+        QTRY_VERIFY(now().experiment().design.ownTitle == "My design" && now().hasEnded());
+        QCOMPARE(now().verdict(), Verdict::Duplicate);
+        QCOMPARE(countsByShell(file()), "2,2");
 
-        drag(rail(), rail()->stepCentre(3), rail(), rail()->stepCentre(1));
-        QCOMPARE(steps()[1], Step::InsertRecord);
-        letGo(rail(), rail(), rail()->stepCentre(1));
-        QCOMPARE(steps()[1], Step::InsertRecord);
-        drag(rail(), rail()->stepCentre(1), rail(), {rail()->width() / 2, rail()->height() + 100});
-        letGo(rail(), rail(), {rail()->width() / 2, rail()->height() + 100});
-        QVERIFY(!steps().contains(Step::InsertRecord));
-        // Held, and given up.
-        const QList<Step> held = steps();
-        drag(rail(), rail()->stepCentre(0), rail(), rail()->stepCentre(3));
-        QVERIFY(steps() != held);
-        QTest::keyClick(rail(), Qt::Key_Escape);
-        letGo(rail(), rail(), rail()->stepCentre(3));
-        QCOMPARE(steps(), held);
-
-        for (int i = 0; i < 4; ++i)
-            click<QToolButton>("undo");
-        QCOMPARE(steps(), before);
-        QVERIFY(!find<QToolButton>("undo")->isEnabled());
-        for (int i = 0; i < 4; ++i)
-            click<QToolButton>("redo");
-        QCOMPARE(steps(), held);
+        showDesigns();
+        QCOMPARE(name(), "My design");
+        pressKeys({Qt::Key_Home});
+        pressKeys({Qt::Key_Down}, Qt::ControlModifier); // The lookup moves into the transaction.
+        QVERIFY(result(FaultClass::Race) != "×2 duplicate");
+        QTRY_COMPARE(result(FaultClass::Race), "✓ holds");
+        QCOMPARE(findDesign(u"effect-first")->steps.size(), 4);
     }
 
-    void keys()
+    void aPassThatNeedsThePrimaryKeySaysSo()
     {
-        openPage();
-        start(u"effect-only");
-        QCOMPARE(steps(), (QList{Step::InsertJob, Step::Reply}));
-        rail()->setFocus();
-        QTest::keyClick(rail(), Qt::Key_Home);
-        QTest::keyClick(find<QToolButton>("add-insert-record"), Qt::Key_Space);
-        QCOMPARE(steps(), (QList{Step::InsertJob, Step::InsertRecord, Step::Reply}));
-        QCOMPARE(rail()->selected(), 1);
-        QTest::keyClick(rail(), Qt::Key_Left, Qt::ControlModifier);
-        QCOMPARE(steps(), (QList{Step::InsertRecord, Step::InsertJob, Step::Reply}));
-        QTest::keyClick(rail(), Qt::Key_Right);
-        QVERIFY(rail()->accessibleDescription().startsWith("2 of 3: INSERT jobs"));
-        QTest::keyClick(rail(), Qt::Key_Delete);
-        QCOMPARE(steps(), (QList{Step::InsertRecord, Step::Reply}));
-        QTest::keyClick(rail(), Qt::Key_Z, Qt::ControlModifier);
-        QCOMPARE(steps(), (QList{Step::InsertRecord, Step::InsertJob, Step::Reply}));
-        QTest::keyClick(rail(), Qt::Key_End);
-        while (!steps().isEmpty())
-            QTest::keyClick(rail(), Qt::Key_Delete);
-        QVERIFY(!rail()->accessibleDescription().isEmpty());
-        QVERIFY(!rail()->grab().isNull());
+        openWith(u"lookup-outside-no-key");
+        QVERIFY(!find<QLabel>("keyNote")->isVisible());
+        toggle("recordKey");
+        QTRY_COMPARE(label("keyNote"), "Holds only because of the primary key: Race.");
+        QCOMPARE(result(FaultClass::Race), "✓ holds");
+        selectDesignRow(*findDesign(u"effect-only"));
+        QVERIFY(!find<QLabel>("keyNote")->isVisible());
     }
 
-    /// It comes with the outbox, and goes with it.
-    void relayIsShown()
+    void undoAndRedoWorkOnTheWholePage()
     {
-        openPage();
-        const auto relay = [this] { return find<RailView>("relayRail"); };
-        QVERIFY(relay()->isHidden());
-        start(u"outbox");
-        QVERIFY(relay()->isVisible());
-        QCOMPARE(relay()->shownDesign().steps, findDesign(u"outbox")->relay);
+        openWith(u"effect-only");
+        QVERIFY(!find<QToolButton>("undo")->isEnabled() && !find<QToolButton>("removeDesign")->isVisible());
+        const int rows = designTable().model()->rowCount();
+        trigger("add-insert-record");
+        const QList<Step> edited{Step::InsertJob, Step::InsertRecord, Step::Reply};
+        QCOMPARE(steps(), edited);
+        QCOMPARE(designTable().model()->rowCount(), rows + 1);
+        designTable().setFocus();
+        QTest::keyClick(&designTable(), Qt::Key_Z, Qt::ControlModifier);
+        QCOMPARE(designTable().model()->rowCount(), rows);
+        QCOMPARE(designTable().currentIndex().data().toString(), findDesign(u"effect-only")->title());
+        click<QToolButton>("redo");
+        QCOMPARE(steps(), edited);
+        QCoreApplication::sendPostedEvents();
+        click<QToolButton>("removeDesign");
+        QCOMPARE(designTable().model()->rowCount(), rows);
+        click<QToolButton>("undo");
+        QCOMPARE(steps(), edited);
     }
 
-    /// What belongs to a design beside its steps; a lease that is typed is one change.
-    void choices()
+    void severalChangesOfTheLeaseAreOneToUndo()
     {
-        openPage();
-        start(u"in-progress-key");
+        openWith(u"in-progress-key");
         auto *lease = find<QSpinBox>("lease");
         QVERIFY(lease->isVisible());
         lease->setFocus();
-        QTest::keyClick(lease, Qt::Key_Up);
-        QTest::keyClick(lease, Qt::Key_Up);
-        QCOMPARE(rail()->shownDesign().leaseSeconds, 2);
-        auto *key = find<QCheckBox>("recordKey");
-        QTest::mouseClick(key, Qt::LeftButton, {}, QPoint(8, key->height() / 2));
-        QVERIFY(!rail()->shownDesign().recordKey);
-        QVERIFY(rail()->accessibleDescription().contains("primary key"));
+        for (int step = 0; step < 3; ++step)
+            QTest::keyClick(lease, Qt::Key_Up);
+        QCOMPARE(editor()->design().leaseSeconds, 3);
+        toggle("recordKey");
+        QVERIFY(label("designProblem").contains("primary key"));
         click<QToolButton>("undo");
         click<QToolButton>("undo");
-        QCOMPARE(rail()->shownDesign().leaseSeconds, 1); // The first change made the copy.
+        QCOMPARE(editor()->design().leaseSeconds, 1); // The first change made the copy.
     }
 
-    /// Each is there with the steps that it says something about.
-    void choicesOfSomeSteps()
+    void anOptionAppearsWithTheStepsThatUseIt()
     {
-        openPage();
-        QVERIFY(!find<QSpinBox>("oldest")->isVisible() && !find<QCheckBox>("marksFirst")->isVisible());
-        start(u"refuse-old");
-        const qint64 before = rail()->shownDesign().maxAgeSeconds;
+        openWith(u"one-commit");
+        for (const char *option : {"oldest", "lease", "marksFirst", "anyPayload"})
+            QVERIFY2(!find<QWidget>(option)->isVisible(), option);
+        click<QToolButton>("moreOptions");
+        toggle("anyPayload");
+        QVERIFY(editor()->design().anyPayload);
+        selectDesignRow(*findDesign(u"refuse-old"));
+        const qint64 before = editor()->design().maxAgeSeconds;
         QTest::keyClick(find<QSpinBox>("oldest"), Qt::Key_Up);
-        QCOMPARE(rail()->shownDesign().maxAgeSeconds, before + 3600);
-        start(u"outbox");
-        tick("marksFirst");
-        QCOMPARE(find<RailView>("relayRail")->shownDesign().steps[1], Step::MarkSent);
+        QCOMPARE(editor()->design().maxAgeSeconds, before + 3600);
+        selectDesignRow(*findDesign(u"outbox"));
+        toggle("marksFirst");
+        QCOMPARE(editor()->design().relay, (QList{Step::PickMessage, Step::MarkSent, Step::SendMessage}));
     }
 
-    /// It finds the fault of a design that was built here; the lab replays it.
-    void attackFindsAndReplays()
-    {
-        openPage();
-        start(u"effect-first");
-        rail()->setFocus();
-        QTest::keyClick(rail(), Qt::Key_Home);
-        QTest::keyClick(rail(), Qt::Key_Right);
-        QTest::keyClick(rail(), Qt::Key_Right);
-        QTest::keyClick(rail(), Qt::Key_Delete); // Now the look-up finds nothing, ever.
-        QCOMPARE(steps(), (QList{Step::LookUp, Step::InsertJob, Step::Reply}));
-        QAbstractItemModelTester tester(endings()->model());
-        attackIt();
-        QVERIFY(endings()->count() > 0);
-        for (const SearchOutcome &one : endings()->endings())
-            QCOMPARE(one.verdict, Verdict::Duplicate); // A run that only lacks a record is not a failure.
-        QCOMPARE(endings()->currentRow(), 0);
-        QCOMPARE(endings()->chosen()->verdict, Verdict::Duplicate);
-        QCOMPARE(storyRows().filter("INSERT jobs").size(), 2);
-        QVERIFY(checklist().constFirst().startsWith("Kills: failure at "));
-
-        replayPaused();
-        QCOMPARE(find<QTabBar>("pages")->currentIndex(), int(MainWindow::Page::Lab));
-        QCOMPARE(m_window->session().state(), LabSession::State::Paused);
-        QCOMPARE(find<QToolButton>("designs")->text(), "My design");
-        fullSpeed();
-        press("run");
-        settle();
-        QVERIFY(!now().error());
-        QVERIFY(isBad(now().verdict()));
-        // Another design: what was found is not about it.
-        turnToSteps();
-        QVERIFY(endings()->count() > 0);
-        rail()->setFocus();
-        QTest::keyClick(rail(), Qt::Key_Z, Qt::ControlModifier);
-        QCOMPARE(endings()->count(), 0);
-    }
-
-    /// The page takes over what the lab is set to, also a design that is only in a file; and looks at its kill points unasked.
-    void beginsWithTheLabsDesign()
+    /// Also a design that is only in a file.
+    void itBeginsWithTheLabsDesignAndSettings()
     {
         Design mine = *findDesign(u"record-first");
         mine.ownTitle = "Mine";
@@ -239,147 +178,77 @@ private Q_SLOTS:
         experiment.file.journal = Journal::Wal;
         open();
         m_window->view().setExperiment(experiment);
-        turnToSearch();
-        QCOMPARE(find<QComboBox>("builtDesign")->currentText(), "Mine");
-        QCOMPARE(find<QComboBox>("breakJournal")->currentText(), journalWord(Journal::Wal));
-        QTRY_VERIFY(tried().contains("Only kill points were tested"));
-        QCOMPARE(endings()->chosen()->experiment().file.journal, Journal::Wal);
-        QCOMPARE(endings()->chosen()->verdict, Verdict::Lost);
-        QVERIFY(storyRows().size() > 0);
-        // It is a guest: the first change makes a copy, and that is the user's own.
-        clickTab("designTabs", DesignsView::Editor);
-        QVERIFY(!find<QPushButton>("removeDesign")->isEnabled());
-        QTest::mouseClick(find<QCheckBox>("recordKey"), Qt::LeftButton, {}, QPoint(8, find<QCheckBox>("recordKey")->height() / 2));
-        QCOMPARE(find<QComboBox>("builtDesign")->currentText(), "Mine 2");
-        QCOMPARE(endings()->count(), 0); // That was another design.
-        // Chosen here, it stays; chosen there, it is taken over again.
-        start(u"effect-only");
-        turnTo(MainWindow::Page::Lab);
-        turnToSearch();
-        QCOMPARE(find<QComboBox>("builtDesign")->currentText(), findDesign(u"effect-only")->title());
-        turnTo(MainWindow::Page::Lab);
+        showDesigns();
+        QCOMPARE(name(), "Mine");
+        QCOMPARE(find<QComboBox>("tableJournal")->currentText(), "WAL");
+        QTRY_COMPARE(result(FaultClass::Kill), "∅ lost");
+        QCOMPARE(designTable().table().rows[0].under(FaultClass::Kill).failure->experiment.file.journal, Journal::Wal);
+        QVERIFY(!find<QToolButton>("removeDesign")->isVisible());
+        toggle("recordKey");
+        QCOMPARE(name(), "Mine 2");
+
+        selectDesignRow(*findDesign(u"effect-only"));
+        QCOMPARE(designTable().model()->index(1, 0).data().toString(), "Mine"); // No row moves under the mouse.
+        m_window->showPage(MainWindow::Page::Lab);
+        showDesigns();
+        QCOMPARE(name(), findDesign(u"effect-only")->title());
+        m_window->showPage(MainWindow::Page::Lab);
         chooseDesign(u"effect-first");
-        turnToSearch();
-        QCOMPARE(find<QComboBox>("builtDesign")->currentText(), findDesign(u"effect-first")->title());
+        showDesigns();
+        QCOMPARE(name(), findDesign(u"effect-first")->title());
     }
 
-    /// Fields come and go with the way and the design: the words below them keep their height.
-    void nothingVanishesWhenFieldsHide()
+    SLOW void theLabOffersItInItsLatestFormAndAfterARestart()
     {
-        open();
-        turnToSearch();
-        start(u"outbox");
-        for (const Way way : {Way::Orders, Way::Chance, Way::Attack}) {
-            chooseWay(way);
-            for (const auto tab : {DesignsView::Editor, DesignsView::Search}) {
-                clickTab("designTabs", tab);
-                const auto *text = find<QLabel>("tried");
-                QTRY_VERIFY(text->height() >= text->heightForWidth(text->width()));
-            }
-        }
-    }
-
-    /// Outside the editor, the steps are safe from a slip.
-    void foldedStepsStay()
-    {
-        openPage();
-        start(u"effect-first");
-        const QList<Step> before = steps();
-        clickTab("designTabs", DesignsView::Search);
-        QVERIFY(!find<QToolButton>("undo")->isVisible() && !find<QLineEdit>("designTitle")->isVisible());
-        QCOMPARE(rail()->parentWidget()->childAt(rail()->pos() + rail()->stepCentre(1)), nullptr); // A click goes through it.
-        QCOMPARE(rail()->focusPolicy(), Qt::NoFocus);
-        QCOMPARE(steps(), before);
-    }
-
-    void attackIsCancelled()
-    {
-        openPage();
-        press("run");
-        QTRY_VERIFY(tried().contains("Runs so far") && !tried().contains("far: 0;"));
-        press("run");
-        QTRY_VERIFY(canRunPage());
-        QVERIFY2(!checklist()[2].contains("passed") && checklist().filter("running").isEmpty(), qPrintable(checklist().join(u'|')));
-        QVERIFY(find<BreakView>()->findChild<QLabel *>("headlineText")->text().contains("incomplete"));
-        press("run");
-        QTRY_VERIFY(tried().contains("Runs so far") && !tried().contains("far: 0;"));
-        m_window.reset(); // In the middle of it.
-    }
-
-    /// An own design is offered wherever a design is chosen, as it is now, and the next time too.
-    SLOW void staysKnown()
-    {
-        openPage();
-        start(u"effect-only");
-        auto *title = find<QLineEdit>("designTitle");
-        title->setFocus();
-        title->selectAll();
+        openWith(u"effect-only");
         const QString hostile = "<b>mine</b> & <img src=x>";
-        QTest::keyClicks(title, hostile);
-        QTest::keyClick(title, Qt::Key_Return);
-        turnTo(MainWindow::Page::Lab);
-        QVERIFY(offeredInLab(hostile));
-        offeredInLab(hostile)->trigger();
+        rename(hostile);
+        click<QPushButton>("useDesign");
         QCOMPARE(m_window->view().experiment().design.steps, findDesign(u"effect-only")->steps);
         QVERIFY(find<QToolButton>("designs")->toolTip().contains("<b>mine"));
-        turnToSteps();
-        rail()->setFocus();
-        QTest::keyClick(rail(), Qt::Key_Home);
-        QTest::keyClick(find<QToolButton>("add-insert-record"), Qt::Key_Space);
-        QCOMPARE(m_window->view().experiment().design.steps, (QList{Step::InsertJob, Step::InsertRecord, Step::Reply}));
-        QCOMPARE(find<QComboBox>("builtDesign")->currentText(), hostile);
-        turnTo(MainWindow::Page::Lab);
-        fullSpeed();
-        press("run");
-        settle();
-        QVERIFY(!now().error());
+        showDesigns();
+        trigger("add-insert-record");
+        const QList<Step> edited{Step::InsertJob, Step::InsertRecord, Step::Reply};
+        QCOMPARE(m_window->view().experiment().design.steps, edited);
 
         m_window.reset();
         open();
         QVERIFY(offeredInLab(hostile));
         offeredInLab(hostile)->trigger();
-        QCOMPARE(m_window->view().experiment().design.steps, (QList{Step::InsertJob, Step::InsertRecord, Step::Reply}));
-        // What cannot run is kept, and not offered.
-        turnToSteps();
-        rail()->setFocus();
-        QTest::keyClick(rail(), Qt::Key_End);
-        QTest::keyClick(rail(), Qt::Key_Delete);
+        QCOMPARE(m_window->view().experiment().design.steps, edited);
+        showDesigns();
+        pressKeys({Qt::Key_End, Qt::Key_Delete});
         m_window.reset();
         open();
-        QVERIFY(!offeredInLab(hostile));
-        turnToSteps();
-        QVERIFY(find<QComboBox>("builtDesign")->findText(hostile) >= 0);
+        QVERIFY(!offeredInLab(hostile)); // It cannot run, but it is kept.
+        showDesigns();
+        QCOMPARE(designTable().model()->index(0, 0).data().toString(), hostile);
     }
 
     void copyOfQueueDesignKeepsItsVocabulary()
     {
-        openPage();
-        start(u"queue-done-last");
-        auto *title = find<QLineEdit>("designTitle");
-        title->selectAll();
-        QTest::keyClicks(title, "My queue");
-        QTest::keyClick(title, Qt::Key_Return);
+        openWith(u"queue-done-last");
+        rename("My queue");
         const QString path = m_folder->filePath("queue.json");
-        find<DesignForm>()->saveFile(path);
+        find<DesignFileBar>()->saveFile(path);
         QTRY_VERIFY(QFile::exists(path));
-        start(u"one-commit");
-        find<DesignForm>()->openFile(path);
-        QTRY_VERIFY(title->text().startsWith("My queue"));
-        QVERIFY(find<QComboBox>("builtDesign")->toolTip().endsWith("COMMIT → ack"));
+        selectDesignRow(*findDesign(u"one-commit"));
+        find<DesignFileBar>()->openFile(path);
+        QTRY_VERIFY(name().startsWith("My queue"));
+        QVERIFY(editor()->itemText(editor()->itemCount() - 1).endsWith("ack"));
     }
 
     void files()
     {
-        openPage();
-        start(u"record-first");
-        auto *form = find<DesignForm>();
+        openWith(u"record-first");
+        auto *form = find<DesignFileBar>();
         const QString path = m_folder->filePath("shared.json");
         form->saveFile(path);
         QTRY_VERIFY(QFile::exists(path));
         const auto saved = loadDesign(path);
         QVERIFY(saved);
         QCOMPARE(saved->steps, findDesign(u"record-first")->steps);
-        start(u"one-commit");
+        selectDesignRow(*findDesign(u"one-commit"));
         // By the dialog, as a user does.
         QTimer::singleShot(0, this, [&] {
             auto *dialog = qobject_cast<QFileDialog *>(QApplication::activeModalWidget());
@@ -387,30 +256,30 @@ private Q_SLOTS:
             dialog->findChild<QLineEdit *>()->setText(path);
             QTest::keyClick(dialog->findChild<QLineEdit *>(), Qt::Key_Return);
         });
-        click<QPushButton>("openDesign");
+        click<QToolButton>("openDesign");
         QTRY_COMPARE(steps(), saved->steps);
         QCOMPARE(find<QLineEdit>("designTitle")->text(), saved->ownTitle);
         QFile broken(path);
         QVERIFY(broken.open(QIODevice::WriteOnly) && broken.write("{\n\n<script>") > 0);
         broken.close();
         std::optional<Error> error;
-        connect(form, &DesignForm::failed, this, [&](const Error &e) { error = e; });
+        connect(form, &DesignFileBar::failed, this, [&](const Error &e) { error = e; });
         form->openFile(path);
         QTRY_VERIFY(error && error->text().contains("line 3"));
         QCOMPARE(steps(), saved->steps);
     }
 
-    void bothLanguages()
+    void aChangeOfLanguageKeepsTheSelection()
     {
-        openPage();
-        start(u"effect-only");
-        attackIt();
-        const QString english = endings()->item(0)->data(Qt::AccessibleTextRole).toString();
-        rail()->setFocus();
+        openWith(u"effect-only");
+        pressKeys({Qt::Key_End, Qt::Key_Delete});
+        const QString english = label("designProblem");
         Language::use(QStringLiteral("ko"));
-        QTRY_VERIFY(endings()->item(0)->data(Qt::AccessibleTextRole).toString() != english);
-        QVERIFY(tried().contains(QStringLiteral("시도 한도")) && checklist().constFirst().startsWith(QStringLiteral("강제 종료: ")));
-        QVERIFY(find<QToolButton>("add-reserve-record")->text() != "reserve\nkey");
+        QTRY_VERIFY(label("designProblem") != english);
+        QCOMPARE(designTable().currentIndex().row(), 0);
+        QVERIFY(
+            designCell(FaultClass::Kill).data(Qt::AccessibleDescriptionRole).toString().endsWith(label("designProblem").mid(2)));
+        QCOMPARE(find<QAction>("add-reserve-record")->text(), stepLine(Step::ReserveRecord));
     }
 };
 

@@ -4,6 +4,7 @@
 
 #include <QSignalSpy>
 #include <QTextBlock>
+#include <QTextLayout>
 
 using namespace retrylab;
 
@@ -123,6 +124,25 @@ private Q_SLOTS:
         m_window->view().restoreLayout(state);
         QVERIFY(find<CodePanel>()->isVisible());
         QCOMPARE(find<CodePanel>()->language(), CodeLanguage::JavaScript);
+    }
+
+    /// What does not fit into a line goes on further in than the line began.
+    void longLinesGoOnFurtherIn()
+    {
+        beginKilled();
+        QCoreApplication::sendPostedEvents();
+        int wrapped = 0;
+        for (QTextBlock line = find<MarkedCode>("code")->document()->begin(); line.isValid(); line = line.next()) {
+            const QTextLayout &parts = *line.layout();
+            if (parts.lineCount() < 2)
+                continue;
+            ++wrapped;
+            const QString text = line.text();
+            const int first = int(std::find_if(text.begin(), text.end(), [](QChar c) { return c != u' '; }) - text.begin());
+            const QTextLine begin = parts.lineAt(0), rest = parts.lineAt(1);
+            QVERIFY2(rest.cursorToX(rest.textStart()) > begin.cursorToX(first), qPrintable(text));
+        }
+        QVERIFY(wrapped > 0);
     }
 };
 

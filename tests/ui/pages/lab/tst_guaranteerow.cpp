@@ -229,7 +229,7 @@ private Q_SLOTS:
         QList<Guarantee> beside;
         for (const FaultClass fault : kFaultClasses)
             beside << chip(fault).guarantee();
-        showDesigns(DesignsView::Guarantees);
+        showDesigns();
         const auto *table = find<Pages>()->current()->findChild<GuaranteeView *>();
         QCOMPARE(find<QComboBox>("tableLevel")->currentText(), "FULL");
         const int line = int(std::ranges::find(table->table().rows, now().experiment().design, &DesignGuarantees::design) -

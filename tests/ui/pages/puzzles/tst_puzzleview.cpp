@@ -13,8 +13,7 @@
 #include "ui/window/windowtest.h"
 #include "views/questions/answerfield.h"
 #include "views/questions/questionbox.h"
-#include "views/steps/raileditor.h"
-#include "views/steps/steppalette.h"
+#include "views/steps/stepeditor.h"
 #include "widgets/style.h"
 #include "widgets/theme.h"
 
@@ -140,23 +139,26 @@ class TestPuzzleView : public QObject, WindowTest
         }
         return names.join(u'\n');
     }
-    /// Edits a repair as a user would: deletes steps, clicks new ones in the palette, and moves each to its place.
+    /// Edits a repair as a user would: deletes steps, adds new ones from the menu, and moves each to its place.
     void rebuild(QList<Step> steps, const QString &answer)
     {
         const QList<Step> wanted = stepsFromText(answer);
-        auto *rail = find<LessonPage>()->findChild<RailEditor *>();
-        const auto select = [rail](qsizetype step) { QTest::mouseClick(rail, Qt::LeftButton, {}, rail->stepCentre(int(step))); };
+        auto *editor = find<LessonPage>()->findChild<StepEditor *>();
+        const auto select = [editor](qsizetype step) {
+            QTest::mouseClick(editor, Qt::LeftButton, {}, editor->itemRect(int(step)).topLeft() + QPoint(9, 9));
+        };
         for (qsizetype i = steps.size() - 1; i >= 0; --i) {
             if (steps.count(steps[i]) > wanted.count(steps[i])) {
                 select(i);
-                QTest::keyClick(rail, Qt::Key_Delete);
+                QTest::keyClick(editor, Qt::Key_Delete);
                 steps.removeAt(i);
             }
         }
-        for (StepChip *chip : find<LessonPage>()->findChildren<StepChip *>()) {
-            if (steps.count(chip->step()) < wanted.count(chip->step())) {
-                QTest::mouseClick(chip, Qt::LeftButton);
-                steps.insert(rail->selected(), chip->step());
+        for (const Step step : stepsToBuildFrom()) {
+            auto *add = find<LessonPage>()->findChild<QAction *>("add-" + stepId(step));
+            if (add && steps.count(step) < wanted.count(step)) {
+                add->trigger();
+                steps.insert(editor->currentItem(), step);
             }
         }
         for (qsizetype place = 0; place < wanted.size(); ++place) {
@@ -164,7 +166,7 @@ class TestPuzzleView : public QObject, WindowTest
             QVERIFY2(from >= 0, qPrintable(stepId(wanted[place])));
             select(from);
             for (qsizetype i = from; i > place; --i)
-                QTest::keyClick(rail, Qt::Key_Left, Qt::ControlModifier);
+                QTest::keyClick(editor, Qt::Key_Up, Qt::ControlModifier);
             steps.move(from, place);
         }
         if (answer.endsWith(",lease"))
@@ -330,11 +332,11 @@ private Q_SLOTS:
     void tabReachesTheStepsOfARepair()
     {
         openLesson(QStringLiteral("62-looked-too-soon"));
-        const QWidget *widget = find<LessonPage>()->findChild<RailEditor *>();
+        const QWidget *widget = find<LessonPage>()->findChild<StepEditor *>();
         do
-            widget = widget->previousInFocusChain();
+            widget = widget->nextInFocusChain();
         while (!(widget->focusPolicy() & Qt::TabFocus) || !widget->isVisible());
-        QVERIFY2(widget->objectName().startsWith("add-"), qPrintable(widget->objectName()));
+        QCOMPARE(widget->objectName(), "addStep");
     }
 
     void everyPuzzleIsWonByClicks_data()
@@ -720,20 +722,20 @@ private Q_SLOTS:
         const QString id = QStringLiteral("61-the-early-commit");
         openWindow({1024, 768});
         openLesson(id);
-        auto *rail = find<LessonPage>()->findChild<RailEditor *>();
-        QVERIFY(rail);
-        QTRY_VERIFY(rail->isVisible());
+        auto *editor = find<LessonPage>()->findChild<StepEditor *>();
+        QVERIFY(editor);
+        QTRY_VERIFY(editor->isVisible());
         QTRY_VERIFY(find<QLabel>("originalFailure")->isVisible()); // Before anything is changed.
         QCOMPARE(find<QComboBox>("lessonRuns")->currentText(), "how the original server fails");
         savePicture("repair");
-        rail->setFocus();
-        QTest::keyClick(rail, Qt::Key_Home);
-        QTest::keyClick(rail, Qt::Key_Delete); // Without BEGIN, COMMIT cannot run.
+        editor->setFocus();
+        QTest::keyClick(editor, Qt::Key_Home);
+        QTest::keyClick(editor, Qt::Key_Delete); // Without BEGIN, COMMIT cannot run.
         QVERIFY2(label("moves").startsWith("Moves: 1 (bonus for 1) · "), qPrintable(label("moves")));
         click<QPushButton>("asItWas");
-        QTest::keyClick(rail, Qt::Key_Home);
-        QTest::keyClick(rail, Qt::Key_Right);
-        QTest::keyClick(rail, Qt::Key_Delete); // Without a look at the records, a retry does it again.
+        QTest::keyClick(editor, Qt::Key_Home);
+        QTest::keyClick(editor, Qt::Key_Down);
+        QTest::keyClick(editor, Qt::Key_Delete); // Without a look at the records, a retry does it again.
         QCOMPARE(label("moves"), "Moves: 1 (bonus for 1)");
         attack();
         QCOMPARE(find<QComboBox>("lessonRuns")->currentText(), "your version of the server"); // And not the one before it.
@@ -745,10 +747,10 @@ private Q_SLOTS:
         QVERIFY(!find<QLabel>("result")->isVisible()); // It told of the other repair.
         QVERIFY(!find<QAction>("runLesson")->isEnabled());
 
-        QTest::keyClick(rail, Qt::Key_Home);
+        QTest::keyClick(editor, Qt::Key_Home);
         for (int i = 0; i < 3; ++i)
-            QTest::keyClick(rail, Qt::Key_Right);
-        QTest::keyClick(rail, Qt::Key_Right, Qt::ControlModifier); // COMMIT behind the record.
+            QTest::keyClick(editor, Qt::Key_Down);
+        QTest::keyClick(editor, Qt::Key_Down, Qt::ControlModifier); // COMMIT behind the record.
         attack();
         QTRY_VERIFY2(find<QLabel>("result")->text().contains(QStringLiteral("✓")), qPrintable(label("result")));
         QCOMPARE(scoreOf(id), QStringLiteral("✓★"));
@@ -760,9 +762,9 @@ private Q_SLOTS:
         const QString id = QStringLiteral("64-one-transaction-too-many");
         openLesson(id);
         click<QPushButton>("showSolution");
-        auto *rail = find<LessonPage>()->findChild<RailEditor *>();
-        for (const Qt::Key key : {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right, Qt::Key_Right, Qt::Key_Delete, Qt::Key_Delete})
-            QTest::keyClick(rail, key);
+        auto *editor = find<LessonPage>()->findChild<StepEditor *>();
+        for (const Qt::Key key : {Qt::Key_Home, Qt::Key_Down, Qt::Key_Down, Qt::Key_Down, Qt::Key_Delete, Qt::Key_Delete})
+            QTest::keyClick(editor, key);
         attack();
         QCOMPARE(scoreOf(id), QStringLiteral("✓"));
         QTRY_COMPARE(activityOf(id, "mend"), (TaskActivity{1, 0, true}));

@@ -4,7 +4,7 @@
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "views/explanation/whypanel.h"
-#include "views/steps/railview.h"
+#include "views/steps/stepdiagram.h"
 #include "views/tables/quicktext.h"
 #include "views/tables/tablepanel.h"
 #include "widgets/fieldcolumn.h"
@@ -211,8 +211,8 @@ private Q_SLOTS:
         QVERIFY2(inkOf(1) > inkOf(0), qPrintable(QStringLiteral("%1, %2").arg(inkOf(1)).arg(inkOf(0))));
     }
 
-    /// What is still to be predicted is not given away by the ticks of the lesson before.
-    void nextLessonBeginsWithoutTicks()
+    /// What is still to be predicted is not given away by the run of the lesson before.
+    void nextLessonBeginsWithoutResults()
     {
         LessonRun run;
         run.id = QStringLiteral("run");
@@ -221,19 +221,15 @@ private Q_SLOTS:
         stage.resize(600, 700);
         stage.show();
         stage.setFindings({run}, {});
-        auto *rail = stage.findChild<RailView *>();
-        const auto picture = [rail] {
-            rail->resize(590, 98); // Whatever room the rest of the page leaves.
-            return rail->grab().toImage();
-        };
-        const QImage fresh = picture();
+        const auto *steps = stage.findChild<StepDiagram *>();
+        QVERIFY(steps->isVisible());
         LabTest lab;
         Finding found;
         found.recording = Recording{run.experiment, lab.file(), lab.run(run.experiment).events()};
         stage.setFindings({run}, {{run.id, found}});
-        QVERIFY(picture() != fresh);
+        QVERIFY(!steps->isVisible() && !stage.timeline().events().isEmpty()); // The trace has its room.
         stage.setFindings({run}, {});
-        QCOMPARE(picture(), fresh);
+        QVERIFY(steps->isVisible() && stage.timeline().events().isEmpty());
     }
 
     void idsAreReadWhole()

@@ -8,7 +8,7 @@ class QLabel;
 
 namespace retrylab {
 
-class RailRow;
+class StepDiagram;
 
 /// What a class sees before a presented run: the steps with the kill point, as large as the room allows.
 class QuestionDiagram : public QWidget
@@ -21,14 +21,11 @@ public:
     void setExperiment(const Experiment &experiment);
 
 protected:
-    bool event(QEvent *event) override;
+    void changeEvent(QEvent *event) override;
 
 private:
-    void refresh();
-
     Experiment m_experiment;
-    QWidget *m_content;
-    RailRow *m_steps;
+    StepDiagram *m_steps;
     QLabel *m_service;
 };
 

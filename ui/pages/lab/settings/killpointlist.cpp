@@ -1,5 +1,6 @@
 #include "pages/lab/settings/killpointlist.h"
 
+#include "views/steps/designsteps.h"
 #include "widgets/screenreader.h"
 
 #include <QKeyEvent>
@@ -37,10 +38,14 @@ void KillPointList::showList()
 {
     if (m_design.steps.isEmpty()) // There is no experiment yet.
         return;
-    StepList list{{sectionOf(m_design.steps, m_design.commitGroups(), 0)}};
-    if (!m_design.relay.isEmpty()) {
-        list.sections << sectionOf(m_design.relay, m_design.relayGroups(), m_design.killPointCount());
-        list.sections.last().title = tr("Relay");
+    StepList list = stepListWithKillPoints(m_design, m_fault);
+    int number = 0;
+    for (StepList::Section &section : list.sections) {
+        for (StepList::CutPoint &point : section.cutPoints) {
+            const Result result = m_results.value(number++);
+            point.description = descriptionOf(point.description, result);
+            point.note = noteOf(result);
+        }
     }
     setList(list, selectedPoint());
     setAccessibleName(tr("Steps and kill point"));
@@ -49,58 +54,17 @@ void KillPointList::showList()
                  tr("The steps in one box commit atomically: all of their changes are stored, or none."));
 }
 
-StepList::Section KillPointList::sectionOf(const QList<Step> &steps, const QList<CommitGroup> &commits, int firstPoint) const
+StepList::Note KillPointList::noteOf(const Result &result)
 {
-    StepList::Section section;
-    for (const Step &step : steps) {
-        const QString line = stepLine(m_design, step);
-        section.steps << StepList::Step{line, line + u": "_s + stepDescription(step)};
-    }
-    for (const CommitGroup &commit : commits)
-        section.boxes << StepList::Box{commit.first, commit.last};
-    for (int before = 0; before <= steps.size(); ++before) {
-        const int point = firstPoint + before;
-        section.cutPoints << StepList::CutPoint{before, descriptionAt(point), noteAt(point), markAt(point)};
-    }
-    return section;
+    if (result.outcome)
+        return outcomeNote(*result.outcome);
+    if (result.awaitsPrediction)
+        return {tr("predict…"), StepList::Note::Style::Link};
+    return {result.isRunning ? u"…"_s : QString()};
 }
 
-StepList::CutPoint::Mark KillPointList::markAt(int point) const
+QString KillPointList::descriptionOf(const QString &place, const Result &result) const
 {
-    using enum StepList::CutPoint::Mark;
-    const FaultPlace &place = m_fault.place;
-    if (point == place.step())
-        return place.fileOp() ? InsideNextStep : Here;
-    if (point == selectedPoint())
-        return Here;
-    return place.isAnywhere() ? Possible : None;
-}
-
-StepList::Note KillPointList::noteAt(int point) const
-{
-    using NoteStyle = StepList::Note::Style;
-    const Result result = m_results.value(point);
-    if (!result.outcome && result.awaitsPrediction)
-        return {tr("predict…"), NoteStyle::Link};
-    if (!result.outcome)
-        return {result.isRunning ? u"…"_s : QString()};
-    const QString word = result.outcome->qualifier == Qualifier::Unanswered ? tr("no result") : verdictWord(*result.outcome);
-    switch (verdictTone(*result.outcome)) {
-    case VerdictTone::Neutral: break;
-    // With a record or without, the effect happened once. The tooltip says which.
-    case VerdictTone::Good: return {verdictWord(Verdict::Once), NoteStyle::Good};
-    case VerdictTone::Warning: return {word, NoteStyle::Warning};
-    case VerdictTone::Bad: return {word, NoteStyle::Bad};
-    }
-    return {word};
-}
-
-QString KillPointList::descriptionAt(int point) const
-{
-    const int own = m_design.killPointCount();
-    const QString label = point < own ? killPointLabel(m_design, point) : relayKillPointLabel(m_design, point - own);
-    const QString place = (m_fault.cutsPower() ? tr("Power cut %1") : tr("Kill %1")).arg(label);
-    const Result result = m_results.value(point);
     if (result.awaitsPrediction)
         return tr("%1. Press Enter to predict its outcome.").arg(place);
     if (!result.outcome)

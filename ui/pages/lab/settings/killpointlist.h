@@ -41,10 +41,8 @@ protected:
 
 private:
     int selectedPoint() const;
-    StepList::Section sectionOf(const QList<Step> &steps, const QList<CommitGroup> &commits, int firstPoint) const;
-    StepList::CutPoint::Mark markAt(int point) const;
-    StepList::Note noteAt(int point) const;
-    QString descriptionAt(int point) const;
+    static StepList::Note noteOf(const Result &result);
+    QString descriptionOf(const QString &place, const Result &result) const;
     QString selectionText() const;
     void pick(int point);
     void showList();
