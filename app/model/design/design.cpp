@@ -37,7 +37,8 @@ QList<CommitGroup> groupsOf(const QList<Step> &steps)
         if (beginsTransaction(step)) {
             begin = i;
         } else if (step == Step::Commit) {
-            groups.append({begin, i});
+            if (begin >= 0) // A draft may lack its BEGIN.
+                groups.append({begin, i});
             begin = -1;
         } else if (begin < 0 && writesFile(step)) {
             groups.append({i, i});

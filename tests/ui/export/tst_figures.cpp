@@ -279,7 +279,7 @@ private Q_SLOTS:
         FigureOptions withOutcomes = options();
         withOutcomes.parts = {FigurePart::Rail, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix};
         const QStringList words = wordsOf(Figure(m_contents["relay killed"], withOutcomes));
-        for (const char *word : {"✕ kill here", "relay", "killed", "before UPDATE outbox", "2 emails", "outbox", "mails", "1 · 1  ×2 duplicate, emails: 2"})
+        for (const char *word : {"kill", "Relay", "relay", "killed", "before UPDATE outbox", "2 emails", "outbox", "mails", "1 · 1  ×2 duplicate, emails: 2"})
             QVERIFY2(words.contains(QString::fromUtf8(word)), word);
         QVERIFY(wordsOf(Figure(m_contents["payment"], options())).contains("charges"));
     }
@@ -703,10 +703,17 @@ private Q_SLOTS:
         QCOMPARE(data.error().subject, "title: U+F0456");
     }
 
-    void fatesHaveTheirSigns()
+    void twoDesignsStandSideBySideWithTheirOutcomes()
     {
-        const QStringList words = wordsOf(Figure(m_contents["comparison"], options()));
-        QVERIFY2(words.contains(verdictSign(Verdict::Duplicate)) && words.contains(verdictSign(Verdict::Lost)), qPrintable(words.join(u' ')));
+        const Figure both(m_contents["comparison"], options());
+        const QStringList words = wordsOf(both);
+        QVERIFY2(words.contains("duplicate") && words.contains("lost"), qPrintable(words.join(u' ')));
+        FigureContent shorter = m_contents["comparison"], longer = shorter;
+        shorter.fates.removeLast();
+        longer.fates.removeFirst();
+        longer.fates << longer.fates.constFirst();
+        QCOMPARE(both.size().height(), Figure(longer, options()).size().height());
+        QVERIFY(Figure(shorter, options()).size().height() < both.size().height());
     }
 
     SLOW void verbWritesFigures()

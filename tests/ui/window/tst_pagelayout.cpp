@@ -194,8 +194,8 @@ private Q_SLOTS:
         fullSpeed();
         showDesigns();
         selectDesignRow(*findDesign(u"queue-done-last"));
-        playDesignFailure(FaultClass::Race);
-        QTRY_VERIFY(now().experiment().sharedRequest && now().hasEnded());
+        playDesignFailure(FaultClass::Kill);
+        QTRY_VERIFY(now().experiment().design.isQueue() && now().hasEnded());
         settle();
         QCOMPARE(now().verdict(), Verdict::Duplicate);
         const QString text = showntrace::rows(*page()).join(u'\n');

@@ -232,6 +232,7 @@ void LessonStage::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
     showPanels();
+    layout()->activate(); // A panel that has just appeared has no place yet.
 }
 
 void LessonStage::changeEvent(QEvent *event)
