@@ -3241,11 +3241,11 @@ email</source>
     </message>
     <message>
         <source>Consumer (a box is one commit)</source>
-        <translation>소비자 (상자 하나가 커밋 하나)</translation>
+        <translation>소비자 (상자 = 커밋 1회)</translation>
     </message>
     <message>
         <source>Worker (a box is one commit)</source>
-        <translation>worker (상자 하나가 커밋 하나)</translation>
+        <translation>worker (상자 = 커밋 1회)</translation>
     </message>
 </context>
 <context>

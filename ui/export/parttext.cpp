@@ -4,7 +4,7 @@
 #include "export/shownpart.h"
 #include "views/durability/levelgridview.h"
 #include "views/durability/settingsgrid.h"
-#include "views/search/sharelist.h"
+#include "pages/classroom/sharelist.h"
 #include "views/tables/tablepanel.h"
 
 #include <QHeaderView>

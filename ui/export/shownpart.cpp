@@ -8,7 +8,7 @@
 #include "views/durability/cutoutcomelist.h"
 #include "views/durability/layersview.h"
 #include "views/durability/levelgridview.h"
-#include "views/search/sharelist.h"
+#include "pages/classroom/sharelist.h"
 #include "views/steps/stepdiagram.h"
 #include "views/tables/tablepanel.h"
 #include "views/timeline/timelineview.h"

@@ -221,7 +221,6 @@ Attack::~Attack() = default;
 void Attack::start()
 {
     const QList<Case> cases = killPointCases(m_base);
-    Q_EMIT phaseStarted(AttackKind::Kill, m_report);
     m_report.parts.append({.kind = AttackKind::Kill});
     Q_EMIT progressed(AttackKind::Kill, 0, int(cases.size()));
     if (m_base.service != ServiceFate::Up && m_base.design.goesOutside()) { // A kill must not be blamed for what this causes.
@@ -289,7 +288,6 @@ void Attack::run(const QList<Case> &cases, const Take &take, const std::function
 /// One search for both kinds: what can happen without a kill is known when the kills begin.
 void Attack::race()
 {
-    Q_EMIT phaseStarted(AttackKind::Race, m_report);
     const ScheduleOptions options{.kills = m_options.last == AttackKind::RaceAndKill, .maxRuns = m_options.mostRuns};
     m_search = std::make_unique<ScheduleSearch>(withRetriesIfUseful(raceOf(m_base, kWorkers)), options, m_folder, m_pool, runsAtATime);
     connect(m_search.get(), &ScheduleSearch::progressed, this, [this](int runs, int open) {
@@ -301,9 +299,6 @@ void Attack::race()
     });
     connect(m_search.get(), &ScheduleSearch::triedWithoutKills, this, [this](const ScheduleReport &report) {
         m_races = report;
-        AttackReport soFar = m_report;
-        soFar.parts.append({AttackKind::Race, report.schedules, schedulesOf(badOf(report)), report.runs, true});
-        Q_EMIT phaseStarted(AttackKind::RaceAndKill, soFar);
     });
     connect(m_search.get(), &ScheduleSearch::finished, this, [this](const ScheduleReport &report) {
         m_search.reset();
@@ -356,7 +351,6 @@ void Attack::loseMessages()
     // Unless message faults were asked for, leave out duplicates: they multiply the states, and a retry is a duplicate too.
     const ScheduleOptions options{.duplicates = m_options.messages, .usualFirst = true, .maxRuns = m_options.mostRuns};
     m_report.omitsDuplicates = !options.duplicates;
-    Q_EMIT phaseStarted(AttackKind::Messages, m_report);
     m_search = std::make_unique<ScheduleSearch>(lossyOf(m_base), options, m_folder, m_pool, runsAtATime);
     connect(m_search.get(), &ScheduleSearch::progressed, this, [this](int runs, int open) { Q_EMIT progressed(AttackKind::Messages, runs, open); });
     connect(m_search.get(), &ScheduleSearch::broke, this, [this](const Enactment &how, Verdict verdict) {
@@ -394,7 +388,6 @@ void Attack::cutPower()
     Experiment base = m_base;
     base.fault.kind = Fault::Kind::PowerCut;
     const QList<Case> cases = killPointCases(base);
-    Q_EMIT phaseStarted(AttackKind::PowerCut, m_report);
     m_report.parts.append({.kind = AttackKind::PowerCut});
     run(cases, [this, count = int(cases.size())](int, const Recording &recording, Verdict verdict) {
         AttackPart &part = m_report.parts.last();

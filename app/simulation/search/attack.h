@@ -114,8 +114,6 @@ public:
 Q_SIGNALS:
     /// open: known and not yet tried; in a race more may be found.
     void progressed(retrylab::AttackKind kind, int runs, int open);
-    /// soFar has the parts of the phases that have ended.
-    void phaseStarted(retrylab::AttackKind kind, const retrylab::AttackReport &soFar);
     /// A way to break it, as soon as there is one. The report may have a shorter one instead, and knows how many end so.
     void found(const retrylab::Weakness &weakness);
     void finished(const retrylab::AttackReport &report);

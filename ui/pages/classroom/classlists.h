@@ -1,7 +1,7 @@
 #pragma once
 
 #include "classroom/results/classroom.h"
-#include "views/search/sharelist.h"
+#include "pages/classroom/sharelist.h"
 
 namespace retrylab {
 

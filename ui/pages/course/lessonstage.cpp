@@ -71,7 +71,7 @@ LessonStage::LessonStage(const QString &workerProgram)
     QVBoxLayout *layout = makePageLayout(*this);
     layout->addWidget(m_choice);
     layout->addLayout(buttons);
-    layout->addWidget(m_steps, 3);
+    layout->addWidget(m_steps, 5);
     layout->addWidget(m_branches);
     layout->addWidget(m_viewer.timelineView(), 6);
     layout->addWidget(m_viewer.slider());

@@ -119,7 +119,7 @@ void DesignColumn::showDesign()
         m_name->setText(design.title());
         m_name->setCursorPosition(0);
     }
-    if (design.id != m_editor->design().id)
+    if (design.id != m_editor->design().id && !m_editor->hasFocus()) // An edit that makes a copy keeps its step.
         m_editor->select(-1);
     m_editor->setDesign(design);
     const auto problem = problemOf(design);

@@ -48,6 +48,7 @@ DesignTable::DesignTable(DesignShelf &shelf, const QString &workerProgram)
     tabThrough(*column);
 
     GuaranteeView &view = m_panel->view();
+    view.allowCompact();
     connect(&view, &GuaranteeView::counterexampleChosen, this, &DesignTable::counterexampleChosen);
     connect(view.selectionModel(), &QItemSelectionModel::currentChanged, this, &DesignTable::takeSelection);
     connect(&m_panel->source(), &GuaranteeSource::changed, this, &DesignTable::showState);

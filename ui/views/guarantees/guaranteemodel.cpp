@@ -2,6 +2,8 @@
 
 #include "guarantees/guaranteetext.h"
 
+#include <utility>
+
 using namespace Qt::StringLiterals;
 
 namespace retrylab {
@@ -17,6 +19,12 @@ void GuaranteeModel::setTable(const GuaranteeTable &table)
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
         Q_EMIT headerDataChanged(Qt::Horizontal, 0, columnCount() - 1); // The language may have changed.
     }
+}
+
+void GuaranteeModel::setCompact(bool compact)
+{
+    if (std::exchange(m_isCompact, compact) != compact)
+        Q_EMIT headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
 }
 
 const Guarantee *GuaranteeModel::guaranteeAt(const QModelIndex &index) const
@@ -61,6 +69,8 @@ QVariant GuaranteeModel::headerData(int section, Qt::Orientation orientation, in
     if (section == 0)
         return tr("Design");
     const auto fault = FaultClass(section - 1);
+    if (m_isCompact && role == Qt::DisplayRole)
+        return faultClassTitle(fault);
     return QString(faultClassTitle(fault) + u'\n' + faultClassSubtitle(fault));
 }
 

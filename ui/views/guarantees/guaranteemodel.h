@@ -16,6 +16,9 @@ public:
     /// Keeps the selection if the designs stay the same.
     void setTable(const GuaranteeTable &table);
     const GuaranteeTable &table() const { return m_table; }
+    /// In a narrow view, only the tooltips have the subtitles of the columns and the cures.
+    void setCompact(bool compact);
+    bool isCompact() const { return m_isCompact; }
     /// Null in the column of titles.
     const Guarantee *guaranteeAt(const QModelIndex &index) const;
 
@@ -27,6 +30,7 @@ public:
 
 private:
     GuaranteeTable m_table;
+    bool m_isCompact = false;
 };
 
 } // namespace retrylab

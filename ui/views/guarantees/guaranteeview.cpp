@@ -18,6 +18,8 @@ namespace retrylab {
 
 namespace {
 
+constexpr int kLinesForCures = 56; ///< The width of a view, in line heights, from which a cure fits on one line.
+
 /// A cell that is searching, the failure with the longest usual label, and that failure with each possible cure.
 QList<Guarantee> likelyResults(const DesignGuarantees &row, const GuaranteeSettings &settings, FaultClass fault)
 {
@@ -76,7 +78,7 @@ public:
     }
 
 private:
-    static constexpr int kPadding = 6;
+    static constexpr int kPadding = 5;
 
     struct Content
     {
@@ -96,9 +98,9 @@ private:
 
     Content contentOf(const QStyleOptionViewItem &option, const Guarantee &cell, const GuaranteeSettings &settings) const
     {
-        Content content{guaranteeLabel(cell), cureText(cell, settings), option.font};
+        Content content{guaranteeLabel(cell), m_model.isCompact() ? QString() : cureText(cell, settings), option.font};
         if (cell.failure) {
-            content.font.setBold(true);
+            content.font.setBold(!m_model.isCompact());
             content.label += m_isInteractive ? u"\u00a0▸"_s : QString();
         }
         return content;
@@ -198,7 +200,8 @@ int GuaranteeView::fitCells()
 {
     constexpr int results = std::tuple_size_v<decltype(kFaultClasses)>;
     const int room = viewport()->width();
-    const int titles = std::min(naturalWidth(0), room * 3 / 10);
+    m_model.setCompact(m_mayBeCompact && width() < kLinesForCures * fontMetrics().height());
+    const int titles = std::min(naturalWidth(0), room * (m_model.isCompact() ? 24 : 30) / 100);
     int headers = 0, widestHeader = 0;
     for (int column = 1; column <= results; ++column) {
         headers += horizontalHeader()->sectionSizeHint(column);
@@ -244,6 +247,7 @@ void GuaranteeView::resizeEvent(QResizeEvent *event)
 {
     QTableView::resizeEvent(event);
     fitCells();
+    scrollTo(currentIndex());
 }
 
 void GuaranteeView::keyPressEvent(QKeyEvent *event)

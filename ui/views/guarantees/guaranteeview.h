@@ -20,6 +20,8 @@ public:
     int fitCells();
     /// The rows then share any height that they do not need.
     void setFillsHeight(bool fills) { m_fillsHeight = fills; }
+    /// Lets a narrow view use GuaranteeModel::setCompact().
+    void allowCompact() { m_mayBeCompact = true; }
     /// Whether no title or result is wrapped.
     bool hasRoomForLabels() const;
 
@@ -35,7 +37,7 @@ private:
     int naturalWidth(int column) const;
 
     GuaranteeModel m_model;
-    bool m_fillsHeight = false;
+    bool m_fillsHeight = false, m_mayBeCompact = false;
 };
 
 } // namespace retrylab

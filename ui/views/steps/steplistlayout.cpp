@@ -14,10 +14,10 @@ namespace {
 // In line heights.
 constexpr qreal kMinStepRow = 1.35, kPreferredStepRow = 1.7, kMaxStepRow = 2.1;
 constexpr qreal kStepRowForTwoNotes = 2; ///< A step's note is half a row away from that of a cut point.
-constexpr qreal kCutPointCentre = 0.7, kCutPointColumn = 1.6, kNoteColumn = 5.6, kGapBeforeNote = 0.7;
+constexpr qreal kCutPointCentre = 0.7, kCutPointColumn = 1.6, kNoteColumn = 5.6, kGapBeforeNote = 0.7, kStepTextLeft = 0.33;
 
 // In pixels.
-constexpr qreal kStepTextLeft = 5, kStepTextRight = 2, kStepListEdge = 2;
+constexpr qreal kStepTextRight = 2, kStepListEdge = 2;
 
 } // namespace
 
@@ -82,7 +82,7 @@ QSizeF StepListLayout::preferredSize() const
         width = std::max(width, titleMetrics.horizontalAdvance(section.title) + 2 * kStepListEdge);
         for (const StepList::Step &step : section.steps) {
             const qreal text = std::ceil(stepMetrics.horizontalAdvance(step.text));
-            width = std::max(width, m_stepsLeft + kStepTextLeft + text + kStepTextRight + roomOfNote(step));
+            width = std::max(width, m_stepsLeft + m_lineHeight * kStepTextLeft + text + kStepTextRight + roomOfNote(step));
         }
     }
     return {width, m_rowCount * std::max(m_minRowHeight, m_lineHeight * kPreferredStepRow)};
@@ -100,7 +100,8 @@ QRectF StepListLayout::stepRect(int step) const
 
 QRectF StepListLayout::stepTextRect(int step) const
 {
-    return stepRect(step).adjusted(kStepTextLeft, 0, m_noteWidth - roomOfNote(m_list.steps().at(step)) - kStepTextRight, 0);
+    return stepRect(step).adjusted(m_lineHeight * kStepTextLeft, 0,
+                                   m_noteWidth - roomOfNote(m_list.steps().at(step)) - kStepTextRight, 0);
 }
 
 qreal StepListLayout::roomOfNote(const StepList::Step &step) const

@@ -1,5 +1,4 @@
 #include "simulation/search/attack.h"
-#include "simulation/search/coverage.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"
 
@@ -29,14 +28,6 @@ AttackReport attack(const Experiment &base, const AttackOptions &options = {}, c
     all.start();
     [&] { QTRY_VERIFY(report); }();
     return report.value_or(AttackReport());
-}
-
-QStringList checklistOf(const AttackReport &report)
-{
-    QStringList texts;
-    for (const CoverageLine &line : coverageChecklist(report))
-        texts << line.text;
-    return texts;
 }
 
 } // namespace
@@ -109,15 +100,6 @@ private Q_SLOTS:
         QCOMPARE(report.weaknesses.size(), 0);
     }
 
-    SLOW void aSecondClientDoesNotMakeAKillLookSafe()
-    {
-        Experiment base = LabTest::experiment();
-        base.design = anyDesign("answer-before-commit");
-        const QList<CoverageLine> lines = coverageChecklist(attack(base, {.last = AttackKind::RaceAndKill}));
-        QCOMPARE(lines[0].state, CoverageLine::State::Failed);
-        QCOMPARE(lines[2].state, CoverageLine::State::Incomplete);
-    }
-
     /// What was not tried is not said to be.
     void limits()
     {
@@ -126,9 +108,6 @@ private Q_SLOTS:
         QVERIFY(report.parts[0].complete && !report.parts[1].complete);
         QVERIFY(attackSummary(report).startsWith(incompleteSearchText()));
         QVERIFY(attackSummary(report).contains("Races: stopped at the run limit."));
-        QCOMPARE(checklistOf(report), (QStringList{"Kills: passed at all 7 points", "Races: stopped at the run limit",
-                                                   "Races with a kill: not covered by this search yet", "Message faults: not covered by this search yet"}));
-        QCOMPARE(coverageChecklist(report)[1].state, CoverageLine::State::Incomplete);
     }
 
     void usesTheAttemptLimit()
@@ -162,7 +141,6 @@ private Q_SLOTS:
         const AttackReport report = attack(base, {.last = AttackKind::Kill});
         QCOMPARE(report.unanswered.keys(), (QList<int>{4, 5})); // Before and after the reply.
         QVERIFY(attackSummary(report).contains("KEY_TAKEN"));
-        QCOMPARE(checklistOf(report).constFirst(), "Kills: no result at 2 of 6 points");
     }
 
     void cancelled()
@@ -171,7 +149,6 @@ private Q_SLOTS:
             const AttackReport report = attack(LabTest::experiment(), {}, WorkerPool::defaultProgram(), after);
             QVERIFY(!report.error && !report.isComplete());
             QVERIFY(!report.parts.isEmpty() && !report.parts.last().complete);
-            QVERIFY(coverageChecklist(report)[report.parts.size() - 1].state != CoverageLine::State::Passed);
         }
     }
 

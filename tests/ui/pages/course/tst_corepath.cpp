@@ -273,7 +273,7 @@ private Q_SLOTS:
         openItem("summary");
         const QAbstractItemModel &table = *find<LessonsView>()->findChild<QTableView *>("guaranteeTable")->model();
         const auto row = [&table] {
-            const QModelIndex first = table.match(table.index(0, 0), Qt::DisplayRole, "outbox and relay").value(0);
+            const QModelIndex first = table.match(table.index(0, 0), Qt::DisplayRole, "outbox and relay", 2).value(1);
             QStringList cells;
             for (int column = 0; column < table.columnCount(); ++column)
                 cells << first.siblingAtColumn(column).data().toString();

@@ -273,6 +273,7 @@ private Q_SLOTS:
     {
         openWith(u"effect-only");
         pressKeys({Qt::Key_End, Qt::Key_Delete});
+        QCOMPARE(editor()->currentItem(), 0); // The selection has survived the copy.
         const QString english = label("designProblem");
         Language::use(QStringLiteral("ko"));
         QTRY_VERIFY(label("designProblem") != english);

@@ -1,6 +1,5 @@
-#include "views/search/sharelist.h"
+#include "pages/classroom/sharelist.h"
 
-#include "widgets/signpainting.h"
 #include "widgets/theme.h"
 
 #include <QEvent>
@@ -52,23 +51,12 @@ public:
         bold.setBold(true);
         const QFontMetrics boldMetrics(bold);
         p->setPen(c.text);
-        const QString extra = row.extra.isEmpty() ? QString() : QStringLiteral("   ") + row.extra;
-        const int room = upper.width() - metrics.horizontalAdvance(row.amount) - em / 2 - metrics.horizontalAdvance(extra);
-        const QString name = boldMetrics.elidedText(row.title, Qt::ElideRight, room);
+        const int room = upper.width() - metrics.horizontalAdvance(row.amount) - em / 2;
         p->setFont(bold);
-        p->drawText(upper, Qt::AlignLeft | Qt::AlignVCenter, name);
+        p->drawText(upper, Qt::AlignLeft | Qt::AlignVCenter, boldMetrics.elidedText(row.title, Qt::ElideRight, room));
         p->setFont(option.font);
-        p->drawText(upper.adjusted(boldMetrics.horizontalAdvance(name), 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, extra);
-
-        const bool isBad = row.mark == Row::Mark::Cross;
-        p->setPen(QPen(isBad ? c.bad : c.dim, 1.8, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
-        const QPointF sign(left + em * 0.35, lower.top() + em * 0.5);
-        if (isBad)
-            paintCross(*p, sign, em * 0.22);
-        else if (row.mark == Row::Mark::Tick)
-            paintTick(*p, sign, em * 0.5);
-        const QRect note = lower.adjusted(row.mark == Row::Mark::None ? 0 : em, 0, 0, 0);
-        p->drawText(note, Qt::TextWordWrap, row.note);
+        p->setPen(c.dim);
+        p->drawText(lower, Qt::TextWordWrap, row.note);
         const QRectF groove(left, lower.bottom() + 4, right - left, 5);
         if (row.share)
             p->fillRect(QRectF(groove.left(), groove.center().y(), groove.width(), 1), c.line); // Thin: an empty one must not look full.
@@ -89,7 +77,7 @@ private:
     static int noteHeight(const QFontMetrics &metrics, const Row &row, int rowWidth)
     {
         const int em = metrics.height();
-        const int width = rowWidth - em * 5 / 2 - 9 - (row.mark == Row::Mark::None ? 0 : em);
+        const int width = rowWidth - em * 5 / 2 - 9;
         return std::max(em, metrics.boundingRect(QRect(0, 0, std::max(em, width), 0), Qt::TextWordWrap, row.note).height());
     }
 
@@ -124,10 +112,9 @@ void ShareList::setRows(const QList<Row> &rows)
     viewport()->update();
 }
 
-void ShareList::setPlaceholder(const QString &text, bool isGood)
+void ShareList::setPlaceholder(const QString &text)
 {
     m_placeholder = text;
-    m_isGood = isGood;
     setAccessibleDescription(count() == 0 ? text : QString());
     viewport()->update();
 }
@@ -155,14 +142,8 @@ void ShareList::paintEvent(QPaintEvent *event)
     QPainter painter(viewport());
     const Colors &c = colorsOf(palette());
     const QRect room = viewport()->rect().adjusted(24, 24, -24, -24);
-    painter.setPen(m_isGood ? c.good : c.dim);
+    painter.setPen(c.dim);
     painter.drawText(room, int(Qt::AlignCenter | Qt::TextWordWrap), m_placeholder);
-    if (!m_isGood)
-        return;
-    const int em = fontMetrics().height();
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(QPen(c.good, em * 0.25, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
-    paintTick(painter, QPointF(room.center()) - QPointF(0, em * 2.5), em * 1.6);
 }
 
 } // namespace retrylab

@@ -17,17 +17,15 @@ class ShareList : public QuietView<QListWidget>
 public:
     explicit ShareList(QWidget *parent = nullptr);
 
-    /// What stands there while there is no row; with a tick, if that is as it should be.
-    void setPlaceholder(const QString &text, bool isGood = false);
+    /// What stands there while there is no row.
+    void setPlaceholder(const QString &text);
 
 protected:
     struct Row
     {
         QString title;  ///< In bold.
-        QString extra;  ///< Beside it.
         QString amount; ///< At the right.
         QString note;   ///< Below.
-        enum class Mark { None, Tick, Cross } mark = Mark::None; ///< Before the note.
         std::optional<double> share; ///< Drawn as a bar, if set.
         QString spoken; ///< For screen readers.
         QString toolTip;
@@ -47,7 +45,6 @@ private:
     class Delegate;
     QList<Row> m_rows;
     QString m_placeholder;
-    bool m_isGood = false;
 };
 
 } // namespace retrylab
