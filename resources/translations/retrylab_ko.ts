@@ -9689,6 +9689,65 @@ email</source>
     </message>
 </context>
 <context>
+    <name>RetentionResult</name>
+    <message>
+        <source>A retry after %1 creates a second job.</source>
+        <translation>%1 뒤에 재시도하면 작업이 중복됩니다.</translation>
+    </message>
+    <message>
+        <source>A retry after %1 is rejected with EXPIRED.</source>
+        <translation>%1 뒤에 재시도하면 EXPIRED로 거절됩니다.</translation>
+    </message>
+    <message>
+        <source>A retry after %1 finds its record and gets REPLAY.</source>
+        <translation>%1 뒤에 재시도하면 완료 기록이 남아 있어 REPLAY를 받습니다.</translation>
+    </message>
+    <message>
+        <source>no reply</source>
+        <translation>응답 없음</translation>
+    </message>
+    <message>
+        <source>1 job</source>
+        <translation>작업 1개</translation>
+    </message>
+    <message>
+        <source>%1 jobs</source>
+        <translation>작업 %1개</translation>
+    </message>
+    <message>
+        <source>The shortest safe retention period is %1.</source>
+        <translation>안전한 최소 보관 기간은 %1입니다.</translation>
+    </message>
+    <message>
+        <source>Allowed retries are unsafe from %1 on.</source>
+        <translation>허용된 재시도도 %1부터는 안전하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>A retry after %1 is safe, but a later one is not.</source>
+        <translation>%1 뒤의 재시도는 안전하지만, 더 늦으면 위험합니다.</translation>
+    </message>
+    <message>
+        <source>Clients may retry for only %1.</source>
+        <translation>재시도 허용 기간은 %1뿐입니다.</translation>
+    </message>
+    <message>
+        <source>Every allowed retry is safe, but this one is too late.</source>
+        <translation>허용된 재시도는 모두 안전하지만, 이번에는 너무 늦었습니다.</translation>
+    </message>
+    <message>
+        <source>From %1 on, a retry does not tell the client its result.</source>
+        <translation>%1부터는 클라이언트가 재시도로 결과를 알 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Every allowed retry is safe, but late ones are rejected.</source>
+        <translation>허용된 재시도는 모두 안전하지만, 늦으면 거절됩니다.</translation>
+    </message>
+    <message>
+        <source>Every allowed retry is safe.</source>
+        <translation>허용된 재시도는 모두 안전합니다.</translation>
+    </message>
+</context>
+<context>
     <name>RunAlignment</name>
     <message>
         <source>killed %1</source>
@@ -18204,32 +18263,12 @@ any level</source>
 <context>
     <name>retrylab::RetentionBand</name>
     <message>
-        <source>clients may retry: %1</source>
-        <translation>재시도 허용: %1</translation>
-    </message>
-    <message>
-        <source>Retry time</source>
-        <translation>재시도 시각</translation>
-    </message>
-    <message>
-        <source>%1 after the first attempt. Records are kept for %2; clients may retry for %3.</source>
-        <translation>첫 시도에서 %1 뒤. 완료 기록 보관 %2, 재시도 허용 %3.</translation>
-    </message>
-    <message>
-        <source>Drag the retry to change its time, or use the arrow keys</source>
-        <translation>재시도를 끌거나 화살표 키를 눌러 시각을 바꿉니다</translation>
-    </message>
-    <message>
         <source>retry after %1</source>
         <translation>%1 뒤에 재시도</translation>
     </message>
     <message>
         <source>attempt 1</source>
         <translation>첫 시도</translation>
-    </message>
-    <message>
-        <source>records kept: %1</source>
-        <translation>완료 기록 보관: %1</translation>
     </message>
     <message>
         <source>rejected as old: %1</source>
@@ -18243,41 +18282,25 @@ any level</source>
         <source>no record at the last moment</source>
         <translation>마지막 순간에는 완료 기록 없음</translation>
     </message>
-</context>
-<context>
-    <name>retrylab::RetentionView</name>
     <message>
-        <source>Keep records</source>
-        <translation>완료 기록 보관</translation>
-    </message>
-    <message>
-        <source>Clients may retry</source>
+        <source>clients may retry</source>
         <translation>재시도 허용</translation>
     </message>
     <message>
-        <source>no reply</source>
-        <translation>응답 없음</translation>
+        <source>records are kept</source>
+        <translation>완료 기록 보관</translation>
     </message>
     <message>
-        <source>Retries</source>
-        <translation>재시도</translation>
+        <source>Time axis</source>
+        <translation>시간 축</translation>
     </message>
     <message>
-        <source>“%1” is not a valid duration. Examples: 90s, 15m, 1h, 7d (maximum 100 years).</source>
-        <translation>‘%1’: 올바른 기간이 아닙니다. 예: 90s, 15m, 1h, 7d(최대 100년).</translation>
+        <source>Drag either bar or the retry. Up and Down choose one of them; Left and Right move it.</source>
+        <translation>막대나 재시도를 끌어 보세요. 위아래 화살표 키로 고르고, 좌우 화살표 키로 옮길 수도 있습니다.</translation>
     </message>
-    <message>
-        <source>Retention period for completion records, such as 90s, 15m, 1h or 7d</source>
-        <translation>완료 기록의 보관 기간. 예: 90s, 15m, 1h, 7d</translation>
-    </message>
-    <message>
-        <source>Retry window: how long a client may keep retrying a request</source>
-        <translation>재시도 허용 기간: 클라이언트가 요청을 재시도할 수 있는 기간</translation>
-    </message>
-    <message>
-        <source>How the server handles a request whose record may have expired</source>
-        <translation>완료 기록이 만료되었을 수 있는 요청을 서버가 처리하는 방식</translation>
-    </message>
+</context>
+<context>
+    <name>retrylab::RetentionColumn</name>
     <message>
         <source>Retry after</source>
         <translation>재시도 시각</translation>
@@ -18287,56 +18310,107 @@ any level</source>
         <translation>재시도를 보내는 시각. 실험 시계를 사용하므로 실제로 기다리지 않습니다.</translation>
     </message>
     <message>
-        <source>treat as new</source>
-        <translation>새 요청으로 처리</translation>
+        <source>Retry window</source>
+        <translation>재시도 허용 기간</translation>
     </message>
     <message>
-        <source>reject as too old</source>
-        <translation>오래된 요청은 거절</translation>
+        <source>Retry window: how long a client may keep retrying a request</source>
+        <translation>재시도 허용 기간: 클라이언트가 요청을 재시도할 수 있는 기간</translation>
     </message>
     <message>
-        <source>The server processes the request and crashes before replying. Drag the retry to any time, then run.</source>
-        <translation>서버가 요청을 처리한 뒤 응답 전에 비정상 종료됩니다. 재시도를 원하는 시각으로 끌고 실행하세요.</translation>
+        <source>Retention period</source>
+        <translation>보관 기간</translation>
     </message>
     <message>
-        <source>Retry after %1: %2. Jobs: %3, records: %4.</source>
-        <translation>%1 뒤에 재시도: %2. 작업 %3, 완료 기록 %4.</translation>
-    </message>
-    <message>
-        <source>Is a late retry still safe?</source>
-        <translation>늦은 재시도도 안전할까요?</translation>
-    </message>
-    <message>
-        <source>How this experiment works</source>
-        <translation>실험 진행 방식</translation>
-    </message>
-    <message>
-        <source>A worker commits the job and its record, and is killed before it replies. The lab clock then jumps to the time of the retry, and expired records are deleted.</source>
-        <translation>worker가 작업과 완료 기록을 커밋한 뒤 응답하기 전에 강제 종료됩니다. 이어서 실험 시계가 재시도 시각으로 이동하고, 만료된 기록이 삭제됩니다.</translation>
-    </message>
-    <message>
-        <source>The server can detect the retry only while the record exists.</source>
-        <translation>서버는 완료 기록이 남아 있는 동안만 재시도를 알아볼 수 있습니다.</translation>
+        <source>Retention period for completion records, such as 90s, 15m, 1h or 7d</source>
+        <translation>완료 기록의 보관 기간. 예: 90s, 15m, 1h, 7d</translation>
     </message>
     <message>
         <source>After expiry</source>
         <translation>만료 후</translation>
     </message>
     <message>
+        <source>Treat as new</source>
+        <translation>새 요청 처리</translation>
+    </message>
+    <message>
+        <source>The server processes any request that has no record</source>
+        <translation>서버가 완료 기록이 없는 요청을 모두 새 요청으로 처리합니다</translation>
+    </message>
+    <message>
+        <source>Reject</source>
+        <translation>거절</translation>
+    </message>
+    <message>
+        <source>The server rejects a request that is as old as the retention period</source>
+        <translation>서버가 보관 기간만큼 오래된 요청을 거절합니다</translation>
+    </message>
+    <message>
+        <source>A worker commits the job and its record, and is killed before it replies. The lab clock then jumps to the time of the retry, and expired records are deleted.</source>
+        <translation>worker가 작업과 완료 기록을 커밋한 뒤 응답하기 전에 강제 종료됩니다. 이어서 실험 시계가 재시도 시각으로 이동하고, 만료된 기록이 삭제됩니다.</translation>
+    </message>
+    <message>
+        <source>This retry arrives without delay. A real system needs a margin for delays and clock differences.</source>
+        <translation>여기서는 재시도가 지연 없이 도착합니다. 실제 시스템에서는 지연과 시계 오차를 감안해 여유를 두어야 합니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::RetentionView</name>
+    <message>
+        <source>Retries</source>
+        <translation>재시도</translation>
+    </message>
+    <message>
         <source>Step through it</source>
         <translation>단계별로 실행</translation>
     </message>
     <message>
-        <source>A second run, with the retry after %1: %2.</source>
-        <translation>%1 뒤의 재시도를 따로 실행한 결과: %2.</translation>
-    </message>
-    <message>
-        <source>This retry did no harm, but a later one did.</source>
-        <translation>이 재시도에는 피해가 없었지만, 더 늦은 재시도에는 있었습니다.</translation>
-    </message>
-    <message>
         <source>Open the experiment in the Lab, paused before the first step</source>
         <translation>첫 단계 앞에서 일시 정지한 상태로 실험을 실험실에서 엽니다</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid duration.</source>
+        <translation>‘%1’: 올바른 기간이 아닙니다.</translation>
+    </message>
+    <message>
+        <source>Examples: 90s, 15m, 1h, 7d (maximum 100 years).</source>
+        <translation>예: 90s, 15m, 1h, 7d(최대 100년).</translation>
+    </message>
+    <message>
+        <source>Running the retries…</source>
+        <translation>재시도 실행 중…</translation>
+    </message>
+    <message>
+        <source>Keep records for %1</source>
+        <translation>%1 동안 보관하기</translation>
+    </message>
+    <message>
+        <source>A record expires the moment it reaches its limit, so it must outlast the retry window</source>
+        <translation>완료 기록은 보관 기간에 도달하는 순간 만료되므로, 재시도 허용 기간보다 오래 보관해야 합니다</translation>
+    </message>
+    <message>
+        <source>Tested retries</source>
+        <translation>테스트한 재시도</translation>
+    </message>
+    <message>
+        <source>Each is a separate run. The result can change only when the record expires, so these runs stand for every allowed retry.</source>
+        <translation>각각 따로 실행했습니다. 결과는 완료 기록이 만료될 때만 달라질 수 있으므로, 이 실행들로 허용된 재시도 전체를 판단합니다.</translation>
+    </message>
+    <message>
+        <source>Open the lesson</source>
+        <translation>수업 열기</translation>
+    </message>
+    <message>
+        <source>Open the lesson on retention periods</source>
+        <translation>보관 기간을 다루는 수업을 엽니다</translation>
+    </message>
+    <message>
+        <source>Add to lecture</source>
+        <translation>강의에 추가</translation>
+    </message>
+    <message>
+        <source>Add this run to the open lecture, or start a new lecture with it</source>
+        <translation>이 실행을 열려 있는 강의에 추가하거나, 이 실행으로 새 강의를 시작합니다</translation>
     </message>
 </context>
 <context>

@@ -26,6 +26,7 @@
 #include "views/steps/fileoptrack.h"
 #include "views/steps/railview.h"
 #include "views/tables/tablepanel.h"
+#include "widgets/printing.h"
 
 #include <QHeaderView>
 #include <QLayout>
@@ -349,12 +350,12 @@ void Figure::addChaos(const QList<ChaosSample> &samples)
 void Figure::addPeriods(const FigureContent &content)
 {
     auto band = std::make_unique<RetentionBand>();
-    band->setRetention(*content.retention);
-    for (auto it = content.outcomes.cbegin(); it != content.outcomes.cend(); ++it) {
-        if (const auto judgement = it->judgement())
-            band->addResult(content.cases[it.key()].experiment.retryAfterSeconds.value_or(0), *judgement);
-    }
-    band->setRetryAt(content.run ? content.run->experiment.retryAfterSeconds.value_or(0) : content.retryAtSeconds);
+    QMap<qint64, Outcome> outcomes;
+    for (auto it = content.outcomes.cbegin(); it != content.outcomes.cend(); ++it)
+        outcomes.insert(content.cases[it.key()].experiment.retryAfterSeconds.value_or(0), *it);
+    const qint64 retrySeconds = content.run ? content.run->experiment.retryAfterSeconds.value_or(0) : content.retryAtSeconds;
+    band->showResult({*content.retention, retrySeconds}, outcomes);
+    setBeingPrinted(*band, true);
     add(std::make_unique<PanelBlock>(m_look, std::move(band), nullptr, m_look.em() * RetentionBand::minimumEms));
 }
 

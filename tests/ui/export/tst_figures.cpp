@@ -427,7 +427,7 @@ private Q_SLOTS:
                 QPainter painter(&probe);
                 figure.paint(painter);
                 painter.end();
-                QVERIFY(!wordsOf(figure).filter("records kept").isEmpty());
+                QVERIFY(!wordsOf(figure).filter("records are kept").isEmpty());
                 for (const auto &one : probe.words()) {
                     for (const auto &other : probe.words())
                         QVERIFY2(&one == &other || !one.box.intersects(other.box), qPrintable(one.text + " / " + other.text));
@@ -446,26 +446,27 @@ private Q_SLOTS:
         band.render(&painter);
         painter.end();
         const auto isBeforeAxis = [&band](const TextProbe::Word &word) {
-            return word.text.contains(": ") && word.box.left() >= 0 && word.box.right() < band.placeOf(0).x();
+            return word.box.left() >= 0 && word.box.right() < band.pointOf(0).x();
         };
-        QCOMPARE(std::ranges::count_if(probe.words(), isBeforeAxis), 2);
+        QCOMPARE(std::ranges::count_if(probe.words(), isBeforeAxis), 4); // A name and a value each.
     }
 
     void retryLineEndsOnlyOnItsOwnResult()
     {
         RetentionBand band;
         band.resize(band.sizeHint());
-        band.addResult(3540, Verdict::Once);
-        band.addResult(3600, Verdict::Duplicate);
         const auto markersAtOneHour = [&band](qint64 retryAt) {
-            band.setRetryAt(retryAt);
+            QMap<qint64, Outcome> outcomes;
+            outcomes[3540].verdict = Verdict::Once;
+            outcomes[3600].verdict = Verdict::Duplicate;
+            band.showResult({.retrySeconds = retryAt}, outcomes);
             TextProbe probe(band.size());
             QPainter painter(&probe);
             band.render(&painter);
             painter.end();
             QString signs;
             for (const TextProbe::Word &word : probe.words()) {
-                if (word.box.contains(band.placeOf(3600)))
+                if (word.box.contains(band.pointOf(3600)))
                     signs += word.text;
             }
             return signs;

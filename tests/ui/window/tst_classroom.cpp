@@ -152,18 +152,11 @@ private Q_SLOTS:
         dialog->close();
     }
 
-    /// Before anything was run, the periods alone.
     void figureOfRetention()
     {
         open();
         m_window->showPage(MainWindow::Page::Retention);
-        key(Qt::Key_E, Qt::ControlModifier);
-        QVERIFY(find<FigureDialog>()->findChild<QCheckBox *>("periods"));
-        QVERIFY(!find<FigureDialog>()->findChild<QCheckBox *>("timeline"));
-        find<FigureDialog>()->close();
-        QTRY_VERIFY(!find<FigureDialog>());
-        press("run");
-        QTRY_VERIFY(headlineDetail().contains("NEW"));
+        QTRY_VERIFY(!find<Pages>()->current()->runs().isEmpty());
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         key(Qt::Key_E, Qt::ControlModifier);

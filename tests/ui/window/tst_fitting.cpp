@@ -310,7 +310,6 @@ private Q_SLOTS:
         look("power cut, all settings");
         turnTo(MainWindow::Page::Retention);
         look("retention, at first");
-        press("run");
         QTRY_VERIFY(find<Pages>()->current()->findChild<QTableView *>("jobs")->model()->rowCount() > 0);
         look("retention, after a run");
         QCOMPARE(m_window->size(), size);

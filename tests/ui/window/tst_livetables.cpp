@@ -1,5 +1,4 @@
 #include "pages/lab/state/playbackmodel.h"
-#include "pages/retention/retentionband.h"
 #include "ui/window/pagestest.h"
 #include "ui/window/showntrace.h"
 #include "views/explanation/headlinebar.h"
@@ -204,8 +203,8 @@ private Q_SLOTS:
         turnTo(MainWindow::Page::Retention);
         auto *slider = find<QSlider>("retentionRewind");
         QTRY_VERIFY(slider->maximum() > 0);
-        const auto rows = [slider](const char *table) {
-            const auto *model = slider->parent()->findChild<QTableView *>(table)->model();
+        const auto rows = [this](const char *table) {
+            const auto *model = find<Pages>()->current()->findChild<QTableView *>(table)->model();
             return model->match(model->index(0, 0), RowsModel::GhostRole, false, -1, Qt::MatchExactly).size();
         };
         QStringList counts;
@@ -213,7 +212,7 @@ private Q_SLOTS:
             slider->setValue(position);
             counts << QStringLiteral("%1,%2").arg(rows("jobs")).arg(rows("requests"));
             const auto [title, detail] = slider->parent()->findChild<HeadlineBar *>()->lines();
-            QVERIFY2(title.contains("2 jobs") && detail.contains("Jobs: 2, records: 1."), qPrintable(title + detail));
+            QVERIFY2(title.contains("creates a second job"), qPrintable(title + detail));
         }
         counts.removeDuplicates();
         QCOMPARE(counts, (QStringList{"0,0", "1,1", "1,0", "2,1"}));
@@ -224,14 +223,12 @@ private Q_SLOTS:
         turnTo(MainWindow::Page::Retention);
         auto *slider = find<QSlider>("retentionRewind");
         QTRY_VERIFY(slider->maximum() > 0);
-        const QWidget &page = *slider->parentWidget();
-        const auto *band = page.findChild<RetentionBand *>();
+        const QWidget &page = *find<Pages>()->current();
         const auto *jobs = page.findChild<QTableView *>("jobs")->model();
         for (int position = 0; position <= slider->maximum(); ++position) {
             slider->setValue(position);
             QCOMPARE(showntrace::rows(page).filter("the key is gone").size(), 1);
-            QCOMPARE(page.findChild<QLabel *>("whyTitle")->text(), "The record was deleted");
-            QVERIFY(band->itemText(band->currentItem()).contains("duplicate"));
+            QVERIFY(page.findChild<QLabel *>("testedRetries")->text().contains("3 h: NEW, 2 jobs"));
         }
         QCOMPARE(jobs->index(1, 0).data().toString(), "copy of 1");
     }

@@ -2,23 +2,17 @@
 #include "narration/why.h"
 #include "pages/lab/labview.h"
 #include "pages/lab/reconcilebar.h"
-#include "pages/retention/retentionband.h"
-#include "pages/retention/retentionview.h"
 #include "ui/window/windowtest.h"
-#include "views/explanation/headlinebar.h"
 
 #include <QCheckBox>
-#include <QLineEdit>
 #include <QPushButton>
 
 using namespace retrylab;
 
-/// Mail, payment and retention in the real window.
+/// Mail, payment and the clock in the real window.
 class TestOutsideWorld : public QObject, private WindowTest
 {
     Q_OBJECT
-
-    RetentionView *retention() const { return m_window->findChild<RetentionView *>(); }
 
 private Q_SLOTS:
     void initTestCase() { nameTheTest(); }
@@ -99,56 +93,6 @@ private Q_SLOTS:
         QCOMPARE(m_window->view().experiment().fault.place.relayStep(), std::nullopt);
     }
 
-    void retryIsDragged_data()
-    {
-        QTest::addColumn<QString>("language");
-        QTest::newRow("English") << "en";
-        QTest::newRow("Korean") << "ko";
-    }
-    void retryIsDragged()
-    {
-        QFETCH(QString, language);
-        open();
-        Language::use(language);
-        m_window->showPage(MainWindow::Page::Retention);
-        auto *band = retention()->findChild<RetentionBand *>();
-        const auto ask = [&](qint64 hours) {
-            QTest::mousePress(band, Qt::LeftButton, {}, band->placeOf(2 * 3600));
-            QTest::mouseMove(band, band->placeOf(hours * 3600));
-            QTest::mouseRelease(band, Qt::LeftButton, {}, band->placeOf(hours * 3600));
-            // Offscreen, a move comes without its button.
-            QTest::mouseClick(band, Qt::LeftButton, {}, band->placeOf(hours * 3600));
-            QCOMPARE(band->retryAt(), hours * 3600);
-            const auto before = band->results().size();
-            QTRY_VERIFY(canRunPage());
-            press("run");
-            QTRY_COMPARE(band->results().size(), before + 1);
-        };
-        ask(3);
-        QCOMPARE(band->results().value(3 * 3600).verdict, Verdict::Duplicate);
-        find<QLineEdit>("keepPeriod")->setText(QStringLiteral("4h"));
-        QVERIFY(band->results().isEmpty()); // They told of other periods.
-        QVERIFY(!headlineDetail().contains(QStringLiteral("NEW")));
-        ask(3);
-        QCOMPARE(band->results().value(3 * 3600).verdict, Verdict::Once);
-        const HeadlineBar *banner = retention()->findChild<HeadlineBar *>();
-        QVERIFY(!banner->headline().verdict && headlineDetail().contains(verdictWord(Verdict::Duplicate)));
-        find<QLineEdit>("retryWindow")->setText(QStringLiteral("4h")); // The last allowed retry just misses its record.
-        ask(3);
-        QVERIFY(!banner->headline().verdict);
-        find<QLineEdit>("retryWindow")->setText(QStringLiteral("239m"));
-        ask(3);
-        QVERIFY(banner->headline().verdict == Verdict::Once);
-        find<QLineEdit>("retryWindow")->setText(QStringLiteral("1d"));
-        find<QComboBox>("policy")->setCurrentIndex(1);
-        ask(5);
-        QCOMPARE(band->results().value(5 * 3600).verdict, Verdict::Once);
-        QVERIFY(headlineDetail().contains(QStringLiteral("EXPIRED")));
-        band->setFocus();
-        QTest::keyClick(band, Qt::Key_End);
-        QCOMPARE(band->retryAt(), band->span());
-    }
-
     /// By hand in the lab: the request, then two hours on, then the retry.
     void clockIsMoved()
     {
@@ -170,18 +114,6 @@ private Q_SLOTS:
         settle();
         QCOMPARE(now().clients().constFirst().reply->kind, ReplyKind::New);
         QCOMPARE(now().counts(), (Counts{2, 1}));
-    }
-
-    void badPeriodIsSaid()
-    {
-        open();
-        m_window->showPage(MainWindow::Page::Retention);
-        for (const char *wrong : {"-1h", "", "soon", "0", "99999999999999999999d", "1h1d"}) {
-            find<QLineEdit>("keepPeriod")->setText(QString::fromUtf8(wrong));
-            QVERIFY2(!canRunPage(), wrong);
-        }
-        find<QLineEdit>("keepPeriod")->setText(QStringLiteral("90m"));
-        QVERIFY(canRunPage());
     }
 };
 

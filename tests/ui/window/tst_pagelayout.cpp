@@ -144,7 +144,7 @@ private Q_SLOTS:
         savePicture("commit");
         turnTo(MainWindow::Page::Retention);
         QTRY_VERIFY(page()->findChild<QTableView *>("jobs")->model()->rowCount() > 0);
-        QTRY_COMPARE(primaryActions(), QStringList{"run"});
+        QTRY_COMPARE(primaryActions(), QStringList());
         savePicture("retention");
         for (const auto *table : page()->findChildren<QTableView *>())
             QTRY_VERIFY(table->horizontalScrollBar()->maximum() == 0 && table->verticalScrollBar()->maximum() == 0);
@@ -265,20 +265,6 @@ private Q_SLOTS:
         const auto *layers = page()->findChild<LayersView *>();
         QVERIFY(layers->isVisible() && page()->findChild<QListWidget *>("cutOutcomes")->isVisible());
         QTRY_VERIFY(layers->height() >= layers->minimumSizeHint().height());
-    }
-
-    void retentionKeepsItsTablesBeforeARun()
-    {
-        openWindow({1366, 768});
-        turnTo(MainWindow::Page::Retention);
-        const auto *jobs = page()->findChild<QTableView *>("jobs");
-        QTRY_VERIFY(jobs->model()->rowCount() > 0);
-        find<QLineEdit>("keepPeriod")->setText("2h");
-        find<QLineEdit>("askAgainAt")->setText("5h");
-        QCOMPARE(jobs->model()->rowCount(), 0);
-        QVERIFY(jobs->isVisible() && page()->findChild<WhyPanel *>()->isVisible());
-        QCOMPARE(find<QSlider>("retentionRewind")->maximum(), 0);
-        savePicture("retention-before");
     }
 
     void theListOfFailuresIsFollowedByAnExplanation()

@@ -242,23 +242,17 @@ private Q_SLOTS:
         QVERIFY(s_spoken.constLast().contains("soon"));
     }
 
-    /// Pressed twice by Space, the button runs twice, and no other is pressed.
     void retentionByKeys()
     {
         open();
         turnTo(MainWindow::Page::Retention);
-        QCOMPARE(titleOf(find<QComboBox>("policy")), "After expiry");
-        auto *run = find<RunBar>()->buttonFor(find<QAction>("run"));
-        reach(run);
-        QTRY_VERIFY(timesSpoken("Retry after") == 1 &&
-                    !find<Pages>()->current()->testAttribute(Qt::WA_SetCursor)); // The page runs when it opens.
-        for (int time = 1; time <= 2; ++time) {
-            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Space);
-            QCOMPARE(QApplication::focusWidget(), run);
-        }
-        QTRY_COMPARE(timesSpoken("Retry after"), 3);
-        QCOMPARE(QApplication::focusWidget(), run);
-        QVERIFY(run->isVisible());
+        QCOMPARE(titleOf(find<QLineEdit>("keepPeriod")), "Retention period");
+        QTRY_COMPARE(timesSpoken("A retry after 3 h creates a second job."), 1);
+        auto *band = find<RetentionBand>();
+        reach(band);
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Home);
+        QTRY_COMPARE(timesSpoken("A retry after 1 s is safe"), 1);
+        QCOMPARE(QApplication::focusWidget(), band);
     }
 
     void retentionTablesHaveDistinctNames()
@@ -310,7 +304,7 @@ private Q_SLOTS:
         hearPlaces(&showntrace::view(m_window->view()), {Qt::Key_Home, Qt::Key_Down, Qt::Key_Down, Qt::Key_End});
         hearPlaces(find<QSlider>("rewind"), {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right});
         turnTo(MainWindow::Page::Retention);
-        hearPlaces(find<RetentionBand>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_PageUp});
+        hearPlaces(find<RetentionBand>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_PageUp, Qt::Key_Down});
         turnTo(MainWindow::Page::Lab);
         click<QToolButton>("compareLevels");
         QTRY_VERIFY(find<LevelGridView>()->itemCount() > 0 && find<LevelGridView>()->grid().isComplete());

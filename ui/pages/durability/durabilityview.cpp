@@ -7,7 +7,7 @@
 #include "pages/durability/safetycolumn.h"
 #include "views/explanation/headlinebar.h"
 #include "widgets/card.h"
-#include "widgets/fieldcolumn.h"
+#include "widgets/pagecolumns.h"
 #include "widgets/textwidgets.h"
 
 #include <QDir>
@@ -29,23 +29,6 @@ FileSettings modeAndLevelOf(const FileSettings &file)
 {
     return {file.journal, file.synchronous};
 }
-
-QScrollArea *makeWhiteColumn(QWidget *content)
-{
-    content->setBackgroundRole(QPalette::Base);
-    content->setAutoFillBackground(true);
-    return new FieldColumn(content);
-}
-
-/// The line between two columns.
-class ColumnLine : public QWidget
-{
-public:
-    ColumnLine() { setFixedWidth(1); }
-
-protected:
-    void paintEvent(QPaintEvent *) override { QPainter(this).fillRect(rect(), colorsOf(palette()).line); }
-};
 
 } // namespace
 

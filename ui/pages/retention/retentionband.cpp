@@ -5,279 +5,344 @@
 #include "widgets/theme.h"
 #include "widgets/verdictpainting.h"
 
-#include <QEvent>
 #include <QKeyEvent>
 #include <QMouseEvent>
 #include <QPainter>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
+#include <utility>
 
 namespace retrylab {
 
 namespace {
-// Heights in lines of text, from the top.
-constexpr qreal kPill = 0.2, kWindow = 2.0, kKeep = 3.8, kBand = 1.5, kDanger = 5.45, kAxis = 7.4, kHeight = 10.2, kBandMargin = 1.6;
 
-QString shortText(qint64 seconds) { return durationText(seconds * 1000); }
+// In line heights, from the top.
+constexpr std::array kHandleCentres{0.9, 2.9, 5.1};
+constexpr qreal kHandleHeight = 1.5, kUncoveredTextTop = 6.05, kTimeAxisTop = 7.9, kBandHeight = 9.8;
+
+qint64 &secondsOf(RetentionSettings &settings, RetentionBand::Handle handle)
+{
+    if (handle == RetentionBand::Retry)
+        return settings.retrySeconds;
+    return handle == RetentionBand::Window ? settings.periods.windowSeconds : settings.periods.keepSeconds;
 }
 
-RetentionBand::RetentionBand(QWidget *parent) : QWidget(parent)
+qint64 handleSeconds(RetentionSettings settings, RetentionBand::Handle handle)
+{
+    return secondsOf(settings, handle);
+}
+
+/// The shortest round duration that divides `seconds` into at most this many parts.
+qint64 roundDuration(qint64 seconds, int parts)
+{
+    constexpr qint64 hour = 3600, day = 24 * hour, year = 365 * day;
+    constexpr std::array<qint64, 14> units{1,        5,        15,  60,      300,      900,  hour,
+                                           3 * hour, 6 * hour, day, 7 * day, 30 * day, year, 10 * year};
+    return *std::find_if(units.begin(), units.end() - 1, [=](qint64 unit) { return seconds / unit <= parts; });
+}
+
+/// Leaves room to drag beyond the latest of the three.
+qint64 axisSpanFor(const RetentionSettings &settings)
+{
+    const qint64 latest = std::max({settings.retrySeconds, settings.periods.windowSeconds, settings.periods.keepSeconds});
+    const qint64 tick = roundDuration(latest, 8);
+    return (latest / tick + 2) * tick;
+}
+
+qint64 dragStepFor(qint64 span)
+{
+    return roundDuration(span, 150);
+}
+
+QFont boldBandFont(QFont font)
+{
+    font.setBold(true);
+    return font;
+}
+
+} // namespace
+
+RetentionBand::RetentionBand()
 {
     setFocusPolicy(Qt::StrongFocus);
-    setCursor(Qt::PointingHandCursor);
+    setMouseTracking(true);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    describe();
+    retranslate();
 }
 
-void RetentionBand::setRetention(const Retention &retention)
+void RetentionBand::showResult(const RetentionSettings &settings, const QMap<qint64, Outcome> &outcomes)
 {
-    if (retention == m_retention)
-        return;
-    m_retention = retention;
-    m_results.clear();
-    describe();
+    m_shown = settings;
+    m_outcomes = outcomes;
     update();
 }
 
-void RetentionBand::setRetryAt(qint64 seconds)
+void RetentionBand::setWanted(const RetentionSettings &settings)
 {
-    m_at = seconds;
-    describe();
-    update();
-}
-
-void RetentionBand::addResult(qint64 at, const Judgement &verdict)
-{
-    m_results.insert(at, verdict);
-    update();
+    m_wanted = settings;
 }
 
 qint64 RetentionBand::span() const
 {
-    const qint64 longest = std::max({m_retention.keepSeconds, m_retention.windowSeconds, qint64(1)});
-    return std::max({longest + std::max<qint64>(1, longest / 12), m_at, m_results.isEmpty() ? 0 : m_results.lastKey()});
+    return m_drag ? m_drag->span : axisSpanFor(m_shown);
 }
 
-qreal RetentionBand::em() const { return fontMetrics().height(); }
-
-QString RetentionBand::windowLabel() const
-{
-    return tr("clients may retry: %1").arg(shortText(m_retention.windowSeconds));
-}
-
-QString RetentionBand::keepLabel() const
-{
-    return tr("records kept: %1").arg(shortText(m_retention.keepSeconds));
-}
-
-/// The labels of the bands are left of the axis, where neither the retry nor the unsafe period can cross them.
-qreal RetentionBand::labelWidth() const
-{
-    return std::max(fontMetrics().horizontalAdvance(windowLabel()), fontMetrics().horizontalAdvance(keepLabel())) + em() * 0.8;
-}
-
+/// The labels of the bars are left of the axis, where nothing crosses them. The axis must not move while a value changes.
 qreal RetentionBand::x(qint64 seconds) const
 {
-    const qreal left = labelWidth();
-    return left + (width() - left - kBandMargin * em()) * qreal(seconds) / qreal(span());
+    qreal left = 0;
+    for (const Handle bar : {Window, Keep}) {
+        const QString value = durationText(handleSeconds(m_shown, bar) * 1000);
+        left = std::max({left, QFontMetricsF(font()).horizontalAdvance(nameOf(bar)),
+                         QFontMetricsF(boldBandFont(font())).horizontalAdvance(value)});
+    }
+    left += em() * 0.8;
+    return left + (width() - left - em()) * qreal(seconds) / qreal(span());
 }
 
-QPoint RetentionBand::placeOf(qint64 seconds) const
+QPoint RetentionBand::pointOf(qint64 seconds, Handle row) const
 {
-    return {int(std::lround(x(seconds))), int(kAxis * em())};
+    return QPointF(x(seconds), (row == Retry ? kTimeAxisTop : kHandleCentres.at(row)) * em()).toPoint();
 }
 
-/// What a person would call a step at this scale.
-qint64 RetentionBand::step() const
+QString RetentionBand::nameOf(Handle bar) const
 {
-    for (qint64 one : {1, 10, 60, 300, 900, 3600, 6 * 3600})
-        if (span() / one <= 120)
-            return one;
-    return std::max<qint64>(86'400, span() / 120 / 86'400 * 86'400);
+    return bar == Window ? tr("clients may retry") : tr("records are kept");
 }
 
-void RetentionBand::move(qint64 seconds)
+QString RetentionBand::retryText(qint64 seconds) const
 {
-    const qint64 to = std::clamp<qint64>(seconds, 1, span());
-    if (to == m_at)
+    return tr("retry after %1").arg(durationText(seconds * 1000));
+}
+
+/// The whole bar, or the label of the retry.
+QRectF RetentionBand::boxOf(Handle handle) const
+{
+    const qreal end = x(handleSeconds(m_shown, handle)), top = (kHandleCentres.at(handle) - kHandleHeight / 2) * em();
+    if (handle != Retry)
+        return {x(0), top, end - x(0), kHandleHeight * em()};
+    const qreal wide = QFontMetricsF(boldBandFont(font())).horizontalAdvance(retryText(m_shown.retrySeconds)) + em();
+    return {std::max(2.0, std::min(end - wide / 2, width() - wide - 2)), top, wide, kHandleHeight * em()};
+}
+
+std::optional<RetentionBand::Handle> RetentionBand::handleAt(const QPointF &point) const
+{
+    for (const Handle handle : {Retry, Window, Keep}) {
+        if (boxOf(handle).adjusted(-em() / 2, -em() / 4, em(), em() / 4).contains(point))
+            return handle;
+    }
+    return std::nullopt;
+}
+
+void RetentionBand::moveTo(Handle handle, qint64 seconds)
+{
+    const qint64 valid = std::clamp<qint64>(seconds, 1, Retention::longestSeconds);
+    if (std::exchange(secondsOf(m_wanted, handle), valid) == valid)
         return;
-    setRetryAt(to);
     announceCurrentItem();
-    Q_EMIT retryMoved(to);
+    update();
+    Q_EMIT settingsPicked(m_wanted);
+}
+
+/// A time between two steps goes to the next whole step first.
+void RetentionBand::moveBy(Handle handle, int steps)
+{
+    const qint64 step = dragStepFor(axisSpanFor(m_wanted)), seconds = handleSeconds(m_wanted, handle);
+    moveTo(handle, ((steps > 0 ? seconds : seconds + step - 1) / step + steps) * step);
 }
 
 void RetentionBand::mousePressEvent(QMouseEvent *event)
 {
-    if (event->button() == Qt::LeftButton)
+    if (event->button() != Qt::LeftButton)
+        return;
+    const auto grabbed = handleAt(event->position());
+    m_handle = grabbed.value_or(Retry);
+    m_drag = Drag{span(), grabbed ? x(handleSeconds(m_shown, m_handle)) - event->position().x() : 0};
+    if (!grabbed)
         mouseMoveEvent(event);
+    update();
 }
 
 void RetentionBand::mouseMoveEvent(QMouseEvent *event)
 {
-    if (!(event->buttons() & Qt::LeftButton))
-        return;
-    const qreal seconds = (event->position().x() - x(0)) / std::max(1.0, x(span()) - x(0)) * qreal(span());
-    move(qint64(std::llround(seconds / qreal(step()))) * step());
+    if (!m_drag)
+        return setCursor(handleAt(event->position()) ? Qt::SizeHorCursor : Qt::PointingHandCursor);
+    const qreal share = (event->position().x() + m_drag->offset - x(0)) / std::max(1.0, x(span()) - x(0));
+    const qint64 step = dragStepFor(span());
+    moveTo(m_handle, std::llround(std::min(share, 1.0) * qreal(span()) / qreal(step)) * step);
+}
+
+void RetentionBand::mouseReleaseEvent(QMouseEvent *)
+{
+    m_drag.reset();
+    update();
 }
 
 void RetentionBand::keyPressEvent(QKeyEvent *event)
 {
     switch (event->key()) {
-    case Qt::Key_Left: return move(m_at - step());
-    case Qt::Key_Right: return move(m_at + step());
-    case Qt::Key_PageDown: return move(m_at - 10 * step());
-    case Qt::Key_PageUp: return move(m_at + 10 * step());
-    case Qt::Key_Home: return move(1);
-    case Qt::Key_End: return move(span());
-    default: QWidget::keyPressEvent(event);
+    case Qt::Key_Left: return moveBy(m_handle, -1);
+    case Qt::Key_Right: return moveBy(m_handle, 1);
+    case Qt::Key_PageDown: return moveBy(m_handle, -10);
+    case Qt::Key_PageUp: return moveBy(m_handle, 10);
+    case Qt::Key_Home: return moveTo(m_handle, 1);
+    case Qt::Key_End: return moveTo(m_handle, m_wanted.periods.windowSeconds);
+    case Qt::Key_Up: m_handle = m_handle == Keep ? Window : Retry; break;
+    case Qt::Key_Down: m_handle = m_handle == Retry ? Window : Keep; break;
+    default: return QWidget::keyPressEvent(event);
     }
+    announceCurrentItem();
+    update();
 }
 
-void RetentionBand::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        describe();
-    if (event->type() == QEvent::FontChange)
-        updateGeometry();
-}
-
-void RetentionBand::describe()
-{
-    setAccessibleName(tr("Retry time"));
-    setAccessibleDescription(tr("%1 after the first attempt. Records are kept for %2; clients may retry for %3.")
-                                 .arg(shortText(m_at), shortText(m_retention.keepSeconds), shortText(m_retention.windowSeconds)));
-    setToolTip(tr("Drag the retry to change its time, or use the arrow keys"));
-}
-
-/// The one that is reached need not be a whole number of steps.
 QString RetentionBand::itemText(int place) const
 {
-    const qint64 at = place == currentItem() ? m_at : place * step();
-    const QString text = tr("retry after %1").arg(shortText(at));
-    const auto found = m_results.constFind(at);
-    return found == m_results.cend()  ? text : text + QStringLiteral(": ") + verdictWord(*found);
+    const qint64 seconds = handleSeconds(m_wanted, Handle(place));
+    return place == Retry ? retryText(seconds) : nameOf(Handle(place)) + QStringLiteral(": ") + durationText(seconds * 1000);
 }
 
-QSize RetentionBand::sizeHint() const { return {720, int(std::ceil(kHeight * em()))}; }
-QSize RetentionBand::minimumSizeHint() const { return {int(minimumEms * em()), int(std::ceil(kHeight * em()))}; }
-
-void RetentionBand::paintBand(QPainter &p, qreal y, qint64 until, const QString &text, const QColor &ink, const QColor &fill) const
+QSize RetentionBand::sizeHint() const
 {
-    const QRectF box(QPointF(x(0), y * em()), QPointF(x(until), (y + kBand) * em()));
-    p.setPen(QPen(ink, 1.4));
-    p.setBrush(fill);
-    p.drawRoundedRect(box, 4, 4);
-    p.setPen(ink);
-    p.drawText(QRectF(0, box.top(), box.left() - em() * 0.4, box.height()), Qt::AlignRight | Qt::AlignVCenter, text);
+    return minimumSizeHint().expandedTo({720, 0});
 }
 
-void RetentionBand::paintDanger(QPainter &p, const Colors &c) const
+QSize RetentionBand::minimumSizeHint() const
 {
-    if (m_retention.dangerSeconds() == 0)
+    return QSizeF(minimumEms * em(), kBandHeight * em()).toSize();
+}
+
+bool RetentionBand::showsFocusOn(Handle handle) const
+{
+    return handle == m_handle && hasFocus() && !isBeingPrinted(*this);
+}
+
+/// The allowed retries that find no record.
+void RetentionBand::paintUncovered(QPainter &painter) const
+{
+    const Retention &periods = m_shown.periods;
+    if (periods.coversAllRetries())
         return;
-    const bool refuses = m_retention.policy == Retention::Policy::Refuse;
-    const QColor ink = refuses ? c.warn : c.bad;
-    const QRectF box(QPointF(x(m_retention.keepSeconds), (kWindow - 0.25) * em()),
-                     QPointF(x(m_retention.windowSeconds), (kAxis + 0.1) * em()));
-    p.fillRect(box, refuses ? c.warnFill : c.badFill);
-    QColor hatch = ink;
-    hatch.setAlphaF(0.25F);
-    p.fillRect(box, QBrush(hatch, Qt::BDiagPattern));
-    p.setPen(QPen(ink, 1.2, Qt::DashLine));
-    p.drawLine(box.topLeft(), box.bottomLeft());
-    p.drawLine(box.topRight(), box.bottomRight());
+    const Colors &colors = colorsOf(palette());
+    const bool rejects = periods.policy == Retention::Policy::Refuse;
+    const QColor ink = rejects ? colors.warn : colors.bad, fill = rejects ? colors.warnFill : colors.badFill;
+    const QRectF box(QPointF(x(periods.keepSeconds), boxOf(Window).bottom()),
+                     QPointF(x(periods.windowSeconds), kTimeAxisTop * em()));
+    painter.fillRect(box, fill);
+    painter.setPen(QPen(ink, 1.2, Qt::DashLine));
+    painter.drawLine(box.topLeft(), box.bottomLeft());
+    painter.drawLine(box.topRight(), box.bottomRight());
+
+    const QString length = durationText(periods.dangerSeconds() * 1000);
+    QString text = (rejects ? tr("rejected as old: %1") : tr("unsafe: no record for %1")).arg(length);
+    if (periods.dangerSeconds() == 0)
+        text = tr("no record at the last moment");
+    const qreal wide = fontMetrics().horizontalAdvance(text) + em(), retry = x(m_shown.retrySeconds);
+    QRectF label(std::max(0.0, box.right() - wide), kUncoveredTextTop * em(), wide, em() * 1.15);
+    if (retry > label.left() && retry < label.right()) // The retry's line must not cross it.
+        label.moveLeft(retry >= wide ? retry - wide : retry);
+    painter.drawText(label, Qt::AlignCenter, text);
 }
 
-void RetentionBand::paintAxis(QPainter &p, const Colors &c) const
+void RetentionBand::paintBar(QPainter &painter, Handle bar, const QColor &ink, const QColor &fill) const
 {
-    const qreal y = kAxis * em();
-    p.setPen(QPen(c.line, 1.6));
-    p.drawLine(QPointF(x(0), y), QPointF(x(span()), y));
-    p.setPen(c.dim);
-    // The ends of the periods matter more than even steps.
-    QList<qint64> ticks{0, m_retention.windowSeconds, m_retention.keepSeconds};
-    constexpr qint64 kDay = 86'400;
-    qint64 even = 1;
-    for (qint64 one : {5LL, 15LL, 60LL, 300LL, 900LL, 3600LL, 3 * 3600LL, 6 * 3600LL, kDay, 7 * kDay, 30 * kDay, 365 * kDay, 3650 * kDay}) {
-        if (span() / even > 8)
-            even = one;
+    const QRectF box = boxOf(bar);
+    painter.setPen(QPen(ink, 1.4));
+    painter.setBrush(fill);
+    painter.drawRoundedRect(box, 4, 4);
+    if (!isBeingPrinted(*this)) {
+        painter.setPen(showsFocusOn(bar) ? QPen(colorsOf(palette()).text, 3) : QPen(Qt::NoPen));
+        painter.setBrush(ink);
+        painter.drawRoundedRect(QRectF(box.right() - em() / 4, box.top() - 3, em() / 2, box.height() + 6), 3, 3);
     }
-    for (qint64 tick = even; tick < span(); tick += even)
-        ticks << tick;
-    QList<QRectF> taken;
-    for (const qint64 tick : std::as_const(ticks)) {
-        const QString text = tick == 0 ? tr("attempt 1") : shortText(tick);
-        const qreal wide = fontMetrics().horizontalAdvance(text) + em() * 0.5;
-        const QRectF words(std::clamp(x(tick) - wide / 2, 0.0, width() - wide), y + em() * 1.15, wide, em() * 1.2);
-        if (tick > span() || std::any_of(taken.begin(), taken.end(), [&](const QRectF &other) { return other.intersects(words); }))
+    const QRectF name(0, box.center().y() - em() * 1.05, box.left() - em() * 0.6, em() * 1.05);
+    painter.setPen(ink);
+    painter.drawText(name, Qt::AlignRight | Qt::AlignVCenter, nameOf(bar));
+    painter.setFont(boldBandFont(font()));
+    painter.drawText(name.translated(0, name.height()), Qt::AlignRight | Qt::AlignVCenter,
+                     durationText(handleSeconds(m_shown, bar) * 1000));
+    painter.setFont(font());
+}
+
+void RetentionBand::paintAxis(QPainter &painter) const
+{
+    const qreal y = kTimeAxisTop * em();
+    painter.setPen(QPen(colorsOf(palette()).line, 1.6));
+    painter.drawLine(QPointF(x(0), y), QPointF(x(span()), y));
+    painter.setPen(colorsOf(palette()).dim);
+    qreal free = 0;
+    for (qint64 tick = 0; tick <= span(); tick += roundDuration(span(), 10)) {
+        const QString text = tick == 0 ? tr("attempt 1") : durationText(tick * 1000);
+        const qreal wide = fontMetrics().horizontalAdvance(text) + em() / 2;
+        const QRectF label(x(tick) - wide / 2, y + em() * 0.7, wide, em() * 1.1);
+        painter.drawLine(QPointF(x(tick), y), QPointF(x(tick), y + em() / 4));
+        if (label.left() < free || label.right() > width())
             continue;
-        taken << words;
-        p.drawLine(QPointF(x(tick), y), QPointF(x(tick), y + em() * 0.25));
-        p.drawText(words, Qt::AlignCenter, text);
+        painter.drawText(label, Qt::AlignCenter, text);
+        free = label.right();
     }
 }
 
-/// A marker is never moved from its time. Where they overlap, that of the selected time wins, and then harm.
-void RetentionBand::paintResults(QPainter &p, const Colors &c) const
+/// A marker is never moved from its time. Where they overlap, that of the chosen retry wins, and then harm.
+void RetentionBand::paintOutcomes(QPainter &painter) const
 {
-    QList<qint64> times = m_results.keys();
-    std::ranges::stable_sort(times, {}, [this](qint64 at) { return std::pair(at != m_at, !isBad(m_results[at].verdict)); });
-    QList<QRectF> taken{QRectF(x(m_at) - 1, 0, 2, height())}; // The retry's line must not end on another time's result.
-    for (const qint64 at : std::as_const(times)) {
-        const QRectF mark(x(at) - em() * 0.75, (kAxis - 0.65) * em(), em() * 1.5, em() * 1.3);
-        if (at != m_at && std::ranges::any_of(taken, [&mark](const QRectF &other) { return other.intersects(mark); }))
+    const auto judgementAt = [this](qint64 seconds) { return m_outcomes[seconds].judgement().value_or(Judgement()); };
+    const qint64 chosen = m_shown.retrySeconds;
+    QList<qint64> times = m_outcomes.keys();
+    std::ranges::stable_sort(times, {},
+                             [&](qint64 time) { return std::pair(time != chosen, !isBad(judgementAt(time).verdict)); });
+    QList<QRectF> taken{QRectF(x(chosen) - 1, 0, 2, height())}; // The retry's line must not end on another time's result.
+    for (const qint64 time : std::as_const(times)) {
+        const QRectF marker(x(time) - em() * 0.75, (kTimeAxisTop - 0.65) * em(), em() * 1.5, em() * 1.3);
+        if (time != chosen && std::ranges::any_of(taken, [&marker](const QRectF &other) { return other.intersects(marker); }))
             continue;
-        taken << mark;
-        const auto [ink, fill] = verdictColors(m_results[at], c);
-        p.setPen(QPen(ink, 1.2));
-        p.setBrush(fill);
-        p.drawRoundedRect(mark, 3, 3);
-        p.drawText(mark, Qt::AlignCenter, verdictSign(m_results[at]));
+        taken << marker;
+        const auto [ink, fill] = verdictColors(judgementAt(time), colorsOf(palette()));
+        painter.setPen(QPen(ink, 1.2));
+        painter.setBrush(fill);
+        painter.drawRoundedRect(marker, 3, 3);
+        painter.drawText(marker, Qt::AlignCenter, verdictSign(judgementAt(time)));
     }
-}
-
-void RetentionBand::paintRetry(QPainter &p, const Colors &c) const
-{
-    const QString text = tr("retry after %1").arg(shortText(m_at));
-    QFont bold = font();
-    bold.setBold(true);
-    p.setFont(bold);
-    const qreal wide = QFontMetricsF(bold).horizontalAdvance(text) + em();
-    const QRectF pill(std::clamp(x(m_at) - wide / 2, 1.0, width() - wide - 1), kPill * em(), wide, em() * 1.4);
-    p.setPen(hasFocus() && !isBeingPrinted(*this) ? QPen(palette().color(QPalette::Highlight), 3) : QPen(Qt::NoPen));
-    p.setBrush(c.text);
-    p.drawRoundedRect(pill, pill.height() / 2, pill.height() / 2);
-    p.setPen(c.base);
-    p.drawText(pill, Qt::AlignCenter, text);
 }
 
 void RetentionBand::paintEvent(QPaintEvent *)
 {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
-    const Colors &c = colorsOf(palette());
-    paintDanger(p, c);
-    p.setPen(QPen(c.text, 2)); // Below the words.
-    p.drawLine(QPointF(x(m_at), (kPill + 1) * em()), QPointF(x(m_at), kAxis * em()));
-    paintBand(p, kWindow, m_retention.windowSeconds, windowLabel(), c.transaction, c.transactionFill);
-    paintBand(p, kKeep, m_retention.keepSeconds, keepLabel(), c.good, c.goodFill);
-    if (const qint64 danger = m_retention.dangerSeconds(); !m_retention.coversAllRetries()) {
-        const bool refuses = m_retention.policy == Retention::Policy::Refuse;
-        const QString text = danger == 0 ? tr("no record at the last moment")
-                           : refuses     ? tr("rejected as old: %1").arg(shortText(danger))
-                                         : tr("unsafe: no record for %1").arg(shortText(danger));
-        const qreal wide = fontMetrics().horizontalAdvance(text) + em();
-        const qreal right = x(m_retention.windowSeconds);
-        const QRectF words(std::max(0.0, right - wide - 2), kDanger * em(), wide, em() * 1.15);
-        p.fillRect(words, refuses ? c.warnFill : c.badFill);
-        p.setPen(refuses ? c.warn : c.bad);
-        p.drawText(words, Qt::AlignCenter, text);
-    }
-    paintAxis(p, c);
-    paintResults(p, c);
-    paintRetry(p, c);
+    const Colors &colors = colorsOf(palette());
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    paintUncovered(painter);
+    paintBar(painter, Window, colors.transaction, colors.transactionFill);
+    paintBar(painter, Keep, colors.good, colors.goodFill);
+    paintAxis(painter);
+    const QRectF retry = boxOf(Retry);
+    const auto drawLineAt = [&](qint64 seconds, Qt::PenStyle style) {
+        painter.setPen(QPen(colors.text, style == Qt::SolidLine ? 2 : 1, style));
+        painter.drawLine(QPointF(x(seconds), retry.center().y()), QPointF(x(seconds), kTimeAxisTop * em()));
+    };
+    drawLineAt(m_shown.retrySeconds, Qt::SolidLine);
+    if (m_drag && m_wanted != m_shown) // It follows the pointer until the runs have ended.
+        drawLineAt(handleSeconds(m_wanted, m_handle), Qt::DotLine);
+    paintOutcomes(painter);
+    painter.setPen(showsFocusOn(Retry) ? QPen(palette().color(QPalette::Highlight), 3) : QPen(Qt::NoPen));
+    painter.setBrush(colors.text);
+    painter.drawRoundedRect(retry, retry.height() / 2, retry.height() / 2);
+    painter.setPen(colors.base);
+    painter.setFont(boldBandFont(font()));
+    painter.drawText(retry, Qt::AlignCenter, retryText(m_shown.retrySeconds));
+}
+
+void RetentionBand::retranslate()
+{
+    setAccessibleName(tr("Time axis"));
+    setToolTip(tr("Drag either bar or the retry. Up and Down choose one of them; Left and Right move it."));
+}
+
+void RetentionBand::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::LanguageChange)
+        retranslate();
+    QWidget::changeEvent(event);
 }
 
 } // namespace retrylab

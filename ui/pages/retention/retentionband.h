@@ -1,75 +1,76 @@
 #pragma once
 
-#include "model/design/verdict.h"
-#include "model/experiment/retention.h"
+#include "narration/retentionresult.h"
 #include "widgets/accessibleitemlist.h"
 
-#include <QMap>
 #include <QWidget>
 
-#include <algorithm>
 #include <optional>
 
 namespace retrylab {
 
-struct Colors;
-
-/// For how long records are kept and clients may retry, as bands over one axis; what lies beyond the first and within the
-/// second is marked. The retry is dragged along it, and each run leaves its sign where it had asked.
+/// The retry window and the retention period as bars on a time axis, with the retry and the results of the runs. Moving one of
+/// the three only asks for new settings. The picture changes when their result arrives, so it never mixes two sets of settings.
 class RetentionBand : public QWidget, public AccessibleItemList
 {
     Q_OBJECT
 public:
-    static constexpr int minimumEms = 24; ///< Its least width, in line heights.
+    enum Handle { Retry, Window, Keep }; ///< From top to bottom.
+    static constexpr int minimumEms = 22;
 
-    explicit RetentionBand(QWidget *parent = nullptr);
+    RetentionBand();
 
-    /// Other periods than before take the signs away: they told of those.
-    void setRetention(const Retention &retention);
-    void setRetryAt(qint64 seconds);
-    qint64 retryAt() const { return m_at; }
-    /// From 0 to where the axis ends.
-    qint64 span() const;
-    void addResult(qint64 at, const Judgement &verdict);
-    const QMap<qint64, Judgement> &results() const { return m_results; }
-    /// Where a time lies, for clicks.
-    QPoint placeOf(qint64 seconds) const;
+    void showResult(const RetentionSettings &settings, const QMap<qint64, Outcome> &outcomes);
+    /// The settings from which the next move starts. Emits nothing.
+    void setWanted(const RetentionSettings &settings);
+    void moveBy(Handle handle, int steps);
+    /// The point for a time, in the handle's row.
+    QPoint pointOf(qint64 seconds, Handle row = Retry) const;
 
-    int itemCount() const override { return int(span() / step()) + 1; }
-    int currentItem() const override { return int(std::min(m_at, span()) / step()); }
+    int itemCount() const override { return Keep + 1; }
+    int currentItem() const override { return m_handle; }
     QString itemText(int place) const override;
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
-    void retryMoved(qint64 seconds);
+    void settingsPicked(const retrylab::RetentionSettings &settings);
 
 protected:
     void paintEvent(QPaintEvent *event) override;
     void mousePressEvent(QMouseEvent *event) override;
     void mouseMoveEvent(QMouseEvent *event) override;
+    void mouseReleaseEvent(QMouseEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void changeEvent(QEvent *event) override;
 
 private:
-    qreal em() const;
-    QString windowLabel() const;
-    QString keepLabel() const;
-    qreal labelWidth() const;
-    qreal x(qint64 seconds) const;
-    qint64 step() const;
-    void move(qint64 seconds);
-    void paintBand(QPainter &p, qreal y, qint64 until, const QString &text, const QColor &ink, const QColor &fill) const;
-    void paintDanger(QPainter &p, const Colors &c) const;
-    void paintAxis(QPainter &p, const Colors &c) const;
-    void paintResults(QPainter &p, const Colors &c) const;
-    void paintRetry(QPainter &p, const Colors &c) const;
-    void describe();
+    struct Drag
+    {
+        qint64 span;  ///< The axis keeps its scale until the button is released.
+        qreal offset; ///< From the pointer to the handle, in pixels.
+    };
 
-    Retention m_retention;
-    qint64 m_at = 0;
-    QMap<qint64, Judgement> m_results;
+    qreal em() const { return fontMetrics().height(); }
+    qint64 span() const;
+    qreal x(qint64 seconds) const;
+    QString nameOf(Handle bar) const;
+    QString retryText(qint64 seconds) const;
+    QRectF boxOf(Handle handle) const;
+    std::optional<Handle> handleAt(const QPointF &point) const;
+    bool showsFocusOn(Handle handle) const;
+    void moveTo(Handle handle, qint64 seconds);
+    void paintUncovered(QPainter &painter) const;
+    void paintBar(QPainter &painter, Handle bar, const QColor &ink, const QColor &fill) const;
+    void paintAxis(QPainter &painter) const;
+    void paintOutcomes(QPainter &painter) const;
+    void retranslate();
+
+    RetentionSettings m_shown, m_wanted;
+    QMap<qint64, Outcome> m_outcomes;
+    Handle m_handle = Retry;
+    std::optional<Drag> m_drag;
 };
 
 } // namespace retrylab

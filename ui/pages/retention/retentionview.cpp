@@ -2,188 +2,187 @@
 
 #include "export/sheet/labsheets.h"
 #include "pages/retention/retentionband.h"
+#include "pages/retention/retentioncolumn.h"
+#include "simulation/search/retentionruns.h"
 #include "support/i18n/duration.h"
 #include "views/explanation/headlinebar.h"
-#include "views/explanation/whypanel.h"
 #include "views/run/runfigure.h"
 #include "widgets/card.h"
-#include "widgets/plaincombo.h"
-#include "widgets/screenreader.h"
-#include "widgets/settingsrow.h"
-#include "widgets/theme.h"
+#include "widgets/pagecolumns.h"
+#include "widgets/style.h"
+#include "widgets/textwidgets.h"
 
 #include <QEvent>
-#include <QHBoxLayout>
-#include <QLabel>
-#include <QLineEdit>
-#include <QPushButton>
 
-#include <utility>
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
 
 namespace retrylab {
 
-RetentionView::RetentionView(const QString &workerProgram, QWidget *parent)
-    : PageView(parent), m_session(workerProgram), m_row(new SettingsRow), m_policy(new PlainCombo), m_replay(new QPushButton),
-      m_problem(new QLabel), m_band(new RetentionBand), m_headline(new HeadlineBar),
-      m_why(new WhyPanel)
+RetentionView::RetentionView(const QString &workerProgram)
+    : m_column(new RetentionColumn), m_headline(new HeadlineBar), m_band(new RetentionBand), m_left(new FieldColumn(m_column)),
+      m_right(makeWhiteColumn(new QWidget)), m_testedTitle(new SectionTitle), m_tested(new QLabel), m_testedNote(new NoteLabel),
+      m_replay(new LinkButton("replayRetention")), m_lesson(new LinkButton("retentionLesson")),
+      m_addToLecture(new QToolButton(this)), m_runner(workerProgram, [this](const Error &error) { finish(error); })
 {
-    m_keep = addPeriod("keepPeriod", m_retention.keepSeconds);
-    m_window = addPeriod("retryWindow", m_retention.windowSeconds);
-    m_policy->addItem(QString());
-    m_policy->addItem(QString());
-    m_policy->showWhole();
-    m_row->add(m_policy, "policy");
-    connect(m_policy, &QComboBox::currentIndexChanged, this, &RetentionView::readFields);
-    m_at = addPeriod("askAgainAt", m_retryAt);
-    m_replay->setObjectName(QStringLiteral("replayRetention"));
-    m_problem->setWordWrap(true);
-    m_problem->setTextFormat(Qt::PlainText);
-    connect(m_replay, &QPushButton::clicked, this, [this] { Q_EMIT replayRequested(experiment()); });
-    connect(m_band, &RetentionBand::retryMoved, this, [this](qint64 seconds) { m_at->setText(textFromSeconds(seconds)); });
+    m_headline->setInColumn(true);
+    m_tested->setObjectName(u"testedRetries"_s);
+    m_tested->setWordWrap(true);
+    m_testedNote->setWordWrap(true);
+    m_addToLecture->setObjectName(u"addRetry"_s);
+    m_addToLecture->setFocusPolicy(Qt::TabFocus); // After a click, Space must not repeat it.
+    m_addToLecture->hide();
+    m_viewer.timelineView()->setProperty(kFramelessProperty, true);
+    m_viewer.tables()->setProperty(kFramelessProperty, true);
+    createLayout();
 
-    connect(&m_session, &LabSession::failed, this, &RetentionView::failed);
-    connect(&m_session, &LabSession::caseEnded, this, [this](int set, int index, const Recording &recording, const Outcome &outcome) {
-        if (set == m_set && index == 0)
-            m_lastAllowed = {recording.experiment.retryAfterSeconds.value_or(0), outcome.judgement()};
-        else if (set == m_set)
-            take(recording, outcome);
+    connect(m_column, &RetentionColumn::edited, this, &RetentionView::start);
+    connect(m_band, &RetentionBand::settingsPicked, this, &RetentionView::request);
+    connect(m_headline, &HeadlineBar::nextStepWanted, this, [this] {
+        RetentionSettings covering = m_wanted;
+        covering.periods.keepSeconds = covering.coveringSeconds();
+        request(covering);
     });
-    connect(&m_session, &LabSession::caseFailed, this, [this](int, int, const Error &error) { Q_EMIT failed(error); });
-    connect(&m_session, &LabSession::casesEnded, this, [this](int set) {
-        if (set == m_set) {
-            m_set = -1;
-            unsetCursor();
-            if (std::exchange(m_runsAgain, false))
-                start();
-        }
-    });
+    connect(m_replay, &QToolButton::clicked, this, [this] { Q_EMIT replayRequested(m_result.run.experiment); });
+    connect(m_lesson, &QToolButton::clicked, this, [this] { Q_EMIT lessonRequested(u"12-retention"_s); });
+    connect(m_addToLecture, &QToolButton::clicked, this, &PageView::addToLectureRequested);
+    showResult();
+    run();
+}
 
-    m_why->setOffersLesson(true);
-    connect(m_why, &WhyPanel::lessonWanted, this, &PageView::lessonRequested);
-
+void RetentionView::createLayout()
+{
+    auto *middle = new QWidget;
+    middle->setBackgroundRole(QPalette::Base);
+    middle->setAutoFillBackground(true);
+    QVBoxLayout *picture = makePageLayout(*middle);
+    picture->addWidget(m_headline);
+    picture->addWidget(m_band);
+    picture->addWidget(m_viewer.timelineView(), 1);
     auto *footer = new QHBoxLayout;
     footer->addWidget(m_viewer.slider(), 1);
     footer->addWidget(m_replay);
-    auto *left = new QVBoxLayout;
-    left->addWidget(m_band);
-    left->addWidget(m_viewer.timelineView(), 1);
-    left->addLayout(footer);
-    auto *right = new QVBoxLayout;
-    right->addWidget(m_viewer.tables(), 3);
-    right->addWidget(m_why, 5);
-    m_why->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    auto *body = new QHBoxLayout;
-    body->addLayout(left, 16);
-    body->addLayout(right, 9);
-    auto *layout = makePageLayout(*this);
-    layout->addWidget(m_headline);
-    layout->addWidget(m_row);
-    layout->addWidget(m_problem);
-    layout->addLayout(body, 1);
+    picture->addLayout(footer);
+
+    QVBoxLayout *evidence = makePageLayout(*m_right->widget());
+    evidence->addWidget(m_viewer.tables(), 1);
+    for (QWidget *part : std::initializer_list<QWidget *>{m_testedTitle, m_tested, m_testedNote, m_lesson})
+        evidence->addWidget(part);
+    evidence->addSpacing(kPageSpacing);
+
+    auto *columns = new QHBoxLayout(this);
+    columns->setContentsMargins({});
+    columns->setSpacing(0);
+    columns->addWidget(m_left);
+    columns->addWidget(new ColumnLine);
+    columns->addWidget(middle, 1);
+    columns->addWidget(new ColumnLine);
+    columns->addWidget(m_right);
+}
+
+/// Runs the settings in the fields, and drops the runs of any others.
+void RetentionView::start()
+{
+    if (const auto settings = m_column->settings()) {
+        m_wanted = *settings;
+        m_band->setWanted(m_wanted);
+        run();
+    } else {
+        m_runner.stop();
+        m_isRunning = false;
+    }
+    showHeadline();
+}
+
+/// Runs that are under way finish first, or nothing would change during a fast drag.
+void RetentionView::request(const RetentionSettings &settings)
+{
+    m_wanted = settings;
+    m_band->setWanted(m_wanted);
+    if (!m_isRunning)
+        run();
+}
+
+void RetentionView::run()
+{
+    m_isRunning = true;
+    m_runner.start([this, settings = m_wanted](const QString &folder, WorkerPool &pool, const BackgroundTask::Context &context) {
+        return runRetries(settings, folder, pool, [this, context](const Result<RetentionResult> &result) {
+            context.post([this, result] { finish(result); });
+        });
+    });
+}
+
+void RetentionView::finish(const Result<RetentionResult> &result)
+{
+    m_isRunning = false;
+    m_result = result ? *result : RetentionResult{m_wanted};
+    m_error = result ? std::nullopt : std::optional(result.error());
+    if (m_result.settings != m_wanted)
+        run();
+    showResult();
+    if (m_error)
+        Q_EMIT failed(*m_error);
+}
+
+void RetentionView::showResult()
+{
+    const RetentionSettings &settings = m_result.settings;
+    if (m_result.outcomes.isEmpty())
+        m_result.run.experiment = retentionExperiment({}, settings.periods, settings.retrySeconds);
+    m_column->setSettings(settings);
+    m_band->showResult(settings, m_result.outcomes);
+    m_viewer.showRecording(m_result.run);
     retranslate();
-    readFields();
 }
 
-QLineEdit *RetentionView::addPeriod(const char *name, qint64 seconds)
+void RetentionView::showHeadline()
 {
-    auto *line = m_row->add(new QLineEdit(textFromSeconds(seconds)), name);
-    connect(line, &QLineEdit::returnPressed, this, &RetentionView::start);
-    connect(line, &QLineEdit::textChanged, this, &RetentionView::readFields);
-    return line;
-}
-
-void RetentionView::readFields()
-{
-    if (m_filling)
-        return;
-    const auto keep = secondsFromText(m_keep->text());
-    const auto window = secondsFromText(m_window->text());
-    const auto at = secondsFromText(m_at->text());
-    QString problem;
-    for (const QLineEdit *line : {m_keep, m_window, m_at}) {
-        if (const auto seconds = secondsFromText(line->text()); problem.isEmpty() && (!seconds || *seconds == 0))
-            problem = tr("“%1” is not a valid duration. Examples: 90s, 15m, 1h, 7d (maximum 100 years).").arg(line->text().left(40));
-    }
-    m_problem->setText(problem);
-    m_problem->setVisible(!problem.isEmpty());
-    speak(*m_problem, problem);
-    QPalette alarm = palette();
-    alarm.setColor(QPalette::WindowText, colorsOf(alarm).bad);
-    m_problem->setPalette(alarm);
-    Q_EMIT startActionChanged();
-    m_replay->setEnabled(problem.isEmpty());
-    if (!problem.isEmpty())
-        return;
-    const Retention before = std::exchange(m_retention, {*keep, *window, Retention::Policy(std::max(0, m_policy->currentIndex()))});
-    if (before != m_retention) { // What was found was about other periods.
-        m_outcomes.clear();
-        m_recording.reset();
-        retranslate();
-    }
-    m_retryAt = *at;
-    m_band->setRetention(m_retention);
-    m_band->setRetryAt(m_retryAt);
-}
-
-PageView::StartAction RetentionView::startAction() const
-{
-    return m_problem->text().isEmpty() ? StartAction::Run : StartAction::Disabled;
-}
-
-QWidget *RetentionView::choices() const
-{
-    return m_row;
+    const RetentionSettings &settings = m_result.settings;
+    const bool isCurrent = m_column->settings() == settings, hasVerdict = isCurrent && !m_result.outcomes.isEmpty();
+    if (const auto text = m_column->invalidText())
+        m_headline->showHeadline({Headline::Kind::Ask, tr("“%1” is not a valid duration.").arg(text->left(20)),
+                                  tr("Examples: 90s, 15m, 1h, 7d (maximum 100 years).")});
+    else if (hasVerdict)
+        m_headline->showHeadline(retentionHeadline(m_result));
+    else if (isCurrent && m_error)
+        m_headline->showHeadline(headlineOfProblem(*m_error));
+    else
+        m_headline->showHeadline({Headline::Kind::Progress, tr("Running the retries…"), {}});
+    const bool canCover = !settings.periods.coversAllRetries() && settings.coveringSeconds() <= Retention::longestSeconds;
+    const QString cover = tr("Keep records for %1").arg(durationText(settings.coveringSeconds() * 1000));
+    m_headline->setNextStep(hasVerdict && canCover ? cover : QString(),
+                            tr("A record expires the moment it reaches its limit, so it must outlast the retry window"));
+    m_replay->setEnabled(hasVerdict);
+    m_addToLecture->setEnabled(hasVerdict);
 }
 
 void RetentionView::step(int by)
 {
-    press(m_band, by > 0 ? Qt::Key_Right : Qt::Key_Left);
+    m_band->moveBy(RetentionBand::Retry, by);
 }
 
-Experiment RetentionView::experiment() const
+QWidget *RetentionView::choices() const
 {
-    return retentionExperiment({}, m_retention, m_retryAt);
+    return m_left;
 }
 
-void RetentionView::start()
+QWidget *RetentionView::tools() const
 {
-    if (startAction() == StartAction::Disabled)
-        return;
-    if (m_set >= 0) {
-        m_runsAgain = true;
-        return;
-    }
-    speak(*m_headline, {});
-    m_set = m_session.runCases({{QStringLiteral("last-allowed"), retentionExperiment({}, m_retention, m_retention.windowSeconds)},
-                                {QStringLiteral("retention"), experiment()}});
-    setCursor(Qt::BusyCursor);
-}
-
-void RetentionView::take(const Recording &recording, const Outcome &outcome)
-{
-    const qint64 at = recording.experiment.retryAfterSeconds.value_or(0);
-    const Experiment now = retentionExperiment({}, m_retention, at);
-    if (now.design != recording.experiment.design || now.keepSeconds != recording.experiment.keepSeconds
-        || m_lastAllowed.first != m_retention.windowSeconds)
-        return; // The periods have been changed since it was begun.
-    m_recording = recording;
-    m_viewer.showRecording(recording);
-    m_outcomes.insert(at, outcome);
-    if (const auto judgement = outcome.judgement())
-        m_band->addResult(at, *judgement);
-    retranslate();
+    return m_addToLecture;
 }
 
 FigureContent RetentionView::figureContent() const
 {
     FigureContent content = figureContentOf(*m_viewer.timelineView());
-    content.title = figureTitle(retentionExperiment({}, m_retention, m_retryAt).design);
-    content.run = m_recording; // The diagram does not know its file.
-    content.retention = m_retention;
-    content.retryAtSeconds = m_retryAt;
-    for (auto it = m_outcomes.cbegin(); it != m_outcomes.cend(); ++it) {
-        content.outcomes.insert(int(content.cases.size()), it.value());
-        content.cases.append({QStringLiteral("at-%1s").arg(it.key()), retentionExperiment({}, m_retention, it.key())});
+    if (content.run)
+        content.run = m_result.run; // The trace does not know its file.
+    content.retention = m_result.settings.periods;
+    content.retryAtSeconds = m_result.settings.retrySeconds;
+    for (auto it = m_result.outcomes.cbegin(); it != m_result.outcomes.cend(); ++it) {
+        content.outcomes.insert(int(content.cases.size()), *it);
+        content.cases.append({u"at-%1s"_s.arg(it.key()), retentionExperiment({}, m_result.settings.periods, it.key())});
     }
     return content;
 }
@@ -193,71 +192,39 @@ QList<std::pair<QString, Sheet>> RetentionView::sheets() const
     const FigureContent content = figureContent();
     if (content.cases.isEmpty())
         return {};
-    return {{tr("Retries"), casesSheet(QStringLiteral("retention"), content.cases, content.outcomes, {})}};
-}
-
-void RetentionView::changeEvent(QEvent *event)
-{
-    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::FontChange) {
-        retranslate();
-        readFields();
-    }
-    QWidget::changeEvent(event);
+    return {{tr("Retries"), casesSheet(u"retention"_s, content.cases, content.outcomes, {})}};
 }
 
 void RetentionView::retranslate()
 {
-    for (QLineEdit *line : {m_keep, m_window, m_at})
-        line->setMaximumWidth(4 * fontMetrics().height());
-    m_row->setText(m_keep, tr("Keep records"), tr("Retention period for completion records, such as 90s, 15m, 1h or 7d"));
-    m_row->setText(m_window, tr("Clients may retry"), tr("Retry window: how long a client may keep retrying a request"));
-    m_row->setText(m_policy, tr("After expiry"), tr("How the server handles a request whose record may have expired"));
-    m_row->setText(m_at, tr("Retry after"), tr("When the retry is sent. This uses the lab clock, so you do not have to wait."));
-    const bool was = std::exchange(m_filling, true);
-    m_policy->setItemText(0, tr("treat as new"));
-    m_policy->setItemText(1, tr("reject as too old"));
-    m_filling = was;
+    QStringList tested;
+    for (auto it = m_result.outcomes.cbegin(); it != m_result.outcomes.cend(); ++it)
+        tested << testedRetryText(it.key(), *it);
+    m_tested->setText(tested.join(u'\n'));
+    m_testedTitle->setText(tr("Tested retries"));
+    m_testedNote->setText(tr("Each is a separate run. The result can change only when the record expires, so these runs "
+                             "stand for every allowed retry."));
     m_replay->setText(tr("Step through it"));
     m_replay->setToolTip(tr("Open the experiment in the Lab, paused before the first step"));
-    if (!m_recording) {
-        m_viewer.showRecording({experiment(), {}, {}});
-        explainExperiment();
-        return m_headline->showHeadline({Headline::Kind::Ask, tr("Is a late retry still safe?"),
-                                         tr("The server processes the request and crashes before replying. Drag the retry to any time, then run.")});
-    }
-    describeResult();
+    m_lesson->setText(tr("Open the lesson"));
+    m_lesson->setToolTip(tr("Open the lesson on retention periods"));
+    m_addToLecture->setText(tr("Add to lecture"));
+    m_addToLecture->setToolTip(tr("Add this run to the open lecture, or start a new lecture with it"));
+    showHeadline();
 }
 
-void RetentionView::explainExperiment()
+void RetentionView::changeEvent(QEvent *event)
 {
-    m_why->show({tr("How this experiment works"),
-                 {tr("A worker commits the job and its record, and is killed before it replies. The lab clock then jumps to "
-                     "the time of the retry, and expired records are deleted."),
-                  tr("The server can detect the retry only while the record exists.")},
-                 {}});
-}
-
-void RetentionView::describeResult()
-{
-    const Moment &moment = m_viewer.timeline().latest();
-    m_why->show(explain(moment));
-    const auto &reply = moment.clients().constFirst().reply;
-    Headline headline = headlineOf(moment);
-    headline.addNote(tr("Retry after %1: %2. Jobs: %3, records: %4.")
-                         .arg(durationText(m_recording->experiment.retryAfterSeconds.value_or(0) * 1000),
-                              reply ? replyWord(reply->kind) : tr("no reply"))
-                         .arg(moment.counts().jobs).arg(moment.counts().records));
-    const auto &[lastSeconds, last] = m_lastAllowed;
-    if (last && isBad(last->verdict) && headline.verdict && !isBad(headline.verdict->verdict)) {
-        headline = {Headline::Kind::Ask, tr("This retry did no harm, but a later one did."),
-                    headline.detail + u' ' + tr("A second run, with the retry after %1: %2.").arg(durationText(lastSeconds * 1000), verdictWord(*last))};
-    }
-    m_headline->showHeadline(headline);
+    if (event->type() == QEvent::LanguageChange)
+        retranslate();
+    PageView::changeEvent(event);
 }
 
 void RetentionView::resizeEvent(QResizeEvent *event)
 {
-    m_headline->fitToWindow();
+    constexpr int leftPercent = 17, rightPercent = 28, rightLines = 21;
+    m_left->setFixedWidth(std::max(m_left->minimumSizeHint().width(), width() * leftPercent / 100));
+    m_right->setFixedWidth(std::max(rightLines * fontMetrics().height(), width() * rightPercent / 100));
     PageView::resizeEvent(event);
 }
 

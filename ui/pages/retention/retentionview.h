@@ -1,37 +1,38 @@
 #pragma once
 
-#include "model/experiment/retention.h"
-#include "session/labsession.h"
+#include "narration/retentionresult.h"
 #include "session/pageview.h"
+#include "session/scratchrunner.h"
 #include "views/run/runviewer.h"
 
-#include <QMap>
+#include <optional>
 
 class QLabel;
-class QLineEdit;
-class QPushButton;
+class QScrollArea;
+class QToolButton;
 
 namespace retrylab {
 
 class HeadlineBar;
-class PlainCombo;
 class RetentionBand;
-class SettingsRow;
-class WhyPanel;
+class RetentionColumn;
 
-/// How long records are kept against how long clients may retry: a retry is dragged to any time and really run, on the
-/// lab's clock.
+/// The page "Retention": whether records are kept long enough for every allowed retry. It runs whenever a setting changes.
 class RetentionView : public PageView
 {
     Q_OBJECT
 public:
-    explicit RetentionView(const QString &workerProgram, QWidget *parent = nullptr);
+    explicit RetentionView(const QString &workerProgram);
+
+    /// Everything on the page is drawn from it.
+    const RetentionResult &result() const { return m_result; }
+    bool isRunning() const { return m_isRunning; }
 
     void start() override;
-    StartAction startAction() const override;
-    QWidget *choices() const override;
+    StartAction startAction() const override { return StartAction::OnPage; }
     void step(int by) override;
-    void showExample() override { start(); }
+    QWidget *choices() const override;
+    QWidget *tools() const override;
     FigureContent figureContent() const override;
     QList<std::pair<QString, Sheet>> sheets() const override;
 
@@ -40,32 +41,26 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    QLineEdit *addPeriod(const char *name, qint64 seconds);
-    void readFields();
-    void take(const Recording &recording, const Outcome &outcome);
-    Experiment experiment() const;
+    void createLayout();
+    void request(const RetentionSettings &settings);
+    void run();
+    void finish(const Result<RetentionResult> &result);
+    void showResult();
+    void showHeadline();
     void retranslate();
-    void explainExperiment();
-    void describeResult();
 
-    LabSession m_session; ///< Of its own, so that the lab's run goes on.
-    SettingsRow *m_row;
-    QLineEdit *m_keep, *m_window, *m_at;
-    PlainCombo *m_policy;
-    QPushButton *m_replay;
-    QLabel *m_problem;
-    RetentionBand *m_band;
+    RetentionSettings m_wanted; ///< During a drag, it is ahead of the result and the fields.
+    RetentionResult m_result;
+    std::optional<Error> m_error;
+    bool m_isRunning = false;
+    RunViewer m_viewer{"retentionRewind", RunTables::Arrangement::Column};
+    RetentionColumn *m_column;
     HeadlineBar *m_headline;
-    RunViewer m_viewer{"retentionRewind"};
-    WhyPanel *m_why;
-    Retention m_retention;
-    qint64 m_retryAt = 3 * 3600;
-    std::optional<Recording> m_recording; ///< Of the last run.
-    QMap<qint64, Outcome> m_outcomes;     ///< With these periods, by when the client asked again.
-    bool m_runsAgain = false; ///< Asked for while one was running.
-    int m_set = -1;
-    bool m_filling = false;
-    std::pair<qint64, std::optional<Judgement>> m_lastAllowed; ///< The time and result of a retry at the end of the retry window.
+    RetentionBand *m_band;
+    QScrollArea *m_left, *m_right;
+    QLabel *m_testedTitle, *m_tested, *m_testedNote;
+    QToolButton *m_replay, *m_lesson, *m_addToLecture;
+    ScratchRunner m_runner;
 };
 
 } // namespace retrylab
