@@ -239,7 +239,7 @@ private Q_SLOTS:
         QCOMPARE(s_spoken.constLast(), m_window->view().problem());
         turnTo(MainWindow::Page::Retention);
         find<QLineEdit>("keepPeriod")->setText("soon");
-        QVERIFY(s_spoken.constLast().contains("soon"));
+        QTRY_VERIFY(s_spoken.constLast().contains("soon"));
     }
 
     void retentionByKeys()

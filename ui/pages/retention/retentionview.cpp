@@ -44,7 +44,9 @@ RetentionView::RetentionView(const QString &workerProgram)
         covering.periods.keepSeconds = covering.coveringSeconds();
         request(covering);
     });
-    connect(m_replay, &QToolButton::clicked, this, [this] { Q_EMIT replayRequested(m_result.run.experiment); });
+    connect(m_replay, &QToolButton::clicked, this, [this] {
+        Q_EMIT replayRequested(retentionExperiment({}, m_result.settings.periods, m_result.settings.retrySeconds));
+    });
     connect(m_lesson, &QToolButton::clicked, this, [this] { Q_EMIT lessonRequested(u"12-retention"_s); });
     connect(m_addToLecture, &QToolButton::clicked, this, &PageView::addToLectureRequested);
     showResult();

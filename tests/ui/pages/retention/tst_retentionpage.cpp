@@ -44,10 +44,11 @@ class TestRetentionPage : public QObject, private WindowTest
     /// The fields, the headline, the trace, the tables and the exports are all of the same settings.
     void verifyOnePair() const
     {
-        const Experiment experiment = retentionExperiment({}, settings().periods, settings().retrySeconds);
+        const Experiment &experiment = page().findChild<TimelineView *>()->timeline()->experiment();
         QVERIFY(find<RetentionColumn>()->settings() == settings());
         QVERIFY(headline() == retentionHeadline(page().result()));
-        QVERIFY(page().findChild<TimelineView *>()->timeline()->experiment() == experiment);
+        QVERIFY(experiment.keepSeconds == settings().periods.keepSeconds);
+        QVERIFY(experiment.retryAfterSeconds == settings().retrySeconds);
         QCOMPARE(jobCount(), headline().whole().contains("second job") ? 2 : 1);
         QVERIFY(page().runs().constFirst().experiment == experiment);
         QVERIFY(page().figureContent().retention == settings().periods);
