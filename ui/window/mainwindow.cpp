@@ -87,7 +87,8 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
     m_blank->setEnabled(false);
     connect(m_blank, &QShortcut::activated, this, [this] { new BlankScreen(*this); });
     m_files = new LabFiles(this);
-    connect(m_files, &LabFiles::chosen, this, &MainWindow::openGiven);
+    connect(m_files, &LabFiles::chosen, this,
+            [this](const QString &path, bool isNew) { isNew ? openGiven(path) : openExisting(path); });
     connect(m_files, &LabFiles::lectureChosen, this,
             [this](const QString &path) { m_runFiles->lecture().closeThen([this, path] { m_runFiles->openRuns(path); }); });
     m_runFiles = new RunFiles(this, [this] {
@@ -451,7 +452,12 @@ void MainWindow::dragEnterEvent(QDragEnterEvent *event)
 
 void MainWindow::dropEvent(QDropEvent *event)
 {
-    const QString path = LabFiles::dragged(*event->mimeData());
+    openExisting(LabFiles::dragged(*event->mimeData()));
+}
+
+/// A folder or a zip file is a class's download.
+void MainWindow::openExisting(const QString &path)
+{
     BackgroundTask::run(
         *this, [path] { return isFolderOrZip(path); },
         [this, path](bool isClass) { isClass ? showClass(path) : openGiven(path, false); });

@@ -83,6 +83,7 @@ private:
     void adoptLecture(RunList &list, const QString &path = {}, const QDateTime &modified = {});
     void connectKeeper();
     bool addPageRunToLecture();
+    void openExisting(const QString &path);
     void saveSettings();
     void makeMenus();
     void showWhatIfButton();

@@ -31,7 +31,7 @@ LabFiles::LabFiles(QWidget *window)
 {
     m_new = m_actions.add(QKeySequence::New, QT_TR_NOOP("New lab file…"), QT_TR_NOOP("Create an empty lab file in a folder of your choice"),
                           [this] { choose(true); });
-    m_open = m_actions.add(QKeySequence::Open, QT_TR_NOOP("Open…"), QT_TR_NOOP("Open a lab file, a lecture or saved runs"),
+    m_open = m_actions.add(QKeySequence::Open, QT_TR_NOOP("Open…"), QT_TR_NOOP("Open a lab file, a lecture, saved runs or a zip file of hand-ins"),
                            [this] { choose(false); });
     m_open->setObjectName(QStringLiteral("openFile"));
     m_open->setShortcuts({QKeySequence(QKeySequence::Open), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O)});
@@ -186,7 +186,7 @@ void LabFiles::save(QSettings &settings) const
 
 void LabFiles::choose(bool make)
 {
-    const QString filter = (make ? tr("Lab files (*.sqlite)") : tr("Lab files, lectures and runs (*.sqlite *.retrylab *.html)")) + QStringLiteral(";;") + tr("All files (*)");
+    const QString filter = (make ? tr("Lab files (*.sqlite)") : tr("Lab files, lectures, runs and class downloads (*.sqlite *.retrylab *.html *.zip)")) + QStringLiteral(";;") + tr("All files (*)");
     // The standard lab file is in a hidden folder, where users save nothing.
     const QString neighbour = m_current == standard() ? m_recentLectures.value(0) : m_current;
     const QString folder = neighbour.isEmpty() ? QDir::homePath() : QFileInfo(neighbour).absolutePath();

@@ -52,6 +52,20 @@ class TestClassWindow : public QObject, WindowTest
         [&] { QTRY_VERIFY(m_window->findChild<ClassWindow *>()); }();
         return m_window->findChild<ClassWindow *>();
     }
+    void chooseZip(const char *action, const QString &zip)
+    {
+        QTimer chooser; // The dialog runs its own event loop.
+        connect(&chooser, &QTimer::timeout, this, [&zip] {
+            if (QDialog *dialog = qobject_cast<QFileDialog *>(QApplication::activeModalWidget())) {
+                dialog->findChild<QLineEdit *>("fileNameEdit")->setText(zip);
+                dialog->accept();
+            }
+        });
+        chooser.start(0);
+        find<QAction>(action)->trigger();
+        chooser.stop();
+        QTRY_VERIFY(find<ClassWindow>());
+    }
 
 private Q_SLOTS:
     void initTestCase() { nameTheTest(); }
@@ -147,18 +161,19 @@ private Q_SLOTS:
         const QString zip = m_folder->filePath("class.zip");
         QVERIFY(writeWhole(zip, zipOf({{"a", "x"}}).chopped(30)));
         open();
-        QTimer chooser; // The dialog runs its own event loop.
-        connect(&chooser, &QTimer::timeout, this, [&zip] {
-            if (QDialog *dialog = qobject_cast<QFileDialog *>(QApplication::activeModalWidget())) {
-                dialog->findChild<QLineEdit *>("fileNameEdit")->setText(zip);
-                dialog->accept();
-            }
-        });
-        chooser.start(0);
-        find<QAction>("classFromZip")->trigger();
-        chooser.stop();
-        QVERIFY(find<ClassWindow>());
+        chooseZip("classFromZip", zip);
         QTRY_VERIFY(label("classSummary").contains(zip));
+    }
+
+    void openShowsAMoodleZipAsAClass()
+    {
+        const QString zip = m_folder->filePath("class.zip");
+        QVERIFY(writeWhole(zip, zipOf({{"Ada Lee_101_assignsubmission_file/submit.py", "print()"}})));
+        open();
+        chooseZip("openFile", zip);
+        QTRY_COMPARE(label("classSummary"), "Submissions: 1");
+        QVERIFY(!find<QWidget>("messageBar")->isVisible());
+        QCOMPARE(m_window->session().file(), file());
     }
 
     void incompleteDownloadShowsItsStudentsAndAWarning()
