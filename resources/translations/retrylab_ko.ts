@@ -16036,20 +16036,20 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>열기…</translation>
     </message>
     <message>
-        <source>Open a lab file, a lecture or saved runs</source>
-        <translation>실험 파일, 강의 또는 저장한 실행을 엽니다</translation>
-    </message>
-    <message>
         <source>Open recent</source>
         <translation>최근 파일 열기</translation>
     </message>
     <message>
-        <source>Lab files, lectures and runs (*.sqlite *.retrylab *.html)</source>
-        <translation>실험 파일, 강의, 실행 기록 (*.sqlite *.retrylab *.html)</translation>
-    </message>
-    <message>
         <source>Open</source>
         <translation>열기</translation>
+    </message>
+    <message>
+        <source>Open a lab file, a lecture, saved runs or a zip file of hand-ins</source>
+        <translation>실험 파일, 강의, 저장한 실행 또는 제출물 zip 파일을 엽니다</translation>
+    </message>
+    <message>
+        <source>Lab files, lectures, runs and class downloads (*.sqlite *.retrylab *.html *.zip)</source>
+        <translation>실험 파일, 강의, 실행 기록, 학급 제출물 (*.sqlite *.retrylab *.html *.zip)</translation>
     </message>
 </context>
 <context>
@@ -18451,44 +18451,12 @@ any level</source>
 <context>
     <name>retrylab::ReviewPane</name>
     <message>
-        <source>a step of the failing run</source>
-        <translation>실패한 실행의 한 단계</translation>
-    </message>
-    <message>
-        <source>No readable files.</source>
-        <translation>읽을 수 있는 파일이 없습니다.</translation>
-    </message>
-    <message>
-        <source>Files: %1</source>
-        <translation>파일: %1</translation>
-    </message>
-    <message>
-        <source>No check failed.</source>
-        <translation>실패한 검사가 없습니다.</translation>
-    </message>
-    <message>
-        <source>Score: %1</source>
-        <translation>점수: %1</translation>
-    </message>
-    <message>
-        <source>Not applied: your review of a different submission by this student</source>
-        <translation>이전 제출물의 검토 내용(반영 안 됨)</translation>
-    </message>
-    <message>
         <source>Confirm score and go to next</source>
         <translation>점수 확정하고 다음으로</translation>
     </message>
     <message>
         <source>Confirm score</source>
         <translation>점수 확정</translation>
-    </message>
-    <message>
-        <source>Details of the selected student</source>
-        <translation>선택한 학생의 상세 결과</translation>
-    </message>
-    <message>
-        <source>The student’s code</source>
-        <translation>학생의 코드</translation>
     </message>
     <message>
         <source>Score</source>
@@ -18513,14 +18481,6 @@ any level</source>
     <message>
         <source>Next to review</source>
         <translation>다음 검토 대상</translation>
-    </message>
-    <message>
-        <source>Enter your review again</source>
-        <translation>검토 내용을 다시 입력하세요</translation>
-    </message>
-    <message>
-        <source>Rules</source>
-        <translation>규칙</translation>
     </message>
 </context>
 <context>
@@ -19909,6 +19869,69 @@ any level</source>
     <message>
         <source>The state of the value or lease at this point in the run.</source>
         <translation>실행의 이 시점에서 값 또는 임대의 상태입니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::SubmissionView</name>
+    <message>
+        <source>Result</source>
+        <translation>결과</translation>
+    </message>
+    <message>
+        <source>No check failed.</source>
+        <translation>실패한 검사가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>규칙</translation>
+    </message>
+    <message>
+        <source>Enter your review again</source>
+        <translation>검토 내용을 다시 입력하세요</translation>
+    </message>
+    <message>
+        <source>Score: %1</source>
+        <translation>점수: %1</translation>
+    </message>
+    <message>
+        <source>Not applied: your review of a different submission by this student</source>
+        <translation>이전 제출물의 검토 내용(반영 안 됨)</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>파일</translation>
+    </message>
+    <message>
+        <source>No readable files.</source>
+        <translation>읽을 수 있는 파일이 없습니다.</translation>
+    </message>
+    <message>
+        <source>a step of the failing run</source>
+        <translation>실패한 실행의 한 단계</translation>
+    </message>
+    <message>
+        <source>Details of the selected student</source>
+        <translation>선택한 학생의 상세 결과</translation>
+    </message>
+    <message>
+        <source>The student’s code</source>
+        <translation>학생의 코드</translation>
+    </message>
+    <message>
+        <source>The shortest failing run</source>
+        <translation>가장 짧은 실패 사례</translation>
+    </message>
+    <message>
+        <source>Full report</source>
+        <translation>전체 보고서</translation>
+    </message>
+    <message>
+        <source>Grade again to see the trace…</source>
+        <translation>다시 채점해 트레이스 보기…</translation>
+    </message>
+    <message>
+        <source>Saved results have no trace. This runs only this program, and keeps your score and comment.</source>
+        <translation>저장된 결과에는 트레이스가 없습니다. 이 프로그램만 다시 실행하며, 입력한 점수와 의견은 유지됩니다.</translation>
     </message>
 </context>
 <context>

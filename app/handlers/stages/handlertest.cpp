@@ -84,12 +84,17 @@ HandlerTest testInScratchFolder(ProgramAttackOptions options)
     options.folder = folder.path();
     options.keepsHistories = true;
     options.repeatsTimeouts = false; // The student is waiting, and can test again.
-    HandlerTest test{attackProgram(options)};
-    test.exception = exceptionOf(test);
-    return test;
+    return handlerTestOf(attackProgram(options));
 }
 
 } // namespace
+
+HandlerTest handlerTestOf(const ProgramReport &report)
+{
+    HandlerTest test{report};
+    test.exception = exceptionOf(test);
+    return test;
+}
 
 std::optional<ProgramFailure> HandlerTest::firstFailure() const
 {

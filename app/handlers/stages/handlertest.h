@@ -25,6 +25,9 @@ struct HandlerTest
     std::optional<ProgramStage> firstOpenStage(ProgramStage last) const;
 };
 
+/// Finds the exception in a report.
+HandlerTest handlerTestOf(const ProgramReport &report);
+
 /// Links a running test to its caller.
 struct TestObserver
 {

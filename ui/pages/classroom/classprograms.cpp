@@ -6,6 +6,7 @@
 #include "pages/classroom/gradesettingsbar.h"
 #include "pages/classroom/gradetable.h"
 #include "pages/classroom/reviewpane.h"
+#include "pages/classroom/submissionview.h"
 #include "support/base/errorhistory.h"
 
 #include <QEvent>
@@ -41,8 +42,10 @@ ClassProgramsView::ClassProgramsView(const QString &download, const ClassGrades 
     createLayout();
     connectSession();
     connect(m_grade, &QPushButton::clicked, this,
-            [this] { m_session.state() == GradingSession::State::Grading ? m_session.cancel() : confirmGrading(); });
-    connect(m_settings, &GradeSettingsBar::returnPressed, this, &ClassProgramsView::confirmGrading);
+            [this] { m_session.state() == GradingSession::State::Grading ? m_session.cancel() : gradeClass(); });
+    connect(m_settings, &GradeSettingsBar::returnPressed, this, &ClassProgramsView::gradeClass);
+    connect(&m_review->submission(), &SubmissionView::gradingRequested, this,
+            [this] { confirmGrading(m_session.grades().settings, {m_table->currentRow()}); });
     connect(m_settings, &GradeSettingsBar::settingsChanged, this, &ClassProgramsView::updateControls);
     connect(m_table, &QTreeWidget::currentItemChanged, this, &ClassProgramsView::showCurrentRow);
     connect(m_review, &ReviewPane::nextRequested, this, [this] {
@@ -75,7 +78,7 @@ void ClassProgramsView::createLayout()
     results->addWidget(m_table);
     results->addWidget(m_review);
     results->setChildrenCollapsible(false);
-    results->setSizes({180, 370});
+    results->setSizes({130, 450});
     auto *exports = new QHBoxLayout;
     exports->addWidget(m_status, 1);
     for (QPushButton *button : {m_exportTable, m_savePages, m_fillGradebook})
@@ -126,7 +129,12 @@ void ClassProgramsView::setNamesHidden(bool areHidden)
     showCurrentRow();
 }
 
-void ClassProgramsView::confirmGrading()
+void ClassProgramsView::gradeClass()
+{
+    confirmGrading(m_settings->settings(), m_session.grades().rowsToGrade(m_settings->settings()));
+}
+
+void ClassProgramsView::confirmGrading(const GradingSettings &settings, const QList<qsizetype> &rows)
 {
     auto *question = new QMessageBox(QMessageBox::Warning, tr("Run the students’ programs?"), gradingWarning(),
                                      QMessageBox::NoButton, this);
@@ -134,11 +142,12 @@ void ClassProgramsView::confirmGrading()
     QPushButton *run = question->addButton(tr("Run and grade"), QMessageBox::AcceptRole);
     run->setObjectName(QStringLiteral("confirmGrading"));
     question->setDefaultButton(question->addButton(tr("Cancel"), QMessageBox::RejectRole));
-    connect(run, &QPushButton::clicked, this, [this] {
+    connect(run, &QPushButton::clicked, this, [this, settings, rows] {
         m_progress->setValue(0);
         m_grade->setFocus();
-        m_session.grade(m_settings->settings());
+        m_session.grade(settings, rows);
     });
+    connect(&m_session, &GradingSession::reset, question, &QDialog::reject); // The rows may now be other students.
     question->open();
 }
 
@@ -199,7 +208,7 @@ void ClassProgramsView::showCurrentRow()
 {
     const qsizetype row = m_areNamesHidden ? -1 : m_table->currentRow();
     m_review->setVisible(!m_areNamesHidden);
-    m_review->setRow(row < 0 ? std::nullopt : std::optional(m_session.grades().rows.at(row)));
+    m_review->setRow(row < 0 ? std::nullopt : std::optional(m_session.grades().rows.at(row)), m_session.gradeOf(row));
     updateControls();
 }
 
@@ -245,6 +254,7 @@ void ClassProgramsView::updateControls()
                      : grades.rowsToGrade(m_settings->settings()).size() < grades.rows.size() ? tr("Continue grading…")
                                                                                               : tr("Grade programs…"));
     m_progress->setVisible(isGrading);
+    m_review->submission().setCanGrade(isIdle);
     m_review->setHasNext(nextToReview() >= 0);
     const auto &readError = m_session.readError();
     m_status->setText((readError ? readError->text() + u'\n' : QString()) + statusText());

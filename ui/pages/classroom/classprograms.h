@@ -38,7 +38,8 @@ protected:
 private:
     void createLayout();
     void connectSession();
-    void confirmGrading();
+    void gradeClass();
+    void confirmGrading(const GradingSettings &settings, const QList<qsizetype> &rows);
     /// The next row to review after the current one, wrapping around. -1 if there is no other.
     qsizetype nextToReview() const;
     void choosePageFolder();

@@ -74,7 +74,7 @@ ClassWindow::ClassWindow(const QString &folder, const QString &ownLessons, QWidg
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(QStringLiteral("classWindow"));
     setWindowFlag(Qt::WindowMaximizeButtonHint);
-    resize(1000, std::min(700, screen()->availableSize().height() * 9 / 10)); // The rest is for the title bar.
+    resize(QSize(1200, 860).boundedTo(screen()->availableSize() * 0.9)); // The rest is for the title bar.
     m_questions->setObjectName(QStringLiteral("classQuestions"));
     m_given->setObjectName(QStringLiteral("classAnswers"));
     m_learners->setObjectName(QStringLiteral("classLearners"));

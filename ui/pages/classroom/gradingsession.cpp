@@ -67,7 +67,7 @@ void GradingSession::setGrades(const ClassGrades &grades)
     reloadReviews(); // A change may have been saved after they were read.
 }
 
-void GradingSession::grade(const GradingSettings &settings)
+void GradingSession::grade(const GradingSettings &settings, const QList<qsizetype> &rows)
 {
     setState(State::Grading);
     const GradingOptions chosen{.command = settings.command,
@@ -77,8 +77,7 @@ void GradingSession::grade(const GradingSettings &settings)
                                 .requiresStrictDurability = settings.isStrict,
                                 .givesPartialCredit = settings.givesPartialCredit,
                                 .assignment = m_grades.assignment};
-    m_task.restart([this, settings, chosen, submissions = m_grades.submissions(),
-                    rows = m_grades.rowsToGrade(settings)](const BackgroundTask::Context &context) {
+    m_task.restart([this, settings, chosen, submissions = m_grades.submissions(), rows](const BackgroundTask::Context &context) {
         if (const auto checked = checkGradingOptions(chosen); !checked)
             return context.post([this, error = checked.error()] { setState(State::Idle, error); });
         context.post([this, settings] { useSettings(settings); }); // Only now, so that a mistyped command keeps the grades.
@@ -117,7 +116,7 @@ void GradingSession::addGrade(qsizetype row, const Grade &grade)
     const Submission submission = m_grades.rows.at(row).submission;
     const GradeRecord record = recordOf(submission, grade, m_grades.settings.isStrict);
     m_grades.rows[row].result = record;
-    m_tested.insert(row, grade);
+    m_tested.insert(row, std::make_shared<const Grade>(grade));
     if (grade.status != Grade::Status::Error) {
         m_saves.add(m_grades.rows.at(row).key + QStringLiteral(" result"),
                     [store = GradeStore(*m_grades.assignment), submission, record, settings = m_grades.settings] {
@@ -204,7 +203,7 @@ void GradingSession::retranslate()
 {
     for (auto grade = m_tested.cbegin(); grade != m_tested.cend(); ++grade) {
         ClassGrades::Row &row = m_grades.rows[grade.key()];
-        row.result = recordOf(row.submission, *grade, m_grades.settings.isStrict);
+        row.result = recordOf(row.submission, **grade, m_grades.settings.isStrict);
     }
 }
 

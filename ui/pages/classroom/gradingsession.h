@@ -5,6 +5,8 @@
 
 #include <QHash>
 
+#include <memory>
+
 namespace retrylab {
 
 /// Grades a class in the background, and saves each grade and each edit as soon as it is made. Another window or app
@@ -31,8 +33,10 @@ public:
     void reopen();
     /// Reads the stored reviews, and calls `done` once grades() has them.
     void reloadReviews(const std::function<void()> &done = {});
-    /// Runs the students' code. See ClassGrades::rowsToGrade().
-    void grade(const GradingSettings &settings);
+    /// Runs the code of these rows. Other settings than before discard every result; see ClassGrades::rowsToGrade().
+    void grade(const GradingSettings &settings, const QList<qsizetype> &rows);
+    /// Null unless this object has graded the row.
+    std::shared_ptr<const Grade> gradeOf(qsizetype row) const { return m_tested.value(row); }
     /// Keeps the grades that are finished.
     void cancel() { m_task.requestStop(); }
     /// The teacher has changed `shown` to `edit`. While they are typing, `shown` may be older than the row's edit.
@@ -62,8 +66,8 @@ private:
 
     QString m_download;
     ClassGrades m_grades;
-    QHash<qsizetype, Grade> m_tested;       ///< By row.
-    QHash<QString, ReviewChange> m_changes; ///< By the key of their row, until they are saved.
+    QHash<qsizetype, std::shared_ptr<const Grade>> m_tested; ///< By row.
+    QHash<QString, ReviewChange> m_changes;                  ///< By the key of their row, until they are saved.
     std::optional<Error> m_readError;
     State m_state = State::Idle;
     SaveQueue m_saves;

@@ -1,21 +1,15 @@
 #include "pages/classroom/reviewpane.h"
 
-#include "handlers/checks/programstage.h"
-#include "handlers/report/programtext.h"
-#include "export/sheet/sheet.h"
-#include "handlers/stages/sourcetext.h"
-#include "model/design/request.h"
-#include "pages/classroom/classtexts.h"
 #include "pages/classroom/reviewconflictbar.h"
-#include "pages/coding/editor/codeeditor.h"
+#include "pages/classroom/submissionview.h"
 
 #include <QDoubleSpinBox>
 #include <QEvent>
 #include <QGridLayout>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPlainTextEdit>
 #include <QPushButton>
-#include <QSplitter>
 
 #include <utility>
 
@@ -33,19 +27,15 @@ double scoreStepOf(const GradeRecord &record)
 } // namespace
 
 ReviewPane::ReviewPane()
-    : m_details(new ClassTextList), m_code(new CodeEditor), m_conflict(new ReviewConflictBar), m_fields(new QWidget),
-      m_scoreLabel(new QLabel), m_maximum(new QLabel), m_commentLabel(new QLabel), m_score(new QDoubleSpinBox),
-      m_comment(new QPlainTextEdit), m_confirm(new QPushButton), m_reset(new QPushButton), m_next(new QPushButton)
+    : m_submission(new SubmissionView), m_conflict(new ReviewConflictBar), m_fields(new QWidget), m_scoreLabel(new QLabel),
+      m_maximum(new QLabel), m_commentLabel(new QLabel), m_score(new QDoubleSpinBox), m_comment(new QPlainTextEdit),
+      m_confirm(new QPushButton), m_reset(new QPushButton), m_next(new QPushButton)
 {
-    m_details->setObjectName(QStringLiteral("gradeDetails"));
-    m_code->setObjectName(QStringLiteral("gradeCode"));
     m_score->setObjectName(QStringLiteral("gradeScore"));
     m_comment->setObjectName(QStringLiteral("gradeComment"));
     m_confirm->setObjectName(QStringLiteral("confirmScore"));
     m_reset->setObjectName(QStringLiteral("resetScore"));
     m_next->setObjectName(QStringLiteral("nextToReview"));
-    m_code->setReadOnly(true);
-    m_code->setTabChangesFocus(true);
     m_comment->setTabChangesFocus(true);
     m_comment->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored); // The two rows of buttons set its height.
     createLayout();
@@ -79,11 +69,6 @@ ReviewPane::ReviewPane()
 
 void ReviewPane::createLayout()
 {
-    auto *texts = new QSplitter;
-    texts->addWidget(m_details);
-    texts->addWidget(m_code);
-    texts->setChildrenCollapsible(false);
-    texts->setSizes({450, 550});
     auto *fields = new QGridLayout(m_fields);
     fields->setContentsMargins({});
     fields->addWidget(m_scoreLabel, 0, 0);
@@ -105,7 +90,7 @@ void ReviewPane::createLayout()
     m_reset->setSizePolicy(policy);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
-    layout->addWidget(texts, 1);
+    layout->addWidget(m_submission, 1);
     layout->addWidget(m_conflict);
     layout->addWidget(m_fields);
     setTabOrder(m_score, m_comment);
@@ -114,16 +99,12 @@ void ReviewPane::createLayout()
     setTabOrder(m_next, m_reset);
 }
 
-void ReviewPane::setRow(const std::optional<ClassGrades::Row> &row)
+void ReviewPane::setRow(const std::optional<ClassGrades::Row> &row, const std::shared_ptr<const Grade> &grade)
 {
     if (const QString key = row ? row->key : QString(); std::exchange(m_rowKey, key) != key)
         m_typingIn = nullptr;
     m_record = row ? row->record() : std::nullopt;
-    if (row)
-        showDetails(*row);
-    else
-        m_details->setItems({});
-    showCode(m_record.value_or(GradeRecord()));
+    m_submission->setRow(row, grade);
     m_fields->setVisible(m_record.has_value());
     m_conflict->setConflict(row && m_record && m_record->hasConflictingEdit ? std::optional(row->review.conflicts.constFirst())
                                                                             : std::nullopt);
@@ -147,53 +128,6 @@ void ReviewPane::showEdit()
         if (m_comment->toPlainText() != record.edit.comment)
             m_comment->setPlainText(record.edit.comment);
     }
-}
-
-void ReviewPane::showDetails(const ClassGrades::Row &row)
-{
-    const QString &student = row.submission.student;
-    QList<ClassTextList::Item> items;
-    if (!m_record) {
-        QStringList paths;
-        for (const SubmittedFile &file : row.submission.files)
-            paths << inOneLine(file.path);
-        items.append(
-            {student, paths.isEmpty() ? tr("No readable files.") : tr("Files: %1").arg(paths.join(QStringLiteral(", ")))});
-    } else {
-        const QString passed = testScoreText(*m_record);
-        items.append({m_record->testStatus == Grade::Status::Error ? student : student + QStringLiteral(" · ") + passed,
-                      m_record->note.isEmpty() ? tr("No check failed.") : printableText(m_record->note)});
-        QStringList rules;
-        for (qsizetype i = 0; i < m_record->rules.size(); ++i)
-            rules << QStringLiteral("%1: %2").arg(numberedRuleTitle(*m_record->assignment, i),
-                                                  checkStatusText(m_record->rules[i]));
-        if (!rules.isEmpty() && m_record->testStatus != Grade::Status::Error)
-            items.append({tr("Rules"), rules.join(u'\n')});
-        QList<GradeSection> sections = m_record->sections;
-        if (!sections.isEmpty())
-            sections << sections.takeFirst(); // The failures matter more than the summary.
-        for (const GradeSection &section : std::as_const(sections))
-            items.append({section.heading, printableText(section.text)});
-    }
-    if (const TeacherEdit &old = row.review.outdatedEdit; !old.isEmpty()) {
-        const QStringList parts{old.score ? tr("Score: %1").arg(*old.score) : QString(), printableText(old.comment)};
-        items.insert(1, {tr("Not applied: your review of a different submission by this student"), parts.join(u'\n').trimmed()});
-    }
-    if (row.review.damage)
-        items.insert(1, {tr("Enter your review again"), row.review.damage->text()});
-    m_details->setItems(items);
-}
-
-void ReviewPane::showCode(const GradeRecord &record)
-{
-    const auto code = decodeSource(record.code);
-    m_code->setVisible(code && !code->isEmpty());
-    m_code->setPython(record.mainFile.contains(u".py", Qt::CaseInsensitive));
-    m_code->setPlainText(code ? printableText(*code) : QString());
-    QList<LineMark> marks;
-    for (const int line : record.failureLines)
-        marks.append({line, LineMark::Kind::Fault, tr("a step of the failing run")});
-    m_code->setMarks(marks);
 }
 
 void ReviewPane::setHasNext(bool hasNext)
@@ -226,6 +160,7 @@ void ReviewPane::emitEdit(std::optional<double> score)
         return;
     const TeacherEdit edit{score, m_comment->toPlainText()};
     m_record->edit = edit;
+    m_submission->showScore(*m_record);
     Q_EMIT edited(std::exchange(m_shown, edit), edit);
     updateButtons();
 }
@@ -255,8 +190,6 @@ bool ReviewPane::eventFilter(QObject *watched, QEvent *event)
 
 void ReviewPane::retranslate()
 {
-    m_details->setAccessibleName(tr("Details of the selected student"));
-    m_code->setAccessibleName(tr("The student’s code"));
     m_scoreLabel->setText(tr("Score"));
     m_commentLabel->setText(tr("Comment"));
     m_comment->setPlaceholderText(tr("Appears on the student’s feedback page. Saved as you type."));

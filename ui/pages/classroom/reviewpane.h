@@ -4,6 +4,8 @@
 
 #include <QWidget>
 
+#include <memory>
+
 class QDoubleSpinBox;
 class QLabel;
 class QPlainTextEdit;
@@ -11,11 +13,10 @@ class QPushButton;
 
 namespace retrylab {
 
-class ClassTextList;
-class CodeEditor;
 class ReviewConflictBar;
+class SubmissionView;
 
-/// One student's failures beside their code, and the fields for the teacher's score and comment.
+/// One student's submission, and the fields for the teacher's score and comment.
 class ReviewPane : public QWidget
 {
     Q_OBJECT
@@ -23,7 +24,8 @@ public:
     ReviewPane();
 
     /// Leaves the field in which the teacher is typing as it is, until it loses the focus or the student changes.
-    void setRow(const std::optional<ClassGrades::Row> &row);
+    void setRow(const std::optional<ClassGrades::Row> &row, const std::shared_ptr<const Grade> &grade);
+    SubmissionView &submission() const { return *m_submission; }
     /// Whether another row waits for review.
     void setHasNext(bool hasNext);
     void focusScore();
@@ -43,8 +45,6 @@ protected:
 
 private:
     void createLayout();
-    void showDetails(const ClassGrades::Row &row);
-    void showCode(const GradeRecord &record);
     void showEdit();
     void noteTyping(const QWidget *field);
     void endTyping();
@@ -57,8 +57,7 @@ private:
     TeacherEdit m_shown; ///< In the fields. It differs from the record's edit only in m_typingIn.
     const QWidget *m_typingIn = nullptr;
     bool m_hasNext = false;
-    ClassTextList *m_details;
-    CodeEditor *m_code;
+    SubmissionView *m_submission;
     ReviewConflictBar *m_conflict;
     QWidget *m_fields;
     QLabel *m_scoreLabel, *m_maximum, *m_commentLabel;

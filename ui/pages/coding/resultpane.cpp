@@ -123,6 +123,14 @@ QList<LineMark> ResultPane::marksIn(const QString &fileName) const
     return marks;
 }
 
+/// In a low pane, the trace matters most.
+void ResultPane::resizeEvent(QResizeEvent *)
+{
+    constexpr int kLinesForTables = 22;
+    for (QWidget *part : std::initializer_list<QWidget *>{m_caption, m_viewer.tables()})
+        part->setVisible(height() >= kLinesForTables * fontMetrics().height());
+}
+
 void ResultPane::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::LanguageChange)

@@ -6,13 +6,16 @@
 #include "handlers/stages/starter.h"
 #include "pages/classroom/classprograms.h"
 #include "pages/classroom/classwindow.h"
+#include "pages/coding/codingheadline.h"
 #include "pages/coding/editor/codeeditor.h"
+#include "pages/coding/resultpane.h"
 #include "support/classfolder.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "support/platform/datafolder.h"
 #include "support/platformsheets.h"
 #include "support/stagesolution.h"
+#include "ui/window/showntrace.h"
 #include "window/mainwindow.h"
 
 #include <QCheckBox>
@@ -48,6 +51,7 @@ class TestClassPrograms : public QObject
     }
     QString cell(int row, int column) const { return find<QTreeWidget>("gradeTable")->topLevelItem(row)->text(column); }
     QString status() const { return find<QLabel>("gradeStatus")->text().section("\nSaved automatically", 0, 0); }
+    QString heading() const { return find<QLabel>("gradeHeading")->accessibleName(); }
     void click(const char *name) const { QTest::mouseClick(find<QPushButton>(name), Qt::LeftButton); }
     void open(const ZipMembers &members)
     {
@@ -167,6 +171,46 @@ private Q_SLOTS:
         QCOMPARE(cell(0, 0) + cell(0, 8) + cell(1, 8) + details->toPlainText(), "학생 1");
         click("exportGrades");
         QTRY_COMPARE(exported.rows.value(1).value(0).toString(), "학생 2");
+    }
+
+    SLOW void aFailingProgramLooksAsItDoesToTheStudent()
+    {
+        const QByteArray code = programTemplate("starter.py");
+        const HandlerTest test = testStage(QString::fromUtf8(code), ProgramStage::Replay);
+        ResultPane student;
+        student.showTest(test);
+        QTRY_VERIFY(!student.marksIn("submit.py").isEmpty());
+        const auto verifyRun = [&] {
+            QTRY_COMPARE(find<CodeEditor>()->marks(), student.marksIn("submit.py"));
+            QVERIFY(find<TimelineView>()->isVisible() && find<CodeEditor>()->isVisible());
+            QCOMPARE(showntrace::rows(*m_window), showntrace::rows(student));
+            QCOMPARE(find<QLabel>("codingTitle")->text(), ownProgramHeadline(test).title);
+        };
+        open({{"ada lee/my handler.py", code}, {"ben.py", "\nif True print()"}});
+        startGrading();
+        waitForGrades();
+        verifyRun();
+        find<QSlider>("playbackPosition")->setValue(2);
+        student.findChild<QSlider *>()->setValue(2);
+        QCOMPARE(find<CodeEditor>()->marks(), student.marksIn("submit.py"));
+        student.findChild<QSlider *>()->triggerAction(QSlider::SliderToMaximum);
+        click("showGradeDetails");
+        QVERIFY(find<QWidget>("gradeDetails")->isVisible());
+        type("1", "kept");
+
+        QTest::keyClick(find<QTreeWidget>("gradeTable"), Qt::Key_Down);
+        QCOMPARE(find<QLabel>("codingTitle")->text(), "Line 2 has an error.");
+        QVERIFY(!find<TimelineView>()->isVisible() && find<CodeEditor>()->marks().value(0).label.contains("SyntaxError"));
+
+        waitUntilSaved();
+        open({});
+        QVERIFY(!find<TimelineView>()->isVisible() && find<QWidget>("gradeDetails")->isVisible());
+        click("gradeAgain");
+        click("confirmGrading");
+        waitForGrades();
+        verifyRun();
+        QVERIFY(!find<ClassProgramsView>()->session().gradeOf(1) && !find<QWidget>("gradeAgain")->isVisible());
+        QCOMPARE(storedReview().edit, (TeacherEdit{1, "kept"}));
     }
 
     void nothingRunsBeforeConfirmationAndEscapeCancels()
@@ -584,6 +628,11 @@ private Q_SLOTS:
         waitForGrades();
         QCOMPARE(QStringList({cell(0, 1), cell(0, 2), cell(0, 3)}), QStringList({"3 of 4 rules", "0.75", "graded"}));
         QCOMPARE(find<QDoubleSpinBox>("gradeScore")->value(), 0.75);
+        QCOMPARE(heading(), "client · Rules met: 3 of 4. Score: 0.75 of 1");
+        type("0.5", "");
+        QCOMPARE(heading(), "client · Score: 0.5 of 1, set by the teacher");
+        click("resetScore");
+        QCOMPARE(heading(), "client · Rules met: 3 of 4. Score: 0.75 of 1");
 
         find<QComboBox>("gradeScoring")->setCurrentText("All or nothing");
         startGrading();
