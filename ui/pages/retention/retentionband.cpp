@@ -271,38 +271,36 @@ void RetentionBand::paintAxis(QPainter &painter) const
     painter.setPen(QPen(colorsOf(palette()).line, 1.6));
     painter.drawLine(QPointF(x(0), y), QPointF(x(span()), y));
     painter.setPen(colorsOf(palette()).dim);
-    qreal free = 0;
-    for (qint64 tick = 0; tick <= span(); tick += roundDuration(span(), 10)) {
-        const QString text = tick == 0 ? tr("attempt 1") : durationText(tick * 1000);
-        const qreal wide = fontMetrics().horizontalAdvance(text) + em() / 2;
-        const QRectF label(x(tick) - wide / 2, y + em() * 0.7, wide, em() * 1.1);
+    const qint64 interval = roundDuration(span(), 10);
+    const auto textAt = [](qint64 seconds) { return seconds == 0 ? tr("attempt 1") : durationText(seconds * 1000); };
+    qreal widest = 0;
+    for (qint64 tick = 0; tick <= span(); tick += interval) {
         painter.drawLine(QPointF(x(tick), y), QPointF(x(tick), y + em() / 4));
-        if (label.left() < free || label.right() > width())
-            continue;
-        painter.drawText(label, Qt::AlignCenter, text);
-        free = label.right();
+        widest = std::max(widest, fontMetrics().horizontalAdvance(textAt(tick)) + em() / 4);
     }
+    const qint64 labelled = interval * std::llround(std::ceil(widest / std::max(1.0, x(interval) - x(0))));
+    for (qint64 tick = 0; x(tick) + widest / 2 <= width() && tick <= span(); tick += labelled)
+        painter.drawText(QRectF(x(tick) - widest / 2, y + em() * 0.7, widest, em() * 1.1), Qt::AlignCenter, textAt(tick));
 }
 
-/// A marker is never moved from its time. Where they overlap, that of the chosen retry wins, and then harm.
+/// A marker is never moved from its time. Where they overlap, that of the chosen retry wins, and then the later one.
 void RetentionBand::paintOutcomes(QPainter &painter) const
 {
-    const auto judgementAt = [this](qint64 seconds) { return m_outcomes[seconds].judgement().value_or(Judgement()); };
     const qint64 chosen = m_shown.retrySeconds;
     QList<qint64> times = m_outcomes.keys();
-    std::ranges::stable_sort(times, {},
-                             [&](qint64 time) { return std::pair(time != chosen, !isBad(judgementAt(time).verdict)); });
+    std::ranges::sort(times, {}, [chosen](qint64 time) { return std::pair(time != chosen, -time); });
     QList<QRectF> taken{QRectF(x(chosen) - 1, 0, 2, height())}; // The retry's line must not end on another time's result.
     for (const qint64 time : std::as_const(times)) {
         const QRectF marker(x(time) - em() * 0.75, (kTimeAxisTop - 0.65) * em(), em() * 1.5, em() * 1.3);
         if (time != chosen && std::ranges::any_of(taken, [&marker](const QRectF &other) { return other.intersects(marker); }))
             continue;
         taken << marker;
-        const auto [ink, fill] = verdictColors(judgementAt(time), colorsOf(palette()));
+        const Judgement judgement = m_outcomes[time].judgement().value_or(Judgement());
+        const auto [ink, fill] = verdictColors(judgement, colorsOf(palette()));
         painter.setPen(QPen(ink, 1.2));
         painter.setBrush(fill);
         painter.drawRoundedRect(marker, 3, 3);
-        painter.drawText(marker, Qt::AlignCenter, verdictSign(judgementAt(time)));
+        painter.drawText(marker, Qt::AlignCenter, verdictSign(judgement));
     }
 }
 

@@ -215,19 +215,25 @@ void RetentionView::retranslate()
     showHeadline();
 }
 
-void RetentionView::changeEvent(QEvent *event)
+/// A presentation on a narrow screen has hidden the left column, and may have no room for the right one either.
+void RetentionView::fitColumns()
+{
+    constexpr int leftPercent = 17, rightPercent = 28, usualRightLines = 21, leastRightLines = 14;
+    const int em = fontMetrics().height(), whole = window()->width();
+    m_left->setFixedWidth(std::max(m_left->minimumSizeHint().width(), whole * leftPercent / 100));
+    const int room = whole - (m_left->isHidden() ? 0 : m_left->width()) - (RetentionBand::minimumEms + 2) * em;
+    const int wanted = std::max(usualRightLines * em, whole * rightPercent / 100);
+    m_right->setFixedWidth(std::max(leastRightLines * em, std::min(wanted, room)));
+    m_right->setHidden(m_left->isHidden() && room < leastRightLines * em);
+}
+
+bool RetentionView::event(QEvent *event)
 {
     if (event->type() == QEvent::LanguageChange)
         retranslate();
-    PageView::changeEvent(event);
-}
-
-void RetentionView::resizeEvent(QResizeEvent *event)
-{
-    constexpr int leftPercent = 17, rightPercent = 28, rightLines = 21;
-    m_left->setFixedWidth(std::max(m_left->minimumSizeHint().width(), width() * leftPercent / 100));
-    m_right->setFixedWidth(std::max(rightLines * fontMetrics().height(), width() * rightPercent / 100));
-    PageView::resizeEvent(event);
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)
+        fitColumns();
+    return PageView::event(event);
 }
 
 } // namespace retrylab

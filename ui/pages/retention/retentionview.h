@@ -37,8 +37,7 @@ public:
     QList<std::pair<QString, Sheet>> sheets() const override;
 
 protected:
-    void changeEvent(QEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
+    bool event(QEvent *event) override;
 
 private:
     void createLayout();
@@ -47,6 +46,7 @@ private:
     void finish(const Result<RetentionResult> &result);
     void showResult();
     void showHeadline();
+    void fitColumns();
     void retranslate();
 
     RetentionSettings m_wanted; ///< During a drag, it is ahead of the result and the fields.

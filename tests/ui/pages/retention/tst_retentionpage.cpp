@@ -139,6 +139,15 @@ private Q_SLOTS:
         verifyOnePair();
     }
 
+    void aPresentationStepsTheRetryAndFitsTheScreen()
+    {
+        m_window->setPresenting(true);
+        press("step");
+        waitForResult();
+        QCOMPARE(headline().text, "A retry after 3 h 15 min creates a second job.");
+        QTRY_VERIFY(page().width() <= page().parentWidget()->width());
+    }
+
     void aWorkerThatCannotStartGivesNoVerdict()
     {
         const RetentionView view(m_folder->filePath("missing-worker"));
