@@ -2,6 +2,7 @@
 
 #include "pages/designs/designsview.h"
 #include "pages/lab/labview.h"
+#include "pages/retention/retentionview.h"
 #include "support/labtest.h"
 #include "support/platform/datafolder.h"
 #include "ui/window/walkdialogs.h"
@@ -128,8 +129,9 @@ public:
         const auto isPrimary = [](const QAbstractButton *button) {
             return button->isVisible() && button->isEnabled() && button->property(kPrimaryProperty).toBool();
         };
+        const bool needsNoButton = qobject_cast<RetentionView *>(&page()) != nullptr;
         waitUntil("the page can run", [&] {
-            return page().startAction() != PageView::StartAction::OnPage ||
+            return needsNoButton || page().startAction() != PageView::StartAction::OnPage ||
                    std::ranges::any_of(page().findChildren<QAbstractButton *>(), isPrimary);
         });
         trigger("run");
