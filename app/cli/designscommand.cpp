@@ -1,4 +1,5 @@
 #include "cli/handlers.h"
+#include "model/design/builtin.h"
 #include "support/i18n/contexts.h"
 
 namespace retrylab {
@@ -10,7 +11,7 @@ int designsCommand(const Invocation &, const Options &options)
     sheet.columns = {{QStringLiteral("id"), CommandLineText::tr("design"), Sheet::For::All},
                      {QStringLiteral("steps"), CommandLineText::tr("steps"), Sheet::For::All},
                      {QStringLiteral("title"), CommandLineText::tr("description"), Sheet::For::People}};
-    for (const Design &design : builtInDesigns()) {
+    for (const Design &design : designsInReleaseOrder()) {
         QStringList steps;
         for (Step step : design.steps)
             steps << stepId(step);

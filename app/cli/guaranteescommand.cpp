@@ -4,6 +4,7 @@
 #include "export/sheet/guaranteesheet.h"
 #include "guarantees/checkrunner.h"
 #include "guarantees/guaranteetext.h"
+#include "model/design/builtin.h"
 #include "support/i18n/contexts.h"
 
 #include <algorithm>
@@ -36,7 +37,7 @@ int guaranteesCommand(const Invocation &call, const Options &options)
         designs << *design;
     }
     const GuaranteeSettings settings = GuaranteeSettings::of(options.base);
-    const auto table = searchWithProgress(GuaranteeTable::of(designs.isEmpty() ? builtInDesigns() : designs, settings),
+    const auto table = searchWithProgress(GuaranteeTable::of(designs.isEmpty() ? designsInReleaseOrder() : designs, settings),
                                           call.has(u"search-again") ? StoredResults::Replace : StoredResults::Use);
     if (!table)
         return runError(table.error());

@@ -1,7 +1,8 @@
-// The table of built-in designs.
-#include "model/design/design.h"
+#include "model/design/builtin.h"
 
 #include "support/i18n/contexts.h"
+
+#include <algorithm>
 
 namespace retrylab {
 
@@ -39,10 +40,11 @@ struct DesignRow
     Group group;
     Design design;
     const char *title;
-    const char *summary; ///< %1 is the lease in seconds.
+    const char *summary;  ///< %1 is the lease in seconds.
+    QStringView fix = {}; ///< The ID of the design that corrects it; see correctedDesign().
 };
 
-/// In the order of their groups.
+/// Append a new row, whatever its group: commands print the rows in this order, which releases have fixed.
 const QList<DesignRow> &designRows()
 {
     using enum Step;
@@ -74,39 +76,46 @@ const QList<DesignRow> &designRows()
          {.id = QStringLiteral("effect-only"), .steps = {InsertJob, Reply}},
          QT_TRANSLATE_NOOP("Design", "effect only, no record"),
          QT_TRANSLATE_NOOP("Design", "Inserts the job but never records the request. Like “add 10 to the balance”, this is not "
-                                     "idempotent: every retry repeats the effect.")},
+                                     "idempotent: every retry repeats the effect."),
+         u"one-commit"},
         {Group::CuttingCorners,
          {.id = QStringLiteral("effect-first"), .steps = {LookUp, InsertJob, InsertRecord, Reply}},
          QT_TRANSLATE_NOOP("Design", "effect first, record later"),
-         QT_TRANSLATE_NOOP("Design", "Commits the job, then the record. In between, the job has no record.")},
+         QT_TRANSLATE_NOOP("Design", "Commits the job, then the record. In between, the job has no record."),
+         u"one-commit"},
         {Group::CuttingCorners,
          {.id = QStringLiteral("record-first"), .steps = {LookUp, InsertRecord, InsertJob, Reply}},
          QT_TRANSLATE_NOOP("Design", "record first, effect later"),
          QT_TRANSLATE_NOOP("Design",
-                           "Commits the record, then the job. In between, the record refers to a job that does not exist.")},
+                           "Commits the record, then the job. In between, the record refers to a job that does not exist."),
+         u"one-commit"},
         {Group::CuttingCorners,
          {.id = QStringLiteral("lookup-outside"), .steps = {LookUp, BeginImmediate, InsertJob, InsertRecord, Commit, Reply}},
          QT_TRANSLATE_NOOP("Design", "lookup outside the transaction"),
          QT_TRANSLATE_NOOP("Design",
-                           "Looks up the record before the transaction begins. The primary key is the last line of defence.")},
+                           "Looks up the record before the transaction begins. The primary key is the last line of defence."),
+         u"one-commit"},
         {Group::CuttingCorners,
          {.id = QStringLiteral("lookup-outside-no-key"),
           .steps = {LookUp, BeginImmediate, InsertJob, InsertRecord, Commit, Reply},
           .recordKey = false},
          QT_TRANSLATE_NOOP("Design", "lookup outside, no primary key"),
          QT_TRANSLATE_NOOP(
-             "Design", "Looks up the record before the transaction begins, with no primary key to reject a duplicate record.")},
+             "Design", "Looks up the record before the transaction begins, with no primary key to reject a duplicate record."),
+         u"one-commit"},
         {Group::CuttingCorners,
          {.id = QStringLiteral("memory-only"), .steps = {LookUpMemory, InsertJob, Remember, Reply}},
          QT_TRANSLATE_NOOP("Design", "record in memory only"),
          QT_TRANSLATE_NOOP("Design",
-                           "Stores completed requests in an in-memory dictionary, which is lost when the worker crashes.")},
+                           "Stores completed requests in an in-memory dictionary, which is lost when the worker crashes."),
+         u"one-commit"},
         {Group::LongJobs,
          {.id = QStringLiteral("in-progress-key"),
           .steps = {LookUp, ReserveRecord, BeginImmediate, InsertJob, FinishRecord, Commit, Reply}},
          QT_TRANSLATE_NOOP("Design", "in-progress key"),
          QT_TRANSLATE_NOOP("Design", "Commits the key as in progress, then commits the job with the completed record. While the "
-                                     "key is in progress, other attempts are told to retry later.")},
+                                     "key is in progress, other attempts are told to retry later."),
+         u"in-progress-lease"},
         // The lease is longer than the default lock wait, so that waiting alone never costs a worker its key.
         {Group::LongJobs,
          {.id = QStringLiteral("in-progress-lease"),
@@ -127,14 +136,16 @@ const QList<DesignRow> &designRows()
           .vocabulary = Vocabulary::Queue},
          QT_TRANSLATE_NOOP("Design", "queue: ack before COMMIT"),
          QT_TRANSLATE_NOOP("Design", "The client is a queue and the reply is the ack. A crash between the ack and COMMIT loses "
-                                     "the job, because the queue does not redeliver.")},
+                                     "the job, because the queue does not redeliver."),
+         u"queue-inbox"},
         {Group::Queues,
          {.id = QStringLiteral("queue-done-last"),
           .steps = {BeginImmediate, InsertJob, Commit, Reply},
           .vocabulary = Vocabulary::Queue},
          QT_TRANSLATE_NOOP("Design", "queue: ack after COMMIT"),
          QT_TRANSLATE_NOOP("Design", "The client is a queue and the reply is the ack. After a crash between COMMIT and the ack, "
-                                     "the queue redelivers the message and the duplicate goes undetected.")},
+                                     "the queue redelivers the message and the duplicate goes undetected."),
+         u"queue-inbox"},
         {Group::Queues,
          {.id = QStringLiteral("queue-inbox"),
           .steps = {BeginImmediate, LookUp, InsertRecord, InsertJob, Commit, Reply},
@@ -147,24 +158,28 @@ const QList<DesignRow> &designRows()
           .steps = {BeginImmediate, LookUpCache, InsertJob, KeepInCache, Commit, Reply}},
          QT_TRANSLATE_NOOP("Design", "key in a cache, before COMMIT"),
          QT_TRANSLATE_NOOP("Design", "Looks up the key in a cache and stores it there before COMMIT. After a crash in between, "
-                                     "the cache refers to a job that does not exist.")},
+                                     "the cache refers to a job that does not exist."),
+         u"one-commit"},
         {Group::Caches,
          {.id = QStringLiteral("cache-after-commit"),
           .steps = {BeginImmediate, LookUpCache, InsertJob, Commit, KeepInCache, Reply}},
          QT_TRANSLATE_NOOP("Design", "key in a cache, after COMMIT"),
          QT_TRANSLATE_NOOP("Design", "Looks up the key in a cache and stores it there after COMMIT. After a crash in between, or "
-                                     "a cache restart, the job exists but its key is missing.")},
+                                     "a cache restart, the job exists but its key is missing."),
+         u"one-commit"},
         {Group::Email,
          {.id = QStringLiteral("mail-before-commit"),
           .steps = {BeginImmediate, LookUp, InsertJob, InsertRecord, SendMail, Commit, Reply}},
          QT_TRANSLATE_NOOP("Design", "email before COMMIT"),
-         QT_TRANSLATE_NOOP("Design", "Sends the email inside the transaction, before COMMIT. ROLLBACK cannot undo an email.")},
+         QT_TRANSLATE_NOOP("Design", "Sends the email inside the transaction, before COMMIT. ROLLBACK cannot undo an email."),
+         u"outbox"},
         {Group::Email,
          {.id = QStringLiteral("mail-after-commit"),
           .steps = {BeginImmediate, LookUp, InsertJob, InsertRecord, Commit, SendMail, Reply}},
          QT_TRANSLATE_NOOP("Design", "email after COMMIT"),
          QT_TRANSLATE_NOOP("Design", "Commits the job and record, then sends the email. After a crash in between, the retry "
-                                     "finds the record and sends nothing.")},
+                                     "finds the record and sends nothing."),
+         u"outbox"},
         {Group::Email,
          {.id = QStringLiteral("outbox"),
           .steps = {BeginImmediate, LookUp, InsertJob, InsertRecord, InsertOutbox, Commit, Reply},
@@ -178,12 +193,14 @@ const QList<DesignRow> &designRows()
           .relay = {PickMessage, MarkSent, SendMessage}},
          QT_TRANSLATE_NOOP("Design", "outbox, relay marks first"),
          QT_TRANSLATE_NOOP("Design", "Uses an outbox, but the relay marks each message as sent before sending it. After a crash "
-                                     "in between, it is never sent.")},
+                                     "in between, it is never sent."),
+         u"outbox"},
         {Group::Payment,
          {.id = QStringLiteral("payment-no-key"),
           .steps = {BeginImmediate, LookUp, InsertJob, InsertRecord, Charge, Commit, Reply}},
          QT_TRANSLATE_NOOP("Design", "payment without a key"),
-         QT_TRANSLATE_NOOP("Design", "Calls the payment service before COMMIT, with no idempotency key to identify a retry.")},
+         QT_TRANSLATE_NOOP("Design", "Calls the payment service before COMMIT, with no idempotency key to identify a retry."),
+         u"payment-with-key"},
         {Group::Payment,
          {.id = QStringLiteral("payment-with-key"),
           .steps = {BeginImmediate, LookUp, InsertJob, InsertRecord, ChargeWithKey, Commit, Reply}},
@@ -198,7 +215,8 @@ const QList<DesignRow> &designRows()
          QT_TRANSLATE_NOOP("Design", "payment after COMMIT"),
          QT_TRANSLATE_NOOP(
              "Design",
-             "Commits the job and record, then calls the payment service. After a crash in between, no charge is ever made.")},
+             "Commits the job and record, then calls the payment service. After a crash in between, no charge is ever made."),
+         u"payment-with-key"},
         {Group::Payment,
          {.id = QStringLiteral("payment-phases"),
           .steps = {BeginImmediate, LookUp, InsertKeyedJob, ReserveRecord, Commit, ChargeWithKey, FinishRecord, Reply}},
@@ -226,6 +244,14 @@ const DesignRow *designRowOf(QStringView id)
     return found == rows.end() ? nullptr : &*found;
 }
 
+QList<Design> designsOfRows(const QList<DesignRow> &rows)
+{
+    QList<Design> designs;
+    for (const DesignRow &row : rows)
+        designs << row.design;
+    return designs;
+}
+
 } // namespace
 
 QString Design::title() const
@@ -251,12 +277,24 @@ QString Design::summary() const
 const QList<Design> &builtInDesigns()
 {
     static const QList<Design> designs = [] {
-        QList<Design> all;
-        for (const DesignRow &row : designRows())
-            all << row.design;
-        return all;
+        QList<DesignRow> rows = designRows();
+        std::ranges::stable_sort(rows, {}, &DesignRow::group);
+        return designsOfRows(rows);
     }();
     return designs;
+}
+
+QList<Design> designsInReleaseOrder()
+{
+    return designsOfRows(designRows());
+}
+
+const Design *correctedDesign(const Design &design)
+{
+    const DesignRow *row = designRowOf(design.id);
+    const Design *fix = row ? findDesign(row->fix) : nullptr;
+    Q_ASSERT(fix || !row || row->fix.isEmpty());
+    return fix;
 }
 
 const Design *findDesign(QStringView id)

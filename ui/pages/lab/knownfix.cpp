@@ -1,37 +1,18 @@
 #include "pages/lab/knownfix.h"
 
 #include "course/lessons/tasks.h"
+#include "model/design/builtin.h"
 #include "model/history/requeststate.h"
 #include "model/history/runfacts.h"
 #include "model/history/safety.h"
 #include "model/history/useractions.h"
 
 #include <algorithm>
-#include <array>
+#include <utility>
 
 namespace retrylab {
 
 namespace {
-
-/// Each faulty design, with the design that survives every kill of its worker.
-constexpr std::array<std::pair<QStringView, QStringView>, 16> kFixes{{
-    {u"effect-only", u"one-commit"},
-    {u"effect-first", u"one-commit"},
-    {u"record-first", u"one-commit"},
-    {u"lookup-outside", u"one-commit"},
-    {u"lookup-outside-no-key", u"one-commit"},
-    {u"memory-only", u"one-commit"},
-    {u"cache-before-commit", u"one-commit"},
-    {u"cache-after-commit", u"one-commit"},
-    {u"in-progress-key", u"in-progress-lease"},
-    {u"queue-done-first", u"queue-inbox"},
-    {u"queue-done-last", u"queue-inbox"},
-    {u"mail-before-commit", u"outbox"},
-    {u"mail-after-commit", u"outbox"},
-    {u"outbox-mark-first", u"outbox"},
-    {u"payment-no-key", u"payment-with-key"},
-    {u"payment-after-commit", u"payment-with-key"},
-}};
 
 bool isCausedByDesign(const Cause &cause)
 {
@@ -115,12 +96,6 @@ FaultPlace samePlaceIn(const Design &fix, const Experiment &failure)
     const auto named = killPointFromId(fix, killPointId(failure.design, *step));
     return named && (next == Step::Reply || next == Step::Commit) ? FaultPlace::beforeStep(named)
                                                                   : underSameFault(fixed, failure).fault.place;
-}
-
-const Design *correctedDesign(const Design &design)
-{
-    const auto *fix = std::ranges::find_if(kFixes, [&design](const auto &pair) { return pair.first == design.id; });
-    return fix == kFixes.end() ? nullptr : findDesign(fix->second);
 }
 
 std::optional<Experiment> fixFor(const Timeline &run)

@@ -4,8 +4,6 @@
 
 namespace retrylab {
 
-/// The built-in design that corrects this one, or null.
-const Design *correctedDesign(const Design &design);
 /// What "Try the fix" runs: the corrected design under the fault that harmed this run. Nothing if the cause is not in the design,
 /// or if the fault cannot be repeated.
 std::optional<Experiment> fixFor(const Timeline &run);

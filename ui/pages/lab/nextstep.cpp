@@ -1,5 +1,6 @@
 #include "pages/lab/nextstep.h"
 
+#include "model/design/builtin.h"
 #include "model/experiment/clientmode.h"
 #include "model/history/timeline.h"
 #include "model/history/trafficscore.h"

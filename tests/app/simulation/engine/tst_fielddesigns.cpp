@@ -1,10 +1,14 @@
+#include "model/design/builtin.h"
 #include "narration/why.h"
 #include "simulation/search/attack.h"
 #include "storage/labfile/labfile.h"
 #include "support/labtest.h"
 #include "support/limitedeventloop.h"
+#include "support/theory.h"
 
 #include <QSqlQuery>
+
+#include <algorithm>
 
 using namespace retrylab;
 
@@ -24,6 +28,21 @@ private Q_SLOTS:
         for (const Design &design : builtInDesigns())
             all << design.id;
         QCOMPARE(grouped, all);
+    }
+
+    /// A new row is appended whatever its group, so the two orders need not agree.
+    void commandsAndMenusHaveTheSameDesigns() { QVERIFY(std::ranges::is_permutation(designsInReleaseOrder(), builtInDesigns())); }
+
+    void everyDesignThatAKillHarmsHasAFix()
+    {
+        const auto isHarmedByKill = [](const Design &design) {
+            return std::ranges::any_of(theory().value(design.id).mid(0, design.killPointCount()), isBad, &Expected::verdict);
+        };
+        for (const Design &design : builtInDesigns()) {
+            QVERIFY2(theory().contains(design.id), qPrintable(design.id));
+            const Design *fix = correctedDesign(design);
+            QVERIFY2(fix ? !isHarmedByKill(*fix) : !isHarmedByKill(design), qPrintable(design.id));
+        }
     }
 
     void noneDiffersInNameAlone()
