@@ -80,7 +80,7 @@ public:
         // Without a network, only a busy server keeps a request from arriving at once.
         const QString unarrived = m_experiment.messages ? TimelineText::tr("sent") : queuedText();
         for (TraceRow &row : trace.rows) {
-            if (row.kind == Kind::Request && row.detail.isEmpty() && &row != &trace.rows.constLast())
+            if (row.kind == Kind::Request && row.detail.isEmpty() && (&row != &trace.rows.constLast() || isServerBusy()))
                 row.detail = unarrived;
         }
         groupRepeatedAttempts(trace, m_experiment.design.isQueue());
@@ -406,6 +406,13 @@ private:
         else
             m_lastSent = {keyOf(event, false), m_writer.lastRow()};
         m_queued += event.ms == 0 && !m_experiment.messages ? 1 : 0;
+    }
+
+    /// Whether a request that has just been sent must wait for a worker.
+    bool isServerBusy() const
+    {
+        const auto isBusy = [](const WorkerStatus &worker) { return !worker.relay && worker.isWorking(); };
+        return !m_experiment.messages && std::ranges::count_if(m_now.workers(), isBusy) >= m_experiment.workers;
     }
 
     QString queuedText() const
