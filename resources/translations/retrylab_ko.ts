@@ -6163,6 +6163,326 @@ email</source>
         <source>power cut</source>
         <translation>전원 차단</translation>
     </message>
+    <message>
+        <source>delivery %1</source>
+        <translation>%1 번째 전달</translation>
+    </message>
+    <message>
+        <source>attempt %1</source>
+        <translation>%1 번째 시도</translation>
+    </message>
+    <message>
+        <source>waits for the write lock, which %1 holds</source>
+        <translation>쓰기 잠금 대기 중(%1 보유)</translation>
+    </message>
+    <message>
+        <source>waits for another connection to release its lock</source>
+        <translation>다른 연결의 잠금 해제 대기 중</translation>
+    </message>
+    <message>
+        <source>idle</source>
+        <translation>유휴</translation>
+    </message>
+    <message>
+        <source>next: %1</source>
+        <translation>다음: %1</translation>
+    </message>
+    <message>
+        <source>Step (%1)</source>
+        <translation>한 단계 (%1)</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>한 단계</translation>
+    </message>
+    <message>
+        <source>Time out</source>
+        <translation>타임아웃</translation>
+    </message>
+    <message>
+        <source>Cut the power</source>
+        <translation>전원 차단</translation>
+    </message>
+    <message>
+        <source>Kill</source>
+        <translation>강제 종료</translation>
+    </message>
+    <message>
+        <source>waits for a free consumer (%1 of %1 busy)</source>
+        <translation>소비자 대기 중(%1개 모두 사용 중)</translation>
+    </message>
+    <message>
+        <source>waits for a free worker (%1 of %1 busy)</source>
+        <translation>worker 대기 중(%1개 모두 사용 중)</translation>
+    </message>
+    <message>
+        <source>waits; the reply is in the network</source>
+        <translation>대기 중(응답이 네트워크에 있음)</translation>
+    </message>
+    <message>
+        <source>waits for %1</source>
+        <translation>%1의 응답 대기 중</translation>
+    </message>
+    <message>
+        <source>waits for a reply</source>
+        <translation>응답 대기 중</translation>
+    </message>
+    <message>
+        <source>waits; the request is in the network</source>
+        <translation>대기 중(요청이 네트워크에 있음)</translation>
+    </message>
+    <message>
+        <source>waits for its timeout; this attempt will get no reply</source>
+        <translation>타임아웃 대기 중(이번 시도에는 응답이 오지 않음)</translation>
+    </message>
+    <message>
+        <source>delivery %1 of %2</source>
+        <translation>전달 %1/%2</translation>
+    </message>
+    <message>
+        <source>attempt %1 of %2</source>
+        <translation>시도 %1/%2</translation>
+    </message>
+    <message>
+        <source>received %1</source>
+        <translation>받은 응답: %1</translation>
+    </message>
+    <message>
+        <source>gave up</source>
+        <translation>포기함</translation>
+    </message>
+    <message>
+        <source>received %1; waits to retry</source>
+        <translation>%1 응답을 받고 재시도 대기 중</translation>
+    </message>
+    <message>
+        <source>timed out, outcome unknown; waits to retry</source>
+        <translation>타임아웃으로 결과를 모름, 재시도 대기 중</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>재시도</translation>
+    </message>
+    <message>
+        <source>Reply in the network</source>
+        <translation>전송 중인 응답</translation>
+    </message>
+    <message>
+        <source>Request in the network</source>
+        <translation>전송 중인 요청</translation>
+    </message>
+    <message>
+        <source>Deliver</source>
+        <translation>전달</translation>
+    </message>
+    <message>
+        <source>Drop</source>
+        <translation>유실</translation>
+    </message>
+    <message>
+        <source>Duplicate</source>
+        <translation>복제</translation>
+    </message>
+    <message>
+        <source>Delay</source>
+        <translation>지연</translation>
+    </message>
+    <message>
+        <source>%1 since the start</source>
+        <translation>시작 후 %1</translation>
+    </message>
+    <message>
+        <source>the lease expires at %1</source>
+        <translation>임대 만료 시각 %1</translation>
+    </message>
+    <message>
+        <source>the lease expired at %1</source>
+        <translation>임대 만료됨(%1)</translation>
+    </message>
+    <message>
+        <source>Clock</source>
+        <translation>시계</translation>
+    </message>
+    <message>
+        <source>Advance by %1</source>
+        <translation>%1 앞으로</translation>
+    </message>
+    <message>
+        <source>Other moves</source>
+        <translation>그 밖의 조작</translation>
+    </message>
+    <message>
+        <source>Delete the records</source>
+        <translation>완료 기록 삭제</translation>
+    </message>
+    <message>
+        <source>Send again</source>
+        <translation>다시 보내기</translation>
+    </message>
+    <message>
+        <source>Add a client</source>
+        <translation>클라이언트 추가</translation>
+    </message>
+    <message>
+        <source>%1 clients send the same request, with the same request ID.</source>
+        <translation>클라이언트 %1개가 같은 요청을 같은 요청 번호로 보냅니다.</translation>
+    </message>
+    <message>
+        <source>The queue never redelivers.</source>
+        <translation>큐는 재전달하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>A client never retries.</source>
+        <translation>클라이언트는 재시도하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The queue makes up to %1 deliveries.</source>
+        <translation>큐는 최대 %1번 전달합니다.</translation>
+    </message>
+    <message>
+        <source>Each makes up to %1 attempts.</source>
+        <translation>각각 최대 %1번 시도합니다.</translation>
+    </message>
+    <message>
+        <source>One client makes up to %1 attempts.</source>
+        <translation>클라이언트 하나가 최대 %1번 시도합니다.</translation>
+    </message>
+    <message>
+        <source>That applies to each of %1 requests, which are sent in turn.</source>
+        <translation>요청 %1개를 차례로 보내며, 횟수는 요청마다 셉니다.</translation>
+    </message>
+    <message>
+        <source>One consumer runs at a time.</source>
+        <translation>소비자는 한 번에 하나만 실행됩니다.</translation>
+    </message>
+    <message>
+        <source>One worker runs at a time.</source>
+        <translation>worker는 한 번에 하나만 실행됩니다.</translation>
+    </message>
+    <message>
+        <source>At most %1 consumers run at a time.</source>
+        <translation>소비자는 동시에 %1개까지 실행됩니다.</translation>
+    </message>
+    <message>
+        <source>At most %1 workers run at a time.</source>
+        <translation>worker는 동시에 %1개까지 실행됩니다.</translation>
+    </message>
+    <message>
+        <source>One relay runs at a time.</source>
+        <translation>전달 프로세스는 한 번에 하나만 실행됩니다.</translation>
+    </message>
+    <message>
+        <source>At most %1 relays run at a time.</source>
+        <translation>전달 프로세스는 동시에 %1개까지 실행됩니다.</translation>
+    </message>
+    <message>
+        <source>Records expire after %1.</source>
+        <translation>완료 기록은 %1 뒤에 만료됩니다.</translation>
+    </message>
+    <message>
+        <source>A request is too old after %1.</source>
+        <translation>요청의 유효 기간은 %1입니다.</translation>
+    </message>
+    <message>
+        <source>A lease lasts %1.</source>
+        <translation>임대 기간은 %1입니다.</translation>
+    </message>
+    <message>
+        <source>cut the power once, then kill processes</source>
+        <translation>전원 차단 한 번, 그 뒤로는 프로세스 강제 종료</translation>
+    </message>
+    <message>
+        <source>kill a process</source>
+        <translation>프로세스 강제 종료</translation>
+    </message>
+    <message>
+        <source>add a client with the same request, as your first move</source>
+        <translation>같은 요청을 보내는 클라이언트 추가(첫 조작으로만)</translation>
+    </message>
+    <message>
+        <source>switch between processes</source>
+        <translation>프로세스 전환</translation>
+    </message>
+    <message>
+        <source>drop, delay or duplicate a message</source>
+        <translation>메시지 유실·지연·복제</translation>
+    </message>
+    <message>
+        <source>drop or delay a message</source>
+        <translation>메시지 유실·지연</translation>
+    </message>
+    <message>
+        <source>force a timeout or advance the clock</source>
+        <translation>강제 타임아웃 또는 시계 앞당기기</translation>
+    </message>
+    <message>
+        <source>force a timeout</source>
+        <translation>강제 타임아웃</translation>
+    </message>
+    <message>
+        <source>delete the records</source>
+        <translation>완료 기록 삭제</translation>
+    </message>
+    <message>
+        <source>%1 (%2 left)</source>
+        <translation>%1(%2번 남음)</translation>
+    </message>
+    <message>
+        <source>You may: %1.</source>
+        <translation>허용되는 조작: %1.</translation>
+    </message>
+    <message>
+        <source>A killed process is replaced.</source>
+        <translation>강제 종료된 프로세스는 새것으로 교체됩니다.</translation>
+    </message>
+    <message>
+        <source>Each fault is a decision, and so is interrupting a worker. The fewest decisions earn a star.</source>
+        <translation>장애를 주입하거나 worker의 진행을 끊을 때마다 개입 횟수가 늘어납니다. 최소 횟수로 풀면 별을 받습니다.</translation>
+    </message>
+    <message>
+        <source>Last move: %1.</source>
+        <translation>마지막 조작: %1.</translation>
+    </message>
+    <message>
+        <source>That was one solution. Restart to solve it yourself.</source>
+        <translation>풀이의 한 예입니다. ‘처음부터’를 눌러 직접 풀어 보세요.</translation>
+    </message>
+    <message>
+        <source>Solved with the fewest decisions!</source>
+        <translation>최소한의 개입으로 해결했습니다!</translation>
+    </message>
+    <message>
+        <source>Solved!</source>
+        <translation>해결했습니다!</translation>
+    </message>
+    <message>
+        <source>An error stopped the run.</source>
+        <translation>오류로 실행이 중단되었습니다.</translation>
+    </message>
+    <message>
+        <source>Starting the workers…</source>
+        <translation>worker를 시작하는 중…</translation>
+    </message>
+    <message>
+        <source>The run ended without reaching the goal.</source>
+        <translation>목표를 이루지 못하고 실행이 끝났습니다.</translation>
+    </message>
+    <message>
+        <source>Now play the run to its end.</source>
+        <translation>이제 실행을 끝까지 진행하세요.</translation>
+    </message>
+    <message>
+        <source>Without a crash, a retry or a race, even an unsafe design does the work once.</source>
+        <translation>비정상 종료, 재시도, 경쟁이 없으면 안전하지 않은 설계도 작업을 한 번만 처리합니다.</translation>
+    </message>
+    <message>
+        <source>The result is judged when the run has ended</source>
+        <translation>결과는 실행이 끝나면 판정합니다</translation>
+    </message>
+    <message>
+        <source>%1: %2 (goal: %3)</source>
+        <translation>%1: %2 (목표: %3)</translation>
+    </message>
 </context>
 <context>
     <name>LevelGrid</name>
@@ -17221,248 +17541,49 @@ any level</source>
     </message>
 </context>
 <context>
-    <name>retrylab::PuzzleBanner</name>
-    <message>
-        <source>%1: %2 (goal: %3)</source>
-        <translation>%1: %2 (목표: %3)</translation>
-    </message>
-    <message>
-        <source>The result is judged when the run has ended</source>
-        <translation>결과는 실행이 끝나면 판정합니다</translation>
-    </message>
-    <message>
-        <source>kills left: %1</source>
-        <translation>남은 강제 종료: %1번</translation>
-    </message>
-    <message>
-        <source>message faults left: %1</source>
-        <translation>남은 메시지 장애: %1번</translation>
-    </message>
-    <message>
-        <source>timeouts and clock jumps left: %1</source>
-        <translation>남은 타임아웃·시계 조작: %1번</translation>
-    </message>
+    <name>retrylab::PuzzleColumn</name>
     <message>
         <source>Goal: %1</source>
         <translation>목표: %1</translation>
     </message>
     <message>
-        <source>Solved with the fewest decisions!</source>
-        <translation>최소한의 개입으로 해결했습니다!</translation>
+        <source>Limits</source>
+        <translation>제약 조건</translation>
     </message>
     <message>
-        <source>Solved!</source>
-        <translation>해결했습니다!</translation>
+        <source>Relay</source>
+        <translation>전달 프로세스</translation>
     </message>
     <message>
-        <source>That was one solution. Restart to solve it yourself.</source>
-        <translation>풀이의 한 예입니다. ‘처음부터’를 눌러 직접 풀어 보세요.</translation>
+        <source>Steps</source>
+        <translation>단계</translation>
     </message>
     <message>
-        <source>The run ended without reaching the goal. Undo or restart.</source>
-        <translation>목표를 이루지 못한 채 실행이 끝났습니다. 되돌리거나 처음부터 다시 하세요.</translation>
+        <source>What happened</source>
+        <translation>해설</translation>
     </message>
     <message>
-        <source>Press “Next solution step” to follow the solution.</source>
-        <translation>‘풀이의 다음 단계’를 눌러 풀이를 따라가세요.</translation>
-    </message>
-    <message>
-        <source>Next</source>
-        <translation>다음</translation>
-    </message>
-    <message>
-        <source>Continue (Enter)</source>
-        <translation>계속 (Enter)</translation>
-    </message>
-    <message>
-        <source>Each fault is a decision, and so is interrupting a worker. The fewest decisions earn a star.</source>
-        <translation>장애를 주입하거나 worker의 진행을 끊을 때마다 개입 횟수가 늘어납니다. 최소 횟수로 풀면 별을 받습니다.</translation>
-    </message>
-    <message>
-        <source>Now play the run to its end</source>
-        <translation>이제 실행을 끝까지 진행하세요</translation>
+        <source>Moves</source>
+        <translation>조작</translation>
     </message>
 </context>
 <context>
-    <name>retrylab::PuzzleBoard</name>
+    <name>retrylab::PuzzleStage</name>
     <message>
-        <source>killed</source>
-        <translation>강제 종료됨</translation>
-    </message>
-    <message>
-        <source>waiting for the lock</source>
-        <translation>잠금을 기다림</translation>
-    </message>
-    <message>
-        <source>idle</source>
-        <translation>유휴</translation>
-    </message>
-    <message>
-        <source>running</source>
-        <translation>실행 중</translation>
-    </message>
-    <message>
-        <source>client %1, attempt %2</source>
-        <translation>클라이언트 %1, %2 번째 시도</translation>
-    </message>
-    <message>
-        <source>Server</source>
-        <translation>서버</translation>
-    </message>
-    <message>
-        <source>Relay %1</source>
-        <translation>전달 프로세스 %1</translation>
-    </message>
-    <message>
-        <source>Worker %1</source>
-        <translation>worker %1</translation>
-    </message>
-    <message>
-        <source>Step (%1)</source>
-        <translation>한 단계 (%1)</translation>
-    </message>
-    <message>
-        <source>Step</source>
-        <translation>한 단계</translation>
-    </message>
-    <message>
-        <source>Time out</source>
-        <translation>타임아웃</translation>
-    </message>
-    <message>
-        <source>Cut the power</source>
-        <translation>전원 차단</translation>
-    </message>
-    <message>
-        <source>Kill</source>
-        <translation>강제 종료</translation>
-    </message>
-    <message>
-        <source>waiting for a reply (attempt %1 of %2)</source>
-        <translation>응답 대기 중 (시도 %1/%2)</translation>
-    </message>
-    <message>
-        <source>received %1</source>
-        <translation>받은 응답: %1</translation>
-    </message>
-    <message>
-        <source>gave up</source>
-        <translation>포기함</translation>
-    </message>
-    <message>
-        <source>Client %1</source>
-        <translation>클라이언트 %1</translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>재시도</translation>
-    </message>
-    <message>
-        <source>Reply to attempt %1</source>
-        <translation>%1 번째 시도의 응답</translation>
-    </message>
-    <message>
-        <source>Request, attempt %1</source>
-        <translation>요청, %1 번째 시도</translation>
-    </message>
-    <message>
-        <source>Deliver</source>
-        <translation>전달</translation>
-    </message>
-    <message>
-        <source>Drop</source>
-        <translation>유실</translation>
-    </message>
-    <message>
-        <source>Duplicate</source>
-        <translation>복제</translation>
-    </message>
-    <message>
-        <source>Delay</source>
-        <translation>지연</translation>
-    </message>
-    <message>
-        <source>Lab</source>
-        <translation>실험</translation>
-    </message>
-    <message>
-        <source>Clock</source>
-        <translation>시계</translation>
-    </message>
-    <message>
-        <source>Advance by %1</source>
-        <translation>%1 앞으로</translation>
-    </message>
-    <message>
-        <source>a lease lasts %1</source>
-        <translation>임대 기간 %1</translation>
-    </message>
-    <message>
-        <source>Delete the records</source>
-        <translation>완료 기록 삭제</translation>
-    </message>
-    <message>
-        <source>Send again</source>
-        <translation>다시 보내기</translation>
-    </message>
-    <message>
-        <source>Add a client</source>
-        <translation>클라이언트 추가</translation>
-    </message>
-    <message>
-        <source>You can add a client before your first move.</source>
-        <translation>첫 조작 전에 클라이언트를 추가할 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>the lease expires at %1</source>
-        <translation>임대 만료 시각 %1</translation>
-    </message>
-    <message>
-        <source>the lease expired at %1</source>
-        <translation>임대 만료됨(%1)</translation>
-    </message>
-    <message>
-        <source>%1, next</source>
-        <translation>%1, 다음 단계</translation>
-    </message>
-    <message>
-        <source>%1, failed</source>
-        <translation>%1, 실패</translation>
-    </message>
-    <message>
-        <source>%1, done</source>
-        <translation>%1, 완료</translation>
-    </message>
-    <message>
-        <source>attempt %1 of %2 received %3</source>
-        <translation>시도 %1/%2: %3 응답</translation>
-    </message>
-    <message>
-        <source>attempt %1 of %2 timed out; outcome unknown</source>
-        <translation>시도 %1/%2: 타임아웃, 결과 알 수 없음</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::PuzzleSidePanel</name>
-    <message>
-        <source>Show the schema and the SQL of each step instead of the tables</source>
-        <translation>테이블 대신 스키마와 각 단계의 SQL을 표시합니다</translation>
+        <source>View</source>
+        <translation>보기</translation>
     </message>
     <message>
         <source>Trace</source>
         <translation>트레이스</translation>
     </message>
     <message>
-        <source>Show the trace instead of the tables</source>
-        <translation>테이블 대신 트레이스를 보여 줍니다</translation>
+        <source>Tables</source>
+        <translation>테이블</translation>
     </message>
 </context>
 <context>
     <name>retrylab::PuzzleView</name>
-    <message>
-        <source>Last move: %1</source>
-        <translation>마지막 조작: %1</translation>
-    </message>
     <message>
         <source>Hint:</source>
         <translation>힌트:</translation>
@@ -17474,10 +17595,6 @@ any level</source>
     <message>
         <source>Continue</source>
         <translation>계속</translation>
-    </message>
-    <message>
-        <source>Play the next move without a fault. Faults and switches between workers count as decisions.</source>
-        <translation>장애 없이 다음 조작을 진행합니다. 장애 주입과 worker 전환은 개입 횟수에 들어갑니다.</translation>
     </message>
     <message>
         <source>Undo</source>
@@ -17538,6 +17655,18 @@ any level</source>
     <message>
         <source>A delivers, D drops and L delays the first message</source>
         <translation>첫 번째 메시지 A 전달, D 유실, L 지연</translation>
+    </message>
+    <message>
+        <source>Play the next move without a fault.</source>
+        <translation>장애 없이 다음 단계를 진행합니다.</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>다음</translation>
+    </message>
+    <message>
+        <source>Continue (Enter)</source>
+        <translation>계속 (Enter)</translation>
     </message>
 </context>
 <context>

@@ -1,21 +1,25 @@
 #pragma once
 
-#include "course/puzzles/puzzle.h"
+#include "course/puzzles/puzzleactors.h"
 
 #include <QPushButton>
 
-class QGridLayout;
-class QVBoxLayout;
-
 namespace retrylab {
 
+/// A button that is only as wide as its text. After a click, the puzzle's own keys keep working.
+class NarrowButton : public QPushButton
+{
+public:
+    NarrowButton() { setFocusPolicy(Qt::TabFocus); }
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override { return sizeHint(); }
+};
+
 /// A button for one move. Its object name is "move-" and the move's notation.
-class MoveButton : public QPushButton
+class MoveButton : public NarrowButton
 {
     Q_OBJECT
 public:
-    MoveButton();
-
     void setMove(const PuzzleMove &move);
     const PuzzleMove &puzzleMove() const { return m_move; }
 
@@ -30,43 +34,16 @@ class PuzzleBoard : public QWidget
 public:
     PuzzleBoard();
 
-    /// Uses the current language and palette.
-    void setState(const Puzzle &puzzle, const PuzzleState &state);
-    /// The number of the worker or relay at this index. As in the timeline, relays are numbered separately.
-    static int numberOf(const Moment &moment, int index);
+    /// Uses the current palette.
+    void setActors(const QList<PuzzleActor> &actors, const PuzzleState &state);
 
 Q_SIGNALS:
     void moveChosen(const retrylab::PuzzleMove &move);
 
 private:
-    struct Action
-    {
-        PuzzleMove move;
-        QString text;
-        bool staysVisible = false; ///< Disabled rather than hidden when it is not offered.
-    };
-    /// What a worker's column or another actor's row shows.
-    struct Actor
-    {
-        QString name;
-        QString html;
-        QList<Action> actions;
-        QString spoken = {}; ///< For a screen reader, if the text of `html` is not enough.
-    };
-    class ActorPanel;
+    class ActorRow;
 
-    Actor workerOf(const Puzzle &puzzle, const PuzzleState &state, int index) const;
-    static QString statusOf(const WorkerStatus &worker);
-    static QString failureOf(const Moment::Client &client, int tries);
-    static Actor clientOf(const PuzzleState &state, int index);
-    static Actor messageOf(const PuzzleState &state, const Choice &arrival);
-    static QString leaseText(const Puzzle &puzzle, const PuzzleState &state);
-    static Actor environmentOf(const Puzzle &puzzle, const PuzzleState &state);
-    void fill(QList<ActorPanel *> &panels, const QList<Actor> &actors, const PuzzleState &state);
-
-    QGridLayout *m_columnLayout;
-    QVBoxLayout *m_rowLayout;
-    QList<ActorPanel *> m_columns, m_rows; ///< Reused, so that the keyboard focus stays.
+    QList<ActorRow *> m_rows; ///< Reused, so that the keyboard focus stays.
 };
 
 } // namespace retrylab

@@ -2,27 +2,26 @@
 
 #include "course/lessons/markdown.h"
 #include "course/lessons/tasks.h"
-#include "pages/puzzles/puzzlebanner.h"
+#include "course/puzzles/puzzlestatus.h"
 #include "pages/puzzles/puzzleboard.h"
-#include "pages/puzzles/puzzlesidepanel.h"
+#include "pages/puzzles/puzzlecolumn.h"
+#include "pages/puzzles/puzzlestage.h"
 #include "support/i18n/language.h"
-#include "trace/runtracebuilder.h"
+#include "views/explanation/headlinebar.h"
 #include "views/questions/questionbox.h"
 #include "views/questions/stepguide.h"
-#include "widgets/fieldcolumn.h"
 #include "widgets/screenreader.h"
 #include "widgets/style.h"
-#include "widgets/taborder.h"
-#include "widgets/theme.h"
+#include "widgets/textwidgets.h"
 
 #include <QApplication>
-#include <QGridLayout>
-#include <QHBoxLayout>
+#include <QBoxLayout>
 #include <QKeyEvent>
-#include <QLabel>
 #include <QPainter>
 
 #include <utility>
+
+using namespace Qt::StringLiterals;
 
 namespace retrylab {
 
@@ -60,68 +59,44 @@ std::optional<PuzzleMove> moveForLetter(const PuzzleState &state, int key)
 } // namespace
 
 PuzzleView::PuzzleView(const QString &workerProgram)
-    : m_title(new QLabel), m_intro(proseLabel()), m_hint(proseLabel()), m_lastMove(new QLabel), m_keys(new QLabel),
-      m_banner(new PuzzleBanner), m_continue(new QPushButton), m_undo(new QPushButton), m_restart(new QPushButton),
-      m_nextHint(new QPushButton), m_solution(new QPushButton), m_board(new PuzzleBoard), m_side(new PuzzleSidePanel),
+    : m_continue(new NarrowButton), m_next(new NarrowButton), m_undo(new NarrowButton), m_restart(new NarrowButton),
+      m_nextHint(new LinkButton("puzzleHint")), m_solution(new LinkButton("puzzleSolution")), m_stage(new PuzzleStage),
       m_session(workerProgram)
 {
     setFocusPolicy(Qt::StrongFocus);
     auto *buttons = new QHBoxLayout;
-    for (const auto &[button, name] : {std::pair(m_continue, "puzzleContinue"),
-                                       {m_undo, "puzzleUndo"},
-                                       {m_restart, "puzzleRestart"},
-                                       {m_nextHint, "puzzleHint"},
-                                       {m_solution, "puzzleSolution"}}) {
-        button->setObjectName(QString::fromLatin1(name));
-        button->setFocusPolicy(Qt::TabFocus);
-        buttons->addWidget(button);
+    for (const auto &[button, name] : {std::pair(m_continue, u"puzzleContinue"_s),
+                                       {m_next, u"puzzleNext"_s},
+                                       {m_undo, u"puzzleUndo"_s},
+                                       {m_restart, u"puzzleRestart"_s}}) {
+        button->setObjectName(name);
+        buttons->addWidget(button, button == m_continue || button == m_next ? 1 : 0);
     }
-    buttons->insertStretch(3);
-    buttons->insertWidget(4, m_side->timelineButton());
-    buttons->insertWidget(5, m_side->sqlButton());
-    for (QLabel *label : {m_title, m_lastMove, m_keys}) {
-        label->setTextFormat(Qt::PlainText);
-        label->setWordWrap(true);
-    }
-    m_keys->setObjectName(QStringLiteral("puzzleKeys"));
-    m_hint->setObjectName(QStringLiteral("puzzleHints"));
-    m_lastMove->setObjectName(QStringLiteral("puzzleLastMove"));
-    auto *left = new QVBoxLayout;
-    for (QWidget *part : std::initializer_list<QWidget *>{m_board, m_lastMove, m_hint})
-        left->addWidget(part);
-    left->addStretch();
-    m_play = new QGridLayout;
-    m_play->addLayout(left, 0, 0);
-    m_play->addWidget(m_side, 0, 1, 2, 1);
-    m_play->addWidget(m_side->diagramArea(), 1, 0);
-    m_play->setColumnStretch(0, 3);
-    m_play->setColumnStretch(1, 2);
-    m_play->setRowStretch(1, 1);
-    auto *content = new QWidget;
-    auto *layout = new QVBoxLayout(content);
-    layout->setContentsMargins(4, 0, 4, 1);
-    layout->addWidget(m_title);
-    layout->addWidget(m_intro);
-    layout->addWidget(m_banner);
-    layout->addLayout(buttons);
-    layout->addLayout(m_play, 1);
-    layout->addWidget(m_keys);
-    m_column = new FieldColumn(content);
-    auto *outer = new QVBoxLayout(this);
-    outer->setContentsMargins(kFocusRingWidth, kFocusRingWidth, kFocusRingWidth, kFocusRingWidth);
-    outer->addWidget(m_column);
+    auto *links = new QHBoxLayout;
+    links->addWidget(m_nextHint);
+    links->addStretch();
+    links->addWidget(m_solution);
+    auto *controls = new QVBoxLayout;
+    controls->addLayout(buttons);
+    controls->addLayout(links);
+    m_column = new PuzzleColumn(controls);
+    auto *columns = new QHBoxLayout(this);
+    columns->setContentsMargins(kFocusRingWidth, kFocusRingWidth, kFocusRingWidth, kFocusRingWidth);
+    columns->setSpacing(0);
+    columns->addWidget(m_column);
+    columns->addWidget(m_stage, 1);
 
     connect(&m_session, &PuzzleSession::changed, this, &PuzzleView::takeState);
-    connect(m_board, &PuzzleBoard::moveChosen, &m_session, &PuzzleSession::play);
+    connect(m_column->board(), &PuzzleBoard::moveChosen, &m_session, &PuzzleSession::play);
     connect(m_continue, &QPushButton::clicked, this, [this] {
         if (const auto move = nextMove())
             m_session.play(*move);
     });
     connect(m_undo, &QPushButton::clicked, &m_session, &PuzzleSession::undo);
     connect(m_restart, &QPushButton::clicked, this, [this] { restart(false); });
-    connect(m_nextHint, &QPushButton::clicked, this, &PuzzleView::showHint);
-    connect(m_solution, &QPushButton::clicked, this, &PuzzleView::showSolution);
-    connect(m_banner->nextButton(), &QPushButton::clicked, this, &PuzzleView::nextRequested);
+    connect(m_nextHint, &QAbstractButton::clicked, this, &PuzzleView::showHint);
+    connect(m_solution, &QAbstractButton::clicked, this, &PuzzleView::showSolution);
+    connect(m_next, &QPushButton::clicked, this, &PuzzleView::nextRequested);
 }
 
 void PuzzleView::open(std::shared_ptr<const Lesson> lesson, const Question &question, const Progress &progress)
@@ -134,10 +109,9 @@ void PuzzleView::open(std::shared_ptr<const Lesson> lesson, const Question &ques
     m_followsSolution = false;
     m_isAttemptCounted = !m_savedMoves.isEmpty();
     m_state = {Moment(m_puzzle.given)};
-    m_side->setRecording({m_puzzle.given, {}, {}});
-    m_side->reset();
+    m_recording = {m_puzzle.given, {}, {}};
+    m_stage->showTrace();
     m_session.open(m_puzzle, puzzleMovesFromText(m_savedMoves).value_or(QList<PuzzleMove>()));
-    m_column->verticalScrollBar()->setValue(0);
     refresh();
 }
 
@@ -159,7 +133,7 @@ void PuzzleView::showHint()
     ++m_hints;
     Q_EMIT worked(*m_question, {.hints = m_hints});
     refresh();
-    announce(*m_hint, plainProse(m_hint->text()));
+    announce(*this, toPlainText(m_lesson->proseIn(Language::current()).questions.value(m_question->id).hints.value(m_hints - 1)));
 }
 
 void PuzzleView::showSolution()
@@ -175,7 +149,6 @@ void PuzzleView::takeState(const PuzzleState &state, const Recording &recording)
 {
     m_state = state;
     m_recording = recording;
-    m_side->setRecording(recording);
     if (!m_followsSolution && !state.moves.isEmpty() && !std::exchange(m_isAttemptCounted, true))
         Q_EMIT worked(*m_question, {.attempts = 1});
     saveDraft();
@@ -184,7 +157,6 @@ void PuzzleView::takeState(const PuzzleState &state, const Recording &recording)
                                     QDateTime::currentDateTimeUtc()});
     }
     refresh();
-    speak(*m_lastMove, m_lastMove->text(), Speak::Debounced);
     Q_EMIT stateShown();
 }
 
@@ -205,18 +177,6 @@ std::optional<PuzzleMove> PuzzleView::nextMove() const
     return done < play.size() && play.first(done) == m_state.moves ? std::optional(play[done]) : std::nullopt;
 }
 
-QString PuzzleView::lastMoveText() const
-{
-    if (m_state.moves.isEmpty())
-        return PuzzleBanner::decisionsText();
-    if (m_state.moves.constLast().kind != PuzzleMove::Kind::Transition)
-        return {};
-    QStringList rows;
-    for (const TraceRow &row : rowsSince(m_recording, m_recording.events.size() - m_state.lastEvents.size()))
-        rows << row.text(0);
-    return rows.isEmpty() ? QString() : tr("Last move: %1").arg(rows.join(QStringLiteral(" · ")));
-}
-
 /// Lists only the faults that this puzzle allows.
 QString PuzzleView::keysText() const
 {
@@ -233,19 +193,32 @@ QString PuzzleView::keysText() const
     return tr("Keys (in the list, press Enter first): %1").arg(keys.join(QStringLiteral(" · ")));
 }
 
-/// The history is below the board, and also below the tables unless they need the full height. After a win, it replaces the
-/// board.
-void PuzzleView::placeHistory()
+void PuzzleView::showControls(qsizetype hintCount)
 {
-    m_board->setVisible(!m_state.isWon);
-    const auto compact = m_state.isWon ? std::nullopt : m_side->compactHeight();
-    m_play->setRowMinimumHeight(0, compact.value_or(0));
-    if (std::exchange(m_isHistoryWide, compact.has_value()) == compact.has_value())
-        return;
-    m_play->removeWidget(m_side);
-    m_play->removeWidget(m_side->diagramArea());
-    m_play->addWidget(m_side, 0, 1, compact ? 1 : 2, 1);
-    m_play->addWidget(m_side->diagramArea(), 1, 0, 1, compact ? 2 : 1);
+    m_continue->setText(m_followsSolution ? tr("Next solution step") : tr("Continue"));
+    m_continue->setToolTip(tr("Play the next move without a fault.") + u'\n' + keysText().replace(u" · "_s, u"\n"_s));
+    m_continue->setEnabled(nextMove().has_value());
+    m_continue->setVisible(!m_state.isWon);
+    m_next->setText(tr("Next"));
+    m_next->setToolTip(tr("Continue (Enter)"));
+    m_next->setVisible(m_state.isWon);
+    m_undo->setText(tr("Undo"));
+    m_undo->setEnabled(!m_state.moves.isEmpty());
+    m_restart->setText(tr("Restart"));
+    m_restart->setEnabled(!m_state.moves.isEmpty() || m_followsSolution || m_state.error);
+    const QPushButton *primary = m_state.isWon ? m_next : m_continue;
+    if (!m_state.isWon && m_state.isOver() && m_restart->isEnabled())
+        primary = m_restart;
+    for (QPushButton *button : {m_continue, m_next, m_restart}) {
+        button->setProperty(kPrimaryProperty, button == primary);
+        button->update();
+    }
+    m_nextHint->setText(m_hints == 0 ? tr("Hint") : tr("Another hint"));
+    m_nextHint->setEnabled(m_hints < hintCount && !m_state.isWon);
+    m_solution->setText(tr("Show solution"));
+    m_solution->setToolTip(tr("If you have not solved the task yet, your hand-in notes that you viewed the solution."));
+    const Task &task = m_puzzle.task;
+    m_solution->setVisible(!task.play.isEmpty() || (!task.solution.id.isEmpty() && task.solution.then.isEmpty()));
 }
 
 void PuzzleView::refresh()
@@ -253,52 +226,22 @@ void PuzzleView::refresh()
     if (!m_lesson)
         return;
     // Qt passes the focus of a disabled button to the next one, where a repeated key press could kill a worker.
-    QWidget *focused = isAncestorOf(QApplication::focusWidget()) ? QApplication::focusWidget() : nullptr;
+    const QWidget *focused = isAncestorOf(QApplication::focusWidget()) ? QApplication::focusWidget() : nullptr;
     const QString focusedName = focused ? focused->objectName() : QString();
     const Prose &prose = m_lesson->proseIn(Language::current());
     const auto asked = prose.questions.value(m_question->id);
-    QFont large = font();
-    large.setPointSizeF(large.pointSizeF() * 1.5);
-    large.setBold(true);
-    m_title->setFont(large);
-    m_title->setText(prose.title);
-    m_intro->setText(toHtml(prose.before) + StepGuide::missingKeyNote(m_puzzle.given.design, palette()));
+    const QString intro = toHtml(prose.before) + StepGuide::missingKeyNote(m_puzzle.given.design, palette());
     setAccessibleName(prose.title);
-    setAccessibleDescription(plainProse(m_intro->text()) + u' ' + toPlainText(asked.text));
-    m_banner->setState(*m_lesson, *m_question, m_state, m_followsSolution);
-    m_board->setState(m_puzzle, m_state);
-    m_side->retranslate();
-    placeHistory();
-    m_lastMove->setText(lastMoveText());
-    QString hints;
-    for (const QString &hint : asked.hints.mid(0, m_hints))
-        hints += toHtml(QStringLiteral("**%1** ").arg(tr("Hint:")) + hint);
-    m_hint->setText(hints);
-    m_hint->setVisible(!hints.isEmpty() && !m_state.isWon);
-
-    m_continue->setText(m_followsSolution ? tr("Next solution step") : tr("Continue"));
-    m_continue->setToolTip(tr("Play the next move without a fault. Faults and switches between workers count as decisions."));
-    m_continue->setEnabled(nextMove().has_value());
-    m_undo->setText(tr("Undo"));
-    m_undo->setEnabled(!m_state.moves.isEmpty());
-    m_restart->setText(tr("Restart"));
-    m_restart->setEnabled(!m_state.moves.isEmpty() || m_followsSolution || m_state.error);
-    const bool isLost = m_state.isOver() && !m_state.isWon; // After a win, the banner has the primary action.
-    for (QPushButton *button : {m_continue, m_restart}) {
-        button->setProperty(kPrimaryProperty, button == (isLost ? m_restart : m_continue));
-        button->update();
-    }
-    m_nextHint->setText(m_hints == 0 ? tr("Hint") : tr("Another hint"));
-    m_nextHint->setEnabled(m_hints < asked.hints.size() && !m_state.isWon);
-    m_solution->setText(tr("Show solution"));
-    m_solution->setToolTip(tr("If you have not solved the task yet, your hand-in notes that you viewed the solution."));
-    const Task &task = m_puzzle.task;
-    m_solution->setVisible(!task.play.isEmpty() || (!task.solution.id.isEmpty() && task.solution.then.isEmpty()));
-    m_keys->setText(keysText());
-    QPalette dim = palette();
-    dim.setColor(QPalette::WindowText, colorsOf(palette()).dim);
-    m_keys->setPalette(dim);
-    tabThrough(*m_column->widget()->layout(), this);
+    setAccessibleDescription(plainProse(intro) + u' ' + toPlainText(asked.text));
+    QStringList hints;
+    for (const QString &hint : asked.hints.mid(0, m_state.isWon ? 0 : m_hints))
+        hints << u"**%1** %2"_s.arg(tr("Hint:"), hint.trimmed());
+    m_stage->setTexts(prose.title, intro, hints.isEmpty() ? QString() : toHtml(hints.join(u"  \n")), keysText());
+    m_stage->setRecording(m_recording, puzzleExplanation(m_state));
+    m_stage->headline().showHeadline(puzzleHeadline(*m_question, m_state, m_recording, m_followsSolution));
+    m_column->setState(*m_lesson, *m_question, m_state, m_recording.events);
+    showControls(asked.hints.size());
+    m_stage->setTabOrderAfter(m_column->setTabOrderAfter(this));
     if (focused && (!focused->isEnabled() || !focused->isVisible() || focused->objectName() != focusedName))
         setFocus();
 }

@@ -7,18 +7,15 @@
 
 #include <memory>
 
-class QGridLayout;
-class QLabel;
+class QAbstractButton;
 class QPushButton;
 
 namespace retrylab {
 
-class FieldColumn;
-class PuzzleBanner;
-class PuzzleBoard;
-class PuzzleSidePanel;
+class PuzzleColumn;
+class PuzzleStage;
 
-/// A break task on one screen: the goal, the workers with their moves, and the live tables.
+/// A break task on one screen: the goal, limits and moves on the left, then the trace and the live tables.
 class PuzzleView : public QWidget
 {
     Q_OBJECT
@@ -55,9 +52,8 @@ private:
     void takeState(const PuzzleState &state, const Recording &recording);
     void saveDraft();
     std::optional<PuzzleMove> nextMove() const;
-    QString lastMoveText() const;
     QString keysText() const;
-    void placeHistory();
+    void showControls(qsizetype hintCount);
     void refresh();
 
     std::shared_ptr<const Lesson> m_lesson; ///< Null while no puzzle is open.
@@ -69,14 +65,10 @@ private:
     int m_hints = 0;
     bool m_followsSolution = false;
     bool m_isAttemptCounted = false;
-    FieldColumn *m_column;
-    QGridLayout *m_play;
-    bool m_isHistoryWide = false;
-    QLabel *m_title, *m_intro, *m_hint, *m_lastMove, *m_keys;
-    PuzzleBanner *m_banner;
-    QPushButton *m_continue, *m_undo, *m_restart, *m_nextHint, *m_solution;
-    PuzzleBoard *m_board;
-    PuzzleSidePanel *m_side;
+    QPushButton *m_continue, *m_next, *m_undo, *m_restart;
+    QAbstractButton *m_nextHint, *m_solution;
+    PuzzleColumn *m_column;
+    PuzzleStage *m_stage;
     PuzzleSession m_session;
 };
 

@@ -5,15 +5,20 @@
 #include "pages/course/lessonstage.h"
 #include "pages/course/lessonsview.h"
 #include "pages/puzzles/puzzleboard.h"
-#include "pages/puzzles/puzzlesidepanel.h"
+#include "pages/puzzles/puzzlecolumn.h"
+#include "pages/puzzles/puzzlestage.h"
 #include "pages/puzzles/puzzleview.h"
 #include "support/files/atomicwrite.h"
 #include "support/platform/datafolder.h"
 #include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
+#include "views/explanation/headlinebar.h"
+#include "views/explanation/whypanel.h"
 #include "views/questions/answerfield.h"
 #include "views/questions/questionbox.h"
+#include "views/run/runtables.h"
 #include "views/steps/raileditor.h"
+#include "views/steps/steplistview.h"
 #include "views/steps/steppalette.h"
 #include "widgets/style.h"
 #include "widgets/theme.h"
@@ -27,6 +32,7 @@
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QSignalSpy>
+#include <QTabBar>
 #include <QTextEdit>
 #include <QTreeWidget>
 
@@ -66,6 +72,26 @@ class TestPuzzleView : public QObject, WindowTest
         return {};
     }
     PuzzleView &puzzle() { return *find<PuzzleView>(); }
+    const Headline &puzzleHeadline() { return puzzle().findChild<HeadlineBar *>()->headline(); }
+    /// The visible workers, clients and messages with their states, one in each line.
+    QString actors()
+    {
+        QStringList lines;
+        for (const QLabel *actor : puzzle().findChildren<QLabel *>("puzzleActor")) {
+            if (actor->isVisible())
+                lines << actor->accessibleName();
+        }
+        return lines.join(u'\n');
+    }
+    void chooseTab(int tab)
+    {
+        auto *tabs = find<QTabBar>("puzzleTabs");
+        QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(tab).center());
+    }
+    static bool isWhollyVisible(const QWidget *widget)
+    {
+        return widget->isVisible() && widget->visibleRegion().boundingRect().size() == widget->size();
+    }
     void openPuzzle(const QString &id)
     {
         openLesson(id);
@@ -95,6 +121,7 @@ class TestPuzzleView : public QObject, WindowTest
         const auto parsed = puzzleMovesFromText(moves);
         for (const PuzzleMove &move : *parsed) {
             QVERIFY2(buttonFor(move), qPrintable(puzzleMovesText(puzzle().state().moves + QList{move})));
+            QTRY_VERIFY(buttonFor(move)->height() >= buttonFor(move)->sizeHint().height()); // A new row is laid out later.
             awaitState([&] { QTest::mouseClick(buttonFor(move), Qt::LeftButton); });
         }
     }
@@ -255,13 +282,13 @@ private Q_SLOTS:
         const QString id = QStringLiteral("41-one-kill-two-jobs");
         openPuzzle(id);
         play("1 1");
-        QVERIFY2(label("puzzleStatus").startsWith("The run ended without"), qPrintable(label("puzzleStatus")));
+        QVERIFY2(puzzleHeadline().text.startsWith("The run ended without"), qPrintable(puzzleHeadline().text));
         QCOMPARE(scoreOf(id), "");
         clickAndWait("puzzleRestart");
-        click<QPushButton>("puzzleHint");
+        click<QToolButton>("puzzleHint");
         QVERIFY(label("puzzleHints").contains("no reply"));
         play("k1 c1 2 k2 c1 3");
-        QCOMPARE(label("puzzleGoal"), QStringLiteral("✓ Solved!"));
+        QCOMPARE(puzzleHeadline().text, QStringLiteral("Solved!"));
         QVERIFY(label("puzzleConcept").contains("at-least-once"));
         QCOMPARE(scoreOf(id), QStringLiteral("✓"));
         QTRY_COMPARE(activityOf(id, "break"), (TaskActivity{2, 1, false}));
@@ -290,7 +317,7 @@ private Q_SLOTS:
         QVERIFY2(label("puzzleKeys").contains("D drops") && !label("puzzleKeys").contains("K kills"),
                  qPrintable(label("puzzleKeys")));
         press(" 11d  1");
-        QCOMPARE(label("puzzleGoal"), QStringLiteral("★ Solved with the fewest decisions!"));
+        QCOMPARE(puzzleHeadline().text, QStringLiteral("★ Solved with the fewest decisions!"));
         press("rl");
         QCOMPARE(puzzleMovesText(puzzle().state().moves), "c1");
         press("ra");
@@ -305,12 +332,12 @@ private Q_SLOTS:
         openPuzzle(QStringLiteral("47-too-late-to-ask"));
         enterFromTheList();
         press("11111kc 22222");
-        QCOMPARE(label("puzzleGoal"), QStringLiteral("★ Solved with the fewest decisions!"));
+        QCOMPARE(puzzleHeadline().text, QStringLiteral("★ Solved with the fewest decisions!"));
 
         openPuzzle(QStringLiteral("56-three-jobs-one-kill"));
         enterFromTheList();
         press("11kt22tt33");
-        QCOMPARE(label("puzzleGoal"), QStringLiteral("★ Solved with the fewest decisions!"));
+        QCOMPARE(puzzleHeadline().text, QStringLiteral("★ Solved with the fewest decisions!"));
     }
 
     void theLastHintDoesNotPassTheFocusToTheSolution()
@@ -361,9 +388,10 @@ private Q_SLOTS:
             play(puzzleMovesText(moves.sliced(moves.size() / 2)));
             savePicture(lesson.id + "-won-" + language);
             QVERIFY2(scoreOf(lesson.id) == QStringLiteral("✓★"), qPrintable(lesson.id));
-            const auto *area = puzzle().findChild<QScrollArea *>();
-            QTRY_VERIFY2(area->widget()->width() <= area->viewport()->width(), qPrintable(lesson.id));
-            QTRY_VERIFY2(area->verticalScrollBar()->maximum() == 0, qPrintable(lesson.id));
+            for (const QScrollArea *area : puzzle().findChildren<QScrollArea *>())
+                QTRY_VERIFY2(!area->isVisible() || area->widget()->width() <= area->viewport()->width(), qPrintable(lesson.id));
+            QTRY_VERIFY2(isWhollyVisible(find<QLabel>("puzzleConcept")) && isWhollyVisible(find<QLabel>("puzzleGoal")),
+                         qPrintable(lesson.id));
             QCOMPARE(m_window->size(), QSize(1024, 768));
         }
     }
@@ -374,13 +402,13 @@ private Q_SLOTS:
             openPuzzle(id);
             playOut(wrong);
             QVERIFY(!puzzle().state().decisions.isEmpty());
-            QVERIFY2(label("puzzleStatus").startsWith("The run ended without"),
+            QVERIFY2(puzzleHeadline().text.startsWith("The run ended without"),
                      qPrintable(puzzleMovesText(puzzle().state().moves)));
             QCOMPARE(scoreOf(id), "");
             savePicture(id + "-wrong");
             clickAndWait("puzzleRestart");
             playOut(longer);
-            QVERIFY2(label("puzzleGoal") == QStringLiteral("✓ Solved!"), qPrintable(puzzleMovesText(puzzle().state().moves)));
+            QVERIFY2(puzzleHeadline().text == QStringLiteral("Solved!"), qPrintable(puzzleMovesText(puzzle().state().moves)));
             QCOMPARE(scoreOf(id), QStringLiteral("✓"));
         });
     }
@@ -478,7 +506,7 @@ private Q_SLOTS:
     {
         openPuzzle(QStringLiteral("46-no-kill-needed"));
         QVERIFY(puzzle().accessibleDescription().contains("has no primary key"));
-        click<QPushButton>("puzzleSql");
+        chooseTab(1);
         const auto *guide = puzzle().findChild<QTextEdit *>("stepGuide");
         QVERIFY(guide->isVisible() && guide->toPlainText().contains("result INTEGER);"));
         savePicture("puzzle-sql");
@@ -491,15 +519,16 @@ private Q_SLOTS:
     void boardExplainsItsState()
     {
         openPuzzle(QStringLiteral("50-told-to-go-away"));
-        QVERIFY(label("puzzleLastMove").contains("is a decision"));
+        QVERIFY(puzzleHeadline().detail.contains("is a decision"));
         play("1 2 w2");
-        QVERIFY2(label("puzzleStatus").contains("1 (goal: 1) · Now play the run to its end"), qPrintable(label("puzzleStatus")));
+        QVERIFY2(label("puzzleProgress").contains("1 (goal: 1)"), qPrintable(label("puzzleProgress")));
+        QVERIFY2(puzzleHeadline().detail.contains("Now play the run to its end"), qPrintable(puzzleHeadline().detail));
 
         openPuzzle(QStringLiteral("53-a-lock-and-a-cache"));
         for (const char key : QByteArray("u    1l"))
             awaitState([&] { QTest::keyClick(&puzzle(), key); });
         const QString stops = tabStopsIn(puzzle());
-        QVERIFY2(stops.contains("attempt 1 of 2 timed out; outcome unknown"), qPrintable(stops));
+        QVERIFY2(stops.contains("attempt 1 of 2 · timed out, outcome unknown"), qPrintable(stops));
     }
 
     void relaysAreNumberedAsInTheTrace()
@@ -507,46 +536,118 @@ private Q_SLOTS:
         openWindow({1920, 1080});
         openPuzzle(QStringLiteral("54-two-relays"));
         play("1 1 1 1 3"); // The second relay acts first.
-        QVERIFY2(label("puzzleLastMove").startsWith("Last move: relay 2:"), qPrintable(label("puzzleLastMove")));
+        QVERIFY2(puzzleHeadline().detail.startsWith("Last move: relay 2:"), qPrintable(puzzleHeadline().detail));
         const QString stops = tabStopsIn(puzzle());
-        QVERIFY2(stops.contains("Relay 2, running. SELECT outbox, done") && stops.contains("Relay 1,"), qPrintable(stops));
+        QVERIFY2(stops.contains("Relay 2, next: send") && stops.contains("Relay 1,"), qPrintable(stops));
         const QStringList lanes = TraceReader(find<TimelineView>("puzzleHistory")).laneTitles();
         QVERIFY2(!lanes.filter("relay 2").isEmpty() && lanes.filter("relay 1").isEmpty(), qPrintable(lanes.join(u'|')));
     }
 
-    /// Hints and messages take the timeline's room below the board.
-    void timelineIsNeverOutOfReach()
+    void smallWindowKeepsControlsAndTraceInReach()
     {
-        openWindow({1366, 700});
+        openWindow({960, 540});
         for (const auto &[id, moves] : {std::pair("51-not-dead-only-slow", "1 1"), {"53-a-lock-and-a-cache", "d1 c1 c1"}}) {
             openPuzzle(QString::fromLatin1(id));
+            QTRY_VERIFY(isWhollyVisible(find<QLabel>("puzzleLimits")) && isWhollyVisible(find<PuzzleBoard>()));
             play(QString::fromLatin1(moves));
-            click<QPushButton>("puzzleHint");
-            click<QPushButton>("puzzleHint");
-            QTRY_VERIFY(find<PuzzleSidePanel>()->findChild<TimelineView *>());
-            const auto *beside = find<TimelineView>("puzzleHistory");
-            QTRY_VERIFY(beside->isVisible() || find<QPushButton>("puzzleTimeline")->isVisible());
-            savePicture(QString::fromLatin1(id) + "-crowded");
-            if (!beside->isVisible())
-                click<QPushButton>("puzzleTimeline");
-            QTRY_VERIFY(beside->isVisible() && beside->position() > 0);
-            savePicture(QString::fromLatin1(id) + "-timeline");
+            click<QToolButton>("puzzleHint");
+            click<QToolButton>("puzzleHint");
+            const auto *trace = find<TimelineView>("puzzleHistory");
+            QTRY_VERIFY(isWhollyVisible(trace) && trace->position() > 0 && trace->height() > 8 * trace->fontMetrics().height());
+            QVERIFY(isWhollyVisible(puzzle().continueButton()));
+            QCOMPARE(m_window->size(), QSize(960, 540));
+            chooseTab(2);
+            QTRY_VERIFY(puzzle().findChild<RunTables *>()->isVisible());
         }
+        m_window->resize(1366, 768);
+        const QWidget *trace = find<TimelineView>("puzzleHistory"), *tables = puzzle().findChild<RunTables *>();
+        QTRY_VERIFY(trace->isVisible() && tables->isVisible());
+        QTRY_VERIFY(tables->mapTo(&puzzle(), QPoint()).x() >= trace->mapTo(&puzzle(), QPoint(trace->width(), 0)).x());
     }
 
-    void sidePanelShowsTablesAndTimelineIfBothFit()
+    void limitsAreShownBeforeTheFirstMove_data()
     {
-        PuzzleSidePanel panel;
-        Experiment experiment;
-        experiment.design = *findDesign(u"one-commit");
-        panel.setRecording({experiment, {}, {}});
-        panel.resize(440, 460);
-        panel.show();
-        const auto *timeline = panel.findChild<TimelineView *>();
-        const auto *table = panel.findChild<QTableView *>();
-        QTRY_VERIFY(timeline->isVisible() && table->isVisible() && panel.timelineButton()->isHidden());
-        panel.resize(440, 220);
-        QTRY_VERIFY(!timeline->isVisible() && table->isVisible() && !panel.timelineButton()->isHidden());
+        QTest::addColumn<QStringList>("limits");
+        QTest::newRow("56-three-jobs-one-kill")
+            << QStringList{"At most 2 workers", "up to 3 attempts", "kill a process (1 left)", "A killed process is replaced"};
+        QTest::newRow("49-charged-twice") << QStringList{"2 clients send the same request", "You may: switch between processes."};
+        QTest::newRow("47b-a-fast-commit") << QStringList{"cut the power once", "WAL", "NORMAL"};
+        QTest::newRow("54-two-relays") << QStringList{"One worker", "At most 2 relays"};
+        QTest::newRow("58-two-time-limits") << QStringList{"Records expire after 1", "too old after 3"};
+    }
+    void limitsAreShownBeforeTheFirstMove()
+    {
+        QFETCH(QStringList, limits);
+        openWindow({1366, 768});
+        openPuzzle(QString::fromLatin1(QTest::currentDataTag()));
+        QTRY_VERIFY(isWhollyVisible(find<QLabel>("puzzleLimits")));
+        for (const QString &limit : std::as_const(limits))
+            QVERIFY2(label("puzzleLimits").contains(limit), qPrintable(label("puzzleLimits")));
+    }
+
+    void aRequestThatWaitsSaysWhatFor_data()
+    {
+        QTest::addColumn<QString>("id");
+        QTest::addColumn<QString>("moves");
+        QTest::addColumn<QString>("wait");
+        const char *const busy = "Attempt 3, waits for a free worker (2 of 2 busy)";
+        QTest::newRow("worker") << "56-three-jobs-one-kill"
+                                << "1 1 c1 c1 2 2 c1 c1" << busy;
+        QTest::newRow("worker, with a network") << "43-the-slow-letter"
+                                                << "c1 c1 c1 c1 a1 a1 a1" << busy;
+        QTest::newRow("lock") << "50-told-to-go-away"
+                              << "1 2"
+                              << "waits for the write lock, which worker 1 holds";
+        QTest::newRow("step") << "41-one-kill-two-jobs"
+                              << "1"
+                              << "attempt 1 of 3 · waits for worker 1";
+        QTest::newRow("reply") << "43-the-slow-letter"
+                               << "a1 1 1"
+                               << "waits; the reply is in the network";
+        QTest::newRow("backoff") << "46-no-kill-needed"
+                                 << "k1"
+                                 << "timed out, outcome unknown; waits to retry";
+    }
+    void aRequestThatWaitsSaysWhatFor()
+    {
+        QFETCH(QString, id);
+        QFETCH(QString, moves);
+        QFETCH(QString, wait);
+        openPuzzle(id);
+        play(moves);
+        QVERIFY2(actors().contains(wait), qPrintable(actors()));
+    }
+
+    void aQueuedRequestIsMarkedAtOnceAndUntilItHasAWorker()
+    {
+        openPuzzle(QStringLiteral("56-three-jobs-one-kill"));
+        play("1 1 c1 c1 2 2 c1 c1");
+        QVERIFY2(puzzleHeadline().detail.contains("waits for a worker"), qPrintable(puzzleHeadline().detail));
+        const QString lastRow = TraceReader(find<TimelineView>("puzzleHistory")).texts().constLast();
+        QVERIFY2(lastRow.contains("waits for a worker"), qPrintable(lastRow));
+        QCOMPARE(puzzle().findChild<StepListView *>()->itemText(2), QStringLiteral("INSERT requests: ◀ 1, 2"));
+        play("k1");
+        QVERIFY2(!actors().contains("free worker") && actors().contains("waits for worker 3"), qPrintable(actors()));
+    }
+
+    void aFailedPlaySaysWhy()
+    {
+        openPuzzle(QStringLiteral("49-charged-twice"));
+        playOut({});
+        const Moment &end = puzzle().state().moment;
+        QCOMPARE(puzzleHeadline().detail, headlineOf(end).whole());
+        const auto *why = puzzle().findChild<WhyPanel *>();
+        QTRY_VERIFY(why && why->isVisible());
+        const QString text = why->findChild<QTextEdit *>()->toPlainText();
+        QVERIFY2(text.contains(explain(end).paragraphs.constFirst()) && text.contains("record"), qPrintable(text));
+        clickAndWait("puzzleUndo");
+        QVERIFY(!why->isVisible());
+
+        openPuzzle(QStringLiteral("44-two-memories")); // It allows no kill, and has no kill points.
+        playOut({});
+        QTRY_VERIFY(why->isVisible());
+        const QString advice = puzzleHeadline().detail + why->findChild<QTextEdit *>()->toPlainText();
+        QVERIFY2(advice.contains("Without a crash") && !advice.contains("kill"), qPrintable(advice));
     }
 
     void screenReaderReachesStepsGoalAndKeys()
@@ -554,8 +655,8 @@ private Q_SLOTS:
         openPuzzle(QStringLiteral("46-no-kill-needed"));
         play("1");
         QString stops = tabStopsIn(puzzle());
-        for (const char *text :
-             {"Goal: Make it", "jobs: 0 (goal: 2)", "SELECT requests, done. BEGIN IMMEDIATE, next. INSERT jobs"})
+        for (const char *text : {"Goal: Make it", "jobs: 0 (goal: 2)", "At most 2 workers",
+                                 "Worker 1, client 1, attempt 1 · next: BEGIN IMMEDIATE", "Steps"})
             QVERIFY2(stops.contains(text), qPrintable(stops));
         openLesson(QStringLiteral("62-looked-too-soon"));
         QTRY_VERIFY(find<QLabel>("originalFailure")->isVisible());
@@ -631,11 +732,8 @@ private Q_SLOTS:
     void boardShowsTheLease()
     {
         openPuzzle(QStringLiteral("51-not-dead-only-slow"));
-        const auto shows = [this](const char *text) {
-            return std::ranges::any_of(puzzle().findChildren<QLabel *>(),
-                                       [text](const QLabel *one) { return one->isVisible() && one->text().contains(text); });
-        };
-        QVERIFY(shows("a lease lasts 15"));
+        const auto shows = [this](const char *text) { return actors().contains(text); };
+        QVERIFY(label("puzzleLimits").contains("A lease lasts 15"));
         play("1 1 2 2");
         QVERIFY(shows("the lease expires at 15"));
         play("c2");
@@ -648,11 +746,11 @@ private Q_SLOTS:
     {
         const QString id = QStringLiteral("42-a-record-of-nothing");
         openPuzzle(id);
-        clickAndWait("puzzleSolution");
+        awaitState([this] { click<QToolButton>("puzzleSolution"); });
         while (puzzle().continueButton()->isEnabled())
             clickAndWait("puzzleContinue");
         QCOMPARE(puzzle().state().moment.verdict(), Verdict::Lost);
-        QVERIFY2(label("puzzleStatus").startsWith("That was one solution."), qPrintable(label("puzzleStatus")));
+        QVERIFY2(puzzleHeadline().text.startsWith("That was one solution."), qPrintable(puzzleHeadline().text));
         QCOMPARE(scoreOf(id), "");
         QTRY_COMPARE(activityOf(id, "break"), (TaskActivity{0, 0, true}));
     }
@@ -800,8 +898,9 @@ private Q_SLOTS:
         QCoreApplication::processEvents();
         for (const Scheme scheme : {Scheme::Dark, Scheme::Light}) {
             applyScheme(scheme);
-            for (const char *name : {"puzzleBanner", "messageBar"})
-                QTRY_COMPARE(find<QWidget>(name)->grab().toImage().pixelColor(4, 10).lightness() < 128, scheme == Scheme::Dark);
+            for (QWidget *part :
+                 std::initializer_list<QWidget *>{find<PuzzleColumn>(), find<PuzzleStage>(), find<QWidget>("messageBar")})
+                QTRY_COMPARE(part->grab().toImage().pixelColor(4, 10).lightness() < 128, scheme == Scheme::Dark);
         }
     }
 };

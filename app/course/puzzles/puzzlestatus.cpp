@@ -1,0 +1,87 @@
+#include "course/puzzles/puzzlestatus.h"
+
+#include "course/lessons/grading.h"
+#include "course/lessons/tasks.h"
+#include "narration/headlineparts.h"
+#include "support/base/errorhistory.h"
+#include "support/i18n/contexts.h"
+#include "trace/runtracebuilder.h"
+
+using namespace Qt::StringLiterals;
+
+namespace retrylab {
+
+namespace {
+
+QString lastMoveText(const PuzzleState &state, const Recording &recording)
+{
+    if (state.moves.isEmpty())
+        return LessonText::tr("Each fault is a decision, and so is interrupting a worker. The fewest decisions earn a star.");
+    QStringList rows;
+    for (const TraceRow &row : rowsSince(recording, recording.events.size() - state.lastEvents.size()))
+        rows << row.text(0);
+    return rows.isEmpty() ? QString() : LessonText::tr("Last move: %1.").arg(rows.join(u" · "));
+}
+
+bool hadNoFault(const std::optional<Judgement> &judgement)
+{
+    return judgement && judgement->qualifier == Qualifier::NoFault;
+}
+
+Headline headlineOfWin(const Question &question, const PuzzleState &state, bool followsSolution)
+{
+    const QString result = headlineOf(state.moment).whole();
+    if (followsSolution)
+        return {Headline::Kind::Verdict, LessonText::tr("That was one solution. Restart to solve it yourself."), result};
+    const QString text = matchesBestKnown(question, int(state.decisions.size()))
+                             ? u"★ "_s + LessonText::tr("Solved with the fewest decisions!")
+                             : LessonText::tr("Solved!");
+    return {Headline::Kind::Verdict, text, result, Judgement{Verdict::Once}}; // The tick is for the player, not for the server.
+}
+
+} // namespace
+
+Headline puzzleHeadline(const Question &question, const PuzzleState &state, const Recording &recording, bool followsSolution)
+{
+    if (state.error)
+        return {Headline::Kind::Verdict, LessonText::tr("An error stopped the run."), recordError(*state.error)};
+    if (recording.events.isEmpty())
+        return {Headline::Kind::Ask, LessonText::tr("Starting the workers…"), {}};
+    if (state.isWon)
+        return headlineOfWin(question, state, followsSolution);
+    Headline headline = headlineOf(state.moment);
+    if (state.isOver()) { // The note about a run without a fault asks for a kill, which the puzzle may not allow.
+        return {Headline::Kind::Verdict, LessonText::tr("The run ended without reaching the goal."),
+                hadNoFault(headline.verdict) ? headline.text : headline.whole()};
+    }
+    QStringList sentences{headline.detail, lastMoveText(state, recording)};
+    if (factKind(question.wanted.fact.fact) == FactKind::Number && isReached(question.wanted, state.moment))
+        sentences << LessonText::tr("Now play the run to its end.");
+    headline.detail = joinedSentences(sentences);
+    return headline;
+}
+
+std::optional<Why> puzzleExplanation(const PuzzleState &state)
+{
+    Why why = state.isOver() && !state.isWon ? explain(state.moment) : Why();
+    if (!why.verdict)
+        return std::nullopt;
+    if (hadNoFault(why.verdict)) // The Lab's paragraph refers to its kill points.
+        why.paragraphs.last() = LessonText::tr("Without a crash, a retry or a race, even an unsafe design does the work once.");
+    why.verdict.reset(); // It is about the server, and a tick would look like a win.
+    why.lesson.clear();
+    return why;
+}
+
+QStringList puzzleProgress(const Question &question, const PuzzleState &state)
+{
+    const FactName &fact = question.wanted.fact;
+    const QString effort = effortText(question, int(state.decisions.size()));
+    if (factKind(fact.fact) != FactKind::Number && (!state.isOver() || state.moves.isEmpty()))
+        return {LessonText::tr("The result is judged when the run has ended"), effort};
+    return {LessonText::tr("%1: %2 (goal: %3)")
+                .arg(factText(fact), valueText(fact, state.moment), valueText(fact, question.wanted.value, nullptr)),
+            effort};
+}
+
+} // namespace retrylab

@@ -1,0 +1,49 @@
+#pragma once
+
+#include "views/run/runviewer.h"
+
+#include <QWidget>
+
+class QBoxLayout;
+class QLabel;
+class QTabBar;
+
+namespace retrylab {
+
+class HeadlineBar;
+class ScrollPane;
+class StepGuide;
+
+/// The white part of a puzzle: its introduction, the headline and trace, and the tables. In a narrow window, the tables are below
+/// the trace. If it is also low, they get a tab.
+class PuzzleStage : public QWidget
+{
+    Q_OBJECT
+public:
+    PuzzleStage();
+
+    HeadlineBar &headline() const { return *m_headline; }
+    /// Uses the current language and palette. `intro` and `hints` are HTML.
+    void setTexts(const QString &title, const QString &intro, const QString &hints, const QString &keys);
+    void setRecording(const Recording &recording, const std::optional<Why> &explanation);
+    void showTrace();
+    void setTabOrderAfter(QWidget *previous);
+
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
+private:
+    enum Tab { Trace, Sql, Tables };
+    void arrange();
+
+    RunViewer m_viewer{"puzzleRewind", RunTables::Arrangement::Column};
+    QLabel *m_title, *m_intro, *m_hints, *m_keys;
+    ScrollPane *m_header;
+    HeadlineBar *m_headline;
+    QTabBar *m_tabs;
+    StepGuide *m_guide;
+    QWidget *m_tables;
+    QBoxLayout *m_body;
+};
+
+} // namespace retrylab
