@@ -233,6 +233,7 @@ private:
         case EventKind::RecordsDeleted:
         case EventKind::RecordsPurged: addDeletion(event); break;
         case EventKind::ClockMoved:
+            m_clockShiftMs += event.ms;
             addState((event.ms < 0 ? TimelineText::tr("the clock is set back by %1") : TimelineText::tr("the clock jumps by %1"))
                          .arg(durationText(qAbs(event.ms))))
                 .detail = m_experiment.keepSeconds && event.ms > 0 && m_changes.shown().rows.records > 0
@@ -749,7 +750,7 @@ private:
         const bool clearsCache = event.outside && event.outside->rows.forgotten;
         QString time = !isExpiry ? QString()
                                  : TimelineText::tr("at %1; retention %2")
-                                       .arg(durationText(event.labMs / 1000 * 1000),
+                                       .arg(durationText((event.labMs + m_clockShiftMs) / 1000 * 1000),
                                             durationText(m_experiment.keepSeconds.value_or(0) * 1000));
         if (isExpiry && m_experiment.keepSeconds < kRoundedBelowSeconds)
             time = TimelineText::tr("%1, counted in whole seconds").arg(time);
@@ -820,6 +821,7 @@ private:
     QStringList m_plan; ///< What, besides the events, decides the rows.
     QList<int> m_done;  ///< The events that have been added.
     TraceWriter m_writer;
+    qint64 m_clockShiftMs = 0; ///< The sum of the clock's jumps, which Event::labMs leaves out.
     TraceChanges m_changes{m_events, m_index, m_now, m_requests, m_writer};
     int m_database = 0, m_service = 0; ///< Lanes. The service is the one that was called last.
     int m_at = 0;                      ///< The current event.

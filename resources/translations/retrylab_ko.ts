@@ -2454,77 +2454,6 @@
     </message>
 </context>
 <context>
-    <name>Coverage</name>
-    <message>
-        <source>Kills</source>
-        <translation>강제 종료</translation>
-    </message>
-    <message>
-        <source>Races</source>
-        <translation>경쟁</translation>
-    </message>
-    <message>
-        <source>Races with a kill</source>
-        <translation>경쟁 중 강제 종료</translation>
-    </message>
-    <message>
-        <source>Lost and delayed messages</source>
-        <translation>메시지 유실과 지연</translation>
-    </message>
-    <message>
-        <source>Message faults</source>
-        <translation>메시지 장애</translation>
-    </message>
-    <message>
-        <source>not covered by this search yet</source>
-        <translation>이 탐색에서는 아직 테스트하지 않음</translation>
-    </message>
-    <message>
-        <source>stopped early</source>
-        <translation>도중에 중단</translation>
-    </message>
-    <message>
-        <source>stopped at the run limit</source>
-        <translation>실행 한도에서 중단</translation>
-    </message>
-    <message>
-        <source>failure found, %1</source>
-        <translation>실패 발견, %1</translation>
-    </message>
-    <message>
-        <source>failure at %1 of %2 points</source>
-        <translation>지점 %2곳 중 %1곳에서 실패</translation>
-    </message>
-    <message>
-        <source>failure found</source>
-        <translation>실패 발견</translation>
-    </message>
-    <message>
-        <source>no result at %1 of %2 points</source>
-        <translation>지점 %2곳 중 %1곳에서 결과를 받지 못함</translation>
-    </message>
-    <message>
-        <source>passed at all %1 points</source>
-        <translation>지점 %1곳 모두 통과</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <translation>통과</translation>
-    </message>
-    <message>
-        <source>running…</source>
-        <translation>실행 중…</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>no failure with two clients, but a kill alone is unsafe</source>
-        <translation>클라이언트가 둘일 때는 실패가 없지만, 강제 종료만으로도 안전하지 않음</translation>
-    </message>
-</context>
-<context>
     <name>Design</name>
     <message>
         <source>BEGIN IMMEDIATE starts a transaction and acquires the write lock immediately.</source>
@@ -17256,10 +17185,6 @@ any level</source>
     <message>
         <source>Limits</source>
         <translation>제약 조건</translation>
-    </message>
-    <message>
-        <source>Relay</source>
-        <translation>전달 프로세스</translation>
     </message>
     <message>
         <source>Steps</source>

@@ -21,8 +21,7 @@ public:
         Run,
         Test,
         Stop,
-        Disabled, ///< The settings cannot be run.
-        OnPage,   ///< The page has its own primary button, so the toolbar hides Run. Its key still works.
+        OnPage, ///< The page has its own primary button, so the toolbar hides Run. Its key still works.
     };
 
     enum class ToolbarPlace { Top, Bottom, Hidden };
@@ -43,8 +42,6 @@ public:
     virtual QWidget *tools() const { return nullptr; }
     /// Moves a presentation forward (1) or back (-1).
     virtual void step(int by) { Q_UNUSED(by) }
-    /// Runs an example when the page is created, so that it does not start empty.
-    virtual void showExample() {}
     /// The runs to save: none, one, or several that belong together.
     virtual QList<Recording> runs() const
     {

@@ -73,7 +73,6 @@ void PageRouter::addTabs()
                                        [this, page] { showPage(page); });
         m_pages->add(m_pageActions.constLast(), [this, page, make = tab.makePage] {
             PageView *view = (this->*make)();
-            view->showExample();
             connect(view, &PageView::failed, &m_messages, &MessageBar::show);
             connect(view, &PageView::replayRequested, this,
                     [this, page](const Experiment &experiment) { replay(experiment, page); });

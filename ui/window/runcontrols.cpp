@@ -187,7 +187,7 @@ void RunControls::updateEnabled()
     const bool open = !m_session.file().isEmpty(); // Not if the file to begin with was refused.
     m_reset->setEnabled(!m_page && open);
     const auto start = m_page ? m_page->startAction() : PageView::StartAction::Run;
-    m_run->setEnabled(m_page ? start != PageView::StartAction::Disabled : open && !mustWait);
+    m_run->setEnabled(m_page || (open && !mustWait));
     m_step->setEnabled(m_page ? m_isPresenting : open && !mustWait);
 
     const auto killOrCut = isTraffic ? std::pair(m_cut, m_cut->isEnabled()) : std::pair(m_kill, isUnderWay);

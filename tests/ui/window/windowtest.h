@@ -131,10 +131,6 @@ protected:
         QTest::mouseClick(button, Qt::LeftButton);
     }
     /// Whether Run would start the work of the visible page.
-    bool canRunPage() const
-    {
-        return find<QAction>("run")->isEnabled() && find<Pages>()->current()->startAction() == PageView::StartAction::Run;
-    }
     void openPanel(const char *name) const
     {
         if (auto *toggle = find<QAction>(name); !toggle->isChecked()) {

@@ -8,6 +8,7 @@
 #include "pages/puzzles/scrollpane.h"
 #include "support/i18n/language.h"
 #include "views/questions/questionbox.h"
+#include "views/steps/designsteps.h"
 #include "views/steps/steplistview.h"
 #include "widgets/card.h"
 #include "widgets/scaledfont.h"
@@ -44,18 +45,15 @@ StepList::Note processesAt(const Moment &moment, int step, bool isRelay)
     return {u"◀ "_s + (fitsName ? names : numbers).join(u", "), StepList::Note::Style::Link};
 }
 
-StepList::Section stepsWithProcesses(const Moment &moment, bool isRelay)
+StepList stepsWithProcesses(const Moment &moment)
 {
-    const Design &design = moment.experiment().design;
-    StepList::Section section;
-    for (const Step step : isRelay ? design.relay : design.steps) {
-        const QString line = stepLine(design, step);
-        section.steps << StepList::Step{line, line + u": "_s + stepDescription(step),
-                                        processesAt(moment, int(section.steps.size()), isRelay)};
+    StepList list = stepListOf(moment.experiment().design);
+    for (int section = 0; section < list.sections.size(); ++section) {
+        QList<StepList::Step> &steps = list.sections[section].steps;
+        for (int step = 0; step < steps.size(); ++step)
+            steps[step].note = processesAt(moment, step, section > 0);
     }
-    for (const CommitGroup &commit : isRelay ? design.relayGroups() : design.commitGroups())
-        section.boxes << StepList::Box{commit.first, commit.last};
-    return section;
+    return list;
 }
 
 /// Of the facts in the lesson's text, only the result of this run is known.
@@ -114,13 +112,8 @@ void PuzzleColumn::setState(const Lesson &lesson, const Question &question, cons
     m_limitsTitle->setText(tr("Limits"));
     m_limits->setText(puzzleLimits(puzzle, state).join(u'\n'));
 
-    StepList steps{{stepsWithProcesses(state.moment, false)}};
-    if (!puzzle.given.design.relay.isEmpty()) {
-        steps.sections << stepsWithProcesses(state.moment, true);
-        steps.sections.last().title = tr("Relay");
-    }
     m_stepsTitle->setText(tr("Steps"));
-    m_steps->setList(steps);
+    m_steps->setList(stepsWithProcesses(state.moment));
     m_steps->setFixedHeight(m_steps->minimumSizeHint().height());
     m_steps->setAccessibleName(m_stepsTitle->text());
     m_steps->setFocusPolicy(Qt::TabFocus);
