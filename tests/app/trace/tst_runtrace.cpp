@@ -192,6 +192,21 @@ private Q_SLOTS:
         }
     }
 
+    void thePurgeAfterAJumpOfTheClockHasTheLaterTime()
+    {
+        LabTest lab;
+        Experiment experiment = LabTest::experiment();
+        experiment.keepSeconds = 3600;
+        Run run(experiment, lab.file(), lab.pool());
+        run.start();
+        LabTest::settle(run);
+        run.moveClock(7200);
+        run.askAgain(experiment.request);
+        LabTest::settle(run);
+        const QString text = buildTrace(run.recording()).text();
+        QVERIFY2(text.contains("at 2 h; retention 1 h"), qPrintable(text));
+    }
+
     void nothingRunsBetweenACommitAndTheCutAfterIt()
     {
         Experiment experiment = windowCase(u"cache-after-commit", 2, false, Fault::Kind::PowerCut, 4);

@@ -93,7 +93,7 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     m_columns->addWidget(m_content);
     m_columns->setChildrenCollapsible(false);
     m_columns->setMainPanel(1);
-    m_columns->setSizes({240, 1110});
+    m_columns->setSizes({255, 1095});
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->addWidget(m_columns);
