@@ -23,7 +23,7 @@ QString labelOfKind(CauseKind kind, bool isQueue)
     case CauseKind::RecordDeleted: return CauseText::tr("a deleted or expired record");
     case CauseKind::RecordLostInPowerCut: return CauseText::tr("a record lost in the power cut");
     case CauseKind::RecordLostInCache: return CauseText::tr("a key lost from the cache");
-    case CauseKind::RecordInMemory: return CauseText::tr("keys kept only in one process’s memory");
+    case CauseKind::RecordInMemory: return CauseText::tr("keys looked up only in one process’s memory");
     case CauseKind::Race: return CauseText::tr("a race condition");
     case CauseKind::LeaseExpired: return CauseText::tr("a lease that expired while its holder was still running");
     case CauseKind::CrashBeforeRecord: return CauseText::tr("a crash between an effect and its record");

@@ -130,12 +130,12 @@ WhyTopic topicOfCause(const Cause &cause, const Experiment &experiment)
     case CauseKind::RecordLostInCache:
         return {TopicText::tr("The cache lost its keys"),
                 TopicText::tr("A cache loses its keys when it restarts. Store the idempotency key in the same database and "
-                              "transaction as the effect."),
+                              "transaction as the effect, and look it up there."),
                 u"17-keys-in-a-cache"_s};
     case CauseKind::RecordInMemory:
         return {TopicText::tr("Deduplication in memory"),
                 TopicText::tr("Memory ends with its process, and other processes cannot read it. Store the idempotency key in "
-                              "the database, in the same transaction as the effect."),
+                              "the database, in the same transaction as the effect, and look it up there."),
                 u"23-forgetful-server"_s};
     case CauseKind::Race: return {TopicText::tr("A race condition"), raceRule(cause), u"25-look-up-too-early"_s};
     case CauseKind::LeaseExpired:

@@ -310,8 +310,8 @@
         <translation>완료 기록이 삭제되거나 만료됨</translation>
     </message>
     <message>
-        <source>keys kept only in one process’s memory</source>
-        <translation>한 프로세스의 메모리에만 보관한 키</translation>
+        <source>keys looked up only in one process’s memory</source>
+        <translation>한 프로세스의 메모리에서만 조회한 키</translation>
     </message>
 </context>
 <context>
@@ -3968,7 +3968,7 @@ email</source>
     </message>
     <message>
         <source>Holds only because of the primary key: %1.</source>
-        <translation>기본 키가 있어야만 견딥니다: %1.</translation>
+        <translation>기본 키 덕분에만 견디는 장애: %1</translation>
     </message>
 </context>
 <context>
@@ -6177,7 +6177,7 @@ email</source>
     </message>
     <message>
         <source>waits for a free worker (%1 of %1 busy)</source>
-        <translation>worker 대기 중(%1개 모두 사용 중)</translation>
+        <translation>빈 worker를 기다리는 중(%1개 모두 사용 중)</translation>
     </message>
     <message>
         <source>waits; the reply is in the network</source>
@@ -6405,7 +6405,7 @@ email</source>
     </message>
     <message>
         <source>Last move: %1.</source>
-        <translation>마지막 조작: %1.</translation>
+        <translation>마지막 조작 — %1.</translation>
     </message>
     <message>
         <source>That was one solution. Restart to solve it yourself.</source>
@@ -10001,7 +10001,7 @@ email</source>
     </message>
     <message>
         <source>Allowed retries are unsafe from %1 on.</source>
-        <translation>허용된 재시도도 %1부터는 안전하지 않습니다.</translation>
+        <translation>허용된 재시도가 %1부터 안전하지 않습니다.</translation>
     </message>
     <message>
         <source>A retry after %1 is safe, but a later one is not.</source>
@@ -10020,12 +10020,12 @@ email</source>
         <translation>%1부터는 클라이언트가 재시도로 결과를 알 수 없습니다.</translation>
     </message>
     <message>
-        <source>Every allowed retry is safe, but late ones are rejected.</source>
-        <translation>허용된 재시도는 모두 안전하지만, 늦으면 거절됩니다.</translation>
-    </message>
-    <message>
         <source>Every allowed retry is safe.</source>
         <translation>허용된 재시도는 모두 안전합니다.</translation>
+    </message>
+    <message>
+        <source>No retry creates a second job, but late ones are rejected.</source>
+        <translation>작업은 중복되지 않지만, 늦은 재시도는 거절됩니다.</translation>
     </message>
 </context>
 <context>
@@ -10458,7 +10458,7 @@ email</source>
     </message>
     <message>
         <source>Retry after</source>
-        <translation>재시도 시각</translation>
+        <translation>재시도까지의 시간</translation>
     </message>
     <message>
         <source>the backoff</source>
@@ -11548,7 +11548,7 @@ email</source>
     </message>
     <message>
         <source>waits for a worker</source>
-        <translation>worker 대기</translation>
+        <translation>빈 worker를 기다림</translation>
     </message>
     <message>
         <source>request lost</source>
@@ -13662,14 +13662,6 @@ email</source>
         <translation>요청은 키를 보관하는 동안에만 멱등합니다. 클라이언트가 재시도할 수 있는 기간보다 오래 보관하거나, 그보다 오래된 요청은 거부하세요.</translation>
     </message>
     <message>
-        <source>A cache loses its keys when it restarts. Store the idempotency key in the same database and transaction as the effect.</source>
-        <translation>캐시는 재시작하면 키를 잃습니다. 멱등성 키는 효과와 같은 데이터베이스, 같은 트랜잭션에 저장하세요.</translation>
-    </message>
-    <message>
-        <source>Memory ends with its process, and other processes cannot read it. Store the idempotency key in the database, in the same transaction as the effect.</source>
-        <translation>메모리는 프로세스와 함께 사라지고, 다른 프로세스는 읽을 수 없습니다. 멱등성 키는 효과와 같은 트랜잭션으로 데이터베이스에 저장하세요.</translation>
-    </message>
-    <message>
         <source>If the holder of an expired lease is only slow, two attempts do the work. Fencing rejects its commit, but cannot undo an email or a charge.</source>
         <translation>임대가 만료된 시도가 느렸을 뿐이라면 두 시도가 같은 일을 합니다. 펜싱은 그 시도의 커밋을 거부하지만, 메일이나 결제는 되돌리지 못합니다.</translation>
     </message>
@@ -13733,6 +13725,14 @@ email</source>
         <source>This run does not isolate one cause, so none is named.</source>
         <translation>이 실행만으로는 원인을 하나로 가려낼 수 없어 밝히지 않습니다.</translation>
     </message>
+    <message>
+        <source>A cache loses its keys when it restarts. Store the idempotency key in the same database and transaction as the effect, and look it up there.</source>
+        <translation>캐시는 재시작하면 키를 잃습니다. 멱등성 키는 효과와 같은 데이터베이스, 같은 트랜잭션에 저장하고 그곳에서 조회하세요.</translation>
+    </message>
+    <message>
+        <source>Memory ends with its process, and other processes cannot read it. Store the idempotency key in the database, in the same transaction as the effect, and look it up there.</source>
+        <translation>메모리는 프로세스와 함께 사라지고, 다른 프로세스는 읽을 수 없습니다. 멱등성 키는 효과와 같은 트랜잭션으로 데이터베이스에 저장하고 그곳에서 조회하세요.</translation>
+    </message>
 </context>
 <context>
     <name>Window</name>
@@ -13792,7 +13792,7 @@ email</source>
     </message>
     <message>
         <source>Record the request</source>
-        <translation>요청 기록</translation>
+        <translation>완료 기록 남기기</translation>
     </message>
     <message>
         <source>Email and payment</source>
@@ -15025,7 +15025,7 @@ email</source>
     </message>
     <message>
         <source>Retry after</source>
-        <translation>재시도 시각</translation>
+        <translation>재시도까지의 시간</translation>
     </message>
     <message>
         <source>Service</source>
@@ -16407,6 +16407,14 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <source>Open this experiment in the Lab to run it step by step</source>
         <translation>이 실험을 실험실에서 열어 한 단계씩 실행합니다</translation>
     </message>
+    <message>
+        <source>Your answer: %1</source>
+        <translation>내 답: %1</translation>
+    </message>
+    <message>
+        <source>Correct answer: %1</source>
+        <translation>정답: %1</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::LessonsMenu</name>
@@ -17411,6 +17419,10 @@ any level</source>
         <source>You chose: %1. The result of a kill there: %2</source>
         <translation>선택: %1. 그 지점에서 강제 종료한 결과: %2</translation>
     </message>
+    <message>
+        <source>Show the correct run</source>
+        <translation>정답의 실행 보기</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::QuestionDiagram</name>
@@ -17696,6 +17708,10 @@ any level</source>
         <source>The reservation expires after this time, and another attempt can take it over. Counts as one move.</source>
         <translation>이 시간이 지나면 예약이 만료되어 다른 시도가 인계받을 수 있습니다. 조작 한 번으로 셉니다.</translation>
     </message>
+    <message>
+        <source>The requests table has no primary key, and you cannot add one.</source>
+        <translation>requests 테이블에는 기본 키가 없으며, 추가할 수도 없습니다.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::ReplaceQuestion</name>
@@ -17848,7 +17864,7 @@ any level</source>
     <name>retrylab::RetentionColumn</name>
     <message>
         <source>Retry after</source>
-        <translation>재시도 시각</translation>
+        <translation>재시도까지의 시간</translation>
     </message>
     <message>
         <source>When the retry is sent. This uses the lab clock, so you do not have to wait.</source>

@@ -130,7 +130,8 @@ private:
         case MD_BLOCK_H: return tag("h4", begins);
         case MD_BLOCK_CODE: return tag("pre", begins);
         case MD_BLOCK_P: return tag("p", begins, " style=\"line-height:120%\"");
-        case MD_BLOCK_TABLE: return tag("table", begins, " cellspacing=\"0\" cellpadding=\"4\" border=\"1\"");
+        case MD_BLOCK_TABLE:
+            return tag("table", begins, " cellspacing=\"0\" cellpadding=\"4\" border=\"1\" style=\"border-collapse:collapse\"");
         case MD_BLOCK_TR: return tag("tr", begins);
         case MD_BLOCK_TH:
         case MD_BLOCK_TD: {

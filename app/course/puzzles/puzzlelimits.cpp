@@ -99,7 +99,7 @@ QString permissionsText(const Puzzle &puzzle, const PuzzleState &state)
         const auto left = puzzle.remaining(kind, state);
         permissions << (left ? LessonText::tr("%1 (%2 left)").arg(permission).arg(*left) : permission);
     }
-    return LessonText::tr("You may: %1.").arg(permissions.join(u"; "));
+    return LessonText::tr("You may: %1.").arg(permissions.join(u", "));
 }
 
 } // namespace

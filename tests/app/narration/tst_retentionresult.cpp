@@ -55,8 +55,10 @@ private Q_SLOTS:
         QTest::newRow("not allowed") << QList<qint64>{25, 24, 26} << false << VerdictTone::Warning
                                      << "Every allowed retry is safe, but this one is too late. A retry after 26 h creates a "
                                         "second job. Clients may retry for only 24 h.";
+        QTest::newRow("unsafe, and not allowed") << QList<qint64>{1, 24, 26} << false << VerdictTone::Bad
+                                                 << QString("Allowed retries are unsafe from 1 h on." + shortest);
         QTest::newRow("rejected") << QList<qint64>{1, 24, 3} << true << VerdictTone::Warning
-                                  << "Every allowed retry is safe, but late ones are rejected. A retry after 3 h is rejected "
+                                  << "No retry creates a second job, but late ones are rejected. A retry after 3 h is rejected "
                                      "with EXPIRED. From 1 h on, a retry does not tell the client its result.";
     }
     void headlines()

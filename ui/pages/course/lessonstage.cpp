@@ -29,7 +29,7 @@ namespace {
 constexpr int kLinesForStepsAndSystem = 40; ///< The height, in lines of text, from which both are shown before a run.
 constexpr qreal kMostLessonStepScale = 1.25;
 
-/// The step diagram shows neither constraints nor a second design.
+/// The step list shows neither constraints nor a second design.
 bool dependsOnSql(const LessonRun &run)
 {
     const Design &design = run.experiment.design;
@@ -117,11 +117,27 @@ void LessonStage::setFindings(const QList<LessonRun> &runs, const Findings &find
 {
     m_runs = runs;
     m_findings = findings;
+    m_correctRuns.clear();
     m_choice->clear();
     for (const LessonRun &run : runs)
         m_choice->addItem(run.title());
     m_sql->setChecked(findings.isEmpty() && (m_needsSql || std::ranges::any_of(runs, dependsOnSql)));
     showRun({});
+}
+
+void LessonStage::addCorrectRun(const QString &answered, const LessonRun &correct)
+{
+    m_correctRuns.insert(answered, correct.id);
+    m_runs << correct;
+    m_choice->addItem({});
+    retranslate();
+}
+
+QString LessonStage::titleOf(const LessonRun &run) const
+{
+    if (m_correctRuns.contains(run.id))
+        return tr("Your answer: %1").arg(run.title());
+    return m_correctRuns.key(run.id).isEmpty() ? run.title() : tr("Correct answer: %1").arg(run.title());
 }
 
 void LessonStage::show(const QString &run, const QString &moment)
@@ -248,7 +264,7 @@ void LessonStage::changeEvent(QEvent *event)
 void LessonStage::retranslate()
 {
     for (int i = 0; i < m_runs.size(); ++i)
-        m_choice->setItemText(i, m_runs[i].title());
+        m_choice->setItemText(i, titleOf(m_runs[i]));
     m_choice->setAccessibleName(tr("Lesson experiments"));
     m_choice->setWhatsThis(tr("The experiments in this lesson. The selected one is shown below."));
     m_choice->setToolTip(m_choice->currentText());

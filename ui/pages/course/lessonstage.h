@@ -5,6 +5,7 @@
 #include "session/showncommit.h"
 #include "views/run/runviewer.h"
 
+#include <QHash>
 #include <QWidget>
 
 class QLabel;
@@ -38,6 +39,8 @@ public:
     void setShowsHistogram(bool shows) { m_viewer.timelineView()->setTrafficOptions({.showsHistogram = shows}); }
     /// `findings` is empty before the run.
     void setFindings(const QList<LessonRun> &runs, const Findings &findings);
+    /// Offers a run of the findings as the counterpart of the one with a wrong answer, and labels both.
+    void addCorrectRun(const QString &answered, const LessonRun &correct);
     void show(const QString &run, const QString &moment);
     using QWidget::show;
     /// Until the lesson has been run, shows an experiment that the question asks about.
@@ -59,6 +62,7 @@ protected:
 
 private:
     LessonRun currentRun() const;
+    QString titleOf(const LessonRun &run) const;
     void showRun(const QString &moment);
     void showPosition(qsizetype count);
     void showCommit();
@@ -66,6 +70,7 @@ private:
     void retranslate();
 
     QList<LessonRun> m_runs;
+    QHash<QString, QString> m_correctRuns; ///< IDs, by the ID of the run with the wrong answer.
     Findings m_findings;
     QString m_moment; ///< The lesson's name for the position, if it has one.
     bool m_needsSql = false;

@@ -43,8 +43,13 @@ constexpr QSizeF kUnzoomedLines(76, 38); ///< The size of a page, in lines of te
 constexpr qreal kMaxZoom = 1.2;
 
 /// If a lesson begins by asking for a kill point, its first run has no kill and would seem to contradict the answer.
-void showPickedKill(const Lesson &lesson, LessonStage &stage)
+void showPickedKill(const LessonPage &page, LessonStage &stage)
 {
+    for (const QuestionBox *box : page.boxes()) {
+        if (const auto correct = box->correctRun())
+            stage.addCorrectRun(box->question().id, *correct);
+    }
+    const Lesson &lesson = *page.lesson();
     if (!lesson.questions.isEmpty() && lesson.questions.constFirst().kind == Question::Kind::KillPoint)
         stage.show(lesson.questions.constFirst().id, {});
 }
@@ -277,7 +282,7 @@ void LessonsView::showLesson(const QString &id, bool keepsFocusedAnswer)
         m_stage->follow(*question);
     if (!results.findings.isEmpty()) {
         m_page->setFindings(results.findings);
-        showPickedKill(*lesson, *m_stage);
+        showPickedKill(*m_page, *m_stage);
         if (lesson->task()) // Otherwise the first run, the original failure, would be shown.
             m_stage->show(lesson->task()->id, {});
     }
@@ -573,7 +578,7 @@ void LessonsView::showFindings(const Findings &findings)
     m_found[m_page->lesson()->id] = {m_runs, findings};
     m_page->setFindings(findings);
     m_stage->setFindings(m_runs, findings);
-    showPickedKill(*m_page->lesson(), *m_stage);
+    showPickedKill(*m_page, *m_stage);
 }
 
 void LessonsView::keepBest(const Lesson &lesson, const Question &question, const AnswerRecord &record)

@@ -138,11 +138,6 @@ void DesignTable::requestTable()
     const int row = int(std::ranges::find_if(rows, isSelected) - rows.begin());
     if (GuaranteeView &view = m_panel->view(); view.currentIndex().row() != row)
         view.setCurrentIndex(view.model()->index(row, 0));
-
-    Design withoutKey = current;
-    withoutKey.recordKey = false;
-    const bool usesKey = current.recordKey && current.steps.contains(Step::InsertRecord);
-    m_withoutKey.setTable(GuaranteeTable::of(usesKey ? QList{withoutKey} : QList<Design>(), selectedSettings()));
     showState();
 }
 
@@ -194,12 +189,17 @@ QString DesignTable::spokenResult() const
     return sentences.join(u' ');
 }
 
+/// The search without the key waits until the selected design holds under some fault.
 void DesignTable::showKeyNote()
 {
-    const QList<DesignGuarantees> &rows = m_panel->view().table().rows, &withoutKey = m_withoutKey.table().rows;
-    const int row = m_panel->view().currentIndex().row();
-    const bool isKnown = row >= 0 && !withoutKey.isEmpty();
-    Q_EMIT keyNoteChanged(isKnown ? primaryKeyText(rows[row], withoutKey.constFirst()) : QString());
+    const GuaranteeTable &table = m_panel->view().table();
+    const DesignGuarantees row = table.rows.value(m_panel->view().currentIndex().row());
+    Design withoutKey = row.design;
+    withoutKey.recordKey = false;
+    const bool mayNeedKey = row.design.recordKey && row.design.steps.contains(Step::InsertRecord) &&
+                            std::ranges::count(row.cells, Guarantee::State::Holds, &Guarantee::state) > 0;
+    m_withoutKey.setTable(GuaranteeTable::of(mayNeedKey ? QList{withoutKey} : QList<Design>(), table.settingsOf(row)));
+    Q_EMIT keyNoteChanged(primaryKeyText(row, m_withoutKey.table().rows.value(0)));
 }
 
 FigureContent DesignTable::figureContent() const

@@ -1,5 +1,6 @@
 #include "views/explanation/whypanel.h"
 
+#include "widgets/style.h"
 #include "widgets/theme.h"
 #include "widgets/verdictpainting.h"
 
@@ -38,12 +39,13 @@ WhyPanel::WhyPanel(QWidget *parent)
     m_title->setWordWrap(true);
     m_title->setAlignment(Qt::AlignLeft | Qt::AlignTop);
     m_text->setObjectName(QStringLiteral("why"));
+    m_text->setProperty(kFramelessProperty, true);
     m_text->setReadOnly(true);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_text->setTabChangesFocus(true);
     m_text->setUndoRedoEnabled(false);
     m_text->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_text->document()->setDocumentMargin(8);
+    m_text->document()->setDocumentMargin(2);
     m_lessonLink->setObjectName(QStringLiteral("whyLesson"));
     m_lessonLink->setTextFormat(Qt::RichText);
     m_lessonLink->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);

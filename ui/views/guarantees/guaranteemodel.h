@@ -16,7 +16,7 @@ public:
     /// Keeps the selection if the designs stay the same.
     void setTable(const GuaranteeTable &table);
     const GuaranteeTable &table() const { return m_table; }
-    /// In a narrow view, only the tooltips have the subtitles of the columns and the cures.
+    /// In a narrow view, the cures are abbreviated, and only the tooltips have the subtitles of the columns.
     void setCompact(bool compact);
     bool isCompact() const { return m_isCompact; }
     /// Null in the column of titles.

@@ -98,7 +98,9 @@ private:
 
     Content contentOf(const QStyleOptionViewItem &option, const Guarantee &cell, const GuaranteeSettings &settings) const
     {
-        Content content{guaranteeLabel(cell), m_model.isCompact() ? QString() : cureText(cell, settings), option.font};
+        Content content{guaranteeLabel(cell), cureText(cell, settings), option.font};
+        if (m_model.isCompact() && cell.cure && cell.cure->receiverDeduplicates == settings.receiverDeduplicates)
+            content.cure = synchronousWord(cell.cure->synchronous) + u": ✓"_s;
         if (cell.failure) {
             content.font.setBold(!m_model.isCompact());
             content.label += m_isInteractive ? u"\u00a0▸"_s : QString();

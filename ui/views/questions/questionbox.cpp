@@ -126,7 +126,12 @@ QuestionBox::QuestionBox(const Lesson &lesson, const Question &question, FieldCo
         if (m_question.isTask())
             Q_EMIT worked({.hints = m_hints});
     });
-    connect(m_show, &QPushButton::clicked, this, &QuestionBox::showMoment);
+    connect(m_show, &QPushButton::clicked, this, [this] {
+        if (const auto correct = correctRun())
+            Q_EMIT shown(correct->id, m_question.wanted.fact.moment);
+        else
+            showMoment();
+    });
     connect(m_reveal, &QPushButton::clicked, this, [this] {
         m_isRevealed = true;
         compare();
@@ -192,6 +197,18 @@ QString QuestionBox::originalText() const
     return QStringLiteral("<b>%1</b> %2").arg(tr("How it fails (%1):").arg(cause).toHtmlEscaped(), result.toHtmlEscaped());
 }
 
+std::optional<LessonRun> QuestionBox::correctRun() const
+{
+    const auto found = foundFor(m_question, m_findings);
+    const QStringList correct = correctKillPoints(m_lesson, m_question, m_findings);
+    if (!found || correct.isEmpty() || isRight(m_question, m_compared, *found))
+        return std::nullopt;
+    auto run = runForAnswer(m_lesson, m_question, correct.constFirst());
+    if (run)
+        run->id = killPointRunId(m_question, correct.constFirst());
+    return run;
+}
+
 void QuestionBox::showMoment()
 {
     const bool killed = m_question.kind == Question::Kind::KillPoint || m_question.isTask();
@@ -255,7 +272,7 @@ void QuestionBox::retranslate()
     m_nextHint->setText(m_hints == 0 ? tr("Hint") : tr("Another hint"));
     const bool isUnsolved = m_question.isTask() ? !m_effort && !isSolved() : m_findings.isEmpty();
     m_nextHint->setVisible(m_hints < prose.hints.size() && isUnsolved);
-    m_show->setText(tr("Show it"));
+    m_show->setText(correctRun() ? tr("Show the correct run") : tr("Show it"));
     m_show->setToolTip(tr("Show that point of the run next to the text"));
     m_reveal->setText(tr("Answer"));
     m_reveal->setToolTip(tr("Reveal the answer once you have thought about the question"));
@@ -373,8 +390,9 @@ void QuestionBox::compare()
             killPoints << answerText(m_lesson, m_question, id);
         if (!killPoints.isEmpty()) {
             const QString text = killPoints.size() == 1 ? tr("Correct kill point: %1") : tr("Correct kill points: %1");
-            m_result->setText(m_result->text() + QStringLiteral("<br>") +
-                              line(c.text, text.arg(killPoints.join(QStringLiteral("; ")))));
+            // It comes first, because the explanation below is about the user's answer.
+            m_result->setText(line(c.text, text.arg(killPoints.join(QStringLiteral("; ")))) + QStringLiteral("<br>") +
+                              m_result->text());
         }
         if (made)
             why += answerTo(*made);

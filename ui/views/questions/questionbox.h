@@ -39,6 +39,8 @@ public:
     std::optional<QString> savedSolution() const { return m_effort ? std::optional(m_solution) : std::nullopt; }
     /// Task: whether the box shows a solution.
     bool isSolved() const;
+    /// After a wrong kill point: the run with a correct one.
+    std::optional<LessonRun> correctRun() const;
     /// Shows the moment that contradicts the answer, if it is wrong.
     bool showContradiction();
     /// Where the line with the result ends, in the box.

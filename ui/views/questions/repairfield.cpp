@@ -4,8 +4,6 @@
 #include "course/lessons/repairrules.h"
 #include "course/lessons/tasks.h"
 #include "support/i18n/duration.h"
-#include "views/questions/questionbox.h"
-#include "views/questions/stepguide.h"
 #include "views/steps/addstepbutton.h"
 #include "views/steps/stepeditor.h"
 #include "widgets/theme.h"
@@ -112,8 +110,8 @@ void RepairField::retranslate()
     ink.setColor(QPalette::WindowText, colorsOf(palette()).dim);
     m_keys->setPalette(ink);
     m_keys->setText(tr("Drag a step, or use the keys: arrows select · Ctrl+arrow moves · Delete removes"));
-    m_missingKey->setText(StepGuide::missingKeyNote(m_broken, palette()));
-    m_editor->setQuestion(QStringList{m_asked, plainProse(m_missingKey->text()), m_keys->text() + u'.'}.join(u' ').simplified());
+    m_missingKey->setText(m_broken.recordKey ? QString() : tr("The requests table has no primary key, and you cannot add one."));
+    m_editor->setQuestion(QStringList{m_asked, m_missingKey->text(), m_keys->text() + u'.'}.join(u' ').simplified());
     m_lease->setText(tr("Add a lease of %1").arg(durationText(offeredLease(m_task) * qint64(1000))));
     m_lease->setToolTip(tr("The reservation expires after this time, and another attempt can take it over. Counts as one move."));
     ink.setColor(QPalette::WindowText, !problem ? colorsOf(palette()).dim : colorsOf(palette()).bad);

@@ -17,6 +17,8 @@ public:
     /// Each action has the object name "add-" followed by its step's ID.
     AddStepButton(StepEditor &editor, QList<Step> steps);
 
+    QSize sizeHint() const override { return QPushButton::sizeHint() + QSize(fontMetrics().height(), 0); }
+
 protected:
     void changeEvent(QEvent *event) override;
 

@@ -431,7 +431,7 @@ private Q_SLOTS:
         QVERIFY2(feedback.contains(QRegularExpression("The result of a kill there: emails.* = 1")), qPrintable(feedback));
         // Two emails need a kill after sending and before the commit.
         const QString correct = killPointLabel(design, int(design.steps.indexOf(Step::Commit)));
-        QVERIFY2(feedback.endsWith("Correct kill point: " + correct), qPrintable(feedback));
+        QVERIFY2(feedback.startsWith("Correct kill point: " + correct), qPrintable(feedback));
         QVERIFY(!page().boxes()[1]->resultText().contains("Correct")); // It can still be answered.
         choose("01-first-request");
         choose("26-where-to-send-the-mail");
@@ -470,9 +470,16 @@ private Q_SLOTS:
             if (picker->noteText(point) == "✓ correct")
                 marked << picker->itemText(point).remove("Kill ").remove(" ✓ correct");
         }
-        QVERIFY2(!marked.isEmpty() && last->resultText().endsWith(marked.join("; ")), qPrintable(last->resultText()));
+        QVERIFY2(!marked.isEmpty() && last->resultText().startsWith("Correct kill point: " + marked.join("; ")),
+                 qPrintable(last->resultText()));
         for (const QWidget *part : QList<const QWidget *>{picker, last->findChild<QWidget *>("result")})
             QCOMPARE(part->visibleRegion().boundingRect(), part->rect());
+
+        const auto *runs = find<QComboBox>("lessonRuns");
+        QVERIFY2(runs->currentText().startsWith("Your answer: "), qPrintable(runs->currentText()));
+        QTest::mouseClick(last->findChild<QPushButton *>("show"), Qt::LeftButton);
+        QVERIFY2(runs->currentText().startsWith("Correct answer: "), qPrintable(runs->currentText()));
+        QCOMPARE(find<LessonStage>()->timeline().latest().verdict(), Verdict::Duplicate);
     }
 
     /// Each run of each lesson, in both languages. For a look at the layout, set RETRYLAB_PICTURES to a folder.

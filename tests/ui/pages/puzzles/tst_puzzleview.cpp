@@ -663,7 +663,7 @@ private Q_SLOTS:
         openLesson(QStringLiteral("62-looked-too-soon"));
         QTRY_VERIFY(find<QLabel>("originalFailure")->isVisible());
         stops = tabStopsIn(*find<LessonPage>());
-        QVERIFY2(stops.contains("no primary key. Drag a step, or use the keys"), qPrintable(stops));
+        QVERIFY2(stops.contains("no primary key, and you cannot add one. Drag a step, or use the keys"), qPrintable(stops));
         openLesson(QStringLiteral("01-first-request"));
         find<QToolButton>("lessonSql")->setChecked(true);
         QVERIFY(tabStopsIn(*find<LessonStage>()).contains("Schema and SQL"));
