@@ -76,7 +76,7 @@ Headline retentionHeadline(const RetentionResult &result)
         const QString unsafe = RetentionResultText::tr("Allowed retries are unsafe from %1 on.").arg(periodText(*first));
         const QString detail = unsafe + u' ' + shortest;
         if (settings.retrySeconds > settings.periods.windowSeconds) // The chosen retry says nothing about the allowed ones.
-            return {kind, unsafe, shortest, result.outcomes.value(*first).judgement()};
+            return {kind, unsafe, shortest + u' ' + retry, result.outcomes.value(*first).judgement()};
         if (isHarmfulRetry(chosen))
             return {kind, retry, detail, chosen.judgement()};
         return {kind, RetentionResultText::tr("A retry after %1 is safe, but a later one is not.").arg(time), detail, warning};
@@ -90,7 +90,7 @@ Headline retentionHeadline(const RetentionResult &result)
     if (const auto first = firstAllowedRetry(result, isRejectedRetry)) {
         const QString rejected = RetentionResultText::tr("From %1 on, a retry does not tell the client its result.")
                                      .arg(periodText(*first));
-        return {kind, RetentionResultText::tr("No retry creates a second job, but late ones are rejected."),
+        return {kind, RetentionResultText::tr("No retry is processed twice, but late ones are rejected."),
                 retry + u' ' + rejected, warning};
     }
     const bool needsRecords = settings.periods.policy == Retention::Policy::TakeAsNew;

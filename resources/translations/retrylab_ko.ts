@@ -10024,7 +10024,7 @@ email</source>
         <translation>허용된 재시도는 모두 안전합니다.</translation>
     </message>
     <message>
-        <source>No retry creates a second job, but late ones are rejected.</source>
+        <source>No retry is processed twice, but late ones are rejected.</source>
         <translation>작업은 중복되지 않지만, 늦은 재시도는 거절됩니다.</translation>
     </message>
 </context>
@@ -14798,16 +14798,16 @@ email</source>
         <translation>저장…</translation>
     </message>
     <message>
-        <source>Save this design as a JSON file to share, or to test with retrylab attack FILE</source>
-        <translation>이 설계를 JSON 파일로 저장합니다. 공유하거나 retrylab attack FILE로 테스트할 수 있습니다</translation>
-    </message>
-    <message>
         <source>Delete design</source>
         <translation>설계 삭제</translation>
     </message>
     <message>
         <source>Delete this design with all its steps. Undo restores it.</source>
         <translation>이 설계를 모든 단계와 함께 삭제합니다. 삭제는 되돌릴 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Your designs are kept automatically. This writes a file to share, or to test with retrylab attack.</source>
+        <translation>내 설계는 자동으로 보관됩니다. 공유하거나 retrylab attack으로 테스트할 파일을 저장합니다.</translation>
     </message>
 </context>
 <context>
@@ -14933,6 +14933,10 @@ email</source>
     <message>
         <source>the main designs</source>
         <translation>주요 설계</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>탐색 중…</translation>
     </message>
 </context>
 <context>
@@ -16955,6 +16959,14 @@ any level</source>
     <message>
         <source>Run a power cut at which this design fails, with this journal mode and level</source>
         <translation>같은 저널 모드와 수준에서 이 설계가 실패하는 전원 차단을 실행합니다</translation>
+    </message>
+    <message>
+        <source>Try traffic with my settings</source>
+        <translation>내 설정으로 트래픽 보내기</translation>
+    </message>
+    <message>
+        <source>Leave these temporary settings, and run live traffic with “%1”</source>
+        <translation>임시 설정을 끝내고 ‘%1’ 설계로 실시간 트래픽을 실행합니다</translation>
     </message>
 </context>
 <context>

@@ -92,6 +92,7 @@ private Q_SLOTS:
     void guarantees()
     {
         openLab();
+        m_window->resize(1366, kSize.height() + 48); // Room for every row.
         showDesigns();
         const GuaranteeSource &source = find<GuaranteePanel>()->source();
         QTRY_VERIFY(!source.isSearching());

@@ -6,6 +6,8 @@
 
 #include <optional>
 
+#include <QRegularExpression>
+
 using namespace retrylab;
 
 class TestRetentionResult : public QObject
@@ -55,10 +57,11 @@ private Q_SLOTS:
         QTest::newRow("not allowed") << QList<qint64>{25, 24, 26} << false << VerdictTone::Warning
                                      << "Every allowed retry is safe, but this one is too late. A retry after 26 h creates a "
                                         "second job. Clients may retry for only 24 h.";
-        QTest::newRow("unsafe, and not allowed") << QList<qint64>{1, 24, 26} << false << VerdictTone::Bad
-                                                 << QString("Allowed retries are unsafe from 1 h on." + shortest);
+        QTest::newRow("unsafe, and not allowed")
+            << QList<qint64>{1, 24, 26} << false << VerdictTone::Bad
+            << QString("Allowed retries are unsafe from 1 h on." + shortest + " A retry after 26 h creates a second job.");
         QTest::newRow("rejected") << QList<qint64>{1, 24, 3} << true << VerdictTone::Warning
-                                  << "No retry creates a second job, but late ones are rejected. A retry after 3 h is rejected "
+                                  << "No retry is processed twice, but late ones are rejected. A retry after 3 h is rejected "
                                      "with EXPIRED. From 1 h on, a retry does not tell the client its result.";
     }
     void headlines()
@@ -97,7 +100,9 @@ private Q_SLOTS:
                 shortestSafe = keep;
             for (const qint64 retry : {1, window, window + 3}) {
                 const Headline headline = retentionHeadline(resultOf(lab, {periods, retry}));
-                QVERIFY2(headline.text.startsWith("Every allowed retry is safe") == isSafe, qPrintable(headline.whole()));
+                QVERIFY2(headline.text.contains(
+                             QRegularExpression("^(Every allowed retry is safe|No retry is processed twice)")) == isSafe,
+                         qPrintable(headline.whole()));
                 QCOMPARE(headline.whole().contains("second job"), !isSafeRetry(lab, periods, retry));
                 details << headline.detail;
             }

@@ -78,7 +78,7 @@ void DesignFileBar::refresh()
     m_open->setText(tr("Open…"));
     m_open->setToolTip(tr("Load a design from a file"));
     m_save->setText(tr("Save…"));
-    m_save->setToolTip(tr("Save this design as a JSON file to share, or to test with retrylab attack FILE"));
+    m_save->setToolTip(tr("Your designs are kept automatically. This writes a file to share, or to test with retrylab attack."));
     m_remove->setText(tr("Delete design"));
     m_remove->setToolTip(tr("Delete this design with all its steps. Undo restores it."));
     m_remove->setVisible(m_shelf.isOwn());

@@ -11,6 +11,7 @@
 #include "widgets/plaincombo.h"
 #include "widgets/screenreader.h"
 #include "widgets/taborder.h"
+#include "widgets/textwidgets.h"
 
 #include <QLabel>
 #include <QScopedValueRollback>
@@ -28,8 +29,8 @@ constexpr int kChapterEntry = 0, kAllEntry = 1, kFirstUseCaseEntry = 2;
 
 DesignTable::DesignTable(DesignShelf &shelf, const QString &workerProgram)
     : m_shelf(shelf), m_headline(new HeadlineBar), m_panel(new GuaranteePanel(workerProgram, GuaranteePanel::Fit::Scroll)),
-      m_withoutKey(workerProgram), m_showTitle(new QLabel), m_detail(new QLabel), m_show(new PlainCombo), m_level(new PlainCombo),
-      m_journal(new PlainCombo)
+      m_withoutKey(workerProgram), m_showTitle(new QLabel), m_detail(new QLabel), m_status(new NoteLabel), m_show(new PlainCombo),
+      m_level(new PlainCombo), m_journal(new PlainCombo)
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
@@ -44,7 +45,10 @@ DesignTable::DesignTable(DesignShelf &shelf, const QString &workerProgram)
     column->addWidget(m_headline);
     column->addLayout(makeSwitches());
     column->addWidget(m_panel, 1);
-    column->addWidget(m_detail);
+    auto *footer = new QHBoxLayout;
+    footer->addWidget(m_detail, 1);
+    footer->addWidget(m_status, 0, Qt::AlignTop);
+    column->addLayout(footer);
     tabThrough(*column);
 
     GuaranteeView &view = m_panel->view();
@@ -171,6 +175,7 @@ void DesignTable::showState()
     const QStringList parts{current.data(Qt::AccessibleTextRole).toString(),
                             current.data(Qt::AccessibleDescriptionRole).toString()};
     m_detail->setText(current.isValid() ? parts.join(current.column() > 0 ? u" "_s : u": "_s) : QString());
+    m_status->setText(m_panel->source().isSearching() ? tr("Searching…") : QString());
     speak(*m_panel, spokenResult());
     showKeyNote();
 }

@@ -61,7 +61,7 @@ private:
     HeadlineBar *m_headline;
     GuaranteePanel *m_panel;
     GuaranteeSource m_withoutKey; ///< Searches the selected design without its primary key.
-    QLabel *m_showTitle, *m_detail;
+    QLabel *m_showTitle, *m_detail, *m_status;
     PlainCombo *m_show, *m_level, *m_journal;
     QList<Design> m_visitors;            ///< Selected elsewhere, and not in the chosen list.
     bool m_receiverDeduplicates = false; ///< Which of a design's two rows is selected.

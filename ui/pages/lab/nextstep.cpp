@@ -129,6 +129,9 @@ void NextStepController::update()
         if (const auto faulty = faultyDesignBefore(m_settings.own().design))
             return m_headline.setNextStep(tr("Try traffic without the fix"),
                                           tr("Run live traffic with the faulty design “%1”").arg(faulty->title()));
+        if (const Design &own = m_settings.own().design; own != m_settings.current().design)
+            return m_headline.setNextStep(tr("Try traffic with my settings"),
+                                          tr("Leave these temporary settings, and run live traffic with “%1”").arg(own.title()));
         return m_headline.setNextStep(tr("Try live traffic"),
                                       tr("Let five clients send continuously while workers are killed at random points"));
     case Step::KillAnywhere:

@@ -18,7 +18,7 @@ namespace retrylab {
 
 namespace {
 
-constexpr int kLinesForCures = 56; ///< The width of a view, in line heights, from which a cure fits on one line.
+constexpr int kLinesForCures = 62; ///< The width of a view, in line heights, from which a cure fits on one line.
 
 /// A cell that is searching, the failure with the longest usual label, and that failure with each possible cure.
 QList<Guarantee> likelyResults(const DesignGuarantees &row, const GuaranteeSettings &settings, FaultClass fault)

@@ -66,7 +66,9 @@ private Q_SLOTS:
 
     void aDesignIsSearchedWhileItIsEdited()
     {
-        openWith(u"effect-first");
+        open();
+        chooseDesign(u"effect-first");
+        showDesigns();
         const QAbstractItemModelTester tester(designTable().model());
         QCOMPARE(steps(), (QList{Step::LookUp, Step::InsertJob, Step::InsertRecord, Step::Reply}));
         pressKeys({Qt::Key_Home});
@@ -91,6 +93,8 @@ private Q_SLOTS:
         QTRY_VERIFY(now().experiment().design.ownTitle == "My design" && now().hasEnded());
         QCOMPARE(now().verdict(), Verdict::Duplicate);
         QCOMPARE(countsByShell(file()), "2,2");
+        settle();
+        QTRY_COMPARE(nextStep(), "Try traffic with my settings"); // It would not run this design.
 
         showDesigns();
         QCOMPARE(name(), "My design");
