@@ -68,7 +68,8 @@ LessonStage::LessonStage(const QString &workerProgram)
         buttons->addWidget(button);
     }
     buttons->insertStretch(1);
-    QVBoxLayout *layout = makePageLayout(*this);
+    QVBoxLayout *layout = makeColumnLayout(*this);
+    layout->setContentsMargins(2, kPageSpacing, kPageSpacing, 2); // The divider on the left has room of its own.
     layout->addWidget(m_choice);
     layout->addLayout(buttons);
     layout->addWidget(m_steps, 5);
