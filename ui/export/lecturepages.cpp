@@ -167,14 +167,13 @@ PageColumn picturePage(Scheme scheme, const Slide &slide, const SavedRun &run, c
 
 QList<PageColumn> questionPages(Scheme scheme, const Slide &slide, const SavedRun &run, const QString &number)
 {
-    const bool hasRelay = !run.recording.experiment.design.relay.isEmpty(); // Its steps need a second line.
     PageColumn page(scheme, kSlideWidth), poll = page;
     page.addText(number, {18, 1});
-    page.addText(markedTitle(slide.title, slide.options), {hasRelay ? 38 : 44, 1, QFont::Bold});
-    page.addText(slide.caption, {hasRelay ? 22 : 26, 3});
-    page.addText(settingsText(run), {hasRelay ? 17 : 19, 2});
-    poll.addText(questionText(slide), {hasRelay ? 24 : 28, 2, QFont::Bold});
-    poll.addText(choicesText(slide), {hasRelay ? 24 : 28, 1});
+    page.addText(markedTitle(slide.title, slide.options), {44, 1, QFont::Bold});
+    page.addText(slide.caption, {26, 3});
+    page.addText(settingsText(run), {19, 2});
+    poll.addText(questionText(slide), {28, 2, QFont::Bold});
+    poll.addText(choicesText(slide), {28, 1});
     const QSizeF room(kSlideWidth, kSlideBottom - 28 - page.height() - poll.height());
     QList<PageColumn> pages;
     for (const Figure &figure : figuresOfPicture(SlidePicture::ofQuestion(run, scheme, room), kSlideWidth, scheme)) {

@@ -72,6 +72,8 @@ QStringList cutTitles(const QWidget &widget)
     }
     if (const auto *tabs = qobject_cast<const QTabBar *>(&widget)) {
         for (int i = 0; i < tabs->count(); ++i) {
+            if (!tabs->isTabVisible(i))
+                continue;
             if (tabs->tabRect(i).right() > tabs->width() ||
                 tabs->fontMetrics().horizontalAdvance(tabs->tabText(i)) > tabs->tabRect(i).width())
                 cut << tabs->tabText(i);

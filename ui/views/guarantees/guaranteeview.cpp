@@ -114,7 +114,8 @@ private:
         const int forCure = m_isInteractive ? 0 : QFontMetrics(option.font).size(0, content.cure).width() / 2;
         const int natural = std::max(QFontMetrics(content.font).size(0, content.label).width(), forCure) + 2 * kPadding + 1;
         const int width = option.rect.width() > 0 ? option.rect.width() : natural;
-        return {natural, heightOf(content.label, content.font, width) + heightOf(content.cure, option.font, width) + kPadding};
+        return {natural, heightOf(content.label, content.font, width) + heightOf(content.cure, option.font, width) +
+                             (m_isInteractive ? kPadding : 2)};
     }
 
     static int heightOf(const QString &text, const QFont &font, int width)
