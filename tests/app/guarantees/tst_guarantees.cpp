@@ -1,4 +1,5 @@
 #include "export/runfile/runfile.h"
+#include "export/sheet/guaranteesheet.h"
 #include "guarantees/checkcases.h"
 #include "guarantees/checkrunner.h"
 #include "guarantees/guaranteetext.h"
@@ -95,6 +96,16 @@ class TestGuarantees : public QObject
     }
 
 private Q_SLOTS:
+    void anExportTellsTheTwoReceiversApart()
+    {
+        const Sheet sheet = guaranteeSheet(GuaranteeTable::withBothReceivers({*findDesign(u"outbox")}, {}));
+        QCOMPARE(sheet.rows.size(), 2);
+        QCOMPARE(sheet.rows[0].constLast(), QVariant(false)); // receiver_recognises
+        QCOMPARE(sheet.rows[1].constLast(), QVariant(true));
+        QCOMPARE(sheet.rows[1][1].toString(), "outbox and relay (receiver deduplicates by key)");
+        QVERIFY(!sheet.notes.join(u' ').contains("The receiver"));
+    }
+
     void builtInDesignsMatchReasoning_data()
     {
         QTest::addColumn<QString>("expected"); // Kill, race, reused ID, power cut and expiry, with durable commits.

@@ -174,7 +174,8 @@ void DesignTable::showState()
     const QModelIndex current = m_panel->view().currentIndex();
     const QStringList parts{current.data(Qt::AccessibleTextRole).toString(),
                             current.data(Qt::AccessibleDescriptionRole).toString()};
-    m_detail->setText(current.isValid() ? parts.join(current.column() > 0 ? u" "_s : u": "_s) : QString());
+    const QString separator = current.column() > 0 ? u" "_s : u": "_s;
+    m_detail->setText(current.isValid() ? parts.join(separator) : QString());
     m_status->setText(m_panel->source().isSearching() ? tr("Searching…") : QString());
     speak(*m_panel, spokenResult());
     showKeyNote();

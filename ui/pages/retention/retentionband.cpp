@@ -226,7 +226,8 @@ void RetentionBand::paintUncovered(QPainter &painter) const
         return;
     const Colors &colors = colorsOf(palette());
     const bool rejects = periods.policy == Retention::Policy::Refuse;
-    const QColor ink = rejects ? colors.warn : colors.bad, fill = rejects ? colors.warnFill : colors.badFill;
+    const QColor ink = rejects ? colors.warn : colors.bad;
+    const QColor fill = rejects ? colors.warnFill : colors.badFill;
     const QRectF box(QPointF(x(periods.keepSeconds), boxOf(Window).bottom()),
                      QPointF(x(periods.windowSeconds), kTimeAxisTop * em()));
     painter.fillRect(box, fill);

@@ -389,7 +389,8 @@ void TablePanel::showCount()
     for (; committed > 0 && m_model->rowAt(committed - 1).ghostOf >= 0; --committed)
         ghosts += m_model->rowAt(committed - 1).gone == ShownTable::Row::Gone::No;
     m_view->setVisible(!isCollapsed());
-    QString text = m_damaged ? tr("corrupt") : countText(committed, m_total < 0 ? committed : m_total);
+    const auto total = m_total < 0 ? committed : m_total;
+    QString text = m_damaged ? tr("corrupt") : countText(committed, total);
     if (isCollapsed())
         text = tr("not written by this design");
     if (m_table == RowsModel::Table::Custom && m_total > committed)
